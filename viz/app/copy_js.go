@@ -9,7 +9,8 @@ import (
 
 var errCopyRefused = errors.New("the browser does not allow it: try again, or pause the run and copy the address of the page")
 
-// pageCopy follows the last copy. The page answers with a promise: see web/page/gesture.js.
+// pageCopy has the state of the latest copy to the clipboard. A browser decides only later whether it
+// allows a copy, so the page answers with a promise: see web/page/gesture.js.
 type pageCopy struct {
 	count  int              // the number of copies so far
 	result *shell.CopyEnded // nil before the page's answer, and after the shell has got it
@@ -23,6 +24,7 @@ func (h *pageHost) Copy(text string) error {
 	}
 	h.copy = pageCopy{count: h.copy.count + 1}
 	number := h.copy.count
+
 	var ended js.Func
 	ended = h.callback(func(_ js.Value, args []js.Value) any {
 		ended.Release()

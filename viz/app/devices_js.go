@@ -16,11 +16,11 @@ import (
 //
 // JavaScript calls the listeners between two ticks, on the same thread.
 type devices struct {
-	listening   bool
+	listening   bool       // the listeners are installed
 	mouse       draw.Point // in points
-	left, shift bool       // these are held
+	left, shift bool       // the left button and the key Shift are held
 	fingers     []ui.Finger
-	stroked     bool // a key has acted since the last tick
+	keyActed    bool // a key has acted since the last tick
 	swiping     bool // the present touch may scroll the page around an embed
 }
 
@@ -30,12 +30,13 @@ const (
 	rightButton = 2
 )
 
+// read returns the input of a tick. The first call installs the listeners.
 func (d *devices) read(g *game) shell.Tick {
 	if !d.listening {
 		d.listening = true
 		d.listen(g)
 	}
-	d.stroked = false
+	d.keyActed = false
 	t := d.state(g)
 	t.Interrupted = g.platform.interrupted()
 	t.Files = droppedFiles()
@@ -71,8 +72,8 @@ func (d *devices) listen(g *game) {
 	}
 }
 
-// point gives an event to the shell.
-func (g *game) point(t shell.Tick) {
+// sendPointer gives an event of the mouse or a finger to the shell.
+func (g *game) sendPointer(t shell.Tick) {
 	if g.shell.Point(t) {
 		g.needsPaint = true
 	}
@@ -84,13 +85,13 @@ func (g *game) positionOf(event js.Value) draw.Point {
 }
 
 func (d *devices) keyDown(g *game, event js.Value) {
-	if d.stroked && event.Get("repeat").Truthy() { // a held key must not make a slow frame slower
+	if d.keyActed && event.Get("repeat").Truthy() { // a held key must not make a slow frame slower
 		return
 	}
 	if s, ok := strokeOf(event); ok {
-		d.stroked = true
+		d.keyActed = true
 		g.pressKeys(s)
-		g.showInput()
+		g.updateAfterInput()
 	}
 }
 
@@ -114,8 +115,8 @@ func (d *devices) mouseDown(g *game, event js.Value) {
 	t := d.state(g)
 	t.LeftPressed = button == leftButton
 	t.RightPressed = button == rightButton
-	g.point(t)
-	g.showInput()
+	g.sendPointer(t)
+	g.updateAfterInput()
 }
 
 func (d *devices) mouseUp(g *game, event js.Value) {
@@ -126,23 +127,27 @@ func (d *devices) mouseUp(g *game, event js.Value) {
 	d.left = false
 	t := d.state(g)
 	t.LeftRelease = true
-	g.point(t)
-	g.showInput()
+	g.sendPointer(t)
+	g.updateAfterInput()
 }
 
 func (d *devices) wheel(g *game, event js.Value) {
 	x, y := event.Get("deltaX").Float(), event.Get("deltaY").Float()
-	if d.shift && x == 0 { // most browsers do this themselves
+	if d.shift && x == 0 { // Shift turns the wheel sideways; most browsers do this themselves
 		x, y = y, 0
 	}
 	t := d.state(g)
-	framed := event.Get("framed").Truthy() // see web/page/input.js
+
+	// If our page is in a frame of another one, the wheel scrolls that page unless the program uses it. The
+	// program has used it if the picture changes. web/page/input.js sets "framed" and reads "used".
+	framed := event.Get("framed").Truthy()
 	if framed {
-		g.point(t) // a new highlight under the pointer must not count as scrolling
+		// Draw the effect of the mouse's position first, so that a new highlight does not count as a use.
+		g.sendPointer(t)
 		g.needsPaint = g.shell.Layout() || g.needsPaint
 	}
 	t.Wheel = draw.Point{X: float32(x) * wheelStep, Y: float32(y) * wheelStep}
-	g.point(t)
+	g.sendPointer(t)
 	if framed && g.shell.Layout() {
 		g.needsPaint = true
 		event.Set("used", true)
@@ -161,13 +166,13 @@ func (g *game) changedFingers(event js.Value) (fingers []ui.Finger) {
 
 func (d *devices) touchStart(g *game, event js.Value) {
 	d.fingers = append(d.fingers, g.changedFingers(event)...)
-	g.point(d.state(g))
+	g.sendPointer(d.state(g))
 	d.swiping = g.shell.LeavesSwipe()
 	d.leaveSwipe(event)
 }
 
 func (d *devices) touchMove(g *game, event js.Value) {
-	d.moveFingers(g.changedFingers(event), false)
+	d.moveFingers(g.changedFingers(event), stillDown)
 	d.leaveSwipe(event)
 }
 
@@ -179,22 +184,26 @@ func (d *devices) leaveSwipe(event js.Value) {
 }
 
 func (d *devices) touchEnd(g *game, event js.Value) {
-	if scrolled := !event.Get("cancelable").Truthy(); scrolled { // the browser would log Ebitengine's attempt to cancel it
+	// The browser has scrolled if the event cannot be cancelled. It would log Ebitengine's attempt to do so.
+	if !event.Get("cancelable").Truthy() {
 		d.leaveSwipe(event)
 	}
-	d.moveFingers(g.changedFingers(event), true)
-	g.point(d.state(g))
+	d.moveFingers(g.changedFingers(event), lifted)
+	g.sendPointer(d.state(g))
 	d.fingers = slices.DeleteFunc(d.fingers, func(f ui.Finger) bool { return f.End })
-	g.showInput()
+	g.updateAfterInput()
 }
 
+// The values of the parameter end of moveFingers.
+const stillDown, lifted = false, true
+
 // moveFingers updates those of the changed fingers that are down.
-func (d *devices) moveFingers(changed []ui.Finger, lifted bool) {
+func (d *devices) moveFingers(changed []ui.Finger, end bool) {
 	for _, f := range changed {
 		i := slices.IndexFunc(d.fingers, func(down ui.Finger) bool { return down.ID == f.ID })
 		if i >= 0 {
 			d.fingers[i].At = f.At
-			d.fingers[i].End = lifted
+			d.fingers[i].End = end
 		}
 	}
 }
@@ -206,5 +215,5 @@ func (d *devices) interrupt(g *game) {
 	d.fingers = nil
 	t := d.state(g)
 	t.Interrupted = true
-	g.point(t)
+	g.sendPointer(t)
 }

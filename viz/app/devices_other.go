@@ -13,12 +13,15 @@ import (
 
 // devices reads the mouse, touches, keys and dropped files of a window. No other type reads them.
 type devices struct {
-	touches []ebiten.TouchID
-	gone    []ebiten.TouchID
-	fingers []ui.Finger
-	keys    keyboard
+	keys keyboard
+
+	// The working memory of readTouches.
+	touches []ebiten.TouchID // the fingers that are down
+	lifted  []ebiten.TouchID // the fingers that went up in this tick
+	fingers []ui.Finger      // both, for the shell
 }
 
+// read returns the input of this tick, except for the keys: see strokes.
 func (d *devices) read(g *game) shell.Tick {
 	var t shell.Tick
 	t.Mouse = g.point(ebiten.CursorPosition())
@@ -29,11 +32,14 @@ func (d *devices) read(g *game) shell.Tick {
 	t.RightPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonRight)
 	t.Interrupted = g.platform.interrupted()
 	t.Shift = ebiten.IsKeyPressed(ebiten.KeyShift)
+
 	x, y := ebiten.Wheel()
-	if t.Shift && x == 0 { // most browsers do this themselves
+	if t.Shift && x == 0 { // Shift turns the wheel sideways
 		x, y = y, 0
 	}
+	// Ebitengine counts notches up and to the left, and the shell counts points down and to the right.
 	t.Wheel = draw.Point{X: float32(-x) * wheelStep, Y: float32(-y) * wheelStep}
+
 	d.readTouches(g)
 	t.Fingers = d.fingers
 	d.keys.read()
@@ -52,13 +58,13 @@ func (g *game) point(x, y int) draw.Point {
 
 func (d *devices) readTouches(g *game) {
 	d.fingers = d.fingers[:0]
-	d.gone = inpututil.AppendJustReleasedTouchIDs(d.gone[:0])
+	d.lifted = inpututil.AppendJustReleasedTouchIDs(d.lifted[:0])
 	d.touches = ebiten.AppendTouchIDs(d.touches[:0])
 	for _, id := range d.touches {
 		x, y := ebiten.TouchPosition(id)
 		d.fingers = append(d.fingers, ui.Finger{ID: int(id), At: g.point(x, y)})
 	}
-	for _, id := range d.gone {
+	for _, id := range d.lifted {
 		x, y := inpututil.TouchPositionInPreviousTick(id)
 		d.fingers = append(d.fingers, ui.Finger{ID: int(id), At: g.point(x, y), End: true})
 	}

@@ -10,6 +10,9 @@ import (
 	"raftarium/viz/app/shell"
 )
 
+// This file has the parts of the input that the desktop and the browser share: the names of keys, the step
+// of the wheel, and dropped files.
+
 // wheelStep is the distance, in points, that one notch of the wheel scrolls. The page also counts
 // in notches: see web/page/input.js.
 const wheelStep = 48
@@ -32,11 +35,7 @@ func keyName(k ebiten.Key, ctrl bool) string {
 			return letter
 		}
 	}
-	name := k.String()
-	if len(name) == 6 && name[:5] == "Digit" {
-		return name[5:]
-	}
-	return name
+	return strings.TrimPrefix(k.String(), "Digit")
 }
 
 // maxFile is the size limit of a dropped file, in bytes. The parser of scenarios has its own limit.

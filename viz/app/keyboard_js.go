@@ -11,12 +11,17 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A keydown event of the browser has a code, which names the physical key ("KeyZ"), and a key, which is the
+// character that it types or its name ("z", "Enter"). This file makes a stroke of both: the shell matches
+// shortcuts by the name of the key, and text fields take the characters.
+
 // strokeOf returns the stroke of a keydown event. ok is false for a modifier or a dead key.
 func strokeOf(event js.Value) (s stroke, ok bool) {
 	key := event.Get("key").String()
 	s.typed = charactersOf(key)
 	name := nameOf(event.Get("code").String(), key)
 	if name != "" {
+		// Some systems report AltGr as Ctrl and Alt. It types characters, so it must not count as Ctrl.
 		altGraph := event.Call("getModifierState", "AltGraph").Truthy()
 		s.keys = []ui.Key{{
 			Name:   name,
@@ -40,15 +45,21 @@ func charactersOf(key string) []rune {
 	return runes
 }
 
-// nameOf returns the name of an event's key, or "". The events of a keyboard on a screen have no code.
+// nameOf returns the name of an event's key, or "".
 func nameOf(code, key string) string {
+	const withCtrl = false // the page handles the letters with Ctrl itself
 	var k ebiten.Key
-	switch {
-	case k.UnmarshalText([]byte(strings.TrimPrefix(code, "Key"))) == nil:
-	case key == " ":
-		k = ebiten.KeySpace
-	case len(key) == 1 || k.UnmarshalText([]byte(key)) != nil:
+	if k.UnmarshalText([]byte(strings.TrimPrefix(code, "Key"))) == nil {
+		return keyName(k, withCtrl)
+	}
+
+	// The events of a keyboard on a screen have no code. Their key may be a name such as "Enter". Any other
+	// character than a space only types itself.
+	if key == " " {
+		return keyName(ebiten.KeySpace, withCtrl)
+	}
+	if len(key) == 1 || k.UnmarshalText([]byte(key)) != nil {
 		return ""
 	}
-	return keyName(k, false) // the page handles the letters with Ctrl
+	return keyName(k, withCtrl)
 }

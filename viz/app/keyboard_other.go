@@ -16,9 +16,11 @@ import (
 // only the set of its keys.
 type keyboard struct {
 	strokes []stroke // not yet handled
-	keys    []ebiten.Key
-	named   []ui.Key
-	runes   []rune
+
+	// The working memory of read.
+	keys  []ebiten.Key
+	named []ui.Key
+	runes []rune
 }
 
 // A held key repeats after repeatDelay ticks, then every repeatInterval ticks.
@@ -32,24 +34,29 @@ func (b *keyboard) read() {
 	shift := ebiten.IsKeyPressed(ebiten.KeyShift)
 	ctrl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
 	alt := ebiten.IsKeyPressed(ebiten.KeyAlt)
+
 	b.named = b.named[:0]
 	b.keys = inpututil.AppendPressedKeys(b.keys[:0])
 	for _, k := range b.keys {
-		held := inpututil.KeyPressDuration(k)
-		repeat := held >= repeatDelay && (held-repeatDelay)%repeatInterval == 0
-		if held != 1 && !repeat {
+		heldTicks := inpututil.KeyPressDuration(k)
+		repeat := heldTicks >= repeatDelay && (heldTicks-repeatDelay)%repeatInterval == 0
+		justPressed := heldTicks == 1
+		if !justPressed && !repeat {
 			continue
 		}
 		if name := keyName(k, ctrl); name != "" {
-			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: held != 1})
+			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: !justPressed})
 		}
 	}
+
 	// A key can go down and up within one tick. It is then no longer pressed.
 	for _, k := range inpututil.AppendJustReleasedKeys(b.keys[:0]) {
-		if name := keyName(k, ctrl); name != "" && inpututil.KeyPressDuration(k) == 0 && quick(k) {
+		tapped := inpututil.KeyPressDuration(k) == 0 && inpututil.IsKeyJustPressed(k)
+		if name := keyName(k, ctrl); name != "" && tapped {
 			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt})
 		}
 	}
+
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
 	b.strokes = splitStrokes(b.named, b.runes)
 }
@@ -61,11 +68,8 @@ func (b *keyboard) take() []stroke {
 	return all
 }
 
-// quick reports whether a key that was just released was also pressed in this tick.
-func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
-
-// splitStrokes returns a stroke for each character, in order. Keys that belong to no character are in
-// the last one.
+// splitStrokes returns a stroke for each character, in order, with the key of the same name: "a" gets the
+// key "A". The keys that belong to no character are added to the last stroke.
 func splitStrokes(keys []ui.Key, typed []rune) (strokes []stroke) {
 	keys = slices.Clone(keys)
 	for i, r := range typed {
@@ -81,6 +85,7 @@ func splitStrokes(keys []ui.Key, typed []rune) (strokes []stroke) {
 		}
 		strokes = append(strokes, s)
 	}
+
 	if len(keys) == 0 {
 		return strokes
 	}

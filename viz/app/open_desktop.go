@@ -13,8 +13,11 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// mostListed is the maximum number of scenario files in the list.
-const mostListed = 200
+// A desktop window has no file dialog of the system. To open a file, the shell lists the scenario files in
+// one folder, and the user chooses among them.
+
+// maxListedFiles is the maximum number of scenario files in the list.
+const maxListedFiles = 200
 
 // Scenarios lists the scenario files in the folder to which Save writes, the newest first.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
@@ -26,6 +29,7 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 	if abs, err := filepath.Abs(folder); err == nil {
 		folder = abs
 	}
+
 	var files []fs.FileInfo
 	for _, e := range entries {
 		if ext := strings.ToLower(filepath.Ext(e.Name())); ext != ".txt" && ext != ".raft" {
@@ -36,8 +40,9 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 			files = append(files, info)
 		}
 	}
+
 	slices.SortStableFunc(files, func(a, b fs.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
-	for _, f := range files[:min(len(files), mostListed)] {
+	for _, f := range files[:min(len(files), maxListedFiles)] {
 		names = append(names, f.Name())
 	}
 	return folder, names, nil

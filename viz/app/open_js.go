@@ -7,11 +7,15 @@ import (
 	"raftarium/viz/app/shell"
 )
 
+// In a browser, the user opens a scenario file through the browser's own dialog. That takes three steps:
+// the shell calls Choose, the browser reads the chosen file in the background, and the shell collects it
+// with Chosen in a later tick.
+
 // fileDialog is the file dialog of the page. The browser opens it for an input element,
 // which need not be in the document.
 var fileDialog struct {
 	input  js.Value
-	chosen []shell.File
+	chosen []shell.File // the files that are read, and that the shell has not collected
 }
 
 // Choose opens the file dialog. A browser allows that only soon after a click or a key.
@@ -39,6 +43,8 @@ func (h *pageHost) readChosen(file js.Value) {
 		fileDialog.chosen = append(fileDialog.chosen, shell.File{Name: name, Err: errTooLarge})
 		return
 	}
+
+	// The promise calls only one of the two functions, which must release both.
 	var done, failed js.Func
 	finish := func(f shell.File) any {
 		done.Release()

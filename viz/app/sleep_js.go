@@ -2,6 +2,9 @@ package app
 
 import "syscall/js"
 
+// A page in which nothing moves needs no frames, and should use no battery. So the game stops the frames
+// while the shell is idle, and each call from JavaScript starts them again.
+
 // sleep stops or continues the frames of the page: see web/page/sleep.js. It reports whether the page
 // sleeps now.
 func (h *pageHost) sleep(on bool) bool {

@@ -12,18 +12,22 @@ import (
 // the real controls of a window. Each version replaces the whole file, so that a reader never sees
 // a part of one.
 type stateFile struct {
-	name string
+	name string // "" writes nothing
 	next uint64 // the tick of the next version
 }
 
 // stateEvery is the interval between two versions, in ticks.
 const stateEvery = 6
 
+// write writes a new version if one is due. It waits while the run is still on its way to the destination
+// of a jump. After an error, it tells the user and writes no more.
 func (f *stateFile) write(g *game) {
-	if f.name == "" || g.tick < f.next || !g.hasFirstFrame || g.shell.Arriving() {
+	isDue := f.name != "" && g.tick >= f.next
+	if !isDue || !g.hasFirstFrame || g.shell.Arriving() {
 		return
 	}
 	f.next = g.tick - g.tick%stateEvery + stateEvery
+
 	text, err := json.Marshal(struct {
 		shell.State
 		Screen json.RawMessage `json:"screen"`
@@ -35,7 +39,7 @@ func (f *stateFile) write(g *game) {
 		return // cannot happen: every field can be encoded
 	}
 	if replaceFile(f.name, text) != nil {
-		g.shell.Say("The state cannot be written to "+f.name+".", true)
+		g.sayError("The state cannot be written to " + f.name + ".")
 		f.name = ""
 	}
 }

@@ -8,115 +8,132 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The page and the program exchange messages about the open text field, so that a phone shows its
-// keyboard, and dead keys and input methods work: see web/page/field.js.
+// The program draws its text fields on the canvas. But a phone shows its keyboard only for an HTML element,
+// and dead keys and input methods need one too. So the page keeps an invisible input element over the open
+// field (web/page/field.js), and this file keeps the two equal.
+//
+// The program sends a description of the field whenever that changes. It also sends an unchanged one at the
+// tick pageHost.resendFieldAt, which is set whenever the element may have changed without the program.
 
-// retellAfter is the maximum number of ticks from a tap until the layout contains the field that it
+// resendFieldAfter is the maximum number of ticks from a tap until the layout contains the field that it
 // opens. A long press opens a menu and no field; after this time the page is told that there is no
 // field.
-const retellAfter = 15
+const resendFieldAfter = 15
 
-// tellTyping tells the page about the open text field.
-func (h *pageHost) tellTyping(g *game) {
+// sendField sends the description of the open text field to the page, or "" if none is open. It sends
+// nothing if the page is up to date.
+func (h *pageHost) sendField(g *game) {
 	message := ""
 	if t, ok := g.shell.Typing(); ok {
-		k := float32(g.scale)
-		text, at := t.Before+t.After, len(t.Before)
-		from, to := min(at, at+t.Extent), max(at, at+t.Extent)
+		scale := float32(g.scale)
+		text := t.Before + t.After
+		caret := len(t.Before)
+		from, to := min(caret, caret+t.Extent), max(caret, caret+t.Extent) // the selection
 		if t.Selected {
 			from, to = 0, len(text)
 		}
 		b, err := json.Marshal(map[string]any{
 			"label": t.Label, "mode": t.Mode, "before": text[:from], "selection": text[from:to], "after": text[to:],
 			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
-			"rect": [4]float32{t.Rect.X * k, t.Rect.Y * k, t.Rect.W * k, t.Rect.H * k},
+			"rect": [4]float32{t.Rect.X * scale, t.Rect.Y * scale, t.Rect.W * scale, t.Rect.H * scale},
 		})
 		if err == nil { // always: every field can be encoded
 			message = string(b)
 		}
 	}
-	due := h.retell != 0 && g.tick >= h.retell
+
+	due := h.resendFieldAt != 0 && g.tick >= h.resendFieldAt
 	if due {
-		h.retell = 0
+		h.resendFieldAt = 0
 	}
-	if message != h.typing || due {
-		h.typing = message
+	if message != h.sentField || due {
+		h.sentField = message
 		h.call("field", message)
 	}
 }
 
-// showInput brings the layout and the page's field up to date after an input event. The next event
+// updateAfterInput brings the layout and the page's field up to date after an input event. The next event
 // may come before the next frame, and the page must know which element gets it.
-func (g *game) showInput() {
+func (g *game) updateAfterInput() {
 	if g.shell.Layout() {
 		g.needsPaint = true
 	}
 	h := g.platform.(*pageHost)
-	if h.typing != "" && h.retell == 0 { // a click may have taken the focus from the page's field
-		h.retell = g.tick
+	if h.sentField != "" && h.resendFieldAt == 0 { // a click may have taken the focus from the page's field
+		h.resendFieldAt = g.tick
 	}
-	h.tellTyping(g)
+	h.sendField(g)
 }
 
-// takeTyping installs the functions that the page calls for text fields and for the keys that it
+// installTypingFunctions installs the functions that the page calls for text fields and for the keys that it
 // handles itself.
-func (h *pageHost) takeTyping(g *game) {
-	if h.host.Type() != js.TypeObject {
-		return
-	}
+func (h *pageHost) installTypingFunctions(g *game) {
+	// textAt(x, y) returns the kind of keyboard that a tap at this position needs, or "" for none.
 	h.host.Set("textAt", h.callback(func(_ js.Value, args []js.Value) any {
-		if len(args) < 2 || typeOf(args[0]) != js.TypeNumber || typeOf(args[1]) != js.TypeNumber {
+		if !startsWithNumber(args) || !startsWithNumber(args[1:]) {
 			return ""
 		}
 		mode := g.shell.TextAt(draw.Point{X: float32(args[0].Float() / g.zoom), Y: float32(args[1].Float() / g.zoom)})
 		if mode != "" {
-			h.retell = g.tick + retellAfter
+			h.resendFieldAt = g.tick + resendFieldAfter
 		}
 		return mode
 	}))
+
+	// typed(before, after) replaces the text of the field. The caret is between the two parts.
 	h.host.Set("typed", h.callback(func(_ js.Value, args []js.Value) any {
-		if before, ok := argument(args); ok {
-			after, _ := argument(args[1:])
+		if before, ok := stringArgument(args); ok {
+			after, _ := stringArgument(args[1:])
 			g.shell.Type(before, after)
-			h.retell = g.tick // the page's text is no longer the one that it was told
+			h.resendFieldAt = g.tick // the page's text is no longer the one that it was told
 		}
 		return nil
 	}))
+
+	// composed(text) types the result of a dead key or an input method.
 	h.host.Set("composed", h.callback(func(_ js.Value, args []js.Value) any {
-		text, _ := argument(args)
+		text, _ := stringArgument(args)
 		for _, r := range text {
 			g.pressKeys(stroke{typed: []rune{r}})
 		}
-		g.showInput()
+		g.updateAfterInput()
 		return nil
 	}))
+
 	h.host.Set("pasted", h.callback(func(_ js.Value, args []js.Value) any {
-		if text, ok := argument(args); ok {
+		if text, ok := stringArgument(args); ok {
 			g.shell.Apply(shell.Paste{Text: text})
-			g.showInput()
+			g.updateAfterInput()
 		}
 		return nil
 	}))
+
 	h.host.Set("enter", h.callback(func(js.Value, []js.Value) any {
 		g.shell.Enter()
-		g.showInput()
+		g.updateAfterInput()
 		return nil
 	}))
+
+	// shortcut(letter) handles a letter with Ctrl or Command, and returns whether it had an effect.
 	h.host.Set("shortcut", h.callback(func(_ js.Value, args []js.Value) any {
-		letter, ok := argument(args)
+		letter, ok := stringArgument(args)
 		used := ok && g.shell.Shortcut(letter)
-		g.showInput()
+		g.updateAfterInput()
 		return used
 	}))
+
+	// tabbedIn(back) reports that Tab, or Shift+Tab, has moved the focus into the program.
 	h.host.Set("tabbedIn", h.callback(func(_ js.Value, args []js.Value) any {
 		g.shell.TabInto(len(args) > 0 && args[0].Truthy())
-		g.showInput()
+		g.updateAfterInput()
 		h.mirror(g)
 		return nil
 	}))
+
+	// leave() closes the field without submitting it.
 	h.host.Set("leave", h.callback(func(js.Value, []js.Value) any {
 		g.shell.Leave()
-		g.showInput()
+		g.updateAfterInput()
 		return nil
 	}))
 }
