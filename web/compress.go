@@ -14,6 +14,9 @@ import (
 	"time"
 )
 
+// Each file of a site is compressed in advance, with Brotli and with gzip. That takes seconds for the
+// WebAssembly, so the user chooses an Effort, and the results for large files are cached on disk.
+
 // form is a content coding of HTTP.
 type form string
 
@@ -39,20 +42,20 @@ const (
 	Fastest
 )
 
+// level returns the compression level for a form. gzip has the levels 1 to 9, and Brotli 0 to 11.
 func (e Effort) level(to form) int {
-	switch {
-	case to == gzipForm && e == Fastest:
-		return 4
-	case e == Fastest:
-		return 2
-	case to == gzipForm && e == Thorough:
-		return gzip.BestCompression
-	case to == gzipForm:
-		return 6
-	case e == Thorough:
-		return 9 // level 11 saves another tenth but takes ten times as long
+	gzipLevel, brotliLevel := 6, 7 // Quick
+	switch e {
+	case Fastest:
+		gzipLevel, brotliLevel = 4, 2
+	case Thorough:
+		// Brotli's level 11 saves another tenth, but takes ten times as long.
+		gzipLevel, brotliLevel = gzip.BestCompression, 9
 	}
-	return 7
+	if to == gzipForm {
+		return gzipLevel
+	}
+	return brotliLevel
 }
 
 // minGain is the minimum that compression must save: one part in minGain of the data.
@@ -64,7 +67,8 @@ func (e Effort) compress(data []byte, to form) ([]byte, error) {
 	var w io.WriteCloser
 	switch to {
 	case brotliForm:
-		if w = newBrotliWriter(&b, e.level(to)); w == nil {
+		w = newBrotliWriter(&b, e.level(to))
+		if w == nil { // this program was built without Brotli
 			return nil, nil
 		}
 	case gzipForm:
@@ -76,6 +80,7 @@ func (e Effort) compress(data []byte, to form) ([]byte, error) {
 	default:
 		return nil, fmt.Errorf("unknown form %q", to)
 	}
+
 	if _, err := w.Write(data); err != nil {
 		return nil, err
 	}
@@ -88,34 +93,39 @@ func (e Effort) compress(data []byte, to form) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
+// minCachedSize is the size, in bytes, below which compressing is too fast to need a cache.
+const minCachedSize = 64 << 10
+
 // cached returns a compressor that caches the results for large data in a directory, by content. If
 // the cache is unusable, compression is only slower.
 func (e Effort) cached(dir string) compressor {
 	return func(data []byte, to form) ([]byte, error) {
-		if len(data) < 1<<16 {
+		if len(data) < minCachedSize {
 			return e.compress(data, to)
 		}
+
 		sum := sha256.Sum256(data)
 		name := filepath.Join(dir, fmt.Sprintf("%s.%s%d", hex.EncodeToString(sum[:16]), to, e.level(to)))
 		if kept, err := os.ReadFile(name); err == nil && len(kept) > 0 {
 			now := time.Now()
-			_ = os.Chtimes(name, now, now) // mark it as recently used: see prune
+			_ = os.Chtimes(name, now, now) // mark it as recently used: see pruneCompressed
 			return kept, nil
 		}
+
 		out, err := e.compress(data, to)
 		if err == nil && out != nil && writeFile(name, out) == nil {
-			prune(dir, keptForms)
+			pruneCompressed(dir, maxCachedFiles)
 		}
 		return out, err
 	}
 }
 
-// keptForms is the number of compressed files in the cache. They are those of the newest builds,
+// maxCachedFiles is the number of compressed files in the cache. They are those of the newest builds,
 // about 4 MB each.
-const keptForms = 8
+const maxCachedFiles = 8
 
-// prune removes all but the newest compressed files from a cache.
-func prune(dir string, keep int) {
+// pruneCompressed removes all but the newest compressed files from a cache.
+func pruneCompressed(dir string, keep int) {
 	type file struct {
 		name string
 		used time.Time

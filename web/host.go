@@ -12,14 +12,16 @@ import (
 	"raftarium/internal/webstart"
 )
 
-// hosts are the names of this server. Another site can let its own name point to this
-// machine (DNS rebinding), and the browser then takes this server for a part of that site.
-// Such a request has the name of that site in its Host field.
+// hosts has the names under which this server answers. It refuses all others, to prevent DNS rebinding: a
+// hostile site can let its own name point to this machine, and the browser then lets that site read our
+// answers. Such a request has the name of that site in its Host field.
 type hosts struct {
 	names []string   // names in lower case
 	addr  netip.Addr // the address of the listener
 }
 
+// hostsOf returns the names for a listener: localhost, the name that the user gave it, and the names of
+// this machine if others can reach it.
 func hostsOf(ln net.Listener) hosts {
 	h := hosts{names: []string{"localhost"}}
 	if n, ok := ln.(*webstart.Listener); ok {
@@ -42,9 +44,9 @@ func machineNames(own string) []string {
 	return []string{own, short, short + ".local"}
 }
 
-// takes reports whether a request for a host, with or without a port, is meant for this
+// accepts reports whether a request for a host, with or without a port, is meant for this
 // server. An IP address cannot be rebound, so a listener on all interfaces accepts each.
-func (h *hosts) takes(host string) bool {
+func (h *hosts) accepts(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
 	}
@@ -60,7 +62,7 @@ func (h *hosts) takes(host string) bool {
 // guard refuses requests for other hosts.
 func (h *hosts) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !h.takes(r.Host) {
+		if !h.accepts(r.Host) {
 			http.Error(w, fmt.Sprintf("%q is not the name of what is served here: open http://localhost with the port that raftarium web printed, or start it with --addr NAME:PORT", r.Host), http.StatusMisdirectedRequest)
 			return
 		}

@@ -62,7 +62,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 func TestWildcardListenerHasEachAddress(t *testing.T) {
 	h := hosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
 	for host, want := range map[string]bool{"192.0.2.7:8777": true, "[2001:db8::1]:8777": true, "lectern:8777": true, "evil.example:8777": false, "": false} {
-		if h.takes(host) != want {
+		if h.accepts(host) != want {
 			t.Errorf("takes(%q) is %v", host, !want)
 		}
 	}
@@ -75,7 +75,7 @@ func TestAMachineIsKnownWithAndWithoutItsDomain(t *testing.T) {
 		}
 	}
 	h := hosts{addr: netip.MustParseAddr("fe80::1")}
-	if !h.takes("[fe80::1%eth0]:8777") || !h.takes("[fe80::1]:8777") || h.takes("[fe80::2]:8777") {
+	if !h.accepts("[fe80::1%eth0]:8777") || !h.accepts("[fe80::1]:8777") || h.accepts("[fe80::2]:8777") {
 		t.Error("a link-local address depends on its zone")
 	}
 }

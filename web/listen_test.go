@@ -48,7 +48,7 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 		"0.0.0.0:8777": {"http://192.0.2.7:8777/"},
 		"[::]:8777":    {"http://192.0.2.7:8777/", "http://[2001:db8::7]:8777/"},
 	} {
-		local, others := everywhere(netip.MustParseAddrPort(at), own)
+		local, others := urlsOnAllInterfaces(netip.MustParseAddrPort(at), own)
 		if local != "http://127.0.0.1:8777/" || !slices.Equal(others, want) {
 			t.Errorf("%s: %s and %q, want %q", at, local, others, want)
 		}

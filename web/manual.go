@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// A site can have the manual in a folder beside the page. The page only links to it. So its files are no
+// part of the build: they have no hash in their names, and the service worker does not keep them.
+
 // manualFolder is the only folder of a site.
 const manualFolder = "manual/"
 
@@ -36,7 +39,8 @@ func (s *Site) WithManualOnDemand(files map[string]func() ([]byte, error)) (*Sit
 	return s.withManualFiles(list)
 }
 
-// complete returns the file with its content.
+// complete returns the file with its content. For a file that is made on demand, that is a new File each
+// time.
 func (f *File) complete() (*File, error) {
 	if f.produce == nil {
 		return f, nil
@@ -48,6 +52,8 @@ func (f *File) complete() (*File, error) {
 	return manualFile(f.Name, data)
 }
 
+// manualFile returns a file of the manual. It has only the gzip form, and a PNG image has none, because it
+// is compressed already.
 func manualFile(name string, data []byte) (f *File, err error) {
 	f = &File{Name: name, Type: mimeType(name), Data: data, etag: digest(data)}
 	if path.Ext(name) != ".png" {
@@ -56,9 +62,11 @@ func manualFile(name string, data []byte) (f *File, err error) {
 	return f, err
 }
 
+// withManualFiles returns a copy of s in which files replace any former manual.
 func (s *Site) withManualFiles(files []*File) (_ *Site, err error) {
 	index := s.Find(indexName)
-	linked := index != nil && bytes.Contains(index.Data, []byte(`data-manual="`+manualFolder)) // as in a release
+	// The page that is built into a release has the link already.
+	linked := index != nil && bytes.Contains(index.Data, []byte(`data-manual="`+manualFolder))
 	if !linked {
 		if s, err = s.withAttribute("data-manual", manualFolder, "a manual"); err != nil {
 			return nil, err
@@ -68,7 +76,7 @@ func (s *Site) withManualFiles(files []*File) (_ *Site, err error) {
 	next := &Site{Build: s.Build, Files: files}
 	for _, f := range s.Files {
 		if !inManual(f.Name) {
-			same := *f
+			same := *f // finish changes the copy, while s may be in use by a server
 			next.Files = append(next.Files, &same)
 		}
 	}

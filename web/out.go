@@ -11,14 +11,21 @@ import (
 	"strings"
 )
 
+// This file writes a site into a directory, and reads it back. Two rules shape it:
+//
+//   - A write never destroys files of the user. A manifest lists the files of a site, and only those are
+//     removed later. A directory that has files but no manifest is refused.
+//   - A web host may serve the directory during a write, and a write may be interrupted. So each file is
+//     replaced in one step, and the page is written after the files that it loads.
+
 // manifestName is the file that marks a directory as a site of raftarium and lists the site's
 // files.
 const manifestName = "raftarium-site.json"
 
-// begunName is the manifest of a site while it is written. It exists from before the first file
+// unfinishedManifestName is the manifest of a site while it is written. It exists from before the first file
 // until after the final manifest. If it remains, a write was interrupted, and it lists the files of
 // that write.
-const begunName = "raftarium-site-begun.json"
+const unfinishedManifestName = "raftarium-site-begun.json"
 
 // manifest is the content of these files.
 type manifest struct {
@@ -44,7 +51,7 @@ func CheckOut(dir string) (err error) {
 	info, err := os.Stat(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
-			return fmt.Errorf("cannot write the site: %w", err)
+			return cannotWrite(err)
 		}
 		return nil
 	}
@@ -59,14 +66,14 @@ func CheckOut(dir string) (err error) {
 		return cannotWrite(err)
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
-	_, err = formerIn(root, dir)
+	_, err = formerSiteIn(root, dir)
 	return err
 }
 
-// formerIn returns the manifest of the former site in root. dir is the name of the directory for
+// formerSiteIn returns the manifest of the former site in root. dir is the name of the directory for
 // errors.
-func formerIn(root *os.Root, dir string) (manifest, error) {
-	old, err := former(root.FS())
+func formerSiteIn(root *os.Root, dir string) (manifest, error) {
+	old, err := readFormerSite(root.FS())
 	if err != nil {
 		return old, fmt.Errorf("%s is not overwritten: %w", dir, err)
 	}
@@ -90,7 +97,7 @@ func (s *Site) Write(dir string) (err error) {
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
 
-	old, err := formerIn(root, dir)
+	old, err := formerSiteIn(root, dir)
 	if err != nil {
 		return err
 	}
@@ -102,14 +109,14 @@ func (s *Site) Write(dir string) (err error) {
 
 	// The order is: files with a hash in their name, the page that refers to them, and the
 	// manifest. Files that only the former site had are removed last.
-	if err := replace(root, begunName, list); err != nil {
+	if err := replaceFile(root, unfinishedManifestName, list); err != nil {
 		return cannotWrite(err)
 	}
 	written, err := writeFiles(root, files)
 	if err != nil {
 		return err
 	}
-	if err := replace(root, manifestName, list); err != nil {
+	if err := replaceFile(root, manifestName, list); err != nil {
 		return cannotWrite(err)
 	}
 	if err := removeFormerFiles(root, old, written); err != nil {
@@ -117,7 +124,7 @@ func (s *Site) Write(dir string) (err error) {
 	}
 
 	// Another process that writes the same site may have removed the file.
-	if err := root.Remove(begunName); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := root.Remove(unfinishedManifestName); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return cannotWrite(err)
 	}
 	return nil
@@ -164,7 +171,7 @@ func writeFiles(root *os.Root, files []*File) (written map[string]bool, err erro
 			if form.data == nil {
 				continue
 			}
-			if err := replace(root, f.Name+form.suffix, form.data); err != nil {
+			if err := replaceFile(root, f.Name+form.suffix, form.data); err != nil {
 				return nil, cannotWrite(err)
 			}
 			written[f.Name+form.suffix] = true
@@ -188,16 +195,16 @@ func removeFormerFiles(root *os.Root, old manifest, written map[string]bool) err
 	return nil
 }
 
-// former returns the manifest of the site in dir, including the files of an interrupted write. An
+// readFormerSite returns the manifest of the site in dir, including the files of an interrupted write. An
 // empty directory has no former site. A directory with files but without a manifest belongs to the
 // user, which is an error.
-func former(dir fs.FS) (manifest, error) {
+func readFormerSite(dir fs.FS) (manifest, error) {
 	// Read in the order in which a concurrent write creates and removes the manifests.
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {
 		return manifest{}, err
 	}
-	begun, wasBegun, err := readManifest(dir, begunName)
+	begun, wasBegun, err := readManifest(dir, unfinishedManifestName)
 	if err != nil {
 		return begun, err
 	}
@@ -205,9 +212,11 @@ func former(dir fs.FS) (manifest, error) {
 	if err != nil {
 		return m, err
 	}
+
+	// Without a manifest, only the temporary file of an unfinished one may be there.
 	if !wasBegun && !written {
 		for _, e := range entries {
-			if !strings.HasPrefix(e.Name(), begunName) {
+			if !strings.HasPrefix(e.Name(), unfinishedManifestName) {
 				return m, fmt.Errorf("it holds %s, and no site of raftarium: name a new or an empty directory", e.Name())
 			}
 		}
@@ -229,16 +238,18 @@ func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
 		return m, true, fmt.Errorf("its %s is damaged (%w): name a new or an empty directory", name, err)
 	}
 	for _, f := range m.Files {
-		if !fs.ValidPath(f.Name) || strings.Contains(strings.TrimPrefix(f.Name, manualFolder), "/") || f.Name == "." {
+		// Write removes the listed files, so a damaged manifest must not name any outside the site.
+		inOtherFolder := strings.Contains(strings.TrimPrefix(f.Name, manualFolder), "/")
+		if !fs.ValidPath(f.Name) || inOtherFolder || f.Name == "." {
 			return m, true, fmt.Errorf("its %s is damaged: it names %q", name, f.Name)
 		}
 	}
 	return m, true, nil
 }
 
-// replace writes a temporary file and renames it to name. The temporary name is random, because
+// replaceFile writes a temporary file and renames it to name. The temporary name is random, because
 // another process may write the same file.
-func replace(root *os.Root, name string, data []byte) error {
+func replaceFile(root *os.Root, name string, data []byte) error {
 	if inManual(name) {
 		if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
 			return err
@@ -260,6 +271,7 @@ func replace(root *os.Root, name string, data []byte) error {
 // Load reads a site that [Site.Write] wrote.
 func Load(dir fs.FS) (*Site, error) { return loadSite(dir, true) }
 
+// loadSite is Load. It skips the files of the manual unless withManual is set.
 func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	m, found, err := readManifest(dir, manifestName)
 	if err != nil {
@@ -268,24 +280,15 @@ func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	if !found {
 		return nil, fmt.Errorf("there is no site: %w", fs.ErrNotExist)
 	}
+
 	s := &Site{Build: m.Build}
 	for _, mf := range m.Files {
 		if inManual(mf.Name) && !withManual {
 			continue
 		}
-		f := &File{Name: mf.Name, Fixed: mf.Fixed}
-		if f.Data, err = fs.ReadFile(dir, path.Clean(mf.Name)); err != nil {
-			return nil, fmt.Errorf("the site is not complete: %w", err)
-		}
-		for _, c := range []struct {
-			suffix string
-			to     *[]byte
-		}{{brotliSuffix, &f.Brotli}, {gzipSuffix, &f.Gzip}} {
-			data, err := fs.ReadFile(dir, mf.Name+c.suffix)
-			if err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return nil, fmt.Errorf("the site cannot be read: %w", err)
-			}
-			*c.to = data
+		f, err := loadFile(dir, mf)
+		if err != nil {
+			return nil, err
 		}
 		s.Files = append(s.Files, f)
 	}
@@ -294,4 +297,28 @@ func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	}
 	s.finish()
 	return s, nil
+}
+
+// loadFile reads a file of a site, with those of its compressed forms that exist.
+func loadFile(dir fs.FS, listed manifestFile) (f *File, err error) {
+	f = &File{Name: listed.Name, Fixed: listed.Fixed}
+	f.Data, err = fs.ReadFile(dir, path.Clean(listed.Name))
+	if err != nil {
+		return nil, fmt.Errorf("the site is not complete: %w", err)
+	}
+	f.Brotli, err = readOptional(dir, listed.Name+brotliSuffix)
+	if err != nil {
+		return nil, err
+	}
+	f.Gzip, err = readOptional(dir, listed.Name+gzipSuffix)
+	return f, err
+}
+
+// readOptional reads a file of a site. It returns nil if there is no such file.
+func readOptional(dir fs.FS, name string) ([]byte, error) {
+	data, err := fs.ReadFile(dir, name)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("the site cannot be read: %w", err)
+	}
+	return data, nil
 }

@@ -8,17 +8,18 @@ import (
 	"strings"
 )
 
-// posters lists the variants of the picture. A browser shows the first one whose media query
+// posters lists the variants of the picture that the page shows while the program loads.
+// A browser shows the first one whose media query
 // matches. The sizes are those of a phone's and a laptop's page, in CSS pixels.
 var posters = []struct {
 	media         string
 	width, height int
 	dark          bool
 }{
-	{"(orientation: portrait) and (prefers-color-scheme: dark)", 390, 664, true},
-	{"(orientation: portrait)", 390, 664, false},
-	{"(prefers-color-scheme: dark)", 1366, 657, true},
-	{"", 1366, 657, false},
+	{media: "(orientation: portrait) and (prefers-color-scheme: dark)", width: 390, height: 664, dark: true},
+	{media: "(orientation: portrait)", width: 390, height: 664},
+	{media: "(prefers-color-scheme: dark)", width: 1366, height: 657, dark: true},
+	{media: "", width: 1366, height: 657},
 }
 
 // WithPoster returns a copy of s that shows a picture while the program loads. draw writes the
@@ -34,7 +35,7 @@ func (s *Site) WithPoster(draw func(w io.Writer, width, height int, dark bool) e
 		url := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())
 		if p.media != "" {
 			fmt.Fprintf(&elements, `<source media="%s" srcset="%s">`, p.media, url)
-		} else {
+		} else { // the last variant is the default of the picture element
 			fmt.Fprintf(&elements, `<img alt="" src="%s">`, url)
 		}
 	}

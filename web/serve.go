@@ -11,6 +11,9 @@ import (
 	"time"
 )
 
+// This file is the web server of `raftarium web`. It answers only requests for its own host names
+// (host.go), and sends each file in the compressed form that the browser prefers (negotiate.go).
+
 // RawSizeHeader is the response header with the size of a file before compression.
 const RawSizeHeader = "X-Raw-Size"
 
@@ -28,6 +31,8 @@ func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 		IdleTimeout:       2 * time.Minute,
 		MaxHeaderBytes:    64 << 10,
 	}
+
+	// When ctx ends, give the open requests three seconds to finish.
 	done := make(chan error, 1)
 	stop := context.AfterFunc(ctx, func() {
 		soon, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
@@ -39,7 +44,8 @@ func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 		done <- err
 	})
 	err := srv.Serve(ln)
-	if !stop() && errors.Is(err, http.ErrServerClosed) {
+	shuttingDown := !stop()
+	if shuttingDown && errors.Is(err, http.ErrServerClosed) {
 		return <-done
 	}
 	return err
@@ -55,6 +61,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "only GET and HEAD are served here", http.StatusMethodNotAllowed)
 		return
 	}
+
 	name := strings.TrimPrefix(r.URL.Path, "/")
 	if name+"/" == manualFolder {
 		http.Redirect(w, r, manualFolder, http.StatusFound)
@@ -73,6 +80,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
+
 	data, coding := f.Data, negotiate(r.Header.Values("Accept-Encoding"), f)
 	switch coding {
 	case brotliForm:
@@ -89,10 +97,13 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		etag += "-" + string(coding)
 	}
 	h.Set("ETag", `"`+etag+`"`)
+
+	// A browser must ask whether a file has changed, unless its name has a hash: then it may keep it for a year.
 	h.Set("Cache-Control", "no-cache")
 	if f.Fixed {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
+
 	// ServeContent omits the length of compressed data, but keeps one that is set. It also
 	// keeps it when it refuses an If-Match, in a response without that data.
 	if r.Header.Get("If-Match") == "" {

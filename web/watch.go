@@ -46,10 +46,10 @@ type rebuilder struct {
 	builds  sync.WaitGroup
 
 	mu       sync.Mutex
-	site     *Site // of the last build without an error
-	err      error // of the last build
-	source   sourceState
-	building bool
+	site     *Site       // of the last build without an error
+	err      error       // of the last build
+	source   sourceState // as it was at the start of the last build
+	building bool        // a build is running
 	// errShown means that a page has shown err. The page that waits for a build reloads itself, and that request
 	// must get the error instead of starting another build.
 	errShown bool
@@ -60,6 +60,8 @@ func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	isPage := r.Method == http.MethodGet && (r.URL.Path == "/" || r.URL.Path == "/"+indexName)
 
 	b.mu.Lock()
+	// A request for the page starts a build if the source has changed, or if the user has seen the error
+	// and reloads.
 	if isPage && !b.building {
 		if b.errShown || b.source.hasChanged() {
 			b.building = true
@@ -116,7 +118,7 @@ func writeNotice(w http.ResponseWriter, failure string) {
 // sourceState has the size and the time of each Go file in some folders.
 type sourceState struct {
 	folders []string
-	files   map[string]string
+	files   map[string]string // by path
 }
 
 func readSourceState(folders []string) sourceState {

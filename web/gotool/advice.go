@@ -1,6 +1,9 @@
 package gotool
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // offline contains the signs of a failed download in the output of the go command.
 var offline = []string{
@@ -15,16 +18,21 @@ func Advice(output string) string {
 		return "the go command has no folder for its caches: set HOME to a folder that it can write to"
 	}
 	for line := range strings.Lines(output) {
-		failed := strings.HasSuffix(strings.TrimSpace(line), "module lookup disabled by GOPROXY=off")
-		for _, sign := range offline {
-			// A compiler's message may quote code with such a text, but it never contains the
-			// version of a module.
-			failed = failed || strings.Contains(line, sign) && (strings.Contains(line, "@v") || strings.HasPrefix(line, "go: "))
-		}
-		if failed {
+		if isFailedDownload(line) {
 			return "the go command could not download a module that the build needs: " +
 				"connect to the network once, or set GOPROXY to a proxy that you can reach"
 		}
 	}
 	return ""
+}
+
+// isFailedDownload reports whether a line of the go command's output says that a download failed.
+func isFailedDownload(line string) bool {
+	if strings.HasSuffix(strings.TrimSpace(line), "module lookup disabled by GOPROXY=off") {
+		return true
+	}
+	// A compiler's message may quote code with a sign of a failed download. But it neither names the
+	// version of a module nor begins with "go: ".
+	isAboutModules := strings.Contains(line, "@v") || strings.HasPrefix(line, "go: ")
+	return isAboutModules && slices.ContainsFunc(offline, func(sign string) bool { return strings.Contains(line, sign) })
 }

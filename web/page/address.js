@@ -62,8 +62,10 @@
 
   // ---- Writing
 
-  let pending = null;  // the address after the "#" that waits for the end of a rest
-  let resting = false; // browsers refuse more than about 100 changes in 30 s
+  let pending = null;  // the address after the "#" that waits to be written
+  // Browsers refuse more than about 100 changes of the address in 30 s. So after a change, the next one
+  // waits for 400 ms, and throttled is true for that time.
+  let throttled = false;
   let belowCover = null; // the present address, if Forward leads to the library's entry
 
   function write(text, method) {
@@ -83,10 +85,10 @@
     pending = null;
   }
 
-  function writeAndRest() {
-    resting = pending !== null;
-    if (!resting) return;
-    setTimeout(writeAndRest, 400);
+  function writeThrottled() {
+    throttled = pending !== null;
+    if (!throttled) return;
+    setTimeout(writeThrottled, 400);
     catchUp();
   }
 
@@ -97,7 +99,7 @@
       return;
     }
     pending = String(text);
-    if (!resting) writeAndRest();
+    if (!throttled) writeThrottled();
   };
   const keepHash = (text) => {
     if (pending !== null) pending = text;
@@ -117,6 +119,7 @@
   // they wait: {hash, leaving, waiting}.
   let cover = null;
   const enterCover = (hash) => { cover = { hash, leaving: false, waiting: [] }; };
+  // outsideCover wraps a change of the address, so that it waits while the library's entry is the present one.
   const outsideCover = (change) => function attempt(...args) {
     if (cover) cover.waiting.push(() => attempt(...args));
     else change(...args);

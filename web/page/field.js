@@ -30,8 +30,10 @@
   const canvas = () => document.querySelector('canvas');
 
   let finger = null;   // the start position of a single touch
-  let lent = false;    // the canvas has the focus while a finger is down
-  let closing = false;
+  // At the start of a touch, Ebitengine moves the focus to the canvas. If the input element had it, it gets
+  // it back at once, and restoringFocus is true in between, so that the field stays open.
+  let restoringFocus = false;
+  let closing = false;   // this script itself takes the focus from the input element
   let touched = false;   // the last input on the canvas was a touch
   let composing = false; // an input method or a dead key has not finished its text
   let afterDead = false; // the last key was a dead key
@@ -48,7 +50,7 @@
   }
 
   function close() {
-    lent = false;
+    restoringFocus = false;
     if (input.hidden) return;
     closing = true;
     if ([input, document.body].includes(document.activeElement) && canvas()) canvas().focus({ preventScroll: true });
@@ -81,6 +83,7 @@
     if (!composing || touched) show(field);
   };
 
+  // show copies the program's text and selection into the input element.
   function show({ before, selection, after }) {
     const text = before + selection + after;
     const changed = input.value !== text;
@@ -91,7 +94,8 @@
     if (decides && (input.selectionStart !== start || input.selectionEnd !== end)) input.setSelectionRange(start, end);
   }
 
-  function tell() {
+  // sendText passes the contents of the input element to the program.
+  function sendText() {
     if (input.hidden || closing || !host.typed) return;
     const { value, selectionStart, selectionEnd } = input;
     if (keysOnly) {
@@ -104,13 +108,13 @@
     const whole = selectionStart === 0 && selectionEnd > 0 && selectionEnd === value.length;
     if (whole) host.shortcut?.('A');
   }
-  input.addEventListener('input', tell);
+  input.addEventListener('input', sendText);
   input.addEventListener('compositionstart', () => setComposing(true));
   input.addEventListener('compositionend', () => {
     setComposing(false);
-    tell();
+    sendText();
   });
-  document.addEventListener('selectionchange', () => { if (touched && document.activeElement === input) tell(); });
+  document.addEventListener('selectionchange', () => { if (touched && document.activeElement === input) sendText(); });
 
   // ---- Keys
 
@@ -152,7 +156,7 @@
 
   // The user closed the keyboard. If the window lost the focus, the input gets it back with the
   // window.
-  input.addEventListener('blur', () => { if (!closing && !lent && document.hasFocus()) close(); });
+  input.addEventListener('blur', () => { if (!closing && !restoringFocus && document.hasFocus()) close(); });
 
   addEventListener('paste', (event) => {
     if (event.target === input && touched || !host.pasted) return;
@@ -162,7 +166,7 @@
 
   // ---- Gestures
 
-  const tremble = 6; // in CSS pixels, the same tolerance as in the program
+  const tapTolerance = 6; // in CSS pixels, the same tolerance as in the program
 
   for (const type of ['mousedown', 'keydown']) {
     addEventListener(type, (event) => { if (event.target === canvas()) touched = false; }, true);
@@ -171,11 +175,11 @@
     const t = event.touches[0];
     touched = true;
     finger = event.touches.length === 1 ? { x: t.clientX, y: t.clientY } : null;
-    lent = document.activeElement === input; // Ebitengine is about to take the focus
+    restoringFocus = document.activeElement === input; // Ebitengine is about to take the focus
   }, { passive: true, capture: true });
   addEventListener('touchstart', () => {
-    if (lent) input.focus({ preventScroll: true });
-    lent = false;
+    if (restoringFocus) input.focus({ preventScroll: true });
+    restoringFocus = false;
   }, { passive: true });
   addEventListener('touchcancel', () => { finger = null; }, { passive: true, capture: true });
   addEventListener('touchend', (event) => {
@@ -183,10 +187,11 @@
     const t = event.changedTouches[0];
     finger = null;
     if (!began || !t) return;
-    if (Math.hypot(t.clientX - began.x, t.clientY - began.y) <= tremble) ask(t.clientX, t.clientY);
+    if (Math.hypot(t.clientX - began.x, t.clientY - began.y) <= tapTolerance) openFieldAt(t.clientX, t.clientY);
   }, { passive: true, capture: true });
 
-  function ask(x, y) {
+  // openFieldAt shows the keyboard if a tap at this position is on a field, or opens one.
+  function openFieldAt(x, y) {
     const mode = host.textAt ? host.textAt(x, y) : '';
     if (mode) open(mode, x, y);
   }
@@ -196,6 +201,6 @@
     const node = event.target.closest('[data-id]');
     if (!node) return;
     const { left, top, width, height } = node.getBoundingClientRect();
-    ask(left + width / 2, top + height / 2);
+    openFieldAt(left + width / 2, top + height / 2);
   }, true);
 })();

@@ -59,7 +59,7 @@
 
   // ---- The wheel
 
-  let told = null; // the converted event, on its way to the canvas
+  let converted = null; // the converted event, on its way to the canvas
 
   // In a frame, the wheel scrolls the surrounding page, unless the program marks the event as used. It
   // then keeps the wheel for a moment, so that the page does not jump at the end of a list.
@@ -67,7 +67,7 @@
   let lastUsed = -Infinity;
 
   addEventListener('wheel', (event) => {
-    if (event === told || event.target !== canvas()) return;
+    if (event === converted || event.target !== canvas()) return;
     event.stopImmediatePropagation();
     if (event.ctrlKey) return; // the browser's zoom
     const { deltaMode } = event; // Firefox uses lines if this is read before the deltas
@@ -80,13 +80,13 @@
     };
     // The mouse may not have moved since the page opened, so report its position first.
     canvas().dispatchEvent(new MouseEvent('mousemove', event));
-    told = new WheelEvent('wheel', {
+    converted = new WheelEvent('wheel', {
       clientX: event.clientX, clientY: event.clientY, shiftKey: event.shiftKey, cancelable: true,
       deltaX: notches(event.deltaX, event.wheelDeltaX), deltaY: notches(event.deltaY, event.wheelDeltaY),
     });
-    told.framed = framed;
-    canvas().dispatchEvent(told);
-    if (told.used) lastUsed = event.timeStamp;
+    converted.framed = framed;
+    canvas().dispatchEvent(converted);
+    if (converted.used) lastUsed = event.timeStamp;
     if (!framed || event.timeStamp - lastUsed < keepMillis) event.preventDefault();
   }, { passive: false, capture: true });
 })();

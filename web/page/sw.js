@@ -16,7 +16,7 @@ const urls = new Set(files.map(urlOf));
 const [page, ...parts] = files;
 const [program, ...scripts] = parts;
 
-const kept = (key) => caches.open(prefix + build).then((cache) => cache.match(key));
+const cached = (key) => caches.open(prefix + build).then((cache) => cache.match(key));
 
 // fill caches all files of this build or none. During an update, a host may answer with the page of
 // another build. The browser then tries again at the next visit.
@@ -50,7 +50,7 @@ const hostTimeout = 2500;
 
 // hostOrCache returns the host's answer, or the cached copy if the host fails or is silent.
 async function hostOrCache(request, key) {
-  const copy = await kept(key);
+  const copy = await cached(key);
   const answer = fetch(request, { cache: 'no-cache' });
   if (!copy) return answer;
   return Promise.race([
@@ -68,6 +68,6 @@ self.addEventListener('fetch', (event) => {
     const key = url.href === self.registration.scope ? urlOf(page) : url.href;
     if (urls.has(key)) event.respondWith(hostOrCache(request, key));
   } else if (urls.has(request.url)) {
-    event.respondWith(kept(request).then((copy) => copy || fetch(request)));
+    event.respondWith(cached(request).then((copy) => copy || fetch(request)));
   }
 });

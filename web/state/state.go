@@ -21,7 +21,7 @@ type State struct {
 	Servers []Server `json:"servers"`
 	Clients []Client `json:"clients"`
 	Cuts    []Cut    `json:"cuts"`
-	Without []string `json:"without"`
+	Without []string `json:"without"`       // the rules of Raft that are switched off
 	Bug     string   `json:"bug,omitempty"` // the seeded bug of the code; its rule is not in Without
 	Verdict Verdict  `json:"verdict"`
 }
@@ -31,9 +31,9 @@ type Server struct {
 	ID      int    `json:"id"`
 	Role    string `json:"role"`
 	Term    uint64 `json:"term"`
-	Commit  uint64 `json:"commit"`
-	Applied uint64 `json:"applied"`
-	Last    int    `json:"last"` // index of the last log entry
+	Commit  uint64 `json:"commit"`  // the commit index
+	Applied uint64 `json:"applied"` // index of the last applied entry
+	Last    int    `json:"last"`    // index of the last log entry
 	Up      bool   `json:"up"`
 	Paused  bool   `json:"paused"`
 }
@@ -41,11 +41,11 @@ type Server struct {
 // Client is the state of one client.
 type Client struct {
 	ID        int    `json:"id"`
-	Busy      bool   `json:"busy"`
-	Op        string `json:"op"`
-	Seq       uint64 `json:"seq"`
+	Busy      bool   `json:"busy"` // it waits for the result of Op
+	Op        string `json:"op"`   // its newest operation, or ""
+	Seq       uint64 `json:"seq"`  // the sequence number of Op
 	Try       uint32 `json:"try"`
-	Completed int    `json:"completed"`
+	Completed int    `json:"completed"` // the number of its completed operations
 }
 
 // Cut is a directed link that is cut.
@@ -79,7 +79,8 @@ type Against struct {
 	Text string  `json:"text"`
 }
 
-// Of returns the state in a view. The interface sets Playing and Speed.
+// Of returns the state in a view. A view does not know Playing and Speed, so the interface sets them. An
+// empty list is not nil, so that scripts get [] instead of null. Only Judged may be nil.
 func Of(v *cluster.View) State {
 	s := State{
 		Time: seconds(v.Now), Seed: v.Seed, Events: uint64(v.Events), Digest: fmt.Sprintf("%016x", v.Digest),
@@ -91,6 +92,7 @@ func Of(v *cluster.View) State {
 			Judged: v.Verdict.Judged,
 		},
 	}
+
 	for i := range v.Servers {
 		x := &v.Servers[i]
 		s.Servers = append(s.Servers, Server{
@@ -107,12 +109,12 @@ func Of(v *cluster.View) State {
 		s.Clients = append(s.Clients, c)
 	}
 	for _, c := range v.Network.Cuts {
-		s.Cuts = append(s.Cuts, Cut{c.From.String(), c.To.String()})
+		s.Cuts = append(s.Cuts, Cut{From: c.From.String(), To: c.To.String()})
 	}
 	for _, x := range v.Verdict.Violations {
 		line := Violation{Property: x.Property, Time: seconds(x.At), Text: x.Text}
 		if a := x.Against; a.Event != 0 {
-			line.Against = &Against{seconds(a.At), a.Text}
+			line.Against = &Against{Time: seconds(a.At), Text: a.Text}
 		}
 		s.Verdict.Violations = append(s.Verdict.Violations, line)
 	}
