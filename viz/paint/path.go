@@ -157,10 +157,7 @@ func miter(mx, my, nx, ny, limit float32) (float32, float32) {
 }
 
 // The longest normals at corners. Without a limit, a sharp corner would become a long spike.
-const (
-	polygonMiterLimit = 3
-	lineMiterLimit    = 2
-)
+const polygonMiterLimit, lineMiterLimit = 3, 2
 
 // polygonPath sets the path to a polygon with outward normals. It reports whether the polygon is
 // visible.

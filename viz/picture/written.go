@@ -13,11 +13,9 @@ import (
 // bottom, it has the verdict, the diagram of the operations, and the explanation. The height of the
 // picture follows the contents.
 func History(a *history.Answer, theme *ui.Theme) *Picture {
-	const (
-		margin    = 28
-		size      = slideFontSize + 2 // of the font
-		maxValues = 12                // the number of values that the explanation lists
-	)
+	const margin = 28
+	const size = slideFontSize + 2 // of the font
+	const maxValues = 12           // the number of values that the explanation lists
 	p := &Picture{Width: Width, Background: theme.Background}
 	diagram := scene.WrittenHistory{Answer: a}
 	options := scene.Options{Theme: theme, Type: size / 13.0} // a text of 13 points, the usual size, gets this size

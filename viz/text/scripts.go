@@ -79,11 +79,11 @@ func fitForeign(t *face.Face, size float32, s string, width float32) (n int, use
 	return n, t.Width(s[:n]) * size
 }
 
-// Two invisible characters: the first joins its neighbours, and the second allows a line to end.
-const (
-	zeroWidthJoiner = '\u200d'
-	zeroWidthSpace  = '\u200b'
-)
+// zeroWidthJoiner is an invisible character that joins its neighbours.
+const zeroWidthJoiner = '\u200d'
+
+// zeroWidthSpace is an invisible character after which a line may end.
+const zeroWidthSpace = '\u200b'
 
 // joiners bind the next letter: the zero-width joiner and the viramas of Indic scripts.
 const joiners = "\u200d\u094d\u09cd\u0a4d\u0acd\u0b4d\u0c4d\u0ccd\u0d4d\u1039\u17d2"

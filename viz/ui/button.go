@@ -112,8 +112,6 @@ func (b *Button) font() draw.Font {
 	return draw.Sans
 }
 
-func (b *Button) iconSize(c *Context) float32 { return c.Size(iconSide) }
-
 // ButtonWidth returns the width of a button with room for all of b.
 func (c *Context) ButtonWidth(b Button) float32 {
 	if b.IconOnly {
@@ -121,7 +119,7 @@ func (c *Context) ButtonWidth(b Button) float32 {
 	}
 	w := 2*buttonPad + c.Width(b.font(), SizeBody, b.Label)
 	if b.Icon != draw.NoIcon {
-		w += b.iconSize(c) + iconGap
+		w += c.Size(iconSide) + iconGap
 	}
 	if b.Key != "" {
 		w += c.KeyCapWidth(b.Key) + iconGap
@@ -158,7 +156,7 @@ func (c *Context) Button(r draw.Rect, b Button) {
 // drawButtonLabel draws the icon, the label and the key cap of a button.
 func (c *Context) drawButtonLabel(r draw.Rect, b Button, ink draw.Color) {
 	y := r.Y + r.H/2
-	size := b.iconSize(c)
+	size := c.Size(iconSide)
 	if b.IconOnly {
 		b.Icon.Draw(c.List, r.Center(), c.Size(14), ink)
 		return

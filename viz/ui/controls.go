@@ -110,6 +110,7 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	knob := t.Dim
 	knobX := track.X + h/2
 	edge := t.Dim
+	ink := t.Text
 	if s.On {
 		fill = t.Accent
 		edge = t.Accent
@@ -119,16 +120,13 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	if s.Disabled {
 		fill = t.Panel
 		edge = t.Line
+		ink = t.Dim
 		knob = t.Down
 	}
 
 	end := track.X - iconGap // the right end of the room for the label
 	if s.Key != "" {
 		end -= c.KeyCap(draw.Point{X: end, Y: y}, s.Key) + iconGap
-	}
-	ink := t.Text
-	if s.Disabled {
-		ink = t.Dim
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, max(end-r.X, 1), ink)
 	c.List.Box(track, h/2, c.Surface(s.ID, fill, s.Disabled || s.On), edge, 1)

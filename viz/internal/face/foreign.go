@@ -136,10 +136,7 @@ func (m *Face) ForeignMask(line string, px float32) *image.Alpha {
 func Wide(r rune) bool { return r >= firstWide && unicode.Is(wideBlocks, r) }
 
 // The first runes of the two tables below. A comparison with them spares Latin text the search.
-const (
-	firstWide        = 0x2e80
-	firstRightToLeft = 0x590
-)
+const firstWide, firstRightToLeft = 0x2e80, 0x590
 
 var wideBlocks = &unicode.RangeTable{
 	R16: []unicode.Range16{
