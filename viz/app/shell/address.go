@@ -21,24 +21,32 @@ import (
 	"raftarium/web/link"
 )
 
+// This file opens the address of the page. An address names or contains a scenario, and can add a moment, a view
+// and a selection. Back and Forward of the browser also arrive here as addresses. So the shell first looks for the
+// run in memory, where it still has the user's futures, and only then opens it anew.
+
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.
 func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.dirty = true
-	s.history.SetPending(false) // the address has its entry
+	s.history.SetPending(false) // the browser has already made an entry for this address
 	l, err := link.Parse(fragment)
 	if err == nil && l == (link.Start{}) {
 		return
 	}
+
+	// The address has a history of client operations, and no run.
 	if err == nil && l.History != "" {
 		s.history.Enter(l, s.travel)
-		openHistory{l.History, true}.apply(&s.model)
+		openHistory{text: l.History, linked: true}.apply(&s.model)
 		return
 	}
+
+	// The address leads to the open run, or to one that the user has left earlier.
 	if err == nil {
 		s.charts.CloseWritten()
 		if f := s.history.Enter(l, s.travel); f != nil {
-			s.restore(l, f, nil)
+			s.restoreMoment(l, f, nil)
 			return
 		}
 	}
@@ -48,6 +56,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if err == nil && s.returnTo(l) {
 		return
 	}
+
 	old := s.run
 	left := s.history.Snapshot(old, old.travel)
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
@@ -58,8 +67,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		opened = openErr == nil
 		err = errors.Join(err, openErr)
 	}
-	isBare := first && !hasRun && err == nil
-	if isBare && reflect.DeepEqual(s.player.Base, setup.FreePlay(s.rules)) {
+	hasOnlySettings := first && !hasRun && err == nil // such as a seed, which then applies to free play
+	if hasOnlySettings && reflect.DeepEqual(s.player.Base, setup.FreePlay(s.rules)) {
 		err = s.open(opening{scenario: address.Bare(l, s.rules), name: freePlay})
 	}
 	if err != nil {
@@ -71,7 +80,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		s.KeepRun()
 		return
 	}
-	back := func() { s.replace(old) }
+
+	back := func() { s.replaceRun(old) }
 	if first || !opened {
 		back = nil
 	} else if !left.IsAt(l) {
@@ -85,7 +95,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
 		f = s.guide.Future(l.Step - 1)
 	}
-	s.restore(l, f, back)
+	s.restoreMoment(l, f, back)
 }
 
 // openLink opens the scenario that an address contains or names.
@@ -95,6 +105,7 @@ func (m *model) openLink(l link.Start) error {
 		return err
 	}
 	text, name := target.Text, target.Name
+
 	if recording.Is(text) {
 		return m.openRecording(text, name)
 	}
@@ -105,51 +116,56 @@ func (m *model) openLink(l link.Start) error {
 	if err != nil {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
 	}
-	m.describe(name, text)
+
+	m.adoptFile(name, text)
 	if target.File != nil {
 		m.origin = libraryOrigin(target.File, target.Modified)
 		m.useLibraryOfRun()
 	}
-	if m.origin.listed {
+	if m.origin.inLibrary {
 		m.player.Preview()
 	}
 	m.screen.DismissToast()
 	return nil
 }
 
-// restore goes to the moment of a link in a future of the open run. back returns to the run before
+// restoreMoment goes to the moment of a link in a future of the open run. back returns to the run before
 // the link; it is nil if there is none.
-func (m *model) restore(l link.Start, f *travel.Future, back func()) {
+func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
+
+	// A link without an instant leads to a stop of the lesson.
 	hasInstant := l.Events != 0 || at != 0
 	if !hasInstant && (l.Step > 0 || m.guide.Pauses()) {
 		m.player.Preview()
 		m.enterAt(l.Step)
-		m.show(l)
-		rests := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
-		if m.embedded && !l.Paused && rests && m.guide.Following() != guide.NoStop {
-			m.nextStop() // the visitor has pressed Play on the poster
+		m.restoreView(l)
+		waitsAtStop := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
+		if m.embedded && !l.Paused && waitsAtStop && m.guide.Following() != guide.NoStop {
+			m.nextStop() // the visitor has already pressed Play, on the picture that stood in for the embed
 		}
 		return
 	}
+
 	m.guide.SkipQuestionsBefore(l.Step - 1)
 	m.guide.SkipQuestionsTo(f, at, netsim.EventID(l.Events))
 	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
-		onlyLogs := !m.player.Base.Config.Given.IsZero() && len(m.player.Base.Steps) == 0
+		onlyLogs := m.hasInitialLogs() && len(m.player.Base.Steps) == 0
 		m.player.Playing = !onlyLogs || at > 0 || l.Play // the first election would overwrite the logs
 		m.player.Preview()
-		m.show(l)
+		m.restoreView(l)
 		if at > 0 {
 			GoTo{At: at, Hold: l.Open != "" && !l.Play}.apply(m)
 		}
 		return
 	}
+
 	arrived := func() {
 		m.travel.Extend(netsim.Time(l.Until))
-		m.show(l)
+		m.restoreView(l)
 		if !address.Matches(l, m.view) {
-			m.differs(l, back)
+			m.reportDifferentRun(l, back)
 		}
 	}
 	toTime := func() {
@@ -172,12 +188,12 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	}})
 }
 
-// show restores the view, the selection and the story of a link.
-func (m *model) show(l link.Start) {
+// restoreView restores the view, the selection and the explanation that a link names.
+func (m *model) restoreView(l link.Start) {
 	m.setSelected(scene.ParseThing(l.Select))
 	m.explanation.Close()
 	m.openView(l.View)
-	m.forget()
+	m.dropStaleSelection()
 	if about, err := story.ParseSubject(l.About); err == nil {
 		m.showExplanation(about)
 		if about.Violation != 0 {
@@ -186,8 +202,9 @@ func (m *model) show(l link.Start) {
 	}
 }
 
-// differs reports a link whose run is not the one that this program computes.
-func (m *model) differs(l link.Start, back func()) {
+// reportDifferentRun tells the user that this program computes another run than the one in which the link was made. back is
+// as for restoreMoment.
+func (m *model) reportDifferentRun(l link.Start, back func()) {
 	m.player.Playing = false
 	m.history.Withhold(m.travel)
 	message := address.Mismatch(l, m.view)

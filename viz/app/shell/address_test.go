@@ -37,7 +37,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	other.player.Playing = true
 	other.OpenAddress(r.copied(), true)
 	other.settle()
-	if got, want := other.here(), r.here(); got != want || other.Futures() != r.Futures() || want.About == "" {
+	if got, want := other.currentLink(), r.currentLink(); got != want || other.Futures() != r.Futures() || want.About == "" {
 		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.message.Text)
 	}
 }
@@ -69,7 +69,7 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			before := r.travel
 			r.OpenAddress(foreign.Encode(), first)
 			r.settle()
-			if got := r.here(); got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
+			if got := r.currentLink(); got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
 				t.Errorf("got %+v\nwant %+v", got, want)
 			}
 			if !strings.Contains(r.message.Text, "another version") {
@@ -98,7 +98,7 @@ func TestBackKeepsNewerFutures(t *testing.T) {
 	r.clickAt(r.onTimeline(time.Second))
 	r.key("ArrowLeft") // keys add no entry
 	r.key("A")
-	r.tick(tellEvery)
+	r.tick(addressInterval)
 	forked, history := r.view.Digest, slices.Clone(r.host.history)
 	if len(history) != 2 {
 		t.Fatalf("%d entries in the history", len(history))
@@ -128,7 +128,7 @@ func TestAHundredActionsFitALink(t *testing.T) {
 	slow.Test(t, "plays a hundred actions")
 	for seed := range uint64(3) {
 		r, rng := open(t, wide).lead(), rand.New(rand.NewPCG(seed, 2))
-		for r.acts < 100 {
+		for r.userChanges < 100 {
 			r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
 			if rng.IntN(20) == 0 {
 				r.Apply(widget.Scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))

@@ -17,6 +17,9 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// This file has the calls with which a script drives the visualizer, such as those of window.raftarium in a page.
+// A user's jump is spread over many ticks, but each of these calls has finished its work when it returns.
+
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed. At a task
 // in turns, the action first leaves the task.
 func (s *Shell) Do(line string) error {
@@ -42,6 +45,7 @@ const longestPass = 24 * time.Hour
 // that was reached.
 func (s *Shell) Pass(d time.Duration) error { return s.pass(d, playback.MaxEvents) }
 
+// pass is Pass with a limit on the number of events.
 func (s *Shell) pass(d time.Duration, events int) error {
 	if d > longestPass {
 		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
@@ -50,9 +54,12 @@ func (s *Shell) pass(d time.Duration, events int) error {
 	if s.player.Jumping() {
 		s.player.Halt()
 	}
-	if to := s.player.World.Now().Add(d); !s.player.PassTo(to, events) {
+
+	to := s.player.World.Now().Add(d)
+	if !s.player.PassTo(to, events) {
 		return errors.New(playback.Unreached(to, s.player.World.Now()))
-	} else if s.player.AtQuestion() && s.view.Now < to {
+	}
+	if s.player.AtQuestion() && s.view.Now < to {
 		return errQuestion
 	}
 	return nil
@@ -101,10 +108,12 @@ func (s *Shell) SeekEvent(n float64) error {
 	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))})
 }
 
+// seekNow moves the playhead to an event or a time within this call. It returns an error if the playhead stops
+// earlier.
 func (s *Shell) seekNow(to widget.Visit) error {
 	s.dirty = true
 	s.player.Jump(func() {
-		aim(s.travel, to)
+		startSeek(s.travel, to)
 		s.travel.Work(playback.MaxEvents)
 	}, playback.Arrival{})
 	if s.player.Seeking() || s.view.Events < to.Event || s.view.Now < to.At {
@@ -127,6 +136,7 @@ type futureState struct {
 	End     momentState `json:"end"`
 }
 
+// momentState is an instant of a run: its virtual time in seconds, and the number of events up to it.
 type momentState struct {
 	Time   float64        `json:"time"`
 	Events netsim.EventID `json:"events"`
@@ -135,10 +145,17 @@ type momentState struct {
 // Futures returns the names, parents and branching points of all futures as JSON.
 func (s *Shell) Futures() string {
 	all := s.travel.Futures()
-	moment := func(m travel.Moment) momentState { return momentState{float64(m.At) / 1e9, m.Events} }
+	moment := func(m travel.Moment) momentState { return momentState{Time: float64(m.At) / 1e9, Events: m.Events} }
 	list := make([]futureState, len(all))
 	for i, f := range all {
-		list[i] = futureState{i + 1, s.travel.Name(f), slices.Index(all, f.Parent()) + 1, f == s.travel.Current(), moment(f.Fork()), moment(f.End())}
+		list[i] = futureState{
+			ID:      i + 1,
+			Name:    s.travel.Name(f),
+			Parent:  slices.Index(all, f.Parent()) + 1,
+			Current: f == s.travel.Current(),
+			Fork:    moment(f.Fork()),
+			End:     moment(f.End()),
+		}
 	}
 	return jsonText(list, nil)
 }
@@ -169,6 +186,7 @@ func (r *run) future(name string) (*travel.Future, error) {
 	return nil, fmt.Errorf("there is no future %s: use a name from futures(), or a number from 1 to %d", names.Quoted(name), len(all))
 }
 
+// jsonText returns v as JSON. If problem is not nil, it returns {"error": "..."} instead.
 func jsonText(v any, problem error) string {
 	if problem != nil {
 		v = map[string]string{"error": problem.Error()}

@@ -13,7 +13,7 @@ func (s *Shell) drawBar(f frame) {
 	in := bar.In{
 		Commands:    &s.commands,
 		Targets:     s.choices(),
-		Stops:       &s.captionIn,
+		Stops:       &s.headlineSource,
 		Recording:   p.Recording,
 		Speed:       s.settings.Speed.String(),
 		Highlighted: s.highlightedID(),
@@ -32,12 +32,13 @@ func (s *Shell) drawBar(f frame) {
 		return
 	}
 	track := s.bar.Draw(s.surface(), s.areas.Bar, &in)
-	if s.place(&s.timeline, track) { // the track shares the gestures of the lanes
+	if s.place(&s.timeline, track) { // the bar leaves room for the timeline, whose panel also handles drags there
 		s.timeline.DrawTrack(f, track)
 	}
 }
 
-// menuSpeeds are the speeds in the menu. The keys also reach those in between.
+// menuSpeeds are the speeds in the menu. A number is a step on the scale from Slowest to Fastest. The keys for
+// slower and faster also reach the steps in between.
 var menuSpeeds = [...]playback.Speed{playback.Auto, playback.Slowest, 3, 5, 7, 9, 12, playback.Fastest}
 
 // speedMenu returns the intent that opens the menu of speeds.

@@ -9,17 +9,21 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file connects the exercise "Find the bug" with its dialogs. The user opens a run of a Raft with a seeded
+// bug, reads a bug report in the place of the caption, and answers with the first wrong event and the missing
+// rule.
+
 // bugTrace is the number of events in the trace of a run with a seeded bug. It is large because the
 // first wrong event may be far back.
 const bugTrace = 1 << 16
 
-// closeClue closes the card with the bug report.
-type closeClue struct{}
+// closeBugReport closes the card with the bug report.
+type closeBugReport struct{}
 
 // findBugs shows the list of seeded bugs.
 func (m *model) findBugs() {
 	if len(m.code.Bugs) == 0 {
-		m.say("This program has no seeded bugs: they are in the code of raftarium itself.", false)
+		m.say("This program has no seeded bugs: they are in the code of raftarium itself.")
 		return
 	}
 	showDialog{onscreen.DialogBugs}.apply(m)
@@ -29,31 +33,31 @@ func (m *model) findBugs() {
 func (m *model) openBug(name string) {
 	b, ok := m.code.Bug(name)
 	if !ok {
-		m.say("There is no seeded bug "+name+".", true)
+		m.sayProblem("There is no seeded bug " + name + ".")
 		return
 	}
 	m.openInNewEntry(Open{Name: "bug:" + b.Name, Text: b.Scenario}, onscreen.FromBugList)
 }
 
-func (closeClue) apply(m *model) { m.clue = false }
+func (closeBugReport) apply(m *model) { m.showsBugReport = false }
 
-// openAnswer shows the answer in its present state.
+// openAnswer opens the dialog in which the user enters an answer. It keeps what they have entered before.
 func (m *model) openAnswer() {
 	if _, ok := m.code.Bug(m.view.Bug); !ok {
-		m.say("This run has no seeded bug.", true)
+		m.sayProblem("This run has no seeded bug.")
 		return
 	}
 	showDialog{onscreen.DialogAnswer}.apply(m)
-	m.answer.Begin(&m.code, m.view.Bug)
+	m.bugAnswer.Begin(&m.code, m.view.Bug)
 }
 
-// clueCard returns the card with the bug report.
-func (s *Shell) clueCard() headline.Card {
+// bugReportCard returns the card with the bug report.
+func (s *Shell) bugReportCard() headline.Card {
 	title := "Bug report for " + s.view.Bug
 	return headline.Card{
 		ID:      "clue",
 		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.code, s.view.Bug)},
-		Buttons: []ui.Button{widget.CloseButton(s.on("clue/close", closeClue{}))},
+		Buttons: []ui.Button{widget.CloseButton(s.on("clue/close", closeBugReport{}))},
 	}
 }
 
@@ -66,19 +70,19 @@ func (s *Shell) drawAnswer() {
 	for _, g := range rulelist.Groups(s.rules) {
 		groups = append(groups, bugreport.RuleGroup{Heading: g.Name, Rules: g.Rules})
 	}
-	s.answer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
+	s.bugAnswer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
 }
 
 // answerKeys reads the digits of the event number from the keyboard.
 func (s *Shell) answerKeys(in *ui.Input) {
 	for _, r := range in.Runes {
 		if r >= '0' && r <= '9' {
-			s.request(func() { s.answer.TypeDigit(r) })
+			s.applyUnlessNil(func() { s.bugAnswer.TypeDigit(r) })
 		}
 	}
 	for _, k := range in.Keys {
 		if k.Name == "Backspace" {
-			s.request(s.answer.EraseDigit)
+			s.applyUnlessNil(s.bugAnswer.EraseDigit)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/panel/cards"
@@ -13,23 +14,25 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file has the one card that explains an entry or a message.
+// A click on a log entry or on a message opens a card that explains it. This "caption card" covers the caption
+// above the cluster, so it hides neither a server nor a log. Servers and clients have floating cards instead: see
+// thingcard.go. Both kinds use model.card, so only one card is open at a time.
+//
+// Because the card covers the caption, it closes itself when something appears there that the user must read.
 
-// pressCell answers a click on an entry of the logs with its card. Time does not move. node may be that of an
-// overwritten entry in the cell.
+// pressCell is the intent of a click on a cell of the logs. It usually opens the card of the entry there.
 type pressCell struct {
 	cell scene.Thing
-	node string
+	node string // the ID of the clicked node, which tells an overwritten entry from its successor in the same cell
 }
 
 func (i pressCell) apply(m *model) {
 	entry := entrytext.At(m.view, i.cell.Server, i.cell.Index, scene.IsOverwrittenID(i.node))
-	given := !m.player.Base.Config.Given.IsZero()
 	question := m.questionAbout(entry)
 	switch {
-	case m.showsOutlook():
+	case m.showsExamAnswer(): // the answer to an exam question is open, so ask the same about this cell
 		askNext{i.cell}.apply(m)
-	case m.presenting && given && question.Intent != nil:
+	case m.presenting && m.hasInitialLogs() && question.Intent != nil: // a lecturer discusses the logs of an exam
 		m.perform(question.Intent)
 	default:
 		m.openEntryCard(entry, i.node)
@@ -41,50 +44,59 @@ func (m *model) openEntryCard(entry entrytext.Subject, node string) {
 	m.openCaptionCard(scene.ThingCell(entry.Server, entry.Index), node)
 	m.card.entry = entry
 	m.logs.KeepSelected()
-	if !m.quiet {
-		m.explain(entry)
+	if !m.selectedByCard { // Details is open
+		m.explainEntry(entry)
 	}
 }
 
 // openMessageCard pauses the run, and opens the card of a message.
 func (m *model) openMessageCard(message scene.Thing) {
 	m.player.Halt()
-	m.pause.chosen = true
+	m.pause.byUser = true
 	m.openCaptionCard(message, "")
 	m.explanation.Close()
 }
 
-// openCaptionCard opens a card in the place of the caption. It neither opens nor closes Details, because both
-// would move the picture.
+// openCaptionCard selects a thing, and opens its card in the place of the caption. It neither opens nor closes
+// Details, because both would move the picture. node is the ID of the clicked node, or "".
 func (m *model) openCaptionCard(of scene.Thing, node string) {
-	inDetails := m.showsDetails(m.phone) && !m.presenting
+	detailsOpen := m.showsDetails(m.phone) && !m.presenting
 	m.closeCard()
 	openCard{Of: of, Node: node}.apply(m)
-	m.quiet = !inDetails
-	m.card.covers = m.captionNews()
+	m.selectedByCard = !detailsOpen
+	m.card.coveredNews = m.captionNews()
 }
 
-// pressPiece answers a click on a part of a value, or on a session, with the card of its entry. If no log has that
-// any more, only the explanation of the operation can tell of it.
-type pressPiece struct {
+// pressValuePart is the intent of a click in the view Service, on a part of a value or on a session. It opens the card
+// of the log entry that holds the operation. If no log has that entry any more, it opens the explanation of the
+// operation.
+type pressValuePart struct {
 	operation scene.Thing
 	node      string
 }
 
-func (i pressPiece) apply(m *model) {
-	x := m.view.Service.Find(i.operation.Client, i.operation.Seq)
-	for k := 0; x != nil && k < len(m.view.Servers); k++ {
-		entry := entrytext.At(m.view, m.view.Servers[k].ID, x.Index, false)
-		if entry.Term == x.Term {
-			m.openEntryCard(entry, i.node)
-			return
+func (i pressValuePart) apply(m *model) {
+	if applied := m.view.Service.Find(i.operation.Client, i.operation.Seq); applied != nil {
+		for k := range m.view.Servers {
+			entry := m.currentEntry(m.view.Servers[k].ID, applied.Index)
+			if entry.Term == applied.Term {
+				m.openEntryCard(entry, i.node)
+				return
+			}
 		}
 	}
 	followOperation{i.operation}.apply(m)
 }
 
-// explain opens the explanation of an entry.
-func (m *model) explain(entry entrytext.Subject) {
+// currentEntry identifies the entry that a server's log has at an index now, and not one that was overwritten
+// there.
+func (m *model) currentEntry(server raft.ID, index raft.Index) entrytext.Subject {
+	const overwritten = false
+	return entrytext.At(m.view, server, index, overwritten)
+}
+
+// explainEntry opens the explanation of an entry in Details, if the entry still exists.
+func (m *model) explainEntry(entry entrytext.Subject) {
 	if e, _ := entry.Find(m.view); e != nil {
 		m.showExplanation(story.Subject{Index: entry.Index, Term: entry.Term})
 		m.explanation.LinkOperation(explanationjob.OperationIn(e))
@@ -106,13 +118,14 @@ func (m *model) hasEntryCard() bool {
 	return e != nil
 }
 
-// captionNews identifies the messages in the place of the caption that the user must not miss.
+// captionNews identifies the texts in the place of the caption that the user must not miss.
 type captionNews struct {
-	stop  int
-	alarm bool
-	toast string
+	stop  int    // the lesson's current stop, or guide.NoStop
+	alarm bool   // a violation has stopped the run
+	toast string // the visible text of the toast, or ""
 }
 
+// captionNews returns the present news.
 func (m *model) captionNews() captionNews {
 	news := captionNews{stop: guide.NoStop, alarm: m.player.Alarm}
 	if m.guide.Pauses() {
@@ -124,13 +137,14 @@ func (m *model) captionNews() captionNews {
 	return news
 }
 
-// closeCardForNews closes the card if it would hide a new note, question, violation or toast.
+// closeCardForNews closes the card if it would hide a new note, question, violation or toast. Each layout calls
+// it, and it compares the news with those of the call before.
 func (m *model) closeCardForNews() {
 	if !m.hasCaptionCard() {
 		return
 	}
-	before, now := m.card.covers, m.captionNews()
-	m.card.covers = now
+	before, now := m.card.coveredNews, m.captionNews()
+	m.card.coveredNews = now
 	newAlarm := now.alarm && !before.alarm
 	newToast := now.toast != "" && now.toast != before.toast
 	if now.stop != before.stop || newAlarm || newToast {
@@ -138,7 +152,8 @@ func (m *model) closeCardForNews() {
 	}
 }
 
-// cardTextIn returns the input for the text of a card about a view. It has the limits that a lesson sets.
+// cardTextIn returns the input for the text of a card about the view v. It tells the text what to leave out, so
+// that a card gives away neither the answer to a lesson's question nor a part that the lesson still hides.
 func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 	return entrytext.In{
 		View:           v,
@@ -146,7 +161,7 @@ func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 		AskedLater:     pointing.Indexes(m.guide.NextQuestion()),
 		HidesConflicts: m.guide.Conceals() && !m.guide.Strayed(),
 		HidesTerms:     m.hiddenParts().Has(script.PartTerms),
-		OtherService:   m.code.Server.Name != ours,
+		OtherService:   m.code.Server.Name != programName,
 	}
 }
 
@@ -156,7 +171,8 @@ func (m *model) pastNotes() []cluster.Note {
 	return past
 }
 
-// captionCardNow returns the card that takes the place of the caption, or the zero value.
+// captionCardNow returns the card that covers the caption: that of the selected entry or message, or else that of
+// a tip. It returns the zero value if there is none.
 func (s *Shell) captionCardNow() cards.Card {
 	if !s.hasCaptionCard() {
 		return s.tipCard()

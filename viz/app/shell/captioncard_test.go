@@ -302,7 +302,7 @@ func TestDetailsAndLinksShowTheExplanationAtOnce(t *testing.T) {
 	if r.card == nil || !r.explanation.IsOpen() {
 		t.Errorf("beside Details, a click opens the card %v and the explanation %+v", r.card, r.explanation.About())
 	}
-	if r.click("story/close"); r.shownDrawer() != onscreen.DrawerDetails || r.inspects() {
+	if r.click("story/close"); r.shownDrawer() != onscreen.DrawerDetails || r.hasDetailsSubject() {
 		t.Error("closing the explanation does not return to Details as they were")
 	}
 

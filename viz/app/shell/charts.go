@@ -11,11 +11,14 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file connects the charts with the shell. They are the views that show a whole run, and not one instant:
+// Space-time, Histories and Two futures. In this file, a "window" is the range of virtual time that a chart shows.
+
 // chart returns the chart of the open tab, or charts.None.
 func (m *model) chart() charts.View { return views[m.screen.Tab()].chart }
 
-// timed reports whether the view has a time axis.
-func (m *model) timed() bool { return m.charts.Timed(m.chart()) }
+// hasTimeAxis reports whether the view has a time axis.
+func (m *model) hasTimeAxis() bool { return m.charts.Timed(m.chart()) }
 
 // drawChart draws a view of the whole run.
 func (s *Shell) drawChart(f frame, r draw.Rect) {
@@ -24,6 +27,7 @@ func (s *Shell) drawChart(f frame, r draw.Rect) {
 	}
 }
 
+// chartsIn returns the input of the charts for this layout.
 func (s *Shell) chartsIn() charts.In {
 	p, filter := s.player, s.eventLog.Filter()
 	whole := ui.Button{ID: command("whole").node, Label: "Whole run", Kind: ui.Quiet}
@@ -39,8 +43,9 @@ func (s *Shell) chartsIn() charts.In {
 		StoryBudget: p.Budget,
 		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
 		Zoom:        [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
-		Fade:        s.settings.Speed.Lasting(lostShown),
+		Fade:        s.settings.Speed.Lasting(lostMessageTime),
 	}
+
 	if in.View == charts.SpaceTime {
 		in.Outline = p.Timeline(s.travel.Current())
 		if h, ok := s.travel.Horizon(); ok {
@@ -49,13 +54,14 @@ func (s *Shell) chartsIn() charts.In {
 		in.Sides = chart.SidesOf(p.World.World)
 	}
 	if p.Alarm {
-		in.Alarm = p.AlarmIndex + 1
+		in.Alarm = p.AlarmIndex + 1 // violations are numbered from 1
 	}
 	if s.guide.Conceals() {
 		in.Hidden = futuresHidden
 	}
 	if s.presenting {
-		in.HallType = max(scene.HallType*min(s.size.X/1280, s.size.Y/720), 1)
+		const slideWidth, slideHeight = 1280, 720 // the size at which the scale of the text is scene.HallType
+		in.HallType = max(scene.HallType*min(s.size.X/slideWidth, s.size.Y/slideHeight), 1)
 	}
 	return in
 }
@@ -67,7 +73,7 @@ func (s *Shell) updateCharts() {
 		s.charts.Enter(len(s.view.Verdict.Violations) > 0)
 		s.dirty = true
 	}
-	if s.charts.Hover(s.under == charts.PlotID && s.gesture.Move == nil) {
+	if s.charts.Hover(s.hoveredNode == charts.PlotID && s.gesture.Move == nil) {
 		s.dirty = true
 	}
 }
@@ -75,16 +81,16 @@ func (s *Shell) updateCharts() {
 // pinch passes the fingers on a plot to the charts. No node receives a pinch.
 func (s *Shell) pinch(fingers []ui.Finger) {
 	onStage := len(fingers) > 0 && s.screen.Dialog() == onscreen.NoDialog && s.areas.Stage.Contains(fingers[0].At)
-	if !onStage || !s.timed() {
+	if !onStage || !s.hasTimeAxis() {
 		fingers = nil
 	}
-	s.request(s.charts.Pinch(fingers))
+	s.applyUnlessNil(s.charts.Pinch(fingers))
 }
 
 // onWindow returns a function that makes the intent for a change of the window.
 func onWindow(change func(m *model, w scene.Window) scene.Window) func(*model) intent {
 	return func(m *model) intent {
-		if !m.timed() {
+		if !m.hasTimeAxis() {
 			return widget.Say{Text: "Open Space-time or Histories first."}
 		}
 		return charts.SetWindow(change(m, m.charts.Window()))
@@ -101,18 +107,20 @@ func zoom(factor float64) func(*model) intent {
 	})
 }
 
+// pan moves the window by a share of its length. A negative share moves it to earlier times.
 func pan(share float64) func(*model) intent {
 	return onWindow(func(_ *model, w scene.Window) scene.Window { return w.Moved(share) })
 }
 
+// wholeRun returns the window from the start of the run to its end, with a small margin after the end.
 func wholeRun(m *model, _ scene.Window) scene.Window {
 	end := m.travel.End().At
 	return scene.Window{To: end + end/32}
 }
 
-// showCauses opens a view on a violation.
+// showCauses opens the explanation of a violation, and a chart that emphasizes its causes.
 type showCauses struct {
-	violation int
+	violation int // from 1
 	in        onscreen.Tab
 }
 

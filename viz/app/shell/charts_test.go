@@ -176,7 +176,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
 		a, b := rigs[0].shows(key), rigs[1].shows(key)
-		if !same(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
+		if !samePicture(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
 			t.Errorf("after %s, the screen depends on later events", key)
 		}
 	}
@@ -246,7 +246,7 @@ func TestEveryViewComesToRestAtEveryStop(t *testing.T) {
 		t.Run(sc.Name, func(t *testing.T) {
 			for step, steps := 1, 1; step <= steps; step++ {
 				r := open(t, wide)
-				r.Apply(openListed{&sc, step})
+				r.Apply(openFromLibrary{&sc, step})
 				steps = len(r.guide.Stops())
 				r.shows("#").shows("$").shows("%")
 			}

@@ -7,14 +7,19 @@ import (
 	"raftarium/viz/internal/panel/stage"
 )
 
+// This file connects the drawer More with the shell. The drawer has the rarer faults, and the sliders for the
+// settings of the run.
+
 // Slider is a control under More.
 type Slider = more.Slider
 
-// toolCommands has the command that arms each tool of the stage.
+// toolCommands has the ID of the command that arms each tool. An armed tool determines the effect of the next drag
+// on the cluster, and the drawer marks its button.
 var toolCommands = map[stage.Tool]string{stage.Slice: "slice", stage.OneWay: "oneway", stage.Lasso: "lasso"}
 
+// drawMore draws the drawer in r, unless r is empty.
 func (s *Shell) drawMore(r draw.Rect) {
-	if !s.place(&s.sidebar, r) {
+	if !s.place(&s.morePanel, r) {
 		return
 	}
 	in := more.In{
@@ -22,15 +27,15 @@ func (s *Shell) drawMore(r draw.Rect) {
 		Commands:      &s.commands,
 		Folds:         &s.settings,
 		Recorded:      s.player.Recording != nil,
-		ModifiedRules: s.switches().Modified(),
+		ModifiedRules: s.ruleSwitches().Modified(),
 		LoseReply:     bar.IsShort(s.areas.Bar),
-		Proposed:      s.proposed,
+		Proposed:      s.proposedID,
 		Highlighted:   s.highlightedID(),
 		Armed:         toolCommands[s.stage.Tool()],
 		AddLabel:      s.choices().AddLabel(),
 		Key:           s.operations.Key(),
 	}
-	if s.sidebar.Draw(s.surface(), r, &in) {
+	if s.morePanel.Draw(s.surface(), r, &in) {
 		s.dirty = true
 	}
 }
@@ -45,6 +50,6 @@ func (m *model) fold(section string) {
 	m.settings.ToggleFold(section)
 	m.settings.Save(m.host)
 	if !m.settings.Folded(section) {
-		m.sidebar.Reveal(section)
+		m.morePanel.Reveal(section)
 	}
 }

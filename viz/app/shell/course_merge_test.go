@@ -10,9 +10,9 @@ func TestTwoWindowsMergeTheirProgress(t *testing.T) {
 	o := Options{Host: &memory{values: map[string]string{}}}
 	first, second := openWith(t, wide, o), openWith(t, wide, o)
 	first.OpenAddress(link.Start{Open: "lesson-1", Step: 2}.Encode(), true)
-	first.tick(tellEvery)
+	first.tick(addressInterval)
 	second.OpenAddress(link.Start{Open: "lesson-2", Step: 3}.Encode(), true)
-	second.tick(tellEvery)
+	second.tick(addressInterval)
 	if got := openWith(t, wide, o).course.Lessons; got["lesson-1"].Step != 2 || got["lesson-2"].Step != 3 {
 		t.Errorf("got %+v", got)
 	}

@@ -85,7 +85,7 @@ func (r *rig) solve(task int) {
 		praise, _ := r.guide.Task()
 		r.player.Playing = praise == ""
 		r.playOn()
-		r.tick(tellEvery)
+		r.tick(addressInterval)
 		r.find("caption/lead", "Done")
 	}
 }
@@ -95,7 +95,7 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 	for _, sc := range append(timedLessons(t), scenarios.Library()...) {
 		r := open(t, projector)
 		r.Apply(present{true})
-		r.Apply(openListed{Scenario: &sc})
+		r.Apply(openFromLibrary{Scenario: &sc})
 		for i, stop := range r.guide.Stops() {
 			r.Apply(headline.GoToStop(i))
 			if r.restsAt(i); r.player.AtQuestion() {

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// At most one dialog is open, and package onscreen knows which. This file has the table that says how each dialog
+// is drawn, and the state of their contents. To add a dialog, add a constant to onscreen.Dialog and a row to
+// dialogKinds.
+
 // dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
 type dialogKind struct {
 	draw func(*Shell)
@@ -47,15 +51,16 @@ func init() {
 // dialogs has the contents of the dialogs.
 type dialogs struct {
 	dialogFrame widget.Dialog
-	covered     bool   // the host knows that the library is open
-	ruleToShow  string // the next layout of onscreen.DialogRules scrolls there
-	field       widget.Field
-	message     widget.Message   // of onscreen.DialogMessage
-	renamed     *travel.Future   // of onscreen.DialogRename
-	answer      bugreport.Answer // kept while other dialogs are open
-	quiz        exam.Practice    // of onscreen.DialogPractice; kept
-	files       dialog.FileList  // of onscreen.DialogOpen
-	editor      logeditor.Editor
+	// hostSeesLibrary is the state of the library that the host's history was last told: open or closed.
+	hostSeesLibrary bool
+	ruleToShow      string // the next layout of onscreen.DialogRules scrolls there
+	field           widget.Field
+	message         widget.Message   // of onscreen.DialogMessage
+	renamed         *travel.Future   // of onscreen.DialogRename
+	bugAnswer       bugreport.Answer // kept while other dialogs are open
+	practiceQuiz    exam.Practice    // of onscreen.DialogPractice; kept
+	files           dialog.FileList  // of onscreen.DialogOpen
+	editor          logeditor.Editor
 }
 
 // drawDialog draws the open dialog, which receives all input.
@@ -64,14 +69,16 @@ func (s *Shell) drawDialog() {
 		return
 	}
 	s.dialogFrame.Window = s.areas.Whole
-	s.on("dialog/close", showDialog{})
-	s.on("dialog/backdrop", showDialog{})
+	s.on("dialog/close", showDialog{onscreen.NoDialog})
+	s.on("dialog/backdrop", showDialog{onscreen.NoDialog})
+
 	k := &dialogKinds[s.screen.Dialog()]
 	if k.grows && s.presenting && !s.areas.Narrow {
 		s.ctx.Type = s.areas.Scale
 	}
 	if k.draw == nil {
-		k.form.prompt.Draw(s.surface(), &s.dialogFrame, &s.field, s.focus == "")
+		fieldHasFocus := s.focus == ""
+		k.form.prompt.Draw(s.surface(), &s.dialogFrame, &s.field, fieldHasFocus)
 	} else {
 		k.draw(s)
 	}

@@ -38,12 +38,13 @@ func (s *Shell) targetOf(n *ui.Node) clickTarget {
 	case command("fire").node, command("play").node, "stops/next": // users repeat them, although their labels change
 		return clickTarget{id: n.ID}
 	}
-	return clickTarget{n.ID, n.Label, n.Selected, s.card != nil && s.card.node == n.ID}
+	return clickTarget{id: n.ID, label: n.Label, selected: n.Selected, hasCard: s.card != nil && s.card.node == n.ID}
 }
 
 // clickOnce handles a click, unless it is the second of a double click and finds a changed control.
 func (s *Shell) clickOnce(in *ui.Input) {
-	last, target := s.lastClick, s.targetOf(s.nodeAt(in.Start))
+	last := s.lastClick
+	target := s.targetOf(s.nodeAt(in.Start))
 	distance := math.Hypot(float64(in.Start.X-last.at.X), float64(in.Start.Y-last.at.Y))
 	isDouble := s.tick < last.until && distance <= doubleClickPoints
 	if isDouble && target != last.target {

@@ -31,7 +31,7 @@ func TestOnlyAnActionWithAnEffectProposesPlay(t *testing.T) {
 			if r.Do(line) != nil {
 				continue
 			}
-			if got := r.sentenceNow(); (got.Next == voice.Play) != affectsAServer {
+			if got := r.currentCaption(); (got.Next == voice.Play) != affectsAServer {
 				t.Errorf("after %q and %q, the sentence is %q", before, line, got.Text)
 			}
 		}
@@ -60,7 +60,7 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 			r.must(r.Do(first))
 			before := len(r.view.Network.Cuts)
 			r.must(r.Do(second))
-			got, changed := r.sentenceNow(), len(r.view.Network.Cuts) != before
+			got, changed := r.currentCaption(), len(r.view.Network.Cuts) != before
 			if (got.Next == voice.Play) != changed || !changed && strings.Contains(got.Text, "mended") {
 				t.Errorf("after %q and %q, the sentence is %q", first, second, got.Text)
 			}
@@ -72,7 +72,7 @@ func TestAHealWithoutACutSkipsNoStep(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.must(r.Do("heal"))
 	r.must(r.Pass(time.Second))
-	if got := r.sentenceNow(); got.Next != voice.Fire {
+	if got := r.currentCaption(); got.Next != voice.Fire {
 		t.Errorf("the sentence is %q", got.Text)
 	}
 }
@@ -83,7 +83,7 @@ func TestAnActionOnManyServersKeepsItsVerb(t *testing.T) {
 		r.Apply(SetServers{N: script.MaxServers})
 		r.lead()
 		r.must(r.Do(verb + " all"))
-		if got := r.sentenceNow().Text; !strings.Contains(got, verb) {
+		if got := r.currentCaption().Text; !strings.Contains(got, verb) {
 			t.Errorf("after %s, the sentence is %q", verb, got)
 		}
 	}
@@ -98,7 +98,7 @@ func TestAPhoneShowsAProposedActionLineWithoutScrolling(t *testing.T) {
 	r.tick(1)
 	r.tapOn(command("command").node)
 	if r.screen.Dialog() != onscreen.DialogCommand {
-		t.Errorf("the action line is not open; the sentence is %q", r.sentenceNow().Text)
+		t.Errorf("the action line is not open; the sentence is %q", r.currentCaption().Text)
 	}
 }
 
@@ -108,7 +108,7 @@ func TestTheSentenceKeepsJoiners(t *testing.T) {
 		r := open(t, laptop).lead()
 		r.must(r.Do("append c1 x " + strconv.Quote(value)))
 		r.must(r.Pass(100 * time.Millisecond))
-		if got := r.sentenceNow().Text; !strings.Contains(got, want) {
+		if got := r.currentCaption().Text; !strings.Contains(got, want) {
 			t.Errorf("for %q, the sentence is %q", value, got)
 		}
 	}

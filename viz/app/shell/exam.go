@@ -15,6 +15,11 @@ import (
 	"raftarium/viz/scene"
 )
 
+// An exam question asks what the present logs allow, for example whether S3 can become the leader. The answer
+// takes the place of the cluster, and holds only for the instant of the question. It can come with a
+// demonstration: a future of the run in which the thing happens. The dialog Practice poses generated questions of
+// the same kinds.
+
 // questions returns the exam questions about a server or a log entry. There are none while they would
 // reveal the answer to an open question or task of a lesson.
 func (m *model) questions(t scene.Thing) []widget.Item {
@@ -41,8 +46,8 @@ func (m *model) questionAbout(entry entrytext.Subject) widget.Item {
 	return all[0]
 }
 
-// askOutlook pauses the run and answers a question.
-func (m *model) askOutlook(question exam.Ask) {
+// askExamQuestion pauses the run and answers a question.
+func (m *model) askExamQuestion(question exam.Ask) {
 	p := m.player
 	p.Halt()
 	ask := p.World.Answer
@@ -51,74 +56,76 @@ func (m *model) askOutlook(question exam.Ask) {
 	}
 	answer, err := ask(question.About)
 	if err != nil {
-		m.say(err.Error(), true)
+		m.sayProblem(err.Error())
 		return
 	}
+
 	Select{}.apply(m)
 	m.stage.Cancel()
 	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
-	m.outlook = &exam.Outlook{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
+	m.examAnswer = &exam.Outlook{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
 	m.askedAt = p.Playhead()
 }
 
-// showsOutlook reports whether an answer stands in the place of the cluster. It holds only for the
+// showsExamAnswer reports whether an answer stands in the place of the cluster. It holds only for the
 // instant of its question, and gives way to anything else that needs the stage.
-func (m *model) showsOutlook() bool {
-	if m.outlook == nil || m.player.Playing || m.player.Playhead() != m.askedAt {
+func (m *model) showsExamAnswer() bool {
+	if m.examAnswer == nil || m.player.Playing || m.player.Playhead() != m.askedAt {
 		return false
 	}
-	selects := m.selected.Kind != scene.Nothing && !m.byMenu
+	hasSelection := m.selected.Kind != scene.Nothing && !m.selectedByMenu
 	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
-	return hasRoom && !selects && !m.explanation.IsOpen() && !m.armed()
+	return hasRoom && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
 }
 
 // askNext replaces the open answer with that about another server or cell, if it has a question.
 type askNext struct{ about scene.Thing }
 
-func (i askNext) apply(m *model) { m.perform(m.outlook.AskAbout(m.view, i.about)) }
+func (i askNext) apply(m *model) { m.perform(m.examAnswer.AskAbout(m.view, i.about)) }
 
-// drawOutlook draws the answer, and the logs beside it.
-func (s *Shell) drawOutlook(f frame) {
+// drawExamAnswer draws the answer, and the logs beside it.
+func (s *Shell) drawExamAnswer(f frame) {
 	a := &s.areas
-	if s.place(s.outlook, a.Answer) {
-		s.outlook.Draw(s.surface(), a.Answer, s.outlookIn())
+	if s.place(s.examAnswer, a.Answer) {
+		s.examAnswer.Draw(s.surface(), a.Answer, s.examIn())
 	}
-	own := *f
-	s.outlook.Mark(&own.Options)
-	s.drawLogs(&own, a.Logs)
-	s.outlook.OfferServers(s.surface(), s.view)
+	marked := *f // a copy, so that the answer's marks appear only in the logs
+	s.examAnswer.Mark(&marked.Options)
+	s.drawLogs(&marked, a.Logs)
+	s.examAnswer.OfferServers(s.surface(), s.view)
 }
 
-func (s *Shell) outlookIn() exam.In {
+func (s *Shell) examIn() exam.In {
 	return exam.In{View: s.view, Window: s.size, Narrow: window.Narrow(s.size), Scale: window.Scale(s.size, s.presenting)}
 }
 
-// invitesQuestions reports whether the sentence names the questions about given logs. It does so until
-// the user acts or starts the time.
-func (m *model) invitesQuestions() bool {
-	untouched := m.view.Now == 0 && !m.player.Playing && m.acts == 0
-	return untouched && !m.player.Base.Config.Given.IsZero() && !m.guide.Active()
+// invitesExamQuestions reports whether the caption invites the user to ask exam questions. It does so in a run that
+// starts with prepared logs, until the user acts or starts the time.
+func (m *model) invitesExamQuestions() bool {
+	untouched := m.view.Now == 0 && !m.player.Playing && m.userChanges == 0
+	return untouched && m.hasInitialLogs() && !m.guide.Active()
 }
 
-// plainCard returns a card that has a text in the place of the sentence.
+// plainCard returns a card that has a text in the place of the caption.
 func plainCard(title, text string) headline.Card {
 	return headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: title, Text: text}}
 }
 
 // showDemo starts the future that shows the answer. Its notes replace the stops of the scenario.
 func (m *model) showDemo() {
-	if !m.showsOutlook() {
-		m.say("The run has moved on. Ask again.", true)
+	if !m.showsExamAnswer() {
+		m.sayProblem("The run has moved on. Ask again.")
 		return
 	}
-	demo := m.outlook.Answer.Demo
+	demo := m.examAnswer.Answer.Demo
 	if err := m.travel.Show(demo); err != nil {
-		m.say(err.Error(), true)
+		m.sayProblem(err.Error())
 		return
 	}
-	m.outlook = nil
-	m.acts++
+
+	m.examAnswer = nil
+	m.userChanges++
 	m.tips.Close()
 	m.screen.DismissToast()
 	m.guide.ReplaceStops(demo.Stops)
@@ -135,20 +142,22 @@ func (i endDemo) apply(m *model) {
 
 // nextQuestion opens the first practice question that the user has not answered.
 func (m *model) nextQuestion() {
-	if err := m.quiz.Next(m.code); err != nil {
+	if err := m.practiceQuiz.Next(m.code); err != nil {
 		m.showError("Practice needs a complete Raft", err.Error())
 		return
 	}
-	m.outlook = nil
+	m.examAnswer = nil
 	showDialog{onscreen.DialogPractice}.apply(m)
 }
 
-func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size)) }
+func (s *Shell) drawPractice() {
+	s.practiceQuiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size))
+}
 
-// stageQuestion opens the run of the practice question.
-func (m *model) stageQuestion() {
-	title := m.quiz.Title()
-	if !m.openInNewEntry(Open{Name: title, Text: m.quiz.Logs.Scenario}, onscreen.FromFile) {
+// openQuestionRun opens the run of the practice question.
+func (m *model) openQuestionRun() {
+	title := m.practiceQuiz.Title()
+	if !m.openInNewEntry(Open{Name: title, Text: m.practiceQuiz.Logs.Scenario}, onscreen.FromFile) {
 		return
 	}
 	m.player.Playing = false

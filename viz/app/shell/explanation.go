@@ -10,9 +10,14 @@ import (
 	"raftarium/viz/scene"
 )
 
+// An explanation lists the events that have led to an entry, a client's operation, an election or a violation. It
+// appears in the drawer Details. A story.Subject says which of these it is about.
+
 // showExplanation opens an explanation. The zero value closes it.
 func (m *model) showExplanation(about story.Subject) {
-	if about.Client == cluster.GivenClient { // it sends no requests, and numbers its commands by index
+	// The entries with which a run starts belong to a client that never sends a request. Its sequence numbers are log
+	// indexes, so the entry is explained in place of the operation.
+	if about.Client == cluster.GivenClient {
 		index := raft.Index(about.Seq)
 		about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
 	}
@@ -25,8 +30,8 @@ func (m *model) showExplanation(about story.Subject) {
 	m.screen.CloseMore()
 }
 
-// closeExplanation closes the explanation. An entry or an operation is selected only for its explanation, so
-// the inspector must not take the place.
+// closeExplanation closes the explanation. It also deselects an entry or an operation, because Details would
+// otherwise stay open and show it in the inspector.
 func (m *model) closeExplanation() {
 	m.explanation.Close()
 	if kind := m.selected.Kind; kind == scene.Cell || kind == scene.Operation {
@@ -43,7 +48,7 @@ func (m *model) uncoverCluster() {
 
 // visitNote goes to the instant of a note, and opens the explanation of its operation or election.
 func (m *model) visitNote(n cluster.Note) {
-	m.leave()
+	m.pauseAndSaveAddress()
 	switch {
 	case n.Client != 0 && n.Seq != 0:
 		m.showExplanation(story.Subject{Client: n.Client, Seq: n.Seq})
@@ -52,7 +57,7 @@ func (m *model) visitNote(n cluster.Note) {
 	case n.Kind == cluster.NoteViolation:
 		m.explanation.Close() // the card of the violation opens on arrival
 	}
-	m.player.JumpToEvent(n.ID, playback.Arrival{Arrived: m.visited})
+	m.player.JumpToEvent(n.ID, playback.Arrival{Arrived: m.addHistoryEntry})
 }
 
 // explainIn makes a future the current one, and opens an explanation in it.
@@ -61,7 +66,7 @@ func (m *model) explainIn(future *travel.Future, about story.Subject) {
 	m.switchFuture(future)
 	m.showExplanation(about)
 	if other && about != (story.Subject{}) {
-		m.say("This explanation belongs to the other future, which is now the current one.", false)
+		m.say("This explanation belongs to the other future, which is now the current one.")
 	}
 }
 

@@ -36,7 +36,7 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	r := open(t, wide)
 	sc, _ := scenarios.Find("partition")
-	r.Apply(openListed{Scenario: &sc})
+	r.Apply(openFromLibrary{Scenario: &sc})
 	r.must(r.Seek("6s"))
 	if s := r.server(1); len(s.Overwritten) == 0 || s.Overwritten[0].Term != 1 || s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
 		t.Errorf("the old leader replaced %+v", s.Overwritten)

@@ -9,6 +9,9 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// This file has the dialogs that ask for one line of text: an action, a seed, a time or the name of a future. They
+// share model.field. After a problem, the dialog stays open and shows the problem with the field.
+
 // form is a dialog with one text field.
 type form struct {
 	prompt  *dialog.Prompt      // nil if the dialog draws its field itself
@@ -33,7 +36,7 @@ func (m *model) submit() {
 			return
 		}
 	}
-	if m.screen.Dialog() == open {
+	if m.screen.Dialog() == open { // the form may have opened another dialog
 		m.screen.CloseDialog()
 	}
 }
@@ -97,7 +100,7 @@ var renameForm = form{
 	submit: func(m *model, text string) string {
 		err := m.travel.Rename(m.renamed, text)
 		if err == nil {
-			m.acts++
+			m.userChanges++
 			m.screen.ShowDialog(onscreen.DialogFutures)
 		}
 		return problem(err)

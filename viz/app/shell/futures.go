@@ -10,21 +10,25 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// A future is a branch of the run. An action in the past starts a new one, and the old one stays. This file
+// switches between futures, renames them and deletes them. While a lesson's question is open, the other futures
+// are hidden, because they could show the answer.
+
 // switchFuture makes a future the current one, at the same time.
 func (m *model) switchFuture(to *travel.Future) {
 	if to == m.travel.Current() {
 		return
 	}
 	if m.guide.Reveals(to) {
-		m.say(futuresHidden, false)
+		m.say(futuresHidden)
 		return
 	}
 	m.tips.LeaveFuture()
 	name := m.travel.Name(to)
-	m.leave()
-	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.visited})
+	m.pauseAndSaveAddress()
+	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.addHistoryEntry})
 	if !m.guide.Conceals() { // the name may describe a later action
-		m.say("Future: "+name, false)
+		m.say("Future: " + name)
 	}
 }
 
@@ -46,7 +50,8 @@ func otherFuture(by int) func(*model) intent {
 		if len(all) == 1 {
 			return widget.Say{Text: "There is one future. Go back in time and act to start a second one."}
 		}
-		return widget.SwitchFuture{Future: all[(slices.Index(all, m.travel.Current())+by+len(all))%len(all)]}
+		current := slices.Index(all, m.travel.Current())
+		return widget.SwitchFuture{Future: all[(current+by+len(all))%len(all)]}
 	}
 }
 
@@ -70,12 +75,12 @@ type deleteFuture struct{ future *travel.Future }
 
 func (i deleteFuture) apply(m *model) {
 	if err := m.player.DeleteFuture(i.future); err != nil {
-		m.say(err.Error(), true)
+		m.sayProblem(err.Error())
 		return
 	}
 	m.guide.ForgetFuture(i.future)
-	m.acts++
-	m.say("The future is deleted.", false)
+	m.userChanges++
+	m.say("The future is deleted.")
 }
 
 func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, s.travel) }

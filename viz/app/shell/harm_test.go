@@ -99,7 +99,7 @@ func TestAReplaySkipsAMoveThatIsNotPossible(t *testing.T) {
 	r.awaitTurn()
 	r.click("task/finish")
 	r.awaitTurn()
-	r.tell()
+	r.updateAddress()
 
 	reloaded := open(t, laptop)
 	reloaded.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)

@@ -92,7 +92,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		}
 		checked += len(missing)
 		r := open(t, laptop)
-		r.Apply(openListed{Scenario: &sc})
+		r.Apply(openFromLibrary{Scenario: &sc})
 		r.Apply(present{presenting})
 		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
@@ -121,14 +121,14 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 	for _, sc := range timedLessons(t) {
 		r := open(t, handset)
-		r.Apply(openListed{Scenario: &sc})
+		r.Apply(openFromLibrary{Scenario: &sc})
 		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		r.must(r.Do("isolate s1"))
 		for _, hint := range sc.Hints() {
 			r.pressNodes("stops/hint")
 			r.tick(1)
-			r.find("caption/more/1", r.captionIn.ForDevice(hint))
+			r.find("caption/more/1", r.headlineSource.ForDevice(hint))
 			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
 				r.headline.ScrollTo(0)
 				r.Layout()
@@ -149,7 +149,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 	for _, hint := range slices.Concat(hints, hints) {
 		r.click("stops/hint")
 		r.tick(1)
-		r.find("caption/more/1", r.captionIn.ForDevice(hint))
+		r.find("caption/more/1", r.headlineSource.ForDevice(hint))
 	}
 }
 
@@ -224,7 +224,7 @@ func (r *rig) cardSubjects() (ids []string) {
 func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
 	r := open(t, laptop)
 	for _, lesson := range slow.OneIn(4, r.library.Lessons) {
-		r.Apply(openListed{&lesson, lastStep})
+		r.Apply(openFromLibrary{&lesson, lastStep})
 		r.settle()
 		r.solveInTurns()
 		for _, quoted := range quotedLabel.FindAllStringSubmatch(strings.Join(lesson.Hints(), " "), -1) {

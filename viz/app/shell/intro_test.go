@@ -152,7 +152,7 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		r := introAt(t, laptop, c.step)
 		futures := len(r.travel.Futures())
 		c.do(r)
-		if !r.guide.OnTheWay() || len(r.travel.Futures()) != futures || r.acts != 0 {
+		if !r.guide.OnTheWay() || len(r.travel.Futures()) != futures || r.userChanges != 0 {
 			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.OnTheWay(), len(r.travel.Futures()), r.screen.Toast())
 		}
 	}
@@ -162,14 +162,14 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r := introAt(t, laptop, 5)
 	stays := func(input string) {
 		t.Helper()
-		if !r.guide.At(4) || r.guide.Strayed() || r.screen.Modal() || r.card != nil || r.armed() {
+		if !r.guide.At(4) || r.guide.Strayed() || r.screen.Modal() || r.card != nil || r.toolArmed() {
 			t.Fatalf("%s leaves the stop", input)
 		}
 		r.checkHidden(input)
 	}
 	for _, c := range commands {
 		movesOn := slices.Contains([]string{"play", "step", "stepback", "actions"}, c.ID)
-		if !movesOn && !slices.Contains(followingCommands, c.ID) {
+		if !movesOn && !slices.Contains(commandsWhileLocked, c.ID) {
 			r.key(c.Key)
 			stays("the key " + c.Key)
 		}
@@ -319,7 +319,7 @@ func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
 		}
 		r.pressNodes("button/tour")
 		r.tick(1)
-		if !r.guide.Active() || r.lesson != nil || r.headlineIn.ID != "caption" {
+		if !r.guide.Active() || r.ruleLesson != nil || r.headlineIn.ID != "caption" {
 			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.headlineIn.ID)
 		}
 	}

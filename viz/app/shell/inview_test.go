@@ -34,7 +34,7 @@ func eachLesson(t *testing.T, size draw.Point, test func(r *rig)) {
 
 func openLesson(t *testing.T, size draw.Point, lesson *scenarios.Scenario) *rig {
 	r := open(t, size)
-	r.Apply(openListed{lesson, 1})
+	r.Apply(openFromLibrary{lesson, 1})
 	r.restsAt(0)
 	return r
 }
@@ -168,7 +168,7 @@ func TestAClickedEntryStaysInViewAndChangesNoButton(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		eachScene(t, size, func(r *rig) {
 			cells := r.cells()
-			if len(cells) == 0 || r.hidesTools() || r.onlyFollows() {
+			if len(cells) == 0 || r.hidesTools() || r.actionsLocked() {
 				return
 			}
 			r.checkClickOnCell(cells[0].ID)
@@ -182,7 +182,7 @@ func TestAClickedEntryStaysInViewInLongAndManyLogs(t *testing.T) {
 		r := open(t, size)
 		r.Apply(SetServers{25})
 		r.lead().perform("fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s")
-		r.request(scrollLogs{-3})
+		r.applyUnlessNil(scrollLogs{-3})
 		r.tick(1)
 		cells := r.cells()
 		r.checkClickOnCell(cells[len(cells)-1].ID)
@@ -222,7 +222,7 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 
 func TestOnlyAnActionThatAddsEntriesScrollsToThem(t *testing.T) {
 	leaveTheEnd := map[string]func(*rig){
-		"scrolling": func(r *rig) { r.request(scrollLogs{-100}) },
+		"scrolling": func(r *rig) { r.applyUnlessNil(scrollLogs{-100}) },
 		"a click":   func(r *rig) { r.click(r.cells()[0].ID) },
 	}
 	for _, size := range []draw.Point{laptop, handset} {
@@ -280,7 +280,7 @@ func TestArrowsMarkHiddenEntriesOnBothSides(t *testing.T) {
 		eachScene(t, size, func(r *rig) {
 			for _, by := range []int{-2, -100, 100} {
 				r.checkHiddenEntries()
-				r.request(scrollLogs{by})
+				r.applyUnlessNil(scrollLogs{by})
 				r.tick(1)
 			}
 		})

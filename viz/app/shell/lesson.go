@@ -11,12 +11,16 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// The button "Watch it break" in the list of rules opens a rule's lesson: one scenario that violates a property
+// while the rule is off, and that the user can repeat with the rule on. It is no lesson of the course, and has no
+// stops.
+
 // watchRule shows the lesson of a rule, with the rule off.
 func (m *model) watchRule(name string) {
 	at := slices.IndexFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
 	text, ok := m.lessonOf(name)
 	if at < 0 || !ok {
-		m.say("There is no scenario about "+name+".", true)
+		m.sayProblem("There is no scenario about " + name + ".")
 		return
 	}
 	l, err := rulelesson.New(m.code, m.rules[at], text)
@@ -24,17 +28,18 @@ func (m *model) watchRule(name string) {
 		m.showError("The scenario about "+name+" was not opened", err.Error())
 		return
 	}
-	m.sayError(m.inNewEntry(func() error { return m.teach(l, true) }))
+	const ruleOff = true
+	m.sayError(m.inNewHistoryEntry(func() error { return m.openRuleLesson(l, ruleOff) }))
 }
 
-// teach opens the scenario of a lesson with its rule off or on, and lets time pass.
-func (m *model) teach(l *rulelesson.Lesson, off bool) error {
+// openRuleLesson opens the scenario of a lesson with its rule off or on, and lets time pass.
+func (m *model) openRuleLesson(l *rulelesson.Lesson, off bool) error {
 	sc, text := l.Run(off)
 	err := m.open(opening{scenario: sc, name: l.Rule.Name, from: onscreen.FromRuleList, toast: popup.Toast{Text: text}})
 	if err != nil {
 		return err
 	}
-	m.beginLesson(l)
+	m.beginRuleLesson(l)
 	m.guide.Leave()
 	m.screen.DismissToast()
 	m.player.PassTo(l.From, playback.MaxEvents)
@@ -42,27 +47,27 @@ func (m *model) teach(l *rulelesson.Lesson, off bool) error {
 	return nil
 }
 
-// beginLesson makes the open run the run of a lesson.
-func (m *model) beginLesson(l *rulelesson.Lesson) {
-	m.lesson = l
+// beginRuleLesson makes the open run the run of a lesson.
+func (m *model) beginRuleLesson(l *rulelesson.Lesson) {
+	m.ruleLesson = l
 	m.player.BeginLesson(l.End)
 }
 
-// switchLesson restarts the scenario of the lesson with the rule switched to the other state.
-func (m *model) switchLesson() {
-	if m.lesson != nil {
-		m.sayError(m.teach(m.lesson, !m.lesson.IsOff(m.view)))
+// switchRuleLesson restarts the scenario of the lesson with the rule switched to the other state.
+func (m *model) switchRuleLesson() {
+	if m.ruleLesson != nil {
+		m.sayError(m.openRuleLesson(m.ruleLesson, !m.ruleLesson.IsOff(m.view)))
 	}
 }
 
-// endLesson closes the lesson. Its run continues.
-func (m *model) endLesson() {
-	m.lesson = nil
+// endRuleLesson closes the lesson. Its run continues.
+func (m *model) endRuleLesson() {
+	m.ruleLesson = nil
 	m.player.EndLesson()
 }
 
-// lessonCard returns the card of the lesson.
-func (s *Shell) lessonCard() headline.Card {
+// ruleLessonCard returns the card of the lesson.
+func (s *Shell) ruleLessonCard() headline.Card {
 	in := rulelesson.In{View: s.view, Violation: s.player.Violation(), Ended: s.player.LessonVerdict() != nil}
-	return s.lesson.Card(s.surface(), in)
+	return s.ruleLesson.Card(s.surface(), in)
 }

@@ -17,6 +17,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The library lists the lessons, the puzzles and the other scenarios. A teacher can supply a library of their own.
+// The shell then has two: model.library is the one in use, model.otherLibrary is the other, and swapLibraries
+// exchanges them.
+
 // titleOf returns the title of a run: the heading of a shipped scenario, or else its name. A user's
 // own file may have the name of a shipped one, but has other steps. A link may have no name.
 func titleOf(name string, sc *script.Scenario) string {
@@ -36,28 +40,31 @@ func titleOf(name string, sc *script.Scenario) string {
 	return cmp.Or(name, freePlay)
 }
 
-// openListed opens a scenario of the library at a step, counted from 1. At step 0, a lesson waits
+// openFromLibrary opens a scenario of the library at a step, counted from 1. At step 0, a lesson waits
 // at its first stop, and another scenario plays to it.
-type openListed struct {
+type openFromLibrary struct {
 	*scenarios.Scenario
 	step int
 }
 
+// Special values of openListed.step.
 const (
-	savedStep = -1 // the step of the saved progress
-	lastStep  = math.MaxInt
+	savedStep = -1          // the step of the saved progress
+	lastStep  = math.MaxInt // the last stop, however many there are
 )
 
-func (i openListed) apply(m *model) {
-	replacesActions := m.acts > 0
+func (i openFromLibrary) apply(m *model) {
+	replacesActions := m.userChanges > 0
 	if !m.openInNewEntry(Open{Name: i.File(), Text: i.Text}, onscreen.FromLibrary) {
 		return
 	}
 	m.name = i.Heading()
 	m.origin = libraryOrigin(i.Scenario, false)
 	m.screen.ShowTab(m.firstTab())
-	offersActions := replacesActions && m.screen.Toast().OffersUndo()
-	if !offersActions || m.presenting || m.guide.InLesson() {
+
+	// The toast stays only if its Undo brings back a run in which the user has acted.
+	undoRestoresActions := replacesActions && m.screen.Toast().OffersUndo()
+	if !undoRestoresActions || m.presenting || m.guide.InLesson() {
 		m.screen.DismissToast()
 	}
 	m.enterAt(i.step)
@@ -72,7 +79,7 @@ func (m *model) swapLibraries() {
 // useLibraryOfRun returns to the library that has the open run, because its numbers, its next lesson and its
 // progress come from there. It reports whether that is another library.
 func (m *model) useLibraryOfRun() bool {
-	swaps := m.otherLibrary != nil && m.origin.listed && !m.library.Has(&m.origin.file) && m.otherLibrary.Has(&m.origin.file)
+	swaps := m.otherLibrary != nil && m.origin.inLibrary && !m.library.Has(&m.origin.file) && m.otherLibrary.Has(&m.origin.file)
 	if swaps {
 		m.swapLibraries()
 	}
@@ -90,8 +97,8 @@ func (m *model) addressLibrary() *library.Library {
 // hasAddressName reports whether the name of the run's file leads to that file. A teacher's file hides a
 // built-in one of the same name.
 func (m *model) hasAddressName() bool {
-	if !m.origin.listed || m.otherLibrary == nil {
-		return m.origin.listed
+	if !m.origin.inLibrary || m.otherLibrary == nil {
+		return m.origin.inLibrary
 	}
 	found, err := m.addressLibrary().Find(m.origin.file.Name)
 	return err == nil && found.Text == m.origin.file.Text
@@ -100,7 +107,8 @@ func (m *model) hasAddressName() bool {
 // enterAt starts the open scenario at a step: see openListed.
 func (m *model) enterAt(step int) {
 	m.guide.FindStops(playback.MaxEvents)
-	switch stops := m.guide.Stops(); {
+	stops := m.guide.Stops()
+	switch {
 	case !m.guide.Active():
 		m.player.Playing = true
 	case step == savedStep:
@@ -115,10 +123,11 @@ func (m *model) enterAt(step int) {
 // startFreePlay opens the run of a first start.
 func (m *model) startFreePlay() {
 	o := opening{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "A new run with five servers."}}
-	m.sayError(m.inNewEntry(func() error { return m.open(o) }))
+	m.sayError(m.inNewHistoryEntry(func() error { return m.open(o) }))
 	m.player.Playing = true
 }
 
+// searchForm is the search field of the library. Enter opens the first match.
 var searchForm = form{
 	mode: "search",
 	submit: func(m *model, text string) string {
@@ -126,7 +135,7 @@ var searchForm = form{
 		if text == "" || len(found) == 0 {
 			return "No scenario fits. Type a question, or a word such as vote."
 		}
-		openListed{Scenario: &found[0]}.apply(m)
+		openFromLibrary{Scenario: &found[0]}.apply(m)
 		return ""
 	},
 }
@@ -137,16 +146,17 @@ func (s *Shell) ShowLibrary(open bool) {
 	case open:
 		s.Apply(showDialog{onscreen.DialogLibrary})
 	case s.screen.Browsing():
-		s.Apply(showDialog{})
+		s.Apply(showDialog{onscreen.NoDialog})
 	}
-	s.covered = s.screen.Browsing()
+	s.hostSeesLibrary = s.screen.Browsing()
 }
 
-// tellCover tells a host with a history when the library opens or closes. An embedded page adds no entry.
-func (m *model) tellCover() {
+// reportLibraryToHost tells a host with a history when the library opens or closes, so that the browser's Back closes the
+// library. An embed adds no entry to the history of its page.
+func (m *model) reportLibraryToHost() {
 	history, hasHistory := m.host.(interface{ CoverRun(covered bool) })
-	if covered := m.screen.Browsing() && !m.embedded; hasHistory && covered != m.covered {
-		m.covered = covered
+	if covered := m.screen.Browsing() && !m.embedded; hasHistory && covered != m.hostSeesLibrary {
+		m.hostSeesLibrary = covered
 		history.CoverRun(covered)
 	}
 }
@@ -159,7 +169,7 @@ func (i SetTour) apply(m *model) {
 	case i.On && len(m.library.Lessons) > 0:
 		showDialog{onscreen.DialogLibrary}.apply(m)
 	case !i.On && m.screen.Dialog() == onscreen.DialogLibrary:
-		showDialog{}.apply(m)
+		showDialog{onscreen.NoDialog}.apply(m)
 	}
 }
 
@@ -167,12 +177,13 @@ func (s *Shell) drawLibrary() {
 	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.Narrow}
 	in.HasBugs = len(s.code.Bugs) > 0
 	in.HasOther = s.otherLibrary != nil
-	if s.origin.listed && s.library.Has(&s.origin.file) {
+	if s.origin.inLibrary && s.library.Has(&s.origin.file) {
 		in.Open = s.origin.file.Name
 	}
 	if s.screen.Dialog() == onscreen.DialogSearch {
 		in.Field = s.field.View(fieldID)
 	}
+
 	for _, run := range s.shelf {
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
 		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: widget.Closing{Intent: shelved(run)}}, About: run.Summary})

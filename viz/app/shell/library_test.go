@@ -45,7 +45,7 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
-	if got := r.here(); got.Open != "lesson-3" || got.Step != 2 {
+	if got := r.currentLink(); got.Open != "lesson-3" || got.Step != 2 {
 		t.Errorf("got %+v, want step 2 of lesson 3", got)
 	}
 	r.OpenAddress("leson-1", false)
@@ -101,7 +101,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 	r := openWith(t, laptop, Options{Library: []scenarios.Scenario{own}, Course: "mine"})
 	r.click("library/other")
 	r.click("course/lesson-1")
-	r.tick(tellEvery)
+	r.tick(addressInterval)
 	r.find("caption", "Lesson 1 of 14")
 	if l := r.host.history[len(r.host.history)-1]; l.Open != "" || l.Scenario == "" {
 		t.Errorf("the address has the name %q, which leads to the teacher's file", l.Open)
@@ -112,7 +112,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 
 	r.key(">")
 	r.click("library/other")
-	r.tick(tellEvery)
+	r.tick(addressInterval)
 	r.click("dialog/close")
 	r.tick(1)
 	r.find("caption", "Lesson 1 of 14")

@@ -113,7 +113,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 			if text := strings.Join(said, " "); strings.Contains(text, "future") {
 				t.Errorf("stop %d of %s answers %q with: %s", stop+1, name, line, text)
 			}
-			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.sentenceNow().Text {
+			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.currentCaption().Text {
 				t.Errorf("stop %d of %s does not describe %q: %s", stop+1, name, line, r.guide.Caption().Text)
 			}
 			replies++

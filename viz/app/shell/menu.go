@@ -11,11 +11,14 @@ import (
 	"raftarium/viz/scene"
 )
 
+// A menu lists either the actions on a thing, such as a link of the network, or the entries behind a button. The
+// entries are made again in each layout, so they follow the run while the menu is open.
+
 // menuList returns the entries of a menu that a button opened.
 type menuList func(*Shell) []widget.Item
 
-// items lists the possible actions on a thing.
-func (m *model) items(t scene.Thing) []popup.Entry {
+// menuOfThing lists the possible actions on a thing.
+func (m *model) menuOfThing(t scene.Thing) []popup.Entry {
 	return m.menuItems(m.choices().Menu(t, m.questions(t)))
 }
 
@@ -42,10 +45,10 @@ func (m *model) menuItems(entries []widget.Item) (items []popup.Entry) {
 // actionLinesMenu returns the intent that opens the menu with the rarest actions on a server.
 func actionLinesMenu(id raft.ID) intent {
 	list := func(s *Shell) []widget.Item { return s.choices().ActionLines(id) }
-	return showMenu{popup.Menu{Of: scene.ThingServer(id), Centered: true}, list}
+	return showMenu{menu: popup.Menu{Of: scene.ThingServer(id), Centered: true}, list: list}
 }
 
-// lineOf returns the action line that an intent performs, or "" if it performs none.
+// lineOf returns the action line that an intent performs, such as "crash s2", or "" if it performs none.
 func lineOf(i intent) string {
 	switch i := i.(type) {
 	case script.Action:
@@ -61,9 +64,9 @@ func buttonMenu(button, title string, list menuList) intent {
 	return showMenu{popup.Menu{Centered: true, Title: title, Button: button}, list}
 }
 
-// actionsOf returns the intent that opens the card of a thing, or else its menu. node may be "".
-func actionsOf(node string, m popup.Menu) intent {
-	if hasCard(m.Of) {
+// cardOrMenu returns the intent that opens the card of a thing, or else its menu. node may be "".
+func cardOrMenu(node string, m popup.Menu) intent {
+	if hasFloatingCard(m.Of) {
 		return openCard{Of: m.Of, Node: node}
 	}
 	return showMenu{menu: m}
@@ -83,12 +86,13 @@ func (i showMenu) apply(m *model) {
 	m.screen.OpenMenu(menu)
 	m.menuList = i.list
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
-		inDetails := m.inspects()
+		detailsOpen := m.hasDetailsSubject() // a menu neither opens nor closes Details
 		m.setSelected(menu.Of)
-		m.byMenu = !inDetails
+		m.selectedByMenu = !detailsOpen
 	}
 }
 
+// drawMenu draws the open menu. It closes a menu that has no entry left.
 func (s *Shell) drawMenu() {
 	menu := s.screen.Menu()
 	if menu == nil {
@@ -96,7 +100,7 @@ func (s *Shell) drawMenu() {
 	}
 	in := popup.MenuIn{Areas: &s.areas}
 	if s.menuList == nil {
-		in.Entries = s.items(menu.Of)
+		in.Entries = s.menuOfThing(menu.Of)
 	} else {
 		in.Entries = s.menuItems(s.menuList(s))
 	}
@@ -104,7 +108,7 @@ func (s *Shell) drawMenu() {
 		s.screen.CloseMenu()
 		return
 	}
-	if menu.Centered && hasCard(menu.Of) {
+	if menu.Centered && hasFloatingCard(menu.Of) {
 		in.Card = s.cardRoom(menu.Of.ID())
 	}
 	menu.Draw(s.surface(), in)

@@ -7,6 +7,9 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A screen reader cannot read a canvas. The page therefore keeps a "mirror": HTML elements that repeat the nodes
+// of the last layout, and a status line that the screen reader announces when it changes.
+
 // Mirror contains the contents of the screen for screen readers.
 type Mirror struct {
 	Status string          `json:"status"`
@@ -20,7 +23,7 @@ type Mirror struct {
 // point.
 func (s *Shell) Mirror(scale float64) string {
 	m := Mirror{Status: s.status(), Focus: s.focus, Nodes: s.tree.Mirror(float32(scale), func(n *ui.Node) string {
-		if c := byNode(n.ID); c != nil {
+		if c := commandByNode(n.ID); c != nil {
 			return c.Key // the name of the command's key, as assistive technology knows it
 		}
 		return n.Key // the shortcut as drawn
@@ -28,7 +31,9 @@ func (s *Shell) Mirror(scale float64) string {
 	// Tab moves from the stage to the first panel, and from the last panel back to the stage. The
 	// next Tab leaves the canvas.
 	modal := s.screen.Modal() || s.card != nil
-	m.Tab = [2]bool{modal || s.focus != "", modal || s.nextStop(false) != ""}
+	hasPrevious := modal || s.focus != ""
+	hasNext := modal || s.nextTabStop(false) != ""
+	m.Tab = [2]bool{hasPrevious, hasNext}
 	return jsonText(m, nil)
 }
 
@@ -43,12 +48,14 @@ func (s *Shell) status() string {
 		v := s.player.Violation()
 		return "Violated: " + string(v.Property) + ". " + v.Text
 	case s.speaker.Waits(s.player):
-		return s.sentenceNow().Text
+		return s.currentCaption().Text
 	case s.screen.HasToast():
 		return s.screen.Toast().Text
 	}
+
+	// At a stop of a lesson, the status is the text of its card.
 	if s.guide.Pauses() && !s.player.Playing {
-		praise, _ := s.guide.Task()
+		praise, _ := s.guide.Task() // not empty once the task is solved
 		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
 			text := strings.Join(append([]string{c.Text}, c.More...), " ")
 			if cue := s.guide.Cue(); cue != nil {
@@ -60,11 +67,12 @@ func (s *Shell) status() string {
 			return c.Lead + ". " + text
 		}
 	}
-	if s.hiddenParts() != 0 { // the narration would speak of them
+
+	if s.hiddenParts() != 0 { // the description of an event could name a part that the lesson still hides
 		return ""
 	}
 	if s.player.Playing && !s.guide.Pauses() { // single events follow each other too fast
-		return s.sentenceNow().Text
+		return s.currentCaption().Text
 	}
 	text := ""
 	if s.player.Arrived() {

@@ -81,7 +81,7 @@ func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
 	r.awaitTurn()
 	r.checkMoment()
 
-	r.tell()
+	r.updateAddress()
 	other := open(t, laptop)
 	other.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 	other.settle()

@@ -14,6 +14,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// Every new run starts in model.open, whether it comes from a link, a file, the library or a changed setting. The
+// run is loaded before anything else changes, so an error leaves the old run on the screen.
+
 // opening describes a run to open.
 type opening struct {
 	scenario  *script.Scenario
@@ -37,7 +40,7 @@ func (m *model) open(o opening) error {
 	}
 
 	old := m.run
-	m.replace(next)
+	m.replaceRun(next)
 	m.guide.Begin(m.code)
 	if m.player.Recording != nil {
 		o.from = onscreen.FromRecording
@@ -48,7 +51,7 @@ func (m *model) open(o opening) error {
 		return nil
 	}
 
-	if o.name == old.name {
+	if o.name == old.name { // the same file starts again, perhaps with another seed or other settings
 		m.origin = old.origin
 		m.origin.modified = old.origin.modified || o.scenario != old.played.Base
 	}
@@ -59,7 +62,7 @@ func (m *model) open(o opening) error {
 	return nil
 }
 
-// load makes the run of an opening, and changes nothing.
+// load makes the run that o describes. It does not change the model.
 func (m *model) load(o opening) (run, error) {
 	rec := o.recording
 	if rec == nil && recording.Is(o.scenario.Source.Text) { // the open recording starts again
@@ -86,13 +89,13 @@ func (m *model) load(o opening) (run, error) {
 		return run{}, err
 	}
 	r := m.newRun(played, o.name)
-	r.clue = bugreport.Text(&m.code, bug) != ""
+	r.showsBugReport = bugreport.Text(&m.code, bug) != ""
 	return r, nil
 }
 
 // isWorthKeeping reports whether the run has a past, actions or given logs.
 func (r *run) isWorthKeeping() bool {
-	return r.travel.End().At > 0 || r.acts > 0 || !r.played.Base.Config.Given.IsZero()
+	return r.travel.End().At > 0 || r.userChanges > 0 || !r.played.Base.Config.Given.IsZero()
 }
 
 // restoreRun brings back a run that another one has replaced.
@@ -100,7 +103,7 @@ type restoreRun struct{ old *run }
 
 func (i restoreRun) apply(m *model) {
 	m.player.Halt()
-	m.replace(*i.old)
-	m.pause.rewound = m.played
-	m.say("The run from before is back.", false)
+	m.replaceRun(*i.old)
+	m.pause.rewoundRun = m.played
+	m.say("The run from before is back.")
 }

@@ -27,7 +27,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		for i := range slow.OneIn(6, r.library.Lessons) {
-			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
+			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
 			for stop := range r.guide.Stops() {
 				r.Apply(headline.GoToStop(stop))
@@ -48,7 +48,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 	r := open(t, handset)
 	for _, lesson := range slow.OneIn(4, append(timedLessons(t), r.library.Lessons...)) {
-		r.Apply(openListed{&lesson, lastStep})
+		r.Apply(openFromLibrary{&lesson, lastStep})
 		r.settle()
 		for range lesson.Hints() {
 			r.tapOn("stops/hint")

@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/scene"
 )
 
+// Each layout records the area of each panel that it draws. The wheel, a drag and the arrow keys then go to the
+// topmost panel at their place, so that no panel has to test whether an input is meant for it.
+
 // frame is the scene's frame, with which the parts of the scene are drawn.
 type frame = *scene.Frame
 
@@ -39,4 +42,6 @@ func (s *Shell) panelAt(at draw.Point) any {
 }
 
 // surface returns the surface on which the panels draw.
-func (s *Shell) surface() widget.Surface { return widget.Surface{Context: &s.ctx, Bindings: s.bound} }
+func (s *Shell) surface() widget.Surface {
+	return widget.Surface{Context: &s.ctx, Bindings: s.bindings}
+}

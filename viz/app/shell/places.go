@@ -5,18 +5,20 @@ import (
 	"raftarium/web/link"
 )
 
-// This file tells the browser's history where the user is.
+// This file keeps the browser's address and history up to date. While the run plays, the address of the present
+// entry is replaced, so a reload returns to the same place. A jump or a new run adds an entry, so Back undoes it.
+// A caller brackets a jump with pauseAndSaveAddress before it, and addHistoryEntry on arrival.
 
-// tellEvery is the interval between two updates of the address, in ticks.
-const tellEvery = TicksPerSecond / 2
+// addressInterval is the interval between two updates of the address, in ticks.
+const addressInterval = TicksPerSecond / 2
 
-// linked returns the run as its address needs it.
-func (m *model) linked() address.Run {
+// addressRun returns the facts about the open run from which package address makes links and files.
+func (m *model) addressRun() address.Run {
 	return address.Run{
 		Run:      m.played,
 		Guide:    m.guide,
 		Name:     m.name,
-		Acts:     m.acts,
+		Acts:     m.userChanges,
 		File:     &m.origin.file,
 		Listed:   m.hasAddressName(),
 		BuiltIn:  m.isBuiltIn() && m.hasAddressName(),
@@ -28,18 +30,19 @@ func (m *model) linked() address.Run {
 	}
 }
 
-// here returns the link to the present place, without the scenario.
-func (m *model) here() link.Start {
-	if m.showsWritten() {
+// currentLink returns the link to the present moment and view, without the scenario. If the screen shows a history that
+// the user has pasted, the link has that instead.
+func (m *model) currentLink() link.Start {
+	if m.showsWrittenHistory() {
 		return link.Start{History: m.charts.Written().Text}
 	}
-	return m.inRun()
+	return m.linkIntoRun()
 }
 
-// inRun is like here, but ignores a written history.
-func (m *model) inRun() link.Start {
-	l := m.linked().Position()
-	l.Select = m.inDetails().ID()
+// linkIntoRun is like currentLink, but always leads into the run, also while the screen shows a pasted history.
+func (m *model) linkIntoRun() link.Start {
+	l := m.addressRun().Position()
+	l.Select = m.inspectedThing().ID()
 	l.View = m.viewLink()
 	l.Present = m.presenting && !m.embedded
 	if m.explanation.IsOpen() {
@@ -48,27 +51,27 @@ func (m *model) inRun() link.Start {
 	return l
 }
 
-// tell updates the address.
-func (m *model) tell() {
-	if r := m.linked(); m.history.Accepts(r) && !m.screen.Browsing() {
-		m.history.Replace(m.host, r, m.here())
+// updateAddress replaces the address of the present entry of the history.
+func (m *model) updateAddress() {
+	if r := m.addressRun(); m.history.Accepts(r) && !m.screen.Browsing() {
+		m.history.Replace(m.host, r, m.currentLink())
 		address.NameEntry(m.host, m.name)
 	}
 }
 
-// leave pauses the run, and records the place to which Back returns.
-func (m *model) leave() {
+// pauseAndSaveAddress pauses the run, and records the place to which Back returns.
+func (m *model) pauseAndSaveAddress() {
 	m.player.Halt()
-	m.tell()
+	m.updateAddress()
 }
 
-// visited adds the present place to the history.
-func (m *model) visited() { m.history.Visit(m.host, m.linked(), m.here()) }
+// addHistoryEntry adds the present place to the history.
+func (m *model) addHistoryEntry() { m.history.Visit(m.host, m.addressRun(), m.currentLink()) }
 
-// inNewEntry calls a function that opens a run, and returns its error. The new run gets its own entry in the history.
-func (m *model) inNewEntry(open func() error) error {
-	if r := m.linked(); m.history.Accepts(r) {
-		m.history.Replace(m.host, r, m.here())
+// inNewHistoryEntry calls a function that opens a run, and returns its error. The new run gets its own entry in the history.
+func (m *model) inNewHistoryEntry(open func() error) error {
+	if r := m.addressRun(); m.history.Accepts(r) {
+		m.history.Replace(m.host, r, m.currentLink())
 	}
 	old := m.history.Snapshot(m.run, m.travel)
 	if err := open(); err != nil {
@@ -86,13 +89,13 @@ func (m *model) returnTo(l link.Start) bool {
 		return false
 	}
 	old := m.history.Snapshot(m.run, m.travel)
-	m.replace(left.State)
+	m.replaceRun(left.State)
 	m.history.Keep(old)
 	m.history.Resume(left)
 
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
 	m.screen.Uncover()
-	m.show(l)
+	m.restoreView(l)
 	m.player.Playing = l.Play
 	return true
 }

@@ -30,20 +30,20 @@ func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
 			}
 		}
 		r.player.Playing = true
-		writes(1, "Play", tellEvery)
-		writes(0, "time", 4*tellEvery)
+		writes(1, "Play", addressInterval)
+		writes(0, "time", 4*addressInterval)
 		err := r.Do("latency 2ms")
 		if err != nil {
 			t.Fatal(err)
 		}
-		writes(1, "an action", tellEvery)
-		writes(0, "time after an action", 4*tellEvery)
+		writes(1, "an action", addressInterval)
+		writes(0, "time after an action", 4*addressInterval)
 		r.player.Playing = false
-		writes(1, "a pause", 2*tellEvery)
+		writes(1, "a pause", 2*addressInterval)
 		err = r.Pass(time.Millisecond)
 		if err != nil {
 			t.Fatal(err)
 		}
-		writes(1, "a step", 2*tellEvery)
+		writes(1, "a step", 2*addressInterval)
 	}
 }

@@ -80,8 +80,8 @@ func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
 	r.must(r.Do("timeout s2"))
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
-	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.subject().Index != 12 {
-		t.Errorf("the caption is %+v, with the subject %+v", c, r.subject())
+	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.markedSubject().Index != 12 {
+		t.Errorf("the caption is %+v, with the subject %+v", c, r.markedSubject())
 	}
 }
 
@@ -99,8 +99,8 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                             // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
-		if r.chipNames() != c.chips || r.subject() != c.subject {
-			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.subject())
+		if r.chipNames() != c.chips || r.markedSubject() != c.subject {
+			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.markedSubject())
 		}
 	}
 }
@@ -117,8 +117,8 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 func TestAConflictBesideTheFrameNamesItsOwnEntry(t *testing.T) {
 	r := lessonAt(t, 6, 9)
 	texts := strings.Join(r.textsIn(r.areas.Whole), " ")
-	if r.subject().Index != 3 || !strings.Contains(texts, "entry 2 will be overwritten") {
-		t.Errorf("with entry %d in the frame, the screen says %q", r.subject().Index, texts)
+	if r.markedSubject().Index != 3 || !strings.Contains(texts, "entry 2 will be overwritten") {
+		t.Errorf("with entry %d in the frame, the screen says %q", r.markedSubject().Index, texts)
 	}
 }
 

@@ -14,10 +14,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file connects the step that the sentence proposes with the controls on the screen.
+// In free play, the caption proposes a next step, such as "Crash leader". This file gives the caption the labels
+// that the buttons have on this screen, and highlights the proposed button. Only one button is highlighted at a
+// time, so the proposal yields to a task or a card that has its own.
 
-// proposesPlay reports whether the sentence must propose Play. A presentation is silent about a pause
-// that the lecturer has chosen. If Auto waits there, Play is the only step that has a button.
+// proposesPlay reports whether the caption must propose Play. A presentation does so only while the speed Auto
+// waits for the user, because any other pause is the lecturer's choice.
 func (m *model) proposesPlay() bool {
 	if m.presenting {
 		return m.speaker.Waits(m.player)
@@ -28,7 +30,7 @@ func (m *model) proposesPlay() bool {
 // lacksKeys reports whether the user may have no keyboard.
 func (m *model) lacksKeys() bool { return m.phone || m.touch }
 
-// proposedControls returns the words with which the sentence names the controls.
+// proposedControls returns the words with which the caption names the controls.
 func (m *model) proposedControls() voice.Controls {
 	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: choices.LoseLabel, NoKeys: m.lacksKeys()}
 	c.TimeOut = m.mayOfferTimeout()
@@ -45,27 +47,27 @@ func (m *model) proposedControls() voice.Controls {
 	return c
 }
 
-// mayOfferTimeout reports whether the user sees both the sentence and the cluster, and may act there.
+// mayOfferTimeout reports whether the user sees both the caption and the cluster, and may act there.
 func (m *model) mayOfferTimeout() bool {
 	_, task := m.guide.Task()
-	cardHidesSentence := m.sentenceIsHidden() || task || m.showsOutlook() || m.invitesQuestions() || m.player.Alarm
+	cardHidesSentence := m.captionIsCovered() || task || m.showsExamAnswer() || m.invitesExamQuestions() || m.player.Alarm
 	return m.screen.Tab() == onscreen.TabCluster && !cardHidesSentence
 }
 
-// timeoutID is the node of the button for the timeout that the sentence proposes.
+// timeoutID is the node of the button for the timeout that the caption proposes.
 const timeoutID = "sentence/timeout"
 
-// timeoutCue returns that button, or the zero Cue. It stands amid the servers, because an embed has no bar
-// of actions.
+// timeoutCue returns the button for the timeout that the caption proposes, or the zero Cue. The button stands amid
+// the servers, because an embed has no bar of actions.
 func (s *Shell) timeoutCue() scene.Cue {
-	now := s.sentenceNow()
+	now := s.currentCaption()
 	if now.Next != voice.TimeOut {
 		return scene.Cue{}
 	}
 	return scene.Cue{
 		ID:      s.surface().OnFor(timeoutID, script.Timeout{Servers: choices.Only(now.Target)}, "timeout"),
 		Label:   "Time out " + names.Server(now.Target),
-		Focused: s.visible && s.focus == timeoutID,
+		Focused: s.focusVisible && s.focus == timeoutID,
 	}
 }
 
@@ -101,27 +103,27 @@ func (m *model) proposedNode(now voice.Sentence) string {
 		return topbar.LessonsID
 	case voice.RepairNetwork:
 		return command("more").node
-	case voice.FreeDisks:
-		switch {
-		case !m.lacksKeys():
-		case m.screen.Drawer() == onscreen.DrawerMore:
-			return command("command").node
-		default:
-			return command("more").node
+	case voice.FreeDisks: // this action must be typed, and without a keyboard the way to its dialog leads through More
+		if !m.lacksKeys() {
+			return ""
 		}
+		if m.screen.Drawer() == onscreen.DrawerMore {
+			return command("command").node
+		}
+		return command("more").node
 	}
 	return ""
 }
 
-// highlightedID returns the ID of the button that the sentence proposes. It returns "" while a task or a
+// highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a
 // card has its own step.
 func (s *Shell) highlightedID() string {
 	_, task := s.guide.Task()
 	isPrimary := func(b ui.Button) bool { return b.Kind == ui.Primary }
 	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, isPrimary) || slices.ContainsFunc(s.captionCard.Buttons, isPrimary)
-	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
+	examHidesSentence := s.showsExamAnswer() || s.invitesExamQuestions()
 	if task || cardHasStep || examHidesSentence || s.showsFailure() {
 		return ""
 	}
-	return s.proposed
+	return s.proposedID
 }

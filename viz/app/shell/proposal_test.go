@@ -37,8 +37,8 @@ func (r *rig) checkProposal(when string) {
 			r.t.Errorf("%s: the screen has no %s for %q", when, name, text)
 		}
 	}
-	if r.proposed != "" && !r.presenting && r.tree.Find(r.proposed) == nil {
-		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.proposed, text)
+	if r.proposedID != "" && !r.presenting && r.tree.Find(r.proposedID) == nil {
+		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.proposedID, text)
 	}
 }
 
@@ -79,7 +79,7 @@ func TestEachProposedControlExists(t *testing.T) {
 				r.must(r.actLine(line))
 				for range 3 {
 					r.checkProposal(story)
-					proposed[r.sentenceNow().Next] = true
+					proposed[r.currentCaption().Next] = true
 					r.must(r.Pass(time.Second))
 				}
 			}

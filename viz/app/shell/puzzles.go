@@ -12,15 +12,19 @@ import (
 	"raftarium/web/link"
 )
 
+// In a puzzle, one rule of Raft is off, and the user looks for the moves that break the cluster. turns.go shows
+// the play itself. This file adds the parts that come from the library: the puzzle's number, and the links after
+// its end.
+
 // isBuiltIn reports whether the open run is a file of our own library.
 func (m *model) isBuiltIn() bool {
 	teachers := m.addressLibrary()
-	return m.origin.listed && !(teachers.Custom && teachers.Has(&m.origin.file))
+	return m.origin.inLibrary && !(teachers.Custom && teachers.Has(&m.origin.file))
 }
 
 // puzzleNumber returns the number of the open run among the built-in puzzles, or 0.
 func (m *model) puzzleNumber() int {
-	if !m.origin.listed {
+	if !m.origin.inLibrary {
 		return 0
 	}
 	return m.library.PuzzleNumber(m.origin.file.Name)
@@ -38,7 +42,7 @@ func (m *model) title() string {
 func (m *model) addPuzzleLinks(in *turns.In) {
 	var sections []string
 	for _, rule := range m.rules {
-		inPaper, _, _ := strings.Cut(rule.Section, "dissertation")
+		inPaper, _, _ := strings.Cut(rule.Section, "dissertation") // Section cites the paper first, if at all
 		inPaper = strings.TrimRight(inPaper, "; ")
 		if slices.Contains(in.Task.Rules, rule.Name) && inPaper != "" {
 			sections = append(sections, inPaper)
@@ -53,7 +57,7 @@ func (m *model) addPuzzleLinks(in *turns.In) {
 
 	name, _ := scenarios.LessonFor(in.Task.Rules[0])
 	if n := m.library.LessonNumber(name); n > 0 && !m.library.Custom {
-		in.Lesson = widget.Item{Label: "More in lesson " + strconv.Itoa(n), Intent: openListed{Scenario: &m.library.Lessons[n-1]}}
+		in.Lesson = widget.Item{Label: "More in lesson " + strconv.Itoa(n), Intent: openFromLibrary{Scenario: &m.library.Lessons[n-1]}}
 	}
 	if host, ok := m.host.(Linker); ok {
 		in.Share = widget.Item{Label: "Share this puzzle", Intent: sharePuzzle{host}}
@@ -66,9 +70,9 @@ type sharePuzzle struct{ host Linker }
 func (i sharePuzzle) apply(m *model) {
 	l := link.Start{Open: m.origin.file.Name}
 	if !m.hasAddressName() {
-		text, err := m.linked().Annotated(m.guide.WithoutAttempts(), false)
+		text, err := m.addressRun().Annotated(m.guide.WithoutAttempts(), false)
 		if err != nil {
-			m.say("The puzzle cannot be written: "+err.Error(), true)
+			m.sayProblem("The puzzle cannot be written: " + err.Error())
 			return
 		}
 		l = link.Start{Name: m.name, Scenario: text}

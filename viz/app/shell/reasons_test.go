@@ -19,7 +19,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 	for i := range r.view.Servers {
 		v := &r.view.Servers[i]
 		offered := false
-		for _, item := range r.items(scene.ThingServer(v.ID)) {
+		for _, item := range r.menuOfThing(scene.ThingServer(v.ID)) {
 			if strings.HasPrefix(item.Line, "timeout ") {
 				offered = true
 				if err := r.Do(item.Line); err != nil {

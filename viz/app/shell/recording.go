@@ -5,6 +5,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// A recording is a run of another implementation, such as one that `raftarium lab` has saved. The user can travel
+// through it, but cannot act on it.
+
 // openRecording opens the text of a recording.
 func (m *model) openRecording(text, name string) error {
 	rec, err := recording.Read(text, name)
@@ -16,7 +19,8 @@ func (m *model) openRecording(text, name string) error {
 
 // goToRecordingEnd goes to the last instant of a recording, which has its failure.
 func (m *model) goToRecordingEnd() {
-	// A seek uses the checkpoints, and playing the last instant raises the alarm.
+	// A jump is fast, but only playing shows the card of a violation. So jump to just before the end, and play the
+	// rest.
 	end := m.player.Recording.End.At
 	m.player.JumpToTime(end-1, playback.Arrival{Arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
 }

@@ -41,7 +41,7 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	if r.Apply(newSeed{9}); r.travel != run || !strings.Contains(r.screen.Toast().Text, "recording") {
 		t.Errorf("another seed gives %q", r.screen.Toast().Text)
 	}
-	if text, _ := r.linked().Text(); text != recordedText() {
+	if text, _ := r.addressRun().Text(); text != recordedText() {
 		t.Errorf("the run is saved as %q", text)
 	}
 	if r.Apply(Open{"b.txt", "servers 4\n"}); r.player.Recording != nil || r.view.Playback != nil {

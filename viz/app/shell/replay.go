@@ -10,7 +10,9 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file starts the futures that the tips offer.
+// A tip is a card that explains a surprise in free play, and offers to repeat the run with one difference: without
+// the session table, or with the extensions of Raft such as pre-vote. This file starts that repetition as a new
+// future, so that the user can compare both.
 
 // replayWithoutSessions starts a future in which the session table is off, and plays the retry. The future
 // begins at the loss of the reply. If the user has acted between that and the retry, it begins after the last such
@@ -23,7 +25,7 @@ func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 		}
 	}
 
-	m.leave()
+	m.pauseAndSaveAddress()
 	m.player.JumpToEvent(start, playback.Arrival{Arrived: func() {
 		if m.act(script.Without{Rules: []string{rule.SessionTable}}, "") == nil {
 			m.tips.FollowLostReply(i.Since)
@@ -31,7 +33,7 @@ func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 			m.screen.DismissToast()
 			m.nameFutures()
 		}
-		m.visited()
+		m.addHistoryEntry()
 	}})
 }
 
@@ -49,17 +51,18 @@ func (m *model) nameFutures() {
 // repeats the later actions at their times.
 func (m *model) replayWithExtensions(p disruption.Problem) {
 	later := repeatedSteps(m.player.World.Scenario().Steps, &p)
-	m.leave()
+	m.pauseAndSaveAddress()
 	m.player.JumpToEvent(p.Since, playback.Arrival{Arrived: func() {
 		m.startReplay(p, later)
-		m.visited()
+		m.addHistoryEntry()
 	}})
 }
 
-// repeatedSteps returns the steps of a run from the start of a problem to its end, for another future.
+// repeatedSteps returns the user's actions from the start of a problem to its end, for another future. It leaves
+// out notes, and drops of single messages.
 func repeatedSteps(steps []script.Step, p *disruption.Problem) (later []script.Step) {
 	for _, st := range steps {
-		_, drops := script.Final(st.Action).(script.Drop) // its message has another number there
+		_, drops := script.Final(st.Action).(script.Drop) // the message would have another ID in the new future
 		if st.Event >= p.Since && st.At <= p.At && !drops && !script.Commentary(script.Final(st.Action)) {
 			later = append(later, script.Step{At: st.At, Action: st.Action})
 		}
@@ -73,10 +76,11 @@ func (m *model) startReplay(p disruption.Problem, later []script.Step) {
 	err := m.travel.Show(&cluster.Demo{Steps: append([]script.Step{on}, later...)})
 	m.player.Refresh()
 	if err != nil {
-		m.say(err.Error(), true)
+		m.sayProblem(err.Error())
 		return
 	}
-	m.acts++
+
+	m.userChanges++
 	m.screen.DismissToast()
 	_ = m.travel.Rename(m.travel.Current(), "with the extensions") // a second replay keeps its automatic name
 	m.charts.CompareWith(m.travel.Current().Parent())

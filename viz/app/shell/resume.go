@@ -7,21 +7,25 @@ import (
 	"raftarium/viz/ui"
 )
 
+// An action shows its effect only while time runs. This file decides what follows an action in a paused run. If
+// time stopped only because of a jump or of Undo, a client's operation starts it again. If the user has paused it,
+// it stays paused, and the button Play is highlighted.
+
 // pause describes why time stands still. It is the zero value while time runs.
 type pause struct {
-	// chosen reports that the user has stopped time. Such a pause outlasts jumps and actions.
-	chosen bool
-	// rewound is the run in which a jump or Undo has stopped time, or nil.
-	rewound *playback.Run
-	// acted is the instant of the last action.
-	acted playback.Playhead
-	// actedInVain reports that this action has changed nothing.
-	actedInVain bool
+	// byUser reports that the user has stopped time. Such a pause outlasts jumps and actions.
+	byUser bool
+	// rewoundRun is the run in which a jump or Undo has stopped time, or nil.
+	rewoundRun *playback.Run
+	// lastActionAt is the instant of the last action.
+	lastActionAt playback.Playhead
+	// actionHadNoEffect reports that this action has changed nothing.
+	actionHadNoEffect bool
 }
 
 // resumeAfterRewind lets time run again if it stopped only as a side effect of a jump or of Undo.
 func (m *model) resumeAfterRewind() {
-	rewound := m.pause.rewound == m.played && !m.pause.chosen
+	rewound := m.pause.rewoundRun == m.played && !m.pause.byUser
 	if rewound && !m.timeIsBlocked() {
 		m.player.Playing = true
 	}
@@ -35,7 +39,7 @@ func (m *model) timeIsBlocked() bool {
 // awaitsPlay reports whether the last action shows its effect only when the user presses Play.
 func (m *model) awaitsPlay() bool {
 	p := m.player
-	if p.Playing || p.Seeking() || m.pause.acted != p.Playhead() || m.pause.actedInVain {
+	if p.Playing || p.Seeking() || m.pause.lastActionAt != p.Playhead() || m.pause.actionHadNoEffect {
 		return false
 	}
 	praise, _ := m.guide.Task() // after a solved task, the next step is the next stop
@@ -50,8 +54,9 @@ func changesNothing(s *cluster.Session, v *cluster.View, a script.Action) bool {
 	return s.Ignores(a)
 }
 
-// yieldHighlight takes the highlight from a button while Play or the card of a client has it.
-func (m *model) yieldHighlight(b *ui.Button) {
+// demotePrimary makes a primary button an ordinary one while Play or the card of a client is highlighted. The
+// screen has only one primary button at a time.
+func (m *model) demotePrimary(b *ui.Button) {
 	if b.Kind == ui.Primary && (m.awaitsPlay() || m.cardHasFields()) {
 		b.Kind = ui.Button{}.Kind
 	}

@@ -111,7 +111,7 @@ func TestAnActionWithoutAnEffectDoesNotProposePlay(t *testing.T) {
 			r.must(r.Do(line))
 			r.tick(1)
 			if hasEffect := i < len(lines)-1; r.awaitsPlay() != hasEffect {
-				t.Errorf("after %q, the sentence is %q", lines[:i+1], r.sentenceNow().Text)
+				t.Errorf("after %q, the sentence is %q", lines[:i+1], r.currentCaption().Text)
 			}
 		}
 	}

@@ -201,8 +201,8 @@ func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
 		r := open(t, laptop).lead()
 		r.perform(fault, "lose reply", "2s")
-		if r.tipNow().Verdict != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
-			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().String(), r.sentenceNow().Text)
+		if r.tipNow().Verdict != "" || r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
+			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().String(), r.currentCaption().Text)
 		}
 		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
 			r.perform(remedy)

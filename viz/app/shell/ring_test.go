@@ -96,7 +96,7 @@ func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 			file, _ := scenarios.Find(name)
 			r := open(t, size)
-			r.Apply(openListed{&file, 1})
+			r.Apply(openFromLibrary{&file, 1})
 			r.settle()
 			r.endGlide()
 			for stop := range r.guide.Stops() {

@@ -11,11 +11,14 @@ import (
 	"raftarium/viz/scene"
 )
 
+// This file saves the open view as a PNG or SVG file. The intent only records the request. The next layout draws
+// the picture, because a chart knows its contents only after it has been laid out.
+
 // saveView requests a picture of the view. Its value is the extension of the file: ".png" or ".svg".
 type saveView string
 
 func (i saveView) apply(m *model) {
-	m.saving = string(i)
+	m.requestedPicture = string(i)
 	m.screen.CloseMenu()
 }
 
@@ -30,16 +33,18 @@ func (s *Shell) savePicture() {
 	const pixelsPerPoint = 2
 	var file strings.Builder
 	var err error
-	p, name := s.viewPicture(), "raftarium-"+views[s.screen.Tab()].name+s.saving
+	p := s.viewPicture()
+	name := "raftarium-" + views[s.screen.Tab()].name + s.requestedPicture
 	switch {
 	case p == nil:
 		err = errors.New("there are no two futures to show")
-	case s.saving == ".png":
+	case s.requestedPicture == ".png":
 		err = p.WritePNG(&file, pixelsPerPoint)
 	default:
 		err = p.WriteSVG(&file)
 	}
-	s.saving = ""
+	s.requestedPicture = ""
+
 	if err == nil {
 		name, err = s.host.Save(name, file.String())
 	}

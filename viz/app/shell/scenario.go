@@ -13,6 +13,9 @@ import (
 	"raftarium/viz/internal/player/setup"
 )
 
+// This file opens the text of a scenario file. The parser yields the run. The comments of the file add a title,
+// hints and the first view, and the shell keeps them in run.origin.
+
 // freePlay is the name of a run that was not opened from a file.
 const freePlay = setup.FreePlayName
 
@@ -23,7 +26,7 @@ func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // it sho
 
 // openInNewEntry opens a file in a new entry of the history, and reports whether that has worked.
 func (m *model) openInNewEntry(file Open, from onscreen.Source) bool {
-	return m.inNewEntry(func() error { return m.openText(file, from) }) == nil
+	return m.inNewHistoryEntry(func() error { return m.openText(file, from) }) == nil
 }
 
 // openText opens the scenario or the recording in a file. It shows an error, and also returns it.
@@ -38,6 +41,7 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.player.Halt()
 		return refuse(m.openRecording(file.Text, file.Name))
 	}
+
 	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)
 	if err == nil {
 		err = sc.Check(m.code.Known())
@@ -52,9 +56,9 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.screen.CloseDialog() // it would cover the toast
 		return err
 	}
-	m.describe(file.Name, file.Text)
+	m.adoptFile(file.Name, file.Text)
 	if warning := m.origin.file.Warning(); warning != "" {
-		m.say("In "+file.Name+", "+warning+".", true)
+		m.sayProblem("In " + file.Name + ", " + warning + ".")
 	}
 	m.player.Preview()
 	if m.failed != nil {
@@ -64,21 +68,27 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 	return nil
 }
 
-// describe recognizes a file of the library by its text. Another lesson gets its title and its
-// hints from its comments.
-func (m *model) describe(name, text string) {
-	if !m.player.Base.Config.Given.IsZero() && len(m.player.Base.Steps) == 0 {
+// adoptFile takes the origin, the name and the first view of the open run from the text of its file. It recognizes
+// a file of the library by that text. Another lesson gets its title and its hints from its comments.
+func (m *model) adoptFile(name, text string) {
+	if m.hasInitialLogs() && len(m.player.Base.Steps) == 0 {
 		m.player.Playing = false // the first election would overwrite the given logs
 	}
 	m.warnOfLogs()
+
 	m.origin = origin{}
 	if i := slices.IndexFunc(m.library.All, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
 		modified := err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config) // flags may change it
 		m.origin = libraryOrigin(&m.library.All[i], modified)
-	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || m.guide.HasTurns() || len(file.Hints()) > 0 { // the decoded text
-		m.origin = origin{file: file, view: file.View()}
+	} else {
+		file := scenarios.New(name, m.player.Base.Source.Text) // unlike text, this is already decoded
+		teaches := file.Lesson() || m.guide.Asks() || m.guide.HasTurns() || len(file.Hints()) > 0
+		if teaches {
+			m.origin = origin{file: file, view: file.View()}
+		}
 	}
+
 	m.screen.PreferTab(m.firstTab())
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()

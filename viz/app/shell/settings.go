@@ -19,7 +19,7 @@ type setLarge struct{ On bool }
 func (i setLarge) apply(m *model) {
 	m.settings.Large = i.On
 	m.settings.Save(m.host)
-	if i.On && m.cramped && !m.presenting {
-		m.say("The window is too small for larger type. Enlarge it, or start the presentation.", false)
+	if i.On && m.tooSmallToZoom && !m.presenting {
+		m.say("The window is too small for larger type. Enlarge it, or start the presentation.")
 	}
 }

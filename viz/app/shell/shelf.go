@@ -2,25 +2,28 @@ package shell
 
 import "raftarium/viz/internal/player/address"
 
+// The shelf keeps the runs that the user has changed and then left for another one. The library lists them, so
+// that opening a lesson loses no experiment.
+
 // shelved opens a run of the shelf again.
 type shelved address.Shelved
 
 // shelve keeps the open run if the user has changed it.
 func (m *model) shelve() {
-	if m.acts == 0 {
+	if m.userChanges == 0 {
 		return
 	}
-	if m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the progress has a finished task
+	if m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the saved progress already records the finished task
 		return
 	}
-	m.shelf.Keep(m.linked(), m.inRun())
+	m.shelf.Keep(m.addressRun(), m.linkIntoRun())
 }
 
 func (s shelved) apply(m *model) {
 	m.player.Halt()
-	if err := m.inNewEntry(func() error { return m.openLink(s.Start) }); err != nil {
+	if err := m.inNewHistoryEntry(func() error { return m.openLink(s.Start) }); err != nil {
 		m.showError("The run was not opened", err.Error())
 		return
 	}
-	m.restore(s.Start, m.travel.Current(), nil)
+	m.restoreMoment(s.Start, m.travel.Current(), nil)
 }

@@ -90,7 +90,7 @@ func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 		r := open(t, wide).lead().unfold()
 		was, world := r.node(id).Value, r.player.World
 		h := r.hold(id, 1)
-		r.drop()
+		r.endPress()
 		r.do(mouse(h.x(1), true, false, false))
 		r.do(mouse(h.x(1), false, false, true))
 		r.tick(1)
@@ -122,7 +122,7 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 }
 
 // slide moves a slider to a value.
-func (r *rig) slide(id string, value int64) { r.request(more.FindSlider(id).MoveTo(value)) }
+func (r *rig) slide(id string, value int64) { r.applyUnlessNil(more.FindSlider(id).MoveTo(value)) }
 
 func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
 	for _, sl := range more.Sliders {

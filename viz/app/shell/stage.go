@@ -13,15 +13,19 @@ import (
 	"raftarium/viz/internal/panel/stage"
 )
 
-// lostShown is the real time for which a lost message stays visible.
-const lostShown = 1200 * time.Millisecond
+// The stage is the area with the servers, the clients and their messages. This file fills its input and that of
+// the logs, and has the intents of its tools. A tool, such as the lasso, is "armed" from the press of its button
+// until the user has applied or cancelled it.
+
+// lostMessageTime is the real time for which a lost message stays visible.
+const lostMessageTime = 1200 * time.Millisecond
 
 // drawStage draws the view of the cluster.
 func (s *Shell) drawStage(f frame, r draw.Rect) {
 	if !s.place(&s.stage, r) {
 		return
 	}
-	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
+	in := stage.In{Labels: s.showsMessageLabels(), Fade: s.settings.Speed.Lasting(lostMessageTime), Recorded: s.player.Recording != nil}
 	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
 	in.Clients = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
@@ -38,8 +42,8 @@ func addsClients(sc *script.Scenario) bool {
 	})
 }
 
-// lastActionTime returns the time of the last action apart from commentary, or 0. Only a duplicate
-// needs it, so it is 0 in a run without one.
+// lastActionTime returns the time of the last action that is no note or question, or 0. The picture needs it only
+// to mark an operation that was applied twice, so it is 0 in a run without one.
 func (m *model) lastActionTime() netsim.Time {
 	if m.view.Service.Duplicate.Of == nil {
 		return 0
@@ -47,8 +51,8 @@ func (m *model) lastActionTime() netsim.Time {
 	return lastAction(m.player.World.Performed()).At
 }
 
-// overwritesSince returns the event from which an overwrite stays in view: that of the last action. It is 0 if
-// notes, a task or a recording lead through the run.
+// overwritesSince returns the event from which the logs keep showing overwritten entries. That is the user's last
+// action, so that they see its damage. It returns 0 if notes, a task or a recording lead through the run.
 func (m *model) overwritesSince() netsim.EventID {
 	if m.guide.Pauses() || m.inTurns() || m.player.Recording != nil {
 		return 0
@@ -56,7 +60,8 @@ func (m *model) overwritesSince() netsim.EventID {
 	return max(lastAction(m.player.World.Performed()).Event, 1)
 }
 
-// lastAction returns the first of the steps, newest first, that is no commentary, or the zero Step.
+// lastAction returns the newest step that is no commentary, such as a note or a question, or the zero Step. steps
+// must begin with the newest.
 func lastAction(steps iter.Seq2[int, script.Step]) script.Step {
 	for _, st := range steps {
 		if !script.Commentary(script.Final(st.Action)) {
@@ -66,14 +71,14 @@ func lastAction(steps iter.Seq2[int, script.Step]) script.Step {
 	return script.Step{}
 }
 
-// labels reports whether message labels are readable at the present speed.
-func (m *model) labels() bool { return !m.player.Playing || m.speed() <= fastestLabelled }
+// showsMessageLabels reports whether message labels are readable at the present speed.
+func (m *model) showsMessageLabels() bool { return !m.player.Playing || m.speed() <= fastestLabelled }
 
 // drawLogs draws the logs below the cluster.
 func (s *Shell) drawLogs(f frame, r draw.Rect) {
 	if s.place(&s.logs, r) {
 		s.logs.Draw(f, r, logs.In{
-			Whole:    s.view.Now == 0 && !s.player.Base.Config.Given.IsZero(),
+			Whole:    s.view.Now == 0 && s.hasInitialLogs(),
 			Lesson:   s.guide.Pauses(),
 			Progress: s.guide.Pauses() && s.aboutProgress,
 			Sessions: s.aboutSessions,
@@ -85,21 +90,21 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 type (
 	// setTool arms a tool, or disarms it if it is armed.
 	setTool struct{ Tool stage.Tool }
-	// choose adds a server to the choice of the armed tool, or removes it.
-	choose struct{ Server raft.ID }
-	// finish applies the armed tool to the chosen servers.
-	finish struct{}
+	// chooseServer adds a server to the choice of the armed tool, or removes it.
+	chooseServer struct{ Server raft.ID }
+	// finishTool applies the armed tool to the chosen servers.
+	finishTool struct{}
 )
 
 func (i setTool) apply(m *model) {
 	m.stage.Toggle(i.Tool, m.selected)
-	if m.armed() {
+	if m.toolArmed() {
 		m.screen.MakeRoomForTool(m.phone)
 	}
 }
 
-func (i choose) apply(m *model) { m.perform(m.stage.Choose(m.view, i.Server)) }
-func (finish) apply(m *model)   { m.perform(m.stage.Finish(m.view)) }
+func (i chooseServer) apply(m *model) { m.perform(m.stage.Choose(m.view, i.Server)) }
+func (finishTool) apply(m *model)     { m.perform(m.stage.Finish(m.view)) }
 
-// armed reports whether a tool of the stage is armed.
-func (m *model) armed() bool { return m.stage.Tool() != stage.NoTool }
+// toolArmed reports whether a tool of the stage is armed.
+func (m *model) toolArmed() bool { return m.stage.Tool() != stage.NoTool }

@@ -7,15 +7,18 @@ import (
 	"raftarium/viz/internal/player/guide"
 )
 
-// captionState returns the state from which the card above the stage is made.
-func (m *model) captionState() headline.Source {
+// A stop is an instant at which a lesson pauses, with a note, a question or a task. Package headline makes its
+// card. This file collects the state from which it does so.
+
+// newHeadlineSource returns the state from which the card above the stage is made.
+func (m *model) newHeadlineSource() headline.Source {
 	in := headline.Source{
 		Guide:      m.guide,
 		View:       m.view,
 		World:      m.player.World,
 		Base:       m.player.Base,
 		File:       &m.origin.file,
-		Sentence:   m.sentenceNow(),
+		Sentence:   m.currentCaption(),
 		Narrow:     m.phone,
 		Touch:      m.lacksKeys(),
 		Presenting: m.presenting,
@@ -30,18 +33,19 @@ func (m *model) captionState() headline.Source {
 	}
 	in.Title = m.stopsTitle()
 	if m.guide.Following() == guide.NoStop {
-		in.Onward = m.onward()
+		in.Onward = m.onwardButton()
 		in.Chapter = m.chapter()
 	}
 	return in
 }
 
-// headroom returns the constant room above the stage, for a card of the given width.
+// headroom returns the height to reserve above the stage, for cards of the given width. It depends on the tallest
+// card of the lesson and not on the present one, so that the servers do not move from stop to stop.
 func (s *Shell) headroom(width float32) window.Headroom {
-	ruler := headline.Ruler{Source: &s.captionIn, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
-	room := window.Headroom{MaySqueeze: s.captionIn.ShowsStops()}
-	if s.lesson != nil {
-		room.Height = ruler.RoomFor(s.lessonCard())
+	ruler := headline.Ruler{Source: &s.headlineSource, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
+	room := window.Headroom{MaySqueeze: s.headlineSource.ShowsStops()}
+	if s.ruleLesson != nil {
+		room.Height = ruler.RoomFor(s.ruleLessonCard())
 	} else {
 		room.Height = s.stopsRoom.Height(&ruler)
 	}

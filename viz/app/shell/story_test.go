@@ -21,7 +21,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	if r.settle(); r.travel.Now() != before {
 		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
 	}
-	r.request(func() { r.explanation.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
+	r.applyUnlessNil(func() { r.explanation.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
 	r.tick(1)
 	r.click(r.find("story/", "stored on S2").ID)
 	r.settle()
@@ -83,7 +83,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 		t.Errorf("the story of event %d is %+v", violation, l)
 	}
 	for _, sc := range slow.OneIn(5, scenarios.All()) {
-		if r.Apply(openListed{Scenario: &sc}); sc.Summary() == "" || r.name != sc.Heading() {
+		if r.Apply(openFromLibrary{Scenario: &sc}); sc.Summary() == "" || r.name != sc.Heading() {
 			t.Errorf("%s opens as %q, with the sentence %q", sc.Name, r.name, sc.Summary())
 		}
 	}

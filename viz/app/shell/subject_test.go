@@ -29,7 +29,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 					r.checkChips(shapes)
 					badge := r.checkBadge()
 					badges[badge] = true
-					heading := r.tree.Find(fmt.Sprint("index/", r.subject().Index))
+					heading := r.tree.Find(fmt.Sprint("index/", r.markedSubject().Index))
 					if badge == "on 2 of 5" && heading != nil && heading.Value == "committed" {
 						t.Fatalf("%v: the column of two copies has a tick", size)
 					}
@@ -74,7 +74,7 @@ func (r *rig) checkChips(shapes map[headline.Shape]bool) {
 // checkBadge compares the badge with the logs. It returns the text of the badge, or "".
 func (r *rig) checkBadge() string {
 	r.t.Helper()
-	badge, subject := r.tree.Find("logs/copies"), r.sentenceNow().Subject
+	badge, subject := r.tree.Find("logs/copies"), r.currentCaption().Subject
 	if badge == nil {
 		return ""
 	}
@@ -95,7 +95,7 @@ func (r *rig) checkBadge() string {
 func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
 	r := open(t, laptop)
 	r.player.Playing = true
-	for i := 0; r.subject().Server == 0; i++ {
+	for i := 0; r.markedSubject().Server == 0; i++ {
 		if i == 10*TicksPerSecond {
 			t.Fatal("no sentence about the first election marks a server")
 		}
@@ -103,7 +103,7 @@ func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
 	}
 	r.Apply(widget.Say{Text: "The line crosses no link between servers."})
 	r.tick(1)
-	if got := r.subject(); got != (scene.Subject{}) {
+	if got := r.markedSubject(); got != (scene.Subject{}) {
 		t.Errorf("the stage marks %+v", got)
 	}
 }

@@ -9,23 +9,24 @@ import (
 
 // LeavesSwipe reports whether the touch that has just begun may scroll the page around an embed. If it does, the
 // caller must interrupt the press. Until then, the touch can still become a tap, a long press or a sideways drag.
-func (s *Shell) LeavesSwipe() bool { return s.swiping }
+func (s *Shell) LeavesSwipe() bool { return s.pageMaySwipe }
 
 // offerSwipe leaves a new press in an embed to the page, unless the press has something to drag up or down.
 func (s *Shell) offerSwipe(in *ui.Input) {
-	s.swiping = false
+	s.pageMaySwipe = false
 	if !in.Touch || !s.embedded || s.screen.Modal() || s.gesture.Holds {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
 	case widget.Fitter:
-		s.swiping = p.Fits()
+		s.pageMaySwipe = p.Fits()
 	case widget.Scroller:
+		s.pageMaySwipe = false // the panel scrolls its own contents
 	default:
-		s.swiping = !s.stage.Carries() && !s.armed()
+		s.pageMaySwipe = !s.stage.Carries() && !s.toolArmed()
 	}
 
-	if s.swiping && s.panelAt(in.Start) == any(&s.stage) {
+	if s.pageMaySwipe && s.panelAt(in.Start) == any(&s.stage) {
 		s.stage.DropStroke() // a slanted swipe must not cut links
 	}
 }

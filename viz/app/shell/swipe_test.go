@@ -31,7 +31,7 @@ func TestInAnEmbedOnlyAServerOrAClientKeepsASwipe(t *testing.T) {
 		for y := float32(5); y < r.size.Y; y += 47 {
 			at := draw.Point{X: x, Y: y}
 			n := r.tree.At(at)
-			onNode := n != nil && hasCard(r.scratch.Thing(n.ID))
+			onNode := n != nil && hasFloatingCard(r.scratch.Thing(n.ID))
 			if onNode || r.stage.Geometry().ThingAt(at) != (scene.Thing{}) {
 				continue
 			}

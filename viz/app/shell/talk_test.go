@@ -52,7 +52,7 @@ const quizAskAt = netsim.Time(200 * time.Millisecond)
 
 func (r *rig) quizAt(stop int) *rig {
 	r.library = library.New([]scenarios.Scenario{scenarios.New("quiz", quiz)}, "")
-	r.Apply(openListed{&r.library.All[0], stop + 1})
+	r.Apply(openFromLibrary{&r.library.All[0], stop + 1})
 	r.settle()
 	return r
 }
@@ -159,7 +159,7 @@ func TestEveryWayCompletesATask(t *testing.T) {
 		r.tapOn("stops/hint")
 		r.find("caption/more/", "Restart a server.")
 		r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
-		if r.tick(tellEvery); r.course.Lessons["quiz"].Done {
+		if r.tick(addressInterval); r.course.Lessons["quiz"].Done {
 			t.Fatal("waiting completes the task")
 		}
 		r.must(r.Do(line))
@@ -169,7 +169,7 @@ func TestEveryWayCompletesATask(t *testing.T) {
 		if !r.library.LoadProgress(r.host).Lessons["quiz"].Done {
 			t.Errorf("%s: the progress is %s", line, r.host.values[progressKey])
 		}
-		r.tell()
+		r.updateAddress()
 		again := openWith(t, wide, Options{Library: r.library.All})
 		again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 		again.playOn()
@@ -276,7 +276,7 @@ func TestAWhatIfHasNoLaterFaults(t *testing.T) {
 	if lines := r.lines(); lines[len(lines)-1] != "isolate s3" {
 		t.Errorf("the script continues: %q", lines)
 	}
-	r.tell()
+	r.updateAddress()
 	again := openWith(t, wide, Options{Library: r.library.All})
 	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 	if again.playOn(); again.view.Digest != r.view.Digest || !again.guide.Strayed() {

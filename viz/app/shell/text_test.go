@@ -113,7 +113,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 		}
 		r := open(t, size)
 		for i := range slow.OneIn(6, r.library.Lessons) {
-			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
+			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
 				r.Apply(headline.GoToStop(stop))
 				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))

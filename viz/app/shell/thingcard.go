@@ -18,20 +18,24 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A click on a server or a client opens a floating card beside it, with its state and its actions. The card of a
+// client also has fields for a key and a value. An entry or a message has a card in the place of the caption: see
+// captioncard.go. This file opens and closes both kinds, and moves the keyboard's focus into the card and back.
+
 // thingCard is the open card of the selected server, client, entry or message.
 type thingCard struct {
 	// node is the node beside which the card stands. A server may have several.
 	node string
 	// byPointer reports that a click or a tap opened the card. The keys then stay with the stage.
 	byPointer bool
-	drawn     bool
+	drawn     bool // a layout has drawn the card; the first one moves the focus
 
-	entry  entrytext.Subject // of the card of an entry
-	covers captionNews       // of a card in the place of the caption
+	entry       entrytext.Subject // of the card of an entry
+	coveredNews captionNews       // the news that a card in the place of the caption covered in the last layout
 }
 
-// hasCard reports whether a thing has a card in place of a menu.
-func hasCard(t scene.Thing) bool { return t.Kind == scene.Server || t.Kind == scene.Client }
+// hasFloatingCard reports whether a thing has a floating card, which it shows in place of a menu.
+func hasFloatingCard(t scene.Thing) bool { return t.Kind == scene.Server || t.Kind == scene.Client }
 
 // openCard selects a thing, and opens its card. Node may be "".
 type openCard struct {
@@ -44,7 +48,7 @@ func (i openCard) apply(m *model) {
 	m.screen.CloseMenu()
 	inDetails := m.selectionOpensDetails() // closing Details would move the layout too
 	m.setSelected(i.Of)
-	m.quiet = !inDetails
+	m.selectedByCard = !inDetails
 	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
 	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), choices.FreeTokens(m.player.World, 1))
 }
@@ -52,7 +56,7 @@ func (i openCard) apply(m *model) {
 // proposedKey returns the key for the card of a client: that of its outstanding or last operation, or
 // else the one that the logs show. A workload does not replace the key that the user has just sent.
 func (m *model) proposedKey(id kv.ClientID) string {
-	own, last := m.ownKey(), ""
+	own, last := m.keySentFromCard(), ""
 	if own != "" && m.cards.Sent().Client == id {
 		return own
 	}
@@ -66,7 +70,7 @@ func (m *model) proposedKey(id kv.ClientID) string {
 // target that the user has forgotten.
 func (m *model) closeCard() {
 	m.card = nil
-	if m.quiet {
+	if m.selectedByCard {
 		m.setSelected(scene.Thing{})
 	}
 }
@@ -102,7 +106,7 @@ func (m *model) openCardDetails() {
 	if m.hasEntryCard() {
 		entry := m.card.entry
 		Select{m.selected}.apply(m)
-		m.explain(entry)
+		m.explainEntry(entry)
 		return
 	}
 	m.screen.CloseMore()
@@ -129,14 +133,14 @@ func (m *model) cardHasFields() bool {
 	return m.card != nil && m.selected.Kind == scene.Client && cards.Sends(m.view, m.selected.Client)
 }
 
-// ownKey returns the key of the last operation from a card, until an action uses another key. It
-// returns "" otherwise.
-func (m *model) ownKey() string {
+// keySentFromCard returns the key that the user has last sent from a client's card, so that the logs can show its value. It
+// returns "" if there is none, or if a later action has used another key or started a workload.
+func (m *model) keySentFromCard() string {
 	key := m.cards.Sent().Op.Key
 	if key == "" {
 		return ""
 	}
-	for _, step := range m.player.World.Performed() {
+	for _, step := range m.player.World.Performed() { // the newest first
 		switch a := step.Action.(type) {
 		case script.Do:
 			if a.Op.Key == key {
@@ -156,28 +160,29 @@ const largestCard = 1.8
 // drawCard draws the card of the selection, and moves the focus into it and back.
 func (s *Shell) drawCard() {
 	// On the way of a jump, the selection may be a server that does not exist yet.
-	hasSubject := s.hasCaptionCard() || (hasCard(s.selected) && s.choices().Exists(s.selected))
-	if s.card != nil && (s.screen.Modal() || s.armed() || !hasSubject) {
+	hasSubject := s.hasCaptionCard() || (hasFloatingCard(s.selected) && s.choices().Exists(s.selected))
+	if s.card != nil && (s.screen.Modal() || s.toolArmed() || !hasSubject) {
 		s.closeCard()
 		s.dirty = true // this layout has drawn the selection
 	}
 	if s.card == nil {
 		if cards.Has(s.focus) {
-			s.focus = s.beforeCard
+			s.focus = s.focusBeforeCard
 		}
 		return
 	}
+
 	opens := !s.card.drawn
 	s.card.drawn = true
 	if opens && !cards.Has(s.focus) {
-		s.beforeCard = s.focus
+		s.focusBeforeCard = s.focus
 	}
 	// Without the focus in a field, the letters of a value would be the keys of faults.
 	if s.cardHasFields() && !s.touch && (opens || s.focus == "") {
 		s.focus = s.cards.NextField()
 	}
-	c := &s.ctx
-	c.Focus = s.focus
+
+	s.ctx.Focus = s.focus
 	if s.hasCaptionCard() {
 		s.drawCaptionCard()
 	} else {
@@ -202,7 +207,7 @@ func (s *Shell) focusCard() {
 	switch {
 	case s.cardHasFields():
 		s.focus = s.cards.NextField()
-	case s.visible && !s.hasCaptionCard():
+	case s.focusVisible && !s.hasCaptionCard():
 		s.focus = s.cards.FirstControl()
 	default: // Space must not press a fault that the user has not chosen
 		s.focus = cards.CloseID
@@ -222,14 +227,15 @@ func (s *Shell) cardIn() cards.In {
 	if s.player.Recording == nil {
 		in.Actions = s.choices().CardActions(s.selected.Server)
 	}
-	if !s.player.Base.Config.Given.IsZero() { // such logs usually come from an exam
+	if s.hasInitialLogs() { // such logs usually come from an exam
 		in.Question = s.firstQuestion()
 	}
 	return in
 }
 
-// cardRoom returns the places for the card of the selection, beside a node. They leave the logs visible,
-// unless a phone shows a hint: that names the button to press on the card.
+// cardRoom returns the rectangles in which the card of the selection may stand, beside the node with the given ID.
+// The card leaves the logs visible. On a phone with a task's hint, it covers the logs and leaves the hint visible
+// instead, because the hint names the button to press on the card.
 func (s *Shell) cardRoom(node string) cards.Room {
 	const margin = 6
 	a := &s.areas
@@ -237,24 +243,26 @@ func (s *Shell) cardRoom(node string) cards.Room {
 	if !window.Landscape(s.size) { // such a phone is too low
 		widest.H -= a.Bar.H
 	}
-	logs := s.tree.Find("logs") // the view of the service has logs too
-	hint := s.tree.Find(headline.HintID)
-	switch {
-	case logs == nil:
-	case logs.Rect.X > a.Stage.X+a.Stage.W/4:
-		widest.W = logs.Rect.X
-	case hint != nil && a.Narrow && s.guide.TaskOpen():
-		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
-	default:
-		widest.H = logs.Rect.Y
+	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
+		hint := s.tree.Find(headline.HintID)
+		logsAreBeside := logs.Rect.X > a.Stage.X+a.Stage.W/4
+		switch {
+		case logsAreBeside:
+			widest.W = logs.Rect.X
+		case hint != nil && a.Narrow && s.guide.TaskOpen():
+			widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
+		default:
+			widest.H = logs.Rect.Y
+		}
 	}
+
 	centre := a.Stage.Center()
 	room := cards.Room{
 		Subject: draw.Rect{X: centre.X, Y: centre.Y},
 		Stage:   a.Stage.Intersect(widest).Inset(margin),
 		Widest:  widest.Inset(margin),
 	}
-	if a.Narrow { // the stage is low, and the sentence matters more than margins
+	if a.Narrow { // the stage is low, and the caption matters more than margins
 		room.Stage.Y -= margin
 		room.Stage.H += 2 * margin
 		room.Rim = 10
@@ -270,16 +278,16 @@ func (s *Shell) cardRoom(node string) cards.Room {
 func (s *Shell) clickWithCard(n *ui.Node) {
 	card := s.card
 	inside := n != nil && (n.ID == cards.ID || cards.Has(n.ID))
-	switch {
-	case n == nil || n.ID == card.node:
+	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
 		s.focus = ""
-	case n.Disabled || n.ID == cards.ID:
-	case n.Role == ui.RoleTextBox:
-		s.setFocus(n.ID)
-	default:
-		s.clickNode(n)
+	} else if !n.Disabled && n.ID != cards.ID {
+		if n.Role == ui.RoleTextBox {
+			s.setFocus(n.ID)
+		} else {
+			s.clickNode(n)
+		}
 	}
-	if !inside && s.card == card {
+	if !inside && s.card == card { // the click may have opened another card, which stays
 		s.Apply(cards.Close{})
 	}
 }

@@ -147,7 +147,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 		r.click(server)
 		got := r.node(cards.ID).Label + ":"
 		for _, n := range r.tree.Nodes {
-			isAction := n.Focusable && r.bound[n.ID].Command != ""
+			isAction := n.Focusable && r.bindings[n.ID].Command != ""
 			if cards.Has(n.ID) && (isAction || n.Role == ui.RoleText) {
 				got += strings.TrimRight(" "+n.Label+" "+n.Value, " ")
 			}
@@ -177,7 +177,7 @@ func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
 			r.tick(1)
 			before := slices.Clone(r.tree.Nodes)
 			for _, subject := range before {
-				if !hasCard(r.scratch.Thing(subject.ID)) {
+				if !hasFloatingCard(r.scratch.Thing(subject.ID)) {
 					continue
 				}
 				where := fmt.Sprintf("%v, %s, %s", size, views[view].label, subject.ID)

@@ -2,6 +2,9 @@ package shell
 
 import "raftarium/viz/internal/panel/timeline"
 
+// The timeline has two parts, which one panel draws: the track with the playhead's knob in the bottom bar, and a
+// lane for each server while Details is open. A drag on either moves the playhead.
+
 // timelineIn returns the contents of the lanes and of the track.
 func (s *Shell) timelineIn() timeline.In {
 	return timeline.In{
@@ -16,12 +19,12 @@ func (s *Shell) timelineIn() timeline.In {
 
 // beginDrag starts a drag of the playhead. Back returns to the place before it.
 func (m *model) beginDrag() {
-	m.leave()
+	m.pauseAndSaveAddress()
 	m.player.Dragging = true
 }
 
 // endDrag ends a drag of the playhead.
 func (m *model) endDrag() {
 	m.player.Dragging = false
-	m.player.OnArrival(m.visited)
+	m.player.OnArrival(m.addHistoryEntry)
 }

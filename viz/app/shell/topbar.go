@@ -10,39 +10,41 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// ours is the name of raftarium's own implementations.
-const ours = topbar.Program
+// This file fills the bar at the top of the window, and lists the entries of its menu.
+
+// programName is the name of the program, which is also the name of its own Raft, server and client.
+const programName = topbar.Program
 
 // Title returns the title of the window. It includes the name of foreign code.
 func (s *Shell) Title() string {
-	if !s.whose.IsCustom() {
-		return ours
+	if !s.codeNames.IsCustom() {
+		return programName
 	}
-	return ours + " \u00b7 " + s.whose.All
+	return programName + " \u00b7 " + s.codeNames.All
 }
 
 // drawTop draws the bar at the top.
 func (s *Shell) drawTop(f frame) {
 	in := topbar.In{
 		Commands:    &s.commands,
-		Code:        s.whose,
+		Code:        s.codeNames,
 		Title:       s.title(),
 		Highlighted: s.highlightedID(),
 		Narrow:      s.areas.Narrow,
 		HasTurns:    s.guide.HasTurns(),
 		LargeType:   s.settings.Large,
-		HideVerdict: s.showsWritten(), // the verdict of the run would seem to be about the history
+		HideVerdict: s.showsWrittenHistory(), // the verdict of the run would seem to be about the history
 		TestFailed:  s.onlyTestFails(),
 		Views:       viewTabs,
 		Offered:     s.offeredViews(),
 		Current:     int(s.screen.Tab()),
 		Minimal:     s.hidesTools(),
 	}
-	if in.Minimal {
+	if in.Minimal { // the link to free play says whether it skips stops
 		in.Skips = !in.HasTurns && s.guide.Following() != guide.NoStop
 	}
 	if s.puzzleNumber() > 0 {
-		in.Dots = puzzleDots{&s.library, &s.course, s.origin.file.Name}
+		in.Dots = puzzleDots{library: &s.library, progress: &s.course, open: s.origin.file.Name}
 	}
 	topbar.Draw(s.surface(), f, s.areas.Top, &in)
 }

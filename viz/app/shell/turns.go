@@ -13,7 +13,9 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file connects a task in turns with its panel.
+// In a task in turns, such as a puzzle, time stands still until the user picks a move from a list. The run then
+// plays the effects of the move, which is one turn. Such a task has a screen of its own, which package turns
+// draws. This file fills its input from the guide, and draws the cluster and the logs for it.
 
 // inTurns reports whether the playhead is in a task in turns, where only its moves change the run.
 func (m *model) inTurns() bool { return m.guide.Turns() != nil }
@@ -24,10 +26,19 @@ var errOnlyMoves = errors.New("this task has its own moves: press one of their b
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
-		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, View: s.view,
-		Moment: s.guide.Moment(), AtMoment: s.guide.AtMoment(), ShowsFlaw: s.guide.ShowsFlaw(),
-		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
-		Narrow: window.Narrow(s.size), LogsFirst: s.logsFirst(), Scale: window.Scale(s.size, false),
+		Attempt:   s.guide.Turns(),
+		Text:      s.guide.Stops()[stop].Text,
+		View:      s.view,
+		Moment:    s.guide.Moment(),
+		AtMoment:  s.guide.AtMoment(),
+		ShowsFlaw: s.guide.ShowsFlaw(),
+		HintDue:   s.guide.HintDue(),
+		Shortest:  s.isBuiltIn(),
+		Onward:    s.onwardButton(),
+		First:     stop == 0,
+		Narrow:    window.Narrow(s.size),
+		LogsFirst: s.logsFirst(),
+		Scale:     window.Scale(s.size, false),
 	}
 	in.FewestAfterWin = s.origin.file.HidesFewestMoves()
 	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Hidden().Has(script.PartTools)
@@ -35,6 +46,8 @@ func (s *Shell) turnsIn() *turns.In {
 	in.TurnViews = s.guide.TurnViews()
 	in.SkipReasons = s.guide.SkipReasons()
 	in.Notes, _ = s.player.Notes()
+
+	// After the win, the screen can show another run than that of the playhead.
 	if in.ShowsFlaw {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
@@ -44,6 +57,7 @@ func (s *Shell) turnsIn() *turns.In {
 		in.View = &in.FollowUp.View
 		in.Notes = nil
 	}
+
 	in.Hints, in.FreshHint = s.guide.Hints()
 	if s.screen.ToastSpeaks() {
 		in.Toast = s.screen.Toast().Text
@@ -54,12 +68,15 @@ func (s *Shell) turnsIn() *turns.In {
 	if in.Task.IsPuzzle() && in.Over() {
 		s.addPuzzleLinks(in)
 	}
+
+	if s.embedded { // an embed has no way out of the task
+		return in
+	}
 	switch {
-	case s.embedded:
 	case s.presenting:
 		in.Scale = s.areas.Scale
 		in.Hall = true
-		in.Exit = widget.Item{Label: "End the presentation", Intent: present{}}
+		in.Exit = widget.Item{Label: "End the presentation", Intent: present{on: false}}
 	case !in.Task.IsPuzzle():
 		in.Exit = widget.Item{Label: "Leave", Intent: headline.Leave{}}
 	}
@@ -111,6 +128,7 @@ func (s *Shell) drawTurns(f frame) {
 		f.Options.Subject.Index = in.LostIndex()
 		s.drawLogs(f, a.Logs)
 	}
+
 	f.View = s.view
 	f.Options.Type = 0
 	s.place(&s.turns, parts.List)
@@ -124,7 +142,8 @@ func (s *Shell) drawTurns(f frame) {
 	s.keepFocusInTurns(in)
 }
 
-// keepFocusInTurns gives the focus to the next control when its own has disappeared with a move.
+// keepFocusInTurns moves the focus to the next control if a move has removed or disabled the focused one. It waits
+// until the turn has been played, because the next moves are known only then.
 func (s *Shell) keepFocusInTurns(in *turns.In) {
 	if s.screen.Modal() {
 		return

@@ -4,17 +4,19 @@ import "raftarium/viz/draw"
 
 // valuesPanel is the view of the service: the values and the session table of each server.
 type valuesPanel struct {
-	top    float32 // the scroll position
-	hidden float32 // the height that has no room
+	top      float32 // the scroll position
+	overflow float32 // the height that has no room
 }
 
-// draw draws the view. labels shows the labels of messages.
+// draw draws the view in r. With labels, it also draws the labels of messages.
 func (p *valuesPanel) draw(f frame, r draw.Rect, labels bool) {
 	f.Options.Labels = labels
-	p.hidden = f.Service(r, p.top)
-	p.top = min(max(p.top, 0), p.hidden)
+	p.overflow = f.Service(r, p.top)
+	p.top = min(max(p.top, 0), p.overflow)
 }
 
+// Scroll implements widget.Scroller.
 func (p *valuesPanel) Scroll(by draw.Point) { p.top += by.Y }
 
-func (p *valuesPanel) Fits() bool { return p.hidden <= 0 }
+// Fits implements widget.Fitter.
+func (p *valuesPanel) Fits() bool { return p.overflow <= 0 }

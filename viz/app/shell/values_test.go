@@ -146,7 +146,7 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 	file, _ := scenarios.Find("lesson-8")
 	for _, size := range pageSizes {
 		r := open(t, size)
-		r.Apply(openListed{&file, 6})
+		r.Apply(openFromLibrary{&file, 6})
 		r.settle()
 		r.wantValues("session/2/1", "#2 → ok")
 		if r.screen.Tab() != onscreen.TabCluster {
@@ -207,7 +207,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 	file, _ := scenarios.Find("lesson-8")
 	r := open(t, pageSizes[0])
-	r.Apply(openListed{&file, 7})
+	r.Apply(openFromLibrary{&file, 7})
 	r.settle()
 	r.find("caption/text", "x is abb")
 	r.key("PageDown")

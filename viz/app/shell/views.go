@@ -16,6 +16,10 @@ import (
 	"raftarium/viz/scene"
 )
 
+// The tabs of the top bar choose the view. Cluster and Service show the instant of the playhead, and the others
+// are charts of the whole run. This file also writes the view into a link and reads it back. The form of that text
+// must stay, because old links use it.
+
 // views is the table of the views of the stage. Tabs and links are made from it.
 var views = [...]struct {
 	name    string // in links, and in the ID of its tab
@@ -23,11 +27,11 @@ var views = [...]struct {
 	command string // the command with its key
 	chart   charts.View
 }{
-	onscreen.TabCluster:   {"cluster", "Cluster", "tab", charts.None},
-	onscreen.TabKeys:      {"keys", "Service", "tab", charts.None},
-	onscreen.TabSpace:     {"space-time", "Space-time", "spacetime", charts.SpaceTime},
-	onscreen.TabHistories: {"histories", "Histories", "histories", charts.Histories},
-	onscreen.TabFutures:   {"futures", "Two futures", "compare", charts.Futures},
+	onscreen.TabCluster:   {name: "cluster", label: "Cluster", command: "tab", chart: charts.None},
+	onscreen.TabKeys:      {name: "keys", label: "Service", command: "tab", chart: charts.None},
+	onscreen.TabSpace:     {name: "space-time", label: "Space-time", command: "spacetime", chart: charts.SpaceTime},
+	onscreen.TabHistories: {name: "histories", label: "Histories", command: "histories", chart: charts.Histories},
+	onscreen.TabFutures:   {name: "futures", label: "Two futures", command: "compare", chart: charts.Futures},
 }
 
 // drawView draws the view of the open tab.
@@ -37,7 +41,7 @@ func (s *Shell) drawView(f frame, r draw.Rect) {
 		s.drawStage(f, r)
 	case onscreen.TabKeys:
 		if s.place(&s.values, r) {
-			s.values.draw(f, r, s.labels())
+			s.values.draw(f, r, s.showsMessageLabels())
 		}
 	default:
 		s.drawChart(f, r)
@@ -107,7 +111,7 @@ func (m *model) firstTab() onscreen.Tab {
 
 // logsFirst reports whether the logs are the subject of the run, and get most of the room.
 func (m *model) logsFirst() bool {
-	aboutLogs := m.origin.view == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
+	aboutLogs := m.origin.view == "logs" || m.hasInitialLogs() || m.guide.Demo() != nil
 	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
 }
 
@@ -116,25 +120,26 @@ func (m *model) logsFirst() bool {
 // not chosen.
 func (m *model) viewLink() string {
 	chosen, parts := m.charts.Choices(), []string{views[m.screen.Tab()].name}
-	switch other := slices.Index(m.travel.Futures(), chosen.Other); {
+	other := slices.Index(m.travel.Futures(), chosen.Other)
+	switch {
 	case m.screen.Tab() == m.firstTab():
 		return ""
 	case m.screen.Tab() == onscreen.TabFutures && other >= 0:
 		parts = append(parts, strconv.Itoa(other+1))
-	case m.timed() && chosen.Window != nil:
+	case m.hasTimeAxis() && chosen.Window != nil:
 		for _, at := range [...]netsim.Time{chosen.Window.From, chosen.Window.To} {
 			parts = append(parts, strings.Replace(at.Duration().Round(time.Microsecond).String(), "µ", "u", 1))
 		}
 	}
 	if m.screen.Tab() == onscreen.TabHistories && chosen.Key != "" {
-		parts = append(append(parts, "", "")[:3], chosen.Key)
+		parts = append(append(parts, "", "")[:3], chosen.Key) // the key is always the fourth part
 	}
 	return strings.Join(parts, ":")
 }
 
 // openView shows the result of viewLink. It ignores parts that it cannot read.
 func (m *model) openView(text string) {
-	parts := append(strings.SplitN(text, ":", 4), "", "", "")
+	parts := append(strings.SplitN(text, ":", 4), "", "", "") // missing parts are empty
 	tab := m.firstTab()
 	for i := range views {
 		if views[i].name == parts[0] {

@@ -7,14 +7,17 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// showsWritten reports whether the stage shows a written history: one that the user pasted, dropped
-// or opened by a link.
-func (m *model) showsWritten() bool { return m.charts.ShowsWritten(m.chart()) }
+// A written history is a list of client operations as text, such as one from a lecture or an exam. The user pastes
+// it, drops it or opens it by a link. The view Histories then shows whether it is linearizable, in place of the
+// history of the run.
 
-// openHistory answers the history in a text.
+// showsWrittenHistory reports whether the stage shows a written history.
+func (m *model) showsWrittenHistory() bool { return m.charts.ShowsWritten(m.chart()) }
+
+// openHistory checks the history in a text, and shows the result.
 type openHistory struct {
 	text   string
-	linked bool // the address already has it
+	linked bool // the history comes from the address, so the browser already has an entry for it
 }
 
 func (i openHistory) apply(m *model) {
@@ -27,9 +30,9 @@ func (i openHistory) apply(m *model) {
 		m.showWritten(h.Check())
 		return
 	}
-	m.leave()
+	m.pauseAndSaveAddress()
 	m.showWritten(h.Check())
-	m.visited()
+	m.addHistoryEntry()
 }
 
 // showWritten pauses the run, and shows an answer.
@@ -40,7 +43,7 @@ func (m *model) showWritten(a *history.Answer) {
 	m.screen.Uncover()
 }
 
-// writtenCard has the verdict, in place of the sentence about the run.
+// writtenCard has the verdict, in place of the caption about the run.
 func (s *Shell) writtenCard() headline.Card {
 	return headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "History", Text: s.charts.Written().Verdict()}}
 }

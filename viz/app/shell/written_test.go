@@ -35,23 +35,23 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 			t.Errorf("%s opens with %q", address, got)
 		}
 	}
-	if r.click("written/close"); r.showsWritten() || r.here().History != "" {
+	if r.click("written/close"); r.showsWrittenHistory() || r.currentLink().History != "" {
 		t.Error("the history stays")
 	}
 }
 
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
-	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
+	if r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
 		t.Errorf("dialog %d: %s", r.screen.Dialog(), r.message.Text)
 	}
-	r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
+	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true
 	r.tick(1)
 	if got := r.node("written/line/1").Label; !strings.Contains(got, `can be "" or 1`) {
 		t.Errorf("the answer is %q", got)
 	}
-	if r.take(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"}); r.showsWritten() || len(r.view.Servers) != 3 {
+	if r.openUserFile(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"}); r.showsWrittenHistory() || len(r.view.Servers) != 3 {
 		t.Error("the scenario did not replace the history")
 	}
 }
@@ -64,7 +64,7 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	r.click("library/practice")
 	r.click("practice/no")
 	r.click("practice/next")
-	if r.quiz.History == nil || r.quiz.History.Proof == nil && r.quiz.History.Order == nil {
+	if r.practiceQuiz.History == nil || r.practiceQuiz.History.Proof == nil && r.practiceQuiz.History.Order == nil {
 		t.Fatal("no history follows question 3")
 	}
 	for _, n := range r.tree.Nodes {
@@ -72,11 +72,11 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 			t.Errorf("%s reveals the answer", n.ID)
 		}
 	}
-	r.click("practice/" + string(r.quiz.History.Linearizable))
+	r.click("practice/" + string(r.practiceQuiz.History.Linearizable))
 	if got := r.node("practice/verdict").Label; !strings.HasPrefix(got, "Correct") || r.host.Load(historyKey) != "1" {
 		t.Errorf("the verdict is %q", got)
 	}
-	if r.click("practice/next"); r.quiz.History != nil || r.quiz.Logs.Number != 4 {
-		t.Errorf("question %d follows", r.quiz.Logs.Number)
+	if r.click("practice/next"); r.practiceQuiz.History != nil || r.practiceQuiz.Logs.Number != 4 {
+		t.Errorf("question %d follows", r.practiceQuiz.Logs.Number)
 	}
 }
