@@ -202,8 +202,8 @@ func (m *model) restoreView(l link.Start) {
 	}
 }
 
-// reportDifferentRun tells the user that this program computes another run than the one in which the link was made. back is
-// as for restoreMoment.
+// reportDifferentRun tells the user that this program computes another run than the one in which the link was
+// made. back is as for restoreMoment.
 func (m *model) reportDifferentRun(l link.Start, back func()) {
 	m.player.Playing = false
 	m.history.Withhold(m.travel)

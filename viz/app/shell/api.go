@@ -25,7 +25,7 @@ import (
 func (s *Shell) Do(line string) error {
 	s.dirty = true
 	defer s.speaker.Resume(s.player) // Auto waits for a user, not for a program
-	if !s.inTurns() {
+	if !s.inTurnBasedTask() {
 		return s.actLine(line)
 	}
 	s.guide.Leave()

@@ -11,20 +11,20 @@ import (
 func (s *Shell) drawBar(f frame) {
 	p := s.player
 	in := bar.In{
-		Commands:    &s.commands,
-		Targets:     s.choices(),
-		Stops:       &s.headlineSource,
-		Recording:   p.Recording,
-		Speed:       s.settings.Speed.String(),
-		Highlighted: s.highlightedID(),
-		Playing:     p.Playing,
-		Computing:   p.SeekIsLong(),
-		Full:        p.Full(),
-		Alarm:       p.Alarm,
-		AwaitsPlay:  s.awaitsPlay(),
-		CardHasStep: s.cardHasFields(),
-		MoreOpen:    s.screen.Drawer() == onscreen.DrawerMore,
-		DetailsOpen: s.shownDrawer() == onscreen.DrawerDetails,
+		Commands:             &s.commands,
+		Targets:              s.choices(),
+		Stops:                &s.headlineSource,
+		Recording:            p.Recording,
+		Speed:                s.settings.Speed.String(),
+		Highlighted:          s.highlightedID(),
+		Playing:              p.Playing,
+		Computing:            p.SeekIsLong(),
+		Full:                 p.Full(),
+		Alarm:                p.Alarm,
+		AwaitsPlay:           s.awaitsPlay(),
+		CardHasPrimaryButton: s.cardHasFields(),
+		MoreOpen:             s.screen.Drawer() == onscreen.DrawerMore,
+		DetailsOpen:          s.shownDrawer() == onscreen.DrawerDetails,
 	}
 	if s.presenting {
 		in.AwaitsPlay = in.AwaitsPlay || s.proposesPlay()

@@ -57,7 +57,7 @@ func (s *Shell) bugReportCard() headline.Card {
 	return headline.Card{
 		ID:      "clue",
 		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.code, s.view.Bug)},
-		Buttons: []ui.Button{widget.CloseButton(s.on("clue/close", closeBugReport{}))},
+		Buttons: []ui.Button{widget.CloseButton(s.bindPress("clue/close", closeBugReport{}))},
 	}
 }
 

@@ -30,7 +30,7 @@ func (i pressCell) apply(m *model) {
 	entry := entrytext.At(m.view, i.cell.Server, i.cell.Index, scene.IsOverwrittenID(i.node))
 	question := m.questionAbout(entry)
 	switch {
-	case m.showsExamAnswer(): // the answer to an exam question is open, so ask the same about this cell
+	case m.showsExamAnswer(): // the answer to an exam question is open, so ask about this cell instead
 		askNext{i.cell}.apply(m)
 	case m.presenting && m.hasInitialLogs() && question.Intent != nil: // a lecturer discusses the logs of an exam
 		m.perform(question.Intent)
@@ -60,7 +60,7 @@ func (m *model) openMessageCard(message scene.Thing) {
 // openCaptionCard selects a thing, and opens its card in the place of the caption. It neither opens nor closes
 // Details, because both would move the picture. node is the ID of the clicked node, or "".
 func (m *model) openCaptionCard(of scene.Thing, node string) {
-	detailsOpen := m.showsDetails(m.phone) && !m.presenting
+	detailsOpen := m.showsDetails(m.isPhone) && !m.presenting
 	m.closeCard()
 	openCard{Of: of, Node: node}.apply(m)
 	m.selectedByCard = !detailsOpen
@@ -131,7 +131,7 @@ func (m *model) captionNews() captionNews {
 	if m.guide.Pauses() {
 		news.stop = m.guide.Current()
 	}
-	if m.screen.ToastSpeaks() {
+	if m.screen.ShowsToastText() {
 		news.toast = m.screen.Toast().Text
 	}
 	return news
@@ -180,7 +180,7 @@ func (s *Shell) captionCardNow() cards.Card {
 	in := s.cardTextIn(s.view)
 	card := cards.Card{ID: cards.ID, Close: cards.Close{}}
 	add := func(id string, i intent, b ui.Button) {
-		b.ID = s.on(id, i)
+		b.ID = s.bindPress(id, i)
 		card.Buttons = append(card.Buttons, b)
 	}
 

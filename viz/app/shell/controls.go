@@ -10,7 +10,10 @@ import (
 // This file connects the drawer More with the shell. The drawer has the rarer faults, and the sliders for the
 // settings of the run.
 
-// Slider is a control under More.
+// Slider is a slider of the drawer More.
+//
+// Deprecated: No function of this package takes or returns a Slider. Use [Shell.Tree] to find the node of a
+// slider.
 type Slider = more.Slider
 
 // toolCommands has the ID of the command that arms each tool. An armed tool determines the effect of the next drag

@@ -69,8 +69,8 @@ func (s *Shell) drawDialog() {
 		return
 	}
 	s.dialogFrame.Window = s.areas.Whole
-	s.on("dialog/close", showDialog{onscreen.NoDialog})
-	s.on("dialog/backdrop", showDialog{onscreen.NoDialog})
+	s.bindPress("dialog/close", showDialog{onscreen.NoDialog})
+	s.bindPress("dialog/backdrop", showDialog{onscreen.NoDialog})
 
 	k := &dialogKinds[s.screen.Dialog()]
 	if k.grows && s.presenting && !s.areas.Narrow {

@@ -41,7 +41,7 @@ func (m *model) closeExplanation() {
 
 // uncoverCluster closes the explanation on a phone, where it has the place of the cluster.
 func (m *model) uncoverCluster() {
-	if m.phone && m.screen.Tab() == onscreen.TabCluster && m.explanation.IsOpen() {
+	if m.isPhone && m.screen.Tab() == onscreen.TabCluster && m.explanation.IsOpen() {
 		m.closeExplanation()
 	}
 }

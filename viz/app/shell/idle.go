@@ -17,7 +17,7 @@ func (m *model) busy() bool {
 	switch {
 	case m.screen.HasToast():
 		return true
-	case m.screen.Browsing():
+	case m.screen.ShowsLibrary():
 		return m.library.ComputesPictures()
 	}
 	p := m.player

@@ -57,7 +57,7 @@ func eachScene(t *testing.T, size draw.Point, look func(r *rig)) {
 			r.Apply(headline.GoToStop(i))
 			r.playOn()
 			r.endGlide()
-			if !r.inTurns() {
+			if !r.inTurnBasedTask() {
 				look(r)
 			}
 		}
@@ -327,7 +327,7 @@ func TestTheHeadingOfAnIslandWaitsForItsServers(t *testing.T) {
 			for i := range r.guide.Stops() {
 				r.Apply(headline.GoToStop(i))
 				r.playOn()
-				for moves := true; moves && !r.inTurns(); moves = r.stage.Tick() {
+				for moves := true; moves && !r.inTurnBasedTask(); moves = r.stage.Tick() {
 					r.Layout()
 					r.checkIslandHeadings()
 				}

@@ -97,7 +97,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					r.Apply(showDrawer{d})
 				}
 				r.tick(4)
-				usual, drawer, name := r.controls(), r.areas.Panel, r.nameSizes()["S1"]
+				usual, drawer, name := r.controls(), r.areas.More, r.nameSizes()["S1"]
 				r.large(c.window)
 				if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
 					t.Errorf("%v: large type enlarges by %v, want %v", c.window, z, c.least)
@@ -124,7 +124,7 @@ func TestLargeTypeNamesAWindowWithoutRoom(t *testing.T) {
 	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
 		r := open(t, size)
 		r.key("W")
-		if r.screen.ToastSpeaks() != cramped {
+		if r.screen.ShowsToastText() != cramped {
 			t.Errorf("%v: the toast is %+v", size, r.screen.Toast())
 		}
 	}

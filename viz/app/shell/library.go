@@ -47,7 +47,7 @@ type openFromLibrary struct {
 	step int
 }
 
-// Special values of openListed.step.
+// Special values of openFromLibrary.step.
 const (
 	savedStep = -1          // the step of the saved progress
 	lastStep  = math.MaxInt // the last stop, however many there are
@@ -104,7 +104,7 @@ func (m *model) hasAddressName() bool {
 	return err == nil && found.Text == m.origin.file.Text
 }
 
-// enterAt starts the open scenario at a step: see openListed.
+// enterAt starts the open scenario at a step: see openFromLibrary.
 func (m *model) enterAt(step int) {
 	m.guide.FindStops(playback.MaxEvents)
 	stops := m.guide.Stops()
@@ -145,17 +145,17 @@ func (s *Shell) ShowLibrary(open bool) {
 	switch {
 	case open:
 		s.Apply(showDialog{onscreen.DialogLibrary})
-	case s.screen.Browsing():
+	case s.screen.ShowsLibrary():
 		s.Apply(showDialog{onscreen.NoDialog})
 	}
-	s.hostSeesLibrary = s.screen.Browsing()
+	s.hostSeesLibrary = s.screen.ShowsLibrary()
 }
 
-// reportLibraryToHost tells a host with a history when the library opens or closes, so that the browser's Back closes the
-// library. An embed adds no entry to the history of its page.
+// reportLibraryToHost tells a host with a history when the library opens or closes, so that the browser's Back
+// closes the library. An embed adds no entry to the history of its page.
 func (m *model) reportLibraryToHost() {
 	history, hasHistory := m.host.(interface{ CoverRun(covered bool) })
-	if covered := m.screen.Browsing() && !m.embedded; hasHistory && covered != m.hostSeesLibrary {
+	if covered := m.screen.ShowsLibrary() && !m.embedded; hasHistory && covered != m.hostSeesLibrary {
 		m.hostSeesLibrary = covered
 		history.CoverRun(covered)
 	}

@@ -58,13 +58,13 @@ func TestAProgramsActionLeavesATask(t *testing.T) {
 	for lesson := 1; lesson <= len(r.library.Lessons); lesson += slow.Count(4, 1) {
 		r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=99", lesson), false)
 		r.settle()
-		if err := r.Do("isolate s24"); err == nil || !r.inTurns() {
+		if err := r.Do("isolate s24"); err == nil || !r.inTurnBasedTask() {
 			t.Errorf("lesson %d: got the error %v for an unknown server, want one, and the task to stay", lesson, err)
 		}
 		r.must(r.Do("isolate s2"))
 		r.must(r.Advance("100ms"))
 		r.tick(1)
-		if r.inTurns() || !r.player.World.Isolated(2) {
+		if r.inTurnBasedTask() || !r.player.World.Isolated(2) {
 			t.Errorf("lesson %d: got the cuts %v, want S2 isolated outside the task", lesson, r.view.Network.Cuts)
 		}
 	}

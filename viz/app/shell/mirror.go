@@ -42,7 +42,7 @@ func (s *Shell) status() string {
 	switch {
 	case s.player.Seeking() || s.player.Dragging:
 		return "" // one announcement follows, on arrival
-	case s.inTurns():
+	case s.inTurnBasedTask():
 		return s.turnsIn().Status()
 	case s.player.Alarm:
 		v := s.player.Violation()

@@ -37,7 +37,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 						t.Errorf("%v, lesson %d, stop %d: %s", size, i+1, stop+1, n.ID)
 					}
 				}
-				if !r.inTurns() { // no question follows a task
+				if !r.inTurnBasedTask() { // no question follows a task
 					next = r.node("stops/next").Rect
 				}
 			}

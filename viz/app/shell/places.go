@@ -6,8 +6,9 @@ import (
 )
 
 // This file keeps the browser's address and history up to date. While the run plays, the address of the present
-// entry is replaced, so a reload returns to the same place. A jump or a new run adds an entry, so Back undoes it.
-// A caller brackets a jump with pauseAndSaveAddress before it, and addHistoryEntry on arrival.
+// entry is replaced, so a reload returns to the same place. A new run adds an entry, and so does a jump to an
+// event or to another future, so that Back undoes it. Such a jump calls pauseAndSaveAddress before it starts, and
+// addHistoryEntry on arrival.
 
 // addressInterval is the interval between two updates of the address, in ticks.
 const addressInterval = TicksPerSecond / 2
@@ -53,7 +54,7 @@ func (m *model) linkIntoRun() link.Start {
 
 // updateAddress replaces the address of the present entry of the history.
 func (m *model) updateAddress() {
-	if r := m.addressRun(); m.history.Accepts(r) && !m.screen.Browsing() {
+	if r := m.addressRun(); m.history.Accepts(r) && !m.screen.ShowsLibrary() {
 		m.history.Replace(m.host, r, m.currentLink())
 		address.NameEntry(m.host, m.name)
 	}
@@ -68,7 +69,8 @@ func (m *model) pauseAndSaveAddress() {
 // addHistoryEntry adds the present place to the history.
 func (m *model) addHistoryEntry() { m.history.Visit(m.host, m.addressRun(), m.currentLink()) }
 
-// inNewHistoryEntry calls a function that opens a run, and returns its error. The new run gets its own entry in the history.
+// inNewHistoryEntry calls a function that opens a run, and returns its error. The new run gets its own entry in
+// the history.
 func (m *model) inNewHistoryEntry(open func() error) error {
 	if r := m.addressRun(); m.history.Accepts(r) {
 		m.history.Replace(m.host, r, m.currentLink())

@@ -27,12 +27,12 @@ func (m *model) proposesPlay() bool {
 	return m.awaitsPlay()
 }
 
-// lacksKeys reports whether the user may have no keyboard.
-func (m *model) lacksKeys() bool { return m.phone || m.touch }
+// mayLackKeyboard reports whether the user may have no keyboard.
+func (m *model) mayLackKeyboard() bool { return m.isPhone || m.usesTouch }
 
 // proposedControls returns the words with which the caption names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: choices.LoseLabel, NoKeys: m.lacksKeys()}
+	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: choices.LoseLabel, NoKeys: m.mayLackKeyboard()}
 	c.TimeOut = m.mayOfferTimeout()
 	if m.bar.Short() {
 		c.Crash = "Crash"
@@ -40,7 +40,7 @@ func (m *model) proposedControls() voice.Controls {
 	}
 	if m.library.DueLesson(&m.course) != nil && !m.embedded {
 		c.Lesson = "Lessons for a guided path"
-		if m.phone {
+		if m.isPhone {
 			c.Lesson = "the menu at the top, then Lessons"
 		}
 	}
@@ -97,14 +97,14 @@ func (m *model) proposedNode(now voice.Sentence) string {
 		}
 		return command("lose").node
 	case voice.Lesson:
-		if m.phone {
+		if m.isPhone {
 			return topbar.MenuID
 		}
 		return topbar.LessonsID
 	case voice.RepairNetwork:
 		return command("more").node
 	case voice.FreeDisks: // this action must be typed, and without a keyboard the way to its dialog leads through More
-		if !m.lacksKeys() {
+		if !m.mayLackKeyboard() {
 			return ""
 		}
 		if m.screen.Drawer() == onscreen.DrawerMore {

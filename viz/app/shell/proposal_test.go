@@ -31,7 +31,7 @@ func (r *rig) checkProposal(when string) {
 			return n.Role == ui.RoleButton && !n.Disabled && strings.HasPrefix(n.Label, name)
 		})
 		if isKey := name == "/" || name == "Page"; isKey {
-			exists = !r.touch
+			exists = !r.usesTouch
 		}
 		if !exists {
 			r.t.Errorf("%s: the screen has no %s for %q", when, name, text)
@@ -50,7 +50,7 @@ func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, en
 			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode
-					r.touch = window.Narrow(size)
+					r.usesTouch = window.Narrow(size)
 				})
 			})
 		}

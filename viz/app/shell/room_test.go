@@ -49,7 +49,7 @@ func TestAnExplanationFillsDetails(t *testing.T) {
 func TestDetailsOnAPhoneShowsSixEvents(t *testing.T) {
 	r := afterHeal(t, handset)
 	r.tapOn("button/details")
-	if got := r.rowsIn(r.areas.Feed, "note/"); got < 6 || r.areas.Timeline.Empty() {
+	if got := r.rowsIn(r.areas.EventLog, "note/"); got < 6 || r.areas.Timeline.Empty() {
 		t.Errorf("Details has %d events and the lanes at %v, want at least 6 and the lanes", got, r.areas.Timeline)
 	}
 	checkLayout(t, r)

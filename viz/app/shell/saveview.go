@@ -11,8 +11,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file saves the open view as a PNG or SVG file. The intent only records the request. The next layout draws
-// the picture, because a chart knows its contents only after it has been laid out.
+// This file saves the open view as a PNG or SVG file. The intent only records the request, and the next layout
+// makes the file after it has drawn the view.
 
 // saveView requests a picture of the view. Its value is the extension of the file: ".png" or ".svg".
 type saveView string

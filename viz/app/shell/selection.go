@@ -79,8 +79,8 @@ func (i Select) apply(m *model) {
 	m.explanation.Close()
 }
 
-// dropStaleSelection ends a selection, and closes a menu, whose thing does not exist at the playhead. For example, a selected
-// message may have arrived.
+// dropStaleSelection ends a selection, and closes a menu, whose thing does not exist at the playhead. For example,
+// a selected message may have arrived.
 func (m *model) dropStaleSelection() {
 	if !m.choices().Exists(m.selected) && !m.hasEntryCard() { // an overwritten entry may have no cell
 		m.setSelected(scene.Thing{})

@@ -13,7 +13,7 @@ func (m *model) shelve() {
 	if m.userChanges == 0 {
 		return
 	}
-	if m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the saved progress already records the finished task
+	if m.inTurnBasedTask() && m.isBuiltIn() && !m.guide.TaskOpen() { // the saved progress already records the finished task
 		return
 	}
 	m.shelf.Keep(m.addressRun(), m.linkIntoRun())

@@ -54,7 +54,7 @@ func (m *model) lastActionTime() netsim.Time {
 // overwritesSince returns the event from which the logs keep showing overwritten entries. That is the user's last
 // action, so that they see its damage. It returns 0 if notes, a task or a recording lead through the run.
 func (m *model) overwritesSince() netsim.EventID {
-	if m.guide.Pauses() || m.inTurns() || m.player.Recording != nil {
+	if m.guide.Pauses() || m.inTurnBasedTask() || m.player.Recording != nil {
 		return 0
 	}
 	return max(lastAction(m.player.World.Performed()).Event, 1)
@@ -99,7 +99,7 @@ type (
 func (i setTool) apply(m *model) {
 	m.stage.Toggle(i.Tool, m.selected)
 	if m.toolArmed() {
-		m.screen.MakeRoomForTool(m.phone)
+		m.screen.MakeRoomForTool(m.isPhone)
 	}
 }
 

@@ -253,7 +253,7 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	for _, key := range []string{"Escape", "Escape", "B", "F5", ".", ".", "B", "PageDown", "Escape", "B", "C"} {
 		r.key(key)
 	}
-	if r.restsAt(quizAnswer); !slices.Equal(r.lines(), lines) || r.settings != settings || !r.presenting || r.blank {
+	if r.restsAt(quizAnswer); !slices.Equal(r.lines(), lines) || r.settings != settings || !r.presenting || r.screenBlanked {
 		t.Errorf("after the other keys: actions %q, %+v, %+v", r.lines(), r.settings, r.presentation)
 	}
 

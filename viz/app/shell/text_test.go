@@ -92,7 +92,7 @@ func (r *rig) checkText(when string) {
 	r.t.Helper()
 	r.settings.Motion, r.dirty = settings.Reduced, true
 	r.settle()
-	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.Feed, r.areas.Panel) {
+	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.EventLog, r.areas.More) {
 		r.t.Errorf("%vx%v, %s: %s", r.size.X, r.size.Y, when, fault)
 	}
 }

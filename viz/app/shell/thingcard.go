@@ -133,8 +133,8 @@ func (m *model) cardHasFields() bool {
 	return m.card != nil && m.selected.Kind == scene.Client && cards.Sends(m.view, m.selected.Client)
 }
 
-// keySentFromCard returns the key that the user has last sent from a client's card, so that the logs can show its value. It
-// returns "" if there is none, or if a later action has used another key or started a workload.
+// keySentFromCard returns the key that the user has last sent from a client's card, so that the logs can show its
+// value. It returns "" if there is none, or if a later action has used another key or started a workload.
 func (m *model) keySentFromCard() string {
 	key := m.cards.Sent().Op.Key
 	if key == "" {
@@ -178,7 +178,7 @@ func (s *Shell) drawCard() {
 		s.focusBeforeCard = s.focus
 	}
 	// Without the focus in a field, the letters of a value would be the keys of faults.
-	if s.cardHasFields() && !s.touch && (opens || s.focus == "") {
+	if s.cardHasFields() && !s.usesTouch && (opens || s.focus == "") {
 		s.focus = s.cards.NextField()
 	}
 

@@ -38,10 +38,10 @@ func (s *Shell) drawTop(f frame) {
 		Views:       viewTabs,
 		Offered:     s.offeredViews(),
 		Current:     int(s.screen.Tab()),
-		Minimal:     s.hidesTools(),
+		HidesTools:  s.hidesTools(),
 	}
-	if in.Minimal { // the link to free play says whether it skips stops
-		in.Skips = !in.HasTurns && s.guide.Following() != guide.NoStop
+	if in.HidesTools { // the link to free play says whether it skips stops
+		in.SkipsStops = !in.HasTurns && s.guide.Following() != guide.NoStop
 	}
 	if s.puzzleNumber() > 0 {
 		in.Dots = puzzleDots{library: &s.library, progress: &s.course, open: s.origin.file.Name}
@@ -65,13 +65,13 @@ func (s *Shell) programItems() (items []widget.Item) {
 	if dialog.HasManual(s.host) {
 		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
 	}
-	if s.inTurns() {
+	if s.inTurnBasedTask() {
 		items = append(items, s.turnsIn().ItemsWithoutButton(&s.tree)...)
 	}
 	if s.areas.Narrow {
 		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
 	}
-	if s.tree.Find(bar.SpeedID) == nil && !s.inTurns() {
+	if s.tree.Find(bar.SpeedID) == nil && !s.inTurnBasedTask() {
 		items = append(items, widget.Item{Label: "Speed", Intent: speedMenu()})
 	}
 	return append(items,

@@ -98,7 +98,7 @@ func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
 				prefix = "menu/"
 			}
 			r.tapOn(r.find(prefix, label).ID)
-			if r.settle(); r.inTurns() {
+			if r.settle(); r.inTurnBasedTask() {
 				t.Errorf("%v: %s does not leave the task", size, label)
 			}
 		}

@@ -17,8 +17,8 @@ import (
 // plays the effects of the move, which is one turn. Such a task has a screen of its own, which package turns
 // draws. This file fills its input from the guide, and draws the cluster and the logs for it.
 
-// inTurns reports whether the playhead is in a task in turns, where only its moves change the run.
-func (m *model) inTurns() bool { return m.guide.Turns() != nil }
+// inTurnBasedTask reports whether the playhead is in a task in turns, where only its moves change the run.
+func (m *model) inTurnBasedTask() bool { return m.guide.Turns() != nil }
 
 var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
 
@@ -59,7 +59,7 @@ func (s *Shell) turnsIn() *turns.In {
 	}
 
 	in.Hints, in.FreshHint = s.guide.Hints()
-	if s.screen.ToastSpeaks() {
+	if s.screen.ShowsToastText() {
 		in.Toast = s.screen.Toast().Text
 	}
 	if in.Over() {
@@ -137,7 +137,7 @@ func (s *Shell) drawTurns(f frame) {
 		s.drawTop(f)
 	}
 	a.DrawLines(s.surface())
-	a.Feed = parts.List // the event log of this screen, which has no lines around it
+	a.EventLog = parts.List // the event log of this screen, which has no lines around it
 	s.ctx.Ring()
 	s.keepFocusInTurns(in)
 }

@@ -37,7 +37,8 @@ func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
 
 // Content draws content of a height in a scrollable area. body receives the top of the content.
 func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top float32)) {
-	r.H = max(r.H-10, 0)
+	const gapBelow = 10 // between the content and the dialog's buttons
+	r.H = max(r.H-gapBelow, 0)
 	most := c.ScrollContent(r, height, d.Top, body)
 	d.Top = min(max(d.Top, 0), most)
 }
@@ -51,7 +52,8 @@ func (d *Dialog) List(c Surface, r draw.Rect, id, label string, heights []float3
 // SubmitButton draws the button that ends a dialog, at the right of its foot.
 func (c Surface) SubmitButton(foot draw.Rect, label string) {
 	b := ui.Button{ID: c.On("dialog/ok", Submit{}), Label: label, Kind: ui.Primary, Centered: true}
-	w := max(c.ButtonWidth(b), 96)
+	const leastWidth = 96
+	w := max(c.ButtonWidth(b), leastWidth)
 	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)
 }
 

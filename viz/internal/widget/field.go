@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A Field edits one line of text. All positions are in bytes, but the caret moves by the characters that a reader
+// sees, so Backspace deletes a flag or an accented letter as a whole. The caret is stored as a distance from the
+// end of the text, so a Field with only Text set has its caret at the end.
+
 // FieldBytes is the size limit of the text in a [Field].
 const FieldBytes = 400
 
@@ -176,5 +180,6 @@ func typable(text string, limit int) string {
 // need joiners, and tags spell the region of a flag such as Scotland's.
 func combines(r rune) bool {
 	const firstTag, lastTag = '\U000E0020', '\U000E007F'
-	return unicode.Is(unicode.Join_Control, r) || r >= firstTag && r <= lastTag
+	isTag := r >= firstTag && r <= lastTag
+	return unicode.Is(unicode.Join_Control, r) || isTag
 }

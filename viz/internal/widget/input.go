@@ -5,6 +5,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A panel gets input by implementing the small interfaces of this file. The shell looks for the panel under the
+// pointer or the focus, and calls the methods that it has. Clicks need none of them, because [Surface.On] binds
+// those.
+
 // Input is the input of one tick.
 type Input struct {
 	*ui.Input

@@ -6,6 +6,9 @@ import (
 	"raftarium/viz/ui"
 )
 
+// Panels lay themselves out by cutting strips from a rectangle. Each Cut function shrinks the rectangle that it
+// gets, and returns the strip. A strip is never larger than the room that is left.
+
 // Gap is the space between two buttons of a row, in points.
 const Gap = 6
 

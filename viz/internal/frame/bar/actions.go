@@ -9,10 +9,14 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The left part of the bar has the main actions, such as Fire and Crash. While the user only reads the stops of a
+// lesson, it has Next and Back instead. Each button has a slot of a fixed width, so that no button moves under the
+// pointer when a label changes from "Crash" to "Restart".
+
 // CounterID is the node with the number of the stop. It has a slot, but is no button.
 const CounterID = "stops/count"
 
-// slot is a button of the bar with its width, which does not depend on its label: no button moves.
+// slot is a button of the bar with its width in points.
 type slot struct {
 	ui.Button
 	width float32
@@ -47,12 +51,12 @@ func widthOf(slots []slot) float32 {
 	return width
 }
 
-// slots returns the buttons at the left of the bar.
+// slots returns the buttons at the left of the bar. short selects the fewer and narrower buttons of a narrow bar.
 func (in *In) slots(c widget.Surface, short bool) []slot {
 	switch {
 	case in.Recording != nil:
 		return []slot{{in.endButton(c), endWidth}, in.moreSlot()}
-	case in.Stops.Reading():
+	case in.Stops.OnlyReading():
 		return in.stopSlots(c)
 	}
 	slots := in.actionSlots(short)
@@ -62,15 +66,17 @@ func (in *In) slots(c widget.Surface, short bool) []slot {
 	return slots
 }
 
+// stopSlots returns the buttons that lead through the stops, and the number of the current stop.
 func (in *In) stopSlots(c widget.Surface) []slot {
 	now := in.Stops.Guide.Caption()
-	way := in.Stops.Buttons(c, &now)
+	buttons := in.Stops.Buttons(c, &now)
+	next, back := buttons[0], buttons[1]
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
-	slots := []slot{{way[0], nextWidth}, {way[1], backWidth}, {counter, counterWidth}}
+	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	switch {
-	case !in.Stops.Minimal:
+	case !in.Stops.HidesTools:
 		return append(slots, slot{headline.LeaveButton(c), leaveWidth})
-	case in.Stops.Chapter.Intent == nil: // the way out is at the top
+	case in.Stops.Chapter.Intent == nil: // the top bar has the link to free play, so Leave is not needed
 		return slots
 	}
 
@@ -82,6 +88,8 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	return append(slots, slot{chapter, chapterWidth})
 }
 
+// actionSlots returns the buttons of the main actions. In a short bar, Crash does not name its target, and "Lose a
+// reply" moves to the drawer More.
 func (in *In) actionSlots(short bool) []slot {
 	fire, crash := slot{in.fireButton(), fireWidth}, in.crashButton()
 	if short {

@@ -22,19 +22,20 @@ type Panel struct {
 
 // In has the contents of the bar.
 type In struct {
-	Commands    *widget.Commands
-	Targets     choices.In
-	Stops       *headline.Source     // also describes the screen
+	Commands *widget.Commands
+	Targets  choices.In
+	// Stops is the state of the lesson's stops. It also says whether the screen is a phone or an embed.
+	Stops       *headline.Source
 	Recording   *recording.Recording // nil for a run that takes actions
 	Speed       string
-	Highlighted string // the node of the primary button, or ""
+	Highlighted string // the ID of the button that the caption proposes, or ""
 
-	Playing     bool
-	Computing   bool // a long jump is on its way
-	Full        bool // the run has reached its limit of memory
-	Alarm       bool // a violation has stopped time
-	AwaitsPlay  bool // Play is the next step
-	CardHasStep bool // the card of a client has the primary button
+	Playing              bool
+	Computing            bool // the simulation is computing its way to the end of a long jump
+	Full                 bool // the run has reached its limit of memory
+	Alarm                bool // a violation has stopped time
+	AwaitsPlay           bool // the user must press Play to see the effect of an action
+	CardHasPrimaryButton bool // the card of a client is open, and has the only primary button
 
 	MoreOpen, DetailsOpen bool
 }
@@ -57,7 +58,8 @@ const (
 	wideShare  = 0.5
 )
 
-// IsShort reports whether a bar in r leaves the button Lose a reply to More, and Crash without its target.
+// IsShort reports whether a bar in r is too narrow for all actions. The button "Lose a reply" then moves to the
+// drawer More, and Crash does not name its target.
 func IsShort(r draw.Rect) bool { return r.W < fullWidth }
 
 // Short is [IsShort] for the last layout.
@@ -80,26 +82,26 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (track draw.Rect) {
 	actions, transport := in.divide(r, widthOf(slots))
 
 	p.drawSlots(c, actions, slots, in)
-	if !in.Stops.Minimal {
+	if !in.Stops.HidesTools {
 		track = in.drawTransport(c, transport)
 	}
 	c.Type = 0
 	return track
 }
 
-// divide returns the rows for actions that want a width, and for the controls of time. A phone has a row
-// for each.
+// divide returns the areas of the actions and of the "transport", which are the controls of time. want is the
+// width that the actions would like to have. An upright phone has a row for each of the two.
 func (in *In) divide(r draw.Rect, want float32) (actions, transport draw.Rect) {
 	narrow := in.Stops.Narrow
 	switch {
-	case narrow && in.Stops.Minimal:
+	case narrow && in.Stops.HidesTools: // the lesson hides the controls of time
 		r = phoneRow(r)
 		actions = widget.CutLeft(&r, min(want, r.W))
-	case r.H > 2*widget.BarRow:
+	case r.H > 2*widget.BarRow: // an upright phone
 		widget.CutTop(&r, twoRowsInset)
 		actions = phoneRow(widget.CutTop(&r, widget.BarRow))
 		r = phoneRow(r)
-	case narrow:
+	case narrow: // a phone in landscape orientation
 		r = phoneRow(r)
 		actions = widget.CutLeft(&r, min(want, r.W*phoneShare))
 	default:
@@ -110,6 +112,7 @@ func (in *In) divide(r draw.Rect, want float32) (actions, transport draw.Rect) {
 	return actions, r
 }
 
+// phoneRow returns the row of buttons within r, as high as a finger needs.
 func phoneRow(r draw.Rect) draw.Rect { return widget.MiddleRow(r, ui.TouchLeast, phoneMargin) }
 
 // drawSlots stretches the slots over a row. It sets the scale of the texts for the whole bar.
@@ -130,6 +133,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 	}
 }
 
+// drawButton draws the button of a slot. It shortens the label of Fire if that has no room, and records this in p.
 func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
 	b.Key = ""
 	b.Centered = true
@@ -138,7 +142,7 @@ func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
 		p.shortFire = true
 		b.Label = p.FireLabel(in.Targets)
 	}
-	stepIsElsewhere := in.AwaitsPlay || in.CardHasStep
+	stepIsElsewhere := in.AwaitsPlay || in.CardHasPrimaryButton
 	if b.Kind == ui.Primary && stepIsElsewhere {
 		b.Kind = ui.Button{}.Kind
 	}

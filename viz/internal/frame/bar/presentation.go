@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The bar of a presentation has no actions. It has the buttons that lead through the run at the right, the clock
+// at the left, and a note in between. Each part takes its room from slideBar.rest, so the order of the calls is
+// the priority in a narrow window.
+
 const (
 	largestType = 0.75 // the font size of the texts, as a share of the row's height
 	clockEms    = 11   // the room of the clock, in multiples of the font size
@@ -19,8 +23,8 @@ const (
 type slideBar struct {
 	*In
 	c    widget.Surface
-	rest draw.Rect
-	size float32 // of the texts
+	rest draw.Rect // the room that is still free
+	size float32   // the font size of the texts
 }
 
 // DrawForPresentation draws the clock, the verdict and the buttons of a presentation in r. margin and
@@ -42,8 +46,8 @@ func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale fl
 	b.drawNote()
 }
 
-// place draws a button at the right of the free room.
-func (b *slideBar) place(button ui.Button) {
+// drawAtRight draws a button at the right of the free room.
+func (b *slideBar) drawAtRight(button ui.Button) {
 	b.c.Button(widget.CutRight(&b.rest, b.c.ButtonWidth(button)), button)
 }
 
@@ -60,18 +64,19 @@ func (b *slideBar) playButton() ui.Button {
 	return play
 }
 
+// drawButtons draws the buttons of a lecturer's presentation, from the right.
 func (b *slideBar) drawButtons() {
 	end := b.Commands.IconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
-	b.place(end)
-	if b.Stops.Minimal || !b.Stops.Narrow { // a phone has room for the theme or for Play
-		b.place(b.Commands.IconButton("theme", draw.IconTheme))
+	b.drawAtRight(end)
+	if b.Stops.HidesTools || !b.Stops.Narrow { // a phone has room for the theme or for Play
+		b.drawAtRight(b.Commands.IconButton("theme", draw.IconTheme))
 	}
-	b.place(b.Commands.IconButton("later", draw.IconStep))
-	if !b.Stops.Minimal {
-		b.place(b.playButton())
+	b.drawAtRight(b.Commands.IconButton("later", draw.IconStep))
+	if !b.Stops.HidesTools {
+		b.drawAtRight(b.playButton())
 	}
-	b.place(b.Commands.IconButton("earlier", draw.IconStepBack))
+	b.drawAtRight(b.Commands.IconButton("earlier", draw.IconStepBack))
 }
 
 // drawEmbeddedButtons draws the buttons for a part of another page, where Play leads through the stops.
@@ -80,24 +85,25 @@ func (b *slideBar) drawEmbeddedButtons() {
 	play.IconOnly = false
 	play.Key = ""
 	play.Disabled = b.Stops.AtQuestion
-	if !b.Stops.ClusterHasStep() {
+	if !b.Stops.ClusterHasPrimaryButton() {
 		play.Kind = ui.Primary
 	}
 	if !b.Playing {
-		b.Stops.LeadOn(b.c, &play)
+		b.Stops.AdaptPlayButton(b.c, &play)
 	}
-	b.place(play)
+	b.drawAtRight(play)
 
-	b.place(b.Commands.IconButton("earlier", draw.IconStepBack))
+	b.drawAtRight(b.Commands.IconButton("earlier", draw.IconStepBack))
 	if b.Stops.Guide.HintDue() {
-		b.place(headline.HintButton(b.c))
+		b.drawAtRight(headline.HintButton(b.c))
 	}
 }
 
-// drawLegibly draws a button that hints name, so that the audience can read its label.
+// drawLegibly draws a button with a label in the size of the bar's texts. Hints name the button, so the audience
+// must be able to read it.
 func (b *slideBar) drawLegibly(button ui.Button) {
 	c := b.c
-	button.IconOnly = true
+	button.IconOnly = true // the label is drawn below, in a larger size
 	r := widget.CutRight(&b.rest, c.Width(draw.Sans, b.size, button.Label)+2*b.size)
 	c.Button(r, button)
 	ink := c.Theme.Text
@@ -110,7 +116,7 @@ func (b *slideBar) drawLegibly(button ui.Button) {
 // drawClock draws the time, and the number of the stop if that has room.
 func (b *slideBar) drawClock() {
 	c, text := b.c, ""
-	if !b.Stops.Minimal {
+	if !b.Stops.HidesTools {
 		text = names.Clock(b.Targets.View.Now.Duration())
 	}
 	if count := b.Stops.CurrentCount(); count != "" {
@@ -127,7 +133,7 @@ func (b *slideBar) drawClock() {
 func (b *slideBar) drawNote() {
 	c := b.c
 	text, color := b.Stops.TaskNote(), c.Theme.Dim
-	if broken := b.Targets.View.Verdict.Violations; len(broken) > 0 && !b.Stops.Minimal {
+	if broken := b.Targets.View.Verdict.Violations; len(broken) > 0 && !b.Stops.HidesTools {
 		text = "Violated: " + string(broken[0].Property)
 		color = c.Theme.Danger
 	}

@@ -7,6 +7,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The "transport" is the right part of the bar, named after the buttons of a tape recorder: Back, Play, Step, the
+// speed and the clock. The room that they leave goes to the track of the timeline. In a narrow bar, the speed and
+// the clock are left out, so that the track stays wide enough to drag.
+
 // SpeedID is the node of the button that opens the menu of speeds.
 const SpeedID = "speed"
 
@@ -55,7 +59,7 @@ func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
 	switch {
 	case b.Disabled:
 		fill = c.Theme.Down
-	case in.AwaitsPlay && !in.CardHasStep:
+	case in.AwaitsPlay && !in.CardHasPrimaryButton:
 		fill = c.Theme.Accent
 		ink = c.Theme.OnAccent
 		c.List.Circle(r.Center(), r.H/2+playInset, 0, fill, playInset) // colour alone is no mark
@@ -64,8 +68,8 @@ func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
 	icon.Draw(c.List, r.Center(), playIcon, ink)
 }
 
-// drawDetails cuts the button Details from the right of r. It is a group of its own, because the arrow
-// keys do not pass the track.
+// drawDetails draws the button Details at the right of r, and removes its room from r. The button is a group of
+// its own, so that Tab reaches it: the arrow keys do not move the focus past the track.
 func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 	b := in.Commands.Button("details", "Details")
 	b.Key = ""
@@ -88,7 +92,8 @@ func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 	c.Button(at, b)
 }
 
-// drawClock cuts the clock from the right of r, if the track keeps room for a finger.
+// drawClock draws the clock at the right of r, and removes its room from r. It draws nothing if the track would
+// become too short for a finger.
 func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
 	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding
 	if r.W-width < ui.TouchLeast {

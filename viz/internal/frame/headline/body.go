@@ -10,20 +10,38 @@ import (
 	"raftarium/viz/ui"
 )
 
-// longestBareLine is the width of a bare card's text, at scale 1. Two lines are easier to read than one
-// across the whole window.
-const longestBareLine = 1100
+// This file lays out the texts of a card from the top: the first line (a toast, the lead or the title), the main
+// text, further paragraphs, and the choices of a question. The same functions measure and draw, so that the two
+// cannot disagree. Their argument pass says which of the two they do.
 
-// body returns the height of the texts and choices at the width of r. With paint, it draws them from
-// the top of r.
-func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
-	k, top := in.measures(), r.Y
-	if in.Bare && !in.Hall {
-		r.W = min(r.W, longestBareLine*in.Scale)
+// layoutPass says whether a layout function only measures, or also draws.
+type layoutPass bool
+
+const (
+	measuring layoutPass = false
+	drawing   layoutPass = true
+)
+
+// textDrop is the share of the spare room that lies above a plain caption. It keeps the text close to the cluster.
+const textDrop = 0.8
+
+// longestUntitledLine is the largest width of the text of a card without a title, at scale 1. Two lines are easier
+// to read than one across the whole window.
+const longestUntitledLine = 1100
+
+// layOutTexts returns the height of the texts and choices at the width of r. In the pass drawing, it draws them
+// from the top of r.
+func (in *In) layOutTexts(c widget.Surface, r draw.Rect, pass layoutPass) float32 {
+	k := in.measures()
+	top := r.Y
+	if in.HidesTitle && !in.Presenting {
+		r.W = min(r.W, longestUntitledLine*in.Scale)
 	}
+
+	// Each of these functions adds texts at r.Y, and moves r.Y below them.
 	paragraph := func(id, text string, font draw.Font, size float32, color draw.Color) {
 		r.H = c.ParagraphHeight(r.W, text, font, size)
-		if paint {
+		if pass == drawing {
 			c.Paragraph(r, text, font, size, color)
 			c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text, Rect: r})
 		}
@@ -37,66 +55,72 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	}
 	firstLine := func(id, text string, font draw.Font, color draw.Color) {
 		width := r.W
-		r.W -= in.links(c, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1.4 * k.body}, paint)
+		r.W -= in.layOutLinks(c, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1.4 * k.body}, pass)
 		paragraph(id, text, font, k.body, color)
 		r.W = width
 	}
 
-	id, ink := in.ID+"/text", in.ink(c.Theme)
-	sentence := chipText{text: in.Text, chips: in.Chips, bySentence: !in.onlySentence()}
+	// The first line. A toast replaces it, or replaces the main text if there is no first line.
+	id := in.ID + "/text"
+	ink := in.ink(c.Theme)
+	mainText := chipText{text: in.Text, chips: in.Chips, bySentence: !in.isPlainCaption()}
 	hasToast := in.Toast.Text != ""
 	switch {
-	case in.part == withoutLead:
+	case in.part == withoutLead: // the other part of the divided card has the first line
 	case in.part == leadOnly && !hasToast:
 		id = in.ID + "/lead"
 		ink = in.Tone.Color(c.Theme)
-	case hasToast && in.onlySentence():
+	case hasToast && in.isPlainCaption():
 		id = "toast"
-		sentence = chipText{text: in.Toast.Text}
+		mainText = chipText{text: in.Toast.Text}
 		ink = in.Toast.ink(c.Theme)
 	case hasToast:
 		firstLine("toast", in.Toast.Text, draw.SansBold, in.Toast.ink(c.Theme))
 	case in.Lead != "":
 		firstLine(in.ID+"/lead", in.Lead, draw.SansBold, in.Tone.Color(c.Theme))
-	case !in.onlySentence() && !in.Bare:
+	case !in.isPlainCaption() && !in.HidesTitle:
 		firstLine(in.ID+"/title", in.Title, draw.Sans, c.Theme.Dim)
 	}
 	if in.Replies { // a reply follows its verdict
 		more()
 	}
 
-	size, from := cmp.Or(in.size, k.big), r.Y
-	sentence.size = c.Size(size)
-	for in.size == 0 && size > k.small && sentence.height(r.W) > k.room {
+	// The main text. Unless its size is fixed, it shrinks until it fits its room.
+	size := cmp.Or(in.fontSize, k.big)
+	roomTop := r.Y
+	mainText.size = c.Size(size)
+	for in.fontSize == 0 && size > k.small && mainText.height(r.W) > k.room {
 		size = max(size-1, k.small)
-		sentence.size = c.Size(size)
+		mainText.size = c.Size(size)
 	}
-	r.H = sentence.height(r.W)
-	if in.onlySentence() && !in.Hall {
-		r.Y += max(k.room-r.H, 0) * 0.8
+	r.H = mainText.height(r.W)
+	if in.isPlainCaption() && !in.Presenting {
+		r.Y += max(k.room-r.H, 0) * textDrop
 	}
-	if paint {
-		sentence.draw(c.Context, r, ink)
-		c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: sentence.text, Rect: r})
+	if pass == drawing {
+		mainText.draw(c.Context, r, ink)
+		c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: mainText.text, Rect: r})
 	}
 	textTop := r.Y
 	r.Y += r.H
-	if paint && in.Inline.ID != "" && !hasToast {
-		textWidth, linkWidth := sentence.width(span{0, len(sentence.text)}), c.ButtonWidth(in.Inline)
-		if textWidth+linkWidth < r.W-in.links(c, r, false)-in.noteWidth(c) {
+	if pass == drawing && in.Inline.ID != "" && !hasToast {
+		textWidth := mainText.width(span{0, len(mainText.text)})
+		linkWidth := c.ButtonWidth(in.Inline)
+		if textWidth+linkWidth < r.W-in.layOutLinks(c, r, measuring)-in.noteWidth(c) {
 			c.Button(draw.Rect{X: r.X + textWidth + 4, Y: textTop, W: linkWidth, H: r.H}, in.Inline)
 		}
 	}
 
+	// The further paragraphs and the choices.
 	if len(in.More) > 0 || len(in.Options) > 0 {
 		r.Y += k.gap
 	}
 	if !in.Replies {
 		more()
 	}
-	r.Y += in.options(c, r, paint)
-	if in.size == 0 {
-		r.Y = max(r.Y, from+k.room)
+	r.Y += in.layOutChoices(c, r, pass)
+	if in.fontSize == 0 {
+		r.Y = max(r.Y, roomTop+k.room)
 	}
 	return r.Y - top
 }
@@ -125,18 +149,21 @@ const (
 	choiceMargin = 2.8
 )
 
-// options returns the height of the numbered choices. With paint, it draws them.
-func (in *In) options(c widget.Surface, r draw.Rect, paint bool) (height float32) {
-	size, columns := in.measures().body, min(len(in.Options), 4)
+// layOutChoices returns the height of the numbered choices, and draws them in the pass drawing. It uses up to four
+// columns, and halves their number while a choice would need three lines.
+func (in *In) layOutChoices(c widget.Surface, r draw.Rect, pass layoutPass) (height float32) {
+	const mostColumns = 4
+	size := in.measures().body
+	columns := min(len(in.Options), mostColumns)
 	hasThreeLines := func(o ui.Button) bool { return in.choiceHeight(c, o, choiceWidth(r, columns)) > 3*size }
 	for columns > 1 && slices.ContainsFunc(in.Options, hasThreeLines) {
 		columns /= 2
 	}
 	// On a phone, the height matters more than the number of lines.
-	if in.Narrow && columns == 1 && in.optionGrid(c, r, 2, false) < in.optionGrid(c, r, 1, false) {
+	if in.Narrow && columns == 1 && in.layOutChoiceGrid(c, r, 2, measuring) < in.layOutChoiceGrid(c, r, 1, measuring) {
 		columns = 2
 	}
-	return in.optionGrid(c, r, columns, paint)
+	return in.layOutChoiceGrid(c, r, columns, pass)
 }
 
 // choiceWidth returns the width of a choice in a row.
@@ -150,21 +177,25 @@ func (in *In) choiceHeight(c widget.Surface, o ui.Button, width float32) float32
 	return c.ParagraphHeight(width-choiceMargin*size, o.Label, draw.Sans, size)
 }
 
-// optionGrid returns the height of the choices in a number of columns. With paint, it draws them.
-func (in *In) optionGrid(c widget.Surface, r draw.Rect, columns int, paint bool) (height float32) {
-	size, gap, width := in.measures().body, float32(widget.Gap), choiceWidth(r, columns)
-	high := func(o ui.Button) float32 { return in.choiceHeight(c, o, width) }
+// layOutChoiceGrid returns the height of the choices in a number of columns, and draws them in the pass drawing.
+func (in *In) layOutChoiceGrid(c widget.Surface, r draw.Rect, columns int, pass layoutPass) (height float32) {
+	size := in.measures().body
+	gap := float32(widget.Gap)
+	width := choiceWidth(r, columns)
+	textHeight := func(o ui.Button) float32 { return in.choiceHeight(c, o, width) }
+
 	for list := range slices.Chunk(in.Options, max(columns, 1)) {
-		h := float32(ui.TouchLeast)
+		h := float32(ui.TouchLeast) // of the row
 		for _, o := range list {
-			h = max(h, high(o)+0.5*size)
+			h = max(h, textHeight(o)+0.5*size)
 		}
-		for i := 0; paint && i < len(list); i++ {
-			o, at := list[i], draw.Rect{X: r.X + float32(i)*(width+gap), Y: r.Y + height, W: width, H: h}
+		for i := 0; pass == drawing && i < len(list); i++ {
+			o := list[i]
+			at := draw.Rect{X: r.X + float32(i)*(width+gap), Y: r.Y + height, W: width, H: h}
 			c.Button(at, o)
 			c.Text(draw.Point{X: at.X + size*choiceIndent/2, Y: at.Center().Y}, o.Key, draw.SansBold, size*1.15, draw.Center, 0, c.Theme.Accent)
 			w := min(at.W-choiceMargin*size, c.Width(draw.Sans, size, o.Label)+size/2) // right-to-left text stays beside its number
-			c.Paragraph(draw.Rect{X: at.X + choiceIndent*size, Y: at.Center().Y - high(o)/2, W: w}, o.Label, draw.Sans, size, c.Theme.Text)
+			c.Paragraph(draw.Rect{X: at.X + choiceIndent*size, Y: at.Center().Y - textHeight(o)/2, W: w}, o.Label, draw.Sans, size, c.Theme.Text)
 		}
 		height += h + gap/2
 	}

@@ -7,6 +7,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file makes the buttons that lead through the stops of a lesson. A stop is an instant at which the run
+// pauses, with a note, a question or a task. The button Next keeps its ID in all states, but changes its label: it
+// is Skip on the way to a stop, and names the next lesson at the end.
+
 // TryAgainLabel is the label of the button that returns to the start of a task. Hints name it.
 const TryAgainLabel = "Try again"
 
@@ -29,33 +33,34 @@ func HintButton(c widget.Surface) ui.Button {
 	return ui.Button{ID: c.On("stops/hint", Hint{}), Label: "Hint"}
 }
 
-// Buttons returns the buttons that move through the stops, the most important first.
+// Buttons returns the buttons that move through the stops, the most important first. These are usually Next and
+// Back. An unsolved task may put Hint before them, and an experiment has only the way back to the scenario.
 func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	g := in.Guide
 	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
 	back := in.backButton(c, now)
-	runIsSubject := g.OnTheWay() && in.Minimal
+	runIsSubject := g.OnTheWay() && in.HidesTools
+	isLastStop := g.Following() == guide.NoStop
 	switch {
-	case in.ShowsCue || runIsSubject: // the cluster must get the attention
+	case in.ShowsCue || runIsSubject: // Next is not highlighted, because the cluster must get the attention
 		next.Kind = back.Kind
 	case g.OnTheWay():
 		next.Label = "Skip"
 		return []ui.Button{next, back}
-	case in.experiments() && in.ClusterHasStep():
+	case in.inExperiment() && in.ClusterHasPrimaryButton():
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel}}
-	case in.experiments():
+	case in.inExperiment():
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel, Kind: ui.Primary}}
 	case in.AtQuestion:
 		next.Disabled = true
-	case g.Following() != guide.NoStop:
-	case g.Demo() != nil:
+	case isLastStop && g.Demo() != nil:
 		next.Label = g.Demo().Last.Label
-	default:
+	case isLastStop:
 		next.Label = in.Onward.Label
 		c.On(next.ID, in.Onward.Intent)
 	}
 
-	praise, task := g.Task()
+	praise, task := g.Task() // praise is "" until the task is solved
 	if task && !g.At(now.Stop) {
 		back.Label = TryAgainLabel
 		c.On(back.ID, GoToStop(now.Stop))
@@ -66,6 +71,7 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	return []ui.Button{next, back}
 }
 
+// backButton returns the button Back. After an answer, it returns to the instant of the question instead.
 func (in *Source) backButton(c widget.Surface, now *guide.Caption) ui.Button {
 	const id = "stops/back"
 	if now.Replies {

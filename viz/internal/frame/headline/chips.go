@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A chip is a word of the caption, such as "S3" or the letter "A", that is drawn with the shape and the colour
+// that the thing has in the picture. The reader so finds it there at a glance. A chip is wider than its text, so
+// this file breaks such a paragraph into lines itself.
+
 // Chip is a part of a card's text that looks like its server or its letter on the stage.
 type Chip struct {
 	From, To int // the part is Text[From:To]
@@ -32,14 +36,14 @@ const (
 // The measures of a chip, in font sizes of the text around it.
 const (
 	chipHeight    = 1.32
-	chipType      = 0.86
+	chipFontShare = 0.86
 	chipMargin    = 0.06
 	letterPadding = 0.45
 	serverPadding = 0.95
 )
 
-// leastType is the smallest font size of a chip, in points.
-const leastType = 12
+// leastChipFontSize is the smallest font size of a chip, in points.
+const leastChipFontSize = 12
 
 // chipText is a bold paragraph with chips.
 type chipText struct {
@@ -53,7 +57,8 @@ type chipText struct {
 // span is the part text[from:to] of a chipText.
 type span struct{ from, to int }
 
-func (p chipText) chipType() float32 { return max(p.size*chipType, leastType) }
+// chipFontSize returns the font size of the text in a chip.
+func (p chipText) chipFontSize() float32 { return max(p.size*chipFontShare, leastChipFontSize) }
 
 // chipWidth returns the width of a chip with its margins.
 func (p chipText) chipWidth(c Chip) float32 {
@@ -61,7 +66,7 @@ func (p chipText) chipWidth(c Chip) float32 {
 	if c.Shape == Letter {
 		padding = letterPadding
 	}
-	label := text.Width(draw.SansBold, p.chipType(), p.text[c.From:c.To])
+	label := text.Width(draw.SansBold, p.chipFontSize(), p.text[c.From:c.To])
 	return max(label+padding*p.size, chipHeight*p.size) + 2*chipMargin*p.size
 }
 
@@ -90,14 +95,17 @@ func (p chipText) wordEnd(from int) int {
 // lines for a text that must be drawn without chips: one with a word that is longer than a line, or with
 // a script that needs shaping.
 func (p chipText) wrap(lines []span, width float32) []span {
-	if len(p.chips) == 0 && !p.bySentence || len(text.Missing(p.text)) > 0 {
+	isPlain := len(p.chips) == 0 && !p.bySentence
+	if isPlain || len(text.Missing(p.text)) > 0 {
 		return nil
 	}
+
 	space := text.Advance(draw.SansBold, p.size, ' ')
-	var used float32
+	var used float32 // the width of the last line
 	for from := 0; from < len(p.text); {
 		word := span{from, p.wordEnd(from)}
-		switch w := p.width(word); {
+		w := p.width(word)
+		switch {
 		case w > width:
 			return nil
 		case len(lines) == 0 || used+space+w > width:
@@ -109,6 +117,7 @@ func (p chipText) wrap(lines []span, width float32) []span {
 		}
 		from = word.to + 1
 	}
+
 	p.lengthenLastLine(lines, width)
 	if p.bySentence && len(lines) == 2 {
 		p.breakBetweenSentences(lines, width)
@@ -118,7 +127,7 @@ func (p chipText) wrap(lines []span, width float32) []span {
 
 // lengthenLastLine moves words down to a very short last line, such as "x.", which a reader would overlook.
 func (p chipText) lengthenLastLine(lines []span, width float32) {
-	const minShare = 0.17
+	const minShare = 0.17 // of the width of a line
 	if len(lines) < 2 {
 		return
 	}
@@ -145,7 +154,7 @@ func (p chipText) breakBetweenSentences(lines []span, width float32) {
 			first, second := span{0, end}, span{end + 1, len(p.text)}
 			if longer := max(p.width(first), p.width(second)); longer <= width {
 				lines[0], lines[1] = first, second
-				width = longer
+				width = longer // a later break must be at least as even
 			}
 		}
 		from = end + 1
@@ -201,8 +210,9 @@ func (p chipText) drawChip(c *ui.Context, chip Chip, at draw.Point) {
 	margin, height := chipMargin*p.size, chipHeight*p.size
 	r := draw.Rect{X: at.X + margin, Y: at.Y - height/2, W: p.chipWidth(chip) - 2*margin, H: height}
 	fill, rim, ink := chip.colors(c.Theme)
-	width := max(p.size*0.115, 2)
-	switch inner := r.Inset(width / 2); chip.Shape {
+	width := max(p.size*0.115, 2) // of the rim
+	inner := r.Inset(width / 2)
+	switch chip.Shape {
 	case Letter, Leader:
 		c.List.Rect(r, height/2, fill)
 	case Follower:
@@ -210,7 +220,7 @@ func (p chipText) drawChip(c *ui.Context, chip Chip, at draw.Point) {
 	case Candidate, Crashed:
 		c.List.DashedBox(inner, inner.H/2, fill, rim, width, 2*width, 1.4*width)
 	}
-	c.List.Text(r.Center(), p.text[chip.From:chip.To], draw.SansBold, p.chipType(), draw.Center, ink)
+	c.List.Text(r.Center(), p.text[chip.From:chip.To], draw.SansBold, p.chipFontSize(), draw.Center, ink)
 }
 
 // colors returns the colours of a chip's inside, its rim and its text.
@@ -220,7 +230,7 @@ func (c Chip) colors(th *ui.Theme) (fill, rim, ink draw.Color) {
 		return th.Background, th.Down, th.Dim
 	case c.Shape == Follower || c.Shape == Candidate:
 		return th.Panel, th.Term(c.Term).Mix(th.Text, 0.12), th.Text // a yellow rim needs more contrast on white
-	case c.Term == 0:
+	case c.Term == 0: // a letter that is in no log yet
 		return th.Text, 0, th.Background
 	}
 	return th.Term(c.Term), 0, th.OnTerm

@@ -44,7 +44,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 			in.Narrow = true
 			width = 320 + 100*rng.Float32()
 		case 2:
-			in.Hall = true
+			in.Presenting = true
 			in.Scale = 1.5
 		}
 		s := widgettest.New(t, nil, func(s *widgettest.Screen) {
@@ -71,7 +71,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 			if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
 				inOrder = r.X >= last.X+last.W
 			}
-			if !inOrder || !inside || c.Size < leastType {
+			if !inOrder || !inside || c.Size < leastChipFontSize {
 				t.Errorf("seed %d: %q of size %v is at %v, after %v, in %v", seed, c.Text, c.Size, r, last, node.Rect)
 			}
 			drawn += c.Text

@@ -15,27 +15,27 @@ import (
 
 // Panel is the area above the stage.
 type Panel struct {
-	top    float32 // the scroll position
-	hidden float32 // the height of the text that has no room
+	top      float32 // the scroll position
+	overflow float32 // the height of the text that has no room
 }
 
 // In has the contents of the panel.
 type In struct {
 	Card
-	// Toast takes the place of the sentence, or of the first line of a card, unless its text is "".
+	// Toast takes the place of the caption, or of the first line of a card, unless its text is "".
 	Toast  Toast
 	Links  []ui.Button // at the right of the foot line, or of the first line of a card
-	Notice ui.Node     // at the left of the foot line; its Value is a shorter text
-	Note   ui.Node     // a quiet text at the right of the foot line, below the sentence only
+	Notice ui.Node     // at the left of the foot line, which is the line below the text; its Value is a shorter text
+	Note   ui.Node     // a dim text at the right of the foot line; only a plain caption has it
 
-	Narrow bool    // the layout of a phone
-	Low    bool    // a phone in landscape orientation
-	Hall   bool    // the text is for a lecture hall
-	Bare   bool    // a card has no title, and its text takes that room
-	Scale  float32 // at least 1
+	Narrow     bool    // the layout of a phone
+	Landscape  bool    // a phone in landscape orientation
+	Presenting bool    // the text is for a lecture hall
+	HidesTitle bool    // a card has no title, and its text takes that room
+	Scale      float32 // at least 1
 
-	part part
-	size float32 // the font size of the text, or 0 if the measures determine it
+	part     part    // the share of the card that this panel shows
+	fontSize float32 // the font size of the text, or 0 if the measures determine it
 }
 
 // Card is a text with the buttons that belong to it.
@@ -52,7 +52,8 @@ type Card struct {
 	Grows bool
 }
 
-// SentenceID is the ID of the card that has only the sentence.
+// SentenceID is the ID of the plain caption: the card that has only one text, without a first line or buttons. It
+// usually shows the automatic caption, which describes the run at the playhead.
 const SentenceID = "sentence"
 
 // Toast is the answer to the user's last command.
@@ -65,7 +66,7 @@ type Toast struct {
 func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
 
 // Fits implements [widget.Fitter].
-func (p *Panel) Fits() bool { return p.hidden == 0 }
+func (p *Panel) Fits() bool { return p.overflow == 0 }
 
 // ScrollTo sets the scroll position, in points.
 func (p *Panel) ScrollTo(top float32) { p.top = top }
@@ -73,63 +74,77 @@ func (p *Panel) ScrollTo(top float32) { p.top = top }
 // Draw draws the panel in r. If r is lower than [In.Height], the text scrolls.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	k := in.measures()
-	in.drawGround(c, r)
+	in.drawBackground(c, r)
 	if in.part == buttonsOnly {
 		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), k.margin)))
 		return
 	}
+
 	mayEnlarge := k.largest > k.big && !in.Grows
-	fillsRoom := in.part == squeezed || mayEnlarge && r.H > in.Height(c, r.W)
+	fillsRoom := in.part == squeezed
+	if !fillsRoom && mayEnlarge {
+		fillsRoom = r.H > in.Height(c, r.W)
+	}
+
+	// Cut the rows of the buttons and the foot line from the area of the text.
 	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
 	buttonsHeight, footHeight := in.rowsBelow(c)
 	buttons := widget.CutBottom(&text, buttonsHeight)
 	buttons = widget.CutTop(&buttons, c.ControlHeight())
 	foot := widget.CutBottom(&text, footHeight)
-	if !in.stacked() {
+	if !in.hasButtonsBelow() {
 		beside := widget.CutRight(&text, in.widthBeside(c))
-		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), 38), 0)
+		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), leastButtonHeight), 0)
 	}
+
 	if fillsRoom {
-		in.fitType(c, text)
+		in.fitFontSize(c, text)
 	}
-	height := in.body(c, text, false)
-	p.hidden = max(height-text.H-1, 0)
-	p.top = min(max(p.top, 0), p.hidden)
+	height := in.layOutTexts(c, text, measuring)
+	p.overflow = max(height-text.H-1, 0)
+	p.top = min(max(p.top, 0), p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
 		in.Links = nil // their targets would cover the buttons
 	}
 	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.top, func(top float32) {
-		in.body(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, true)
+		in.layOutTexts(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, drawing)
 	})
+
 	in.drawButtons(c, buttons)
-	if in.onlySentence() {
+	if in.isPlainCaption() {
 		foot.W -= in.drawNote(c, foot)
-		foot.W -= in.links(c, foot, true)
+		foot.W -= in.layOutLinks(c, foot, drawing)
 	}
 	in.drawNotice(c, foot)
 }
 
-// linkPadding is the space beside the text of a link, in points.
-const linkPadding = 11
+// The measures of the buttons and the links, in points.
+const (
+	leastButtonHeight = 38 // of a button beside the text
+	linkPadding       = 11 // beside the text of a link
+	linkHeight        = 20 // as drawn; the target for a press is higher
+)
 
-// links returns the width of the links that have room at the right of a line. With paint, it draws
-// them.
-func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
+// linksShare is the largest share of a line that its links take.
+const linksShare = 0.65
+
+// layOutLinks returns the width of the links that have room at the right of a line, and draws them in the pass drawing.
+func (in *In) layOutLinks(c widget.Surface, r draw.Rect, pass layoutPass) (width float32) {
 	r.W += linkPadding
 	for _, link := range in.Links {
 		w := c.ButtonWidth(link)
-		if width+w > r.W*0.65 {
+		if width+w > r.W*linksShare {
 			continue
 		}
 		width += w
-		if !paint {
+		if pass == measuring {
 			continue
 		}
-		at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - 10, W: w, H: 20}
+		at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - linkHeight/2, W: w, H: linkHeight}
 		c.Button(at, link)
-		target := &c.Tree.Find(link.ID).Rect // it grows towards the text
+		target := &c.Tree.Find(link.ID).Rect // the target grows towards the text
 		target.H = c.RowHeight()
-		if in.onlySentence() {
+		if in.isPlainCaption() {
 			target.Y = at.Y + at.H - target.H
 		}
 	}
@@ -140,7 +155,8 @@ func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
 // has priority.
 func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
 	width = c.Width(draw.Sans, ui.SizeSmall, in.Note.Label)
-	if in.Note.ID == "" || in.Narrow && in.Notice.ID != "" || width > r.W {
+	yieldsToNotice := in.Narrow && in.Notice.ID != ""
+	if in.Note.ID == "" || yieldsToNotice || width > r.W {
 		return 0
 	}
 	at := widget.CutRight(&r, width)

@@ -2,7 +2,7 @@ package headline
 
 // The intents that move through the stops of a scenario.
 type (
-	// Next takes the next step.
+	// Next takes the next step, which usually plays the run to the next stop.
 	Next struct{}
 	// Previous goes to the stop before the playhead.
 	Previous struct{}

@@ -5,10 +5,15 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// measures has the sizes of the panel, in points.
+// The sizes of the headline depend on the device, on the kind of card, and on the part of the card that is shown.
+// The method measures is the table of all combinations. The main text starts at the font size big, and shrinks
+// towards small until it fits the height room, so that a long caption does not move the cluster.
+
+// measures returns the sizes for the panel's present contents. The first case that applies decides.
 type measures struct {
-	margin, gap float32
-	big, small  float32 // the range of the font size of the text
+	margin     float32 // left and right of the text
+	gap        float32 // between two paragraphs; the top of the panel has two gaps
+	big, small float32 // the range of the font size of the text
 	// largest and least replace that range if the text must fill a given room.
 	largest, least float32
 	room           float32 // the height that the text fills before it shrinks
@@ -18,32 +23,33 @@ type measures struct {
 
 func (in *In) measures() measures {
 	k := in.Scale
-	switch phone := in.Narrow && k == 1; {
-	case in.part == withoutLead && in.Hall:
+	phone := in.Narrow && k == 1
+	switch {
+	case in.part == withoutLead && in.Presenting:
 		return measures{margin: 8 * k, gap: 3 * k, big: 16 * k, small: 14 * k, room: 44 * k, body: 13 * k}
 	case in.part == withoutLead && phone:
 		return measures{margin: 10, gap: 2, big: 15, small: 13, room: 42, body: 13}
 	case in.part == withoutLead:
 		return measures{margin: 14, gap: 4 * k, big: 18 * k, small: 16 * k, room: 49 * k, body: 15 * k}
-	case phone && in.onlySentence() && in.Low:
+	case phone && in.isPlainCaption() && in.Landscape:
 		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 44, body: 13, foot: 16}
-	case phone && in.onlySentence():
+	case phone && in.isPlainCaption():
 		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 55, body: 13, foot: 16}
 	case phone && in.part == squeezed:
 		return measures{margin: 14, gap: 2, small: 13, largest: 15, least: 12, body: 13}
-	case phone && in.Bare && in.Low:
+	case phone && in.HidesTitle && in.Landscape:
 		return measures{margin: 14, gap: 3, big: 17, small: 13, room: 50, body: 13, foot: 16}
-	case phone && in.Bare:
+	case phone && in.HidesTitle:
 		return measures{margin: 14, gap: 5, big: 17, small: 13, room: 78, body: 13, foot: 16}
 	case phone:
 		return measures{margin: 14, gap: 3, big: 15, small: 13, largest: 19, least: 13, room: 62, body: 13, foot: 16}
 	case in.part == squeezed:
 		return measures{margin: 24, gap: 3 * k, small: 16 * k, largest: 21 * k, least: 14 * k, body: 15 * k}
-	case in.Hall:
+	case in.Presenting:
 		return measures{margin: 16 * k, gap: 3 * k, big: 22 * k, small: 14 * k, room: 63 * k, body: 13 * k, foot: 14 * k}
-	case in.Bare:
+	case in.HidesTitle:
 		return measures{margin: 24, gap: 9 * k, big: 26 * k, small: 16 * k, room: 76 * k, body: 15 * k, foot: 16}
-	case in.onlySentence():
+	case in.isPlainCaption():
 		return measures{margin: 24, gap: 4 * k, big: 24 * k, small: 16 * k, room: 45 * k, body: 15 * k, foot: 16}
 	}
 	return measures{margin: 24, gap: 4 * k, big: 21 * k, small: 16 * k, room: 54 * k, body: 15 * k, foot: 16}
@@ -55,20 +61,21 @@ func (in *In) Margin() float32 { return in.measures().margin }
 // Height returns the height that the contents need at a width. A squeezed card needs
 // only the room of the main text in the smallest type.
 func (in *In) Height(c widget.Surface, width float32) float32 {
-	k, needed := in.measures(), *in
+	k := in.measures()
+	needed := *in
 	switch in.part {
 	case buttonsOnly:
 		return c.ControlHeight() + 2
 	case squeezed:
-		needed.size = k.least
+		needed.fontSize = k.least
 		needed.More = nil
 	}
 	buttons, foot := in.rowsBelow(c)
-	text := needed.body(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, false)
+	text := needed.layOutTexts(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, measuring)
 	return float32(int(2*k.gap + text + buttons + foot))
 }
 
-// SentenceHeight returns the height of the panel with a sentence in place of the card.
+// SentenceHeight returns the height that the panel would have with a plain caption in place of its card.
 func (in *In) SentenceHeight() float32 {
 	sentence := *in
 	sentence.ID = SentenceID
@@ -76,14 +83,19 @@ func (in *In) SentenceHeight() float32 {
 	return float32(int(2*k.gap + k.room + k.foot))
 }
 
-func (in *In) onlySentence() bool { return in.ID == SentenceID || in.part == leadOnly }
+// isPlainCaption reports whether the panel shows a single text: the plain caption, or the first line of a divided
+// card.
+func (in *In) isPlainCaption() bool { return in.ID == SentenceID || in.part == leadOnly }
 
-// stacked reports whether the buttons are below the text, and not beside it.
-func (in *In) stacked() bool { return in.Narrow && !in.Low || in.part == withoutLead }
+// hasButtonsBelow reports whether the buttons are below the text, and not beside it.
+func (in *In) hasButtonsBelow() bool {
+	uprightPhone := in.Narrow && !in.Landscape
+	return uprightPhone || in.part == withoutLead
+}
 
 // widthBeside returns the width of the buttons at the right of the text.
 func (in *In) widthBeside(c widget.Surface) (width float32) {
-	if in.stacked() {
+	if in.hasButtonsBelow() {
 		return 0
 	}
 	for _, b := range in.Buttons {
@@ -95,13 +107,13 @@ func (in *In) widthBeside(c widget.Surface) (width float32) {
 // rowsBelow returns the heights of the rows below the text. Free play always has the foot line, so
 // that the cluster stays in its place.
 func (in *In) rowsBelow(c widget.Surface) (buttons, foot float32) {
-	if in.stacked() && len(in.Buttons) > 0 {
+	if in.hasButtonsBelow() && len(in.Buttons) > 0 {
 		buttons = c.ControlHeight() + 4
 	}
 	if in.part == withoutLead {
-		foot = 2 * in.measures().gap // the margin of its ground
+		foot = 2 * in.measures().gap // the lower margin of the part's box
 	}
-	if in.onlySentence() || in.Notice.ID != "" {
+	if in.isPlainCaption() || in.Notice.ID != "" {
 		foot = in.measures().foot
 	}
 	return buttons, foot

@@ -8,18 +8,19 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A card that is taller than the room above the stage would move the servers. It is divided into two
-// parts instead, each for its own [Panel]: one stays in that room, and the other takes room from the logs.
+// A card that is taller than the room above the cluster would move the servers. It is divided into two parts
+// instead, each for its own [Panel]: one stays in that room, and the other takes room from the logs. Package
+// window chooses the division, and this file makes the parts.
 
 // part selects the contents of a card that a panel shows.
 type part uint8
 
 const (
 	wholeCard   part = iota
-	leadOnly         // the first line, in the form of the sentence
-	withoutLead      // the texts and the buttons, on their own ground
-	squeezed         // everything, in type that fits the room
-	buttonsOnly      // one row
+	leadOnly         // the first line, drawn like a plain caption
+	withoutLead      // the other texts and the buttons, in a box above the logs
+	squeezed         // the whole card, in a font size that fits the room
+	buttonsOnly      // one row with the buttons and the notice, below the logs
 )
 
 // secondPartID is the end of the ID of the part that takes room from the logs.
@@ -31,7 +32,7 @@ func (in *In) DivideAtLead() (lead, rest In) {
 	lead.part = leadOnly
 	lead.Card = Card{ID: in.ID, Caption: widget.Caption{Title: in.Title, Text: cmp.Or(in.Lead, in.Title), Tone: in.Tone}}
 	lead.Note = ui.Node{}
-	rest = In{Card: in.Card, Narrow: in.Narrow, Hall: in.Hall, Scale: in.Scale, part: withoutLead}
+	rest = In{Card: in.Card, Narrow: in.Narrow, Presenting: in.Presenting, Scale: in.Scale, part: withoutLead}
 	return lead, rest
 }
 
@@ -47,7 +48,7 @@ func (in *In) DivideAtButtons() (text, buttons In) {
 	text = in.Squeezed()
 	text.Buttons = nil
 	text.Notice = ui.Node{}
-	buttons = In{Notice: in.Notice, Narrow: in.Narrow, Hall: in.Hall, Scale: in.Scale, part: buttonsOnly}
+	buttons = In{Notice: in.Notice, Narrow: in.Narrow, Presenting: in.Presenting, Scale: in.Scale, part: buttonsOnly}
 	buttons.Card = Card{ID: in.ID, Caption: widget.Caption{Title: in.Title, Tone: in.Tone}, Buttons: in.Buttons}
 	return text, buttons
 }
@@ -64,8 +65,8 @@ func (in *In) ButtonsFit(c widget.Surface, width float32) bool {
 	return width >= 0
 }
 
-// drawGround draws the background of a part, and adds its node.
-func (in *In) drawGround(c widget.Surface, r draw.Rect) {
+// drawBackground draws the background of a part, and adds its node.
+func (in *In) drawBackground(c widget.Surface, r draw.Rect) {
 	const corner = 10
 	id, radius := in.ID, float32(0)
 	if in.part == withoutLead || in.part == buttonsOnly {
@@ -92,16 +93,16 @@ func (in *In) drawButtons(c widget.Surface, row draw.Rect) draw.Rect {
 	return row
 }
 
-// fitType chooses the largest type at which the texts fit into r. Before the main text gets smaller
-// than usual, the further paragraphs scroll.
-func (in *In) fitType(c widget.Surface, r draw.Rect) {
+// fitFontSize sets in.fontSize to the largest size at which the texts fit into r. From measures.small downwards,
+// the further paragraphs need not fit, because they can scroll.
+func (in *In) fitFontSize(c widget.Surface, r draw.Rect) {
 	k := in.measures()
-	for in.size = k.largest; in.size > k.least; in.size = max(in.size-1, k.least) {
+	for in.fontSize = k.largest; in.fontSize > k.least; in.fontSize = max(in.fontSize-1, k.least) {
 		fitting := *in
-		if in.size <= k.small {
+		if in.fontSize <= k.small {
 			fitting.More = nil
 		}
-		if fitting.body(c, r, false) <= r.H+1 {
+		if fitting.layOutTexts(c, r, measuring) <= r.H+1 {
 			return
 		}
 	}

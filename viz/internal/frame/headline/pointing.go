@@ -12,9 +12,14 @@ import (
 	"raftarium/viz/scene"
 )
 
-// pointBySentence gives a card the chips and the subject of the sentence. Only the first mention of a
+// A card points at the things of which it speaks, in two ways. In its text, the names of servers and letters
+// become chips, which look like those things in the picture. In the picture, its Subject is marked. The automatic
+// caption comes with the positions of its names. A lesson's text is a teacher's prose, so package pointing
+// searches its words.
+
+// pointByCaption gives a card the chips and the subject of the automatic caption. Only the first mention of a
 // server or a letter is a chip.
-func (in *Source) pointBySentence(card *Card) {
+func (in *Source) pointByCaption(card *Card) {
 	now := &in.Sentence
 	of := now.Subject
 	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
@@ -22,15 +27,17 @@ func (in *Source) pointBySentence(card *Card) {
 	if of.Operation.Client != 0 {
 		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
 	}
-	if in.ForDevice(now.Text) != now.Text { // the marks have the positions of another text
+	if in.ForDevice(now.Text) != now.Text { // the words for a touch screen have shifted the positions of the marks
 		return
 	}
 
 	for i, mark := range now.Marks {
 		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
+		if slices.ContainsFunc(now.Marks[:i], same) {
+			continue
+		}
 		server := in.View.Server(mark.Server)
 		switch {
-		case slices.ContainsFunc(now.Marks[:i], same):
 		case mark.Server == raft.None:
 			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
 		case server != nil:
@@ -57,7 +64,7 @@ func (in *Source) pointByWords(card *Card, now *guide.Caption) {
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
 	case guide.Task:
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
-		if !in.Guide.At(now.Stop) { // the ring would jump to a server that the user restarts
+		if !in.Guide.At(now.Stop) { // the mark would jump to a server that the user restarts
 			card.Subject.Server = raft.None
 		}
 	case guide.Watching:
@@ -68,13 +75,16 @@ func (in *Source) pointByWords(card *Card, now *guide.Caption) {
 // serverChips returns a chip for each server of the run that a text mentions.
 func (in *Source) serverChips(text string) (chips []Chip) {
 	for _, m := range pointing.Mentions(text) {
-		switch server := in.View.Server(m.Server); {
-		case server == nil:
-		case server.Up && in.HidesRoles:
-			chips = append(chips, Chip{From: m.From, To: m.To, Shape: Follower})
-		default:
-			chips = append(chips, Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		server := in.View.Server(m.Server)
+		if server == nil {
+			continue
 		}
+		chip := Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term}
+		if server.Up && in.HidesRoles { // the chip must reveal neither the role nor the term
+			chip.Shape = Follower
+			chip.Term = 0
+		}
+		chips = append(chips, chip)
 	}
 	return chips
 }

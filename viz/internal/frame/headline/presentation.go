@@ -9,14 +9,17 @@ import (
 	"raftarium/viz/ui"
 )
 
-// SlideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
+// In a presentation, the card has no buttons, because the lecturer uses a remote control or the bar. This file has
+// the texts that name the way back after an experiment, and the buttons that the bar of a presentation needs.
+
+// SlideCaption returns the caption of a presentation. Where no stop describes the run, the caption
 // does.
 func (in *Source) SlideCaption() guide.Caption {
 	if !in.Guide.Active() {
 		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
 	}
 	now := in.Guide.Caption()
-	if in.experiments() {
+	if in.inExperiment() {
 		now.More = []string{in.backToLecture()}
 	}
 	now.Lead = cmp.Or(in.backToAttempt(), now.Lead)
@@ -33,10 +36,11 @@ func (in *Source) backToLecture() string {
 
 // backToAttempt returns the heading of a task whose attempt the lecturer has just left, or "".
 func (in *Source) backToAttempt() string {
-	switch way := in.Guide.WayToAttempt(); {
+	way := in.Guide.WayToAttempt()
+	switch {
 	case way == guide.NoDirection:
 		return ""
-	case in.Touch && in.Embedded: // it has no button for a step forward
+	case in.Touch && in.Embedded: // an embed has no button for a step forward
 		return ""
 	case in.Touch && way == guide.Forward:
 		return "Step forward to return to your attempt."
@@ -48,9 +52,9 @@ func (in *Source) backToAttempt() string {
 	return "Page Up returns to your attempt."
 }
 
-// LeadOn lets the button Play of a paused embed lead to the next stop, and after the last one to the
-// first. It leaves the button as it is during a task or an experiment.
-func (in *Source) LeadOn(c widget.Surface, play *ui.Button) {
+// AdaptPlayButton changes the button Play of a paused embed, so that it plays to the next stop. After the last stop, it
+// becomes Again, and returns to the first one. The button stays as it is during a task or an experiment.
+func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	g := in.Guide
 	if _, task := g.Task(); task || !g.Active() || g.Strayed() {
 		return

@@ -11,19 +11,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The room above the stage does not depend on the card that is there now, because a change of it moves
-// and scales the servers. Free play has the room of the sentence, and a lesson that of its tallest card.
+// The height above the cluster must not depend on the present card, because each change of it moves and scales the
+// servers. Free play therefore reserves the height of a plain caption, and a lesson that of its tallest card. This
+// file measures the cards that a lesson can show, before it shows them.
 
-// Ruler measures cards in the place of the one that is shown.
+// Ruler measures cards as if they stood in the place of the one that is shown.
 type Ruler struct {
 	*Source
 	Surface widget.Surface
-	Shown   *In
-	Window  draw.Point // its size
-	Width   float32    // of the card
+	Shown   *In        // the present contents of the headline
+	Window  draw.Point // the size of the window
+	Width   float32    // the width of the headline
 }
 
-// RoomFor returns the room for the sentence or a card.
+// RoomFor returns a height that suffices both for a plain caption and for a card.
 func (r *Ruler) RoomFor(card Card) float32 {
 	return max(r.Shown.SentenceHeight(), r.heightOf(card, ui.Node{}))
 }
@@ -40,20 +41,20 @@ func (r *Ruler) heightOf(card Card, notice ui.Node) float32 {
 
 // Room remembers the tallest card of a scenario's stops, because each layout needs it.
 type Room struct {
-	look     look
-	measured int // the number of stops
-	height   float32
+	conditions roomConditions // height holds for these conditions only
+	measured   int            // the number of stops that height covers; the guide may find more later
+	height     float32
 }
 
-// look has all that the height of the stops' cards depends on.
-type look struct {
-	first                                  *lecture.Stop // identifies the list of stops
-	window                                 draw.Point
-	width                                  float32
-	presenting, touch, readsInBar, minimal bool
+// roomConditions has all that the height of the stops' cards depends on.
+type roomConditions struct {
+	first                                               *lecture.Stop // identifies the list of stops
+	window                                              draw.Point
+	width                                               float32
+	presenting, touch, barLeadsThroughStops, hidesTools bool
 }
 
-// Height returns the room for the sentence and all cards of the stops.
+// Height returns the room for the caption and all cards of the stops.
 func (room *Room) Height(r *Ruler) float32 {
 	if !r.ShowsStops() {
 		return r.Shown.SentenceHeight()
@@ -64,12 +65,18 @@ func (room *Room) Height(r *Ruler) float32 {
 // tallestStop returns the height of the tallest card that the stops can show.
 func (room *Room) tallestStop(r *Ruler) float32 {
 	stops := r.Guide.Stops()
-	now := look{&stops[0], r.Window, r.Width, r.Presenting, r.Touch, r.readsInBar(), r.Minimal}
-	if now != room.look {
-		*room = Room{look: now}
+	now := roomConditions{
+		first: &stops[0], window: r.Window, width: r.Width,
+		presenting: r.Presenting, touch: r.Touch, barLeadsThroughStops: r.barLeadsThroughStops(), hidesTools: r.HidesTools,
 	}
-	// A phone has taskRoom instead, and an action brings hidden tools back.
-	includesActions := !r.Narrow && !r.Minimal
+	if now != room.conditions {
+		*room = Room{conditions: now}
+	}
+
+	// A card is taller while the user can act, because it then has buttons and a notice. Two screens reserve no room
+	// for that. A phone gets it only when it is needed, from taskRoom. A screen without tools changes anyway with the
+	// user's first action, which brings the tools back.
+	includesActions := !r.Narrow && !r.HidesTools
 	for ; room.measured < len(stops); room.measured++ {
 		for _, v := range r.Guide.Variants(room.measured) {
 			if includesActions || !v.Acts {
@@ -80,9 +87,9 @@ func (room *Room) tallestStop(r *Ruler) float32 {
 	return room.height
 }
 
-// taskRoom returns the height of a task with its longest hint on a phone, and otherwise 0. A phone
-// cannot spare that room for a whole lesson, so its servers move once: when the task begins, or when
-// the first client before it moves them anyway.
+// taskRoom returns the height of the next task with its longest hint on a phone, and otherwise 0. A phone cannot
+// spare that room for a whole lesson, so its servers move once. That happens when the task begins, or earlier if
+// the first client appears, because the client moves the servers anyway.
 func (r *Ruler) taskRoom() float32 {
 	_, inTask := r.Guide.Task()
 	gainedClients := r.Base.Config.Clients == 0 && len(r.View.Clients) > 0
@@ -90,7 +97,9 @@ func (r *Ruler) taskRoom() float32 {
 	if !r.Narrow || !isDue {
 		return 0
 	}
-	stops, from := r.Guide.Stops(), max(r.Guide.Current(), 0)
+
+	stops := r.Guide.Stops()
+	from := max(r.Guide.Current(), 0)
 	later := slices.IndexFunc(stops[from:], func(stop lecture.Stop) bool { return stop.Task && stop.Turns == nil })
 	if later < 0 {
 		return 0
@@ -117,7 +126,7 @@ func (r *Ruler) variantHeight(v *guide.Variant) float32 {
 	for _, m := range pointing.Mentions(r.ForDevice(card.Text)) { // the run may have each of them by then
 		card.Chips = append(card.Chips, Chip{From: m.From, To: m.To, Shape: Follower})
 	}
-	if v.Acts || !r.readsInBar() {
+	if v.Acts || !r.barLeadsThroughStops() {
 		card.Buttons = widestButtons
 	}
 
@@ -125,7 +134,7 @@ func (r *Ruler) variantHeight(v *guide.Variant) float32 {
 	if v.Acts && r.Presenting {
 		card.More = []string{r.backToLecture()} // or a hint
 	} else if v.Acts {
-		notice.ID = "past"
+		notice.ID = "past" // any ID reserves the foot line
 	}
 	return r.heightOf(card, notice)
 }

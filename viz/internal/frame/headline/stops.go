@@ -9,30 +9,35 @@ import (
 	"raftarium/viz/ui"
 )
 
-// HintID is the node of the hint of an open task, where there is room for one only.
+// This file makes the card of a stop, which is an instant at which a lesson pauses with a note, a question or a
+// task. While the user only reads, Next and Back are in the bottom bar. While the user acts, in a task or an
+// experiment, the bar needs its room for the actions, so these buttons move onto the card.
+
+// HintID is the ID of the first hint on the card of a task. A phone and a presentation show only one hint at a
+// time.
 const HintID = "caption/more/1"
 
-// ShowsStops reports whether the stops speak in place of the sentence. If the run plays through them,
-// a phone has no room for their buttons.
+// ShowsStops reports whether the card of the stops replaces the automatic caption. A scenario that plays through
+// its notes without pausing gets no such card on a phone, which has no room for the buttons.
 func (in *Source) ShowsStops() bool { return in.Guide.Pauses() || (in.Guide.Active() && !in.Narrow) }
 
-// Reading reports whether the user only follows the stops. Their buttons then replace the actions in
+// OnlyReading reports whether the user only follows the stops. Their buttons then replace the actions in
 // the bar, far from the choices, so that a second click on Next answers no question.
-func (in *Source) Reading() bool {
+func (in *Source) OnlyReading() bool {
 	onlyReads := !in.Guide.Strayed()
 	if praise, task := in.Guide.Task(); task {
-		onlyReads = praise != ""
+		onlyReads = praise != "" // the task is solved
 	}
-	return onlyReads && in.readsInBar()
+	return onlyReads && in.barLeadsThroughStops()
 }
 
-// readsInBar reports whether the bar has the buttons of the stops while the user only follows them.
-func (in *Source) readsInBar() bool {
-	return in.Guide.Pauses() && (in.Guide.InLesson() || in.Narrow || in.Minimal)
+// barLeadsThroughStops reports whether the bar has the buttons of the stops while the user only follows them.
+func (in *Source) barLeadsThroughStops() bool {
+	return in.Guide.Pauses() && (in.Guide.InLesson() || in.Narrow || in.HidesTools)
 }
 
-// experiments reports whether the user has left the script outside a task.
-func (in *Source) experiments() bool {
+// inExperiment reports whether the user has left the script outside a task.
+func (in *Source) inExperiment() bool {
 	_, task := in.Guide.Task()
 	return in.Guide.Strayed() && !task
 }
@@ -59,14 +64,14 @@ func (in *Source) StopCard(c widget.Surface) Card {
 	now := in.shownCaption()
 	card := Card{ID: "caption", Caption: now.Caption}
 	card.Grows = in.Guide.TaskOpen() && len(in.File.Hints()) > 0
-	if in.experiments() { // the caption has the sentence
-		in.pointBySentence(&card)
+	if in.inExperiment() { // the text is then the automatic caption
+		in.pointByCaption(&card)
 	} else {
 		in.pointByWords(&card, &now)
 	}
 
 	card.Title = in.Title
-	barHasCount := in.Reading() || in.Presenting
+	barHasCount := in.OnlyReading() || in.Presenting
 	if now.Stop != guide.NoStop && !barHasCount {
 		card.Title += " · " + in.Count(now.Stop)
 	}
@@ -75,7 +80,7 @@ func (in *Source) StopCard(c widget.Surface) Card {
 	for i, option := range card.Options {
 		c.On(option.ID, Predict(i))
 	}
-	if !in.Reading() {
+	if !in.OnlyReading() {
 		card.Buttons = append([]ui.Button{LeaveButton(c)}, in.Buttons(c, &now)...)
 	}
 	return card

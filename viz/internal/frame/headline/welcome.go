@@ -6,6 +6,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The welcome strip offers the introduction to a new visitor. It is one row: a sentence on Raft, the button that
+// starts the introduction, a link to the book, and a button that closes the strip. The buttons have priority, and
+// the sentence is the longest one that fits beside them.
+
 // The heights of the welcome strip, in points. The targets of a lower strip extend above it.
 const (
 	WelcomeHeight      = 44
@@ -39,6 +43,7 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 		book.Label = "Book"
 		margin, size = 14, ui.SizeBody
 	}
+
 	c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	widget.CutLeft(&r, margin)
 	end := widget.CutRight(&r, WelcomeHeight)

@@ -6,10 +6,10 @@ type Drawer uint8
 
 // The drawers.
 const (
-	NoDrawer Drawer = iota
-	DrawerDetails
-	DrawerMore
-	DrawerIfWide // Details, unless it would hide the logs
+	NoDrawer      Drawer = iota
+	DrawerDetails        // the inspector, the event log and the timeline
+	DrawerMore           // further faults, and the settings of the run
+	DrawerIfWide         // Details, except on a phone, where it would hide the logs
 )
 
 // Drawer returns the requested drawer. A selection or an explanation shows Details without a request.

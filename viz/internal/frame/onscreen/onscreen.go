@@ -20,11 +20,11 @@ type Tab uint8
 
 // The tabs. Those from TabSpace on show a whole run.
 const (
-	TabCluster Tab = iota
-	TabKeys
-	TabSpace
-	TabHistories
-	TabFutures
+	TabCluster   Tab = iota // the servers, their messages and their logs
+	TabKeys                 // the view Service: the values and sessions of each server
+	TabSpace                // the space-time diagram
+	TabHistories            // the clients' operations
+	TabFutures              // two futures side by side
 )
 
 // Tab returns the open tab.

@@ -1,5 +1,9 @@
 package onscreen
 
+// A new run closes the parts of the screen that would hide it, but keeps those in which the user is still working.
+// Which parts these are depends on where the run comes from. For example, the library closes, but the drawer with
+// the slider that has restarted the run stays open.
+
 // Source is the place from which a run is opened. It determines which parts of the screen stay open.
 type Source uint8
 
@@ -23,21 +27,23 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 		s.drawer = NoDrawer // the stops need the logs
 	}
 
+	if from == FromSettings { // the user may go on with the same slider
+		return
+	}
 	switch from {
-	case FromSettings: // the user may go on with the same slider
 	case FromLink:
-		if s.Browsing() {
+		if s.ShowsLibrary() {
 			s.dialog = NoDialog
 		}
 	case FromFile:
 		s.dialog = NoDialog
 	case FromRecording:
 		s.dialog = NoDialog
-		s.drawer = DrawerIfWide // it has the findings
+		s.drawer = DrawerIfWide // Details shows what the checkers have found in the recording
 		s.toast = nil
 	case FromBugList:
 		s.dialog = NoDialog
-		s.drawer = DrawerIfWide // the answer is an event of its list
+		s.drawer = DrawerIfWide // the user must find the first wrong event in the event log
 		s.tab = TabCluster
 	case FromLibrary, FromRuleList, FromLogEditor:
 		s.dialog = NoDialog
@@ -52,7 +58,8 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 // RestoreTab opens the tab of a link. That may happen after a long seek, so it closes no menu of the user.
 func (s *State) RestoreTab(t Tab) { s.tab = t }
 
-// PreferTab opens the tab in which a run wants to start. TabCluster is no wish, so the user's tab stays.
+// PreferTab opens the tab in which a run wants to start. TabCluster is the default of every run, so it leaves the
+// user's tab open.
 func (s *State) PreferTab(first Tab) {
 	if first != TabCluster {
 		s.tab = first

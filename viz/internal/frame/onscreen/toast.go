@@ -2,6 +2,10 @@ package onscreen
 
 import "raftarium/viz/internal/frame/popup"
 
+// A toast is the short answer to the user's last command, and there is at most one. It has two parts with
+// different lifetimes: a text that replaces the caption for a moment, and the link Undo, which stays longer. A
+// silent toast has only the link.
+
 // Toast returns the answer to the last command, or the zero value if there is none.
 func (s *State) Toast() popup.Toast {
 	if s.toast == nil {
@@ -13,8 +17,8 @@ func (s *State) Toast() popup.Toast {
 // HasToast reports whether there is a toast, which may be silent.
 func (s *State) HasToast() bool { return s.toast != nil }
 
-// ToastSpeaks reports whether there is a toast, and the headline shows its text.
-func (s *State) ToastSpeaks() bool { return s.toast != nil && s.toast.Speaks() }
+// ShowsToastText reports whether there is a toast, and the headline shows its text.
+func (s *State) ShowsToastText() bool { return s.toast != nil && s.toast.ShowsText() }
 
 // ShowToast shows a toast in place of any other. If both have the same group, Undo takes back the actions of both.
 func (s *State) ShowToast(t popup.Toast) {

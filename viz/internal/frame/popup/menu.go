@@ -15,8 +15,8 @@ import (
 
 // Menu is the open menu: the actions of a thing, or the entries behind a button.
 type Menu struct {
-	Of scene.Thing
-	At draw.Point
+	Of scene.Thing // the thing whose actions the menu lists, or the zero value
+	At draw.Point  // the place of the pointer that opened the menu
 	// Centered places the menu beside its thing or its button, and ignores At. It is set if a key or a
 	// button opened the menu.
 	Centered bool
@@ -30,9 +30,9 @@ type Entry struct {
 	Key    string
 	Line   string // its action line, "" if it changes nothing in the cluster
 	Intent widget.Intent
-	Chosen bool
+	Chosen bool // the entry is the present setting, and has a mark
 
-	OpensMenu bool
+	OpensMenu bool // the entry leads to a further menu, and has an arrow
 }
 
 // Placer finds the place for a box of a given size.
@@ -81,7 +81,8 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 	}
 }
 
-// corner returns the preferred position of the menu's top left corner.
+// corner returns the preferred position of the menu's top left corner: at the pointer, in the place of the thing's
+// card, beside the thing, or at the button that opened the menu.
 func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 	if !m.Centered {
 		return m.At

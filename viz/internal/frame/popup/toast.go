@@ -5,14 +5,14 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Toast is the answer to the last command. For a moment, it takes the place of the sentence.
+// Toast is the answer to the last command. For a moment, it takes the place of the caption.
 type Toast struct {
 	Text  string
 	Line  string // the action line, "" if there is none
 	Bad   bool   // it reports an error
 	Undo  int    // the number of actions that its button undoes
 	Group string // toasts of the same slider replace each other and are undone together
-	// Silent leaves the text to screen readers, because the sentence describes the action.
+	// Silent leaves the text to screen readers, because the caption describes the action.
 	Silent bool
 	// Restore brings back the run that a new one has replaced. It is nil if there is none.
 	Restore widget.Intent
@@ -26,8 +26,8 @@ const (
 	textTicks  = toastTicks / 2
 )
 
-// Speaks reports whether the headline shows the text. Undo stays longer, and so does an error.
-func (t *Toast) Speaks() bool { return !t.Silent && (t.Bad || t.age < textTicks) }
+// ShowsText reports whether the headline shows the text. Undo stays longer, and so does an error.
+func (t *Toast) ShowsText() bool { return !t.Silent && (t.Bad || t.age < textTicks) }
 
 // OffersUndo reports whether the toast has the link Undo.
 func (t Toast) OffersUndo() bool { return t.Undo > 0 || t.Restore != nil }

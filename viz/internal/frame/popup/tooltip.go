@@ -21,10 +21,10 @@ type Subject struct {
 
 // Tooltip explains a control, a word or a symbol.
 type Tooltip struct {
-	Subject Subject
-	Area    draw.Rect // in the last layout; empty if there is no tooltip
-	used    bool      // the user has acted since reaching the subject, and must see the effect
-	rested  int       // ticks since then, up to TooltipDelay
+	Subject    Subject
+	Area       draw.Rect // in the last layout; empty if there is no tooltip
+	suppressed bool      // the user has acted since reaching the subject; the tooltip would hide the effect
+	rested     int       // the ticks since reaching the subject, up to TooltipDelay
 }
 
 // Enter reports that the user has reached another subject. From one tooltip to the next, the new one appears
@@ -35,14 +35,14 @@ func (t *Tooltip) Enter(subject Subject) {
 		t.rested = 0
 	}
 	t.Subject = subject
-	t.used = false
+	t.suppressed = false
 }
 
 // Show is like Enter, but the tooltip appears at once.
 func (t *Tooltip) Show(subject Subject) { *t = Tooltip{Subject: subject, rested: TooltipDelay} }
 
-// Use hides the tooltip until the user reaches another subject.
-func (t *Tooltip) Use() { t.used = true }
+// Suppress hides the tooltip until the user reaches another subject.
+func (t *Tooltip) Suppress() { t.suppressed = true }
 
 // Tick counts a tick, and reports whether the tooltip has just become due.
 func (t *Tooltip) Tick() bool {
@@ -57,7 +57,9 @@ func (t *Tooltip) Tick() bool {
 func (t *Tooltip) Waiting() bool { return t.Subject != Subject{} && t.rested < TooltipDelay }
 
 // Due reports whether the user has rested on an unused subject for long enough.
-func (t *Tooltip) Due() bool { return t.Subject != Subject{} && !t.used && t.rested == TooltipDelay }
+func (t *Tooltip) Due() bool {
+	return t.Subject != Subject{} && !t.suppressed && t.rested == TooltipDelay
+}
 
 // Draw draws the tooltip within room, unless its text is "". It touches its subject, from below if it has room
 // there, and may cover anything else. A word is underlined.

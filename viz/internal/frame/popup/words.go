@@ -9,8 +9,10 @@ import (
 	"raftarium/viz/text"
 )
 
-// This file finds the words of the glossary in a finished picture. So no view has to mark its words, and a
-// word that a lesson hides cannot be explained.
+// Each word of the glossary, such as "leader", has a tooltip wherever it appears. This file finds those words in
+// the finished draw list, which it calls the picture. So no view has to mark its words, and a word that a lesson
+// hides cannot be explained. The commands of a picture are in the order of drawing, so a later one covers an
+// earlier one.
 
 // Word is a word of the glossary in a picture. The zero value is no word.
 type Word struct {
@@ -32,11 +34,16 @@ func Define(name string) Word {
 func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 	var clip draw.Rect
 	for i := range picture {
-		switch cmd := &picture[i]; {
-		case cmd.Op == draw.OpClip:
+		cmd := &picture[i]
+		if cmd.Op == draw.OpClip {
 			clip = cmd.Rect
-		case !clip.Empty() && !clip.Contains(p):
-		case covers(cmd, p):
+			continue
+		}
+		if clipped := !clip.Empty() && !clip.Contains(p); clipped {
+			continue
+		}
+		switch {
+		case covers(cmd, p): // it hides the words that were found so far
 			nearest = Word{}
 		case cmd.Op == draw.OpText && gap(p.Y, cmd.Center.Y-cmd.Size, 2*cmd.Size) <= reach:
 			eachWord(cmd, func(w Word) {
@@ -83,12 +90,14 @@ func Covered(above []draw.Cmd, p draw.Point) bool {
 // covers reports whether a command hides the things below it at p. The backdrop of a dialog counts.
 func covers(cmd *draw.Cmd, p draw.Point) bool {
 	const halfOpaque = 0x80
-	return cmd.Op == draw.OpRect && cmd.Fill&0xff >= halfOpaque && cmd.Rect.Contains(p)
+	alpha := cmd.Fill & 0xff
+	return cmd.Op == draw.OpRect && alpha >= halfOpaque && cmd.Rect.Contains(p)
 }
 
 // gap returns the distance of a coordinate from a range, which is 0 within it.
 func gap(at, from, length float32) float32 { return max(from-at, at-from-length, 0) }
 
+// distance returns the larger of the horizontal and the vertical distance between p and r.
 func distance(p draw.Point, r draw.Rect) float32 {
 	return max(gap(p.X, r.X, r.W), gap(p.Y, r.Y, r.H))
 }
@@ -124,11 +133,14 @@ func nextWord(s string, start int) (from, to int) {
 
 // kindOf returns "server" for a name such as "S3", "client" for "C1", and any other word unchanged.
 func kindOf(word string) string {
-	switch letters := strings.TrimRight(word, "0123456789"); {
-	case letters == word:
-	case letters == "S":
+	letters := strings.TrimRight(word, "0123456789")
+	if letters == word { // it has no number
+		return word
+	}
+	switch letters {
+	case "S":
 		return "server"
-	case letters == "C":
+	case "C":
 		return "client"
 	}
 	return word

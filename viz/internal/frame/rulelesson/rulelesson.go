@@ -23,12 +23,12 @@ type Lesson struct {
 	Rule     raft.Rule
 	Scenario *script.Scenario // with the rule off
 	From     netsim.Time      // the start of the lesson, shortly before the violation
-	End      netsim.Time
+	End      netsim.Time      // the end of the scenario, at which the lesson stops
 }
 
-// lead is the virtual time between the start of a lesson and the violation. A progress violation is a
+// leadTime is the virtual time between the start of a lesson and the violation. A progress violation is a
 // long stall, so its lesson starts earlier.
-const lead = 150 * time.Millisecond
+const leadTime = 150 * time.Millisecond
 
 // New returns the lesson with the scenario in a text. It runs the scenario to find the violation.
 func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
@@ -42,22 +42,23 @@ func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
 
 	end := netsim.Time(sc.Config.For)
 	trouble := end
-	if broke, found := breaks(code, sc); found {
+	if broke, found := firstViolation(code, sc); found {
 		trouble = broke.At
 		if broke.Property == check.Progress {
 			trouble -= netsim.Time(cluster.ProgressBound)
 		}
 	}
-	return &Lesson{Rule: r, Scenario: sc, From: max(trouble-netsim.Time(lead), 0), End: end}, nil
+	return &Lesson{Rule: r, Scenario: sc, From: max(trouble-netsim.Time(leadTime), 0), End: end}, nil
 }
 
-// breaks returns the first violation of a scenario. It reports whether there is one.
-func breaks(code cluster.Code, sc *script.Scenario) (check.Violation, bool) {
-	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+// firstViolation returns the first violation of a scenario. It reports whether there is one.
+func firstViolation(code cluster.Code, sc *script.Scenario) (check.Violation, bool) {
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1}) // only the verdict is needed, so keep no trace
 	if err != nil {
 		return check.Violation{}, false // the caller that opens the run reports the error
 	}
 	for end := netsim.Time(sc.Config.For); !s.AdvanceTo(end); {
+		// AdvanceTo may return before it has reached the end.
 	}
 	v := s.Final()
 	if len(v.Violations) == 0 {
@@ -83,7 +84,7 @@ func (l *Lesson) IsOff(v *cluster.View) bool { return rule.IsOff(v, l.Rule.Name)
 type In struct {
 	View      *cluster.View
 	Violation *check.Violation // nil if there is none so far
-	Ended     bool
+	Ended     bool             // the run has reached the end of the lesson
 }
 
 // Card returns the card of the lesson.

@@ -9,13 +9,17 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A student can run the visualizer with their own Raft, server or client. A badge in the top bar then names these
+// parts, so that nobody takes their behaviour for that of raftarium. In a narrow bar the badge gets shorter, and
+// at last replaces the name of the program.
+
 // Program is the name of the program, and of its own implementations.
 const Program = "raftarium"
 
 // Code names the parts of the code that are not raftarium's own. It is the zero value if there are none.
 type Code struct {
 	All   string // "Raft: mine · server + client: reference"
-	first part
+	first part   // the first part of All, for a badge with little room
 }
 
 // part names parts of the code that have the same name.
@@ -26,16 +30,16 @@ type part struct {
 
 func (p part) String() string { return p.kinds + ": " + p.name }
 
-// CodeOf returns the names of a code's custom parts.
+// CodeOf returns the names of a code's custom parts. Adjacent parts with the same name are joined, as in "server +
+// client: reference".
 func CodeOf(code *cluster.Code) Code {
 	var parts []part
 	previous := Program
 	for _, p := range [...]part{{"Raft", code.Raft.Name}, {"server", code.Server.Name}, {"client", code.Client.Name}} {
-		switch p.name {
-		case Program:
-		case previous:
+		isCustom := p.name != Program
+		if isCustom && p.name == previous {
 			parts[len(parts)-1].kinds += " + " + p.kinds
-		default:
+		} else if isCustom {
 			parts = append(parts, p)
 		}
 		previous = p.name
@@ -85,8 +89,8 @@ func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 	return x + widget.Gap - r.X
 }
 
-// shorten fits a badge into its room, and returns its width. The text becomes first its first part, and
-// then the name in that part.
+// shorten fits a badge into its room, and returns its width. A text that is too long becomes "Raft: mine", and if
+// that is still too long, "mine".
 func (code Code) shorten(c widget.Surface, badge *ui.Badge, room float32) float32 {
 	for _, shorter := range [...]string{code.first.String(), code.first.name} {
 		if c.BadgeWidth(*badge) > room {

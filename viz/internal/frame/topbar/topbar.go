@@ -37,19 +37,19 @@ type In struct {
 	Title       string // of the run
 	Highlighted string // the node of the primary button, or ""
 	Narrow      bool   // the layout of a phone
-	HasTurns    bool   // the run has a task in turns
-	LargeType   bool
-	HideVerdict bool
-	TestFailed  bool // the failure of a test replaces the verdict
+	HasTurns    bool   // the run has a task that the user plays move by move, such as a puzzle
+	LargeType   bool   // large type is on, so the bar has the button that ends it
+	HideVerdict bool   // the screen shows something else than the run
+	TestFailed  bool   // the failure of a test replaces the verdict
 
 	Views   []View
 	Offered int // the number of views that have a tab now
 	Current int // the index of the open view
 
-	// Minimal leaves only the title, the menu and the way to free play.
-	Minimal bool
-	Skips   bool // this way skips further stops
-	Dots    Dots // nil outside a puzzle
+	// HidesTools leaves only the title, the menu and the way to free play.
+	HidesTools bool
+	SkipsStops bool // the link to free play skips stops that the user has not seen
+	Dots       Dots // nil outside a puzzle
 }
 
 // The measures of the bar, in points.
@@ -59,14 +59,14 @@ const (
 	menuShift   = 8 // the icon of the menu stands at the margin, so its button extends beyond
 	dotsMargin  = 24
 
-	titleLeast   = 100 // the room that the title of the run keeps
-	titleAndName = 2.4 * titleLeast
+	titleLeast   = 100              // the room that the title of the run keeps
+	titleAndName = 2.4 * titleLeast // with more room, the program's name stands before the title
 	titleAsIcon  = 0.7 * titleLeast // with less room, the title has no text
 
 	tabPadding   = 28
 	tabsShift    = 50  // from the middle of the window to the right
 	verdictWidth = 150 // at most
-	verdictYield = 20  // in a narrow window, the verdict leaves this and the room of two titles
+	verdictYield = 20  // in a narrow window, the verdict leaves this and 2*titleLeast to the title and the views
 )
 
 // painter draws the bar from the right to the left.
@@ -74,7 +74,7 @@ type painter struct {
 	*In
 	c    widget.Surface
 	f    *scene.Frame
-	rest draw.Rect
+	rest draw.Rect // the room that is still free
 }
 
 // Draw draws the bar in r.
@@ -88,7 +88,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	}
 
 	p.drawMenuButton()
-	if in.Minimal {
+	if in.HidesTools {
 		p.drawMinimal()
 	} else {
 		p.drawButtons()
@@ -97,8 +97,8 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	c.Type = 0
 }
 
-// place draws a button at the right of the free room.
-func (p *painter) place(b ui.Button) {
+// drawAtRight draws a button at the right of the free room.
+func (p *painter) drawAtRight(b ui.Button) {
 	b.Key = ""
 	p.c.Button(widget.CutRight(&p.rest, p.c.ButtonWidth(b)), b)
 }
@@ -109,19 +109,21 @@ func (p *painter) drawMenuButton() {
 	p.c.Button(widget.CutRight(&p.rest, p.rest.H), b)
 }
 
+// drawMinimal draws the bar of a lesson that hides the tools: the link to free play, the progress in the puzzles,
+// and the title.
 func (p *painter) drawMinimal() {
 	leave := ui.Button{ID: p.c.On("stops/free", FreePlay{}), Label: "Free play", Kind: ui.Link, Strong: true}
-	if p.Skips {
+	if p.SkipsStops {
 		leave.Label = "Skip to free play"
 	}
-	p.place(leave)
+	p.drawAtRight(leave)
 	if p.Dots != nil && !p.Narrow {
 		p.Dots.Draw(p.c, widget.CutRight(&p.rest, p.Dots.Width()+dotsMargin))
 	}
 	p.drawTitle(p.rest)
 }
 
-// drawButtons draws the commands that a phone has in the menu.
+// drawButtons draws Share and Lessons. A phone has them in the menu instead.
 func (p *painter) drawButtons() {
 	if p.Narrow {
 		return
@@ -129,17 +131,17 @@ func (p *painter) drawButtons() {
 	share := p.Commands.Button("link", "Share")
 	share.Kind = ui.Quiet
 	share.Strong = true
-	p.place(share)
+	p.drawAtRight(share)
 
 	lessons := ui.Button{ID: p.c.OnFor(LessonsID, widget.Command("library"), "library"), Label: "Lessons", Kind: ui.Link, Strong: true}
 	widget.Highlight(&lessons, p.Highlighted)
-	p.place(lessons)
+	p.drawAtRight(lessons)
 
 	if p.LargeType { // the way back to normal type
 		large := p.Commands.Button("large", "Aa")
 		large.Value = "large type"
 		large.Selected = true
-		p.place(large)
+		p.drawAtRight(large)
 	}
 }
 
@@ -174,6 +176,8 @@ func (p *painter) drawTabs(r draw.Rect) {
 	p.c.Tabs(r, p.Views[p.Current].Node, tabs...)
 }
 
+// drawViewsAsMenu is drawViews for a bar without room for tabs. One button names the open view, and opens a menu
+// of the others.
 func (p *painter) drawViewsAsMenu() {
 	c, r := p.c, p.rest
 	spare := r.W - 2*titleLeast - verdictYield

@@ -5,8 +5,10 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// The room above the stage does not depend on the card that is there now, because a change of it
-// moves and scales the servers. A taller card takes the rest from the logs.
+// The height above the cluster must not depend on the present card, because each change of it moves and scales the
+// servers. A card that is taller than the reserved height is first squeezed into smaller type. If that is not
+// enough, it is divided, and its second part takes room from the logs. Only if the logs would become illegible do
+// the servers move.
 
 // The heights at which the logs are still legible, at scale 1.
 const (
@@ -14,7 +16,7 @@ const (
 	leastLogRow = 14.5
 )
 
-// CardParts has the contents for the areas Headline and CardRest.
+// CardParts has the contents of the areas Headline (at 0) and CardRest (at 1).
 type CardParts [2]headline.In
 
 // Headroom is the constant room above the stage.
@@ -24,16 +26,16 @@ type Headroom struct {
 	MaySqueeze bool
 }
 
-// KeepServersInPlace returns the areas with a constant room above the stage, and changes parts if the
-// card does not fit there as it is. If the window is too small for that, it returns grown, the result
-// of [Divide].
+// KeepServersInPlace returns the areas with the height room above the stage. If the card does not fit there as it
+// is, it stores a squeezed or divided card in parts. grown is the result of [Divide], in which the headline is as
+// tall as the card. It is returned if the window is too small for anything else.
 func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, parts *CardParts) Areas {
 	d := begin(n)
 	a := d.finish(room.Height)
 	if grown.Headline.H <= a.Headline.H {
 		return a
 	}
-	if n.Card.ID == headline.SentenceID {
+	if n.Card.ID == headline.SentenceID { // a plain caption cannot be divided
 		return grown
 	}
 

@@ -2,6 +2,10 @@ package window
 
 import "raftarium/viz/draw"
 
+// This file classifies a window by its size in points, and says how much its contents are enlarged. Scale enlarges
+// the caption, the cluster and the logs in a large window. Zoom belongs to the setting "Large type", and magnifies
+// the whole interface.
+
 // Windows narrower than narrowBelow get the layout of a phone. So do windows narrower than
 // uprightBelow that are in portrait orientation or lower than lowBelow.
 const (
@@ -28,19 +32,19 @@ const (
 	largestScale = 1.6
 )
 
-// The type of a presentation has a whole number of points, so that a grid of hallColumns by hallRows
-// such squares fits the window. hallBaseType is its size at scale 1.
+// The type of a presentation has a whole number of points, so that a grid of slideColumns by slideRows
+// such squares fits the window. slideBaseFontSize is its size at scale 1.
 const (
-	hallColumns  = 64
-	hallRows     = 36
-	hallBaseType = 12
+	slideColumns      = 64
+	slideRows         = 36
+	slideBaseFontSize = 12
 )
 
 // Scale returns the scale of a window's contents. A presentation is read from a distance.
 func Scale(size draw.Point, presenting bool) float32 {
 	if presenting {
-		points := int(min(size.X/hallColumns, size.Y/hallRows))
-		return max(float32(points)/hallBaseType, 1)
+		points := int(min(size.X/slideColumns, size.Y/slideRows))
+		return max(float32(points)/slideBaseFontSize, 1)
 	}
 	fit := min(size.X/laptopWidth, size.Y/laptopHeight)
 	return min(max(fit, 1), largestScale)

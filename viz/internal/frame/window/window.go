@@ -14,33 +14,34 @@ import (
 // shown.
 type Areas struct {
 	Whole, Top, Bar draw.Rect
-	Offer           draw.Rect // of the introduction
-	Headline        draw.Rect // the sentence
+	Offer           draw.Rect // the strip that offers the introduction
+	Headline        draw.Rect // the caption, or a card in its place
 	CardRest        draw.Rect // the part of a card that has no room there
 	Stage, Logs     draw.Rect // only the view of the cluster has logs
 	Answer          draw.Rect // the answer to an exam question, in place of the stage
-	Panel           draw.Rect // the controls under More
-	Inspector, Feed draw.Rect
-	Timeline        draw.Rect // the lanes
+	More            draw.Rect // the drawer More
+	Inspector       draw.Rect // in the drawer Details; an explanation also stands here
+	EventLog        draw.Rect // the event log, in the drawer Details
+	Timeline        draw.Rect // the lanes of the servers, while Details is open
 	Narrow          bool
-	Scale           float32 // of the sentence, the cluster and the logs
+	Scale           float32 // of the caption, the cluster and the logs
 }
 
 // Needs describes the contents that determine the division of a window.
 type Needs struct {
-	Size       draw.Point
-	Servers    int
-	Cluster    bool // the view is that of the cluster, which has logs
-	More       bool // the drawer More is open
-	Details    bool // the drawer Details is open
-	Presenting bool
-	Offer      bool         // of the introduction
-	Inspects   bool         // the inspector has a subject of the user's choice
-	Explains   bool         // it shows an explanation of that subject
-	LogsFirst  bool         // the logs are the subject
-	Hidden     script.Parts // by a lesson
-	Timeline   float32      // the preferred height of the lanes
-	Card       *headline.In // the contents above the stage
+	Size                draw.Point
+	Servers             int
+	Cluster             bool // the view is that of the cluster, which has logs
+	More                bool // the drawer More is open
+	Details             bool // the drawer Details is open
+	Presenting          bool
+	Offer               bool         // the window has the strip that offers the introduction
+	HasInspectorSubject bool         // the inspector has a subject of the user's choice
+	ShowsExplanation    bool         // it shows an explanation of that subject
+	LogsFirst           bool         // the logs are the subject
+	Hidden              script.Parts // the parts that a lesson hides
+	Timeline            float32      // the preferred height of the lanes
+	Card                *headline.In // the contents above the stage
 	// Answer divides an area between the open answer and the logs. It is nil if there is no answer.
 	Answer func(draw.Rect) (answer, logs draw.Rect)
 }
@@ -53,7 +54,7 @@ const (
 	barHeight   = 64
 	barPadding  = 4 // of a phone
 	drawerWidth = 320
-	leastPart   = 128 // the minimum height of the inspector and of the feed
+	leastPart   = 128 // the minimum height of the inspector and of the event log
 	sideMargin  = 8   // left and right of the cluster and its logs
 	footMargin  = 4   // below them
 
@@ -70,8 +71,8 @@ const (
 	inspectorShare    = 0.48
 )
 
-// Bare returns the areas of a window without any part.
-func Bare(size draw.Point, presenting bool) Areas {
+// Undivided returns the areas of a window that is not divided yet: only Whole, Narrow and Scale are set.
+func Undivided(size draw.Point, presenting bool) Areas {
 	return Areas{Whole: draw.Rect{W: size.X, H: size.Y}, Narrow: Narrow(size), Scale: Scale(size, presenting)}
 }
 
@@ -81,7 +82,9 @@ func Divide(c widget.Surface, n *Needs) Areas {
 	return d.finish(n.Card.Height(c, d.rest.W))
 }
 
-// division is a window that is partly divided.
+// division is a window that is partly divided. Each step cuts one part from rest, so earlier parts have priority.
+// The division has two halves, begin and finish, because the height of the card depends on the width that begin
+// leaves.
 type division struct {
 	Areas
 	needs   *Needs
@@ -92,7 +95,7 @@ type division struct {
 
 // begin places the parts that determine the width of the card.
 func begin(n *Needs) division {
-	d := division{Areas: Bare(n.Size, n.Presenting), needs: n}
+	d := division{Areas: Undivided(n.Size, n.Presenting), needs: n}
 	d.upright = d.Narrow && !Landscape(n.Size)
 	d.rest = d.Whole
 	d.cutBars()
@@ -119,6 +122,8 @@ func (d *division) finish(cardHeight float32) Areas {
 	return d.Areas
 }
 
+// cutBars places the top bar and the bottom bar. An upright phone needs two rows for the actions and the controls
+// of time.
 func (d *division) cutBars() {
 	if d.needs.Presenting {
 		d.Bar = widget.CutBottom(&d.rest, widget.BarRow)
@@ -134,6 +139,7 @@ func (d *division) cutBars() {
 	d.Bar = widget.CutBottom(&d.rest, height)
 }
 
+// cutDrawerBeside places the open drawer at the right, and the timeline of Details below the cluster.
 func (d *division) cutDrawerBeside() {
 	n := d.needs
 	if n.More || n.Details {
@@ -166,15 +172,15 @@ func (d *division) cutOfferBelowLogs() {
 // high as a finger, so only two or three would fit below the cluster. A tablet has room for the events there.
 func (d *division) listReplacesCluster() bool {
 	n := d.needs
-	listsEvents := !n.Inspects && n.Size.Y < tabletHeight
-	return d.upright && n.Details && (n.Explains || listsEvents) && n.Cluster && n.Answer == nil
+	listsEvents := !n.HasInspectorSubject && n.Size.Y < tabletHeight
+	return d.upright && n.Details && (n.ShowsExplanation || listsEvents) && n.Cluster && n.Answer == nil
 }
 
 // replaceClusterWithList gives the drawer the place of the cluster. Below an explanation, the logs stay where they
 // are, unless they leave it too little room.
 func (d *division) replaceClusterWithList() {
 	var logs float32
-	if d.needs.Explains {
+	if d.needs.ShowsExplanation {
 		logs = min(d.Logs.H, d.rest.H*logsBelowShare)
 	}
 	d.drawer = d.rest
@@ -189,25 +195,25 @@ func (d *division) cutDrawerBelow() {
 	}
 }
 
-// fillDrawer gives the drawer to its panels. A list that needs the room gets all of it, and so does one panel of a
-// low Details.
+// fillDrawer divides the drawer among its panels. Details shows both the inspector and the event log if it is high
+// enough and has no explanation. Otherwise it shows the inspector if that has a subject, and else the event log.
 func (d *division) fillDrawer() {
 	n, r := d.needs, d.drawer
-	if d.upright && n.Details && !n.Inspects && r.H >= 2*leastPart {
+	if d.upright && n.Details && !n.HasInspectorSubject && r.H >= 2*leastPart {
 		d.Timeline = widget.CutBottom(&r, min(n.Timeline, r.H*timelineShare))
 	}
 
-	hasTwoPanels := r.H >= 3*leastPart && !n.Explains && !d.listReplacesCluster()
+	hasTwoPanels := r.H >= 3*leastPart && !n.ShowsExplanation && !d.listReplacesCluster()
 	switch {
 	case n.More:
-		d.Panel = r
+		d.More = r
 	case hasTwoPanels:
 		d.Inspector = widget.CutTop(&r, r.H*inspectorShare)
-		d.Feed = r
-	case n.Inspects:
+		d.EventLog = r
+	case n.HasInspectorSubject:
 		d.Inspector = r
 	default:
-		d.Feed = r
+		d.EventLog = r
 	}
 }
 
@@ -237,7 +243,7 @@ func (a *Areas) DrawLines(c widget.Surface) {
 	belowTop := a.Headline
 	belowTop.Y = a.Top.Y + a.Top.H // above the offer
 	belowTop.W = a.Whole.W         // a divided card has only a part of the width
-	for _, r := range [...]draw.Rect{belowTop, a.Timeline, a.Panel, a.Inspector, a.Feed, a.Bar} {
+	for _, r := range [...]draw.Rect{belowTop, a.Timeline, a.More, a.Inspector, a.EventLog, a.Bar} {
 		if r.Empty() {
 			continue
 		}

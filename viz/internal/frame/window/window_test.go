@@ -37,8 +37,8 @@ func TestNoTwoAreasOverlap(t *testing.T) {
 	card := &headline.In{Scale: 1, Card: headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Text: "S1 is the leader."}}}
 	c := widgettest.New(t, nil, func(*widgettest.Screen) {}).Surface
 	for _, size := range append(sizes, draw.Point{X: 740, Y: 340}) {
-		for _, n := range []Needs{{}, {More: true}, {Details: true}, {Details: true, Inspects: true}, {Presenting: true}, {LogsFirst: true},
-			{Details: true, Inspects: true, Explains: true}} {
+		for _, n := range []Needs{{}, {More: true}, {Details: true}, {Details: true, HasInspectorSubject: true}, {Presenting: true}, {LogsFirst: true},
+			{Details: true, HasInspectorSubject: true, ShowsExplanation: true}} {
 			n.Size = size
 			n.Servers = 5
 			n.Cluster = true
@@ -46,11 +46,11 @@ func TestNoTwoAreasOverlap(t *testing.T) {
 			n.Card = card
 			a := Divide(c, &n)
 			isPhone := a.Narrow && size.X < size.Y && size.Y < tabletHeight
-			mayHideStage := (isPhone && n.Details && !n.Inspects) || (a.Narrow && n.Explains)
-			if (a.Stage.Empty() && !mayHideStage) || a.Panel.Empty() == n.More {
-				t.Errorf("%+v: got the stage %v and the panel %v", n, a.Stage, a.Panel)
+			mayHideStage := (isPhone && n.Details && !n.HasInspectorSubject) || (a.Narrow && n.ShowsExplanation)
+			if (a.Stage.Empty() && !mayHideStage) || a.More.Empty() == n.More {
+				t.Errorf("%+v: got the stage %v and the panel %v", n, a.Stage, a.More)
 			}
-			parts := []draw.Rect{a.Top, a.Bar, a.Headline, a.Stage, a.Logs, a.Panel, a.Inspector, a.Feed, a.Timeline}
+			parts := []draw.Rect{a.Top, a.Bar, a.Headline, a.Stage, a.Logs, a.More, a.Inspector, a.EventLog, a.Timeline}
 			for i, r := range parts {
 				for _, other := range parts[:i] {
 					if common := r.Intersect(other); min(common.W, common.H) > rounding {
