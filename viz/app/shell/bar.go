@@ -11,20 +11,20 @@ import (
 func (s *Shell) drawBar(f frame) {
 	p := s.player
 	in := bar.In{
-		Commands:    &s.commands,
-		Targets:     s.choices(),
-		Stops:       &s.captionIn,
-		Recording:   p.Recording,
-		Speed:       s.settings.Speed.String(),
-		Highlighted: s.highlightedID(),
-		Playing:     p.Playing,
-		Computing:   p.SeekIsLong(),
-		Full:        p.Full(),
-		Alarm:       p.Alarm,
-		AwaitsPlay:  s.awaitsPlay(),
-		CardHasStep: s.cardHasFields(),
-		MoreOpen:    s.screen.Drawer() == onscreen.DrawerMore,
-		DetailsOpen: s.shownDrawer() == onscreen.DrawerDetails,
+		Commands:             &s.commands,
+		Targets:              s.choices(),
+		Stops:                &s.headlineSource,
+		Recording:            p.Recording,
+		Speed:                s.settings.Speed.String(),
+		Highlighted:          s.highlightedID(),
+		Playing:              p.Playing,
+		Computing:            p.SeekIsLong(),
+		Full:                 p.Full(),
+		Alarm:                p.Alarm,
+		AwaitsPlay:           s.awaitsPlay(),
+		CardHasPrimaryButton: s.cardHasFields(),
+		MoreOpen:             s.screen.Drawer() == onscreen.DrawerMore,
+		DetailsOpen:          s.shownDrawer() == onscreen.DrawerDetails,
 	}
 	if s.presenting {
 		in.AwaitsPlay = in.AwaitsPlay || s.proposesPlay()
@@ -32,12 +32,13 @@ func (s *Shell) drawBar(f frame) {
 		return
 	}
 	track := s.bar.Draw(s.surface(), s.areas.Bar, &in)
-	if s.place(&s.timeline, track) { // the track shares the gestures of the lanes
+	if s.place(&s.timeline, track) { // the bar leaves room for the timeline, whose panel also handles drags there
 		s.timeline.DrawTrack(f, track)
 	}
 }
 
-// menuSpeeds are the speeds in the menu. The keys also reach those in between.
+// menuSpeeds are the speeds in the menu. A number is a step on the scale from Slowest to Fastest. The keys for
+// slower and faster also reach the steps in between.
 var menuSpeeds = [...]playback.Speed{playback.Auto, playback.Slowest, 3, 5, 7, 9, 12, playback.Fastest}
 
 // speedMenu returns the intent that opens the menu of speeds.

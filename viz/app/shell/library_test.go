@@ -45,7 +45,7 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
-	if got := r.here(); got.Open != "lesson-3" || got.Step != 2 {
+	if got := r.currentLink(); got.Open != "lesson-3" || got.Step != 2 {
 		t.Errorf("got %+v, want step 2 of lesson 3", got)
 	}
 	r.OpenAddress("leson-1", false)
@@ -58,13 +58,13 @@ func TestAProgramsActionLeavesATask(t *testing.T) {
 	for lesson := 1; lesson <= len(r.library.Lessons); lesson += slow.Count(4, 1) {
 		r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=99", lesson), false)
 		r.settle()
-		if err := r.Do("isolate s24"); err == nil || !r.inTurns() {
+		if err := r.Do("isolate s24"); err == nil || !r.inTurnBasedTask() {
 			t.Errorf("lesson %d: got the error %v for an unknown server, want one, and the task to stay", lesson, err)
 		}
 		r.must(r.Do("isolate s2"))
 		r.must(r.Advance("100ms"))
 		r.tick(1)
-		if r.inTurns() || !r.player.World.Isolated(2) {
+		if r.inTurnBasedTask() || !r.player.World.Isolated(2) {
 			t.Errorf("lesson %d: got the cuts %v, want S2 isolated outside the task", lesson, r.view.Network.Cuts)
 		}
 	}
@@ -101,7 +101,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 	r := openWith(t, laptop, Options{Library: []scenarios.Scenario{own}, Course: "mine"})
 	r.click("library/other")
 	r.click("course/lesson-1")
-	r.tick(tellEvery)
+	r.tick(addressInterval)
 	r.find("caption", "Lesson 1 of 14")
 	if l := r.host.history[len(r.host.history)-1]; l.Open != "" || l.Scenario == "" {
 		t.Errorf("the address has the name %q, which leads to the teacher's file", l.Open)
@@ -112,7 +112,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 
 	r.key(">")
 	r.click("library/other")
-	r.tick(tellEvery)
+	r.tick(addressInterval)
 	r.click("dialog/close")
 	r.tick(1)
 	r.find("caption", "Lesson 1 of 14")

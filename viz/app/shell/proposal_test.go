@@ -31,14 +31,14 @@ func (r *rig) checkProposal(when string) {
 			return n.Role == ui.RoleButton && !n.Disabled && strings.HasPrefix(n.Label, name)
 		})
 		if isKey := name == "/" || name == "Page"; isKey {
-			exists = !r.touch
+			exists = !r.usesTouch
 		}
 		if !exists {
 			r.t.Errorf("%s: the screen has no %s for %q", when, name, text)
 		}
 	}
-	if r.proposed != "" && !r.presenting && r.tree.Find(r.proposed) == nil {
-		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.proposed, text)
+	if r.proposedID != "" && !r.presenting && r.tree.Find(r.proposedID) == nil {
+		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.proposedID, text)
 	}
 }
 
@@ -50,7 +50,7 @@ func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, en
 			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode
-					r.touch = window.Narrow(size)
+					r.usesTouch = window.Narrow(size)
 				})
 			})
 		}
@@ -79,7 +79,7 @@ func TestEachProposedControlExists(t *testing.T) {
 				r.must(r.actLine(line))
 				for range 3 {
 					r.checkProposal(story)
-					proposed[r.sentenceNow().Next] = true
+					proposed[r.currentCaption().Next] = true
 					r.must(r.Pass(time.Second))
 				}
 			}

@@ -92,7 +92,7 @@ func (r *rig) checkText(when string) {
 	r.t.Helper()
 	r.settings.Motion, r.dirty = settings.Reduced, true
 	r.settle()
-	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.Feed, r.areas.Panel) {
+	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.EventLog, r.areas.More) {
 		r.t.Errorf("%vx%v, %s: %s", r.size.X, r.size.Y, when, fault)
 	}
 }
@@ -113,7 +113,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 		}
 		r := open(t, size)
 		for i := range slow.OneIn(6, r.library.Lessons) {
-			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
+			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
 				r.Apply(headline.GoToStop(stop))
 				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))
