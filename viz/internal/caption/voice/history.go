@@ -6,40 +6,48 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// History summarises the last actions of a run.
+// History records the kinds of actions that the user has already tried. The caption uses it to propose a step that
+// is new to them (see nextStep), and to find the operations that they follow. A cut is any action that cuts links.
 type History struct {
-	fired        bool
-	firedInCut   bool // Appends were fired after the last cut
-	healed       bool // a cut was healed
-	hasFoundHeal bool
-	crashed      bool // a server was crashed
-	lostReply    bool
-	singleOps    []script.Do // operations that an action gave to one client
-	hasFoundCut  bool
+	fired      bool        // several clients have appended at once
+	firedInCut bool        // they have done so after the last cut
+	healed     bool        // a heal has followed a cut
+	crashed    bool        // a server was crashed
+	lostReply  bool        // an action has asked for the loss of a reply
+	singleOps  []script.Do // operations that an action gave to one client
 	// partitions has the last two actions, newest first, as far as they are partitions.
 	partitions []script.Partition
+
+	// Summarise reads backwards. These flags tell it whether a heal or a cut is later than the action that it reads.
+	hasFoundHeal bool
+	hasFoundCut  bool
 }
 
 // Summarise returns the history of a run from its actions, newest first.
 func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
-	const most = 256 // each move of a slider is an action
-	n, later := 0, 0
+	const maxActions = 256 // there may be very many, because each move of a slider is an action
+	read := 0
+	laterActions := 0 // those that were read so far, without the commentary of a lesson
 	for _, step := range actions {
 		h.addEarlier(script.Final(step.Action))
-		if a, ok := step.Action.(script.Partition); ok && later < 2 && later == len(h.partitions) {
+
+		onlyPartitionsFollow := laterActions == len(h.partitions)
+		if a, ok := step.Action.(script.Partition); ok && laterActions < 2 && onlyPartitionsFollow {
 			h.partitions = append(h.partitions, a)
 		}
 		if !script.Commentary(step.Action) {
-			later++
+			laterActions++
 		}
-		n++
-		if n == most {
+
+		read++
+		if read == maxActions {
 			break
 		}
 	}
 	return h
 }
 
+// addEarlier records an action that is earlier than all recorded ones.
 func (h *History) addEarlier(a script.Action) {
 	switch a := a.(type) {
 	case script.Fire:
@@ -51,12 +59,13 @@ func (h *History) addEarlier(a script.Action) {
 	case script.LoseReply:
 		h.lostReply = true
 	case script.Tear, script.Wipe, script.Forget:
-		// They damage the disk, so the user has yet to see a plain crash.
+		// These crashes also damage the disk. They do not count, so that a plain crash is still proposed.
 	default:
 		h.addEarlierFault(script.TraitsOf(a))
 	}
 }
 
+// addEarlierFault is addEarlier for any other action that crashes a server or cuts links.
 func (h *History) addEarlierFault(traits script.Traits) {
 	if traits.Crashes {
 		h.crashed = true

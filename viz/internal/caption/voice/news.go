@@ -6,54 +6,60 @@ import (
 	"raftarium/viz/internal/known"
 )
 
-// earlier is the state before a note. It is zero at an arrival.
-type earlier struct {
+// The simulator writes a note for each event that is worth telling. This file passes a note to the function that
+// words it, by the note's fields and never by its text. The result is a fact: a caption with a test of its truth.
+
+// beforeNote has the state before the event of a note, which the view no longer shows. It is zero after a jump.
+type beforeNote struct {
 	uncommitted []raft.Entry // of the note's server
 	committed   raft.Index   // by the cluster
 }
 
-// news returns the fact of the note at an index, or the zero fact. The view may be later than the
+// news returns the fact of Notes[i], or the zero fact if that note gets no caption. The view may be later than the
 // note.
-func (in *Instant) news(i int, before earlier) fact {
-	n := &in.Notes[i]
+func (run *Instant) news(i int, before beforeNote) fact {
+	n := &run.Notes[i]
+	s := run.Server(n.Server)
 	var f fact
-	switch s := in.Server(n.Server); {
+	switch {
 	case n.Kind == cluster.NoteAction:
-		f = in.action(n)
+		f = run.action(n)
 	case n.Client != 0:
-		f = in.operationNews(i)
-		// Auto cannot slow down for each of the many operations of a workload or a recording.
-		if f.rank == major && (in.HasWorkload() || !known.Actions(in.View)) && !in.isSingle(n.Client, n.Op) {
-			f.rank, f.topic = routine, topic{kind: topicWorkload}
+		f = run.operationNews(i)
+		// The speed Auto cannot slow down for each of the many operations of a workload or a recording.
+		hasManyOperations := run.HasWorkload() || !known.Actions(run.View)
+		if f.rank == rankMajor && hasManyOperations && !run.isSingleOperation(n.Client, n.Op) {
+			f.rank, f.topic = rankRoutine, topic{kind: topicWorkload}
 		}
 	case n.Says == cluster.SaysMembershipChange:
-		f = in.membershipChange(n)
+		f = run.membershipChange(n)
 	case n.Says == cluster.SaysMachineStopped, n.Says == cluster.SaysTornWrite, n.Says == cluster.SaysTransferRefused:
-		f = quote(major, eventTopic(n), n)
+		f = noteFact(rankMajor, eventTopic(n), n)
 	case s != nil:
-		f = in.serverNews(i, s, before)
+		f = run.serverNews(i, s, before)
 	}
 	f.at = n.At
 	return f
 }
 
 // serverNews is news for a note about the elections or the log of a server.
-func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact {
-	switch n := &in.Notes[i]; n.Says {
+func (run *Instant) serverNews(i int, s *cluster.ServerView, before beforeNote) fact {
+	n := &run.Notes[i]
+	switch n.Says {
 	case cluster.SaysPreVote, cluster.SaysCandidacy:
-		return in.election(n, s)
+		return run.election(n, s)
 	case cluster.SaysVoteIgnored:
 		return ignoredVote(n)
 	case cluster.SaysWin:
-		return in.win(i)
+		return run.win(i)
 	case cluster.SaysLeaderStepsDown:
-		return in.stepDown(n)
+		return run.stepDown(n)
 	case cluster.SaysCommit:
-		return in.commit(n, s, before)
+		return run.commit(n, s, before)
 	case cluster.SaysAppendRefused:
-		return in.refusedEntries(n)
+		return run.refusedEntries(n)
 	case cluster.SaysEntriesRemoved:
-		return in.overwrite(n, s, before.uncommitted)
+		return run.overwrite(n, s, before.uncommitted)
 	case cluster.SaysCompaction:
 		return compaction(n)
 	case cluster.SaysSnapshotBegins:

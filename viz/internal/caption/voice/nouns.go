@@ -14,27 +14,29 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// noun refers to an operation or a log entry in a sentence. It does not spell the operation, because
-// the stage shows it.
+// noun refers to an operation or a log entry in a caption. An Append of a short value goes by that value, its
+// letter, as in "S1 committed A", because the messages and the cells of the logs show the same letter. Any other
+// operation goes by its client and its kind: "C1's Put".
 type noun struct {
 	name    string // "A" or "C1's Put"
 	kind    string // of an operation: "Put"
-	letter  string // the value of an Append that serves as its name, as on the stage; or ""
+	letter  string // the value of an Append that serves as its name, or ""
 	index   raft.Index
-	term    raft.Term // index and term are 0 for an operation outside the logs
-	subject story.Subject
-	link    string // the label of the link to its story
+	term    raft.Term     // index and term are 0 for an operation outside the logs
+	subject story.Subject // identifies the operation or the entry, and so its explanation
+	link    string        // the label of the link to that explanation
 }
 
-func (n noun) operation() Operation { return Operation{n.subject.Client, n.subject.Seq} }
+func (n noun) operation() Operation { return Operation{Client: n.subject.Client, Seq: n.subject.Seq} }
 
 // phrase returns the name, with a mark on its letter.
 func (n noun) phrase() phrase {
 	if n.letter == "" {
 		return phrase{text: n.name}
 	}
-	quote := (len(n.name) - len(n.letter)) / 2
-	return phrase{n.name, []Mark{{From: quote, To: quote + len(n.letter), Operation: n.operation(), Term: n.term}}}
+	start := (len(n.name) - len(n.letter)) / 2 // 1 if the name has quotes around the letter
+	mark := Mark{From: start, To: start + len(n.letter), Operation: n.operation(), Term: n.term}
+	return phrase{text: n.name, marks: []Mark{mark}}
 }
 
 // owned returns the noun for a sentence about its client: "A" or "its Put".
@@ -80,9 +82,10 @@ func isShortWord(s string) bool {
 	return s != "" && len(s) <= longestLetter && script.Visible(s) == s && !strings.ContainsAny(s, `"\`)
 }
 
-// isToken reports whether a value has the form of those of Fire: "A" or "Ab".
+// isToken reports whether a value, which is not empty, looks like those of the action "fire": "A" or "Ab".
 func isToken(s string) bool {
-	return len(s) <= 2 && s[0] >= 'A' && s[0] <= 'Z' && (len(s) == 1 || s[1] >= 'a' && s[1] <= 'z')
+	hasLowerTail := len(s) == 2 && s[1] >= 'a' && s[1] <= 'z'
+	return s[0] >= 'A' && s[0] <= 'Z' && (len(s) == 1 || hasLowerTail)
 }
 
 // entryNoun names a log entry.
@@ -126,6 +129,8 @@ func quoted(s string, most int) string {
 	if len(s) <= utf8.UTFMax*most && fits(names.Quote(s)) {
 		return names.Quote(s)
 	}
+
+	// Keep equally many characters at both ends, and fewer until the result fits. Escapes make it longer.
 	for half := min(most/2, utf8.RuneCountInString(s)/2); ; half-- {
 		head, tail := 0, len(s)
 		for range half {
@@ -133,8 +138,9 @@ func quoted(s string, most int) string {
 			_, last := utf8.DecodeLastRuneInString(s[:tail])
 			head, tail = head+first, tail-last
 		}
-		const joiner = "\u200d" // it must not bind the ellipsis
-		if q := names.Quote(strings.TrimSuffix(s[:head], joiner) + "\u2026" + strings.TrimPrefix(s[tail:], joiner)); fits(q) {
+		const joiner = "\u200d" // the zero-width joiner, which must not join a character to the ellipsis
+		q := names.Quote(strings.TrimSuffix(s[:head], joiner) + "\u2026" + strings.TrimPrefix(s[tail:], joiner))
+		if fits(q) {
 			return q
 		}
 	}

@@ -11,7 +11,8 @@ import (
 	"raftarium/raft"
 )
 
-// phrase is a part of a sentence with its marks.
+// phrase is a caption, or a part of one. Its marks have the positions of the servers and the letters of Appends in
+// the text, which the visualizer draws in their own style. fmt.Sprintf would lose them, so captions use compose.
 type phrase struct {
 	text  string
 	marks []Mark
@@ -36,7 +37,7 @@ func compose(format string, args ...any) phrase {
 		text = append(text, inserted.text...)
 	}
 	text = append(text, format...)
-	return phrase{string(text), marks}
+	return phrase{text: string(text), marks: marks}
 }
 
 // phraseOf returns the phrase of an argument of compose.
@@ -50,7 +51,7 @@ func phraseOf(arg any) phrase {
 		return arg.phrase()
 	case raft.ID:
 		name := "S" + strconv.Itoa(int(arg))
-		return phrase{name, []Mark{{To: len(name), Server: arg}}}
+		return phrase{text: name, marks: []Mark{{To: len(name), Server: arg}}}
 	case kv.ClientID:
 		return phrase{text: fmt.Sprintf("C%d", arg)}
 	}

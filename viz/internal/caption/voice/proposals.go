@@ -10,14 +10,19 @@ import (
 	"raftarium/viz/internal/known"
 )
 
+// When the effects of the last action are over, the caption proposes the next one: "S1 leads term 2. Press Heal." If the
+// cluster is stuck, the proposal removes the cause. Otherwise it leads a new user through these actions: Fire, Partition,
+// Fire, Heal, Crash, Restart, LoseReply and Lesson. History tells which of them the user has tried.
+//
+// A fact is a caption with a test of its truth. An obstacle is a reason why a leader cannot commit: see package diagnosis.
+
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. A first visit takes Fire, Partition, Fire, Heal, Crash, Restart, LoseReply and Lesson.
-// Those from Restart on remove an obstacle.
+// The steps. Those from Restart on remove an obstacle, as Heal can too.
 const (
 	NoStep Step = iota
-	Fire
+	Fire        // let several clients append at once
 	Partition
 	Heal
 	Crash // the leader
@@ -41,111 +46,124 @@ type Controls struct {
 	TimeOut   bool   // the cluster can show the button for that step
 }
 
-// rests reports whether the effects of the last action are over, so that the run has nothing new to
+// awaitsUser reports whether the effects of the last action are over, so that the run has nothing new to
 // show until the user acts.
-func (in *Instant) rests() bool {
-	l := in.Leader()
+func (run *Instant) awaitsUser() bool {
+	leader := run.Leader()
 	switch {
-	case in.Waits || in.IsBlocked() || in.IsStalled():
+	case run.Waits || run.IsBlocked() || run.IsStalled():
 		return true
-	case l == nil:
+	case leader == nil:
 		return false
-	case in.HasWorkload() && !in.HasObstacle(l): // it never ends
-		return !in.operatorIsBusy(l)
-	case in.HasWorkload():
-		return !in.isAboutToBeReplaced(l)
-	case slices.ContainsFunc(in.Clients, in.hasJustBegun):
+	case run.HasWorkload() && !run.HasObstacle(leader): // a workload never ends, so its operations do not count
+		return !run.operatorIsBusy(leader)
+	case run.HasWorkload():
+		return !run.isAboutToBeReplaced(leader)
+	case slices.ContainsFunc(run.Clients, run.hasJustBegun):
 		return false
-	case in.HasObstacle(l):
-		return !in.isAboutToBeReplaced(l)
+	case run.HasObstacle(leader):
+		return !run.isAboutToBeReplaced(leader)
 	}
-	old := in.OldLeader()
-	aboutToStepDown := old != nil && in.Connected(l, old)
-	logsChange := in.isServing() || in.overwriteIsNear() || in.followersCatchUp()
-	return !aboutToStepDown && !logsChange && !in.operatorIsBusy(l)
+	old := run.OldLeader()
+	aboutToStepDown := old != nil && run.Connected(leader, old)
+	logsChange := run.isServing() || run.overwriteIsNear() || run.followersCatchUp()
+	return !aboutToStepDown && !logsChange && !run.operatorIsBusy(leader)
 }
 
 // operatorIsBusy reports whether a change of membership or a transfer goes on without the user's help.
-func (in *Instant) operatorIsBusy(l *cluster.ServerView) bool {
-	changes := len(in.Changes) > 0 && in.waitingChange().remedy == NoStep && in.oldEntries().remedy == NoStep
-	return changes || l.Raft.Transferee != raft.None
+func (run *Instant) operatorIsBusy(leader *cluster.ServerView) bool {
+	changeProceeds := len(run.Changes) > 0 && run.waitingChange().remedy == NoStep && run.oldEntries().remedy == NoStep
+	return changeProceeds || leader.Raft.Transferee != raft.None
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
-func (in *Instant) hasJustBegun(c cluster.ClientView) bool {
-	return c.Busy && in.Now.Sub(c.Since) < newsLifetime
+func (run *Instant) hasJustBegun(c cluster.ClientView) bool {
+	return c.Busy && run.Now.Sub(c.Since) < newsLifetime
 }
 
 // isAboutToBeReplaced reports whether a timer will end the leadership of a server that has an obstacle.
-func (in *Instant) isAboutToBeReplaced(l *cluster.ServerView) bool {
-	checksQuorum := diagnosis.ChecksQuorum(in.View, l) && !l.Quorum
-	return checksQuorum || l.Quorum && in.Challenger(l) != nil || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
+func (run *Instant) isAboutToBeReplaced(leader *cluster.ServerView) bool {
+	failsCheckQuorum := diagnosis.ChecksQuorum(run.View, leader) && !leader.Quorum
+	if failsCheckQuorum || (leader.Quorum && run.Challenger(leader) != nil) {
+		return true
+	}
+	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return run.awaitsElection(&s) })
 }
 
 // awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
-func (in *Instant) awaitsElection(s *cluster.ServerView) bool {
-	l := in.Leader()
-	getsHeartbeats := facts.IsRunning(l) && in.LinkWorks(l.ID, s.ID)
+func (run *Instant) awaitsElection(s *cluster.ServerView) bool {
+	leader := run.Leader()
+	getsHeartbeats := facts.IsRunning(leader) && run.LinkWorks(leader.ID, s.ID)
 	return s.Quorum && s.Election.Running && !getsHeartbeats
 }
 
-// nextStep returns the step that helps the reader of a fact most, or NoStep while the story goes on.
-func (in *Instant) nextStep(f *fact) Step {
+// nextStep returns the step that helps the reader of a fact most, or NoStep while an action still has effects.
+func (run *Instant) nextStep(f *fact) Step {
 	switch {
-	case in.AwaitsPlay:
+	case run.AwaitsPlay:
 		return Play
-	case !known.Actions(in.View):
+	case !known.Actions(run.View): // the user cannot act on a recording
 		return NoStep
-	case f.remedy != NoStep && !in.Waits && !in.IsBlocked(): // the fact has its reason, even while the story goes on
+	case f.remedy != NoStep && !run.Waits && !run.IsBlocked(): // the caption gives the reason, so the step need not wait
 		return f.remedy
-	case !in.rests():
+	case !run.awaitsUser():
 		return NoStep
 	}
-	h, l := &in.History, in.Leader()
-	stuck := l == nil || in.HasObstacle(l)
-	switch cut := len(in.Network.Cuts) > 0; {
-	case in.Waits && in.Active > 0:
+
+	leader := run.Leader()
+	switch {
+	case run.Waits && run.Active > 0:
 		return Fire
-	case stuck:
-		return in.remedy(f)
-	case in.IsStalled() && in.hasWaitingClient(l) && !f.lacksQuorum: // the fact has no reason for a step
+	case leader == nil || run.HasObstacle(leader):
+		return run.remedyStep(f)
+	case run.IsStalled() && run.hasWaitingClient(leader) && !f.lacksQuorum: // the cause of this stall is unknown
 		return NoStep
-	case cut && (h.firedInCut || in.HasBusyClient() || in.Active == 0):
+	}
+	return run.nextExperiment(leader)
+}
+
+// nextExperiment is nextStep for a cluster whose leader works. It proposes an action that the user has yet to see.
+func (run *Instant) nextExperiment(leader *cluster.ServerView) Step {
+	tried := &run.History
+	hasCuts := len(run.Network.Cuts) > 0
+	hasClients := run.Active > 0
+	switch {
+	case hasCuts && (tried.firedInCut || run.HasBusyClient() || !hasClients):
 		return Heal
-	case in.cutOffCandidate().Text != "":
+	case run.cutOffCandidate().Text != "":
 		return Heal
-	case in.Invite && !cut && !in.LosesReply && len(in.crashedMembers()) > 0:
+	case run.Invite && !hasCuts && !run.LosesReply && len(run.crashedMembers()) > 0:
 		return Restart
-	case in.Active == 0:
+	case !hasClients:
 		return NoStep
-	case cut || in.LosesReply:
+	case hasCuts || run.LosesReply: // only a request shows the effect of this fault
 		return Fire
-	case in.Invite && h.healed && !h.crashed && !h.lostReply && in.survivesCrash(l):
+	case run.Invite && tried.healed && !tried.crashed && !tried.lostReply && run.survivesCrash(leader):
 		return Crash
-	case in.Invite && h.healed && !h.lostReply:
+	case run.Invite && tried.healed && !tried.lostReply:
 		return LoseReply
-	case in.Invite && h.healed && in.Controls.Lesson != "":
+	case run.Invite && tried.healed && run.Controls.Lesson != "":
 		return Lesson
-	case h.fired && !h.healed && len(in.Servers) > 1:
+	case tried.fired && !tried.healed && len(run.Servers) > 1:
 		return Partition
 	}
 	return Fire
 }
 
 // survivesCrash reports whether the other voters of a leader could elect a new one.
-func (in *Instant) survivesCrash(l *cluster.ServerView) bool {
-	voters := in.Voters(l)
+func (run *Instant) survivesCrash(leader *cluster.ServerView) bool {
+	voters := run.Voters(leader)
 	others := facts.Count(voters, func(id raft.ID) bool {
-		s := in.Server(id)
-		return id != l.ID && facts.IsRunning(s) && !s.DiskFull
+		s := run.Server(id)
+		return id != leader.ID && facts.IsRunning(s) && !s.DiskFull
 	})
 	return diagnosis.IsMajority(others, len(voters))
 }
 
 // crashedMembers returns the voters and learners that are down, unless their code has failed.
-func (in *Instant) crashedMembers() (ids []raft.ID) {
-	for i := range in.Servers {
-		if s := &in.Servers[i]; !s.Up && s.Failed == "" && s.Standing != cluster.Outside {
+func (run *Instant) crashedMembers() (ids []raft.ID) {
+	for i := range run.Servers {
+		if s := &run.Servers[i]; !s.Up && s.Failed == "" && s.Standing != cluster.Outside {
 			ids = append(ids, s.ID)
 		}
 	}
@@ -154,27 +172,27 @@ func (in *Instant) crashedMembers() (ids []raft.ID) {
 
 // targetOf returns the server on which a step acts. It returns None if the user has a choice, or if the
 // step acts on no single server.
-func (in *Instant) targetOf(step Step) raft.ID {
+func (run *Instant) targetOf(step Step) raft.ID {
 	switch step {
 	case Restart:
-		if crashed := in.crashedMembers(); len(crashed) == 1 {
+		if crashed := run.crashedMembers(); len(crashed) == 1 {
 			return crashed[0]
 		}
 	case TimeOut:
-		return in.awaitedTimeout().ID
+		return run.awaitedTimeout().ID
 	}
 	return raft.None
 }
 
-// reasonComesFirst reports whether a piece of news must leave the proposal to the state after it, which
-// has the reason for that step.
-func (in *Instant) reasonComesFirst(f *fact) bool {
-	hasReason := f.rank == background || f.lacksQuorum || f.remedy != NoStep
-	return !hasReason && !in.Waits && (in.IsBlocked() || in.IsStalled() || in.state().remedy != NoStep)
+// reasonComesFirst reports whether news must show without a proposal, because only the later caption about the
+// state gives the reason for it. "Press Heal" makes sense after "S1 reaches only 2 of 5 servers", and not after a commit.
+func (run *Instant) reasonComesFirst(f *fact) bool {
+	hasReason := f.rank == rankState || f.lacksQuorum || f.remedy != NoStep
+	return !hasReason && !run.Waits && (run.IsBlocked() || run.IsStalled() || run.describeState().remedy != NoStep)
 }
 
 // proposal returns the sentences that propose a step other than Play, the longest first.
-func (in *Instant) proposal(step Step, target raft.ID) []phrase {
+func (run *Instant) proposal(step Step, target raft.ID) []phrase {
 	switch {
 	case step == TimeOut:
 		return []phrase{compose("Press Time out %v.", target)}
@@ -182,31 +200,31 @@ func (in *Instant) proposal(step Step, target raft.ID) []phrase {
 		return []phrase{compose("Restart %v.", target)}
 	}
 	var proposals []phrase
-	for _, text := range in.untargetedProposal(step) {
+	for _, text := range run.untargetedProposal(step) {
 		proposals = append(proposals, phrase{text: text})
 	}
 	return proposals
 }
 
 // untargetedProposal is proposal for a step without a target.
-func (in *Instant) untargetedProposal(step Step) []string {
+func (run *Instant) untargetedProposal(step Step) []string {
 	switch step {
 	case Fire:
-		if in.Waits {
-			return []string{"Press " + in.Controls.Fire + ", or Play."}
+		if run.Waits {
+			return []string{"Press " + run.Controls.Fire + ", or Play."}
 		}
-		return []string{"Press " + in.Controls.Fire + "."}
+		return []string{"Press " + run.Controls.Fire + "."}
 	case Partition:
 		return []string{"Press Partition, or drag a server away.", "Press Partition."}
 	case Heal:
 		return []string{"Press Heal."}
 	case Crash:
-		return []string{"Press " + in.Controls.Crash + "."}
+		return []string{"Press " + run.Controls.Crash + "."}
 	case LoseReply:
-		return []string{"Press " + in.Controls.LoseReply + "."}
+		return []string{"Press " + run.Controls.LoseReply + "."}
 	case Lesson:
-		press := "Press " + in.Controls.Lesson
-		if len(in.History.singleOps) == 0 {
+		press := "Press " + run.Controls.Lesson
+		if len(run.History.singleOps) == 0 {
 			return []string{press + ", or select a client to write your own key.", press + ", or select a client.", press + "."}
 		}
 		return []string{press + "."}
@@ -217,7 +235,7 @@ func (in *Instant) untargetedProposal(step Step) []string {
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks:
-		if in.Controls.NoKeys {
+		if run.Controls.NoKeys {
 			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
 		}
 		return []string{"Press / and enter free all."}
@@ -225,7 +243,8 @@ func (in *Instant) untargetedProposal(step Step) []string {
 	return nil
 }
 
-// withProposal returns a sentence with the first proposal and the first wording that fit together.
+// withProposal returns s with the text of a wording and a proposal. It takes the first proposal that fits together
+// with any wording, and then the first such wording.
 func (s Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
 	for _, proposal := range proposals {
 		for _, wording := range wordings {

@@ -23,14 +23,14 @@ func Retell(n *cluster.Note, run diagnosis.Run) string {
 	return retold.text
 }
 
-// retellAction is Retell for an action. It returns the zero phrase for the text of the note.
-func (in *Instant) retellAction(n *cluster.Note) phrase {
+// retellAction is Retell for an action. It returns the zero phrase if the note's own text should show.
+func (run *Instant) retellAction(n *cluster.Note) phrase {
 	servers := n.Named.Servers()
 	clients := n.Named.Clients()
 	isOneOperation := len(clients) == 1 && n.Action != script.Fire{}.Verb()
 	switch {
 	case n.Says == cluster.SaysOperationBegins && isOneOperation:
-		return compose("%v has asked %v.", clients[0], request(operationNoun(clients[0], 0, n.Op), n.Op))
+		return compose("%v has asked %v.", clients[0], requestClause(operationNoun(clients[0], 0, n.Op), n.Op))
 	case n.Says == cluster.SaysOperationWaits && isOneOperation:
 		return compose("%v was busy, so its new operation had to wait.", clients[0])
 	case len(servers) == 0:
@@ -38,12 +38,12 @@ func (in *Instant) retellAction(n *cluster.Note) phrase {
 	case n.Action == script.Timeout{}.Verb():
 		return compose("%v timed out.", list(servers))
 	case n.Action == script.Heal{}.Verb():
-		return compose(heals)
+		return compose(healSentence)
 	case changeNouns[n.Action] != "":
 		return compose("The operator has asked for the %v of %v.", changeNouns[n.Action], list(servers))
 	case n.Says != cluster.SaysRestart:
 		return phrase{}
-	case !in.restoresLogs(n):
+	case !run.restoresLogs(n):
 		return compose("%v restarted.", list(servers))
 	case len(servers) == 1 && hasEmptyDisk(n):
 		return compose("%v restarted with an empty disk.", servers[0])
@@ -52,7 +52,7 @@ func (in *Instant) retellAction(n *cluster.Note) phrase {
 }
 
 // retellOperation is retellAction for the steps of an operation.
-func (in *Instant) retellOperation(n *cluster.Note) phrase {
+func (run *Instant) retellOperation(n *cluster.Note) phrase {
 	op := operationNoun(n.Client, n.Seq, n.Op)
 	switch n.Says {
 	case cluster.SaysRequest:
@@ -65,7 +65,7 @@ func (in *Instant) retellOperation(n *cluster.Note) phrase {
 	case cluster.SaysGivenUp:
 		return givesUp(n, op)
 	case cluster.SaysResult:
-		if c := in.Client(n.Client); c != nil && c.Last.Seq == n.Seq {
+		if c := run.Client(n.Client); c != nil && c.Last.Seq == n.Seq {
 			return lastReply(c, op)
 		}
 		return compose("%v has got the reply for %v.", n.Client, op.owned())

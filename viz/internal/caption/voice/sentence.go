@@ -6,7 +6,7 @@ import (
 	"raftarium/raft"
 )
 
-// Tone is the meaning of a sentence.
+// Tone says whether a caption is good or bad news, which decides on its colour.
 type Tone uint8
 
 // The tones.
@@ -14,18 +14,18 @@ const (
 	Neutral Tone = iota
 	Good
 	Warning
-	Violated
+	Violated // the run violates a property of Raft
 )
 
-// Sentence is the text above the stage.
+// Sentence is the caption above the picture of the cluster.
 type Sentence struct {
 	Text    string
 	Tone    Tone
 	Marks   []Mark        // in the order of Text, without overlaps; the caller must not change them
-	Subject Subject       // the things that the stage marks
-	About   story.Subject // the target of the link
+	Subject Subject       // the things that the picture highlights
+	About   story.Subject // the subject of the explanation that the link opens
 	Link    string        // a label such as "Explain C", or ""
-	// Next is the step that the stage highlights. If the Instant invites the user, Text ends with it.
+	// Next is the proposed step, whose button the visualizer highlights. Text may end with it: "Press Heal."
 	Next Step
 	// Target is the server whose button takes the step, if Text names one.
 	Target raft.ID
@@ -45,11 +45,11 @@ type Operation struct {
 	Seq    uint64
 }
 
-// Subject has the things on the stage that a sentence is about. Each field is zero if there is none.
+// Subject has the things in the picture that a caption is about. Each field is zero if there is none.
 type Subject struct {
 	Server    raft.ID
 	Operation Operation
-	Index     raft.Index // a column of the logs
+	Index     raft.Index // of the logs, which show it as a column
 	Term      raft.Term  // of the entry in that column
 	// Copies is the number of the voters that store the entry, and Voters is the number of all: "3 of 5".
 	// Only an entry that cannot commit has them, and a commit whose sentence has the same numbers.
