@@ -11,7 +11,9 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file finds the reason why no election has a winner.
+// This file finds the reason why no election has a winner. ServerView.Quorum means that a server is connected to a
+// majority. If no voter is, the obstacle is the missing majority. Otherwise it may be a full disk, or a setting of the
+// network or the timers.
 
 // ElectionObstacle returns the reason why no server can expect to win an election.
 func (r *Run) ElectionObstacle() Obstacle {
@@ -22,12 +24,19 @@ func (r *Run) ElectionObstacle() Obstacle {
 	if len(candidates) == 0 {
 		return r.missingMajority()
 	}
-	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
-	roundTrip, timeout := r.Network.Latency.Min+r.Network.Latency.Max, r.longestTimeout(slowest)
-	switch loss := r.lossObstacle(); {
-	case !slices.ContainsFunc(candidates, r.hasRoom):
+	if !slices.ContainsFunc(candidates, r.hasRoomOnDisks) {
 		return Obstacle{Kind: FullDisks, Remedy: FreeDisks}
-	case len(r.Voters(candidates[0])) == 1: // its own vote needs no message
+	}
+	if len(r.Voters(candidates[0])) == 1 {
+		return Obstacle{} // a single voter elects itself without a message
+	}
+
+	// The candidate with the slowest clock waits longest for its votes, and so has the best chance.
+	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
+	timeout := r.longestTimeout(slowest)
+	roundTrip := r.Network.Latency.Min + r.Network.Latency.Max // twice the mean latency
+	loss := r.lossObstacle()
+	switch {
 	case loss.Exists():
 		return loss
 	case roundTrip > timeout && !r.Network.Uneven:
@@ -38,6 +47,7 @@ func (r *Run) ElectionObstacle() Obstacle {
 	return Obstacle{}
 }
 
+// hasEqualTimeouts reports whether all election timeouts have the same length: none is random, and no clock drifts.
 func (r *Run) hasEqualTimeouts() bool {
 	hasWrongClock := slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
 	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasWrongClock
@@ -88,12 +98,17 @@ func (r *Run) campaignsInVain() bool {
 	campaigns := false
 	for i := range r.Servers {
 		s := &r.Servers[i]
-		keepsItsTerm := facts.IsRunning(s) && s.Standing != cluster.Voter && s.Election.Running
-		if keepsItsTerm || s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
+		hasTimer := facts.IsRunning(s) && s.Election.Running
+		keepsItsTerm := hasTimer && s.Standing != cluster.Voter
+		hasVoteOfCrashed := s.Up && slices.ContainsFunc(s.Raft.Votes, isDown)
+		if keepsItsTerm || hasVoteOfCrashed {
 			return false
 		}
-		campaigns = campaigns || facts.IsRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
+		if hasTimer && !s.DiskFull {
+			campaigns = true
+		}
 	}
+
 	voteOnItsWay := slices.ContainsFunc(r.InFlight, func(m cluster.MessageView) bool {
 		_, isVote := m.Payload.(*raft.RequestVoteReply)
 		return isVote && isDown(m.From.Server)
@@ -103,32 +118,39 @@ func (r *Run) campaignsInVain() bool {
 
 // electionsKeepFailing reports whether there is no leader, although there was time for several elections.
 func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
-	const failedTerms = 5 // without a leader's entry
-	var term, led raft.Term
+	var term, lastLedTerm raft.Term // the latter is the highest term of an entry, so it had a leader
 	for _, s := range candidates {
-		term, led = max(term, s.Raft.Term), max(led, facts.LastTerm(s))
+		term = max(term, s.Raft.Term)
+		lastLedTerm = max(lastLedTerm, facts.LastTerm(s))
 	}
-	return r.NeedsElection() && (r.IsStalled() || term >= led+failedTerms && r.isQuietFor(r.Timing.ElectionMax))
+	const failedTerms = 5
+	manyHaveFailed := term >= lastLedTerm+failedTerms && r.isQuietFor(r.Timing.ElectionMax)
+	return r.NeedsElection() && (r.IsStalled() || manyHaveFailed)
 }
 
 // NeedsElection reports whether there is no leader, or only a paused one that the others have had time
 // to replace.
 func (r *Run) NeedsElection() bool {
-	l := r.Leader()
-	if l == nil {
+	leader := r.Leader()
+	if leader == nil {
 		return true
 	}
-	if !l.Paused || !known.Faults(r.View) || r.hasLaterVoters(l) {
+	if !leader.Paused || !known.Faults(r.View) || r.hasLaterVoters(leader) {
 		return false
 	}
+
+	// Some voter must have noticed the pause by now, and none must have taken over.
 	hadTime := false
 	for i := range r.Servers {
-		switch s := &r.Servers[i]; {
-		case !facts.IsRunning(s):
-		case facts.Leads(s):
+		s := &r.Servers[i]
+		if !facts.IsRunning(s) {
+			continue
+		}
+		if facts.Leads(s) {
 			return false
-		case facts.HasVote(s):
-			campaigns := s.Raft.Term > l.Raft.Term || len(s.Raft.PreVotes) > 0
+		}
+		if facts.HasVote(s) {
+			campaigns := s.Raft.Term > leader.Raft.Term || len(s.Raft.PreVotes) > 0
 			hadTime = hadTime || campaigns || r.isQuietFor(r.longestTimeout(s))
 		}
 	}
@@ -137,6 +159,8 @@ func (r *Run) NeedsElection() bool {
 
 // hasLaterVoters reports whether a running server has a later configuration than the leader. The view
 // counts the voters of the leader, so its majorities are then uncertain.
-func (r *Run) hasLaterVoters(l *cluster.ServerView) bool {
-	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return facts.IsRunning(&s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex })
+func (r *Run) hasLaterVoters(leader *cluster.ServerView) bool {
+	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool {
+		return facts.IsRunning(&s) && s.Raft.ConfigIndex > leader.Raft.ConfigIndex
+	})
 }

@@ -11,47 +11,55 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file finds the reason why a leader does not commit.
+// This file finds the reason why a leader does not commit: it is paused, it reaches no majority, the network loses too
+// much, disks are full, or a challenger is about to end its term. ServerView.Quorum means that a server is connected to
+// a majority.
 
 // HasObstacle reports whether a leader cannot be expected to commit.
-func (r *Run) HasObstacle(l *cluster.ServerView) bool { return r.LeaderObstacle(l).Exists() }
+func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObstacle(leader).Exists() }
 
 // LeaderObstacle returns the reason why a leader does not commit.
-func (r *Run) LeaderObstacle(l *cluster.ServerView) (o Obstacle) {
-	switch loss := r.lossObstacle(); {
-	case !known.Faults(r.View):
-	case l.Paused:
+func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
+	if !known.Faults(r.View) {
+		return Obstacle{} // a recording does not show the causes
+	}
+
+	loss := r.lossObstacle()
+	switch {
+	case leader.Paused:
 		o = Obstacle{Kind: PausedLeader, Remedy: Resume}
-	case !l.Quorum && !r.LosesEverything():
-		o = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(l)), Reach: r.Reach(l)}
+	case !leader.Quorum && !r.LosesEverything():
+		o = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
 	case loss.Exists():
 		o = loss
-	case !r.hasRoom(l):
+	case !r.hasRoomOnDisks(leader):
 		o = Obstacle{Kind: FullDisks, Remedy: FreeDisks}
 	default:
-		o = r.challengerObstacle(l)
+		o = r.challengerObstacle(leader)
 	}
 	if o.Exists() {
-		o.Leader = l.ID
-		o.Term = l.Raft.Term
+		o.Leader = leader.ID
+		o.Term = leader.Raft.Term
 	}
 	return o
 }
 
 // challengerObstacle returns the obstacle of a leader that has a challenger.
-func (r *Run) challengerObstacle(l *cluster.ServerView) Obstacle {
-	s := r.Challenger(l)
+func (r *Run) challengerObstacle(leader *cluster.ServerView) Obstacle {
+	s := r.Challenger(leader)
 	if s == nil {
 		return Obstacle{}
 	}
-	latency := r.latency(l, s)
+
+	// The challenger is too distant if a round trip outlasts each of its timeouts, and one way outlasts the shortest.
+	latency := r.latency(leader, s)
 	isDistant := latency.Min+latency.Max > r.longestTimeout(s) && latency.Min >= r.shortestTimeout(s)
 	switch {
 	case isDistant && r.Network.Uneven:
 		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Server: s.ID}
 	case isDistant:
 		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Remedy: RepairNetwork}
-	case s.Raft.Term > l.Raft.Term:
+	case s.Raft.Term > leader.Raft.Term:
 		return Obstacle{Kind: LaterTerm, Server: s.ID, ServerTerm: s.Raft.Term}
 	}
 	return Obstacle{}
@@ -59,16 +67,20 @@ func (r *Run) challengerObstacle(l *cluster.ServerView) Obstacle {
 
 // Challenger returns a server that is about to end the term of a leader, or nil. It has a later term, or
 // its timer is going to run out. With pre-vote, the latter needs a majority of such servers.
-func (r *Run) Challenger(l *cluster.ServerView) *cluster.ServerView {
+func (r *Run) Challenger(leader *cluster.ServerView) *cluster.ServerView {
 	var first *cluster.ServerView
-	voters, late := r.Voters(l), 0
+	voters := r.Voters(leader)
+	late := 0 // counts the voters whose timer is going to run out; first is the first of them
 	for _, id := range voters {
-		switch s := r.Server(id); {
-		case s == l || !r.Connected(l, s):
-		case s.DiskFull: // it cannot save a new term, so no other server hears of that
-		case s.Raft.Term > l.Raft.Term:
+		s := r.Server(id)
+		// A server with a full disk cannot save a new term, so no other server hears of that.
+		if s == leader || !r.Connected(leader, s) || s.DiskFull {
+			continue
+		}
+		if s.Raft.Term > leader.Raft.Term {
 			return s
-		case r.heartbeatsAreLate(l, s):
+		}
+		if r.heartbeatsAreLate(leader, s) {
 			late++
 			if first == nil {
 				first = s
@@ -83,19 +95,24 @@ func (r *Run) Challenger(l *cluster.ServerView) *cluster.ServerView {
 
 // heartbeatsAreLate reports whether a follower's timer runs out even if each timeout is the longest, and
 // each new heartbeat is as quick as possible.
-func (r *Run) heartbeatsAreLate(l, s *cluster.ServerView) bool {
+func (r *Run) heartbeatsAreLate(leader, s *cluster.ServerView) bool {
 	if !s.Election.Running {
 		return false
 	}
-	next := r.latency(l, s).Min                 // until a message arrives that is not sent yet
-	if !r.HasBusyClient() && !r.HasWorkload() { // an AppendEntries with an entry does not wait for the timer
-		next += l.Heartbeat.Left
+
+	// next is the least time until a message arrives that is not sent yet. An idle leader first waits for its
+	// heartbeat timer, but an AppendEntries with an entry may leave at once.
+	next := r.latency(leader, s).Min
+	if !r.HasBusyClient() && !r.HasWorkload() {
+		next += leader.Heartbeat.Left
 	}
 	deadline := s.Election.Left
 	if next <= deadline {
 		return false
 	}
-	for _, arrival := range r.heartbeatArrivals(l, s) {
+
+	// Each heartbeat in flight that arrives in time restarts the timer.
+	for _, arrival := range r.heartbeatArrivals(leader, s) {
 		if arrival <= deadline {
 			deadline = arrival + r.longestTimeout(s)
 		}
@@ -105,26 +122,31 @@ func (r *Run) heartbeatsAreLate(l, s *cluster.ServerView) bool {
 
 // HeartbeatsAreInTime reports whether all servers follow a leader, and no election timer can run out.
 // The caller checks that no message is lost.
-func (r *Run) HeartbeatsAreInTime(l *cluster.ServerView) bool {
+func (r *Run) HeartbeatsAreInTime(leader *cluster.ServerView) bool {
 	// A leader whose write hangs lets the timers run out, and a membership change can remove a server.
-	if l.Raft.Commit < l.Raft.Last() && !r.hasQuickDisks(l) || len(r.Changes) > 0 {
+	writeHangs := leader.Raft.Commit < leader.Raft.Last() && !r.hasQuickDisks(leader)
+	if writeHangs || len(r.Changes) > 0 {
 		return false
 	}
 	for i := range r.Servers {
 		s := &r.Servers[i]
-		if s == l {
+		if s == leader {
 			continue
 		}
-		follows := s.Raft.Role == raft.Follower && s.Raft.Term <= l.Raft.Term && len(s.Raft.PreVotes) == 0
+		follows := s.Raft.Role == raft.Follower && s.Raft.Term <= leader.Raft.Term && len(s.Raft.PreVotes) == 0
 		if !follows || s.Standing == cluster.Outside { // a removed server gets no heartbeats
 			return false
 		}
-		next, latency := l.Heartbeat.Left+r.Network.MaxLatency, r.Network.MaxLatency
-		if arrivals := r.heartbeatArrivals(l, s); len(arrivals) > 0 {
-			next, latency = arrivals[0], max(latency, arrivals[len(arrivals)-1]) // a link can have a queue
+
+		// The next heartbeat must arrive before the running timer ends, and each later one within the shortest timeout.
+		latency := r.Network.MaxLatency
+		next := leader.Heartbeat.Left + latency
+		if arrivals := r.heartbeatArrivals(leader, s); len(arrivals) > 0 {
+			next = arrivals[0]
+			latency = max(latency, arrivals[len(arrivals)-1]) // a link can have a queue
 		}
 		missesNext := s.Election.Running && next >= s.Election.Left
-		if missesNext || l.Clock.True(r.Timing.Heartbeat)+latency >= r.shortestTimeout(s) {
+		if missesNext || leader.Clock.True(r.Timing.Heartbeat)+latency >= r.shortestTimeout(s) {
 			return false
 		}
 	}
@@ -132,11 +154,11 @@ func (r *Run) HeartbeatsAreInTime(l *cluster.ServerView) bool {
 }
 
 // heartbeatArrivals returns the times until a leader's AppendEntries in flight reach a follower, sorted.
-func (r *Run) heartbeatArrivals(l, follower *cluster.ServerView) (arrivals []time.Duration) {
+func (r *Run) heartbeatArrivals(leader, follower *cluster.ServerView) (arrivals []time.Duration) {
 	for i := range r.InFlight {
 		m := &r.InFlight[i]
 		a, ok := m.Payload.(*raft.AppendEntries)
-		if ok && m.From.Server == l.ID && m.To.Server == follower.ID && a.Term == l.Raft.Term && !m.Lost {
+		if ok && m.From.Server == leader.ID && m.To.Server == follower.ID && a.Term == leader.Raft.Term && !m.Lost {
 			arrivals = append(arrivals, m.Due.Sub(r.Now))
 		}
 	}
@@ -154,9 +176,9 @@ func (r *Run) OldLeader() *cluster.ServerView {
 
 // OldLeaders returns all leaders beside the one of the highest term.
 func (r *Run) OldLeaders() (ids []raft.ID) {
-	l := r.Leader()
+	leader := r.Leader()
 	for i := range r.Servers {
-		if s := &r.Servers[i]; s != l && facts.Leads(s) {
+		if s := &r.Servers[i]; s != leader && facts.Leads(s) {
 			ids = append(ids, s.ID)
 		}
 	}

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
+// This file counts the voters that a server can talk to. A link has a direction, so a server may reach another one
+// without hearing from it. Two servers are connected only if both directions work. During joint consensus, Config.Outgoing
+// has the old voters and Config.Voters the new ones.
+
 // IsMajority reports whether n of some voters are a majority. Exactly half are none.
 func IsMajority(n, voters int) bool { return n >= raft.Quorum(voters) }
 
@@ -119,13 +123,13 @@ type Reach struct {
 func (r *Run) Reach(s *cluster.ServerView) Reach {
 	voters := r.Voters(s)
 	reach := Reach{Voters: r.Group(voters)}
-	switch old := r.configOf(s).Outgoing; {
-	case len(old) == 0:
-	case slices.Equal(voters, old):
-		reach.Voters.Kind = OldVoters
-	default:
+	if old := r.configOf(s).Outgoing; len(old) > 0 {
 		reach.Voters.Kind = NewVoters
+		if slices.Equal(voters, old) {
+			reach.Voters.Kind = OldVoters
+		}
 	}
+
 	for _, id := range voters {
 		if id != s.ID && !facts.IsRunning(r.Server(id)) {
 			continue

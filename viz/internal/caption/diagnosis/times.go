@@ -12,7 +12,10 @@ import (
 	"raftarium/viz/internal/known"
 )
 
-// IsStalled reports whether clients wait, and neither they nor the user have begun anything for long.
+// This file compares times. A server's clock may drift, so s.Clock.True converts a time on that clock, such as a
+// timeout, to the virtual time of the run.
+
+// IsStalled reports whether clients wait, and neither they nor the user have begun anything within stallTime.
 func (r *Run) IsStalled() bool {
 	long := r.stallTime()
 	isRecent := func(c cluster.ClientView) bool { return c.Busy && r.Now.Sub(c.Since) <= long }
@@ -28,7 +31,7 @@ func (r *Run) stallTime() time.Duration {
 	return max(3*fastest.True(r.Timing.ElectionMax), time.Second)
 }
 
-// isQuietFor reports whether the last action is longer ago than a time.
+// isQuietFor reports whether the last action is longer ago than d.
 func (r *Run) isQuietFor(d time.Duration) bool { return r.Now.Sub(r.LastActionAt) > d }
 
 // HasWorkload reports whether the clients begin operations on their own.

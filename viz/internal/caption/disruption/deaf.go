@@ -7,18 +7,20 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// deafLeader follows a leader that blocks the cluster: see [Blocker].
+// deafLeader follows a leader that can send but hears from no majority. Its heartbeats keep the others from electing a
+// leader that could commit: see [Blocker].
 type deafLeader struct {
 	id    raft.ID // None if there is no such leader
 	term  raft.Term
-	since netsim.EventID
-	from  netsim.Time
+	since netsim.EventID // the event at which it was first seen to block
+	from  netsim.Time    // the time of that event
 }
 
 // follow returns the problem once check-quorum would have ended the leadership. That takes at most two
 // election timeouts.
 func (d *deafLeader) follow(v *cluster.View) (p Problem, found bool) {
-	switch l := Blocker(v); {
+	l := Blocker(v)
+	switch {
 	case l == nil:
 		*d = deafLeader{}
 	case l.ID != d.id || l.Raft.Term != d.term:
@@ -36,7 +38,8 @@ func Blocker(v *cluster.View) *cluster.ServerView {
 	if !facts.IsRunning(l) || l.Quorum || !v.Settled {
 		return nil
 	}
-	blocked := 0
+
+	blocked := 0 // counts the other voters of the group that could elect a leader
 	for _, id := range v.Config.Voters {
 		s := v.Server(id)
 		if s == nil || s == l || !s.InQuorum {

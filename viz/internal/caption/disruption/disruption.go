@@ -37,15 +37,15 @@ type Problem struct {
 	At netsim.Time
 }
 
-// Narrated is a run with notes: see [cluster.World.Notes].
+// Narrated is a run that writes a note for each event worth telling: see [cluster.World.Notes].
 type Narrated interface {
 	Notes(from int) ([]cluster.Note, int)
 }
 
-// Watcher follows a run forward. The zero value is ready, and must replace it after a jump.
+// Watcher follows a run forward in time. The zero value is ready for use. Reset a Watcher to it after a jump.
 type Watcher struct {
-	following bool
-	nextNote  int
+	following bool           // Look was called before
+	nextNote  int            // the number of the first note that Look has not read
 	events    netsim.EventID // at the last look
 	healthy   healthyLeader
 	deaf      deafLeader
@@ -56,7 +56,7 @@ type Watcher struct {
 func (w *Watcher) Look(v *cluster.View, run Narrated) (p Problem, found bool) {
 	notes, next := run.Notes(w.nextNote)
 	continuous := w.following && v.Events >= w.events && len(notes) == next-w.nextNote
-	if !continuous || hidesFault(notes, w.events, v.Events) {
+	if !continuous || hidesFault(notes, w.events, v.Events) { // a link of the chain may be missing, so start again
 		*w = Watcher{following: true}
 		notes = nil
 	}
@@ -68,8 +68,8 @@ func (w *Watcher) Look(v *cluster.View, run Narrated) (p Problem, found bool) {
 	return w.deaf.follow(v)
 }
 
-// hidesFault reports whether a fault happened among other events, in the interval after one event up
-// to another. The view then does not show the network that these events met.
+// hidesFault reports whether the notes have both a fault and an election, from several events between after and upTo.
+// The view then may not show the network that this election met.
 func hidesFault(notes []cluster.Note, after, upTo netsim.EventID) bool {
 	fault, election := false, false
 	for i := range notes {

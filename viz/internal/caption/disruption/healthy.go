@@ -15,9 +15,9 @@ import (
 type healthyLeader struct {
 	id   raft.ID // None if there is no such leader
 	term raft.Term
-	// stood has the last term in which each server has started an election, or 0.
-	stood [script.MaxServers + 1]raft.Term
-	since netsim.EventID // the event before the first of these elections
+	// candidacies has, for each server ID, the last term in which that server has started an election, or 0.
+	candidacies [script.MaxServers + 1]raft.Term
+	since       netsim.EventID // the event before the first of these elections
 }
 
 // follow reads new notes, and returns the problem if a disruptive server has deposed the leader.
@@ -26,7 +26,8 @@ func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem
 		*h = healthyLeader{}
 	}
 	for i := 0; i < len(notes) && h.id != raft.None; i++ {
-		switch n := &notes[i]; {
+		n := &notes[i]
+		switch {
 		case n.Says == cluster.SaysCandidacy && n.Term > h.term:
 			h.recordElection(v, n)
 		case n.Says == cluster.SaysLeaderStepsDown && n.Server == h.id:
@@ -34,12 +35,15 @@ func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem
 			*h = healthyLeader{}
 		}
 	}
+
+	// Begin to follow a leader if no server has a later term.
 	if l := v.Leader(); h.id == raft.None && hasMajority(l) && highestTerm(v) == l.Raft.Term {
 		*h = healthyLeader{id: l.ID, term: l.Raft.Term}
 	}
 	return p, found
 }
 
+// hasMajority reports whether a server, which may be nil, runs, is connected to a majority, and can write to its disk.
 func hasMajority(s *cluster.ServerView) bool { return facts.IsRunning(s) && s.Quorum && !s.DiskFull }
 
 // recordElection records the election of a server that gets no heartbeats. After any other election,
@@ -48,7 +52,7 @@ func (h *healthyLeader) recordElection(v *cluster.View, n *cluster.Note) {
 	s := v.Server(n.Server)
 	timedOut := n.Because == cluster.BecauseNoLeader || n.Because == cluster.BecauseElectionFailed
 	// A server that has just returned may time out once more before the first heartbeat arrives.
-	unreached := s != nil && (s.Standing == cluster.Outside || isCut(v, h.id, s.ID) || h.stood[s.ID] != 0)
+	unreached := s != nil && (s.Standing == cluster.Outside || isCut(v, h.id, s.ID) || h.candidacies[s.ID] != 0)
 	if !timedOut || !unreached {
 		*h = healthyLeader{}
 		return
@@ -56,7 +60,7 @@ func (h *healthyLeader) recordElection(v *cluster.View, n *cluster.Note) {
 	if h.since == 0 {
 		h.since = n.ID - 1
 	}
-	h.stood[s.ID] = n.Term
+	h.candidacies[s.ID] = n.Term
 }
 
 // explain returns the problem that has made the leader step down. It finds none if servers with
@@ -68,14 +72,14 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 	p = Problem{Leader: h.id, Term: h.term, Since: h.since, At: stepDown.At}
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if h.stood[s.ID] == 0 || !h.reachesOthers(v, s) {
+		if h.candidacies[s.ID] == 0 || !h.reachesOthers(v, s) {
 			continue
 		}
 		kind := h.kindOf(v, s)
 		if found && kind != p.Kind {
 			return Problem{}, false
 		}
-		if !found || h.stood[s.ID] > h.stood[p.Server] {
+		if !found || h.candidacies[s.ID] > h.candidacies[p.Server] {
 			p.Server = s.ID
 		}
 		p.Kind = kind
@@ -89,7 +93,8 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bool {
 	for i := range v.Servers {
 		o := &v.Servers[i]
-		tellsLeader := o.ID == h.id || h.stood[o.ID] == 0 && !isCut(v, o.ID, h.id)
+		canRelay := h.candidacies[o.ID] == 0 && !isCut(v, o.ID, h.id)
+		tellsLeader := o.ID == h.id || canRelay
 		if facts.IsRunning(s) && facts.IsRunning(o) && tellsLeader && !isCut(v, s.ID, o.ID) {
 			return true
 		}
@@ -97,6 +102,7 @@ func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bo
 	return false
 }
 
+// kindOf returns the reason why a server has started its elections without hearing from the leader.
 func (h *healthyLeader) kindOf(v *cluster.View, s *cluster.ServerView) Kind {
 	switch {
 	case s.Standing == cluster.Outside:

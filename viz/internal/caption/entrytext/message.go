@@ -58,7 +58,7 @@ func (in *In) nouns(entries []raft.Entry) string {
 	return fmt.Sprintf("%d entries", len(entries))
 }
 
-// replyFormat returns the sentence for a reply to a client, with a verb for the sender and one for the receiver.
+// replyFormat returns the format of the sentence for a reply to a client. Its two %s are the sender and the receiver.
 func replyFormat(q *kv.Reply) string {
 	switch {
 	case q.Status == kv.OK && q.Duplicate:
@@ -81,6 +81,7 @@ func raftFormat(m raft.Message) string {
 		}
 		return refuses
 	}
+
 	switch q := m.(type) {
 	case *raft.AppendEntriesReply:
 		return either(q.Success, "%s accepts an AppendEntries of %s", "%s refuses an AppendEntries of %s")

@@ -15,7 +15,8 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// This file tells of a request that got more than one entry, or whose entry was overwritten.
+// This file words the card of a request that got more than one entry, or whose entry was overwritten. A client that
+// retries can put its write into the log twice. Servers apply the first copy, and their session tables skip the others.
 
 // WasRetried reports whether some notes show that a client has sent a request again. Two entries of one request
 // do not show that, because the network can also duplicate it. To follow a redirect is no retry.
@@ -40,7 +41,7 @@ func (d *describer) wasRetried() bool {
 	return facts.IsOfClient(&d.command) && WasRetried(d.Notes, d.command.Client, d.command.Seq)
 }
 
-// applications is the story of a write in the committed log.
+// applications has the committed copies of one write, and tells which of them took effect.
 type applications struct {
 	// copies has the applied entries of the write, by index. The first one has taken effect.
 	copies []*cluster.Execution
@@ -48,8 +49,8 @@ type applications struct {
 	repeated []raft.Index
 }
 
-// applications returns the story of the entry's write. It is empty if the write has not taken effect, or if the
-// view may lack a part of the story.
+// applications returns the applied copies of the entry's write. It is empty if the write has not taken effect, or if the
+// view may lack some of them.
 func (d *describer) applications() (a applications) {
 	v, c := d.View, &d.command
 	hasAllExecutions := known.WholeRun(v) && known.Service(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
@@ -59,7 +60,8 @@ func (d *describer) applications() (a applications) {
 		return a
 	}
 
-	// A client without the rule one-sequence-number gives its retry a new number, but First still links the two.
+	// Execution.First is the index of the first copy, or 0 in that copy itself. It links the copies even if a client
+	// without the rule one-sequence-number has given its retry a new number.
 	first := cmp.Or(v.Service.Executions[own].First, v.Service.Executions[own].Index)
 	for _, x := range v.Service.Executions {
 		if x.Index == first || x.First == first || isOwn(x) {
@@ -103,7 +105,8 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 	}
 	verdict = fmt.Sprintf("%s is in the log %s, and was %v.", d.noun(d.entry), count, a)
 
-	// The card of the first copy tells of a later one.
+	// The reason is about this copy. The first copy is not a duplicate, so its card tells of the first one that was
+	// applied again, or else of the last one.
 	index, article := d.entry.Index, "this"
 	if index == a.copies[0].Index {
 		index = slices.Concat(a.repeated, []raft.Index{last})[0]
@@ -117,27 +120,27 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 	if d.wasRetried() {
 		return verdict, names.Client(d.command.Client) + " retried, and " + outcome
 	}
-	return verdict, opening(outcome)
+	return verdict, capitalize(outcome)
 }
 
 // overwrite returns the sentences for an entry that its server has overwritten, and that is not final.
 func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
 	index := d.entry.Index
 	committed := fate.Position{Index: index, Term: d.View.Ledger.CommittedTerm(index)}
-	successor := d.server.Raft.Entry(index)
+	replacement := d.server.Raft.Entry(index)
 	isLost := f.IsDoomed() || committed.Term != 0
 	switch {
 	case !isLost && d.holders() != "": // it may come back, as in Figure 8
 		return d.overwrittenInRow(), d.holders()
 	case committed.Term != 0:
 		reason = d.exclusion(committed)
-	case successor != nil:
-		reason = fmt.Sprintf("%s now has %s at index %d.", d.serverName(), d.noun(successor), index)
+	case replacement != nil:
+		reason = fmt.Sprintf("%s now has %s at index %d.", d.serverName(), d.noun(replacement), index)
 	default:
 		reason = cmp.Or(Caveat(d.View), d.reason(f))
 	}
 
-	verdict = fmt.Sprintf("%s was overwritten at index %d", opening(d.noun(d.entry)), index)
+	verdict = fmt.Sprintf("%s was overwritten at index %d", capitalize(d.noun(d.entry)), index)
 	a := d.applications()
 	switch {
 	case len(a.copies) > 0 && d.wasRetried():
@@ -153,14 +156,15 @@ func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
 // hasOtherCopy reports whether another entry has the request of this one.
 func (d *describer) hasOtherCopy() bool {
 	own := fate.PositionOf(d.entry)
-	if x := d.View.Service.Find(d.command.Client, d.command.Seq); x != nil && (fate.Position{Index: x.Index, Term: x.Term}) != own {
+	applied := d.View.Service.Find(d.command.Client, d.command.Seq)
+	if applied != nil && (fate.Position{Index: applied.Index, Term: applied.Term}) != own {
 		return true
 	}
 	return d.someLogHasCopy(func(e *raft.Entry) bool { return fate.PositionOf(e) != own })
 }
 
 // someLogHasCopy reports whether an entry near the end of a log has the request of this one, and meets a condition.
-// A copy that is not applied yet is always there.
+// A copy that is not applied yet is always near the end.
 func (d *describer) someLogHasCopy(meets func(*raft.Entry) bool) bool {
 	const searched = 64 // entries
 	isCopy := func(e raft.Entry) bool { return meets(&e) && hasRequest(&e, &d.command) }

@@ -13,6 +13,9 @@ import (
 	"raftarium/viz/internal/names"
 )
 
+// This file words the fate of an entry. Package fate decides that fate and its reason, and this file adds no prediction
+// of its own. The verdict is the bold sentence of the card, such as "F can still be lost", and the reason is the line below it.
+
 // verdict returns the sentence for a fate.
 func (d *describer) verdict(f fate.Fate) string {
 	name := d.copyName()
@@ -20,7 +23,7 @@ func (d *describer) verdict(f fate.Fate) string {
 	case f == fate.Conflicting:
 		return name + " conflicts with a commit."
 	case d.isCommitted():
-		return opening(d.isCommittedAt(d.entry))
+		return capitalize(d.isCommittedAt(d.entry))
 	case f == fate.Safe:
 		return name + " can no longer be lost, but no server knows that yet."
 	case f == fate.WillBeOverwritten:
@@ -29,7 +32,7 @@ func (d *describer) verdict(f fate.Fate) string {
 		return name + " can never be committed."
 	case f == fate.CanBeLost:
 		return name + " can still be lost" + d.despiteMajority() + "."
-	case d.isGiven(): // a leader may have committed it before the run
+	case d.isGiven(): // the scenario has put it into the log, and a leader may have committed it before the run
 		return name + " is not known to be committed."
 	}
 	return "No leader has committed " + d.copyNoun() + " yet."
@@ -53,7 +56,7 @@ func (d *describer) despiteMajority() string {
 	return fmt.Sprintf(", although %d of %d %ss have it", copies, len(voters), d.voterNoun())
 }
 
-// stateInRow returns a sentence that needs only the server's own row.
+// stateInRow returns a sentence that needs only the server's own log and commit index. It predicts nothing.
 func (d *describer) stateInRow() string {
 	s := d.server
 	switch {
@@ -68,13 +71,13 @@ func (d *describer) stateInRow() string {
 }
 
 func (d *describer) overwrittenInRow() string {
-	return fmt.Sprintf("%s was overwritten at index %d on %s.", opening(d.noun(d.entry)), d.entry.Index, d.serverName())
+	return fmt.Sprintf("%s was overwritten at index %d on %s.", capitalize(d.noun(d.entry)), d.entry.Index, d.serverName())
 }
 
 // reason returns the line below the verdict for a fate, or "".
 func (d *describer) reason(f fate.Fate) string {
 	if d.isCommitted() {
-		return d.knowledge()
+		return d.whoKnowsCommit()
 	}
 	r := fate.Why(d.View, d.entry, f)
 	if d.HidesTerms && r.OfEarlierTerm {
@@ -107,8 +110,8 @@ func (d *describer) reason(f fate.Fate) string {
 	return d.holders()
 }
 
-// knowledge names the servers that know of the commit, and those that have yet to learn of it.
-func (d *describer) knowledge() string {
+// whoKnowsCommit names the servers that know of the commit, and those that have yet to learn of it.
+func (d *describer) whoKnowsCommit() string {
 	knows := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Commit >= d.entry.Index }
 	knowing := d.servers(knows)
 	learning := d.servers(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
@@ -135,7 +138,8 @@ func (d *describer) holders() string {
 	return "It is in the " + byCount(holders, "log", "logs") + " of " + serverList(holders, "and") + "."
 }
 
-// exclusion returns the sentence about a final entry that no log can have together with this one.
+// exclusion returns the sentence about a rival: an entry that is committed or safe, and that no log can have together
+// with this one.
 func (d *describer) exclusion(rival fate.Position) string {
 	e := d.find(rival)
 	sentence := d.isCommittedAt(e)
@@ -148,7 +152,7 @@ func (d *describer) exclusion(rival fate.Position) string {
 	if rival.Index < d.entry.Index {
 		sentence = strings.TrimSuffix(sentence, ".") + fmt.Sprintf(", and no entry of the earlier term %d may follow it.", d.entry.Term)
 	}
-	return opening(sentence)
+	return capitalize(sentence)
 }
 
 // find returns the entry at a position. It has no command if only snapshots still cover it.
@@ -173,6 +177,7 @@ func (d *describer) lackingMajority(r fate.Reason) string {
 		lack += " on disk"
 	}
 	elect := "could elect a leader"
+	// The text names the winner only if the entry is of an earlier term.
 	if leader := d.View.Leader(); r.OfEarlierTerm && leader != nil && leader.ID == r.Winner {
 		elect = "could keep " + names.Server(r.Winner) + " as their leader"
 	} else if r.OfEarlierTerm {
@@ -227,6 +232,7 @@ func serverList(ids []raft.ID, conjunction string) string {
 	return strings.ReplaceAll(names.Servers(ids[:last]), " ", ", ") + " " + conjunction + " " + names.Server(ids[last])
 }
 
+// byCount returns the singular or the plural, by the number of servers.
 func byCount(ids []raft.ID, one, several string) string {
 	if len(ids) == 1 {
 		return one

@@ -1,7 +1,8 @@
 // Package pointing finds the things at which the words of a note point.
 //
-// An author writes no syntax for this: "S2" names a server, and "entry 3" or "index 3" a column of the
-// logs. Each mark comes from the view, so a name that the run lacks marks nothing.
+// A note is a text of a lesson, and a stop is the instant at which the lesson shows it. The picture highlights the
+// note's subject: one server, and one index of the logs. An author writes no syntax for this: "S2" names a server, and
+// "entry 3" or "index 3" an index. Each subject comes from the view, so a name that the run lacks highlights nothing.
 package pointing
 
 import (
@@ -39,17 +40,20 @@ func Mentions(text string) []Mention {
 		id := raft.ID(number)
 		repeated := slices.ContainsFunc(list, func(m Mention) bool { return m.Server == id })
 		if number <= script.MaxServers && !repeated {
-			list = append(list, Mention{at[0], at[1], id})
+			list = append(list, Mention{From: at[0], To: at[1], Server: id})
 		}
 	}
 	return list
 }
 
-// AtNote returns the subject of a note: the first running server that it names, and the first entry
-// that it names, or else the first one that was overwritten since the stop before, or else the one about
-// which followers refuse. stops has the stops of the run so far, of which the note is the last.
+// AtNote returns the subject of a note. stops has the stops of the run so far, of which the note is the last.
+//
+// The subject's server is the first one that the text names and that is up. Its entry is the first of these that exists:
+// one that the text names, one that was overwritten since the previous stop, or one because of which followers refuse
+// an AppendEntries.
 func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	subject := cmp.Or(named(text, v), overwritten(v, eventOf(stops, len(stops)-2)), refused(text, v))
+	previousStop := eventOf(stops, len(stops)-2)
+	subject := cmp.Or(namedSubject(text, v), overwrittenSubject(v, previousStop), refusedSubject(text, v))
 	for _, m := range Mentions(text) {
 		if s := v.Server(m.Server); s != nil && s.Up {
 			subject.Server = s.ID
@@ -63,15 +67,15 @@ func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 // the stops. The question describes an earlier instant, so a refusal or an overwrite matters more than
 // its words.
 func AfterQuestion(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	return cmp.Or(refused(text, v), overwritten(v, eventOf(stops, len(stops)-1)), named(text, v))
+	return cmp.Or(refusedSubject(text, v), overwrittenSubject(v, eventOf(stops, len(stops)-1)), namedSubject(text, v))
 }
 
 // BetweenStops returns the subject while no note shows.
-func BetweenStops(v *cluster.View) scene.Subject { return refused("", v) }
+func BetweenStops(v *cluster.View) scene.Subject { return refusedSubject("", v) }
 
-// named returns the subject for the first entry that a text names. If the logs differ there, that is the entry
+// namedSubject returns the subject for the first entry that a text names. If the logs differ there, that is the entry
 // of a server that the text names. A running server comes first, because a crashed one is rarely the actor.
-func named(text string, v *cluster.View) scene.Subject {
+func namedSubject(text string, v *cluster.View) scene.Subject {
 	var running, crashed []raft.ID
 	for _, m := range Mentions(text) {
 		if s := v.Server(m.Server); s != nil && s.Up {
@@ -80,14 +84,14 @@ func named(text string, v *cluster.View) scene.Subject {
 			crashed = append(crashed, m.Server)
 		}
 	}
-	subject := column(v, namedEntry(text, v))
+	subject := subjectAt(v, namedEntry(text, v))
 	subject.Term = DisputedTerm(v, subject.Index, slices.Concat(running, crashed)...)
 	return subject
 }
 
-// overwritten returns the subject for the first entry that a server has overwritten after an event.
-func overwritten(v *cluster.View, event netsim.EventID) scene.Subject {
-	subject := column(v, overwrittenSince(v, event))
+// overwrittenSubject returns the subject for the first entry that a server has overwritten after an event.
+func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
+	subject := subjectAt(v, overwrittenSince(v, event))
 	if !logsDiffer(v, subject.Index) {
 		return subject
 	}
@@ -102,8 +106,8 @@ func overwritten(v *cluster.View, event netsim.EventID) scene.Subject {
 	return subject
 }
 
-// refused returns the subject for the leader's entry because of which followers refuse.
-func refused(text string, v *cluster.View) scene.Subject {
+// refusedSubject returns the subject for the leader's entry because of which followers refuse.
+func refusedSubject(text string, v *cluster.View) scene.Subject {
 	index := refusedEntry(text, v)
 	return scene.Subject{Index: index, Term: DisputedTerm(v, index)}
 }
@@ -129,13 +133,14 @@ func DisputedTerm(v *cluster.View, index raft.Index, servers ...raft.ID) raft.Te
 func logsDiffer(v *cluster.View, index raft.Index) bool {
 	var term raft.Term
 	for i := range v.Servers {
-		switch e := v.Servers[i].Raft.Entry(index); {
-		case e == nil:
-		case term != 0 && e.Term != term:
-			return true
-		default:
-			term = e.Term
+		e := v.Servers[i].Raft.Entry(index)
+		if e == nil {
+			continue
 		}
+		if term != 0 && e.Term != term {
+			return true
+		}
+		term = e.Term
 	}
 	return false
 }
@@ -148,19 +153,21 @@ func refusedEntry(text string, v *cluster.View) (shared raft.Index) {
 			return s.Refusal.PrevIndex
 		}
 	}
+
 	for i := range v.Servers {
-		switch index := v.Servers[i].Refusal.PrevIndex; {
-		case index == 0:
-		case shared != 0 && index != shared:
-			return 0
-		default:
-			shared = index
+		index := v.Servers[i].Refusal.PrevIndex
+		if index == 0 {
+			continue
 		}
+		if shared != 0 && index != shared {
+			return 0
+		}
+		shared = index
 	}
 	return shared
 }
 
-// eventOf returns the event of a stop, or 0 for a negative number.
+// eventOf returns the event of stops[stop], or 0 if stop is negative.
 func eventOf(stops []cluster.Stop, stop int) netsim.EventID {
 	if stop < 0 {
 		return 0
@@ -196,21 +203,22 @@ func overwrittenSince(v *cluster.View, event netsim.EventID) (lowest raft.Index)
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		last := s.LastOverwrite
-		shows := last.Event > event && last.From >= s.Raft.FirstIndex()
-		if shows && (lowest == 0 || last.From < lowest) {
+		isInLog := last.From >= s.Raft.FirstIndex() // and not in a snapshot
+		if last.Event > event && isInLog && (lowest == 0 || last.From < lowest) {
 			lowest = last.From
 		}
 	}
 	return lowest
 }
 
-// column returns the subject that frames an index, which may be 0. It counts the copies on disks if the
-// logs agree on the entry, and some lack it.
-func column(v *cluster.View, index raft.Index) scene.Subject {
+// subjectAt returns the subject that highlights an index, which may be 0. If the logs agree on the entry there, and
+// some lack it, the subject also counts the copies on disks, for a badge such as "3 of 5".
+func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 	plain := scene.Subject{Index: index}
 	if index == 0 || !allVote(v) {
 		return plain
 	}
+
 	var entry *raft.Entry
 	copies, lacking := 0, 0
 	for i := range v.Servers {

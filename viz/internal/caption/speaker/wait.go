@@ -6,6 +6,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// After the user partitions the network, the speed Auto holds time: the caption says "Time waits." The user can then
+// send a request to the old leader. The wait is a pause at one playhead, so any move of the playhead ends it.
+
 // Waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.
 func (s *Speaker) Waits(p *playback.Player) bool {
 	return !p.Playing && !p.Seeking() && s.waitsAt == p.Playhead()
