@@ -30,7 +30,8 @@ type Target struct {
 	Modified   bool                // Text is not that of File
 }
 
-// Resolve returns the run to open for a link. The scenario in a link has priority over a name.
+// Resolve returns the run to open for a link. A link may contain a scenario, name a file of the library, or both. Its own
+// scenario has priority, and also opens if the library lacks the file.
 func Resolve(l link.Start, library Library) (Target, error) {
 	own := Target{Name: names.Printable(l.Name, widget.FieldBytes), Text: l.Scenario}
 	if l.Open == "" {
@@ -46,7 +47,7 @@ func Resolve(l link.Start, library Library) (Target, error) {
 	return own, nil
 }
 
-// Bare returns the run of an address that names none, for a code with these rules. It has the seed 42, so
+// Bare returns the run of an address that names none, for an implementation with these rules. It has the seed 42, so
 // that the address keeps leading to the same events. If it names an instant, all rules are on, as in a file.
 func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
 	sc := setup.Initial()
@@ -56,7 +57,7 @@ func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
 	return sc
 }
 
-// Matches reports whether a view has the digest of a link, or the link has none.
+// Matches reports whether a view has the digest of a link, or the link has none. The digest is a hash of the run so far.
 func Matches(l link.Start, v *cluster.View) bool { return l.Digest == "" || l.Digest == Digest(v) }
 
 // digestBytes is the size limit of a link's digest in a message.
@@ -71,8 +72,8 @@ func Mismatch(l link.Start, v *cluster.View) widget.Message {
 	return widget.Message{Title: "The link describes a different run", Text: text}
 }
 
-// IsHistory reports whether a text is meant as a history. A scenario or a recording is none, whatever
-// its notes contain.
+// IsHistory reports whether a text is meant as a history of client operations, to check for linearizability. A scenario
+// or a recording is none, whatever its notes contain.
 func IsHistory(text string) bool {
 	if recording.Is(text) || !history.Is(text) {
 		return false

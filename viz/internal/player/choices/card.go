@@ -9,28 +9,30 @@ import (
 	"raftarium/viz/scene"
 )
 
-// CardActions returns the buttons of a server's card. A running server always has the same four, so
-// that none moves when its role changes. Those that are impossible now have no intent.
+// CardActions returns the buttons of the card that opens when the user selects a server. A running server always has the
+// same four, so that none moves when its role changes. A button that is impossible now has no intent, which disables it.
 func (in In) CardActions(id raft.ID) []widget.Item {
 	s := in.View.Server(id)
 	if s == nil {
 		return nil
 	}
 	if !s.Up {
-		return []widget.Item{do("Restart", "crash", script.Restart{Servers: Only(id)})}
+		return []widget.Item{actionItem("Restart", "crash", script.Restart{Servers: Only(id)})}
 	}
-	crash := do("Crash", "crash", script.Crash{Servers: Only(id)})
+
+	crash := actionItem("Crash", "crash", script.Crash{Servers: Only(id)})
 	timeout := widget.Item{Label: "Time out", Command: "timeout"}
 	if s.Election.Running && !s.Paused { // a leader has no election timer
 		timeout.Intent = script.Timeout{Servers: Only(id)}
 	}
+
 	isolate := widget.Item{Label: "Isolate", Command: "isolate"}
 	if len(in.View.Servers) > 1 {
 		isolate.Intent = script.Isolate{Servers: Only(id)}
 	}
-	pause := do("Pause", "pause", script.Pause{Servers: Only(id)})
+	pause := actionItem("Pause", "pause", script.Pause{Servers: Only(id)})
 	if s.Paused {
-		pause = do("Resume", "pause", script.Resume{Servers: Only(id)})
+		pause = actionItem("Resume", "pause", script.Resume{Servers: Only(id)})
 	}
 	return []widget.Item{crash, timeout, isolate, pause}
 }

@@ -25,12 +25,13 @@ func (in In) AddLabel() string {
 }
 
 // NextServer returns the ID of the next server to join, or None if the cluster has its maximum
-// size.
+// size. It prefers an ID that no server has had, and reuses that of a removed server only after the highest one.
 func (in In) NextServer() raft.ID {
 	id := raft.ID(in.FirstServers)
 	for i := range in.View.Servers {
 		id = max(id, in.View.Servers[i].ID)
 	}
+
 	id++
 	if id <= script.MaxServers {
 		return id
@@ -46,12 +47,12 @@ func (in In) NextServer() raft.ID {
 // memberItems returns the possible membership changes for a server.
 func (in In) memberItems(s *cluster.ServerView) []widget.Item {
 	name, t := names.Server(s.ID), Only(s.ID)
-	remove := do("Remove "+name+" from the cluster", "", script.Remove{Servers: t})
+	remove := actionItem("Remove "+name+" from the cluster", noKey, script.Remove{Servers: t})
 	switch {
 	case s.Standing == cluster.Outside:
-		return []widget.Item{do("Add "+name+" to the cluster", "", script.Add{Servers: t})}
+		return []widget.Item{actionItem("Add "+name+" to the cluster", noKey, script.Add{Servers: t})}
 	case s.Standing == cluster.Learner:
-		return []widget.Item{do("Promote "+name+" to a voter", "", script.Promote{Servers: t}), remove}
+		return []widget.Item{actionItem("Promote "+name+" to a voter", noKey, script.Promote{Servers: t}), remove}
 	case len(in.View.Config.Voters) > 1:
 		return []widget.Item{remove}
 	}

@@ -11,8 +11,12 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Menu lists the possible actions on a thing, or else on the whole cluster. The further entries of a
-// server or a log entry come before the last one.
+// This file lists the entries of the context menus. A menu has only the actions that are possible now. An entry with
+// only a Command takes its label and its effect from the table of commands. An entry with an Intent has its own effect,
+// and its Command only supplies the keyboard shortcut that the menu shows.
+
+// Menu lists the possible actions on a thing, or else on the whole cluster. The caller can add further entries to the
+// menu of a server or a log entry. They come before the last one.
 func (in In) Menu(t scene.Thing, further []widget.Item) []widget.Item {
 	switch t.Kind {
 	case scene.Server:
@@ -34,8 +38,11 @@ func (in In) Menu(t scene.Thing, further []widget.Item) []widget.Item {
 	}
 }
 
-// do returns a menu entry that performs an action. It shows the key of a command, unless that is "".
-func do(label, command string, a script.Action) widget.Item {
+// noKey is the command of a menu entry that has no keyboard shortcut.
+const noKey = ""
+
+// actionItem returns a menu entry that performs an action, and shows the keyboard shortcut of a command.
+func actionItem(label, command string, a script.Action) widget.Item {
 	return widget.Item{Label: label, Command: command, Intent: a}
 }
 
@@ -45,27 +52,30 @@ func (in In) ActionLines(id raft.ID) []widget.Item {
 	if s == nil {
 		return nil
 	}
-	items := []widget.Item{do("Fill its disk, so that writes wait", "", script.Fill{Servers: Only(id)})}
+
+	items := []widget.Item{actionItem("Fill its disk, so that writes wait", noKey, script.Fill{Servers: Only(id)})}
 	if s.DiskFull {
-		items[0] = do("Make room on its disk", "", script.Free{Servers: Only(id)})
+		items[0] = actionItem("Make room on its disk", noKey, script.Free{Servers: Only(id)})
 	}
 	if s.Up && s.Writing > 0 {
-		items = append(items, do("Crash it in the middle of its write", "", script.Tear{Servers: Only(id)}))
+		items = append(items, actionItem("Crash it in the middle of its write", noKey, script.Tear{Servers: Only(id)}))
 	}
-	items = append(items, do("Crash it and erase its disk", "", script.Wipe{Servers: Only(id)}))
+
+	items = append(items, actionItem("Crash it and erase its disk", noKey, script.Wipe{Servers: Only(id)}))
 	if voters := in.View.Config.Voters; len(voters) > 1 && slices.Contains(voters, id) {
-		items = append(items, do("Make it a learner, without a vote", "", script.Demote{Servers: Only(id)}))
+		items = append(items, actionItem("Make it a learner, without a vote", noKey, script.Demote{Servers: Only(id)}))
 	}
 	return items
 }
 
+// cellItems returns the menu of a log entry: a Get of its key, and the menu of its server.
 func (in In) cellItems(t scene.Thing) []widget.Item {
 	key, ok := in.keyOf(t)
 	client := in.Client()
 	if !ok || client == 0 {
 		return in.serverItems(t.Server)
 	}
-	get := do("Get "+key+" through "+names.Client(client), "get", script.Do{Client: client, Op: kv.Op{Kind: kv.Get, Key: key}})
+	get := actionItem("Get "+key+" through "+names.Client(client), "get", script.Do{Client: client, Op: kv.Op{Kind: kv.Get, Key: key}})
 	return append([]widget.Item{get}, in.serverItems(t.Server)...)
 }
 
@@ -89,24 +99,27 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		return nil
 	}
 	if !s.Up {
-		return append([]widget.Item{do("Restart "+names.Server(id), "crash", script.Restart{Servers: Only(id)})}, in.memberItems(s)...)
+		return append([]widget.Item{actionItem("Restart "+names.Server(id), "crash", script.Restart{Servers: Only(id)})}, in.memberItems(s)...)
 	}
-	pause := do("Pause "+names.Server(id), "pause", script.Pause{Servers: Only(id)})
+
+	pause := actionItem("Pause "+names.Server(id), "pause", script.Pause{Servers: Only(id)})
 	if s.Paused {
-		pause = do("Resume "+names.Server(id), "pause", script.Resume{Servers: Only(id)})
+		pause = actionItem("Resume "+names.Server(id), "pause", script.Resume{Servers: Only(id)})
 	}
-	items := []widget.Item{do("Crash "+names.Server(id), "crash", script.Crash{Servers: Only(id)}), pause}
+	items := []widget.Item{actionItem("Crash "+names.Server(id), "crash", script.Crash{Servers: Only(id)}), pause}
 	if s.Election.Running && !s.Paused { // a leader has no election timer
-		items = append(items, do("Let it time out", "timeout", script.Timeout{Servers: Only(id)}))
+		items = append(items, actionItem("Let it time out", "timeout", script.Timeout{Servers: Only(id)}))
 	}
+
 	if in.transferRefusal(id) == "" {
-		items = append(items, do("Transfer leadership here", "transfer", script.Transfer{To: id}))
+		items = append(items, actionItem("Transfer leadership here", "transfer", script.Transfer{To: id}))
 	}
 	if len(in.View.Servers) > 1 {
-		items = append(items, do("Isolate "+names.Server(id), "isolate", script.Isolate{Servers: Only(id)}))
+		items = append(items, actionItem("Isolate "+names.Server(id), "isolate", script.Isolate{Servers: Only(id)}))
 	}
+
 	if len(in.View.Servers) > 2 {
-		items = append(items, do("Make it the only link between two halves", "bridge", script.Bridge{Server: id}))
+		items = append(items, actionItem("Make it the only link between two halves", "bridge", script.Bridge{Server: id}))
 	}
 	if len(in.View.Servers) > 1 {
 		items = append(items, widget.Item{Command: "oneway", Label: "Cut its messages to one server…"})
@@ -124,15 +137,15 @@ func (in In) clientItems(id kv.ClientID) []widget.Item {
 		}
 	}
 	if in.hasSession(id) {
-		items = append(items, do("Expire its session", "", script.Expire{Client: id}))
+		items = append(items, actionItem("Expire its session", noKey, script.Expire{Client: id}))
 	}
-	me := script.Endpoint{Client: id}
+
 	if leader := in.Leader(); leader != raft.None {
-		s := script.Endpoint{Server: leader}
-		if in.View.IsCut(me, s) || in.View.IsCut(s, me) {
-			items = append(items, do("Mend the link to "+names.Server(leader), "", script.Mend{From: me, To: s}))
+		client, server := script.Endpoint{Client: id}, script.Endpoint{Server: leader}
+		if in.View.IsCut(client, server) || in.View.IsCut(server, client) {
+			items = append(items, actionItem("Mend the link to "+names.Server(leader), noKey, script.Mend{From: client, To: server}))
 		} else {
-			items = append(items, do("Cut off from "+names.Server(leader)+", the leader", "", script.Cut{From: me, To: s}))
+			items = append(items, actionItem("Cut off from "+names.Server(leader)+", the leader", noKey, script.Cut{From: client, To: server}))
 		}
 	}
 	return items
@@ -151,28 +164,29 @@ func (in In) messageItems(t scene.Thing) []widget.Item {
 	}
 	link := scene.ThingLink(msg.From, msg.To)
 	items := []widget.Item{
-		do("Drop this message", "drop", script.Drop{Message: t.Message}),
+		actionItem("Drop this message", "drop", script.Drop{Message: t.Message}),
 		{Label: "Stop time and look at it", Intent: Freeze{t}},
 	}
 	return append(items, in.linkItems(link)...)
 }
 
+// linkItems returns the menu of a link: one entry for its direction from t.From to t.To, and one for both directions.
 func (in In) linkItems(t scene.Thing) []widget.Item {
-	there, back := in.View.IsCut(t.From, t.To), in.View.IsCut(t.To, t.From)
+	isCut, isCutBack := in.View.IsCut(t.From, t.To), in.View.IsCut(t.To, t.From)
 	name := names.Link(t.From, t.To)
 	var items []widget.Item
-	if there {
-		items = append(items, do("Mend "+name, "", script.Mend{From: t.From, To: t.To, OneWay: true}))
+	if isCut {
+		items = append(items, actionItem("Mend "+name, noKey, script.Mend{From: t.From, To: t.To, OneWay: true}))
 	} else {
-		items = append(items, do("Cut "+name, "oneway", script.Cut{From: t.From, To: t.To, OneWay: true}))
+		items = append(items, actionItem("Cut "+name, "oneway", script.Cut{From: t.From, To: t.To, OneWay: true}))
 	}
-	if there && back {
-		return append(items, do("Mend both ways", "", script.Mend{From: t.From, To: t.To}))
+	if isCut && isCutBack {
+		return append(items, actionItem("Mend both ways", noKey, script.Mend{From: t.From, To: t.To}))
 	}
-	return append(items, do("Cut both ways", "", script.Cut{From: t.From, To: t.To}))
+	return append(items, actionItem("Cut both ways", noKey, script.Cut{From: t.From, To: t.To}))
 }
 
-// beforeLast adds entries to a menu, whose last entry stays at the end.
+// beforeLast adds entries to a menu, whose last entry stays at the end. A single entry stays at the start instead.
 func beforeLast(items, more []widget.Item) []widget.Item {
 	return slices.Insert(items, max(len(items)-1, min(len(items), 1)), more...)
 }

@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file has the buttons that make clients send operations. Each write gets a token as its value: "A", "B", and so
+// on. No two writes of a future share a token, so the user can follow one letter through the messages and the logs.
+
 // NoClients is the answer to an operation in a run without clients.
 const NoClients = "There are no clients: add some with the slider Clients."
 
@@ -36,15 +39,16 @@ type OperationIn struct {
 	Key     string
 }
 
-// Append lets the subject client append a new value.
+// Append lets the client of [In.Client] append a new value.
 func (in OperationIn) Append() widget.Intent { return in.send(kv.Append) }
 
-// Put lets the subject client put a new value.
+// Put lets that client put a new value.
 func (in OperationIn) Put() widget.Intent { return in.send(kv.Put) }
 
-// Get lets the subject client get the value.
+// Get lets that client get the value.
 func (in OperationIn) Get() widget.Intent { return in.send(kv.Get) }
 
+// send returns the intent that lets the client of [In.Client] begin an operation on in.Key.
 func (in OperationIn) send(kind kv.Kind) widget.Intent {
 	client := in.Targets.Client()
 	if client == 0 {
@@ -77,7 +81,7 @@ func (in OperationIn) LoseReply() widget.Intent {
 	return script.LoseReply{}
 }
 
-// NextLoad selects the next continuous load, in rotation.
+// NextLoad selects the next workload, in rotation.
 func (in OperationIn) NextLoad() widget.Intent {
 	switch in.Targets.View.Load.Workload {
 	case script.NoWorkload:
@@ -88,7 +92,8 @@ func (in OperationIn) NextLoad() widget.Intent {
 	return Load(script.NoWorkload)
 }
 
-// Load returns the action that starts a continuous load on all keys of the buttons, or ends it.
+// Load returns the action that starts a workload on all keys of the buttons, or ends it. Under a workload, the clients
+// begin operations by themselves.
 func Load(w script.Workload) script.Action {
 	if w == script.NoWorkload {
 		return script.Load{Workload: w}
@@ -101,12 +106,13 @@ func Load(w script.Workload) script.Action {
 func FreeTokens(world *cluster.Session, n int) string {
 	used := map[string]bool{}
 	for _, step := range world.Performed() {
-		noteTokens(used, step.Action)
+		recordTokens(used, step.Action)
 	}
 	for _, step := range world.Ahead() {
-		noteTokens(used, step.Action)
+		recordTokens(used, step.Action)
 	}
 
+	// Tokens count from 1. Each used one moves the range past it.
 	first := 1
 	for i := 1; i < first+n; i++ {
 		if used[script.Token(i)] {
@@ -116,7 +122,8 @@ func FreeTokens(world *cluster.Session, n int) string {
 	return script.Token(first)
 }
 
-func noteTokens(used map[string]bool, a script.Action) {
+// recordTokens adds the values that an action writes to used.
+func recordTokens(used map[string]bool, a script.Action) {
 	switch a := script.Final(a).(type) {
 	case script.Do:
 		used[a.Op.Value] = true
@@ -130,7 +137,7 @@ func noteTokens(used map[string]bool, a script.Action) {
 // LoseLabel is the label of the button that loses the next reply.
 const LoseLabel = "Lose a reply"
 
-// LoseButton returns that button, for the bar or for More.
+// LoseButton returns that button, for the bar of commands or for the panel More.
 func LoseButton(commands *widget.Commands, v *cluster.View) ui.Button {
 	b := commands.Button("lose", LoseLabel)
 	b.Disabled = v.Active == 0

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/widget"
 )
 
@@ -18,14 +19,15 @@ func (in In) Partition() widget.Intent {
 	if len(v.Servers) < 2 {
 		return widget.Say{Text: "A partition needs at least two servers."}
 	}
+
 	client, asked := strandedClient(v, in.Leader())
 	minority := minorityOf(v, cmp.Or(in.Leader(), asked, v.Servers[0].ID), asked)
-	groups := make([][]script.Endpoint, 2)
-	add := func(e script.Endpoint, cutOff bool) {
-		if cutOff {
-			groups[0] = append(groups[0], e)
+	var cutOff, rest []script.Endpoint
+	add := func(e script.Endpoint, isCutOff bool) {
+		if isCutOff {
+			cutOff = append(cutOff, e)
 		} else {
-			groups[1] = append(groups[1], e)
+			rest = append(rest, e)
 		}
 	}
 	for i := range v.Servers {
@@ -34,19 +36,22 @@ func (in In) Partition() widget.Intent {
 	for id := range kv.ClientID(v.Active) {
 		add(script.Endpoint{Client: id + 1}, id+1 == client)
 	}
-	return script.Partition{Groups: groups}
+	return script.Partition{Groups: [][]script.Endpoint{cutOff, rest}}
 }
 
 // strandedClient returns the client that stays with the leader, and the receiver of its next request.
-// It prefers a client that asks the leader, and then one that is idle. Both are zero without clients.
+// It prefers a client that asks the leader, then one that asks a server that is up, and then one that is idle. Both
+// results are zero without clients.
 func strandedClient(v *cluster.View, leader raft.ID) (client kv.ClientID, asked raft.ID) {
 	best := -1
 	for i := range v.Clients[:min(v.Active, len(v.Clients))] {
-		c, rank := &v.Clients[i], 0
+		c := &v.Clients[i]
 		to := c.Server
 		if v.Server(to) == nil { // the first request of the n-th client goes to the n-th server
 			to = v.Servers[i%len(v.Servers)].ID
 		}
+
+		rank := 0 // each preference outweighs all later ones together
 		if to == leader {
 			rank += 4
 		}
@@ -70,8 +75,11 @@ func strandedClient(v *cluster.View, leader raft.ID) (client kv.ClientID, asked 
 func minorityOf(v *cluster.View, first, asked raft.ID) []raft.ID {
 	var stopped, redirects, others []raft.ID
 	for i := range slices.Backward(v.Servers) {
-		switch s := &v.Servers[i]; {
-		case s.ID == first || s.Standing != cluster.Voter && s.Standing != cluster.Leaving:
+		s := &v.Servers[i]
+		if s.ID == first || !facts.HasVote(s) {
+			continue
+		}
+		switch {
 		case !s.Up || s.Paused:
 			stopped = append(stopped, s.ID)
 		case s.ID == asked:

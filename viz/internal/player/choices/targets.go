@@ -10,11 +10,14 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Server returns the server for a command: the one that the user points at, else the leader.
-func (in In) Server() raft.ID { return cmp.Or(in.pointed(), in.Leader()) }
+// A keyboard command such as "crash" names no target. This file chooses one from the selection and the pointer, and has a
+// default for each kind, so that a command always does something sensible.
 
-// pointed returns the selected server, else the server under the pointer, else None.
-func (in In) pointed() raft.ID {
+// Server returns the server for a command: the one that the user points at, else the leader.
+func (in In) Server() raft.ID { return cmp.Or(in.pointedServer(), in.Leader()) }
+
+// pointedServer returns the selected server, else the server under the pointer, else None.
+func (in In) pointedServer() raft.ID {
 	for _, t := range [...]scene.Thing{in.Selected, in.Hover} {
 		if (t.Kind == scene.Server || t.Kind == scene.Cell) && in.View.Server(t.Server) != nil {
 			return t.Server
@@ -51,6 +54,7 @@ func (in In) Message() netsim.EventID {
 			}
 		}
 	}
+
 	var first *cluster.MessageView
 	for i := range in.View.InFlight {
 		if msg := &in.View.InFlight[i]; first == nil || msg.Due < first.Due {

@@ -10,7 +10,8 @@ import (
 
 // Timeout returns the intent that lets the election timer of one server run out.
 func (in In) Timeout() widget.Intent {
-	switch s := in.timeoutSubject(); {
+	s := in.timeoutSubject()
+	switch {
 	case s == nil:
 		return widget.Say{Text: "No server has a running election timer."}
 	case !s.Up || s.Paused:
@@ -33,7 +34,7 @@ func (in In) TimeoutLabel() string {
 // timeoutSubject returns the server that the user points at, or else the first voter that can
 // time out. It returns nil if there is none.
 func (in In) timeoutSubject() *cluster.ServerView {
-	if id := in.pointed(); id != raft.None {
+	if id := in.pointedServer(); id != raft.None {
 		return in.View.Server(id)
 	}
 	for i := range in.View.Servers {

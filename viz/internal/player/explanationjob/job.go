@@ -1,6 +1,7 @@
 // Package explanationjob computes a story in small pieces, so that no frame has to wait for it.
 //
-// The panel of stories and the space-time view each have a [Job].
+// A story is the explanation of one subject, such as an entry or an election. Package story computes it by replaying the
+// run, and one such replay is a telling. The panel of explanations and the space-time view each have a [Job].
 package explanationjob
 
 import (
@@ -21,7 +22,8 @@ type Job struct {
 	future *travel.Future // that the lines describe; nil before the first telling
 	until  netsim.EventID // the end of the run at the last telling
 	final  bool           // later events add nothing
-	pause  int            // ticks before the next telling; negative in the first one
+	// pause counts down the ticks before the next telling. It starts at 0 and is -1 during the first telling.
+	pause int
 }
 
 // Result describes the work of one tick.
@@ -42,12 +44,16 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 	if !j.Active() {
 		return r
 	}
+
+	// Start again if the lines are about another future, or about events that are now hidden.
 	end := run.End().Events
 	shortened := j.until > end // a question hides the rest
 	if j.future != run.Current() || shortened {
 		*j = Job{About: j.About, future: run.Current()}
 		r.Restarted = true
 	}
+
+	// Start a telling if the run has grown, and the pause is over.
 	if j.teller == nil {
 		j.pause--
 		if j.final || j.pause > 0 || j.until == end {
@@ -56,13 +62,15 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 		j.teller = story.New(run.Copy(j.About.Before), j.About, end)
 		j.until = end
 	}
+
+	// The lines of the last telling stay until this one has more.
 	r.Done = j.teller.Work(events)
 	if lines := j.teller.Lines(); r.Done || len(lines) > len(j.Lines) {
 		j.Lines = slices.Clone(lines)
 		r.NewLines = true
 	}
 	if r.Done {
-		j.final = j.teller.At() < j.until
+		j.final = j.teller.At() < j.until // the story has ended before the run
 		j.teller = nil
 		j.pause = retellAfter
 	}
@@ -76,7 +84,10 @@ func (j *Job) Invalidate() { j.future = nil }
 func (j *Job) Telling() bool { return j.teller != nil }
 
 // Searching reports whether the first telling is still to end. Missing lines then prove nothing.
-func (j *Job) Searching() bool { return j.future == nil || j.Telling() && j.pause < 0 }
+func (j *Job) Searching() bool {
+	inFirstTelling := j.Telling() && j.pause < 0
+	return j.future == nil || inFirstTelling
+}
 
 // Pending reports whether further calls of Work may add lines, even if the run does not grow.
 func (j *Job) Pending(run *travel.Run) bool {

@@ -8,7 +8,7 @@ import (
 	"raftarium/viz/scene"
 )
 
-// SubjectOf returns the story that belongs to a thing: the entry of a cell, the latest operation of a
+// SubjectOf returns the subject of the explanation for a thing in the picture: the entry of a cell, the latest operation of a
 // client, or the election of a server's term. It is the zero value if there is none.
 func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 	s, c := v.Server(t.Server), v.Client(t.Client)
@@ -23,7 +23,7 @@ func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 	return story.Subject{}
 }
 
-// OperationIn returns the story of the operation in a log entry. It is the zero value if the entry has
+// OperationIn returns the subject of the explanation for the operation in a log entry. It is the zero value if the entry has
 // no operation that a client sent.
 func OperationIn(e *raft.Entry) story.Subject {
 	c := facts.CommandOf(e)

@@ -6,6 +6,10 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// In a presentation, a lecturer steps through the stops of a lesson with a remote control. A stop is a note, a question or a
+// task. If the lecturer has worked on a task, either key can lead back to its start. A key is easily pressed once too often,
+// so the opposite key then brings the work back.
+
 // Direction is one of the two keys of a remote control.
 type Direction uint8
 
@@ -16,18 +20,17 @@ const (
 	Backward
 )
 
-// attempt is a lecturer's work on a task, which a key of the remote control has left for the start of
-// the task. A lecturer may press a key once too often, so the opposite key returns to the attempt.
-type attempt struct {
-	playhead playback.Playhead
-	task     int
-	wayBack  Direction // NoDirection if there is no attempt
+// leftAttempt is a lecturer's work on a task, which a key of the remote control has left for the start of the task.
+type leftAttempt struct {
+	playhead playback.Playhead // at which the lecturer has left it
+	task     int               // the stop of the task
+	wayBack  Direction         // the key that returns to it; NoDirection if there is no attempt
 }
 
 // leaveAttempt jumps to the current stop. In a task of a presentation, a step in the direction wayBack
 // then undoes the jump.
 func (g *Guide) leaveAttempt(wayBack Direction) {
-	left := attempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
+	left := leftAttempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
 	_, inTask := g.Task()
 	g.JumpTo(max(left.task, 0))
 	if inTask && g.owner.Setting().Presenting {
@@ -48,6 +51,6 @@ func (g *Guide) WayToAttempt() Direction {
 // returnToAttempt jumps to the instant at which the lecturer has left the attempt.
 func (g *Guide) returnToAttempt() {
 	to := g.attempt.playhead
-	g.attempt = attempt{}
-	g.player.JumpTo(to, playback.Arrival{Arrived: g.reach})
+	g.attempt = leftAttempt{}
+	g.player.JumpTo(to, playback.Arrival{Arrived: g.pauseAtStop})
 }

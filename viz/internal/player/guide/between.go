@@ -8,16 +8,20 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
+// A stop is a note, a question or a task of a lesson. This file words the way from one stop to the next. The text of the last
+// stop may be false by then, so the caption says what to watch, or names the latest action of the scenario.
+
 // hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
 // now. A question stays until its result shows. A run that plays through its notes keeps each of them,
 // because nobody could read it otherwise.
 func (g *Guide) hasPassed(stop int) bool {
-	questionStays := g.question(stop) != nil && (g.awaitsAnswer(stop) || g.explained(stop))
+	questionStays := g.question(stop) != nil && (g.awaitsAnswer(stop) || g.hasResultNote(stop))
 	if questionStays || !g.Pauses() || stop == len(g.stops)-1 {
 		return false
 	}
 	v, s := &g.player.View, &g.stops[stop]
-	return g.OnTheWay() || v.Now != s.At && v.Events != s.Event // time alone changes nothing
+	hasMovedOn := v.Now != s.At && v.Events != s.Event // time without an event changes nothing
+	return g.OnTheWay() || hasMovedOn
 }
 
 // watchServers is the caption between two stops if nothing more exact is known.
@@ -30,8 +34,8 @@ func (g *Guide) headsForNext(stop int) bool {
 
 // watchLine returns the caption that a built-in lesson has for the way from a stop to the next one, or "".
 func (g *Guide) watchLine(stop int) string {
-	d, _ := g.direction()
-	line := d.watch[stop+1]
+	style, _ := g.lessonStyle()
+	line := style.watch[stop+1]           // its keys count the stops from 1
 	if line == "" || !g.leadsTo(stop+1) { // after Play, the run stays in its future
 		return ""
 	}
@@ -42,8 +46,8 @@ func (g *Guide) watchLine(stop int) string {
 // built-in lesson, a short way without a caption only leads to a further remark on the same scene.
 func (g *Guide) isWorthWatching(stop int, way time.Duration) bool {
 	const shortWay = 20 * time.Millisecond
-	d, directed := g.direction()
-	return !directed || stop == NoStop || way > shortWay || g.question(stop) != nil || d.watch[stop+1] != ""
+	style, isBuiltIn := g.lessonStyle()
+	return !isBuiltIn || stop == NoStop || way > shortWay || g.question(stop) != nil || style.watch[stop+1] != ""
 }
 
 // latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// This file writes the caption while the user follows the stops of a scenario: its notes, questions and tasks. A caption
+// has a short lead, such as "Predict", a text, and further lines in More. After a question, the run first plays to the note
+// with its result, and the reply to the user's answer shows together with that note.
+
 // Caption is the text for the playhead, with the stop that it describes.
 type Caption struct {
 	widget.Caption
@@ -42,12 +46,14 @@ const (
 
 // Caption returns the caption at the playhead. The guide must be active.
 func (g *Guide) Caption() Caption {
-	setting, stop := g.owner.Setting(), g.Current()
-	praise, inTask := g.Task()
+	setting := g.owner.Setting()
+	stop := g.Current()
+	praise, inTask := g.Task() // praise is "" until the task is solved
 	if g.OnTheWay() {
 		stop = g.destination - 1
 		inTask = false
 	}
+
 	c := Caption{Stop: stop}
 	switch {
 	case inTask && praise != "":
@@ -60,7 +66,7 @@ func (g *Guide) Caption() Caption {
 		c.Kind = Task
 		c.More = hints[:min(g.hints, len(hints))]
 	case g.Strayed():
-		// The notes do not describe this future, and one of them may have invited the action.
+		// The user has acted, so the notes do not describe this future. One of them may have invited the action.
 		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
 	case g.headsForNext(stop) && g.watchLine(stop) != "":
@@ -91,12 +97,14 @@ func (g *Guide) Caption() Caption {
 // effectsWithin is the virtual time in which the effects of an action usually end.
 const effectsWithin = 250 * time.Millisecond
 
-// taskLead returns the state of an open task.
+// taskLead returns the lead of the caption for an open task, which tells the user how the attempt stands.
 func (g *Guide) taskLead(task int) (string, widget.Tone) {
-	p, acted := g.player, g.stops[task].At
+	p := g.player
+	acted := g.stops[task].At // the time of the last action, or else the start of the task
 	for _, st := range p.World.Performed() {
 		acted = max(acted, st.At)
 	}
+
 	switch {
 	case g.switchedRule(g.stops[task].Event, p.View.Events):
 		return taskRulesLead, widget.Wrong
@@ -110,7 +118,7 @@ func (g *Guide) taskLead(task int) (string, widget.Tone) {
 
 // describeStop fills the caption of a note or a question.
 func (g *Guide) describeStop(c *Caption) {
-	stop, question := &g.stops[c.Stop], g.question(c.Stop)
+	stop := &g.stops[c.Stop]
 	c.Text = stop.Text
 	c.Stale = g.player.View.Now != stop.At
 	if c.Stale {
@@ -118,8 +126,11 @@ func (g *Guide) describeStop(c *Caption) {
 	} else {
 		c.Kind = Note
 	}
-	switch choice, passed := g.answers[c.Stop]; {
-	case question == nil:
+
+	question := g.question(c.Stop)
+	choice, passed := g.answers[c.Stop]
+	switch {
+	case question == nil: // a note, which may have the result of the question before it
 		if g.question(c.Stop-1) != nil {
 			g.addReply(c, c.Stop-1)
 		}
@@ -129,7 +140,7 @@ func (g *Guide) describeStop(c *Caption) {
 		if g.ChoicesShown() {
 			c.Choices = question.Choices
 		}
-	case !g.explained(c.Stop):
+	case !g.hasResultNote(c.Stop): // no note follows, so the reply comes at once
 		g.addReply(c, c.Stop)
 	default:
 		c.Lead = watchLead

@@ -5,29 +5,32 @@ import (
 	"raftarium/viz/scene"
 )
 
-// direction has our choices for the picture and the captions of a built-in lesson. They are not in its file,
+// lessonStyle has our choices for the picture and the captions of a built-in lesson. They are not in its file,
 // because the scenario format has no words for them, and because a new action would change its run.
-type direction struct {
-	// islands means that a partition is the subject, so the servers glide to its sides as in free play.
+//
+// A stop is a note, a question or a task of the lesson. The maps count the stops from 1, in the order of the file, so a
+// new stop in a file of docs/scenarios shifts the later keys here.
+type lessonStyle struct {
+	// showsPartitionSides means that a partition is the subject, so the servers glide to its sides as in free play.
 	// In the other lessons, they keep their places.
-	islands bool
-	// asksForMajorities means that the headings of a partition would answer its questions.
+	showsPartitionSides bool
+	// asksForMajorities means that the headings of a partition's sides would answer the lesson's questions.
 	asksForMajorities bool
-	// details has the details of the picture that the lesson speaks of. It leaves out the others.
+	// details has the details of the picture that the lesson speaks of. The picture leaves out the others.
 	details scene.Details
-	// cells has the cells to frame at a stop whose words do not name them as "entry 3", by its number from 1.
+	// cells has the cells of the logs to frame at a stop whose words do not name them as "entry 3".
 	// Those of a question must not reveal its answer.
 	cells map[int][]scene.Cells
-	// watch has the caption for the way from a stop to the next one. The key is the number of the first, from 1.
-	// A question needs no line, because it stays until its result shows. A short way without a line passes at once.
+	// watch has the caption for the way from a stop to the next one, by the number of the first. A question needs no
+	// line, because it stays until its result shows. A short way without a line passes at once.
 	watch map[int]string
 }
 
-// course has the direction of each built-in lesson, by the name of its file.
-var course = map[string]direction{
+// lessonStyles has the style of each built-in lesson, by the name of its file.
+var lessonStyles = map[string]lessonStyle{
 	scenarios.Intro: {
-		islands: true,
-		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
+		showsPartitionSides: true,
+		details:             scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
 		watch: map[int]string{
 			1:  "Watch your word travel to S1.",
 			2:  "Watch S1 crash, and C1 ask for the word.",
@@ -44,8 +47,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-1": {
-		islands: true,
-		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
+		showsPartitionSides: true,
+		details:             scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
 		watch: map[int]string{
 			1:  "Watch S1 ask for votes, and the others answer.",
 			2:  "Watch the request of C1 travel to the leader.",
@@ -66,8 +69,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-3": {
-		islands: true,
-		details: scene.DetailLogs | scene.DetailConflicts,
+		showsPartitionSides: true,
+		details:             scene.DetailLogs | scene.DetailConflicts,
 		watch: map[int]string{
 			6: "Watch entry 3 of S1 and S2 as the network heals.",
 		},
@@ -124,8 +127,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-9": {
-		islands: true,
-		details: scene.DetailLogs | scene.DetailValues,
+		showsPartitionSides: true,
+		details:             scene.DetailLogs | scene.DetailValues,
 		watch: map[int]string{
 			1: "Watch a partition cut off S1, and the others elect a leader.",
 			2: "Watch C2 set x to “new”, and compare the values of x.",
@@ -135,8 +138,8 @@ var course = map[string]direction{
 	"lesson-10": {
 		asksForMajorities: true,
 
-		islands: true,
-		details: scene.DetailLogs | scene.DetailVotes,
+		showsPartitionSides: true,
+		details:             scene.DetailLogs | scene.DetailVotes,
 		watch: map[int]string{
 			1: "Watch a partition cut off S2 and S3, and S1 add entry 3.",
 			5: "Watch S1 add the joint entry 3.",
@@ -162,8 +165,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-13": {
-		islands: true,
-		details: scene.DetailVotes,
+		showsPartitionSides: true,
+		details:             scene.DetailVotes,
 		watch: map[int]string{
 			4: "We go back to the fast network. Watch the term of S3 once it is cut off.",
 			7: "We go back again, and switch pre-vote on. Watch the term of S3.",
@@ -180,12 +183,12 @@ var course = map[string]direction{
 	},
 }
 
-// direction returns the direction of the open lesson. ok is false unless the user follows a built-in one.
-func (g *Guide) direction() (d direction, ok bool) {
+// lessonStyle returns the style of the open lesson. ok is false unless the user follows a built-in one.
+func (g *Guide) lessonStyle() (style lessonStyle, ok bool) {
 	setting := g.owner.Setting()
 	if !setting.BuiltIn || !g.InLesson() {
-		return direction{}, false
+		return lessonStyle{}, false
 	}
-	d, ok = course[setting.File.Name]
-	return d, ok
+	style, ok = lessonStyles[setting.File.Name]
+	return style, ok
 }

@@ -9,6 +9,9 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// A demonstration shows why the answer to an exam question is right. It borrows the guide: its own stops, which are notes
+// at instants of the run, replace those of the scenario until EndDemo brings these back.
+
 // Demo describes stops that demonstrate an answer.
 type Demo struct {
 	Title string

@@ -7,24 +7,28 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// effects describes the moves of an attempt. It plays them in a session of its own, because a link
-// opens at the last turn, and a description needs the state after each.
+// effects describes the moves of an attempt at a task in turns, in which the user chooses a move and the run then plays
+// for one turn. It plays the moves in a session of its own, because a link opens at the last turn, and a description needs
+// the state after each. It is a cache: Effects adds only the moves that are new.
 type effects struct {
-	task    *lecture.Task
-	real    bool
-	replay  []string
+	// The cache is valid for an attempt with these values.
+	task   *lecture.Task
+	real   bool     // the moves play on real Raft, with the rule that the puzzle has switched off
+	replay []string // the names of the moves that play by themselves, or nil
+
 	session *cluster.Session // after the moves; nil after an error
 	first   []*lecture.Move  // offered at the start
-	moves   []*lecture.Move
-	texts   []string
-	views   []*cluster.View // after each move, up to an error
-	skips   []string        // the reasons of the replay's skipped moves
+	moves   []*lecture.Move  // played so far
+	texts   []string         // the description of each move
+	views   []*cluster.View  // after each move, up to an error
+	skips   []string         // the reason for each move that the replay has skipped as impossible
 }
 
 // Effects returns a description for each finished turn of the attempt at the playhead, in the run that the
 // picture shows. It also returns the moves that the task offers at its start.
 func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
-	a, e := g.Turns(), &g.turns.effects
+	a := g.Turns()
+	e := &g.turns.effects
 	real := a.Real && !g.ShowsFlaw()
 	finished := a.Moves
 	if a.InTurn {
@@ -41,8 +45,10 @@ func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 		}
 	}
 
-	for e.addSkips(a); len(e.moves) < len(finished); e.addSkips(a) {
+	e.addSkips(a)
+	for len(e.moves) < len(finished) {
 		e.add(finished[len(e.moves)])
+		e.addSkips(a)
 	}
 	return e.texts[:len(finished)], e.first
 }
@@ -56,7 +62,7 @@ func (g *Guide) TurnViews() []*cluster.View {
 
 // SkipReasons returns a sentence for each move that the replay at the playhead has skipped.
 func (g *Guide) SkipReasons() []string {
-	g.Effects()
+	g.Effects() // it fills the cache
 	return g.turns.effects.skips[:len(g.Turns().Skipped)]
 }
 
@@ -75,6 +81,7 @@ func (e *effects) addSkips(a *lecture.Attempt) {
 	}
 }
 
+// add plays one more move, and records its description and the view after it.
 func (e *effects) add(m *lecture.Move) {
 	text := ""
 	if e.session != nil {
@@ -83,6 +90,7 @@ func (e *effects) add(m *lecture.Move) {
 			e.session = nil
 		}
 	}
+
 	if e.session != nil {
 		view := new(cluster.View)
 		e.session.Clone().View(view) // a view of the session itself would change with it

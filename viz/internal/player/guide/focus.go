@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"slices"
 	"strings"
 
 	"raftarium/netsim/cluster/script"
@@ -8,50 +9,68 @@ import (
 	"raftarium/viz/scene"
 )
 
+// This file simplifies the picture for a lesson. Free play shows every detail. A lesson leaves out those that it does not
+// speak of, frames the cells that a note is about, and keeps the servers in their places. A stop is a note, a question or
+// a task, and course.go has the choices for each built-in lesson.
+//
+// When the user acts on their own, the run enters an unscripted future, which no stop describes. Most details then return.
+
 // Focus returns the differences between the picture at the playhead and that of free play.
 func (g *Guide) Focus() scene.Focus {
 	f := scene.Focus{Heartbeats: g.speaksOfHeartbeats()}
-	if g.Conceals() && !g.Strayed() { // "will be overwritten" could answer a later question
+	if g.Conceals() && !g.Strayed() { // the remark "will be overwritten" could answer a later question
 		f.Unmentioned = scene.DetailConflicts
 	}
-	d, directed := g.direction()
-	if !directed {
+	style, isBuiltIn := g.lessonStyle()
+	if !isBuiltIn {
 		return f
 	}
+	unmentioned := scene.AllDetails &^ style.details
 
-	unmentioned := scene.AllDetails &^ d.details
-	if g.Turns() != nil { // its screen has its own places, and the logs show the effect of each move
+	// A task in turns has its own screen, which places the servers. It needs the logs for the effect of each move.
+	if g.Turns() != nil {
 		f.Unmentioned = unmentioned &^ scene.DetailLogs
 		f.Since = g.stops[g.Current()].Event
 		return f
 	}
-	if g.Strayed() { // an experiment may need any detail, but the return of the logs would move the servers
+
+	if g.Strayed() {
+		// An experiment may need any detail. Only hidden logs stay hidden, because their return would move the servers.
 		f.Unmentioned = unmentioned & scene.DetailLogs
 	} else {
 		f.Unmentioned |= unmentioned
-		if before := g.preceding(); before >= 0 && g.leadsTo(before) {
-			f.Since = g.stops[before].Event
+		if previous := g.precedingStop(); previous >= 0 && g.leadsTo(previous) {
+			f.Since = g.stops[previous].Event // the logs show only the overwrites after the previous stop
 		}
 		if stop := g.Current(); g.At(stop) {
-			f.Cells = d.cells[stop+1]
+			f.Cells = style.cells[stop+1] // its keys count the stops from 1
 		}
 	}
-	if !d.islands && !g.userHasPartitioned() {
+
+	if !style.showsPartitionSides && !g.userHasPartitioned() {
 		f.Places = g.places()
 	}
 	return f
 }
 
-// PreparesQuestion reports whether the picture must omit its remarks on majorities one stop before a question.
+// PreparesQuestion reports whether the picture must omit its remarks on majorities, because they would answer a question
+// of the lesson. That holds from the stop before the next open question on.
 func (g *Guide) PreparesQuestion() bool {
-	d, _ := g.direction()
-	isNear := max(g.Current(), g.destination) >= g.openQuestion-1
-	return d.asksForMajorities && g.Conceals() && isNear && !g.Strayed()
+	style, _ := g.lessonStyle()
+	questionIsNear := max(g.Current(), g.destination) >= g.openQuestion-1
+	return style.asksForMajorities && g.Conceals() && questionIsNear && !g.Strayed()
 }
 
-// mentionsHeartbeats reports whether a text names a heartbeat, which is an AppendEntries without entries.
+// heartbeatWords has the words by which the author of a note refers to heartbeats, which are AppendEntries without
+// entries. Heartbeats are normally faint, and a note with one of these words makes them as visible as other messages.
+//
+// The guide searches the prose because teachers write lessons too. The scenario format has no line for this, and
+// their files rely on the words alone.
+var heartbeatWords = []string{"heartbeat", "Heartbeat", "AppendEntries"}
+
+// mentionsHeartbeats reports whether the text of a stop has one of the heartbeatWords.
 func mentionsHeartbeats(text string) bool {
-	return strings.Contains(text, "heartbeat") || strings.Contains(text, "Heartbeat") || strings.Contains(text, "AppendEntries")
+	return slices.ContainsFunc(heartbeatWords, func(word string) bool { return strings.Contains(text, word) })
 }
 
 // speaksOfHeartbeats reports whether the current stop mentions heartbeats, or the one to which the run plays.
@@ -63,14 +82,15 @@ func (g *Guide) speaksOfHeartbeats() bool {
 	return mentions(g.Current()) || mentions(g.destination)
 }
 
-// userHasPartitioned reports whether an experiment has divided the network. That partition is its subject, and
-// the user needs the islands to move servers between its sides.
+// userHasPartitioned reports whether the user has cut links since the run left the scenario. The servers must then
+// glide to the sides of the partition, so that the user can drag them from one side to the other.
 func (g *Guide) userHasPartitioned() bool {
 	if !g.Strayed() {
 		return false
 	}
-	fork := g.player.Travel.Parting(g.player.Travel.Current(), g.Future(max(g.Current(), 0)))
-	for _, step := range g.player.World.Performed() { // newest first
+	scripted := g.Future(max(g.Current(), 0))
+	fork := g.player.Travel.Parting(g.player.Travel.Current(), scripted) // the last instant that both futures share
+	for _, step := range g.player.World.Performed() {                    // newest first
 		if step.At < fork.At {
 			break
 		}
@@ -82,14 +102,14 @@ func (g *Guide) userHasPartitioned() bool {
 	return false
 }
 
-// places returns the place of each server on the ring. A server that joins takes the place of one that has
+// places returns the position of each server on the ring, from 0. A server that joins takes the place of one that has
 // left, so that a replacement moves no other server.
 func (g *Guide) places() map[raft.ID]int {
 	v := &g.player.View
-	founders := g.player.Base.Config.Servers
+	initialServers := g.player.Base.Config.Servers
 	places := map[raft.ID]int{}
 	var vacant []int
-	for place := range founders {
+	for place := range initialServers {
 		id := raft.ID(place + 1)
 		places[id] = place
 		if v.Server(id) == nil {
@@ -97,14 +117,17 @@ func (g *Guide) places() map[raft.ID]int {
 		}
 	}
 
-	size := founders
+	// The servers that have joined fill the vacant places first, and then enlarge the ring.
+	size := initialServers
 	for i := range v.Servers {
-		switch id := v.Servers[i].ID; {
-		case int(id) <= founders:
-		case len(vacant) > 0:
+		id := v.Servers[i].ID
+		if int(id) <= initialServers {
+			continue
+		}
+		if len(vacant) > 0 {
 			places[id] = vacant[0]
 			vacant = vacant[1:]
-		default:
+		} else {
 			places[id] = size
 			size++
 		}

@@ -5,7 +5,10 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// foundFollowUp is the follow-up of a finished attempt.
+// In a puzzle, the user breaks a Raft that lacks one rule, and can then watch the same moves on real Raft. A follow-up is a
+// short further run after either of the two, which shows one more consequence. Package followup computes it.
+
+// foundFollowUp caches the follow-up of a finished attempt.
 type foundFollowUp struct {
 	attempt *lecture.Attempt
 	run     *followup.Run // nil if the attempt has none
@@ -15,14 +18,17 @@ type foundFollowUp struct {
 // FollowUp returns the further moves that a won puzzle or its finished replay on real Raft offers, or nil.
 // shown reports whether the user has asked for them, or they end the replay.
 func (g *Guide) FollowUp() (run *followup.Run, shown bool) {
-	a, found := g.Turns(), &g.turns.followUp
+	a := g.Turns()
+	found := &g.turns.followUp
 	if found.attempt == a {
 		return found.run, found.shown
 	}
 
 	*found = foundFollowUp{attempt: a}
+	if a == nil {
+		return nil, false
+	}
 	switch {
-	case a == nil:
 	case a.BrokeRaft():
 		found.run = followup.TwoLeaders(g.code, a.Task, moveNames(a))
 	case a.Real && a.Over():

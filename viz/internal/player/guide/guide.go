@@ -3,6 +3,9 @@
 // The current stop follows from the run at the playhead, not from the buttons that were pressed, so
 // every way through time shows the right text. A [Guide] drives the player to the stops, hides the
 // events after an open question, and writes the caption. It draws nothing.
+//
+// A stop is identified by its index in [Guide.Stops]. A future is a branch of the run: a scenario may have several, and an
+// action of the user starts another one. In a task in turns, the user chooses one move after another from a list.
 package guide
 
 import (
@@ -63,22 +66,24 @@ type Guide struct {
 
 // tour is a sequence of stops with the user's answers. A demonstration replaces the scenario's tour.
 type tour struct {
-	outline  *lecture.Outline // finds the stops; nil if there are none to find
-	stops    []lecture.Stop
-	index    map[lecture.Key][]int // futures may have equal stops
-	futures  []*travel.Future      // by lecture.Stop.Future
-	asks     bool                  // the scenario has a question
-	staged   bool                  // it has a "hide" or a "press"
-	hasTurns bool                  // it has a task in turns
-	left     bool                  // the user has left the stops
-	demo     *Demo                 // nil unless the stops demonstrate an answer
-	previous *tour                 // the tour that the demonstration has replaced, or nil
+	outline *lecture.Outline // finds the stops by running the scenario; nil if there are none to find
+	stops   []lecture.Stop
+	index   map[lecture.Key][]int // the positions in stops by key; several futures may have equal stops
+	futures []*travel.Future      // by lecture.Stop.Future
+
+	asks     bool // the scenario has a question
+	staged   bool // it has a line "hide" or "press": see staging.go
+	hasTurns bool // it has a task in turns
+	left     bool // the user has left the stops, and the run plays as in free play
+
+	demo     *Demo // nil unless the stops demonstrate an answer
+	previous *tour // the tour that the demonstration has replaced, or nil
 
 	answers       map[int]int // the choice for a question, or unanswered, by stop
 	openQuestion  int         // the first question that is not in answers, or NoStop
 	choicesListed bool        // a presentation shows the choices of the open question
 	hints         int         // the number of hints that are shown
-	attempt       attempt     // at the current task
+	attempt       leftAttempt // at the current task
 	turns         turnState
 
 	destination int           // the stop to which the run plays, or NoStop
@@ -104,6 +109,7 @@ func (g *Guide) Begin(code cluster.Code) {
 	if !hasStops {
 		return
 	}
+
 	g.outline = lecture.NewOutline(code, g.player.Base)
 	g.outline.Memory = travel.Memory()
 	g.futures = g.player.Travel.Futures()
@@ -127,11 +133,11 @@ func (g *Guide) FindStops(events int) bool {
 	for i := known; i < len(g.stops); i++ {
 		key := lecture.KeyOf(g.stops[i].Stop)
 		g.index[key] = append(g.index[key], i)
-		g.staged = g.staged || staged(g.stops[i])
+		g.staged = g.staged || dependsOnStaging(g.stops[i])
 		g.hasTurns = g.hasTurns || g.stops[i].Turns != nil
-		g.turns.at = playback.Playhead{}
+		g.turns.at = playback.Playhead{} // the cached attempt may belong to this new stop
 	}
-	g.conceal()
+	g.updateLimit()
 	return len(g.stops) > known
 }
 
@@ -153,12 +159,12 @@ func (g *Guide) Stops() []lecture.Stop { return g.stops }
 // Future returns the future of a stop.
 func (g *Guide) Future(stop int) *travel.Future { return g.futures[g.stops[stop].Future] }
 
-// moment returns the instant of a stop.
-func (g *Guide) moment(stop int) travel.Moment {
+// instantOf returns the instant of a stop.
+func (g *Guide) instantOf(stop int) travel.Moment {
 	return travel.Moment{Events: g.stops[stop].Event, At: g.stops[stop].At}
 }
 
-// firstIn returns the first stop after the fork of a future, or NoStop.
+// firstIn returns the first stop that a future has of its own, after its fork, or NoStop.
 func (g *Guide) firstIn(f *travel.Future) int {
 	k := slices.Index(g.futures, f)
 	i := sort.Search(len(g.stops), func(i int) bool { return g.stops[i].Future >= k })
@@ -188,7 +194,7 @@ func (g *Guide) InLesson() bool {
 	return g.Active() && g.demo == nil && (g.hasTurns || g.owner.Setting().File.Lesson())
 }
 
-// Strayed reports whether the current future is one that the stops do not describe.
+// Strayed reports whether the current future is one that no stop describes, because the user has acted.
 func (g *Guide) Strayed() bool {
 	f := g.player.Travel.Current()
 	return g.Active() && f != g.futures[0] && g.firstIn(f) == NoStop

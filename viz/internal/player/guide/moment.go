@@ -7,10 +7,13 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// The replay on real Raft waits at the moment at which the rule acts. The playhead alone tells whether it
-// waits, so a link to that instant opens the moment again.
+// In a puzzle, the user chooses moves that break a Raft which lacks one rule. Afterwards, the same moves replay on real
+// Raft, with that rule. The moment is the instant at which the rule acts, so that the two runs part. The replay waits
+// there, and the user can switch between the pictures of both runs.
+//
+// The playhead alone tells whether the replay waits, so a link to that instant opens the moment again.
 
-// foundMoment is the moment of some moves.
+// foundMoment caches the moment of some moves.
 type foundMoment struct {
 	task   *lecture.Task
 	moves  []string
@@ -21,7 +24,7 @@ type foundMoment struct {
 // for another attempt.
 func (g *Guide) Moment() *lecture.Moment {
 	a := g.Turns()
-	if a == nil || !(a.Real || a.BrokeRaft()) {
+	if a == nil || (!a.Real && !a.BrokeRaft()) {
 		return nil
 	}
 	moves := a.Replay
@@ -61,6 +64,7 @@ func (g *Guide) AtMoment() bool {
 	if !ok || g.player.View.Now < at {
 		return false
 	}
+	// The replay waits only after the last event of that time.
 	next, pending := g.player.World.NextAt()
 	return !pending || next > at
 }
@@ -71,7 +75,7 @@ func (g *Guide) ShowsFlaw() bool { return g.turns.showsFlaw && g.AtMoment() }
 // SwitchPicture switches between the two pictures of the moment.
 func (g *Guide) SwitchPicture() { g.turns.showsFlaw = !g.turns.showsFlaw }
 
-// leaveMoment lets the replay go on.
+// leaveMoment lets the replay go on, by advancing one nanosecond past the moment.
 func (g *Guide) leaveMoment() {
 	g.turns.showsFlaw = false
 	g.advanceTurn(g.player.View.Now + 1)

@@ -7,25 +7,32 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// This file moves the playhead between the stops of a scenario, which are its notes, questions and tasks. Next plays to the
+// following stop, so that the user sees what happens on the way. Back jumps. While the run plays to a stop, that stop is
+// g.destination.
+//
+// An action of the user leads into an unscripted future, which no stop describes. Next and Back then first return to the
+// current stop.
+
 // JumpTo jumps to a stop. A question there is open again.
 func (g *Guide) JumpTo(stop int) {
 	g.left = false
-	g.attempt = attempt{}
+	g.attempt = leftAttempt{}
 	g.choicesListed = false
 	delete(g.answers, stop)
 	g.SkipQuestionsBefore(stop)
-	g.player.JumpTo(playback.Playhead{Future: g.Future(stop), At: g.moment(stop)}, playback.Arrival{Arrived: g.reach})
+	g.player.JumpTo(playback.Playhead{Future: g.Future(stop), At: g.instantOf(stop)}, playback.Arrival{Arrived: g.pauseAtStop})
 }
 
-// reach pauses the run at a stop.
-func (g *Guide) reach() {
+// pauseAtStop pauses the run, which has arrived at a stop.
+func (g *Guide) pauseAtStop() {
 	g.player.Playing = false
 	g.destination = NoStop
 	g.owner.Reached()
 }
 
-// longestWay is the maximum time in which the run plays to the next stop, in ticks.
-const longestWay = 5 * playback.TicksPerSecond
+// longestWayTicks is the maximum time in which the run plays to the next stop, in ticks.
+const longestWayTicks = 5 * playback.TicksPerSecond
 
 // PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
 func (g *Guide) PlayTo(stop int) {
@@ -35,13 +42,14 @@ func (g *Guide) PlayTo(stop int) {
 		p.Alarm = false
 		g.choicesListed = false
 		g.destination = stop
-		g.pace = g.stops[stop].At.Sub(p.View.Now)
+		g.pace = g.stops[stop].At.Sub(p.View.Now) // the whole way in one tick
 		if g.isWorthWatching(stop-1, g.pace) {
-			g.pace /= longestWay
+			g.pace /= longestWayTicks
 		}
 	}
+
 	delete(g.answers, stop)
-	g.conceal()
+	g.updateLimit()
 	from := playback.Playhead{Future: g.Future(stop), At: p.Travel.Now()}
 	if from.Future == p.Travel.Current() {
 		p.Halt()
@@ -78,11 +86,12 @@ func (g *Guide) Pass(d time.Duration) bool {
 			return false
 		}
 	}
-	to := g.moment(stop)
+
+	to := g.instantOf(stop)
 	p.Travel.AdvanceTo(travel.Moment{Events: to.Events, At: min(to.At, p.View.Now.Add(d))}, p.Budget)
 	p.Refresh()
 	if p.View.Events >= to.Events {
-		g.reach()
+		g.pauseAtStop()
 	}
 	return true
 }
@@ -94,16 +103,22 @@ func (g *Guide) Next() bool {
 	if a := g.Turns(); a != nil && g.nextInTurns(a) {
 		return true
 	}
+	if g.player.Seeking() {
+		return true // the last step is not over
+	}
+
+	// In a task, the user's own future is the point. Only a presenter leaves it, when no hint is left to show.
 	presenting := g.owner.Setting().Presenting
 	praise, inTask := g.Task()
-	returns := g.Strayed() && (!inTask || presenting && praise == "" && !g.HintDue())
-	switch next := g.Following(); {
-	case g.player.Seeking():
+	givesUpTask := presenting && praise == "" && !g.HintDue()
+	returnsToStop := g.Strayed() && (!inTask || givesUpTask)
+	next := g.Following()
+	switch {
 	case g.OnTheWay():
 		g.JumpTo(g.destination)
 	case g.WayToAttempt() == Forward:
 		g.returnToAttempt()
-	case returns:
+	case returnsToStop:
 		g.leaveAttempt(Backward)
 	case g.player.AtQuestion() && !presenting:
 		g.player.Refuses() // it asks for an answer
@@ -124,8 +139,12 @@ func (g *Guide) Next() bool {
 // Back takes a step back in the tour, usually to the stop before the playhead. It returns false if
 // there is no such stop.
 func (g *Guide) Back() bool {
-	switch stop := g.preceding(); {
-	case g.player.Seeking():
+	if g.player.Seeking() {
+		return true // the last step is not over
+	}
+
+	stop := g.precedingStop()
+	switch {
 	case g.Turns() != nil && g.Strayed():
 		g.UndoMove()
 	case g.WayToAttempt() == Backward:
@@ -140,8 +159,8 @@ func (g *Guide) Back() bool {
 	return true
 }
 
-// preceding returns the stop before the playhead. The result is negative if there is none.
-func (g *Guide) preceding() int {
+// precedingStop returns the stop before the playhead. The result is negative if there is none.
+func (g *Guide) precedingStop() int {
 	current := g.Current()
 	switch {
 	case g.OnTheWay():
@@ -159,7 +178,7 @@ func (g *Guide) Leave() {
 	}
 	g.left = true
 	g.destination = NoStop
-	g.conceal()
+	g.updateLimit()
 }
 
 // Resume returns to a tour that the user has left. The playhead stays.
@@ -169,6 +188,7 @@ func (g *Guide) Resume() {
 	}
 	g.left = false
 	current := g.Current()
-	g.skipQuestions(func(stop int) bool { return stop < current || stop == current && !g.At(current) })
+	hasPassedCurrent := !g.At(current)
+	g.skipQuestions(func(stop int) bool { return stop < current || (stop == current && hasPassedCurrent) })
 	g.SkipQuestionsTo(g.player.Travel.Current(), g.player.View.Now, g.player.View.Events)
 }

@@ -8,13 +8,17 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
+// This file finds the playhead among the stops of a scenario, which are its notes, questions and tasks. A stop is an index in
+// g.stops, where the stops of each future, or branch of the run, follow those of the future before. The guide stores no
+// position: it compares the stops that the run has passed with that list.
+
 // Current returns the last stop up to the playhead, or NoStop.
 func (g *Guide) Current() int {
 	stop, _ := g.locate()
 	return stop
 }
 
-// locate returns the current stop, and the notes after it that only this future has.
+// locate returns the current stop, and the later stops of the run that g.stops lacks, such as the praise for a task.
 func (g *Guide) locate() (stop int, later []cluster.Stop) {
 	passed := g.player.World.Stops()
 	for i, s := range slices.Backward(passed) {
@@ -38,14 +42,16 @@ func (g *Guide) nearest(equal []int, f *travel.Future) int {
 }
 
 // At reports whether the playhead rests at a stop.
-func (g *Guide) At(stop int) bool { return stop != NoStop && g.player.Travel.Now() == g.moment(stop) }
+func (g *Guide) At(stop int) bool {
+	return stop != NoStop && g.player.Travel.Now() == g.instantOf(stop)
+}
 
 // Following returns the stop after the playhead, or NoStop.
 func (g *Guide) Following() int {
 	current, f := g.Current(), g.player.Travel.Current()
 	first := g.firstIn(f)
-	// The next stop of the list may be in the parent, after the fork. This future never reaches it.
-	if first > current && f.Parent() != nil && g.moment(current+1).Events > f.Fork().Events {
+	// The next stop of the list may be in the parent future, after the fork. This future never reaches it.
+	if first > current && f.Parent() != nil && g.instantOf(current+1).Events > f.Fork().Events {
 		return first
 	}
 	if current+1 == len(g.stops) {
@@ -54,7 +60,7 @@ func (g *Guide) Following() int {
 	return current + 1
 }
 
-// leadsTo reports whether the current future has a stop.
+// leadsTo reports whether a stop is in the current future, or in the past that this shares with the stop's own future.
 func (g *Guide) leadsTo(stop int) bool {
 	f, current := g.Future(stop), g.player.Travel.Current()
 	return f == current || g.stops[stop].Event <= g.player.Travel.Parting(f, current).Events

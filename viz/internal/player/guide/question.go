@@ -8,6 +8,10 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
+// A question asks the user to predict the run, so the run must not show the answer first. The first question without an
+// answer is the open one. It limits the player: no jump, and no part of the timeline, goes beyond it. Call updateLimit after
+// each change of g.answers. A jump to a later stop passes the questions before it as unanswered.
+
 // unanswered is the answer to a question that the user has passed without a choice.
 const unanswered = -1
 
@@ -41,8 +45,8 @@ func (g *Guide) firstOpenQuestion() int {
 	return NoStop
 }
 
-// conceal hides the events after the first open question, by a limit of all seeks.
-func (g *Guide) conceal() {
+// updateLimit finds the first open question, and makes the player hide the events after it.
+func (g *Guide) updateLimit() {
 	open := g.firstOpenQuestion()
 	if open == g.openQuestion {
 		return
@@ -51,13 +55,13 @@ func (g *Guide) conceal() {
 	if open == NoStop {
 		g.player.Travel.Limit(nil, travel.Moment{})
 	} else {
-		g.player.Travel.Limit(g.Future(open), g.moment(open))
+		g.player.Travel.Limit(g.Future(open), g.instantOf(open))
 	}
 	g.owner.LimitChanged()
 }
 
-// Conceals reports whether a question waits for its answer, at the playhead or later. Other futures
-// would reveal the answer.
+// Conceals reports whether a question waits for its answer, at the playhead or later. The interface must then hide
+// whatever would reveal the answer, such as other futures.
 func (g *Guide) Conceals() bool { return g.Active() && g.openQuestion != NoStop }
 
 // NextQuestion returns the text of the first question that waits for its answer, or "".
@@ -74,7 +78,7 @@ func (g *Guide) Reveals(f *travel.Future) bool {
 	if !g.Conceals() || f == g.Future(open) {
 		return false
 	}
-	forksEarlier := g.player.Travel.Parting(f, g.Future(open)).Before(g.moment(open))
+	forksEarlier := g.player.Travel.Parting(f, g.Future(open)).Before(g.instantOf(open))
 	return g.player.AtQuestion() || g.firstIn(f) > open || !forksEarlier
 }
 
@@ -92,7 +96,7 @@ func (g *Guide) skipQuestions(before func(stop int) bool) {
 			g.answers[stop] = unanswered
 		}
 	}
-	g.conceal()
+	g.updateLimit()
 }
 
 // SkipQuestionsBefore closes the open questions before a stop.
@@ -105,8 +109,9 @@ func (g *Guide) SkipQuestionsBefore(end int) {
 func (g *Guide) SkipQuestionsTo(f *travel.Future, at netsim.Time, events netsim.EventID) {
 	g.skipQuestions(func(stop int) bool {
 		s := &g.stops[stop]
-		earlier := s.At < at || s.At == at && s.Event < events
-		return stop < g.firstIn(f) || s.Future == slices.Index(g.futures, f) && earlier
+		isEarlier := s.At < at || (s.At == at && s.Event < events)
+		isInEarlierFuture := stop < g.firstIn(f)
+		return isInEarlierFuture || (s.Future == slices.Index(g.futures, f) && isEarlier)
 	})
 }
 
@@ -119,14 +124,14 @@ func (g *Guide) Answer(choice int) {
 	}
 	g.answers[asked] = choice
 	g.owner.Answered()
-	g.conceal()
-	if g.explained(asked) {
+	g.updateLimit()
+	if g.hasResultNote(asked) {
 		g.PlayTo(asked + 1)
 	}
 }
 
-// explained reports whether a note other than a task follows a question. Otherwise the reply comes
-// at once.
-func (g *Guide) explained(stop int) bool {
+// hasResultNote reports whether the stop after a question is a plain note, which shows the result. Otherwise the reply
+// to the user's answer comes at once.
+func (g *Guide) hasResultNote(stop int) bool {
 	return stop+1 < len(g.stops) && g.stops[stop+1].Ask == nil && !g.stops[stop+1].Task
 }

@@ -11,8 +11,12 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// staged reports whether a stop depends on a "hide" or a "press".
-func staged(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
+// A scenario can stage a first lesson with two lines. "hide" hides parts of the visualizer, such as the terms, until the
+// lesson has explained them. "press" hands the next action to the user as a button, which is called a cue. A stop is a
+// note, a question or a task of the scenario.
+
+// dependsOnStaging reports whether a stop depends on a "hide" or a "press".
+func dependsOnStaging(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
 
 // Hidden returns the parts of the visualizer that the scenario hides at the playhead. An experiment and a
 // task hide nothing, except that a task in turns may hide the tools.
@@ -26,6 +30,7 @@ func (g *Guide) Hidden() script.Parts {
 	if _, inTask := g.Task(); inTask {
 		return 0
 	}
+
 	// A future may begin before its first "hide". The parts must not flash up in between.
 	switch {
 	case g.Current() != NoStop:
@@ -45,7 +50,7 @@ func (g *Guide) leastPace() time.Duration {
 	switch {
 	case g.Hidden() == 0:
 		return g.pace
-	case g.showsEffect():
+	case g.showsEffect(): // half a second for a message, but at least a quarter of the usual pace
 		return min(g.pace, max(v.Network.MaxLatency/ticksPerHop, g.pace/4))
 	}
 	return g.pace * 2
@@ -78,6 +83,8 @@ func (g *Guide) Cue() *lecture.Cue {
 	if !g.At(current) || g.stops[current].Task || next == NoStop {
 		return nil
 	}
+
+	// The cue belongs to the next stop, which may be in another future.
 	cue := g.stops[next].Cue
 	if cue == nil || g.leadsTo(next) {
 		return cue
@@ -127,6 +134,7 @@ func serversOf(v *cluster.View, a script.Action) []raft.ID {
 	case script.Tear, script.Fill, script.Free, script.Bridge:
 		return nil // their cues are not shown at a server
 	}
+
 	target := script.ServersOf(a)
 	if !target.All && !target.Leader {
 		return target.IDs
@@ -135,6 +143,7 @@ func serversOf(v *cluster.View, a script.Action) []raft.ID {
 	for i := range v.Servers {
 		all = append(all, v.Servers[i].ID)
 	}
+
 	leader := raft.None
 	if s := v.Leader(); s != nil {
 		leader = s.ID

@@ -9,6 +9,10 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
+// A task is a stop of a scenario at which the user must act: "Make S1 lose its entry." The scenario's line "when" has the
+// condition of success and a text of praise. When the condition holds, the run gets a triggered stop with that text.
+// A task in turns, in which the user chooses moves from a list, has its own rules: see turns.go.
+
 // Task reports whether the playhead is in a task. praise is the text of the "when" that the user
 // has triggered, or "" while the task is not solved.
 func (g *Guide) Task() (praise string, ok bool) {
@@ -19,6 +23,7 @@ func (g *Guide) Task() (praise string, ok bool) {
 	if stop == NoStop || !g.stops[stop].Task || g.stops[stop].Failed != "" {
 		return "", false
 	}
+
 	if g.stops[stop].Turns != nil {
 		a := g.Turns()
 		if a != nil && a.Over() {
@@ -26,6 +31,7 @@ func (g *Guide) Task() (praise string, ok bool) {
 		}
 		return praise, a != nil
 	}
+
 	i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered })
 	if i < 0 || g.switchedRule(g.stops[stop].Event, later[i].Event) {
 		return "", true
@@ -45,7 +51,7 @@ func (g *Guide) passInTask(to netsim.Time) {
 	known := len(p.World.Stops())
 	p.PassTo(to, p.Budget)
 	if praise, _ := g.Task(); praise != "" {
-		p.JumpToEvent(p.World.Stops()[known].Event, playback.Arrival{Arrived: g.reach})
+		p.JumpToEvent(p.World.Stops()[known].Event, playback.Arrival{Arrived: g.pauseAtStop})
 	}
 }
 
@@ -62,7 +68,8 @@ func (g *Guide) ShowHint() {
 	g.owner.Hinted()
 }
 
-// ProtectStops makes the next action start a future if it could move or trigger a stop of this one.
+// ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It extends
+// the current future beyond the playhead, because an action before the end of a future always forks.
 func (g *Guide) ProtectStops() {
 	p := g.player
 	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.hasTurns) {
@@ -74,7 +81,8 @@ func (g *Guide) ProtectStops() {
 // effects of the action. A switched rule keeps the script, which shows the purpose of the rule.
 func (g *Guide) EndsScript(a script.Action) bool {
 	_, inTask := g.Task()
-	lectures := g.InLesson() || g.Active() && (g.owner.Setting().Presenting || g.demo != nil)
+	presents := g.Active() && (g.owner.Setting().Presenting || g.demo != nil)
+	lectures := g.InLesson() || presents
 	keepsScript := switchesRule(a) || script.Commentary(script.Final(a))
 	return lectures && !inTask && !keepsScript && !g.Strayed()
 }
@@ -90,6 +98,7 @@ func (g *Guide) switchedRule(from, to netsim.EventID) bool {
 	return false
 }
 
+// switchesRule reports whether an action switches a rule of Raft off or on.
 func switchesRule(a script.Action) bool {
 	verb := script.Final(a).Verb()
 	return verb == "without" || verb == "with"

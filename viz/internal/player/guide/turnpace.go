@@ -9,12 +9,17 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// The pace of a turn, in ticks. It is slow while a message with an effect is in flight.
+// In a task in turns, the user chooses a move, and the run then plays for one turn. This file sets the pace of that turn.
+// It is slow while a message with an effect is in flight, which is any but a heartbeat or a successful reply to an
+// AppendEntries, and fast otherwise. A replay on real Raft also waits at the moment at which the puzzle's rule acts: see
+// moment.go.
+
+// The pace of a turn, in ticks.
 const (
-	turnHopTicks   = playback.TicksPerSecond / 4 // for one such message
-	turnQuietTicks = playback.TicksPerSecond * 3 / 4
-	turnSlowTicks  = playback.TicksPerSecond * 5 / 2 // after these, the rest of the turn is fast
-	replayRest     = playback.TicksPerSecond * 3 / 4 // between two moves that play by themselves
+	turnHopTicks    = playback.TicksPerSecond / 4     // for one message with an effect
+	turnQuietTicks  = playback.TicksPerSecond * 3 / 4 // for a whole turn without such messages
+	turnSlowTicks   = playback.TicksPerSecond * 5 / 2 // after these, the rest of the turn is fast
+	replayRestTicks = playback.TicksPerSecond * 3 / 4 // between two moves that play by themselves
 )
 
 // TickTurn gives one tick to the task in turns at the playhead, and reports whether the picture has changed.
@@ -28,10 +33,10 @@ func (g *Guide) TickTurn() bool {
 	case a.InTurn:
 		g.turns.ticks++
 		g.passInTurn(a)
-	case g.turns.rested < replayRest:
+	case g.turns.rested < replayRestTicks:
 		g.turns.rested++
 		return false
-	default:
+	default: // the next move of a replay
 		g.extendAttempt(a.Next.Actions)
 	}
 	return true
@@ -46,7 +51,7 @@ func (g *Guide) passInTurn(a *lecture.Attempt) {
 		g.passTurnTo(limit)
 	case g.showsEffect():
 		g.passTurnTo(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
-	default: // a tick is longer than a hop, so it ends at the event that sends such a message
+	default: // a fast tick could skip a whole message, so it ends at the event that sends one with an effect
 		const mostEvents = 32
 		for range mostEvents {
 			next, ok := p.World.NextAt()
@@ -62,6 +67,7 @@ func (g *Guide) passInTurn(a *lecture.Attempt) {
 	}
 }
 
+// showsEffect reports whether a message with an effect is in flight.
 func (g *Guide) showsEffect() bool {
 	v := &g.player.View
 	return slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return hasEffect(v, &m) })
@@ -79,6 +85,7 @@ func (g *Guide) passTurnTo(to netsim.Time) {
 func (g *Guide) advanceTurn(to netsim.Time) {
 	p := g.player
 	last := p.View.Events + netsim.EventID(p.Budget)
+	// Advance also returns at each violation, so call it until it arrives, stands still, or has used the budget.
 	for before := p.Travel.Now(); !p.Travel.Advance(to, p.Budget); before = p.Travel.Now() {
 		if now := p.Travel.Now(); now == before || now.Events >= last {
 			break
@@ -86,7 +93,7 @@ func (g *Guide) advanceTurn(to netsim.Time) {
 	}
 	p.Refresh()
 	if a := g.Turns(); a != nil && !a.Running() {
-		g.reach()
+		g.pauseAtStop()
 	}
 }
 

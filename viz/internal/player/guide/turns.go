@@ -9,19 +9,24 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// An attempt at a task in turns is one future of the run. The guide reads it from the journal, and keeps
-// nothing of it that a link would lose.
+// In a task in turns, the user chooses a move from a list, and the run then plays for one turn. A puzzle is such a task
+// in which one rule of Raft is off. In a replay, a list of moves plays by itself: the author's solution, or the user's
+// winning moves on real Raft, which has that rule.
+//
+// An attempt is one future, or branch, of the run. The guide reads it from the actions that the run has performed, and
+// keeps nothing of it that a link would lose.
 
 // turnState has the caches and the pace of a task in turns.
 type turnState struct {
-	at        playback.Playhead // of attempt
-	attempt   *lecture.Attempt
-	effects   effects
-	found     foundMoment
-	followUp  foundFollowUp
-	showsFlaw bool // see ShowsFlaw
+	at       playback.Playhead // for which attempt was read
+	attempt  *lecture.Attempt
+	effects  effects
+	found    foundMoment
+	followUp foundFollowUp
+
+	showsFlaw bool // the user has switched to the picture of the run without the rule
 	ticks     int  // since the last move
-	rested    int  // ticks since the end of its turn
+	rested    int  // ticks since the end of the last turn of a replay
 	freshHint bool // no move has followed the last hint
 }
 
@@ -95,6 +100,7 @@ func (g *Guide) UndoMove() {
 	if a == nil {
 		return
 	}
+
 	if len(a.Moves) <= 1 || a.Replay != nil {
 		g.StartAgain()
 		return
@@ -112,7 +118,7 @@ func (g *Guide) dropAttempt(f *travel.Future) {
 	g.discard(f)
 	g.player.Alarm = false
 	g.owner.Moved(nil)
-	g.reach()
+	g.pauseAtStop()
 }
 
 // StartAgain returns to the start of a task in turns, and deletes the attempt.
@@ -121,7 +127,7 @@ func (g *Guide) StartAgain() { g.startWith(nil) }
 // startWith starts the task again, and performs the first actions of a new attempt, if there are any.
 func (g *Guide) startWith(actions []script.Action) {
 	stop, before := g.Current(), g.player.Travel.Current()
-	start := playback.Playhead{Future: g.Future(stop), At: g.moment(stop)}
+	start := playback.Playhead{Future: g.Future(stop), At: g.instantOf(stop)}
 	g.player.JumpTo(start, playback.Arrival{Arrived: func() {
 		g.dropAttempt(before)
 		if actions != nil {
@@ -133,7 +139,8 @@ func (g *Guide) startWith(actions []script.Action) {
 // PlaySolution replaces the attempt with the author's.
 func (g *Guide) PlaySolution() {
 	if a := g.Turns(); a != nil {
-		g.startWith(a.Task.ReplayActions(a.Task.Solution, false))
+		const onRealRaft = false
+		g.startWith(a.Task.ReplayActions(a.Task.Solution, onRealRaft))
 	}
 }
 
@@ -143,12 +150,14 @@ func (g *Guide) PlayOnRealRaft() {
 	if a == nil || !a.BrokeRaft() {
 		return
 	}
-	g.startWith(a.Task.ReplayActions(moveNames(a), true))
+	const onRealRaft = true
+	g.startWith(a.Task.ReplayActions(moveNames(a), onRealRaft))
 }
 
 // nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.
 func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
-	switch followUp, shown := g.FollowUp(); {
+	followUp, shown := g.FollowUp()
+	switch {
 	case a.Running():
 		g.FinishTurn()
 	case followUp != nil && !shown:

@@ -2,7 +2,8 @@ package guide
 
 import "raftarium/viz/internal/widget"
 
-// Variant is a caption that a stop can show.
+// Variant is a caption that a stop can show. A stop is a note, a question or a task, and its caption depends on the user's
+// answer. The layout reserves the room of the largest variant, so that the picture does not jump.
 type Variant struct {
 	Caption
 	Acts bool // the user can act on the run while it shows
@@ -14,6 +15,10 @@ func (g *Guide) Variants(stop int) []Variant {
 	plain := Caption{Stop: stop, Caption: widget.Caption{Text: g.stops[stop].Text}}
 	experiment := Caption{Stop: stop, Caption: widget.Caption{Lead: experimentLead}}
 	all := []Variant{{Caption: plain}, {Caption: experiment, Acts: true}}
+	if g.stops[stop].Turns != nil {
+		return all // a task in turns has its own screen
+	}
+
 	addReplies := func(asked int) {
 		for choice := unanswered; choice < len(g.question(asked).Choices); choice++ {
 			reply := plain
@@ -21,8 +26,8 @@ func (g *Guide) Variants(stop int) []Variant {
 			all = append(all, Variant{Caption: reply})
 		}
 	}
-	switch question := g.question(stop); {
-	case g.stops[stop].Turns != nil: // it has its own screen
+	question := g.question(stop)
+	switch {
 	case g.stops[stop].Task:
 		task := plain
 		task.Lead = taskRulesLead
@@ -32,7 +37,7 @@ func (g *Guide) Variants(stop int) []Variant {
 		open.Lead = questionLead
 		open.Choices = question.Choices
 		all = append(all, Variant{Caption: open})
-		if !g.explained(stop) {
+		if !g.hasResultNote(stop) {
 			addReplies(stop)
 			break
 		}
@@ -42,7 +47,7 @@ func (g *Guide) Variants(stop int) []Variant {
 			watch.More = []string{ownAnswer(question, choice)}
 			all = append(all, Variant{Caption: watch})
 		}
-	case g.question(stop-1) != nil:
+	case g.question(stop-1) != nil: // a note shows the reply to the question before it
 		addReplies(stop - 1)
 	}
 	return all

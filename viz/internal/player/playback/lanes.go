@@ -6,11 +6,12 @@ import (
 	"raftarium/viz/scene"
 )
 
-// lanes has the timeline of each future.
+// lanes collects the data that the timeline draws for each future, or branch, of the run. Package travel calls observe
+// whenever it has computed a new part of a future.
 type lanes struct {
 	of      map[*travel.Future]*scene.Timeline
-	view    cluster.View
-	changes int // the number of observed parts
+	view    cluster.View // a buffer of observe
+	changes int          // the number of observed parts
 }
 
 // observe records a new part of a future.

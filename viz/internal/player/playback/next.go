@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// nextEvent is the number of violations one event after a playhead.
+// nextEvent caches the number of violations that the run has one event after a playhead.
 type nextEvent struct {
 	after      Playhead
 	violations int
@@ -25,6 +25,7 @@ func (p *Player) ViolationIsNext(number int) bool {
 		return true
 	}
 
+	// Otherwise run the next event on a copy of the run.
 	if here := p.Playhead(); p.next.after != here {
 		s := p.Travel.Copy(func(s *cluster.Session) bool { return s.Events() <= events })
 		for s.Events() <= events && s.Step() {

@@ -12,7 +12,7 @@ const (
 	notesAhead  = 16
 )
 
-// noteCache has the notes around the playhead.
+// noteCache has the notes around the playhead. A note is the simulator's record of an event that is worth telling.
 type noteCache struct {
 	key     noteKey
 	notes   []cluster.Note

@@ -42,6 +42,7 @@ func (p *Pacer) Tick() {
 	p.lag = max(p.lag-tickTime, -jitter)
 }
 
+// beginFrame adds the real time since the last frame to the lag, unless the program was suspended.
 func (p *Pacer) beginFrame() {
 	now := p.clock()
 	p.frame = now - p.begun

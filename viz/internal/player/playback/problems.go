@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/internal/names"
 )
 
+// This file tells the user why the run does not go on as asked: a question of a lesson is open, the run has used up its
+// memory, or a step of the scenario has no effect.
+
 // ChooseFirst is the answer to a control that would pass an open question.
 const ChooseFirst = "Choose an answer first."
 

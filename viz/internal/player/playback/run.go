@@ -4,6 +4,8 @@
 // seeks in it, within a budget of events per tick. It stops time at a violation, at an open question
 // and at the limit of memory. It draws nothing, and tells its [Owner] of each change that concerns
 // the rest of the interface.
+//
+// A future is a branch of the run: an action in the past starts a new one, and keeps the old one.
 package playback
 
 import (
@@ -45,7 +47,7 @@ type Run struct {
 	toldFull bool           // the user was told that the run has ended: see checkFull
 	trouble  string         // the last problem with the machines that the user was told about
 
-	impossibleLogs bool // see hasImpossibleLogs; its search is too slow for each view
+	impossibleLogs bool // the result of hasImpossibleLogs, whose search is too slow to repeat for each view
 }
 
 // Open starts the run of a scenario. It sets the observer of the options itself.
@@ -104,4 +106,4 @@ type Playhead struct {
 }
 
 // Playhead returns the present instant.
-func (r *Run) Playhead() Playhead { return Playhead{r.Travel.Current(), r.Travel.Now()} }
+func (r *Run) Playhead() Playhead { return Playhead{Future: r.Travel.Current(), At: r.Travel.Now()} }

@@ -8,6 +8,10 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
+// To reach a distant instant, the run must compute the events on the way. A tick computes only p.Budget of them, so that the
+// interface stays responsive, and a seek may therefore last for many ticks. The shell calls ContinueSeek in each tick until
+// the playhead has arrived.
+
 // Arrival describes the end of a jump. The zero value pauses at the destination.
 type Arrival struct {
 	Plays bool // time runs at the destination
@@ -27,10 +31,10 @@ type seek struct {
 }
 
 const (
-	// longSeek is the number of ticks after which a seek shows its progress.
-	longSeek = TicksPerSecond / 6
-	// hurry is the factor by which a tick of a long seek may exceed its budget.
-	hurry = 4
+	// longSeekTicks is the number of ticks after which a seek shows its progress.
+	longSeekTicks = TicksPerSecond / 6
+	// hurryFactor is the factor by which a tick of a fast-forward, or of a long jump, may exceed its budget.
+	hurryFactor = 4
 )
 
 // Seeking reports whether the playhead is on its way, in a jump or a fast-forward.
@@ -40,7 +44,9 @@ func (p *Player) Seeking() bool { return p.seek != nil }
 func (p *Player) Jumping() bool { return p.seek != nil && !p.seek.fastForward }
 
 // SeekIsLong reports whether a seek takes long enough to show its progress.
-func (p *Player) SeekIsLong() bool { return p.seek != nil && p.seek.ticks >= longSeek && !p.Dragging }
+func (p *Player) SeekIsLong() bool {
+	return p.seek != nil && p.seek.ticks >= longSeekTicks && !p.Dragging
+}
 
 // InTransit reports whether views should not follow the playhead, because it is on its way. They
 // do follow the first tick of a drag.
@@ -93,8 +99,12 @@ func (p *Player) DragTo(at netsim.Time) {
 	p.Jump(func() { p.Travel.DragTo(at, p.dragBudget()) }, Arrival{})
 }
 
-// dragBudget returns the limit of events per tick while the user drags the playhead.
-func (p *Player) dragBudget() int { return min(p.Budget-p.Budget/5, 2560) }
+// dragBudget returns the limit of events per tick while the user drags the playhead. It is lower than the usual budget, so
+// that the picture keeps up with the pointer.
+func (p *Player) dragBudget() int {
+	const maxDragEvents = 2560
+	return min(p.Budget-p.Budget/5, maxDragEvents)
+}
 
 // StepBack goes back one event. It does nothing during a seek, whose playhead is not at its destination.
 func (p *Player) StepBack() {
@@ -105,7 +115,7 @@ func (p *Player) StepBack() {
 
 // JumpToNotable goes to the next or the previous won election, commit, fault, retry or violation.
 func (p *Player) JumpToNotable(forward bool) {
-	if p.seek != nil || forward && p.Refuses() {
+	if p.seek != nil || (forward && p.Refuses()) {
 		return
 	}
 	p.Jump(func() { p.Travel.SeekNotable(forward) }, Arrival{Arrived: func() {
@@ -177,9 +187,10 @@ func (p *Player) advanceSeek() {
 	}
 }
 
+// advanceFastForward plays one tick of a fast-forward. It gives up after MaxEvents.
 func (p *Player) advanceFastForward(s *seek) {
 	switch {
-	case p.PassTo(s.until, hurry*p.Budget):
+	case p.PassTo(s.until, hurryFactor*p.Budget):
 		p.seek = nil
 		p.Playing = p.Playing && s.Plays
 	case p.World.Events() >= s.lastEvent:
@@ -188,18 +199,21 @@ func (p *Player) advanceFastForward(s *seek) {
 	}
 }
 
+// advanceJump computes one tick of a jump, and ends the jump at its destination.
 func (p *Player) advanceJump(s *seek) {
 	budget := p.Budget
 	if p.Dragging {
 		budget = p.dragBudget()
-	} else if s.ticks > longSeek {
-		budget *= hurry
+	} else if s.ticks > longSeekTicks {
+		budget *= hurryFactor
 	}
 	done := p.Travel.Work(budget)
 	p.Refresh()
 	if !done {
 		return
 	}
+
+	// The playhead has arrived. If a violation is at this very event, it raises the alarm.
 	p.seek = nil
 	p.Playing = s.Plays && !p.Full()
 	p.owner.Settled()

@@ -8,9 +8,12 @@ import (
 // Speed is the ratio of virtual to real time, as a step of a logarithmic scale. 0 is the slowest.
 type Speed int
 
-// speeds contains the numerator and the denominator of each speed. 0/1 is as fast as the limit of
+// ratio is a speed as virtual time per real time.
+type ratio struct{ virtual, real int64 }
+
+// speeds has the ratio of each Speed. The last one, with no virtual time, stands for as fast as the limit of
 // events per tick allows.
-var speeds = [...][2]int64{
+var speeds = [...]ratio{
 	{1, 1000}, {1, 500}, {1, 200}, {1, 100}, {1, 50}, {1, 20}, {1, 10}, {1, 5}, {1, 2},
 	{1, 1}, {2, 1}, {5, 1}, {10, 1}, {20, 1}, {50, 1}, {100, 1}, {0, 1},
 }
@@ -30,18 +33,18 @@ func (s Speed) String() string {
 	}
 	v := speeds[s]
 	switch {
-	case v[0] == 0:
+	case v.virtual == 0:
 		return "max"
-	case v[1] == 1:
-		return strconv.FormatInt(v[0], 10) + "\u00d7"
+	case v.real == 1:
+		return strconv.FormatInt(v.virtual, 10) + "\u00d7"
 	}
-	return "1/" + strconv.FormatInt(v[1], 10) + "\u00d7"
+	return "1/" + strconv.FormatInt(v.real, 10) + "\u00d7"
 }
 
 // Clamp returns the nearest speed that exists.
 func (s Speed) Clamp() Speed { return min(max(s, Auto), Fastest) }
 
-// Fixed returns the place of a speed on the scale.
+// Fixed returns the place of a speed on the scale, which is InitialSpeed for Auto.
 func (s Speed) Fixed() Speed {
 	if s == Auto {
 		return InitialSpeed
@@ -55,7 +58,7 @@ func (s Speed) Step(by Speed) Speed { return max(s.Fixed()+by, Slowest).Clamp() 
 // PerTick returns the virtual time of one tick. 0 means as much as the limit of events allows.
 func (s Speed) PerTick() time.Duration {
 	v := speeds[s.Fixed()]
-	return time.Duration(int64(time.Second) * v[0] / (TicksPerSecond * v[1]))
+	return time.Duration(int64(time.Second) * v.virtual / (TicksPerSecond * v.real))
 }
 
 // Lasting converts real time to virtual time at speed s. The result has a lower limit, because
@@ -64,11 +67,11 @@ func (s Speed) PerTick() time.Duration {
 func (s Speed) Lasting(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
 	if s == Auto {
-		s = InitialSpeed - 1 // between its slow and its idle pace
+		s = InitialSpeed - 1 // 1/50, which is between the slow and the idle pace of Auto
 	}
 	v := speeds[s]
-	if v[0] == 0 {
+	if v.virtual == 0 {
 		return most
 	}
-	return min(max(time.Duration(int64(real)*v[0]/v[1]), least), most)
+	return min(max(time.Duration(int64(real)*v.virtual/v.real), least), most)
 }

@@ -11,9 +11,10 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// The judge finds some violations only at the end of a run: a stall that lasts to the end, or a
-// history that needs the search of Porcupine. A failing run and the lesson of a rule therefore get a
-// final verdict. It comes from a copy, so that the run itself can continue.
+// The checkers find some violations only at the end of a run: a stall that lasts to the end, or a history that needs the
+// full search for linearizability. Two kinds of runs therefore get a final verdict: one that is expected to fail, and the
+// lesson of a rule, which is the scenario that shows what goes wrong without that rule. The verdict comes from a copy,
+// so that the run itself can continue.
 
 // finalVerdict is the verdict at the end of a failing run.
 type finalVerdict struct {
@@ -33,11 +34,14 @@ func (r *Run) ExpectViolation() {
 // JudgeEnd computes a requested final verdict, once the future is known up to its end. It reports
 // whether it has done so.
 func (p *Player) JudgeEnd() bool {
-	f, end := &p.final, netsim.Time(p.Base.Config.For)
+	f := &p.final
+	end := netsim.Time(p.Base.Config.For)
 	requested := !f.judged && f.future == p.Travel.Current()
 	if !requested || end == 0 || p.Travel.End().At < end {
 		return false
 	}
+
+	// Run a copy to the end. AdvanceTo returns early at each violation.
 	s := p.Travel.Copy(func(s *cluster.Session) bool { return s.Now() < end })
 	for !s.AdvanceTo(end) {
 	}
@@ -55,7 +59,8 @@ func hasViolation(list []check.Violation, v check.Violation) bool {
 
 // showLateViolations adds the violations of the final verdict up to the playhead to the view.
 func (r *Run) showLateViolations() {
-	now, f := &r.View.Verdict, &r.final
+	now := &r.View.Verdict
+	f := &r.final
 	for _, v := range f.late {
 		if f.future != r.Travel.Current() || v.Event > r.View.Events || hasViolation(now.Violations, v) {
 			continue
@@ -73,7 +78,8 @@ func (r *Run) showLateViolations() {
 	}
 }
 
-// hideProperties removes the names of the violated properties from the view of a run with a seeded bug.
+// hideProperties removes the names of the violated properties from the view of a run with a seeded bug, because finding
+// the property is a part of that exercise.
 func (r *Run) hideProperties() {
 	r.NamedViolations = r.View.Verdict.Violations
 	if r.View.Bug == "" {

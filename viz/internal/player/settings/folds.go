@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// The signs before the name of a section in [Settings.Folds].
+// Settings.Folds has one word for each section of the panel More that the user has folded or unfolded, such as
+// "-network +rules". These are the signs before the name of the section.
 const (
 	foldedSign   = "-"
 	unfoldedSign = "+"

@@ -16,8 +16,8 @@ const (
 	longestSide  = 16384
 )
 
-// stored is the format of the saved settings. Auto is stored as 1/20, the default of versions without
-// Auto, which stored it even if the user never chose a speed. Fixed marks a chosen 1/20.
+// stored is the format of the saved settings. Versions without the speed Auto stored their default speed of 1/20 even if
+// the user never chose it. So a stored 1/20 means Auto, unless Fixed says that the user has chosen 1/20.
 type stored struct {
 	Settings
 	Fixed bool `json:"fixedSpeed,omitempty"`

@@ -19,8 +19,8 @@ const FreePlayName = "Free play"
 // FreePlaySeed makes the first examples clean: the first election has one candidate.
 const FreePlaySeed = 53
 
-// FreePlay returns the scenario of a first start, for a code with these rules. It runs the Raft of the
-// paper, with the no-op.
+// FreePlay returns the scenario of a first start, for an implementation with these rules. It runs the Raft of the
+// paper, with the no-op. Free play is a run without steps, in which only the user acts.
 func FreePlay(rules []raft.Rule) *script.Scenario {
 	sc := Initial()
 	sc.Config.Seed = FreePlaySeed
@@ -32,11 +32,11 @@ func FreePlay(rules []raft.Rule) *script.Scenario {
 // are so slow that the eye can follow every message at the initial speed.
 func Initial() *script.Scenario {
 	c := script.DefaultConfig()
-	c.Seed = 42
+	c.Seed = 42 // links without a seed rely on it
 	c.Latency = netsim.Range{Min: 8 * time.Millisecond, Max: 16 * time.Millisecond}
-	c.For = 0
+	c.For = 0 // the run has no end
 	c.Workload = script.NoWorkload
-	c.Keys = 3
+	c.Keys = 3 // x, y and z, which the buttons use
 	return &script.Scenario{Config: c, Set: map[string]bool{}}
 }
 
