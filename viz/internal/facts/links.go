@@ -9,7 +9,8 @@ import (
 )
 
 // CutTable contains a number for each directed link between servers: 0 if it is not cut, or 1 plus
-// its position in NetworkView.Cuts.
+// its position in NetworkView.Cuts. The first index is the sender. A picture asks about every link, so a search in that
+// list would be too slow.
 type CutTable [raft.MaxServers + 1][raft.MaxServers + 1]int32
 
 // Fill replaces the contents of the table with the cuts of a view.

@@ -9,6 +9,9 @@ import (
 	"raftarium/raft"
 )
 
+// A server's log has the entries from Raft.FirstIndex to Raft.Last, and a snapshot covers those before. The view also
+// keeps the entries that a server has overwritten, and the ledger, which records every entry that the cluster has committed.
+
 // IsCommitted reports whether the cluster has committed the entry that a server has at an index. The
 // server's own commit index is not enough: it rises later, and a crash resets it.
 func IsCommitted(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
@@ -77,20 +80,22 @@ func LastShownIndex(s *cluster.ServerView) raft.Index {
 	return s.Raft.Last()
 }
 
-// RepeatAt returns the server's own outcome of its entry if that repeats an earlier entry, and the server
-// has applied it. Otherwise it returns nil.
+// RepeatAt reports on a duplicate: an entry with the same request as an earlier entry. If a server has applied such an
+// entry at an index, it returns the outcome on that server, which tells whether its session table has skipped the
+// entry. Otherwise it returns nil.
 func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
 	list := UpTo(v.Service.Repeats, min(i, s.KV.Applied))
 	if len(list) == 0 {
 		return nil
 	}
-	if x, e := list[len(list)-1], s.Raft.Entry(i); x.Index == i && e != nil && e.Term == x.Term {
-		return s.Outcome(x)
+	repeat, own := list[len(list)-1], s.Raft.Entry(i)
+	if repeat.Index == i && own != nil && own.Term == repeat.Term {
+		return s.Outcome(repeat)
 	}
 	return nil
 }
 
-// UpTo returns the executions up to an index.
+// UpTo returns the executions up to an index, inclusive. The list must be sorted by index.
 func UpTo(list []*cluster.Execution, i raft.Index) []*cluster.Execution {
 	return list[:sort.Search(len(list), func(k int) bool { return list[k].Index > i })]
 }

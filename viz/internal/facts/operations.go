@@ -40,5 +40,6 @@ func CommandOf(e *raft.Entry) kv.Command {
 	return c
 }
 
-// IsOfClient reports whether a client of the run has sent a command.
+// IsOfClient reports whether a client of the run has sent a command. That is false for the zero command, and for an entry
+// that the scenario has put into the logs before the run.
 func IsOfClient(c *kv.Command) bool { return c.Client != 0 && c.Client != cluster.GivenClient }

@@ -53,12 +53,13 @@ func HasVote(s *cluster.ServerView) bool {
 }
 
 // Promoted reports whether a server is a voter by its own log, but a learner in the cluster's
-// configuration. It acts on its own (section 6).
+// configuration. A server acts on the configuration in its own log (section 6).
 func Promoted(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Learner && slices.Contains(s.Raft.Config.Voters, s.ID)
 }
 
-// MostApplied returns the server with the highest applied index, or the first of several.
+// MostApplied returns the server with the highest applied index among those that are up, or the first of several. If all
+// are down, it returns the first server.
 func MostApplied(v *cluster.View) *cluster.ServerView {
 	var best *cluster.ServerView
 	for i := range v.Servers {

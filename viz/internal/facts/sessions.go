@@ -26,8 +26,9 @@ func SessionsOff(v *cluster.View) bool { return rule.IsOff(v, rule.SessionTable)
 // duplicateShown is the virtual time for which a duplicate stays in the picture.
 const duplicateShown = time.Second
 
-// RecentDuplicate returns the duplicate to show, or nil. It is gone after the next action, and once its
-// client's next operation has begun or, under load, has taken effect. acted is the time of the last action.
+// RecentDuplicate returns the last duplicate of a request if the picture should still show it, or nil. acted is the time
+// of the user's last action. The duplicate goes after duplicateShown, after the next action, and when its client moves
+// on. A client moves on when its next operation begins or, under a workload, when that operation takes effect.
 func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView {
 	d := &v.Service.Duplicate
 	if d.Of == nil || acted > d.At || v.Now.Sub(d.At) > duplicateShown {
@@ -54,11 +55,11 @@ func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView 
 // Request returns an applied operation, or nil if it is forgotten. Its client remembers it longer than
 // the list of executions does, if the client is idle.
 func Request(v *cluster.View, id OpID) *kv.Op {
-	switch c := v.Client(id.Client); {
-	case c == nil:
-	case c.Busy && c.Seq == id.Seq:
+	c := v.Client(id.Client)
+	if c != nil && c.Busy && c.Seq == id.Seq {
 		return &c.Op
-	case c.Completed > 0 && c.Last.Seq == id.Seq:
+	}
+	if c != nil && c.Completed > 0 && c.Last.Seq == id.Seq {
 		return &c.LastOp
 	}
 	if x := v.Service.Find(id.Client, id.Seq); x != nil {

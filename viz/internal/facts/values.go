@@ -23,10 +23,10 @@ func findKey(s *cluster.ServerView, key string) (int, bool) {
 	return slices.BinarySearchFunc(s.KV.Keys, key, func(e kv.KeyValue, k string) int { return strings.Compare(e.Key, k) })
 }
 
-// KeyInColumn returns the k-th key of the table. The table begins with x, the key of the buttons,
-// because the keys of a load would push it out of view.
+// KeyInColumn returns the key and the value in column k of a server's table of values, from 0. The table begins with
+// buttonKey and wraps around, because the keys of a workload would push that key out of view.
 func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
-	if first, ok := findKey(s, "x"); ok {
+	if first, ok := findKey(s, buttonKey); ok {
 		k = (first + k) % len(s.KV.Keys)
 	}
 	return &s.KV.Keys[k]
@@ -38,8 +38,8 @@ const buttonKey = "x"
 // RecentEntries is the number of entries at the end of a log that decide on the key in use.
 const RecentEntries = 16
 
-// KeyInUse returns the key of the latest command in a server's log, or "" if there is none to show. Under
-// load it returns a key that does not change.
+// KeyInUse returns the key whose value the picture shows beside a server's log: that of the latest command, or "" if there
+// is none to show. Under a workload it returns a key that does not change, so that the column does not flicker.
 func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 	if !UnderLoad(v) {
 		if key := retriedKey(v); key != "" {
@@ -49,6 +49,7 @@ func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 			return key
 		}
 	}
+
 	if latest := MostApplied(v); len(latest.KV.Keys) > 0 {
 		return KeyInColumn(latest, 0).Key
 	}
@@ -68,7 +69,8 @@ func retriedKey(v *cluster.View) string {
 	return d.Of.Op.Key
 }
 
-// lastKey returns the key of the last command among the recent entries. A given entry has the key "".
+// lastKey returns the key of the last command among the recent entries. An entry that the scenario has put into the log
+// before the run has the key "".
 func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
 	for i := r.Last(); i >= r.FirstIndex() && i+RecentEntries > r.Last(); i-- {
 		e := entries.Decode(r.Entry(i))
@@ -82,8 +84,9 @@ func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
 	return "", false
 }
 
-// WasReplaced reports whether the last known write to a key, up to an index, replaced its value. Such a
-// value is shortened at its end. Otherwise the end has the newest Appends. An index of 0 is no limit.
+// WasReplaced reports whether the last known write to a key, up to an index, replaced its value. An index of 0 is no
+// limit. Callers use it to shorten a long value: they keep the start of a replaced value, and otherwise the end, which
+// has the newest Appends.
 func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 	list := v.Service.Executions
 	if index > 0 {
@@ -93,7 +96,7 @@ func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 		replaces := x.Op.Kind == kv.Put || x.Swapped
 		writes := replaces || x.Op.Kind == kv.Append
 		if writes && x.Op.Key == key && !x.Skipped {
-			return replaces && !UnderLoad(v) // the values of a load differ at the end
+			return replaces && !UnderLoad(v) // the values of a workload differ at the end
 		}
 	}
 	return false

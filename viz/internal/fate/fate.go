@@ -15,7 +15,8 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// Fate is the verdict on an entry in the row of a server.
+// Fate is the verdict on an entry that a server has in its log, or has overwritten. An entry is doomed if it can never
+// be committed.
 type Fate uint8
 
 // These fates need Raft's guarantees.
@@ -66,6 +67,7 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 	return Open
 }
 
+// withoutGuarantees is Of for a run with a Doubt.
 func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
 	conflict := FirstCommittedConflict(v, s)
 	switch {
@@ -77,6 +79,7 @@ func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) F
 	return Uncommitted
 }
 
+// doomedIn returns the fate of a doomed entry on one server.
 func doomedIn(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
 	getsRepairs := s.Standing != cluster.Outside && s.Failed == "" && rule.GuaranteesHold(v)
 	switch {
@@ -147,12 +150,16 @@ func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 // rivalOf returns a safe entry that no log can have together with an entry, or the zero value.
 func rivalOf(v *cluster.View, entry Position) Position {
-	lastCommitted := raft.Index(sort.Search(int(entry.Index), func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }))
-	if rival := (Position{lastCommitted, facts.CommittedTerm(v, lastCommitted)}); rival.excludes(entry) {
-		return rival
+	// First try the last committed entry at the entry's index or before it.
+	isAfterCommitted := func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }
+	lastCommitted := raft.Index(sort.Search(int(entry.Index), isAfterCommitted))
+	committed := Position{Index: lastCommitted, Term: facts.CommittedTerm(v, lastCommitted)}
+	if committed.excludes(entry) {
+		return committed
 	}
 
-	var unsafe Position // most logs have the same rival, and its proof is slow
+	// An uncommitted entry of some log may be safe too.
+	var unsafe Position // the last rival whose proof has failed; most logs have the same one, and the proof is slow
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if last := s.Raft.Entry(min(s.Raft.Last(), entry.Index)); last == nil || !PositionOf(last).excludes(entry) {

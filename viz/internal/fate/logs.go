@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
+// This file compares logs, and tries elections on them by the rule of section 5.4.1. It counts only the entries on the
+// disks, because any server may crash and lose the rest.
+
 // Position identifies an entry while the run has no violation.
 type Position struct {
 	Index raft.Index
@@ -36,7 +39,7 @@ func IsCommitted(v *cluster.View, entry Position) bool {
 	return facts.CommittedTerm(v, entry.Index) == entry.Term
 }
 
-// Has reports whether the row of a server shows an entry.
+// Has reports whether the log of a server has an entry. An entry that only its snapshot covers does not count.
 func Has(s *cluster.ServerView, entry Position) bool {
 	return facts.Stores(s, &raft.Entry{Index: entry.Index, Term: entry.Term})
 }
@@ -45,15 +48,15 @@ func hasOnDisk(v *cluster.View, id raft.ID, entry Position) bool {
 	return v.DurableTerm(id, entry.Index) == entry.Term
 }
 
-// isProvedSafe reports whether the proof behind the exam questions shows that no future loses an uncommitted entry.
+// isProvedSafe reports whether View.IsSafe proves that no future loses an uncommitted entry.
 // The proof costs as much as a whole frame, so it is not tried for an entry that a majority lacks.
 func isProvedSafe(v *cluster.View, entry Position) bool {
 	lacking := facts.Count(v.Config.Voters, func(id raft.ID) bool { return !hasOnDisk(v, id, entry) })
 	return lacking < raft.Quorum(len(v.Config.Voters)) && v.IsSafe(entry.Index, entry.Term)
 }
 
-// end returns the last entry of a server's log.
-func end(s *cluster.ServerView) Position { return Position{s.Raft.Last(), facts.LastTerm(s)} }
+// endOfLog returns the last entry of a server's log.
+func endOfLog(s *cluster.ServerView) Position { return Position{s.Raft.Last(), facts.LastTerm(s)} }
 
 // endOnDisk returns the last entry of the log that a crash would leave.
 func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
@@ -100,12 +103,15 @@ func electableWithout(v *cluster.View, entry Position) (best *cluster.ServerView
 	changing := membershipIsChanging(v)
 	for i := range v.Servers {
 		s := &v.Servers[i]
+
+		// During a change, each candidate counts the voters of its own log. The view has that configuration only
+		// for the log in memory, so the disk must have the same log.
 		config := &v.Config
 		if changing {
 			config = &s.Raft.Config
 		}
-		configIsOnDisk := !changing || endOnDisk(v, s) == end(s)
-		if hasOnDisk(v, s.ID, entry) || !configIsOnDisk || !wins(v, s, config) {
+		configIsOnDisk := !changing || endOnDisk(v, s) == endOfLog(s)
+		if hasOnDisk(v, s.ID, entry) || !configIsOnDisk || !winsElection(v, s, config) {
 			continue
 		}
 		if best == nil || s == v.Leader() || (s.Up && !best.Up) {
@@ -115,8 +121,8 @@ func electableWithout(v *cluster.View, entry Position) (best *cluster.ServerView
 	return best
 }
 
-// wins reports whether the logs on the disks give a candidate the majorities of a configuration.
-func wins(v *cluster.View, candidate *cluster.ServerView, config *raft.Config) bool {
+// winsElection reports whether the logs on the disks give a candidate the majorities of a configuration.
+func winsElection(v *cluster.View, candidate *cluster.ServerView, config *raft.Config) bool {
 	grants := func(id raft.ID) bool {
 		voter := v.Server(id)
 		return voter != nil && !endOnDisk(v, voter).isAfter(endOnDisk(v, candidate))

@@ -49,20 +49,21 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	switch {
 	case f.IsDoomed():
 		r = Reason{Kind: SafeRival, Entry: rivalOf(v, entry)}
-	case membershipIsChanging(v):
-	case f == Safe:
+	case f == Safe && !membershipIsChanging(v):
 		r = whySafe(v, entry)
-	case f == CanBeLost:
+	case f == CanBeLost && !membershipIsChanging(v):
 		r = whyAtRisk(v, entry)
 	}
 
 	r.OfEarlierTerm = slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
 		leadsLaterTerm := facts.Leads(&s) && s.Raft.Term > entry.Term
-		return leadsLaterTerm || end(&s).Term > entry.Term
+		return leadsLaterTerm || endOfLog(&s).Term > entry.Term
 	})
 	return r
 }
 
+// whySafe returns the reason for the fate Safe. The reason holds if each majority has a server with the entry's anchor
+// on its disk, and that server refuses each candidate that lacks the entry.
 func whySafe(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
 	anchor := anchorOf(v, entry)
@@ -88,7 +89,8 @@ func anchorOf(v *cluster.View, entry Position) Position {
 	anchor := entry
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		// All safe entries are in one log, so a safe entry of a later term follows the entry.
+		// Go back through the terms of this log. All safe entries are in one log, so a safe entry of a later term
+		// follows the entry.
 		for last := s.Raft.Entry(s.Raft.Last()); last != nil && last.Term > anchor.Term; {
 			first := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Term >= last.Term }))
 			if IsCommitted(v, first) || isProvedSafe(v, first) {
@@ -105,12 +107,13 @@ func anchorOf(v *cluster.View, entry Position) Position {
 func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
 	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
 		inMemory := Has(&s, entry) || entry.Index <= s.Raft.Snapshot.Index
-		overtakesInMemory := !inMemory && end(&s).isAfter(anchor)
+		overtakesInMemory := !inMemory && endOfLog(&s).isAfter(anchor)
 		overtakesOnDisk := !hasOnDisk(v, s.ID, entry) && endOnDisk(v, &s).isAfter(anchor)
 		return overtakesInMemory || overtakesOnDisk
 	})
 }
 
+// whyAtRisk returns the reason for the fate CanBeLost: a server without the entry could win an election.
 func whyAtRisk(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
 	winner := electableWithout(v, entry)
@@ -118,7 +121,7 @@ func whyAtRisk(v *cluster.View, entry Position) Reason {
 
 	// The winner must not need the vote of a server with the entry.
 	itsVoters := among(lacking, func(id raft.ID) bool { return !endOnDisk(v, v.Server(id)).isAfter(endOnDisk(v, winner)) })
-	last := end(winner)
+	last := endOfLog(winner)
 	switch {
 	case len(itsVoters) >= raft.Quorum(len(voters)):
 		return Reason{Kind: MajorityLacksIt, Servers: lacking, Winner: winner.ID}

@@ -1,5 +1,9 @@
 // Package known says which facts of a run are known. A simulation knows all of them. A recording of real
-// servers lacks some, and that of a lab lacks more. Views ask here, and not where the run came from.
+// servers lacks some, and the recording of a lab, which is a student's own program, lacks more. Views ask here, and not
+// where the run came from.
+//
+// Several functions have the same body, because they answer different questions. View.Playback is nil in a
+// simulation, and its methods accept nil.
 package known
 
 import (

@@ -22,8 +22,8 @@ func Sentence(message string) string {
 	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
 }
 
-// joiners undoes the escapes of the two joiners, which some scripts and emoji need. An escaped backslash
-// begins no escape.
+// joiners undoes the escapes of the zero-width joiner and non-joiner, which some scripts and emoji need. The first pair
+// consumes an escaped backslash, so that it is not read as the start of an escape.
 var joiners = strings.NewReplacer(`\\`, `\\`, `\u200c`, "\u200c", `\u200d`, "\u200d")
 
 // Quote returns a whole text in quotes, with escapes for its invisible characters apart from joiners.
