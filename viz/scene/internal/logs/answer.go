@@ -11,13 +11,15 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The logs of an exam question have each server's vote for a candidate, in place of the other columns.
+// The logs of an exam question show how each server would vote for a candidate, such as "No: last term 4 > 3".
+// These votes replace all other columns, and stand directly after the longest log. If the table is narrow, the
+// votes get a shorter wording, so that the cells keep their room.
 
 // voteColumn is the layout of the votes of an exam answer. The column is hidden if w is 0.
 type voteColumn struct {
-	x, w    float32
-	size    float32 // of the font
-	wording voteWording
+	x, w     float32
+	fontSize float32 // of the font
+	wording  voteWording
 }
 
 // voteWording selects one of the texts of a vote. All rows use the same.
@@ -36,7 +38,7 @@ const (
 	voteIndent  = 22 // the room of the tick or the cross
 )
 
-// votesShown returns the votes that belong to the logs of the view.
+// votesShown returns the votes of the exam's answer, or nil if it has no candidate.
 func (lt *table) votesShown() []cluster.Vote {
 	if a := lt.in.Answer; a != nil && a.Candidate != raft.None {
 		return a.Votes
@@ -44,6 +46,7 @@ func (lt *table) votesShown() []cluster.Vote {
 	return nil
 }
 
+// voteText returns the text of a vote in a wording.
 func (lt *table) voteText(v *cluster.Vote, wording voteWording) string {
 	t := lt.Texts.Begin()
 	switch {
@@ -69,22 +72,23 @@ func (lt *table) votesWidth(wording voteWording) (w float32) {
 	return w
 }
 
-// arrangeAnswer lays out the logs of an exam question: no column beyond the longest log, and the votes
-// directly after it.
+// arrangeAnswer lays out the logs of an exam question: no column beyond the longest log, and the votes directly
+// after it. base is the number of entries at the start of the logs that need no column.
 func (lt *table) arrangeAnswer(base raft.Index) {
 	const gapShare, minGap, maxGap = 0.03, 6, 28
-	all := lt.right - lt.Cells.X
-	gap := plane.Clamp(all*gapShare, lt.Pt(minGap), lt.Pt(maxGap))
+	width := lt.right - lt.Cells.X // of the cells and the votes together
+	gap := plane.Clamp(width*gapShare, lt.Pt(minGap), lt.Pt(maxGap))
 	entries := float32(max(lt.Last-base, 1))
+
 	hasVotes := len(lt.votesShown()) > 0
-	lt.Cells.W = all
+	lt.Cells.W = width
 	if hasVotes {
-		lt.Cells.W = lt.chooseWording(all-gap-lt.Pt(voteIndent), min(entries, maxWholeLog))
+		lt.Cells.W = lt.chooseWording(width-gap-lt.Pt(voteIndent), min(entries, maxWholeLog))
 	}
 
 	lt.arrangeCells(base, lt.in.Scroll)
 	subject := lt.in.Subject.Index
-	subjectIsBeforeView := subject > base && subject < lt.from
+	subjectIsBeforeView := subject > base && subject < lt.firstShown
 	switch {
 	case lt.Columns >= entries:
 		lt.fitCellsToLogs(base, entries)
@@ -99,75 +103,84 @@ func (lt *table) arrangeAnswer(base raft.Index) {
 
 // placeVotes gives the votes the room from x on, and the largest font size at which they fit.
 func (lt *table) placeVotes(x float32) {
-	c := &lt.votes
-	c.x = x
-	c.w = lt.right - x
-	fitting := canvas.Small * (c.w - lt.Pt(voteIndent)) / lt.votesWidth(c.wording)
-	c.size = max(plane.Whole(min(fitting, lt.height/lt.Pt(2), largestVote)), canvas.Small)
+	col := &lt.votes
+	col.x = x
+	col.w = lt.right - x
+	fitting := canvas.Small * (col.w - lt.Pt(voteIndent)) / lt.votesWidth(col.wording)
+	col.fontSize = max(plane.Whole(min(fitting, lt.cellHeight/lt.Pt(2), largestVote)), canvas.Small)
 }
 
-// chooseWording selects the longest wording that leaves room for a number of entries. The cells and the
-// texts share a width, and chooseWording returns the part of the cells.
+// chooseWording divides a width between the cells of a number of entries and the texts of the votes. It selects the
+// longest wording that leaves enough room for the cells, and returns the width of the cells.
 func (lt *table) chooseWording(width, entries float32) float32 {
-	c := &lt.votes
+	col := &lt.votes
 	switch {
-	case width-lt.votesWidth(fullVote) >= entries*lt.Pt(pitchAmple):
-		c.wording = fullVote
+	case width-lt.votesWidth(fullVote) >= entries*lt.Pt(pitchComfortable):
+		col.wording = fullVote
 	case width-lt.votesWidth(briefVote) >= entries*lt.Pt(pitchTerm+6):
-		c.wording = briefVote
+		col.wording = briefVote
 	default:
-		c.wording = bareVote
+		col.wording = bareVote
 	}
-	most := width - lt.votesWidth(c.wording)
-	withLargeFont := width - lt.votesWidth(c.wording)*largestVote/canvas.Small
-	return max(min(max(withLargeFont, entries*lt.Pt(pitchAmple)), most), lt.Pt(pitchTerm))
+
+	withSmallFont := width - lt.votesWidth(col.wording)
+	withLargeFont := width - lt.votesWidth(col.wording)*largestVote/canvas.Small
+	return max(min(max(withLargeFont, entries*lt.Pt(pitchComfortable)), withSmallFont), lt.Pt(pitchTerm))
 }
 
 // fitCellsToLogs removes the columns after the longest log, and widens the others.
 func (lt *table) fitCellsToLogs(base raft.Index, entries float32) {
 	const maxAspect = 1.35
-	widest := max(lt.Pitch, lt.height*maxAspect)
+	widest := max(lt.Pitch, lt.cellHeight*maxAspect)
 	lt.Pitch = plane.Whole(min(lt.Cells.W/entries, widest))
 	lt.Columns = entries
 	lt.Cells.W = entries * lt.Pitch
 	lt.First = float32(base)
-	lt.from = base + 1
-	lt.to = base + raft.Index(entries)
+	lt.firstShown = base + 1
+	lt.lastShown = base + raft.Index(entries)
 }
 
-// voteHeading writes the heading of the votes at the height y.
-func (lt *table) voteHeading(y float32) {
-	c := &lt.votes
-	if c.w == 0 {
+// drawVoteHeading writes the heading of the votes at the height y.
+func (lt *table) drawVoteHeading(y float32) {
+	col := &lt.votes
+	if col.w == 0 {
 		return
 	}
 	title := lt.Texts.Begin().Str("vote for ").Server(lt.in.Answer.Candidate).End()
-	if long := lt.Texts.Begin().Str(title).Str(" in a new term").End(); lt.Width(long, draw.SansBold, lt.headSize()) <= c.w {
+	long := lt.Texts.Begin().Str(title).Str(" in a new term").End()
+	if lt.Width(long, draw.SansBold, lt.headingFontSize()) <= col.w {
 		title = long
 	}
-	at := draw.Point{X: c.x, Y: y}
-	lt.Text(at, title, draw.SansBold, lt.headSize(), draw.Left, lt.Theme.Dim)
-	lt.Tree.Add(ui.Node{ID: "outlook/candidate", Role: ui.RoleColumnHeader, Label: title, Rect: lt.TextRect(at, c.w, canvas.Small, draw.Left)})
+
+	at := draw.Point{X: col.x, Y: y}
+	lt.Text(at, title, draw.SansBold, lt.headingFontSize(), draw.Left, lt.Theme.Dim)
+	r := lt.TextRect(at, col.w, canvas.Small, draw.Left)
+	lt.Tree.Add(ui.Node{ID: "outlook/candidate", Role: ui.RoleColumnHeader, Label: title, Rect: r})
 }
 
-// vote draws a server's vote in its row at y. A server that is no voter has none.
-func (lt *table) vote(s *cluster.ServerView, y float32) {
-	c := &lt.votes
+// drawVote draws a server's vote in its row at y. A server that is no voter has none.
+func (lt *table) drawVote(s *cluster.ServerView, y float32) {
+	col := &lt.votes
 	votes := lt.votesShown()
 	i := slices.IndexFunc(votes, func(v cluster.Vote) bool { return v.Server == s.ID })
 	if i < 0 {
 		return
 	}
-	v, ink := &votes[i], lt.Theme.Warning
-	mark := draw.Point{X: c.x + lt.Pt(7), Y: y + lt.height/2}
-	radius := lt.Pt(c.size * 0.4)
+
+	v := &votes[i]
+	ink := lt.Theme.Warning
+	mark := draw.Point{X: col.x + lt.Pt(7), Y: y + lt.cellHeight/2}
+	radius := lt.Pt(col.fontSize * 0.4)
 	if v.Granted {
 		ink = lt.Theme.OK
 		draw.Check(lt.List, mark, radius, ink)
 	} else {
 		draw.Cross(lt.List, mark, radius*0.85, lt.Pt(2), ink)
 	}
-	lt.Text(draw.Point{X: c.x + lt.Pt(voteIndent), Y: mark.Y}, lt.voteText(v, c.wording), draw.Sans, c.size, draw.Left, ink)
+	at := draw.Point{X: col.x + lt.Pt(voteIndent), Y: mark.Y}
+	lt.Text(at, lt.voteText(v, col.wording), draw.Sans, col.fontSize, draw.Left, ink)
+
 	id := lt.Texts.Begin().Str("outlook/vote/").Num(uint64(s.ID)).End()
-	lt.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: v.String(), Rect: draw.Rect{X: c.x, Y: y, W: c.w, H: lt.height}})
+	r := draw.Rect{X: col.x, Y: y, W: col.w, H: lt.cellHeight}
+	lt.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: v.String(), Rect: r})
 }

@@ -15,9 +15,12 @@ import (
 	"raftarium/viz/text"
 )
 
-// This file has the columns to the right of the cells. A new column needs a kind, and a case in columnWidth,
-// columnTitle and columnValue. Give it no width if In.Hidden has its subject, or if package known says that the
-// run lacks it.
+// The columns to the right of the cells show a server's commit index, its value of one key (or its voters, during a
+// membership change), and its session table. The cells matter more than the columns. If the table is narrow, the
+// column of values disappears first, and then all columns do.
+//
+// A new column needs a kind, and a case in columnWidth, columnTitle and columnValue. Give it no width if In.Hidden
+// hides the fact that it shows, or if package known says that a recorded run lacks that fact.
 
 // columnKind identifies a column. The kinds are in order from left to right.
 type columnKind int
@@ -31,36 +34,40 @@ const (
 
 // column is the place of a column. It is hidden if w is 0.
 type column struct {
-	x, w  float32
-	align draw.Align
-	size  float32 // the font size of its values
+	x, w     float32
+	align    draw.Align
+	fontSize float32 // the font size of its values
 }
 
-// roomyColumns is the width of the cells and columns together, at scale 1, from which columns are generous.
+// roomyColumns is the width of the cells and columns together, at scale 1, from which a table with tall cells has
+// wider columns and gaps.
 const roomyColumns = 400
 
-// arrangeColumns places the columns at the right, and gives the remaining width to the cells. A whole
-// log of a number of entries matters more than the value.
+// arrangeColumns places the columns at the right, and gives the remaining width to the cells. entries is the number
+// of indexes that need a cell.
 func (lt *table) arrangeColumns(entries float32) {
-	all := lt.right - lt.Cells.X
-	usual, gap := lt.columnSizes(all)
-	lt.members = lt.showsVoters()
+	total := lt.right - lt.Cells.X
+	numberWidth, gap := lt.columnSizes(total)
+
+	lt.hasVotersColumn = lt.showsVoters()
 	for kind := range columnCount {
-		lt.columns[kind] = column{w: lt.columnWidth(kind, all, usual, gap), align: draw.Center}
+		lt.columns[kind] = column{w: lt.columnWidth(kind, total, numberWidth, gap), align: draw.Center}
 	}
 	lt.columns[columnState].align = draw.Left
 
-	if lt.besideColumns(all, gap) < lt.minCellsWidth(entries) {
+	if lt.widthLeftForCells(total, gap) < lt.minCellsWidth(entries) {
 		lt.columns[columnState].w = 0
 	}
-	if lt.besideColumns(all, gap) < lt.Pt(pitchTerm) { // not even one cell has room
+	if lt.widthLeftForCells(total, gap) < lt.Pt(pitchTerm) { // not even one cell has room
 		clear(lt.columns[:])
 	}
-	besideCommit := all
-	if w := lt.columns[columnCommit].w; w > 0 { // it stays while the reasons replace the other columns
+
+	// The explanations of refusals may replace all columns except the commit index. The cells leave room for them.
+	besideCommit := total
+	if w := lt.columns[columnCommit].w; w > 0 {
 		besideCommit -= w + gap
 	}
-	lt.Cells.W = min(lt.besideColumns(all, gap), besideCommit-lt.reasonsWidth(besideCommit, entries))
+	lt.Cells.W = min(lt.widthLeftForCells(total, gap), besideCommit-lt.refusalsWidth(besideCommit, entries))
 
 	x := lt.Cells.X + lt.Cells.W + gap
 	for kind := range lt.columns {
@@ -73,22 +80,23 @@ func (lt *table) arrangeColumns(entries float32) {
 }
 
 // columnSizes returns the width of a column with a number, and the gap before each column.
-func (lt *table) columnSizes(all float32) (usual, gap float32) {
-	if lt.stacked() && all >= lt.Pt(roomyColumns) {
+func (lt *table) columnSizes(total float32) (numberWidth, gap float32) {
+	if lt.hasTallCells() && total >= lt.Pt(roomyColumns) {
 		return lt.Pt(53), lt.Pt(9)
 	}
 	return lt.Pt(45), lt.Pt(7)
 }
 
-// columnWidth returns the width of a column, or 0 to hide it. all is the width of the cells and columns together.
-func (lt *table) columnWidth(kind columnKind, all, usual, gap float32) float32 {
+// columnWidth returns the width of a column, or 0 to hide it. total is the width of the cells and columns together,
+// and numberWidth that of a column with a number.
+func (lt *table) columnWidth(kind columnKind, total, numberWidth, gap float32) float32 {
 	switch kind {
 	case columnCommit:
 		if lt.showsCommitIndex() {
-			return usual
+			return numberWidth
 		}
 	case columnState:
-		return lt.stateWidth(all, usual)
+		return lt.stateColumnWidth(total, numberWidth)
 	case columnSession:
 		if lt.showsSessions() {
 			return lt.Width(SessionTitle, draw.SansBold, canvas.Small) + 2*gap
@@ -97,7 +105,8 @@ func (lt *table) columnWidth(kind columnKind, all, usual, gap float32) float32 {
 	return 0
 }
 
-func (lt *table) stateWidth(all, usual float32) (w float32) {
+// stateColumnWidth is columnWidth for the column that shows the voters or the value of the key.
+func (lt *table) stateColumnWidth(total, numberWidth float32) (w float32) {
 	const (
 		votersShare = 0.3
 		valueShare  = 0.165
@@ -105,29 +114,36 @@ func (lt *table) stateWidth(all, usual float32) (w float32) {
 		maxValue    = 140
 	)
 	switch {
-	case lt.members && lt.in.Series != nil:
-		w = lt.in.Series.voters
-	case lt.members:
+	case lt.hasVotersColumn && lt.in.Series != nil:
+		w = lt.in.Series.votersWidth
+	case lt.hasVotersColumn:
 		for i := range lt.View.Servers {
-			voters := lt.Width(lt.voters(&lt.View.Servers[i]), draw.SansBold, largeHeading)
-			w = max(w, usual, min(voters, all*votersShare))
+			voters := lt.Width(lt.votersText(&lt.View.Servers[i]), draw.SansBold, largeHeading)
+			w = max(w, numberWidth, min(voters, total*votersShare))
 		}
-	case lt.in.Omit.Values:
-	case !lt.in.Focus.Shows(focus.Values):
-	case lt.Key != "" && !lt.in.Pair.Paired && known.Service(lt.View): // two futures have a table of their values
-		w = plane.Clamp(all*valueShare, lt.Pt(minValue), lt.Pt(maxValue))
+	case lt.showsValues():
+		w = plane.Clamp(total*valueShare, lt.Pt(minValue), lt.Pt(maxValue))
 	}
 	return w
 }
 
-// besideColumns returns the part of a width that the columns leave.
-func (lt *table) besideColumns(all, gap float32) float32 {
+// showsValues reports whether the table should have a column with the value of the key. Two compared futures
+// have a separate table of their values.
+func (lt *table) showsValues() bool {
+	if lt.in.Omit.Values || !lt.in.Focus.Shows(focus.Values) {
+		return false
+	}
+	return lt.Key != "" && !lt.in.Pair.Paired && known.Service(lt.View)
+}
+
+// widthLeftForCells returns the part of a total width that the visible columns and their gaps leave to the cells.
+func (lt *table) widthLeftForCells(total, gap float32) float32 {
 	for _, c := range lt.columns {
 		if c.w > 0 {
-			all -= c.w + gap
+			total -= c.w + gap
 		}
 	}
-	return all
+	return total
 }
 
 // minCellsWidth returns the width that the cells need before columnState gets room.
@@ -140,7 +156,7 @@ func (lt *table) minCellsWidth(entries float32) float32 {
 	if lt.in.Whole {
 		w = max(w, entries*lt.Pt(pitchTerm))
 	}
-	if lt.in.LogsFirst && !lt.members { // the commands matter more than the value
+	if lt.in.LogsFirst && !lt.hasVotersColumn { // the commands matter more than the value
 		w = max(w, entries*lt.Pt(pitchCommand))
 	}
 	return w
@@ -154,23 +170,25 @@ func (lt *table) columnTitle(kind columnKind) string {
 	case columnSession:
 		return SessionTitle
 	}
-	if lt.members {
+	if lt.hasVotersColumn {
 		return "voters"
 	}
+
 	w := lt.columns[kind].w
-	if long := lt.Texts.Begin().Str("value of ").Str(lt.Key).End(); lt.Width(long, draw.SansBold, lt.headSize()) <= w {
+	long := lt.Texts.Begin().Str("value of ").Str(lt.Key).End()
+	if lt.Width(long, draw.SansBold, lt.headingFontSize()) <= w {
 		return long
 	}
-	return lt.FitEnds(lt.Key, draw.SansBold, lt.headSize(), w)
+	return lt.FitEnds(lt.Key, draw.SansBold, lt.headingFontSize(), w)
 }
 
 // columnValue is the text of a server in a column.
 type columnValue struct {
 	text        string
-	placeholder bool              // the value is empty or unknown
+	placeholder bool              // the value is empty or unknown, so its text is dim
 	spoken      string            // its name for a screen reader, such as "commit index"
 	symbol      canvas.SymbolKind // selects its tooltip, or is 0
-	whole       []byte            // the value, if text is only a part of it
+	fullValue   []byte            // the value, if text is only a part of it
 }
 
 // columnValue returns the value of a server in a column. The sessions draw their own cells, and have none.
@@ -179,7 +197,7 @@ func (lt *table) columnValue(kind columnKind, s *cluster.ServerView) columnValue
 	case columnCommit:
 		return lt.commitValue(s)
 	case columnState:
-		if lt.members {
+		if lt.hasVotersColumn {
 			return lt.votersValue(s)
 		}
 		return lt.keyValue(s)
@@ -200,9 +218,13 @@ func (lt *table) commitValue(s *cluster.ServerView) columnValue {
 	case !known.Field(lt.View, "commitIndex") || !known.Field(lt.View, "log"):
 		return columnValue{text: "?", placeholder: true}
 	}
-	return columnValue{text: lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End(), spoken: "commit index", symbol: canvas.CommitNumber}
+	number := lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End()
+	return columnValue{text: number, spoken: "commit index", symbol: canvas.CommitNumber}
 }
 
+// keyValue returns a server's value of the key, shortened to fit its column. A long value shows its end, where the
+// newest Appends are. But a text of several words that a Put has written shows its start, because its last word
+// would look like the whole value.
 func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 	if !s.Up {
 		return downValue
@@ -215,14 +237,15 @@ func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 	w := lt.columns[columnState].w
 	v := columnValue{spoken: lt.Texts.Begin().Str(lt.Key).Str(" is").End()}
 	hasWords := slices.Contains(value[:min(len(value), words.MaxHead)], ' ')
-	if hasWords && facts.WasReplaced(lt.View, lt.Key, s.KV.Applied) { // its last word would pass for the value
+	if hasWords && facts.WasReplaced(lt.View, lt.Key, s.KV.Applied) {
 		v.text = lt.Fit(words.Head(value), draw.SansBold, canvas.Small, w)
 	} else {
 		v.text = lt.ValueEnd(value, draw.SansBold, w)
 	}
+
 	if strings.Contains(v.text, text.Ellipsis) && v.text != string(value) {
 		v.symbol = canvas.ShortValue
-		v.whole = value
+		v.fullValue = value
 	}
 	return v
 }
@@ -231,10 +254,10 @@ func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 func (lt *table) sizeColumns(largest float32) {
 	for kind := range columnCount {
 		c := &lt.columns[kind]
-		c.size = largest
+		c.fontSize = largest
 		for i := 0; i < len(lt.View.Servers) && c.w > 0; i++ {
 			value := lt.columnValue(kind, &lt.View.Servers[i])
-			c.size = min(c.size, lt.Shrunk(value.text, draw.SansBold, largest, c.w))
+			c.fontSize = min(c.fontSize, lt.Shrunk(value.text, draw.SansBold, largest, c.w))
 		}
 	}
 }
@@ -248,9 +271,9 @@ func (lt *table) drawColumns(s *cluster.ServerView, y float32, ink draw.Color) (
 		}
 		values[kind] = lt.columnValue(kind, s)
 		if values[kind].placeholder {
-			lt.columnText(c, y, values[kind].text, draw.Sans, c.size, lt.Theme.Dim)
+			lt.drawColumnText(c, y, values[kind].text, draw.Sans, c.fontSize, lt.Theme.Dim)
 		} else {
-			lt.columnText(c, y, values[kind].text, draw.SansBold, c.size, ink)
+			lt.drawColumnText(c, y, values[kind].text, draw.SansBold, c.fontSize, ink)
 		}
 		lt.addValueSymbol(c, y, values[kind])
 	}
@@ -262,12 +285,13 @@ func (lt *table) addValueSymbol(c column, y float32, v columnValue) {
 	if v.symbol == 0 {
 		return
 	}
-	w := max(lt.Width(v.text, draw.SansBold, c.size), lt.Pt(c.size))
-	r := lt.TextRect(c.anchor(y), w, c.size, c.align)
+
+	w := max(lt.Width(v.text, draw.SansBold, c.fontSize), lt.Pt(c.fontSize))
+	r := lt.TextRect(c.anchor(y), w, c.fontSize, c.align)
 	symbol := canvas.Symbol{Kind: v.symbol, Rect: r}
 	if v.symbol == canvas.ShortValue {
 		symbol.Rect.W = c.w // the tooltip stays while the value grows
-		symbol.Text = lt.valueForTooltip(v.whole)
+		symbol.Text = lt.valueForTooltip(v.fullValue)
 	}
 	lt.AddSymbol(symbol)
 }
@@ -287,6 +311,7 @@ func (c column) anchor(y float32) draw.Point {
 	return draw.Point{X: c.x, Y: y}
 }
 
-func (lt *table) columnText(c column, y float32, s string, font draw.Font, size float32, ink draw.Color) {
+// drawColumnText writes a text into a column at the height y. The font shrinks if the text is too wide.
+func (lt *table) drawColumnText(c column, y float32, s string, font draw.Font, size float32, ink draw.Color) {
 	lt.Text(c.anchor(y), s, font, lt.Shrunk(s, font, size, c.w), c.align, ink)
 }

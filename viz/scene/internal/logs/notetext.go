@@ -7,21 +7,26 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
+// A note, such as "waits for a majority", stands in the empty slots after the end of its log. It never crosses the
+// frame around the column that the caption is about (the subject). It takes two lines in a tall row if it needs
+// them, then falls back to its short wording, and is left out if even that has no room.
+
 // noteLines is a note in one or two lines.
 type noteLines struct {
 	first, second string
-	w             float32 // in the smallest font
+	w             float32 // the width of the wider line, in the smallest font
 }
 
-// slots is a range of the places for entries in a row, without its end.
+// slots is a range of the places for entries in a row. It includes from, and excludes end.
 type slots struct{ from, end raft.Index }
 
-// placeNote writes a note into the free slots from an index on, and returns those that it takes. It stands before
-// or after the subject's frame, and is omitted if it has no room on either side.
-func (lt *table) placeNote(n note, from raft.Index, y float32) slots {
-	free := slots{from, lt.to + 1}
-	if framed := lt.in.Subject.Index; !lt.frame.Empty() && framed >= from {
-		if before := (slots{from, framed}); lt.drawNote(n, before, y) {
+// drawNoteInFreeSlots writes a note into the free slots from an index on, and returns those that it takes. It stands
+// before or after the subject's frame, and is omitted if it has no room on either side.
+func (lt *table) drawNoteInFreeSlots(n note, from raft.Index, y float32) slots {
+	free := slots{from: from, end: lt.lastShown + 1}
+	if framed := lt.in.Subject.Index; !lt.subjectFrame.Empty() && framed >= from {
+		before := slots{from: from, end: framed}
+		if lt.drawNote(n, before, y) {
 			return before
 		}
 		free.from = framed + 1
@@ -35,15 +40,16 @@ func (lt *table) placeNote(n note, from raft.Index, y float32) slots {
 // drawNote writes a note at the start of some slots, in two lines if it needs them and the row is high. It reports
 // whether the note has room.
 func (lt *table) drawNote(n note, free slots, y float32) bool {
-	const highCell, largest = 40, 14
+	const tallCell, largestFont = 40, 14 // only the note of a tall cell may have a larger font
 	if n.long == "" || free.from >= free.end {
 		return false
 	}
+
 	font, color := draw.Sans, lt.Theme.Dim
 	if n.warns {
 		font, color = draw.SansBold, lt.Theme.Warning
 	}
-	r := lt.span(free.from, free.end-1, y)
+	r := lt.cellsRect(free.from, free.end-1, y)
 	indent := lt.Pt(noteIndent)
 	room := r.W - indent
 
@@ -54,12 +60,13 @@ func (lt *table) drawNote(n note, free slots, y float32) bool {
 	if lines.w > room {
 		return false
 	}
+
 	size := float32(canvas.Small)
-	if lt.height >= lt.Pt(highCell) {
-		size = max(min(plane.Whole(size*room/lines.w), largest), size)
+	if lt.cellHeight >= lt.Pt(tallCell) {
+		size = max(min(plane.Whole(size*room/lines.w), largestFont), size)
 	}
 
-	at := draw.Point{X: r.X + indent, Y: y + lt.height/2}
+	at := draw.Point{X: r.X + indent, Y: y + lt.cellHeight/2}
 	if lines.second != "" {
 		at.Y -= lt.Pt(size * 0.65)
 		lt.Text(draw.Point{X: at.X, Y: at.Y + lt.Pt(size*1.3)}, lines.second, font, size, draw.Left, color)
@@ -75,14 +82,15 @@ const noteIndent = 4
 // high enough for two.
 func (lt *table) breakNote(s string, font draw.Font, room float32) noteLines {
 	best := noteLines{first: s, w: lt.Width(s, font, canvas.Small)}
-	if best.w <= room || !lt.stacked() {
+	if best.w <= room || !lt.hasTallCells() {
 		return best
 	}
 	for i := range len(s) {
 		if s[i] != ' ' {
 			continue
 		}
-		if w := max(lt.Width(s[:i], font, canvas.Small), lt.Width(s[i+1:], font, canvas.Small)); w < best.w {
+		w := max(lt.Width(s[:i], font, canvas.Small), lt.Width(s[i+1:], font, canvas.Small))
+		if w < best.w {
 			best = noteLines{first: s[:i], second: s[i+1:], w: w}
 		}
 	}

@@ -14,10 +14,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the entries that a server had, and no longer has.
+// When a follower's log conflicts with the leader's, the follower deletes entries (section 5.3). The table keeps
+// showing them for a while, in red and struck through, so that the user sees what was lost. An overwritten entry
+// shares its cell with its successor, the entry that now has its index. It takes the upper half of a tall cell, or
+// the left half of a low one. Without a successor, it keeps the whole cell.
 
-// withoutOldOverwrites returns the view, or a copy without the overwritten entries that a lesson has left behind.
-// They would make equal logs look different. A note that returns to an old overwrite keeps it.
+// withoutOldOverwrites returns the view, or a copy without the entries that were overwritten before the previous
+// stop of a lesson. They would make equal logs look different. But if the caption is about such an old overwrite,
+// the view keeps them all.
 func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
 	isOld := func(s cluster.ServerView) bool {
 		return len(s.Overwritten) > 0 && s.LastOverwrite.Event <= in.Focus.Since
@@ -26,23 +30,23 @@ func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
 		return v
 	}
 
-	own := *v
-	own.Servers = slices.Clone(v.Servers)
-	for i := range own.Servers {
-		if isOld(own.Servers[i]) {
-			own.Servers[i].Overwritten = nil
+	trimmed := *v
+	trimmed.Servers = slices.Clone(v.Servers)
+	for i := range trimmed.Servers {
+		if isOld(trimmed.Servers[i]) {
+			trimmed.Servers[i].Overwritten = nil
 		}
 	}
 
 	lostSubject := func(s cluster.ServerView) bool { return facts.Overwritten(&s, in.Subject.Index) != nil }
-	if slices.ContainsFunc(v.Servers, lostSubject) && !slices.ContainsFunc(own.Servers, lostSubject) {
+	if slices.ContainsFunc(v.Servers, lostSubject) && !slices.ContainsFunc(trimmed.Servers, lostSubject) {
 		return v
 	}
-	return &own
+	return &trimmed
 }
 
-// latestOverwrite returns the first index of the overwrite that must stay in view, or 0. Under load, the logs must
-// follow their ends instead.
+// latestOverwrite returns the first index of the overwrite that must stay in view, or 0. While clients start
+// operations by themselves, the table must follow the ends of the logs instead.
 func (lt *table) latestOverwrite() (from raft.Index) {
 	since := lt.in.OverwritesSince
 	if since == 0 || lt.in.Answer != nil || lt.in.Subject.Failed || facts.UnderLoad(lt.View) {
@@ -58,11 +62,11 @@ func (lt *table) latestOverwrite() (from raft.Index) {
 	return from
 }
 
-// overwriteIsRecent reports whether a row still shows its overwritten entries. They disappear when
-// the log has grown well beyond them.
+// overwriteIsRecent reports whether a server has overwritten entries, and its log has not yet grown far beyond
+// them.
 func overwriteIsRecent(s *cluster.ServerView) bool {
-	const entries = 8
-	return len(s.Overwritten) > 0 && s.Raft.Last() < s.Overwritten[len(s.Overwritten)-1].Index+entries
+	const maxGrowth = 8 // in entries
+	return len(s.Overwritten) > 0 && s.Raft.Last() < s.Overwritten[len(s.Overwritten)-1].Index+maxGrowth
 }
 
 // shownOverwritten returns the overwritten entry that a server's cell shows, or nil. In a narrow cell, an old
@@ -73,16 +77,18 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 	if old == nil {
 		return nil
 	}
+
 	hasNoSuccessor := i > s.Raft.Last()
-	isLatest := lt.overwrite > 0 && i >= lt.overwrite
-	isSubject := i == lt.in.Subject.Index && lt.Pitch >= lt.pitchForBoth()
+	isLatest := lt.keptOverwrite > 0 && i >= lt.keptOverwrite
+	isSubject := i == lt.in.Subject.Index && lt.Pitch >= lt.pitchForHalves()
 	if hasNoSuccessor || isLatest || isSubject {
 		return old
 	}
 
-	leastPitch := lt.Pt(pitchAmple)
-	if isEvidence := lt.in.Lesson || lt.in.InTurns || len(lt.View.Verdict.Violations) > 0; isEvidence {
-		leastPitch = lt.pitchForBoth()
+	leastPitch := lt.Pt(pitchComfortable)
+	textsReferToIt := lt.in.Lesson || lt.in.InTurns || len(lt.View.Verdict.Violations) > 0
+	if textsReferToIt {
+		leastPitch = lt.pitchForHalves()
 	}
 	if overwriteIsRecent(s) && lt.Pitch >= leastPitch {
 		return old
@@ -90,30 +96,31 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 	return nil
 }
 
-// subjectIsOverwritten reports whether a server has lost an entry at the index of the subject.
+// subjectIsOverwritten reports whether a server has lost an entry at the index that the caption is about.
 func (lt *table) subjectIsOverwritten() bool {
 	return slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool {
 		return facts.Overwritten(&s, lt.in.Subject.Index) != nil
 	})
 }
 
-// splitsAcross reports whether an overwritten entry takes the upper half of its cell, and not the left half.
-func (lt *table) splitsAcross() bool { return lt.height >= lt.Pt(twoLinesHeight) }
+// halvesAreStacked reports whether an overwritten entry takes the upper half of its cell, and not the left half.
+func (lt *table) halvesAreStacked() bool { return lt.cellHeight >= lt.Pt(twoLinesHeight) }
 
-// pitchForBoth returns the least pitch at which both halves of a cell have room for a character.
-func (lt *table) pitchForBoth() float32 {
+// pitchForHalves returns the least distance between cells at which both halves of a cell have room for a character.
+// It is 0 if the halves are above each other, because they then need no extra width.
+func (lt *table) pitchForHalves() float32 {
 	const sideBySide = 26
-	if lt.splitsAcross() {
+	if lt.halvesAreStacked() {
 		return 0
 	}
 	return lt.Pt(sideBySide)
 }
 
-// halves divides a cell between an overwritten entry and its successor.
-func (lt *table) halves(cell draw.Rect) (old, successor draw.Rect) {
+// splitCell divides a cell between an overwritten entry and its successor.
+func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
 	const gap, letterWidth = 1, 11
 	old, successor = cell, cell
-	if lt.splitsAcross() {
+	if lt.halvesAreStacked() {
 		old.H = plane.Whole((cell.H - gap) / 2)
 		successor.Y += old.H + gap
 		successor.H -= old.H + gap
@@ -127,49 +134,52 @@ func (lt *table) halves(cell draw.Rect) (old, successor draw.Rect) {
 // drawOverwrittenHalf draws an overwritten entry into its half of a cell. Its term takes the place of its command
 // only if it has none, or if that does not fit.
 func (lt *table) drawOverwrittenHalf(old *raft.Entry, r draw.Rect) {
-	lt.struckBox(r)
-	label := lt.styleLabel(r, old, lt.cellLabel(old), false)
+	lt.drawOverwrittenBox(r)
+	label := lt.styleLabel(r, old, lt.cellLabel(old), lt.lowLabelSize(r))
 	label = lt.fitLabel(old, label, r.W-lt.Pt(1))
 	switch {
 	case label.text != "":
-		lt.lowLabel(r.X, r, label, r.W, lt.Theme.Text)
+		lt.drawLowLabel(r.X, r, label, r.W, lt.Theme.Text)
 	case !lt.in.Hidden.Terms():
 		lt.Text(r.Center(), lt.termNumber(old.Term), draw.SansBold, canvas.Small, draw.Center, lt.Theme.Text)
 	}
 }
 
-// truncated draws the overwritten entries from an index on, which have no successor, and so keep their whole cells.
-func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
-	for i := from; i <= min(lt.to, facts.LastShownIndex(s)); i++ {
+// drawTruncatedEntries draws the overwritten entries from an index on, which have no successor, and so keep their
+// whole cells.
+func (lt *table) drawTruncatedEntries(s *cluster.ServerView, from raft.Index, y float32) {
+	for i := from; i <= min(lt.lastShown, facts.LastShownIndex(s)); i++ {
 		old := facts.Overwritten(s, i)
 		if old == nil {
 			continue
 		}
-		r := lt.span(i, i, y)
-		startsRun := i == from || lt.startsRun(old, facts.Overwritten(s, i-1))
-		lt.struckBox(r)
-		lt.cellTexts(r, old, lt.cellLabel(old), startsRun, lt.Theme.Text)
-		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.radius())
+		r := lt.cellsRect(i, i, y)
+
+		firstOfTerm := i == from || lt.isFirstOfTerm(old, facts.Overwritten(s, i-1))
+		lt.drawOverwrittenBox(r)
+		lt.drawCellTexts(r, old, lt.cellLabel(old), firstOfTerm, lt.Theme.Text)
+		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.cornerRadius())
 		lt.addOverwritten(s, i, r)
 	}
 }
 
-// struckBox draws the red box of an overwritten entry, and the stroke that lies behind its text.
-func (lt *table) struckBox(r draw.Rect) {
+// drawOverwrittenBox draws the red box of an overwritten entry, and the stroke that lies behind its text.
+func (lt *table) drawOverwrittenBox(r draw.Rect) {
 	th := lt.Theme
-	stroke := min(lt.stroke(), lt.Pt(1.5))
-	corner := min(lt.radius(), r.H/4, r.W/4)
+	stroke := min(lt.strokeWidth(), lt.Pt(1.5))
+	corner := min(lt.cornerRadius(), r.H/4, r.W/4)
 	lt.List.Box(r.Inset(stroke/2), corner, th.Panel.Mix(th.Danger, 0.1), th.Danger, stroke)
 
 	from := draw.Point{X: r.X + corner/2, Y: r.Y + r.H - corner/2}
 	to := draw.Point{X: r.X + r.W - corner/2, Y: r.Y + corner/2}
 	lt.List.Line(th.Danger.Fade(0.75), stroke, from, to)
-	lt.marks |= markStruck
+	lt.usedMarks |= markOverwritten
 }
 
 const overwrittenPrefix = "overwritten/"
 
-// IsOverwrittenID reports whether a node is that of an overwritten entry. Its thing is the cell that it stands in.
+// IsOverwrittenID reports whether a node is that of an overwritten entry. Only the ID tells, because the node has
+// the same thing.Thing as the cell in which the entry stands.
 func IsOverwrittenID(node string) bool { return strings.HasPrefix(node, overwrittenPrefix) }
 
 // addOverwritten adds the node of an overwritten entry, so that a click can ask about it.

@@ -10,55 +10,62 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// This file chooses the distance of the cells, their pitch. Cells narrow in a few steps as the logs grow, and the
-// logs scroll when the labels would lose their room.
+// The pitch is the distance from one cell to the next. This file chooses the number of visible indexes ("columns"),
+// and the pitch follows from it. As the logs grow, the cells narrow in a few steps, so that not every new entry
+// moves the others. When the labels would lose their room, the logs scroll instead. Only a few things matter more
+// than the labels, such as keeping a conflict in view: see requiredColumns.
+//
+// In this file, base is the number of entries at the start of the logs that need no column, and "under load" means
+// that clients start operations by themselves.
 
 // Pitches, at scale 1.
 const (
-	pitchLeast  = 2
-	pitchTerm   = 16 // of cells that show only their term
-	pitchLetter = 29 // of cells with a letter and a term
-	pitchAmple  = 40 // that cells keep before texts beside them get more room
-	pitchLow    = 58 // of low cells, with room for the tab of a term
+	pitchLeast       = 2  // of cells that merge into blocks
+	pitchTerm        = 16 // of cells that show only their term
+	pitchLetter      = 29 // of cells with a letter and a term
+	pitchComfortable = 40 // of comfortable cells; texts beside the cells get more room only beyond it
+	pitchLow         = 58 // of low cells, with room for the tab of a term
 )
 
-// demand describes the room that the entries near the end of the logs ask for.
-type demand struct {
-	columns  int        // for all entries, with the notes and marks after them
-	label    float32    // the width of the widest label
-	commands float32    // the width of the widest label of the newest commands
-	conflict raft.Index // the first index with a conflict, or the one after the last
+// spaceNeed describes the room that the entries near the end of the logs ask for.
+type spaceNeed struct {
+	columns       int        // the number of columns for all entries, and for the notes and marks after them
+	labelWidth    float32    // the width of the widest label
+	commandWidth  float32    // the width of the widest label of the newest commands
+	firstConflict raft.Index // the first index with a conflict, or the one after the last
 }
 
-// arrangeCells chooses the width of the cells and the visible indexes. base is the number of entries without a column.
+// arrangeCells chooses the width of the cells and the visible indexes.
 func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	columns := lt.countColumns(base, scroll)
 	if int(lt.Last-base) > columns {
+		// The logs must scroll. The arrows for that take room from the cells, so count again.
 		lt.reserveArrows()
 		columns = lt.countColumns(base, scroll)
 	}
 	lt.setPitch(columns)
 
 	lt.First = lt.firstColumn(base, scroll)
-	lt.from = raft.Index(lt.First) + 1
-	lt.to = lt.from + raft.Index(columns) - 1
+	lt.firstShown = raft.Index(lt.First) + 1
+	lt.lastShown = lt.firstShown + raft.Index(columns) - 1
 }
 
 // countColumns returns the number of visible indexes.
 func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 	entries := int(lt.Last - base)
-	d := lt.measureDemand(base)
+	need := lt.measureNeed(base)
 	if s := lt.in.Series; s != nil {
-		d.label = s.label
+		need.labelWidth = s.widestLabel
 	}
-	lt.label = d.label
-	required := lt.requiredColumns(entries, d.conflict, scroll)
+	lt.widestLabel = need.labelWidth
+
+	required := lt.requiredColumns(entries, need.firstConflict, scroll)
 	required = max(required, lt.columnsSinceOverwrite())
-	if !lt.splitsAcross() && lt.subjectIsOverwritten() { // its cell must have room for both entries
-		required = min(required, int(lt.Cells.W/lt.pitchForBoth()))
+	if !lt.halvesAreStacked() && lt.subjectIsOverwritten() { // its cell must have room for both entries
+		required = min(required, int(lt.Cells.W/lt.pitchForHalves()))
 	}
 
-	columns := max(lt.legibleColumns(entries, d), required)
+	columns := max(lt.legibleColumns(entries, need), required)
 	if lt.in.Series != nil && entries <= maxWholeLog {
 		columns = lt.seriesColumns(entries)
 	}
@@ -68,9 +75,9 @@ func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 // columnsAt returns the number of columns that have room at a pitch at scale 1.
 func (lt *table) columnsAt(pitch float32) int { return int(lt.Cells.W / lt.Pt(pitch)) }
 
-// padding returns the part of the pitch that a label cannot use. A low cell has its term there.
-func (lt *table) padding() float32 {
-	if lt.stacked() {
+// labelPadding returns the part of the pitch that a label cannot use. A low cell has its term there.
+func (lt *table) labelPadding() float32 {
+	if lt.hasTallCells() {
 		return lt.Pt(10)
 	}
 	return lt.Pt(21)
@@ -79,57 +86,59 @@ func (lt *table) padding() float32 {
 // usualPitch returns the pitch of short logs with short labels.
 func (lt *table) usualPitch() float32 {
 	const (
-		minStacked, maxStacked = 50, 59
-		pitchPhone             = 38
-		burst                  = 5 // Appends, for which a phone has room after the no-op
-		subjectAspect          = 1.3
-		minSubjectCells        = 4
+		minTall, maxTall = 50, 59
+		pitchPhone       = 38
+		burst            = 5 // a phone has room for the leader's no-op and this many Appends
+		subjectAspect    = 1.3
+		minSubjectCells  = 4
 	)
+
 	room := lt.Cells.W
 	pitch := lt.Pt(pitchLow)
 	switch {
-	case lt.stacked():
-		pitch = max(min(lt.height, lt.Pt(maxStacked)), lt.Pt(minStacked))
+	case lt.hasTallCells():
+		pitch = max(min(lt.cellHeight, lt.Pt(maxTall)), lt.Pt(minTall))
 	case room < burst*pitch && !lt.in.Pair.Paired:
 		pitch = min(lt.Pt(pitchPhone), room/(burst+1))
 	}
 	if lt.in.LogsFirst {
-		wide := max(lt.height*subjectAspect, lt.Pt(pitchLow))
+		wide := max(lt.cellHeight*subjectAspect, lt.Pt(pitchLow))
 		pitch = max(pitch, min(wide, room/minSubjectCells))
 	}
 	return pitch
 }
 
-func (lt *table) measureDemand(base raft.Index) demand {
+// measureNeed returns the room that the entries near the end of the logs ask for.
+func (lt *table) measureNeed(base raft.Index) spaceNeed {
 	const (
-		noteColumns    = 2
-		labelUnderLoad = 54 // the width must not change with each entry
+		noteColumns    = 2  // for the note after a log with a conflict
+		labelUnderLoad = 54 // a fixed width, because the pitch must not change with each entry
 	)
-	d := demand{columns: int(lt.Last - base), conflict: lt.Last + 1}
-	if lt.below > 0 { // nextIndex is often the one after the leader's log
-		d.columns++
+	need := spaceNeed{columns: int(lt.Last - base), firstConflict: lt.Last + 1}
+	if lt.progressHeight > 0 { // nextIndex is often the one after the leader's log
+		need.columns++
 	}
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
 		if c := lt.committedConflict(s); c > 0 && s.Standing != cluster.Outside {
-			d.conflict = min(d.conflict, c)
-			d.columns = max(d.columns, int(s.Raft.Last()-base)+noteColumns)
+			need.firstConflict = min(need.firstConflict, c)
+			need.columns = max(need.columns, int(s.Raft.Last()-base)+noteColumns)
 		}
 	}
 
 	if facts.UnderLoad(lt.View) {
-		d.label = lt.Pt(labelUnderLoad)
-		d.commands = d.label
-		return d
+		need.labelWidth = lt.Pt(labelUnderLoad)
+		need.commandWidth = need.labelWidth
+		return need
 	}
 	for i := range lt.View.Servers {
-		lt.measureLabels(&lt.View.Servers[i], &d)
+		lt.measureLabels(&lt.View.Servers[i], &need)
 	}
-	return d
+	return need
 }
 
-// measureLabels adds the labels of a server's recent entries to a demand.
-func (lt *table) measureLabels(s *cluster.ServerView, d *demand) {
+// measureLabels adds the labels of a server's recent entries to a need.
+func (lt *table) measureLabels(s *cluster.ServerView, need *spaceNeed) {
 	const newest = 5 // entries at the end of a log, whose labels keep their room as it grows
 	firstRecent := max(lt.Last, facts.RecentEntries) - facts.RecentEntries + 1
 	for i := max(s.Raft.FirstIndex(), firstRecent); i <= s.Raft.Last(); i++ {
@@ -138,16 +147,17 @@ func (lt *table) measureLabels(s *cluster.ServerView, d *demand) {
 			continue
 		}
 		w := lt.labelWidth(s, i)
-		d.label = max(d.label, w)
+		need.labelWidth = max(need.labelWidth, w)
 		if e.Kind != raft.EntryConfig && i+newest > s.Raft.Last() {
-			d.commands = max(d.commands, w)
+			need.commandWidth = max(need.commandWidth, w)
 		}
 	}
 }
 
-// labelWidth returns the width that the texts of a server's entry ask for.
+// labelWidth returns the width that the texts of a server's entry ask for, without the padding.
 func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
-	const maxLabel, minLongValue, digit = 96, 24, 7
+	const maxLabel, minLongValue = 96, 24
+	const secondDigit = 7              // the extra width of the tab of a term from 10 on
 	const maxHalf, halfPadding = 40, 7 // of a cell that an overwritten entry shares
 	e := s.Raft.Entry(i)
 	w := min(lt.Width(lt.cellLabel(e), draw.SansBold, canvas.Small), lt.Pt(maxLabel))
@@ -155,24 +165,29 @@ func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 	// One long value must not hide the other entries. If fewer than three would fit, it gets the room of one of four.
 	kind := lt.Entries.Decode(e).Op.Kind
 	hasValue := kind == kv.Put || kind == kv.Append
-	if hasValue && 3*(w+lt.padding()) > lt.Cells.W {
-		w = min(w, max(lt.Cells.W/4-lt.padding()-1, lt.Pt(minLongValue)))
+	if hasValue && 3*(w+lt.labelPadding()) > lt.Cells.W {
+		w = min(w, max(lt.Cells.W/4-lt.labelPadding()-1, lt.Pt(minLongValue)))
 	}
-	if e.Term > 9 && !lt.stacked() {
-		w += lt.Pt(digit)
+	if e.Term > 9 && !lt.hasTallCells() {
+		w += lt.Pt(secondDigit)
 	}
-	if old := facts.Overwritten(s, i); old != nil && overwriteIsRecent(s) && !lt.splitsAcross() {
+
+	// In a low cell, an overwritten entry stands at the left of its successor.
+	old := facts.Overwritten(s, i)
+	if old != nil && overwriteIsRecent(s) && !lt.halvesAreStacked() {
 		half := min(lt.Width(lt.narrowLabel(old).Text, draw.SansBold, canvas.Small), lt.Pt(maxHalf)) + lt.Pt(halfPadding)
-		w = max(w, 2*half-lt.padding())
+		w = max(w, 2*half-lt.labelPadding())
 	}
 	return w
 }
 
-// requiredColumns returns the number of columns that must show, even at the expense of the labels.
+// requiredColumns returns the number of columns that must show, even at the expense of the labels, or 0. Under
+// load, they reach back to the end of a follower's log. Otherwise they hold a whole short log if the caller asks
+// for that, or else all entries from the first conflict on.
 func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll) int {
 	sinceConflict := int(lt.Last + 1 - conflict)
 	switch {
-	case lt.failedCell().Index > 0: // it must stay legible
+	case lt.failedCell().Index > 0: // the cell that a failed test names must stay legible
 		return 0
 	case facts.UnderLoad(lt.View):
 		lag := lt.View.Active * 5 / 4 // a follower lacks up to one entry of each client
@@ -190,30 +205,30 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 }
 
 // columnsSinceOverwrite returns the number of columns from the latest overwrite to the ends of the logs. It returns
-// 0 if they would lose their letters. The logs then show the overwrite, and not their ends.
+// 0 if so many cells would have no room for a letter. The table then scrolls to the overwrite, and hides the ends.
 func (lt *table) columnsSinceOverwrite() int {
 	const pitchWithLetter = 22
-	leastPitch := max(lt.Pt(pitchWithLetter), lt.pitchForBoth())
-	columns := int(lt.Last + 1 - lt.overwrite)
-	if lt.overwrite == 0 || float32(columns)*leastPitch > lt.Cells.W {
+	leastPitch := max(lt.Pt(pitchWithLetter), lt.pitchForHalves())
+	columns := int(lt.Last + 1 - lt.keptOverwrite)
+	if lt.keptOverwrite == 0 || float32(columns)*leastPitch > lt.Cells.W {
 		return 0
 	}
 	return columns
 }
 
-// legibleColumns returns the number of columns that meets a demand as far as the labels keep their room.
-func (lt *table) legibleColumns(entries int, d demand) int {
+// legibleColumns returns the number of columns that meets a need as far as the labels keep their room.
+func (lt *table) legibleColumns(entries int, need spaceNeed) int {
 	fitting := func(pitch float32) int { return int(lt.Cells.W / pitch) }
-	columns := max(fitting(max(lt.usualPitch(), d.label+lt.padding())), 1)
+	columns := max(fitting(max(lt.usualPitch(), need.labelWidth+lt.labelPadding())), 1)
 
-	if missing := d.columns - columns; missing > 0 {
-		step := 1 + columns/3 // so that few new entries move the others
+	if missing := need.columns - columns; missing > 0 {
+		step := 1 + columns/3 // add several columns at once, so that most new entries move nothing
 		inSteps := columns + (missing+step-1)/step*step
-		most := fitting(max(lt.Pt(pitchLetter), d.commands+lt.padding()))
+		most := fitting(max(lt.Pt(pitchLetter), need.commandWidth+lt.labelPadding()))
 		columns = max(min(inSteps, most), columns)
 	}
 	if lt.in.Lesson && lt.in.Answer == nil && !facts.UnderLoad(lt.View) {
-		columns = min(columns, lt.lessonColumns(max(entries, d.columns-1)))
+		columns = min(columns, lt.lessonColumns(max(entries, need.columns-1)))
 	}
 	return columns
 }
@@ -223,7 +238,7 @@ func (lt *table) legibleColumns(entries int, d demand) int {
 // entry moves nothing.
 func (lt *table) lessonColumns(entries int) int {
 	const maxAspect, minColumns = 1.6, 3
-	widest := max(lt.height*maxAspect, lt.Pt(pitchLow))
+	widest := max(lt.cellHeight*maxAspect, lt.Pt(pitchLow))
 	columns := max(int(lt.Cells.W/widest), minColumns)
 	for columns <= entries {
 		columns += 2
@@ -239,17 +254,19 @@ func (lt *table) setPitch(columns int) {
 	)
 	pitch := lt.Cells.W / float32(columns)
 	lt.Columns = float32(columns)
-	lt.dense = pitch < lt.Pt(pitchTerm)-rounding
-	if lt.dense {
+	lt.mergesCells = pitch < lt.Pt(pitchTerm)-rounding
+	if lt.mergesCells {
 		lt.Pitch = pitch
-		lt.gap = 1
+		lt.cellGap = 1
 		return
 	}
 	lt.Pitch = plane.Whole(pitch)
-	lt.gap = plane.Whole(plane.Clamp(pitch*gapShare, lt.Pt(minGap), lt.Pt(maxGap)))
+	lt.cellGap = plane.Whole(plane.Clamp(pitch*gapShare, lt.Pt(minGap), lt.Pt(maxGap)))
 }
 
-// firstColumn returns the number of cells to the left of the view.
+// firstColumn returns the number of cells to the left of the view. If the user has scrolled, that position holds.
+// Otherwise the view shows the first that exists of these: the cell that a failed test names, the entry that the
+// caption is about, the latest overwrite, and the ends of the logs.
 func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 	first := lt.MaxFirst()
 	switch {
@@ -257,22 +274,25 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 		first = min(plane.Whole(max(scroll.First, 0)+0.5), first)
 	case lt.failedCell().Index > 0:
 		first = min(first, max(plane.Whole(float32(lt.failedCell().Index)-lt.Columns/2), 0))
-	case lt.needsSubject():
+	case lt.keepsSubjectInView():
 		first = min(first, float32(lt.in.Subject.Index-1))
-	case lt.overwrite > 0:
-		first = min(first, float32(lt.overwrite-1))
+	case lt.keptOverwrite > 0:
+		first = min(first, float32(lt.keptOverwrite-1))
 	}
-	if scroll.Follow || lt.shared > 0 {
+
+	if scroll.Follow || lt.lastShared > 0 {
 		first = max(first, float32(base))
 	}
-	if i := float32(lt.keptCell().Index); i > 0 {
+	if i := float32(lt.cellKeptInView().Index); i > 0 {
 		first = plane.Clamp(first, i-lt.Columns, i-1)
 	}
 	return first
 }
 
-// needsSubject reports whether the subject's column must be in view, even if the ends of the logs are not.
-func (lt *table) needsSubject() bool {
+// keepsSubjectInView reports whether the column that the caption is about must be in view, even if the ends of the logs
+// are not. That is so in a lesson, and if the caption is about an overwritten entry and not about its number of
+// copies.
+func (lt *table) keepsSubjectInView() bool {
 	subject := &lt.in.Subject
 	if lt.in.Lesson && subject.Index > 0 {
 		return true

@@ -7,13 +7,20 @@ import (
 	"raftarium/viz/text"
 )
 
+// This file lays out and draws the column that explains refusals, such as "Refused: It has no entry 4". refusals.go
+// chooses the texts, which it calls reasons.
+//
+// A lesson keeps the room for this column free from the start, because a refusal often lasts for one round trip
+// only, and the cells must not jump. While no server refuses, the usual columns use that room. A tall row has a
+// reason's title above its wording, a low row has a single line, and a phone has a single word.
+
 // The widths of the reasons, at scale 1.
 const (
-	reasonsAmple = 240
-	reasonsUsual = 150
-	reasonsLeast = 115
-	reasonsPhone = 100 // in a film
-	reasonsWord  = 52  // on a phone, where a row has room for one word
+	refusalsWide          = 240 // if the logs have most of the window
+	refusalsUsual         = 150
+	refusalsLeast         = 115 // a narrower column stays hidden, except in the two cases below
+	refusalsLeastInSeries = 100 // the least width in an animation
+	refusalsOneWord       = 52  // on a phone, where a row has room for one word
 )
 
 // The sizes of a reason, at scale 1.
@@ -23,96 +30,103 @@ const (
 	reasonIndent  = 20   // the room of the cross
 )
 
-// reasonColumn is the layout of the reasons. The column is hidden if w is 0.
-type reasonColumn struct {
-	x, w float32
-	size float32 // of the font
+// refusalColumn is the layout of the reasons. The column is hidden if w is 0.
+type refusalColumn struct {
+	x, w     float32
+	fontSize float32 // of the font
 }
 
-// reasonsWidth returns the room that a lesson keeps beside a number of entries, out of a width.
-func (lt *table) reasonsWidth(all, entries float32) float32 {
+// refusalsWidth returns the width that a lesson keeps free for the reasons, or 0. total is the width that they share
+// with the cells of a number of entries.
+func (lt *table) refusalsWidth(total, entries float32) float32 {
 	if s := lt.in.Series; s != nil {
-		return lt.seriesReasonsWidth(all, entries)
+		return lt.seriesRefusalsWidth(total, entries)
 	}
 	if !lt.in.Lesson || lt.in.inPuzzle() || lt.in.Pair.Paired {
 		return 0
 	}
 	if lt.Narrow {
-		return lt.wordWidth(all, entries)
+		return lt.phoneRefusalsWidth(total, entries)
 	}
-	pitch := lt.Pt(pitchAmple)
+
+	pitch := lt.Pt(pitchComfortable)
 	if lt.Key == "" { // the cells have only their terms
 		pitch = lt.Pt(pitchTerm + 8)
 	}
-	switch spare := all - (min(entries, maxWholeLog)+1)*pitch; {
-	case spare >= lt.Pt(reasonsAmple) && lt.in.LogsFirst:
-		return lt.Pt(reasonsAmple)
-	case spare >= lt.Pt(reasonsUsual):
-		return lt.Pt(reasonsUsual)
+	spare := total - (min(entries, maxWholeLog)+1)*pitch
+	switch {
+	case spare >= lt.Pt(refusalsWide) && lt.in.LogsFirst:
+		return lt.Pt(refusalsWide)
+	case spare >= lt.Pt(refusalsUsual):
+		return lt.Pt(refusalsUsual)
 	}
 	return 0
 }
 
-// wordWidth is reasonsWidth for a phone. The cells keep the room for their terms.
-func (lt *table) wordWidth(all, entries float32) float32 {
-	if all-min(entries, maxWholeLog)*lt.Pt(pitchTerm) < lt.Pt(reasonsWord) {
+// phoneRefusalsWidth is refusalsWidth for a phone. The cells keep enough room for their terms.
+func (lt *table) phoneRefusalsWidth(total, entries float32) float32 {
+	if total-min(entries, maxWholeLog)*lt.Pt(pitchTerm) < lt.Pt(refusalsOneWord) {
 		return 0
 	}
-	return lt.Pt(reasonsWord)
+	return lt.Pt(refusalsOneWord)
 }
 
-// hasOnlyWords reports whether each reason is a single word.
-func (lt *table) hasOnlyWords() bool { return lt.Narrow && lt.in.Series == nil }
+// hasOneWordReasons reports whether each reason is a single word.
+func (lt *table) hasOneWordReasons() bool { return lt.Narrow && lt.in.Series == nil }
 
-// seriesReasonsWidth is reasonsWidth for the frames of a film. They keep the room only if one of them has a refusal.
-func (lt *table) seriesReasonsWidth(all, entries float32) float32 {
-	const pitch = 35 // at which the cells give up no more room
-	spare := all - entries*lt.Pt(pitchTerm)
-	if !lt.in.Series.reasons || spare < lt.Pt(reasonsPhone) {
+// seriesRefusalsWidth is refusalsWidth for the frames of an animation. They keep the room only if one of them has a
+// reason to show.
+func (lt *table) seriesRefusalsWidth(total, entries float32) float32 {
+	const pitch = 35 // cells of this pitch leave the reasons only their least width
+	spare := total - entries*lt.Pt(pitchTerm)
+	if !lt.in.Series.hasReasons || spare < lt.Pt(refusalsLeastInSeries) {
 		return 0
 	}
 	if lt.Narrow {
-		return min(spare, lt.Pt(reasonsLeast+reasonIndent))
+		return min(spare, lt.Pt(refusalsLeast+reasonIndent))
 	}
-	return plane.Clamp(all-entries*lt.Pt(pitch), lt.Pt(reasonsPhone), lt.Pt(reasonsAmple))
+	return plane.Clamp(total-entries*lt.Pt(pitch), lt.Pt(refusalsLeastInSeries), lt.Pt(refusalsWide))
 }
 
-// placeReasons replaces the columns after the commit index with the reasons, if a server has one and they have room.
-// The voters stay, because they decide on majorities.
-func (lt *table) placeReasons() {
+// placeRefusalColumn replaces the columns after the commit index with the reasons, if a server has one and they have
+// room. A column of voters is never replaced, because the user needs it to count majorities.
+func (lt *table) placeRefusalColumn() {
 	left := lt.Cells.X + lt.Cells.W
 	if commit := lt.columns[columnCommit]; commit.w > 0 {
 		left = commit.x + commit.w
 	}
 	x := left + lt.Pt(6)
-	fits := lt.right-x >= lt.Pt(reasonsLeast)
-	if lt.hasOnlyWords() {
-		fits = lt.right-left >= lt.Pt(reasonsWord)-0.5
+
+	fits := lt.right-x >= lt.Pt(refusalsLeast)
+	if lt.hasOneWordReasons() {
+		fits = lt.right-left >= lt.Pt(refusalsOneWord)-0.5
 	}
 	if lt.in.Series != nil {
-		fits = lt.right-left >= lt.Pt(reasonsPhone)-0.5
+		fits = lt.right-left >= lt.Pt(refusalsLeastInSeries)-0.5
 	}
-	if !fits || lt.in.inPuzzle() || lt.members || !lt.hasReasons() {
+	// A puzzle explains refusals in its list of moves.
+	if !fits || lt.in.inPuzzle() || lt.hasVotersColumn || !lt.hasReasons() {
 		return
 	}
+
 	clear(lt.columns[columnCommit+1:])
-	c := &lt.reasons
+	c := &lt.refusals
 	c.x = x
 	c.w = lt.right - x
-	c.size = largestReason
+	c.fontSize = largestReason
 	for i := range lt.View.Servers { // all rows have the same font size
 		if r := lt.reasonOf(&lt.View.Servers[i]); r.title != "" {
 			_, size := lt.fitReason(r)
-			c.size = min(c.size, size)
+			c.fontSize = min(c.fontSize, size)
 		}
 	}
 }
 
-// reasonRoom returns the room of a reason's wording. A high row has it below the title, and a low row
-// has only one line.
+// reasonRoom returns the width and the height for a reason's wording. titled means that the row is tall enough for
+// a title above the wording.
 func (lt *table) reasonRoom() (w, h float32, titled bool) {
-	w = lt.reasons.w - lt.wordingIndent()
-	h = max(lt.height, lt.row-lt.Pt(8))
+	w = lt.refusals.w - lt.wordingIndent()
+	h = max(lt.cellHeight, lt.rowPitch-lt.Pt(8))
 	line := lt.Pt(canvas.Small * reasonLeading)
 	if h < 2*line {
 		return w, h, false
@@ -132,9 +146,10 @@ func (lt *table) wordingIndent() float32 {
 func (lt *table) fitReason(r reason) (lines []string, size float32) {
 	w, h, titled := lt.reasonRoom()
 	wordings := [...]string{r.full, r.brief}
-	if !titled && r.title != refusedTitle { // the title names a server
+	if !titled && r.title != refusedTitle { // this title adds a fact, such as "No vote for S3", so keep it in the line
 		wordings[0] = lt.Texts.Begin().Str(r.title).Str(": ").Str(r.brief).End()
 	}
+
 	for _, wording := range wordings {
 		if lt.Width(wording, draw.Sans, canvas.Small) <= w {
 			largest := max(plane.Whole(h/lt.Pt(reasonLeading+0.2)), canvas.Small)
@@ -150,35 +165,36 @@ func (lt *table) fitReason(r reason) (lines []string, size float32) {
 
 // drawReason draws a reason in the row at y.
 func (lt *table) drawReason(r reason, y float32) {
-	c := &lt.reasons
+	c := &lt.refusals
 	if c.w == 0 || r.title == "" {
 		return
 	}
-	if lt.hasOnlyWords() {
+	if lt.hasOneWordReasons() {
 		if r.refuses {
-			lt.Text(draw.Point{X: c.x, Y: y + lt.height/2}, r.word, draw.SansBold, canvas.Small, draw.Left, lt.Theme.Warning)
+			lt.Text(draw.Point{X: c.x, Y: y + lt.cellHeight/2}, r.word, draw.SansBold, canvas.Small, draw.Left, lt.Theme.Warning)
 		}
 		return
 	}
+
 	w, _, titled := lt.reasonRoom()
 	lines, _ := lt.fitReason(r)
-	step := lt.Pt(c.size * reasonLeading)
+	step := lt.Pt(c.fontSize * reasonLeading)
 	ink := lt.Theme.Dim
-	at := draw.Point{X: c.x + lt.Pt(reasonIndent), Y: y + lt.height/2 - step*float32(len(lines)-1)/2}
+	at := draw.Point{X: c.x + lt.Pt(reasonIndent), Y: y + lt.cellHeight/2 - step*float32(len(lines)-1)/2}
 	if titled {
 		at.Y -= step / 2
 	}
 	if r.refuses {
 		ink = lt.Theme.Warning
-		draw.Cross(lt.List, draw.Point{X: c.x + lt.Pt(8), Y: at.Y}, lt.Pt(c.size*0.36), lt.Pt(2), ink)
+		draw.Cross(lt.List, draw.Point{X: c.x + lt.Pt(8), Y: at.Y}, lt.Pt(c.fontSize*0.36), lt.Pt(2), ink)
 	}
 	if titled {
-		lt.Text(at, r.title, draw.SansBold, lt.Shrunk(r.title, draw.SansBold, c.size, w), draw.Left, ink)
+		lt.Text(at, r.title, draw.SansBold, lt.Shrunk(r.title, draw.SansBold, c.fontSize, w), draw.Left, ink)
 		at.X = c.x + lt.wordingIndent()
 		at.Y += step
 	}
 	for _, line := range lines {
-		lt.Text(at, line, draw.Sans, c.size, draw.Left, ink)
+		lt.Text(at, line, draw.Sans, c.fontSize, draw.Left, ink)
 		at.Y += step
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// In a lesson, the reasons of refusals take the place of the columns beside the cells. They never take
-// room from the cells, because a refusal often lasts for one round trip only. This file has their wording, and
-// refusalcolumn.go their layout.
+// In a lesson, a row says why its server has refused a RequestVote or an AppendEntries: "No vote for S3", or
+// "Refused: It has no entry 4". Other rows may add the context, such as the numbers that the leader sent. Each of
+// these texts is a reason. This file chooses their wording, and refusalcolumn.go has their layout.
 
 const (
 	refusedTitle = "Refused"
@@ -21,18 +21,19 @@ const (
 
 // reason is the text of a row about a refusal.
 type reason struct {
-	title       string
-	full, brief string
-	refuses     bool   // the row is that of the server that refuses
+	title       string // such as "Refused"; it is "" if the row has no reason
+	full, brief string // the wording; brief replaces full if that has no room
+	refuses     bool   // the row is that of the server that refuses, and not one with context
 	word        string // replaces the other texts of a refusal on a phone
 }
 
-// showsRefusals reports whether the logs explain refusals. They would answer an open question.
+// showsRefusals reports whether the logs explain refusals. They do not while the user has a question to answer,
+// because the explanation could give the answer away.
 func (lt *table) showsRefusals() bool {
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
 
-// hasReasons reports whether the column of reasons has anything to show: a refusal, or in a film any reason.
+// hasReasons reports whether the column of reasons has anything to show: a refusal, or in an animation any reason.
 func (lt *table) hasReasons() bool {
 	for i := range lt.View.Servers {
 		r := lt.reasonOf(&lt.View.Servers[i])
@@ -49,15 +50,16 @@ func (lt *table) reasonOf(s *cluster.ServerView) reason {
 	case !lt.showsRefusals():
 		return reason{}
 	case lt.in.Series != nil && s.Refusal.From == raft.None:
-		return lt.voteOf(s)
+		return lt.voteContext(s)
 	case s.Refusal.From == raft.None:
-		return lt.requestOf(s)
-	case s.Refusal.PrevIndex == 0:
+		return lt.requestContext(s)
+	case s.Refusal.PrevIndex == 0: // the refused request is a RequestVote
 		return lt.refusedVote(s)
 	}
 	return lt.refusedEntries(&s.Refusal)
 }
 
+// refusedVote explains why a server has refused its vote.
 func (lt *table) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, &lt.Texts
 	if lt.in.Subject.Index > 0 && facts.Leads(lt.View.Server(r.From)) {
@@ -67,12 +69,20 @@ func (lt *table) refusedVote(s *cluster.ServerView) reason {
 	if lt.Narrow {
 		title = "No vote"
 	}
+
+	why := reason{title: title, refuses: true, word: noVoteWord}
 	if lt.in.Hidden.Terms() {
-		return reason{title: title, full: t.Begin().Server(r.From).Str("'s log is behind").End(), brief: "log is behind", refuses: true, word: noVoteWord}
+		why.full = t.Begin().Server(r.From).Str("'s log is behind").End()
+		why.brief = "log is behind"
+		return why
 	}
-	return reason{title: title, full: lt.withVoter(s.ID, r.Vote.Reason), brief: r.Vote.Brief, refuses: true, word: noVoteWord}
+	why.full = lt.withVoterName(s.ID, r.Vote.Reason)
+	why.brief = r.Vote.Brief
+	return why
 }
 
+// refusedEntries explains why a server has refused an AppendEntries: it lacks the entry at prevLogIndex, or has one
+// of another term there (section 5.3).
 func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 	t := &lt.Texts
 	why := reason{title: refusedTitle, refuses: true, word: refusesWord}
@@ -90,14 +100,14 @@ func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 	return why
 }
 
-// voteOf describes the part of a server in an election in which another server has refused its vote, for
-// the film of a lesson.
-func (lt *table) voteOf(s *cluster.ServerView) reason {
-	refusesTheSame := func(other cluster.ServerView) bool {
+// voteContext gives the context of a refused vote in an animation. If s supports a candidate that another server has
+// refused, it says whether s has voted for that candidate, is that candidate, or has become the leader.
+func (lt *table) voteContext(s *cluster.ServerView) reason {
+	refusesItsCandidate := func(other cluster.ServerView) bool {
 		r := &other.Refusal
 		return r.From != raft.None && r.From == s.Raft.Vote && r.Term == s.Raft.Term && r.PrevIndex == 0
 	}
-	if !s.Up || !slices.ContainsFunc(lt.View.Servers, refusesTheSame) {
+	if !s.Up || !slices.ContainsFunc(lt.View.Servers, refusesItsCandidate) {
 		return reason{}
 	}
 
@@ -114,9 +124,9 @@ func (lt *table) voteOf(s *cluster.ServerView) reason {
 	return reason{title: "Candidate", full: t.Begin().Str("It has ").Str(votes).End(), brief: votes}
 }
 
-// withVoter replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
+// withVoterName replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
 // the pronoun would seem to mean S7.
-func (lt *table) withVoter(voter raft.ID, reason string) string {
+func (lt *table) withVoterName(voter raft.ID, reason string) string {
 	rest, found := strings.CutPrefix(reason, "its ")
 	if !found {
 		return reason
@@ -124,27 +134,31 @@ func (lt *table) withVoter(voter raft.ID, reason string) string {
 	return lt.Texts.Begin().Server(voter).Str("'s ").Str(rest).End()
 }
 
-// requestOf returns the two numbers of a leader's AppendEntries, if exactly one follower refuses.
-func (lt *table) requestOf(leader *cluster.ServerView) reason {
-	var only *cluster.ServerView
+// requestContext gives the context of a refused AppendEntries: the prevLogIndex and prevLogTerm that a leader has sent.
+// It returns the zero reason unless exactly one follower refuses that leader.
+func (lt *table) requestContext(leader *cluster.ServerView) reason {
+	var refuser *cluster.ServerView
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
-		if r := &s.Refusal; r.From != leader.ID || r.Term != leader.Raft.Term || r.PrevIndex == 0 {
+		r := &s.Refusal
+		refusesEntries := r.From == leader.ID && r.Term == leader.Raft.Term && r.PrevIndex != 0
+		if !refusesEntries {
 			continue
 		}
-		if only != nil {
+		if refuser != nil {
 			return reason{}
 		}
-		only = s
+		refuser = s
 	}
-	if only == nil || lt.in.Hidden.Terms() {
+	if refuser == nil || lt.in.Hidden.Terms() {
 		return reason{}
 	}
 	t := &lt.Texts
-	index := uint64(only.Refusal.PrevIndex)
-	term := uint64(only.Refusal.PrevTerm)
+
+	index := uint64(refuser.Refusal.PrevIndex)
+	term := uint64(refuser.Refusal.PrevTerm)
 	return reason{
-		title: t.Begin().Str("Sent to ").Server(only.ID).End(),
+		title: t.Begin().Str("Sent to ").Server(refuser.ID).End(),
 		full:  t.Begin().Str("prevLogIndex\u00a0").Num(index).Str(", prevLogTerm\u00a0").Num(term).End(),
 		brief: t.Begin().Str("index ").Num(index).Str(", term ").Num(term).End(),
 	}

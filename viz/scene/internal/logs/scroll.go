@@ -7,10 +7,12 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// This file has the parts of logs that are too long for the table.
+// Logs that are too long for the table scroll sideways. A row then has an arrow at each side on which its server
+// has entries out of view.
 
-// keptCell returns the cell that must stay in view, or the zero Thing.
-func (lt *table) keptCell() thing.Thing {
+// cellKeptInView returns the cell that must stay in view, or the zero Thing. That is the selected cell if the caller
+// asks for it, or else the cell that a failed test names, unless the user has scrolled away.
+func (lt *table) cellKeptInView() thing.Thing {
 	if lt.in.Scroll.KeepSelected && lt.Selected.Kind == thing.Cell {
 		return lt.Selected
 	}
@@ -20,35 +22,35 @@ func (lt *table) keptCell() thing.Thing {
 	return thing.Thing{}
 }
 
-// reserveArrows takes the room for the arrows of hidden entries from the cells. It does so on both sides at
-// once, so that the cells stay in place while the user scrolls. The right arrow also uses the gap there.
+// reserveArrows takes the room for the arrows from the cells. It does so on both sides at once, so that the cells
+// stay in place while the user scrolls.
 func (lt *table) reserveArrows() {
-	const left, right = 11, 4
-	lt.arrowsLeft = lt.Pt(left)
+	const left, right = 11, 4 // the right arrow needs less, because the last cell has a gap after it
+	lt.leftArrowWidth = lt.Pt(left)
 	lt.Cells.X += lt.Pt(left)
 	lt.Cells.W -= lt.Pt(left + right)
 }
 
-// hiddenEntries draws an arrow at each side on which a server has entries out of view.
-func (lt *table) hiddenEntries(s *cluster.ServerView, y float32) {
+// drawScrollArrows draws an arrow at each side on which a server has entries out of view.
+func (lt *table) drawScrollArrows(s *cluster.ServerView, y float32) {
 	const width, maxGap = 9, 4
-	gap := min(lt.gap, lt.Pt(maxGap))
-	r := draw.Rect{Y: y, W: lt.Pt(width), H: lt.height}
+	gap := min(lt.cellGap, lt.Pt(maxGap))
+	r := draw.Rect{Y: y, W: lt.Pt(width), H: lt.cellHeight}
 
-	first := max(s.Raft.FirstIndex(), lt.shared+1)
-	if first < lt.from && first <= s.Raft.Last() {
+	first := max(s.Raft.FirstIndex(), lt.lastShared+1)
+	if first < lt.firstShown && first <= s.Raft.Last() {
 		r.X = lt.Cells.X - gap - r.W
-		lt.hiddenArrow(r, draw.Point{X: -1})
+		lt.drawScrollArrow(r, draw.Point{X: -1})
 	}
-	if s.Raft.Last() > lt.to {
-		r.X = lt.x(lt.to+1) - lt.gap + gap
-		lt.hiddenArrow(r, draw.Point{X: 1})
+	if s.Raft.Last() > lt.lastShown {
+		r.X = lt.cellX(lt.lastShown+1) - lt.cellGap + gap
+		lt.drawScrollArrow(r, draw.Point{X: 1})
 	}
 }
 
-// hiddenArrow draws an arrow on a slim cell.
-func (lt *table) hiddenArrow(r draw.Rect, direction draw.Point) {
-	lt.List.Rect(r, min(lt.radius(), r.W/3), lt.Theme.Dim)
+// drawScrollArrow draws an arrow on a slim cell.
+func (lt *table) drawScrollArrow(r draw.Rect, direction draw.Point) {
+	lt.List.Rect(r, min(lt.cornerRadius(), r.W/3), lt.Theme.Dim)
 	draw.Chevron(lt.List, r.Center(), lt.Pt(4.2), direction, lt.Theme.Background)
 	lt.AddSymbol(canvas.Symbol{Kind: canvas.HiddenEntries, Rect: r})
 }

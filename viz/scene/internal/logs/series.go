@@ -9,29 +9,40 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Omitted names the parts of the logs that a text has not introduced yet.
+// A series is the sequence of frames of an animated figure. If each frame chose its own layout, the rows and cells
+// would jump while it plays. So the caller first adds all frames to a Series, which records the most room that any
+// of them needs. Each frame is then drawn with that room.
+
+// Omitted names the parts that a figure leaves out of the logs, because the text around it has not introduced them yet.
 type Omitted struct {
 	Commit   bool // the bar and the column of the commit index
 	Values   bool // the column with the value of the key
 	Ticks    bool // the marks of the indexes that are committed in the cluster
 	Remarks  bool // the notes on conflicts, and on entries that wait for their commit
 	Refusals bool // the reasons of refusals
-	Accepted bool // has no effect; released programs can reach it, so it must stay
-	Disks    bool // the marks of entries that are not on disk yet
+
+	// Accepted has no effect.
+	//
+	// Deprecated: The logs no longer mark accepted requests, so leave it unset. Use Refusals to omit the
+	// explanations of refused ones.
+	Accepted bool
+
+	Disks bool // the marks of entries that are not on disk yet
 }
 
-// Series has the room that all frames of a film need, so that rows, columns, cells and the legend keep their
+// Series has the room that all frames of an animation need, so that rows, columns, cells and the legend keep their
 // places while it plays. Add each frame with [Series.Add], and then draw them with In.Series. The zero Series
 // has no frames.
 type Series struct {
-	servers    []raft.ID // one for each row, in order
-	last, base raft.Index
-	key        string
-	label      float32 // see demand.label
-	voters     float32 // the width of the column of voters, or 0
-	reasons    bool    // a row has a refusal, or another reply
-	badge      bool    // a column has the count of its copies
-	marks      marks
+	servers       []raft.ID  // all servers of any frame, in order; each has a row
+	last          raft.Index // the last index of the longest log
+	foldedEntries raft.Index // the number of entries at the start that need no column in any frame
+	key           string     // the key whose value the logs show
+	widestLabel   float32    // the width of the widest label of a cell
+	votersWidth   float32    // the width of the column of voters, or 0
+	hasReasons    bool       // some frame explains a refusal
+	hasBadge      bool       // some frame has a badge such as "on 3 of 5" below a column
+	marks         marks      // the marks of all frames, for the legend
 }
 
 // Add adds the room that a frame needs. It draws the frame on cv to find that out.
@@ -41,23 +52,24 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	lt.draw(area)
 
 	if len(s.servers) == 0 {
-		s.base = lt.base()
+		s.foldedEntries = lt.foldedEntries()
 	}
-	s.base = min(s.base, lt.base())
+	s.foldedEntries = min(s.foldedEntries, lt.foldedEntries())
 	s.last = max(s.last, lt.Last)
-	s.label = max(s.label, lt.label)
-	s.badge = s.badge || !lt.badge.Empty()
-	s.marks |= lt.marks
+	s.widestLabel = max(s.widestLabel, lt.widestLabel)
+	s.hasBadge = s.hasBadge || !lt.copiesBadge.Empty()
+	s.marks |= lt.usedMarks
 	if lt.Key != "" {
 		s.key = lt.Key
 	}
-	if lt.members {
+	if lt.hasVotersColumn {
 		usual, _ := lt.columnSizes(lt.right - lt.Cells.X)
-		s.voters = max(s.voters, lt.stateWidth(lt.right-lt.Cells.X, usual))
+		s.votersWidth = max(s.votersWidth, lt.stateColumnWidth(lt.right-lt.Cells.X, usual))
 	}
 
+	// A frame of a series has other reasons than a single picture, so ask as such a frame.
 	lt.in.Series = s
-	s.reasons = s.reasons || lt.hasReasons()
+	s.hasReasons = s.hasReasons || lt.hasReasons()
 
 	for i := range v.Servers {
 		id := v.Servers[i].ID
@@ -78,33 +90,33 @@ func (lt *table) rowCount() int {
 // badgeRoom returns the height that a series keeps free for the badge, between the rows and the legend.
 func (lt *table) badgeRoom() float32 {
 	const height = 24
-	if s := lt.in.Series; s != nil && s.badge {
+	if s := lt.in.Series; s != nil && s.hasBadge {
 		return lt.Pt(height)
 	}
 	return 0
 }
 
-// seriesRows draws each server in its own row of the series. The row of an absent server stays empty.
-func (lt *table) seriesRows() {
+// drawSeriesRows draws each server in its own row of the series. The row of an absent server stays empty.
+func (lt *table) drawSeriesRows() {
 	for _, id := range lt.in.Series.servers[:lt.Rows] {
 		if s := lt.View.Server(id); s != nil {
-			lt.serverRow(s, lt.rowOf(id))
+			lt.drawRow(s, lt.seriesRowY(id))
 		}
 	}
 }
 
-// rowOf returns the upper edge of a server's row in the series.
-func (lt *table) rowOf(id raft.ID) float32 {
-	return lt.Cells.Y + lt.row*float32(slices.Index(lt.in.Series.servers, id))
+// seriesRowY returns the upper edge of a server's row in the series.
+func (lt *table) seriesRowY(id raft.ID) float32 {
+	return lt.Cells.Y + lt.rowPitch*float32(slices.Index(lt.in.Series.servers, id))
 }
 
 // seriesColumns returns the number of columns for a number of entries. Short logs get more columns than entries, so
 // that their cells do not become wider than their labels need.
 func (lt *table) seriesColumns(entries int) int {
 	const maxAspect, usualColumns = 1.6, 7
-	if lt.below > 0 { // nextIndex is often the one after the leader's log
+	if lt.progressHeight > 0 { // nextIndex is often the one after the leader's log
 		entries++
 	}
-	pitch := max(lt.height*maxAspect, lt.Pt(pitchLow), lt.in.Series.label+lt.padding(), lt.Cells.W/usualColumns)
+	pitch := max(lt.cellHeight*maxAspect, lt.Pt(pitchLow), lt.in.Series.widestLabel+lt.labelPadding(), lt.Cells.W/usualColumns)
 	return max(int(lt.Cells.W/pitch), entries)
 }

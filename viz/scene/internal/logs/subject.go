@@ -13,16 +13,23 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The subject is the entry that the caption is about. Usually a frame surrounds its whole column, and a badge below
+// the column counts its copies: "on 3 of 5". If some server has a different entry at that index, only the cells of
+// the subject get frames.
+//
+// Two other kinds of frames replace that of the subject. A lesson can name ranges of cells (In.Focus.Cells). And a
+// card or a step of the book can mark things on the canvas, which takes precedence over both.
+
 // showsSubject reports whether the subject's index has a column of its own in the view, and gets a frame.
 func (lt *table) showsSubject() bool {
 	i := lt.in.Subject.Index
-	hasColumn := i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+	hasColumn := i >= lt.firstShown && i <= lt.lastShown && i > lt.lastShared && !lt.mergesCells
 	return hasColumn && !lt.HasMarked() && !lt.in.Subject.Failed
 }
 
-// subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the
-// column would then include that entry, and perhaps its tick, so the subject's cells get frames instead.
-func (lt *table) subjectHasRival() bool {
+// conflictsWithSubject reports whether a server has a different entry at the index of the subject. A frame around the
+// column would then include that entry, and perhaps the tick that says it is committed.
+func (lt *table) conflictsWithSubject() bool {
 	subject := &lt.in.Subject
 	return subject.Term != 0 && slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool {
 		e := s.Raft.Entry(subject.Index)
@@ -30,25 +37,25 @@ func (lt *table) subjectHasRival() bool {
 	})
 }
 
-// frameCells draws the frames in a server's row at y: those of a lesson's cells, or that of the subject if its
-// column has none. The frames of marked things replace both.
-func (lt *table) frameCells(s *cluster.ServerView, y float32) {
+// drawCellFrames draws the frames around single cells or ranges of cells in a server's row at y.
+func (lt *table) drawCellFrames(s *cluster.ServerView, y float32) {
 	if lt.HasMarked() {
-		for i := max(lt.from, lt.shared+1); i <= lt.to && !lt.dense; i++ {
+		for i := max(lt.firstShown, lt.lastShared+1); i <= lt.lastShown && !lt.mergesCells; i++ {
 			if lt.cellIsMarked(s, i) {
-				lt.frameSpan(i, i, y)
+				lt.drawFrameAround(i, i, y)
 			}
 		}
 		return
 	}
+
 	for _, cells := range lt.in.Focus.Cells {
-		from, to := max(cells.From, lt.from), min(cells.To, lt.to)
+		from, to := max(cells.From, lt.firstShown), min(cells.To, lt.lastShown)
 		if cells.Server == s.ID && from <= to {
-			lt.frameSpan(from, to, y)
+			lt.drawFrameAround(from, to, y)
 		}
 	}
-	if lt.showsSubject() && lt.subjectHasRival() && lt.hasOrHadSubject(s) {
-		lt.frameSpan(lt.in.Subject.Index, lt.in.Subject.Index, y)
+	if lt.showsSubject() && lt.conflictsWithSubject() && lt.hasOrHadSubject(s) {
+		lt.drawFrameAround(lt.in.Subject.Index, lt.in.Subject.Index, y)
 	}
 }
 
@@ -73,57 +80,61 @@ func (lt *table) hasOrHadSubject(s *cluster.ServerView) bool {
 	return has || had
 }
 
-func (lt *table) frameSpan(from, to raft.Index, y float32) {
-	distance := min(lt.gap/2+1, (lt.row-lt.height)/2)
-	frame := lt.span(from, to, y).Inset(-distance)
-	lt.List.Box(frame, lt.radius()+distance, 0, lt.Theme.Accent, lt.Pt(2.5))
+// drawFrameAround draws a frame around a range of cells in the row at y.
+func (lt *table) drawFrameAround(from, to raft.Index, y float32) {
+	distance := min(lt.cellGap/2+1, (lt.rowPitch-lt.cellHeight)/2)
+	frame := lt.cellsRect(from, to, y).Inset(-distance)
+	lt.List.Box(frame, lt.cornerRadius()+distance, 0, lt.Theme.Accent, lt.Pt(2.5))
 }
 
-// frameColumn draws the frame of the subject's column, and its badge. Call it before the heading and
+// drawSubjectColumn draws the frame of the subject's column, and its badge. Call it before the heading and
 // the rows, which lie above the frame.
-func (lt *table) frameColumn(area draw.Rect) {
-	if !lt.showsSubject() || lt.subjectHasRival() {
+func (lt *table) drawSubjectColumn(area draw.Rect) {
+	if !lt.showsSubject() || lt.conflictsWithSubject() {
 		return
 	}
 	i := lt.in.Subject.Index
 	th := lt.Theme
-	stroke := min(lt.Pt(2), max(lt.gap/2, 1.5))
-	rowGap := lt.row - lt.height - lt.below
+	stroke := min(lt.Pt(2), max(lt.cellGap/2, 1.5))
+	rowGap := lt.rowPitch - lt.cellHeight - lt.progressHeight
 	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap // with the marks below the last row
-	frame := draw.Rect{X: lt.x(i) - lt.gap/2, Y: area.Y + stroke/2, W: lt.x(i+1) - lt.x(i)}
+	frame := draw.Rect{X: lt.cellX(i) - lt.cellGap/2, Y: area.Y + stroke/2, W: lt.cellX(i+1) - lt.cellX(i)}
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
 
 	count := lt.placeBadge(area, frame.Center().X, cellsEnd)
 	if count != "" { // the frame ends behind the badge
-		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
+		frame.H = lt.copiesBadge.Y + lt.copiesBadge.H*0.8 - frame.Y
 	}
-	lt.frame = frame
-	lt.List.Box(frame, lt.radius()+lt.gap/2, th.Accent.Fade(0.09), th.Accent, stroke)
+	lt.subjectFrame = frame
+	lt.List.Box(frame, lt.cornerRadius()+lt.cellGap/2, th.Accent.Fade(0.09), th.Accent, stroke)
 	if count == "" {
 		return
 	}
 
-	lt.List.Rect(lt.badge, lt.badge.H/2, th.Accent)
-	lt.Text(lt.badge.Center(), count, draw.SansBold, lt.headSize(), draw.Center, th.OnAccent)
+	lt.List.Rect(lt.copiesBadge, lt.copiesBadge.H/2, th.Accent)
+	lt.Text(lt.copiesBadge.Center(), count, draw.SansBold, lt.headingFontSize(), draw.Center, th.OnAccent)
 	label := lt.Texts.Begin().Str("Copies of entry ").Num(uint64(i)).End()
-	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
+	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.copiesBadge})
 }
 
-// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "". The badge is below the
-// cells, which end at cellsEnd. It gives way to the name of a violation.
+// placeBadge sets table.copiesBadge for the column whose middle is at x, and returns the badge's text. The badge is
+// below the cells, which end at cellsEnd. The text is "" if there is no badge, for example because the legend needs
+// the room for the name of a violation.
 func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) {
 	const minHeight = 15
 	subject := &lt.in.Subject
-	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
+	top := cellsEnd + min(lt.Pt(7), max(lt.rowPitch-lt.cellHeight-lt.progressHeight, lt.Pt(4))/2)
 	bottom := area.Y + area.H
-	if subject.Voters == 0 || lt.subjectHasLost() || bottom-top < lt.Pt(minHeight) || lt.namesViolation() {
+	hasCount := subject.Voters != 0 && !lt.otherEntryIsCommitted()
+	hasRoom := bottom-top >= lt.Pt(minHeight) && !lt.namesViolation()
+	if !hasCount || !hasRoom {
 		return ""
 	}
 
 	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
-	height := min(bottom-top, lt.Pt(lt.headSize()*1.5))
-	width := max(lt.Width(count, draw.SansBold, lt.headSize()), lt.Pitch) + height*0.7
-	lt.badge = plane.Centred(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
+	height := min(bottom-top, lt.Pt(lt.headingFontSize()*1.5))
+	width := max(lt.Width(count, draw.SansBold, lt.headingFontSize()), lt.Pitch) + height*0.7
+	lt.copiesBadge = plane.Centred(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
 	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H) {
 		lt.moveBadgeOffLegend()
 	}
@@ -133,31 +144,33 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) 
 // moveBadgeOffLegend moves the badge aside if the first item of the legend, which shares its line, would have room on
 // neither side of it. The badge stays below its column.
 func (lt *table) moveBadgeOffLegend() {
-	item := lt.Width(notKnownCommitted, draw.Sans, canvas.Small) + lt.Pt(legendIndent+legendSpacing) + 1
-	toRight := lt.left + item - lt.badge.X
-	toLeft := lt.badge.X + lt.badge.W + item - lt.right
+	itemWidth := lt.Width(notKnownCommitted, draw.Sans, canvas.Small) + lt.Pt(legendIndent+legendSpacing) + 1
+	toRight := lt.left + itemWidth - lt.copiesBadge.X                    // the move that makes room at the badge's left
+	toLeft := lt.copiesBadge.X + lt.copiesBadge.W + itemWidth - lt.right // the move that makes room at the badge's right
 	distance := min(toRight, toLeft)
-	if distance <= 0 || distance >= lt.badge.W/2 {
+	if distance <= 0 || distance >= lt.copiesBadge.W/2 {
 		return
 	}
+
 	if toLeft < toRight {
 		distance = -distance
 	}
-	lt.badge.X += distance
+	lt.copiesBadge.X += distance
 }
 
-// subjectHasLost reports whether the cluster has committed another entry at the index of the subject. A count
+// otherEntryIsCommitted reports whether the cluster has committed another entry at the index of the subject. A count
 // of the subject's copies would then seem to describe the committed cells.
-func (lt *table) subjectHasLost() bool {
+func (lt *table) otherEntryIsCommitted() bool {
 	subject := &lt.in.Subject
 	e := facts.EntryAt(lt.View, subject.Server, subject.Index)
 	committed := facts.CommittedTerm(lt.View, subject.Index)
 	return e != nil && committed != 0 && e.Term != committed
 }
 
-// interruptFrame removes the frame of the column behind a label in r, so that it strikes no word through.
-func (lt *table) interruptFrame(r draw.Rect) {
-	if plane.Overlap(lt.frame, r) {
+// eraseFrameBehind covers the frame of the subject's column with the background in r, so that the frame does not
+// strike through a label there.
+func (lt *table) eraseFrameBehind(r draw.Rect) {
+	if plane.Overlap(lt.subjectFrame, r) {
 		lt.List.Rect(r, 0, lt.Theme.Background)
 	}
 }

@@ -10,10 +10,14 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// showsVoters reports whether the voters take the place of the key's value.
+// During a membership change, the servers may use different configurations, because each uses the latest one in its
+// own log (section 6). The column that usually has the value of a key then shows each server's voters.
+
+// showsVoters reports whether the voters take the place of the key's value. They also do if there is no key to show
+// and some server has no vote.
 func (lt *table) showsVoters() bool {
 	if s := lt.in.Series; s != nil {
-		return s.voters > 0
+		return s.votersWidth > 0
 	}
 	if votersDiffer(lt.View) {
 		return true
@@ -22,7 +26,8 @@ func (lt *table) showsVoters() bool {
 	return lt.Key == "" && slices.ContainsFunc(lt.View.Servers, lacksVote)
 }
 
-// votersDiffer reports whether a member uses a joint configuration, or other voters than another one.
+// votersDiffer reports whether a member uses a joint configuration, or whether two members have different voters. A
+// server that has left the cluster for good does not count.
 func votersDiffer(v *cluster.View) bool {
 	var first []raft.ID
 	for i := range v.Servers {
@@ -41,14 +46,17 @@ func votersDiffer(v *cluster.View) bool {
 	return false
 }
 
-// voters returns the voters of a server's configuration: "1–3", or "1–3 & 1–5" in joint consensus.
-func (lt *table) voters(s *cluster.ServerView) string {
-	return lt.Texts.Begin().Config(&raft.Config{Voters: s.Raft.Config.Voters, Outgoing: s.Raft.Config.Outgoing}, "").End()
+// votersText returns the voters of a server's configuration: "1–3", or "1–3 & 1–5" in joint consensus.
+func (lt *table) votersText(s *cluster.ServerView) string {
+	withoutLearners := raft.Config{Voters: s.Raft.Config.Voters, Outgoing: s.Raft.Config.Outgoing}
+	return lt.Texts.Begin().Config(&withoutLearners, "").End()
 }
 
+// votersValue returns a server's voters, shortened to fit their column.
 func (lt *table) votersValue(s *cluster.ServerView) columnValue {
 	if len(s.Raft.Config.Voters) == 0 {
 		return noValue
 	}
-	return columnValue{text: lt.FitEnds(lt.voters(s), draw.SansBold, canvas.Small, lt.columns[columnState].w), spoken: "voters"}
+	shown := lt.FitEnds(lt.votersText(s), draw.SansBold, canvas.Small, lt.columns[columnState].w)
+	return columnValue{text: shown, spoken: "voters"}
 }
