@@ -6,17 +6,21 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// The formations of a side's servers. Both run clockwise from the top.
+// A formation is the pattern in which the servers of one side of the network stand: a ring, or two staggered rows.
+// It gives their places in a unit square, which is then stretched over the available box. The servers are as large
+// as they can be while messages still have room between them.
+
+// The kinds of formations. In both, the places run clockwise.
 const (
 	asRing = iota
 	asRows // two staggered rows, for flat islands
 )
 
-// formations has the places of each number of servers in a square of side 1 around the origin. Two servers form a
-// row or a column.
+// formations has the places of the servers in a square of side 1 around the origin. formations[5][asRing] are those
+// of five servers on a ring. Two servers form a row for asRing, and a column for asRows.
 var formations = func() (all [raft.MaxServers + 1][2][]draw.Point) {
-	all[1] = [2][]draw.Point{{{}}, {{}}}
-	all[2] = [2][]draw.Point{{{X: -0.5}, {X: 0.5}}, {{Y: -0.5}, {Y: 0.5}}}
+	all[1] = [2][]draw.Point{asRing: {{}}, asRows: {{}}}
+	all[2] = [2][]draw.Point{asRing: {{X: -0.5}, {X: 0.5}}, asRows: {{Y: -0.5}, {Y: 0.5}}}
 	for n := 3; n < len(all); n++ {
 		all[n][asRing] = ring(n)
 		all[n][asRows] = staggeredRows(n)
@@ -57,20 +61,24 @@ func staggeredRows(n int) []draw.Point {
 // box, they stay near each other.
 func spanOf(n int, box draw.Rect, r float32) draw.Point {
 	const maxAspect = 0.85
-	widest := r * (1.4 + 1.7*float32(n))
+	const baseWidth, widthPerServer = 1.4, 1.7 // in radii
+	widest := r * (baseWidth + widthPerServer*float32(n))
 	return draw.Point{X: plane.Clamp(box.W-2*r, 0, widest), Y: plane.Clamp(box.H-2*r, 0, widest*maxAspect)}
 }
 
-// fit returns the largest radius, up to maxRadius, at which a formation in box leaves room for messages
-// between neighbours.
-func (a *arranger) fit(formation []draw.Point, box draw.Rect, maxRadius float32) float32 {
+// largestRadius returns the largest radius of the servers, up to maxRadius, at which a formation in box leaves room for
+// messages between neighbours.
+func (a *arranger) largestRadius(formation []draw.Point, box draw.Rect, maxRadius float32) float32 {
 	const bisections = 8
-	fits := func(r float32) bool { return keepApart(formation, spanOf(len(formation), box, r), a.minDistance(r)) }
+	fits := func(r float32) bool {
+		return keepsDistance(formation, spanOf(len(formation), box, r), a.minDistance(r))
+	}
 	low := float32(1)
 	high := max(min(maxRadius, box.W/2, box.H/2), 1)
 	if fits(high) {
 		return high
 	}
+
 	for range bisections {
 		if r := (low + high) / 2; fits(r) {
 			low = r
@@ -84,14 +92,14 @@ func (a *arranger) fit(formation []draw.Point, box draw.Rect, maxRadius float32)
 // minDistance returns the least distance between the middles of servers of radius r. Small and numerous servers
 // are closer together, so that their names stay legible.
 func (a *arranger) minDistance(r float32) float32 {
-	const touching, maxGap = 2.1, 1.1 // in radii
-	gap := min(5.5/float32(max(len(a.servers), len(a.in.Places))), maxGap)
-	size := min(0.3+r/a.Pt(64), 1)
-	return r * (touching + gap*size)
+	const touching, maxGap = 2.1, 1.1 // in radii; discs at a distance of 2 would touch
+	gapInRadii := min(5.5/float32(max(len(a.servers), len(a.in.Places))), maxGap)
+	sizeFactor := min(0.3+r/a.Pt(64), 1)
+	return r * (touching + gapInRadii*sizeFactor)
 }
 
-// keepApart reports whether the places of a formation keep a distance when they spread over a span.
-func keepApart(formation []draw.Point, span draw.Point, distance float32) bool {
+// keepsDistance reports whether the places of a formation keep a distance when they spread over a span.
+func keepsDistance(formation []draw.Point, span draw.Point, distance float32) bool {
 	n := len(formation)
 	for i, p := range formation {
 		// The nearest servers are the next two, and the one opposite in the other row.

@@ -9,28 +9,30 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// A partition moves the servers as little as it can, so that the eye can follow them. This file chooses their
-// places on an island.
+// When a partition begins, the servers move from the ring to the islands of their sides. They should move as little
+// as possible, and not cross each other, so that the eye can follow them. This file chooses their places on an
+// island. All coordinates are those of a formation, which fills a unit square.
 
-// rounding is the difference below which two coordinates or ways of a formation count as equal, so that all
-// machines choose the same places.
-const rounding = 1e-4
+// tolerance is the difference below which two coordinates or distances count as equal, so that all processors choose
+// the same places.
+const tolerance = 1e-4
 
-// placesOnIsland is placesOn for a side of a partition. It turns the formation upside down if that shortens the
-// ways from the ring.
+// placesOnIsland returns the places of the servers of one side of a partition, in the order of Geometry.servers. It
+// turns the island's formation upside down if the servers then have less far to move.
 func (g *Geometry) placesOnIsland(side int) [raft.MaxServers]draw.Point {
-	upright, uprightWays := g.placesInOrder(side, 1)
-	turned, turnedWays := g.placesInOrder(side, -1)
-	if turnedWays < uprightWays-rounding {
-		return turned
+	const keepY, flipY = 1, -1
+	upright, uprightTravel := g.placesInOrder(side, keepY)
+	flipped, flippedTravel := g.placesInOrder(side, flipY)
+	if flippedTravel < uprightTravel-tolerance {
+		return flipped
 	}
 	return upright
 }
 
 // placesInOrder gives the servers of a side the order from left to right that they have on the ring. The
-// formation's y coordinates are multiplied by flip. ways is the sum of the squared distances from the ring.
-func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServers]draw.Point, ways float32) {
-	d := &g.sides[side]
+// formation's y coordinates are multiplied by flip. travel is the sum of the squared distances that they move.
+func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServers]draw.Point, travel float32) {
+	own := &g.sides[side]
 	ring := formations[len(g.servers)][asRing]
 	servers := make([]int, 0, raft.MaxServers) // their positions in g.servers
 	for i := range g.servers {
@@ -38,8 +40,9 @@ func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServer
 			servers = append(servers, i)
 		}
 	}
+
 	island := make([]draw.Point, 0, raft.MaxServers)
-	for _, p := range formations[d.servers][d.formation] {
+	for _, p := range formations[own.servers][own.formation] {
 		island = append(island, draw.Point{X: p.X, Y: p.Y * flip})
 	}
 	slices.SortFunc(servers, func(a, b int) int { return fromLeft(ring[a], ring[b]) })
@@ -49,7 +52,7 @@ func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServer
 	for i := 1; i < len(servers); i++ {
 		first, second := ring[servers[i-1]], ring[servers[i]]
 		inColumn := aboveEachOther(first, second) || aboveEachOther(island[i-1], island[i])
-		reversed := (first.Y-second.Y)*(island[i-1].Y-island[i].Y) < -rounding
+		reversed := (first.Y-second.Y)*(island[i-1].Y-island[i].Y) < -tolerance
 		if inColumn && reversed {
 			servers[i-1], servers[i] = servers[i], servers[i-1]
 		}
@@ -57,13 +60,14 @@ func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServer
 
 	for i, server := range servers {
 		places[server] = island[i]
-		way := plane.Distance(ring[server], island[i])
-		ways += way * way
+		distance := plane.Distance(ring[server], island[i])
+		travel += distance * distance
 	}
-	return places, ways
+	return places, travel
 }
 
-func aboveEachOther(a, b draw.Point) bool { return max(a.X-b.X, b.X-a.X) < rounding }
+// aboveEachOther reports whether two points have the same x coordinate.
+func aboveEachOther(a, b draw.Point) bool { return max(a.X-b.X, b.X-a.X) < tolerance }
 
 // fromLeft orders points from left to right, and then from the top.
 func fromLeft(a, b draw.Point) int {

@@ -6,17 +6,18 @@ import (
 	"raftarium/viz/draw"
 )
 
-// A task in turns has buttons below each server. This file puts the servers into two rows, which leave
-// room for them.
+// In a task that the user solves move by move, each server has buttons below it. A ring has no room for them, so
+// the servers stand in two rows, and do not move in a partition.
 
+// rowCount is the number of rows of servers.
 const rowCount = 2
 
 // The sizes of the rows, at scale 1.
 const (
 	rowGap     = 14
-	aboveDisc  = 22 // for the line of a partition
-	belowDisc  = 16 // for a tag
-	maxRowDisc = 56 // the radius
+	aboveDisc  = 22 // the room for the line of a partition
+	belowDisc  = 16 // the room for a tag such as "2 votes"
+	maxRowDisc = 56 // the largest radius of a server
 )
 
 // rowGrid divides a box into rows of equal height.
@@ -35,12 +36,13 @@ func (a *arranger) arrangeRows(box draw.Rect) {
 	rows := rowGrid{box: box, gap: a.Pt(rowGap)}
 	rows.height = (box.H - rows.gap*(rowCount-1)) / rowCount
 
-	a.wide = false
+	a.logsHidden = false
 	a.sides[0].rect = box
 	a.divideTwoRows(rows)
 
 	above := a.Pt(aboveDisc)
 	below := a.Pt(belowDisc)
+
 	a.Radius = max(min((rows.height-above-below-a.in.ButtonRoom)/2, a.Pt(maxRowDisc)), 1)
 	for i := range a.servers {
 		a.Radius = min(a.Radius, a.servers[i].buttons.W*radiusShare)
@@ -55,7 +57,8 @@ func (a *arranger) arrangeRows(box draw.Rect) {
 	a.spreadClients(box)
 }
 
-// divideTwoRows gives each server a part of the two rows. They run clockwise, as on the ring.
+// divideTwoRows divides the two rows among the servers, clockwise as on the ring. It stores each server's whole
+// part in its field buttons, which arrangeRows then reduces to the room below the disc.
 func (g *Geometry) divideTwoRows(rows rowGrid) {
 	n := len(g.servers)
 	upper := max(n/2, 1)
@@ -75,16 +78,18 @@ func partOfRow(row draw.Rect, i, n int) draw.Rect {
 	return row
 }
 
-// spreadClients centres the column of clients, with room for buttons below each, if it has that room.
+// spreadClients centres the column of clients vertically, with room for buttons below each card. It does nothing
+// unless the cards form a single column, and box is high enough.
 func (a *arranger) spreadClients(box draw.Rect) {
-	d := &a.shared
-	step := d.size.Y + a.in.ButtonRoom + a.Pt(12)
-	if d.row || d.columns != 1 || step*float32(d.n) > box.H {
+	cards := &a.sharedCards
+	step := cards.size.Y + a.in.ButtonRoom + a.Pt(12)
+	if cards.aboveServers || cards.columns != 1 || step*float32(cards.clients) > box.H {
 		return
 	}
-	d.step.Y = step
-	d.rect.Y = box.Y + (box.H-step*float32(d.n)+a.in.ButtonRoom)/2
-	d.buttons = a.in.ButtonRoom
+
+	cards.step.Y = step
+	cards.rect.Y = box.Y + (box.H-step*float32(cards.clients)+a.in.ButtonRoom)/2
+	cards.buttonRoom = a.in.ButtonRoom
 }
 
 // ButtonArea returns the room for buttons below a server or a client. It is empty if there is none: see
@@ -94,7 +99,7 @@ func (g *Geometry) ButtonArea(e script.Endpoint) draw.Rect {
 		return s.buttons
 	}
 	if c := g.client(e.Client); c != nil && c.side == noSide {
-		return draw.Rect{X: c.rect.X, Y: c.rect.Y + c.rect.H + 6, W: c.rect.W, H: g.shared.buttons}
+		return draw.Rect{X: c.rect.X, Y: c.rect.Y + c.rect.H + 6, W: c.rect.W, H: g.sharedCards.buttonRoom}
 	}
 	return draw.Rect{}
 }

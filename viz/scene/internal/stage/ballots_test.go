@@ -11,7 +11,7 @@ func TestAJointCandidateHasDotsForBothMajorities(t *testing.T) {
 	var s cluster.ServerView
 	s.Raft.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
 	s.Raft.Votes = []raft.ID{1, 4, 5}
-	if got, want := ballots(&s), [2]ballot{{have: 1, need: 2}, {have: 3, need: 3}}; got != want {
+	if got, want := progressOfVotes(&s), [2]voteProgress{{have: 1, need: 2}, {have: 3, need: 3}}; got != want {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -12,15 +12,19 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
+// A card is the box of a client. A tall card has two lines: the name and the operation, and below them the state,
+// such as "waits for S2". A flat card has one line, and a narrow card only the name. If the operation is an Append
+// of a letter, a token (a small circle with that letter) stands at the left in place of the operation's text.
+
 // The sizes of a card, at scale 1.
 const (
-	tallCard  = 39  // the height from which it has two lines
-	wideCard  = 100 // the width from which it has more than a name
-	cardTitle = 14  // the font size of the name in a tall card
+	tallCardHeight = 39  // the height from which it has two lines
+	wideCardWidth  = 100 // the width from which it has more than a name
+	cardTitleSize  = 14  // the font size of the name in a tall card
 )
 
-// card draws the card of a client, and adds its node.
-func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
+// drawCard draws the card of a client, and adds its node. The first case of the switch that applies chooses its border.
+func (st *stage) drawCard(c *cluster.ClientView, p *clientPlace) {
 	th := st.Theme
 	me := thing.OfClient(c.ID)
 	op, _ := facts.OperationOf(c)
@@ -40,19 +44,19 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 
 	radius := min(st.Pt(10), p.rect.H/4)
 	st.List.Box(p.rect, radius, th.Panel, stroke, width)
-	st.cardContents(c, p)
+	st.drawCardContents(c, p)
 	st.Highlight(op, p.rect, radius)
 	st.CauseBox(me, p.rect, radius)
 	st.AddClient(c, p.rect)
 	st.AddSymbol(canvas.Symbol{Kind: canvas.ClientCard, Rect: p.rect})
 }
 
-// cardContents draws the letter of a client's Append, its name, its operation and its state, as far as they
+// drawCardContents draws the letter of a client's Append, its name, its operation and its state, as far as they
 // have room.
-func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
+func (st *stage) drawCardContents(c *cluster.ClientView, p *clientPlace) {
 	r := p.rect
-	tall := r.H >= st.Pt(tallCard)
-	wide := r.W >= st.Pt(wideCard)
+	tall := r.H >= st.Pt(tallCardHeight)
+	wide := r.W >= st.Pt(wideCardWidth)
 	pad := st.Pt(4)
 	if tall && wide {
 		pad = r.W * 0.07
@@ -61,31 +65,32 @@ func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
 	r.W = r.W - pad - st.Pt(4)
 
 	_, op := facts.OperationOf(c)
-	if radius := st.cardLetter(c, r); radius > 0 {
+	if radius := st.drawCardLetter(c, r); radius > 0 {
 		plane.CutLeft(&r, 2*radius+pad*0.8)
-		op = nil // the letter stands for it
+		op = nil // the letter replaces the text of the operation
 	} else if wide {
 		plane.CutLeft(&r, st.Pt(3))
 	}
 
 	state := st.clientState(c, p)
-	isOnlyMark := st.in.InTurns || st.in.isFigure() // a puzzle and a figure mark no other clients
-	if isOnlyMark && st.IsCause(thing.OfClient(c.ID)) {
+	// A task in turns and a figure mark no other clients, so the cause of a violation can have a red state there.
+	coloursCause := st.in.InTurns || st.in.isFigure()
+	if coloursCause && st.IsCause(thing.OfClient(c.ID)) {
 		state.color = st.Theme.Danger
 	}
 	switch {
 	case !wide:
-		st.narrowCard(c, r, state.color)
+		st.drawNarrowCard(c, r, state.color)
 	case tall:
-		st.tallCard(c, op, r, state)
+		st.drawTallCard(c, op, r, state)
 	default:
-		st.flatCard(c, op, r, state)
+		st.drawFlatCard(c, op, r, state)
 	}
 }
 
-// cardLetter draws the letter of a client's Append at the left of r. It returns the radius of its bead, or 0 if
+// drawCardLetter draws the letter of a client's Append at the left of r. It returns the radius of its token, or 0 if
 // there is no letter or no room.
-func (st *stage) cardLetter(c *cluster.ClientView, r draw.Rect) (radius float32) {
+func (st *stage) drawCardLetter(c *cluster.ClientView, r draw.Rect) (radius float32) {
 	const minRadius, maxRadius = 8, 14
 	th := st.Theme
 	_, op := facts.OperationOf(c)
@@ -93,17 +98,18 @@ func (st *stage) cardLetter(c *cluster.ClientView, r draw.Rect) (radius float32)
 	if letterOf(op) == "" || radius < st.Pt(minRadius) {
 		return 0
 	}
-	b := bead{at: draw.Point{X: r.X + radius, Y: r.Center().Y}, letter: letterOf(op), fill: th.Text, ink: th.Background}
+
+	tok := token{at: draw.Point{X: r.X + radius, Y: r.Center().Y}, letter: letterOf(op), fill: th.Text, ink: th.Background}
 	if !c.Busy {
-		b.fill, b.ink = th.Raised, th.Dim
+		tok.fill, tok.ink = th.Raised, th.Dim
 	}
-	st.drawBead(&b, radius)
+	st.drawToken(&tok, radius)
 	return radius
 }
 
-// narrowCard writes only the name of a client, in the colour of its state. A tick marks a client that has its
-// result: after the name, or without room there at the corner of r.
-func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color) {
+// drawNarrowCard writes only the name of a client, in the colour of its state. A client whose state is green has its
+// result, and gets a tick. The tick is after the name, or at the corner of r if it has no room there.
+func (st *stage) drawNarrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color) {
 	const tickRadius, tickGap = 5, 2
 	if c.Busy && color == st.Theme.Dim {
 		color = st.Theme.Text
@@ -127,21 +133,22 @@ func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color
 	st.Text(at, name, draw.SansBold, canvas.Small, draw.Center, color)
 }
 
-// tallCard writes the name and the operation, which may be nil, above the state.
-func (st *stage) tallCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
+// drawTallCard writes the name and the operation, which may be nil, above the state.
+func (st *stage) drawTallCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
 	middle := r.Center().Y
 	shown := st.Fitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
 	st.Text(draw.Point{X: r.X, Y: middle + st.Pt(9)}, shown, draw.Sans, canvas.Body, draw.Left, state.color)
 
 	y := middle - st.Pt(8.5)
-	st.cardName(c, &r, y, cardTitle)
-	st.Text(draw.Point{X: r.X, Y: y}, st.cardOperation(op, besides(c), r.W), draw.Sans, canvas.Small, draw.Left, st.Theme.Text)
+	st.drawCardName(c, &r, y, cardTitleSize)
+	operation := st.cardOperation(op, furtherOperations(c), r.W)
+	st.Text(draw.Point{X: r.X, Y: y}, operation, draw.Sans, canvas.Small, draw.Left, st.Theme.Text)
 }
 
-// flatCard writes the name, and after it an outstanding operation or else the state.
-func (st *stage) flatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
+// drawFlatCard writes the name, and after it an outstanding operation or else the state.
+func (st *stage) drawFlatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
 	y := r.Center().Y
-	st.cardName(c, &r, y, canvas.Small)
+	st.drawCardName(c, &r, y, canvas.Small)
 	line := st.cardOperation(op, 0, r.W)
 	color := st.Theme.Text
 	if line == "" || !c.Busy || c.TimedOut {
@@ -151,14 +158,15 @@ func (st *stage) flatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state c
 	st.Text(draw.Point{X: r.X, Y: y}, line, draw.Sans, canvas.Small, draw.Left, color)
 }
 
-// cardName writes the name of a client at the height y, and takes its room from r.
-func (st *stage) cardName(c *cluster.ClientView, r *draw.Rect, y, size float32) {
+// drawCardName writes the name of a client at the height y, and takes its room from r.
+func (st *stage) drawCardName(c *cluster.ClientView, r *draw.Rect, y, size float32) {
 	name := st.Texts.Begin().Client(c.ID).End()
 	st.Text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, st.Theme.Text)
 	plane.CutLeft(r, st.Width(name, draw.SansBold, size)+st.Pt(6))
 }
 
-// cardOperation returns an operation, which may be nil, with the number of further ones. It is "" if that is wider than w.
+// cardOperation returns the text of an operation, which may be nil, and the number of further ones: "x=1 +2". It
+// returns "" if that is wider than w.
 func (st *stage) cardOperation(op *kv.Op, more int, w float32) string {
 	t := st.Texts.Begin()
 	if op != nil {
@@ -170,6 +178,6 @@ func (st *stage) cardOperation(op *kv.Op, more int, w float32) string {
 	return st.Fitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
 }
 
-// besides returns the number of operations that are outstanding or queued in addition to the
+// furtherOperations returns the number of operations that are outstanding or queued in addition to the
 // displayed one.
-func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }
+func furtherOperations(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }

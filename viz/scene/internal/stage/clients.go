@@ -8,12 +8,16 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// clientHeading draws the heading of the column of clients that belong to no island.
-func (st *stage) clientHeading(g *Geometry) {
-	d := &g.shared
-	if d.n == 0 || d.row || st.in.closeUp() || st.in.InTurns {
+// The clients that belong to no side of a partition stand in a column at the left, below the heading "Clients". A
+// second line of the heading states a fact about all of them, so that their cards need not repeat it.
+
+// drawClientHeading draws the heading of that column, with the note "reach all sides" or "append to x" if one is true.
+func (st *stage) drawClientHeading(g *Geometry) {
+	cards := &g.sharedCards
+	if cards.clients == 0 || cards.aboveServers || st.in.isCloseUp() || st.in.InTurns {
 		return
 	}
+
 	note := ""
 	if g.partitioned() && g.sharedClientsReachAll() {
 		note = "reach all sides"
@@ -21,18 +25,21 @@ func (st *stage) clientHeading(g *Geometry) {
 		note = st.Texts.Begin().Str("append to ").Str(key).End()
 	}
 
-	row := draw.Rect{X: d.rect.X, Y: d.rect.Y - st.Pt(50), W: d.rect.W + st.Pt(10), H: st.Pt(20)}
-	st.caption(row, draw.SansBold, cardTitle, st.Theme.Dim, "Clients")
+	const aboveCards = 50 // it must fit into the room that arrangeClientColumn keeps for the heading
+	row := draw.Rect{X: cards.rect.X, Y: cards.rect.Y - st.Pt(aboveCards), W: cards.rect.W + st.Pt(10), H: st.Pt(20)}
+	st.drawFittingText(row, draw.SansBold, cardTitleSize, st.Theme.Dim, "Clients")
 	row.Y += row.H
-	st.caption(row, draw.Sans, canvas.Body, st.Theme.Dim, note)
+	st.drawFittingText(row, draw.Sans, canvas.Body, st.Theme.Dim, note)
 }
 
 // sharedClientsReachAll reports whether no client outside the islands has a cut link.
 func (g *Geometry) sharedClientsReachAll() bool {
-	return !slices.ContainsFunc(g.clients, func(c clientPlace) bool { return c.side == noSide && c.to|c.from != 0 })
+	isSharedAndCut := func(c clientPlace) bool { return c.side == noSide && c.cutTo|c.cutFrom != 0 }
+	return !slices.ContainsFunc(g.clients, isSharedAndCut)
 }
 
-// commonAppendKey returns the key to which the operations of all clients append a letter, or "".
+// commonAppendKey returns the key to which the operations of all clients append a letter, or "". It is also ""
+// while clients start operations by themselves.
 func (st *stage) commonAppendKey() (key string) {
 	if facts.UnderLoad(st.View) {
 		return ""
@@ -51,17 +58,19 @@ func (st *stage) commonAppendKey() (key string) {
 	return key
 }
 
-// clients draws the cards of the clients, and the numbers of those without one.
-func (st *stage) clients(g *Geometry) {
+// drawClients draws the cards of the clients. A grid without room for all its cards ends with the number of the
+// remaining clients: "+12".
+func (st *stage) drawClients(g *Geometry) {
 	for i := range g.clients {
-		if p := &g.clients[i]; !p.counted {
-			st.card(&st.View.Clients[i], p)
+		if p := &g.clients[i]; !p.overflows {
+			st.drawCard(&st.View.Clients[i], p)
 		}
 	}
+
 	for i := noSide; i < len(g.sides); i++ {
-		if d := g.deckOf(i); d.shown < d.n {
-			r, _ := d.card(d.shown)
-			more := st.Texts.Begin().Str("+").Num(uint64(d.n - d.shown)).End()
+		if cards := g.cardsOf(i); cards.shown < cards.clients {
+			r, _ := cards.card(cards.shown)
+			more := st.Texts.Begin().Str("+").Num(uint64(cards.clients - cards.shown)).End()
 			st.Text(r.Center(), more, draw.Sans, canvas.Small, draw.Center, st.Theme.Dim)
 		}
 	}

@@ -8,31 +8,33 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// Tags, cards and headings stand still, so the cross of a lost message gives way to them. This file finds its place.
+// A cross marks the place where a message was lost. Tags, cards and headings stand still, so the cross gives way to
+// them: it moves back along the message's path until it has room.
 
-// crossSize is the distance from the middle of a cross to its sides, in units.
+// crossSize is the distance from the middle of a cross to its sides, in multiples of [stage.messageScale].
 const crossSize = 5.5
 
-// underResting reports whether r overlaps a tag, a card, a heading or the cue.
-func (st *stage) underResting(r draw.Rect) bool {
-	return slices.ContainsFunc(st.Taken()[:st.resting], func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
+// overlapsStationary reports whether r overlaps a thing that stands still: a server's tag, a client's card, a heading
+// or a lesson's button.
+func (st *stage) overlapsStationary(r draw.Rect) bool {
+	return slices.ContainsFunc(st.Taken()[:st.stationaryCount], func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
 }
 
 // hasRoomForCross reports whether a cross at p would touch no server and nothing that stands still.
 func (st *stage) hasRoomForCross(g *Geometry, p draw.Point) bool {
 	const margin = 2
-	r := plane.Around(p, 2*(crossSize*st.unit(g)+margin), g.Area)
-	return !g.covers(r, raft.None) && !st.underResting(r)
+	r := plane.Around(p, 2*(crossSize*st.messageScale(g)+margin), g.Area)
+	return !g.coversServer(r, raft.None) && !st.overlapsStationary(r)
 }
 
-// freePlaceOn returns the last distance along a path, up to s, that has room for a cross. It returns s if there
-// is none nearby.
-func (st *stage) freePlaceOn(g *Geometry, w *path, s float32) float32 {
-	const stepSize = 3 // in units
-	for earlier := s; earlier > max(s-2*g.Radius, 0); earlier -= stepSize * st.unit(g) {
-		if st.hasRoomForCross(g, w.at(earlier)) {
+// freePlaceOn returns the last distance along a path, up to wanted, that has room for a cross. It returns wanted if
+// there is none within two radii of a server.
+func (st *stage) freePlaceOn(g *Geometry, route *path, wanted float32) float32 {
+	const stepSize = 3 // in multiples of messageScale
+	for earlier := wanted; earlier > max(wanted-2*g.Radius, 0); earlier -= stepSize * st.messageScale(g) {
+		if st.hasRoomForCross(g, route.at(earlier)) {
 			return earlier
 		}
 	}
-	return s
+	return wanted
 }

@@ -1,12 +1,17 @@
 package stage
 
 import (
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
+
+// A cue is the button with which a learner performs the next action of a lesson, such as crashing a server. It
+// stands on the stage, next to the server or client that the action concerns, and points at it with a small tip. A
+// cue that concerns no such thing stands in the middle of the servers, and has no tip.
 
 // Cue is the highlighted button with which a learner performs the next action of a lesson.
 type Cue struct {
@@ -17,7 +22,7 @@ type Cue struct {
 	Focused bool
 }
 
-// The measures of a cue, in its font size.
+// The measures of a cue, in multiples of its font size.
 const (
 	cueHeight  = 2.6
 	cuePadding = 1.1
@@ -38,37 +43,42 @@ var (
 	amidServers = []draw.Point{{}, {Y: 1}, {Y: -1}, {X: 1}, {X: -1}}
 )
 
-// placeCue finds the place of the cue. It takes the first one that covers nothing, or else the one that
-// covers the least. Like a tag, it does not depend on messages.
+// placeCue finds the place of the cue, and reserves it. It takes the first place that covers nothing, or else the
+// one that covers the least. It ignores messages, so that the button stands still.
 func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 	const large = 16 // the font size that it tries first
 	cue := &st.in.Cue
 	if cue.ID == "" {
 		return best
 	}
+
 	target := g.boundsOf(cue.Beside)
-	ways := besideThing
-	points := !target.Empty()
-	if !points {
+	directions := besideThing
+	hasTip := !target.Empty()
+	if !hasTip {
 		target = plane.Around(g.middle(), 2*g.Radius, g.Area)
-		ways = amidServers
+		directions = amidServers
 	}
 
 	var leastCovered float32
 	for _, size := range [...]float32{large, canvas.Body} {
-		pill := draw.Rect{W: st.Width(cue.Label, draw.SansBold, size) + st.Pt(2*cuePadding*size), H: max(st.Pt(cueHeight*size), st.Hit())}
+		button := draw.Rect{
+			W: st.Width(cue.Label, draw.SansBold, size) + st.Pt(2*cuePadding*size),
+			H: max(st.Pt(cueHeight*size), st.Hit()),
+		}
 		gap := st.Pt(cueTip*size) + st.subjectGap(g.Radius)
-		for _, way := range ways {
+		for _, direction := range directions {
 			at := target.Center()
-			at.X += way.X * ((target.W+pill.W)/2 + gap)
-			at.Y += way.Y * ((target.H+pill.H)/2 + gap)
-			place := cuePlace{rect: plane.Centred(pill, at, g.Area), size: size, target: target.Center()}
-			if points {
-				place.towards = draw.Point{X: -way.X, Y: -way.Y}
+			at.X += direction.X * ((target.W+button.W)/2 + gap)
+			at.Y += direction.Y * ((target.H+button.H)/2 + gap)
+
+			place := cuePlace{rect: plane.Centred(button, at, g.Area), size: size, target: target.Center()}
+			if hasTip {
+				place.towards = draw.Point{X: -direction.X, Y: -direction.Y}
 			} else {
 				place.rect = st.clearOfRestart(g, tags, place.rect)
 			}
-			if covered := st.coveredBy(g, place.rect); best.rect.Empty() || covered < leastCovered {
+			if covered := st.coveredArea(g, place.rect); best.rect.Empty() || covered < leastCovered {
 				best, leastCovered = place, covered
 			}
 		}
@@ -100,20 +110,22 @@ func (st *stage) clearOfRestart(g *Geometry, tags []tag, r draw.Rect) draw.Rect 
 	return r
 }
 
-// subjectGap returns the distance between a disc of radius r and the ring of the subject.
+// subjectGap returns the distance between a server's disc of radius r and the ring that marks it as the subject of
+// the caption.
 func (st *stage) subjectGap(r float32) float32 { return max(r*0.14, st.Pt(4)) }
 
-// coveredBy returns the area of the servers, cards and texts below a rectangle, in square points.
-func (st *stage) coveredBy(g *Geometry, r draw.Rect) (area float32) {
+// coveredArea returns the area of the servers, cards and texts below a rectangle, in square points.
+func (st *stage) coveredArea(g *Geometry, r draw.Rect) (area float32) {
 	add := func(other draw.Rect) {
 		if common := r.Intersect(other); !common.Empty() {
 			area += common.W * common.H
 		}
 	}
+
 	for _, taken := range st.Taken() {
 		add(taken)
 	}
-	if g.covers(r.Inset(-st.Pt(2)), 0) {
+	if g.coversServer(r.Inset(-st.Pt(2)), raft.None) {
 		for _, s := range g.servers {
 			add(plane.Around(s.at, 2*g.Radius, g.Area))
 		}
@@ -129,6 +141,7 @@ func (st *stage) drawCue(p cuePlace) {
 	if cue.ID == "" {
 		return
 	}
+
 	fill := th.Accent
 	if st.in.HoverID == cue.ID {
 		fill = fill.Mix(th.Text, 0.15)
@@ -137,6 +150,7 @@ func (st *stage) drawCue(p cuePlace) {
 	if cue.Focused {
 		st.List.Box(r.Inset(-4), r.H/2+4, 0, th.Text, 2)
 	}
+
 	if p.towards != (draw.Point{}) {
 		tip := st.Pt(cueTip * p.size)
 		at := plane.Shifted(r.Center(), p.towards, r.W/2, 0)
@@ -146,6 +160,7 @@ func (st *stage) drawCue(p cuePlace) {
 		}
 		st.Triangle(at, p.towards, 2*tip, 3.6*tip, fill)
 	}
+
 	st.Text(r.Center(), st.Fit(cue.Label, draw.SansBold, p.size, r.W), draw.SansBold, p.size, draw.Center, th.OnAccent)
 	st.Tree.Add(ui.Node{ID: cue.ID, Role: ui.RoleButton, Label: cue.Label, Rect: r, Focusable: true})
 }

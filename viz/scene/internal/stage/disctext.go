@@ -10,7 +10,9 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
-// This file has the texts in a server's disc.
+// A server's disc has up to four lines of text: its name, its role, its value (only while a lesson hides the logs),
+// and its term. They are listed in the order of their importance, and a small disc leaves out those without room.
+// The widths in this file are multiples of the radius r, because a line must fit into the circle.
 
 // storedValue returns a running server's value of the key that the logs would show, or "".
 func (st *stage) storedValue(s *cluster.ServerView) string {
@@ -31,22 +33,23 @@ type discLine struct {
 	font    draw.Font
 	size    float32
 	color   draw.Color
-	starred bool
+	starred bool // the leader's star precedes the text
 }
 
-// discLines appends the lines of a disc of radius r, the most important first.
+// discLines appends the lines of a disc of radius r, the most important first. ink is the colour of the important
+// lines, and dim that of the others.
 func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, ink, dim draw.Color) []discLine {
 	const usualName = 15 // small discs give more of their room to the name, up to this font size
 	hides := st.in.Hidden
-	small := st.discText(r)
-	large := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
+	smallSize := st.discFontSize(r)
+	largeSize := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
 
-	name := discLine{text: st.Texts.Begin().Server(s.ID).End(), font: draw.SansBold, size: large, color: ink}
+	name := discLine{text: st.Texts.Begin().Server(s.ID).End(), font: draw.SansBold, size: largeSize, color: ink}
 	name.starred = facts.Leads(s) && !hides.Roles()
-	valueSize := small
-	if hides.Logs() && hides.Roles() { // the value is the subject
-		name.size, name.color = small, dim
-		valueSize = large
+	valueSize := smallSize
+	if hides.Logs() && hides.Roles() { // the lesson is about the stored value, so that is larger than the name
+		name.size, name.color = smallSize, dim
+		valueSize = largeSize
 	}
 	name.text = st.Fitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
 	lines = append(lines, name)
@@ -57,34 +60,38 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	}
 	switch {
 	case !hides.HidesRoleOf(s) && st.showsRole(s, r):
-		role := discLine{text: facts.RoleOrLearner(s), font: draw.Sans, size: small, color: ink}
+		role := discLine{text: facts.RoleOrLearner(s), font: draw.Sans, size: smallSize, color: ink}
 		if name.starred {
 			role.font = draw.SansBold
 		}
 		lines = append(lines, role)
 	case hides.HidesRoleOf(s) && hides.Logs() && value == "":
-		lines = append(lines, discLine{text: "empty", font: draw.Sans, size: small, color: dim})
+		lines = append(lines, discLine{text: "empty", font: draw.Sans, size: smallSize, color: dim})
 	}
 	if value != "" {
 		valueSize = st.Shrunk(value, draw.SansBold, valueSize, 1.55*r)
-		lines = append(lines, discLine{text: st.Fit(value, draw.SansBold, valueSize, 1.6*r), font: draw.SansBold, size: valueSize, color: ink})
+		value = st.Fit(value, draw.SansBold, valueSize, 1.6*r)
+		lines = append(lines, discLine{text: value, font: draw.SansBold, size: valueSize, color: ink})
 	}
 
 	if !hides.Terms() && known.Field(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
-		lines = append(lines, discLine{text: st.Fitting(1.5*r, draw.Sans, small, long, short), font: draw.Sans, size: small, color: dim})
+		term := st.Fitting(1.5*r, draw.Sans, smallSize, long, short)
+		lines = append(lines, discLine{text: term, font: draw.Sans, size: smallSize, color: dim})
 	}
 	return lines
 }
 
-// discTexts draws the lines of a disc and the votes of a candidate, as far as they have room.
-func (st *stage) discTexts(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
+// drawDiscTexts draws the lines of a disc and the votes of a candidate, as far as they have room.
+func (st *stage) drawDiscTexts(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
 	const (
-		leading        = 1.2
-		maxHeight      = 1.6 // in radii
-		heightForVotes = 1.35
+		leading          = 1.2
+		maxHeight        = 1.6  // in radii
+		votesAboveMiddle = 0.66 // in radii
+		heightForVotes   = 1.35 // in radii; higher lines leave no room for the dots of the votes
 	)
+
 	var memory [4]discLine
 	all := st.discLines(memory[:0], s, r, ink, dim)
 	lines := all[:1]
@@ -98,13 +105,14 @@ func (st *stage) discTexts(s *cluster.ServerView, c draw.Point, r float32, ink, 
 
 	votesFit := r >= st.Pt(roomForVotes) && height <= heightForVotes*r
 	if collectsVotes(s) && !st.in.Hidden.Roles() && votesFit {
-		st.voteDots(s, c, r, r*0.66)
+		st.drawVoteDots(s, c, r, r*votesAboveMiddle)
 	}
+
 	y := c.Y - height/2
 	for _, line := range lines {
 		at := draw.Point{X: c.X, Y: y + st.Pt(line.size*leading)/2}
 		if line.starred {
-			at = st.starBefore(at, st.Width(line.text, line.font, line.size), line.size, plane.Square(c, r), ink)
+			at = st.drawStarBefore(at, st.Width(line.text, line.font, line.size), line.size, plane.Square(c, r), ink)
 		}
 		st.Text(at, line.text, line.font, line.size, draw.Center, line.color)
 		y += st.Pt(line.size * leading)

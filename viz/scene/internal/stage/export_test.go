@@ -11,7 +11,7 @@ import (
 // This file shows the tests the places of things, which are no part of the drawing.
 
 // MaxLettered is the number of messages in flight above which none has letters.
-const MaxLettered = maxLettered
+const MaxLettered = maxWithLetters
 
 // Place is the place of a server or a client.
 type Place struct {
@@ -28,7 +28,7 @@ func (g *Geometry) place(e script.Endpoint) Place {
 	if p.Side != noSide {
 		p.Island = g.sides[p.Side].rect
 	}
-	if c := g.client(e.Client); c != nil && !c.counted {
+	if c := g.client(e.Client); c != nil && !c.overflows {
 		p.Card = c.rect
 	}
 	return p
@@ -48,11 +48,11 @@ func (g *Geometry) Clients() (all []Place) {
 	return all
 }
 
-func (g *Geometry) Covers(r draw.Rect) bool      { return g.covers(r, raft.None) }
-func (g *Geometry) Nearest(p draw.Point) float32 { return g.nearest(p) }
+func (g *Geometry) Covers(r draw.Rect) bool      { return g.coversServer(r, raft.None) }
+func (g *Geometry) Nearest(p draw.Point) float32 { return g.distanceToNearestServer(p) }
 
 // Unit returns the scale of the shapes of messages.
-func (g *Geometry) Unit() float32 { return (&stage{Canvas: new(canvas.Canvas)}).unit(g) }
+func (g *Geometry) Unit() float32 { return (&stage{Canvas: new(canvas.Canvas)}).messageScale(g) }
 
 // Path returns the direction and the length of the path between two endpoints, and its points.
 func (g *Geometry) Path(from, to script.Endpoint) (dir draw.Point, length float32, at func(float32) draw.Point) {
@@ -68,8 +68,8 @@ type Spot struct {
 }
 
 func (mem *Memory) Spots() (all []Spot) {
-	for _, s := range mem.spots {
-		all = append(all, Spot{Message: s.m, At: s.p, Sender: mem.geometry.place(s.m.From)})
+	for _, s := range mem.messages {
+		all = append(all, Spot{Message: s.message, At: s.point, Sender: mem.geometry.place(s.message.From)})
 	}
 	return all
 }

@@ -11,27 +11,31 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
+// The user can cut links with two gestures. A slice is a line across the links to cut, and a lasso is a loop around
+// the servers to separate. This file draws their previews above the stage while the user drags.
+
 // Slice draws the line of a drag across the stage, and all working links. Those that it would cut are red.
 func Slice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Point) {
 	var cuts facts.CutTable
 	cuts.Fill(v)
 	crossed := g.CrossedLinks(line)
-	faint := cv.Theme.Dim.Fade(min(3/float32(len(g.servers)), 0.6)) // many links are fainter
+	faint := cv.Theme.Dim.Fade(min(3/float32(len(g.servers)), 0.6)) // the more links there are, the fainter they are
 
 	cv.List.Clip(g.Area)
 	for i, s := range g.servers {
-		for _, t := range g.servers[i+1:] {
-			if cuts.CutBothWays(s.id, t.id) {
+		for _, other := range g.servers[i+1:] {
+			if cuts.CutBothWays(s.id, other.id) {
 				continue
 			}
-			from, to := g.linkEnds(s.at, t.at)
-			if slices.Contains(crossed, [2]raft.ID{s.id, t.id}) {
+			from, to := g.linkEnds(s.at, other.at)
+			if slices.Contains(crossed, [2]raft.ID{s.id, other.id}) {
 				cv.List.Line(cv.Theme.Danger.Fade(0.8), 2, from, to)
 			} else {
 				cv.List.Line(faint, 1.25, from, to)
 			}
 		}
 	}
+
 	cv.List.DashedLine(cv.Theme.Danger, 2.5, 6, 5, line...)
 	cv.List.Clip(draw.Rect{})
 }
@@ -46,6 +50,7 @@ func Lasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.ID) 
 			cv.List.DashedCircle(s.at, g.Radius+max(g.Radius*0.12, 4), 0, red, 2, 5, 4)
 		}
 	}
+
 	if len(line) > 1 {
 		cv.List.DashedLine(red, 2.5, 6, 5, line...)
 		cv.List.DashedLine(red.Fade(0.5), 1.5, 3, 5, line[len(line)-1], line[0])

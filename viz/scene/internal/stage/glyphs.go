@@ -8,77 +8,87 @@ import (
 	"raftarium/viz/draw"
 )
 
-// glyph draws the shape of a message without beads. Requests are filled and point in their direction.
-// Replies are hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a
-// pre-vote. A leadership transfer is a star.
-func (st *stage) glyph(m *cluster.MessageView, p, d draw.Point, u float32, c draw.Color) {
+// A glyph is the shape of a message that carries no operation or entry. Requests are filled and point in their
+// direction. Replies are hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a
+// pre-vote. A leadership transfer is a star, and a part of a snapshot is a block.
+//
+// All sizes are multiples of unit, which grows with the servers.
+
+// drawGlyph draws the shape of a message at a point. dir is its direction of flight, with length 1.
+func (st *stage) drawGlyph(m *cluster.MessageView, at, dir draw.Point, unit float32, color draw.Color) {
 	bg := st.Theme.Background
-	switch q := m.Payload.(type) {
+	switch payload := m.Payload.(type) {
 	case *raft.RequestVote:
-		st.Diamond(p, d, 9.5*u, 6*u, c)
+		st.Diamond(at, dir, 9.5*unit, 6*unit, color)
 	case *raft.RequestVoteReply:
-		st.Diamond(p, d, 9*u, 8*u, c)
-		st.Diamond(p, d, 6.4*u, 5.6*u, bg)
-		st.sign(p, 2.6*u, q.Granted, c)
+		st.Diamond(at, dir, 9*unit, 8*unit, color)
+		st.Diamond(at, dir, 6.4*unit, 5.6*unit, bg)
+		st.drawSign(at, 2.6*unit, payload.Granted, color)
 	case *raft.PreVote:
-		st.dashedDiamond(p, d, 9.5*u, 6*u, u, c)
+		st.drawDashedDiamond(at, dir, 9.5*unit, 6*unit, unit, color)
 	case *raft.PreVoteReply:
-		st.dashedDiamond(p, d, 9*u, 8*u, u, c)
-		if u >= roomForSign {
-			st.sign(p, 2.6*u, q.Granted, c)
+		st.drawDashedDiamond(at, dir, 9*unit, 8*unit, unit, color)
+		if unit >= roomForSign {
+			st.drawSign(at, 2.6*unit, payload.Granted, color)
 		}
 	case *raft.TimeoutNow:
-		draw.Star(st.List, p, 7*u, c)
+		draw.Star(st.List, at, 7*unit, color)
 	case *raft.AppendEntries:
-		st.Triangle(p, d, 10*u, 9*u, c)
+		st.Triangle(at, dir, 10*unit, 9*unit, color)
 	case *raft.AppendEntriesReply:
-		st.List.Circle(p, 6*u, bg, c, 1.6*u)
-		st.sign(p, 3*u, q.Success, c)
+		st.List.Circle(at, 6*unit, bg, color, 1.6*unit)
+		st.drawSign(at, 3*unit, payload.Success, color)
 	case *raft.InstallSnapshot:
-		st.chunk(p, u, q, c)
+		st.drawSnapshotChunk(at, unit, payload, color)
 	case *raft.InstallSnapshotReply:
-		st.List.Box(draw.Rect{X: p.X - 4*u, Y: p.Y - 4*u, W: 8 * u, H: 8 * u}, u, bg, c, 1.5*u)
+		st.List.Box(draw.Rect{X: at.X - 4*unit, Y: at.Y - 4*unit, W: 8 * unit, H: 8 * unit}, unit, bg, color, 1.5*unit)
 	default:
-		st.List.Circle(p, 4*u, c, 0, 0)
+		st.List.Circle(at, 4*unit, color, 0, 0)
 	}
 }
 
-// roomForSign is the unit above which a sign has room inside a dashed diamond.
+// roomForSign is the least unit at which a + or a - has room inside a dashed diamond.
 const roomForSign = 0.8
 
-// dashedDiamond draws a hollow diamond with gaps in its sides, for a pre-vote message. There may be
+// drawDashedDiamond draws a hollow diamond with gaps in its sides, for a pre-vote message. There may be
 // hundreds, so it consists of few shapes: a diamond, its inside, and two bars that cover the middle
 // of its sides.
-func (st *stage) dashedDiamond(p, d draw.Point, long, wide, u float32, c draw.Color) {
+func (st *stage) drawDashedDiamond(at, dir draw.Point, long, wide, unit float32, color draw.Color) {
 	bg := st.Theme.Background
 	side := float32(math.Hypot(float64(long), float64(wide)))
-	// The edge is 1.5u wide, half of it outside the diamond. An edge below one point would blur.
-	edge := max(1.5*u, 1.25) * side / (2 * long * wide)
-	st.Diamond(p, d, long*(1+edge), wide*(1+edge), c)
-	st.Diamond(p, d, long*(1-edge), wide*(1-edge), bg)
+
+	// The edge is 1.5 units wide, half of it outside the diamond. An edge below one point would blur.
+	edge := max(1.5*unit, 1.25) * side / (2 * long * wide)
+	st.Diamond(at, dir, long*(1+edge), wide*(1+edge), color)
+	st.Diamond(at, dir, long*(1-edge), wide*(1-edge), bg)
+
 	// Each bar extends slightly beyond the middles of two opposite sides.
-	k := 0.5 * (1 + 2*edge)
-	x := draw.Point{X: d.X * long * k, Y: d.Y * long * k}
-	y := draw.Point{X: -d.Y * wide * k, Y: d.X * wide * k}
-	st.List.Line(bg, 0.34*side, draw.Point{X: p.X + x.X + y.X, Y: p.Y + x.Y + y.Y}, draw.Point{X: p.X - x.X - y.X, Y: p.Y - x.Y - y.Y})
-	st.List.Line(bg, 0.34*side, draw.Point{X: p.X + x.X - y.X, Y: p.Y + x.Y - y.Y}, draw.Point{X: p.X - x.X + y.X, Y: p.Y - x.Y + y.Y})
+	reach := 0.5 * (1 + 2*edge)
+	along := draw.Point{X: dir.X * long * reach, Y: dir.Y * long * reach}
+	across := draw.Point{X: -dir.Y * wide * reach, Y: dir.X * wide * reach}
+	frontRight := draw.Point{X: at.X + along.X + across.X, Y: at.Y + along.Y + across.Y}
+	backLeft := draw.Point{X: at.X - along.X - across.X, Y: at.Y - along.Y - across.Y}
+	frontLeft := draw.Point{X: at.X + along.X - across.X, Y: at.Y + along.Y - across.Y}
+	backRight := draw.Point{X: at.X - along.X + across.X, Y: at.Y - along.Y + across.Y}
+	st.List.Line(bg, 0.34*side, frontRight, backLeft)
+	st.List.Line(bg, 0.34*side, frontLeft, backRight)
 }
 
-// sign draws a plus or a minus.
-func (st *stage) sign(p draw.Point, r float32, plus bool, c draw.Color) {
+// drawSign draws a plus or a minus.
+func (st *stage) drawSign(at draw.Point, r float32, plus bool, color draw.Color) {
 	w := max(r*0.6, 1.2)
-	st.List.Line(c, w, draw.Point{X: p.X - r, Y: p.Y}, draw.Point{X: p.X + r, Y: p.Y})
+	st.List.Line(color, w, draw.Point{X: at.X - r, Y: at.Y}, draw.Point{X: at.X + r, Y: at.Y})
 	if plus {
-		st.List.Line(c, w, draw.Point{X: p.X, Y: p.Y - r}, draw.Point{X: p.X, Y: p.Y + r})
+		st.List.Line(color, w, draw.Point{X: at.X, Y: at.Y - r}, draw.Point{X: at.X, Y: at.Y + r})
 	}
 }
 
-// chunk draws a message with a part of a snapshot. The filled part of the block is the progress
+// drawSnapshotChunk draws a message with a part of a snapshot. The filled part of the block is the progress
 // after this message.
-func (st *stage) chunk(p draw.Point, u float32, m *raft.InstallSnapshot, c draw.Color) {
-	r := draw.Rect{X: p.X - 9*u, Y: p.Y - 6*u, W: 18 * u, H: 12 * u}
-	st.List.Box(r, 2*u, st.Theme.Background, c, 1.6*u)
-	r = r.Inset(3 * u)
+func (st *stage) drawSnapshotChunk(at draw.Point, unit float32, m *raft.InstallSnapshot, color draw.Color) {
+	r := draw.Rect{X: at.X - 9*unit, Y: at.Y - 6*unit, W: 18 * unit, H: 12 * unit}
+	st.List.Box(r, 2*unit, st.Theme.Background, color, 1.6*unit)
+	r = r.Inset(3 * unit)
 	r.W *= float32(min(m.Offset+uint64(len(m.Data)), m.Size)) / float32(max(m.Size, 1))
-	st.List.Rect(r, u, c)
+	st.List.Rect(r, unit, color)
 }

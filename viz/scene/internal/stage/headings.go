@@ -2,20 +2,24 @@ package stage
 
 import "raftarium/viz/draw"
 
+// Each side of a partition has a heading that says whether it has a majority. A heading reserves its room early, so
+// that it stands still, but is drawn after the messages, so that they pass behind it.
+
 // heading is the heading of a side, such as "Minority: 2 of 5".
 type heading struct {
 	lines         [2]string // the second may be ""
 	rect          draw.Rect
-	size          float32 // of the font, at scale 1
-	color, ground draw.Color
+	size          float32    // of the font, at scale 1
+	color, ground draw.Color // of the text, and of the patch behind it
 }
 
 const (
-	headingLeading = 1.25 // in font sizes
+	headingLeading = 1.25 // the distance of the lines, in font sizes
 	headingPadding = 3    // at the left and the right
 )
 
-// showsMajorities reports whether sides have headings, and the colours of a majority and a minority.
+// showsMajorities reports whether sides have headings, and the colours of a majority and a minority. They have
+// neither while the user has a question to answer, or before a lesson has introduced the roles.
 func (st *stage) showsMajorities() bool { return !st.in.Asking && !st.in.Hidden.Roles() }
 
 // spokenHeading returns the heading of a side for a screen reader.

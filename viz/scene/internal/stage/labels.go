@@ -15,64 +15,72 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
+// A label says what a message contains, such as "vote for me?". There is seldom room for all labels. So while the
+// messages are drawn, each only asks for its label, in Memory.labels. When everything else has been drawn,
+// drawLabels places them in the order of their priority, and leaves out those without room.
+
 // label is a text that needs a place beside a message.
 type label struct {
-	at, dir  draw.Point
+	at, dir  draw.Point // the place of its message, and the direction of flight
 	text     string
 	color    draw.Color
 	priority words.Priority
-	m        *cluster.MessageView
-	placed   bool
+	message  *cluster.MessageView
+	placed   bool // it has found room, and has been drawn
 }
 
 // maxLabels is the maximum number of message labels. More would be illegible.
 const maxLabels = 10
 
 // labelsMessages reports whether messages have labels that the user has not asked for.
-func (st *stage) labelsMessages() bool { return st.in.Labels && len(st.View.InFlight) <= maxLabelled }
+func (st *stage) labelsMessages() bool { return st.in.Labels && len(st.View.InFlight) <= maxWithLabels }
 
-func (st *stage) wantsLabel(g *Geometry, at *spot) bool {
-	behindServer := at.near < g.Radius
-	if !st.labelsMessages() || behindServer || st.selfEvident(at) {
+// wantsLabel reports whether a message should have a label although the user has not selected it.
+func (st *stage) wantsLabel(g *Geometry, place *messagePlace) bool {
+	behindServer := place.toNearestServer < g.Radius
+	if !st.labelsMessages() || behindServer || st.needsNoLabel(place) {
 		return false
 	}
-	return !st.underResting(plane.Square(at.p, 1))
+	return !st.overlapsStationary(plane.Square(place.point, 1))
 }
 
-// selfEvident reports whether a message needs no label: its letters say enough, or it is one of the
-// many operations of a load.
-func (st *stage) selfEvident(at *spot) bool {
-	switch q := at.m.Payload.(type) {
+// needsNoLabel reports whether a message needs no label. Either the letters of its Appends say enough, or clients
+// start operations by themselves, and there are too many to read.
+func (st *stage) needsNoLabel(place *messagePlace) bool {
+	switch payload := place.message.Payload.(type) {
 	case *kv.Reply:
-		plainSuccess := at.lettered && q.Status == kv.OK && !q.Duplicate
+		plainSuccess := place.hasLetters && payload.Status == kv.OK && !payload.Duplicate
 		return plainSuccess || facts.UnderLoad(st.View)
 	case *kv.Request, *raft.AppendEntries:
-		return at.lettered || facts.UnderLoad(st.View)
+		return place.hasLetters || facts.UnderLoad(st.View)
 	}
 	return false
 }
 
-// addLabel asks for the label of a message in flight, if it has one. That of a picked message comes first.
-func (st *stage) addLabel(at *spot, picked bool) {
-	l := label{at: at.p, dir: at.d, color: st.Theme.Text, m: at.m}
-	l.text, l.priority = st.shownLabel(at.m)
-	if st.IsMarked(thing.OfMessage(at.m.ID)) {
-		l.text = st.markedLabel(at.m, l.text)
+// addLabel asks for the label of a message in flight, if it has one. If the message is emphasized, for example
+// because the user has selected it, its label comes first.
+func (st *stage) addLabel(place *messagePlace, emphasized bool) {
+	l := label{at: place.point, dir: place.dir, color: st.Theme.Text, message: place.message}
+	l.text, l.priority = st.shownLabel(place.message)
+	if st.IsMarked(thing.OfMessage(place.message.ID)) {
+		l.text = st.markedLabel(place.message, l.text)
 	}
 	if l.text == "" {
 		return
 	}
-	if picked {
+
+	if emphasized {
 		l.priority = words.Urgent
 	}
-	if !at.lettered {
-		l.text = st.withOperation(at.m, l.text)
+	if !place.hasLetters {
+		l.text = st.withOperation(place.message, l.text)
 	}
 	st.mem.labels = append(st.mem.labels, l)
 }
 
-// markedLabel returns the label of a message that a figure marks, given its usual one. A heartbeat gets a name. If
-// its term or that of its refusal differs from the receiver's, the label says so, because that is the news.
+// markedLabel returns the label of a message that a figure marks. usual is the label that it would otherwise have.
+// A heartbeat is called "heartbeat". If the term of a heartbeat or of an AppendEntries reply differs from the
+// receiver's, the label adds it, because the receiver will react to that term.
 func (st *stage) markedLabel(m *cluster.MessageView, usual string) string {
 	_, isReply := m.Payload.(*raft.AppendEntriesReply)
 	if isHeartbeat(m) {
@@ -80,6 +88,7 @@ func (st *stage) markedLabel(m *cluster.MessageView, usual string) string {
 	} else if !isReply {
 		return usual
 	}
+
 	term := m.Payload.(raft.Message).MessageTerm()
 	if to := st.View.Server(m.To.Server); to == nil || to.Raft.Term == term {
 		return usual
@@ -87,10 +96,11 @@ func (st *stage) markedLabel(m *cluster.MessageView, usual string) string {
 	return st.Texts.Begin().Str(usual).Str(", term ").Num(uint64(term)).End()
 }
 
-// shownLabel is like words.MessageLabel, without hidden terms and indexes.
+// shownLabel returns the label of a message, or "". It is that of words.MessageLabel, or a simpler one if a lesson
+// hides terms, roles or logs.
 func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words.Priority) {
 	text, priority = words.MessageLabel(&st.Texts, &st.Entries, st.View, m.Payload)
-	switch q := m.Payload.(type) {
+	switch payload := m.Payload.(type) {
 	case *raft.RequestVote:
 		if st.in.Hidden.Terms() {
 			text = "vote for me?"
@@ -100,19 +110,20 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 			text = "pre-vote?"
 		}
 	case *raft.AppendEntries:
-		if !st.in.simplified() && !st.isMentionedHeartbeat(m) {
+		if !st.in.isSimplified() && !st.isMentionedHeartbeat(m) {
 			break
 		}
-		switch e := st.firstOperation(q); {
+		e := st.firstOperation(payload)
+		switch {
 		case e != nil:
 			text = st.Texts.Begin().Str("copy of ").Str(st.Entries.Text(e)).End()
-		case len(q.Entries) == 0:
+		case len(payload.Entries) == 0:
 			text, priority = "heartbeat", words.Minor
 		case st.in.Hidden.Logs():
 			text = ""
 		}
 	case *raft.AppendEntriesReply:
-		if st.in.simplified() && q.Success && !st.routine(m) {
+		if st.in.isSimplified() && payload.Success && !st.isRoutine(m) {
 			text, priority = "stored", words.Notable
 		}
 	}
@@ -120,9 +131,9 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 }
 
 // firstOperation returns the first entry of a request that has a client's operation, or nil.
-func (st *stage) firstOperation(q *raft.AppendEntries) *raft.Entry {
-	for i := range q.Entries {
-		if e := &q.Entries[i]; st.Entries.Decode(e).ID.Client != 0 {
+func (st *stage) firstOperation(payload *raft.AppendEntries) *raft.Entry {
+	for i := range payload.Entries {
+		if e := &payload.Entries[i]; st.Entries.Decode(e).ID.Client != 0 {
 			return e
 		}
 	}
@@ -139,9 +150,9 @@ func (st *stage) withOperation(m *cluster.MessageView, label string) string {
 	return label
 }
 
-// placeLabels draws labels beside their messages, in order of priority. A label that would cover
+// drawLabels draws labels beside their messages, in order of priority. A label that would cover
 // something or touch a line is omitted. On a phone, the equal messages of one sender share a label.
-func (st *stage) placeLabels(g *Geometry) {
+func (st *stage) drawLabels(g *Geometry) {
 	placed := 0
 	for priority := words.Urgent; priority <= words.Minor; priority++ {
 		for i := range st.mem.labels {
@@ -149,11 +160,12 @@ func (st *stage) placeLabels(g *Geometry) {
 			if l.priority != priority {
 				continue
 			}
-			repeats := func(o label) bool { return o.placed && o.m.From == l.m.From && o.text == l.text }
+			repeats := func(o label) bool { return o.placed && o.message.From == l.message.From && o.text == l.text }
 			if st.Narrow && slices.ContainsFunc(st.mem.labels, repeats) {
 				continue
 			}
-			l.placed = st.placeLabel(g, l)
+
+			l.placed = st.drawLabel(g, l)
 			if l.placed {
 				placed++
 			}
@@ -164,38 +176,41 @@ func (st *stage) placeLabels(g *Geometry) {
 	}
 }
 
-// placeLabel draws a label at the first free place. It tries the sides of the path first: the right side, which
+// drawLabel draws a label at the first free place. It tries the sides of the path first: the right side, which
 // has the message's own lane, and then the left. Then it tries above and below, and the corners.
-func (st *stage) placeLabel(g *Geometry, l *label) bool {
-	const slanted = 0.3 // a way with less of a horizontal part has a centred text
-	size := max(st.discText(g.Radius)*0.9, canvas.Small)
+func (st *stage) drawLabel(g *Geometry, l *label) bool {
+	const slanted = 0.3 // in a direction with a smaller horizontal part than this, the text is centred
+	size := max(st.discFontSize(g.Radius)*0.9, canvas.Small)
 	w := st.Width(l.text, draw.Sans, size)
-	beside := max(11*st.unit(g), st.beadRadius(g)+4)
+	beside := max(11*st.messageScale(g), st.tokenRadius(g)+4)
 	above := beside + st.Pt(size*0.5)
 
-	ways := [...]draw.Point{
-		{X: -l.dir.Y, Y: l.dir.X}, {X: l.dir.Y, Y: -l.dir.X},
-		{Y: -1}, {Y: 1},
-		{X: -slanted, Y: -1.7}, {X: slanted, Y: -1.7}, {X: -slanted, Y: 1.7}, {X: slanted, Y: 1.7},
+	directions := [...]draw.Point{
+		{X: -l.dir.Y, Y: l.dir.X},                     // right of the path
+		{X: l.dir.Y, Y: -l.dir.X},                     // left of the path
+		{Y: -1},                                       // above
+		{Y: 1},                                        // below
+		{X: -slanted, Y: -1.7}, {X: slanted, Y: -1.7}, // the upper corners
+		{X: -slanted, Y: 1.7}, {X: slanted, Y: 1.7}, // the lower corners
 	}
-	for _, way := range ways {
-		at := draw.Point{X: l.at.X + way.X*beside, Y: l.at.Y + way.Y*beside}
+	for _, direction := range directions {
+		at := draw.Point{X: l.at.X + direction.X*beside, Y: l.at.Y + direction.Y*beside}
 		align := draw.Left
 		switch {
-		case math.Abs(float64(way.X)) < slanted:
+		case math.Abs(float64(direction.X)) < slanted:
 			align = draw.Center
-			at.Y = l.at.Y + float32(math.Copysign(float64(above), float64(way.Y)))
-		case way.X < 0:
+			at.Y = l.at.Y + float32(math.Copysign(float64(above), float64(direction.Y)))
+		case direction.X < 0:
 			align = draw.Right
 		}
 
 		r := st.TextRect(at, w, size, align)
 		withGaps := draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2} // two adjacent labels would read as one
-		free := plane.Inside(r, g.Area.Inset(3)) && !g.covers(r, raft.None) && st.Free(withGaps)
+		free := plane.Inside(r, g.Area.Inset(3)) && !g.coversServer(r, raft.None) && st.Free(withGaps)
 		if free && !st.struckThrough(r) {
 			st.Text(at, l.text, draw.Sans, size, align, l.color)
 			st.Take(r)
-			st.AddPart(thing.OfMessage(l.m.ID), r)
+			st.AddPart(thing.OfMessage(l.message.ID), r)
 			return true
 		}
 	}

@@ -11,66 +11,78 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
-// lost draws a cross at the place of a loss, unless a later loss is there. It fades with time. The
-// cross is red if a cut link or an action is the reason.
-func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
-	const clearOfDisc, minDistance = 8, 14 // in units
-	w, ok := g.path(m.From, m.To)
+// A lost message leaves a cross at the place of its loss, which fades within a moment of virtual time. The field
+// Why of the message has the reason: "cut" for a cut link, "dropped" for an action of the user or the scenario,
+// "down" for a crashed receiver, and "loss" for a random loss.
+//
+// A message is marked if a figure or an info card is about it. The cross of a marked message, or of one that caused a
+// violation, does not fade.
+
+// drawLostMessage draws the cross of a lost message, unless the cross of a later loss is already there. The cross is
+// red if a cut link or an action is the reason.
+func (st *stage) drawLostMessage(g *Geometry, m *cluster.MessageView) {
+	const clearOfDisc, minDistance = 8, 14 // in multiples of messageScale
+	route, ok := g.path(m.From, m.To)
 	if !ok {
 		return
 	}
 	me := thing.OfMessage(m.ID)
-	unit := st.unit(g)
-	along := w.length * w.travelled(m, st.View.Now)
-	if !w.blocked {
-		along = max(min(along, w.length-clearOfDisc*unit), min(clearOfDisc*unit, w.length/2))
+	unit := st.messageScale(g)
+
+	// Find the place. A cross at the line of a partition stays on that line if it can. Any other keeps clear of the discs.
+	along := route.length * route.travelled(m, st.View.Now)
+	if !route.blocked {
+		along = max(min(along, route.length-clearOfDisc*unit), min(clearOfDisc*unit, route.length/2))
 	}
-	if !w.blocked || st.underResting(plane.Square(w.at(along), crossSize*unit)) {
-		along = st.freePlaceOn(g, &w, along)
+	if !route.blocked || st.overlapsStationary(plane.Square(route.at(along), crossSize*unit)) {
+		along = st.freePlaceOn(g, &route, along)
 	}
-	at := spot{m: m, p: w.at(along), d: w.dir}
-	covers := func(o spot) bool { return plane.Distance(o.p, at.p) < minDistance*unit }
+
+	place := messagePlace{message: m, point: route.at(along), dir: route.dir}
+	isTooClose := func(o messagePlace) bool { return plane.Distance(o.point, place.point) < minDistance*unit }
 	standsOut := st.IsCause(me) || st.IsMarked(me)
-	if !st.Picked(me) && !standsOut && slices.ContainsFunc(st.mem.spots, covers) {
+	if !st.Picked(me) && !standsOut && slices.ContainsFunc(st.mem.messages, isTooClose) {
 		return
 	}
-	at.near = g.nearest(at.p)
-	st.mem.spots = append(st.mem.spots, at)
+	place.toNearestServer = g.distanceToNearestServer(place.point)
+	st.mem.messages = append(st.mem.messages, place)
 
-	opacity := min(st.lostLeft(m)*1.6, 1)
+	const fadeSpeed = 1.6 // above 1, so that a cross keeps its full opacity at first
+	opacity := min(st.remainingFade(m)*fadeSpeed, 1)
 	size := crossSize * unit
-	if st.routine(m) && !standsOut && !st.isMentionedHeartbeat(m) {
+	if st.isRoutine(m) && !standsOut && !st.isMentionedHeartbeat(m) { // a lost heartbeat is minor news
 		size = 4 * unit
 		opacity *= 0.7
 	}
 	if st.tracesMessages() && st.IsMarked(me) {
-		st.markedLine(&w, along) // an arrow that went on past the cross would say that the message arrives
+		st.drawMarkedLine(&route, along) // an arrow that went on past the cross would say that the message arrives
 	} else if st.tracesMessages() {
-		opacity *= faint
+		opacity *= unmarkedOpacity
 	}
+
 	color := st.messageColor(m)
-	st.trail(g, &w, along, color.Fade(opacity))
+	st.drawTrail(g, &route, along, color.Fade(opacity))
 	if m.Why == "cut" || m.Why == "dropped" {
 		color = st.Theme.Danger
 	}
-	if !st.underResting(plane.Around(at.p, 2*size, g.Area)) {
-		st.Cross(at.p, size, color.Fade(opacity))
+	if !st.overlapsStationary(plane.Around(place.point, 2*size, g.Area)) {
+		st.Cross(place.point, size, color.Fade(opacity))
 	}
 
-	st.CauseRing(me, at.p, 12*unit)
-	st.messageRing(me, at.p, 11*unit+2, st.Selected == me || st.carriesHighlighted(m))
-	st.Take(plane.Around(at.p, 12*unit, g.Area))
+	st.CauseRing(me, place.point, 12*unit)
+	st.drawMessageRing(me, place.point, 11*unit+2, st.Selected == me || st.carriesHighlighted(m))
+	st.Take(plane.Around(place.point, 12*unit, g.Area))
 	if st.labelsMessages() || st.IsMarked(me) {
-		st.addLossLabel(&at, opacity)
+		st.addLossLabel(&place, opacity)
 	}
 }
 
 // addLossLabel asks for a label with the reason of a loss. If a link is cut or a server has crashed, the
 // stage already shows the reason.
-func (st *stage) addLossLabel(at *spot, opacity float32) {
-	const maxNamedLosses = 4
-	m := at.m
-	l := label{at: at.p, dir: at.d, m: m}
+func (st *stage) addLossLabel(place *messagePlace, opacity float32) {
+	const maxNamedLosses = 4 // of random losses, only the newest few have a label
+	m := place.message
+	l := label{at: place.point, dir: place.dir, message: m}
 	switch {
 	case st.IsMarked(thing.OfMessage(m.ID)):
 		l.text = "lost"
@@ -83,7 +95,7 @@ func (st *stage) addLossLabel(at *spot, opacity float32) {
 		}
 		l.color = st.Theme.Danger.Fade(opacity)
 		l.priority = words.Urgent
-	case m.Why == "loss" && len(st.mem.spots) <= maxNamedLosses:
+	case m.Why == "loss" && len(st.mem.messages) <= maxNamedLosses:
 		l.text = "lost"
 		l.color = st.Theme.Dim.Fade(opacity)
 		l.priority = words.Minor
@@ -96,12 +108,13 @@ func (st *stage) addLossLabel(at *spot, opacity float32) {
 // usualFade is the virtual time for which a lost message stays visible, unless In.Fade is set.
 const usualFade = 300 * time.Millisecond
 
-// lostLeft returns the remaining fraction of the time for which a lost message is shown, from 1 to
-// 0. A cause of a violation and a marked message do not fade.
-func (st *stage) lostLeft(m *cluster.MessageView) float32 {
+// remainingFade returns the remaining fraction of the time for which a lost message is shown, from 1 to 0. The cross
+// disappears at once when its reason is gone, because the receiver has restarted or the network has healed.
+func (st *stage) remainingFade(m *cluster.MessageView) float32 {
 	if me := thing.OfMessage(m.ID); st.IsCause(me) || st.IsMarked(me) {
 		return 1
 	}
+
 	to := st.View.Server(m.To.Server)
 	restarted := m.Why == "down" && to != nil && to.Up
 	healed := m.Why == "cut" && len(st.View.Network.Cuts) == 0

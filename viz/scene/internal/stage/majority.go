@@ -9,63 +9,68 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
+// The heading of each side of a partition says whether that side can commit, such as "Minority: 2 of 5". A side can
+// commit only if a majority of the voters run on it and can reach each other. In joint consensus, it needs a
+// majority of both the old and the new voters (section 6).
+
 // majority says whether a side has a majority.
 type majority struct {
-	heading string // "Minority: 2 of 5"
-	verdict string // "Minority:"
-	count   string // "2 of 5"
-	commits bool   // the side can commit
+	heading   string // "Minority: 2 of 5"
+	title     string // "Minority:"
+	count     string // "2 of 5"
+	canCommit bool   // the side can commit
 }
 
-// majorityOf counts the voters on a side, by the configuration in its most up-to-date log: during a membership
-// change, the sides may know different ones (section 6). The view knows nothing about the links of a side in a
-// preview, so only its count decides.
-func (st *stage) majorityOf(d *side, preview bool) majority {
-	config := &st.newestLog(d).Raft.Config
+// majorityOf counts the voters on a side. It uses the configuration in the side's most up-to-date log, because the
+// sides may know different ones during a membership change. preview means that the side would only result from a
+// drop of the server that the user drags. The view knows nothing about its links then, so only the count decides.
+func (st *stage) majorityOf(part *side, preview bool) majority {
+	config := &st.mostUpToDate(part).Raft.Config
 	if len(config.Voters) == 0 {
 		config = &st.View.Config
 	}
-	voters := st.tally(d, config.Voters)
-	connected := preview || st.hasQuorum(d)
-	m := majority{commits: connected && voters.majority()}
+	voters := st.countVoters(part, config.Voters)
+	connected := preview || st.hasQuorum(part)
+	m := majority{canCommit: connected && voters.isMajority()}
 
 	t := st.Texts.Begin()
-	m.verdict = "No majority:"
+	m.title = "No majority:"
 	switch {
 	case len(config.Outgoing) > 0:
-		old := st.tally(d, config.Outgoing)
+		old := st.countVoters(part, config.Outgoing)
 		old.write(t.Str("C-old ")).Str(", C-new ")
-		m.commits = m.commits && old.majority()
-		if m.commits {
-			m.verdict = "Both majorities:"
+		m.canCommit = m.canCommit && old.isMajority()
+		if m.canCommit {
+			m.title = "Both majorities:"
 		}
-	case m.commits:
-		m.verdict = "Majority:"
-	case voters.majority(): // cuts within the side
-		m.verdict = "No connected majority:"
-	case 2*voters.here < voters.all:
-		m.verdict = "Minority:"
+	case m.canCommit:
+		m.title = "Majority:"
+	case voters.isMajority(): // enough voters run, but cut links within the side separate them
+		m.title = "No connected majority:"
+	case 2*voters.onSide < voters.all:
+		m.title = "Minority:"
 	}
+
 	m.count = voters.write(t).End()
-	m.heading = t.Begin().Str(m.verdict).Str(" ").Str(m.count).End()
+	m.heading = t.Begin().Str(m.title).Str(" ").Str(m.count).End()
 	return m
 }
 
 // hasQuorum reports whether a server of a side reaches a quorum.
-func (st *stage) hasQuorum(d *side) bool {
+func (st *stage) hasQuorum(part *side) bool {
 	for i := range st.View.Servers {
-		if s := &st.View.Servers[i]; d.set.has(s.ID) && s.Quorum {
+		if s := &st.View.Servers[i]; part.set.has(s.ID) && s.Quorum {
 			return true
 		}
 	}
 	return false
 }
 
-// newestLog returns the server with the most up-to-date log on a side (section 5.4.1).
-func (st *stage) newestLog(d *side) (newest *cluster.ServerView) {
+// mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1).
+func (st *stage) mostUpToDate(part *side) (newest *cluster.ServerView) {
 	for i := range st.View.Servers {
 		s := &st.View.Servers[i]
-		if !d.set.has(s.ID) {
+		if !part.set.has(s.ID) {
 			continue
 		}
 		if newest == nil || facts.CompareLogs(s, newest) > 0 {
@@ -75,22 +80,26 @@ func (st *stage) newestLog(d *side) (newest *cluster.ServerView) {
 	return newest
 }
 
-// tally counts the voters of a configuration: all, those on a side, and those of them that run.
-type tally struct{ all, here, up int }
+// voterCount counts the voters of a configuration.
+type voterCount struct {
+	all     int
+	onSide  int // those on one side
+	running int // those on that side that run
+}
 
-func (c tally) majority() bool { return c.up >= raft.Quorum(c.all) }
+func (count voterCount) isMajority() bool { return count.running >= raft.Quorum(count.all) }
 
 // write writes "2 of 5", or "2 of 5 up" if the side has voters that do not run.
-func (c tally) write(t *words.Builder) *words.Builder {
-	t.Num(uint64(c.up)).Str(" of ").Num(uint64(c.all))
-	if c.up < c.here {
+func (count voterCount) write(t *words.Builder) *words.Builder {
+	t.Num(uint64(count.running)).Str(" of ").Num(uint64(count.all))
+	if count.running < count.onSide {
 		t.Str(" up")
 	}
 	return t
 }
 
-// tally counts voters on a side. Without a list of voters, it counts all servers with a vote.
-func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
+// countVoters counts voters on a side. Without a list of voters, it counts all servers with a vote.
+func (st *stage) countVoters(part *side, voters []raft.ID) (count voterCount) {
 	for i := range st.View.Servers {
 		s := &st.View.Servers[i]
 		votes := slices.Contains(voters, s.ID)
@@ -100,14 +109,15 @@ func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
 		if !votes {
 			continue
 		}
-		c.all++
-		if d.set.has(s.ID) {
-			c.here++
+
+		count.all++
+		if part.set.has(s.ID) {
+			count.onSide++
 			if facts.IsRunning(s) {
-				c.up++
+				count.running++
 			}
 		}
 	}
-	c.all = max(c.all, len(voters)) // a voter may have left the stage
-	return c
+	count.all = max(count.all, len(voters)) // a voter may have left the stage
+	return count
 }

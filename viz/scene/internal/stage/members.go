@@ -16,12 +16,12 @@ const nonVoterScale = 0.8
 // inJoint reports whether the cluster is in joint consensus.
 func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
 
-// standingLabel returns the label for a server's membership, or "" for a normal voter.
-func (st *stage) standingLabel(s *cluster.ServerView) string {
+// membershipLabel returns the label for a server's membership, or "" for a normal voter.
+func (st *stage) membershipLabel(s *cluster.ServerView) string {
 	switch {
 	case !s.Up:
 		return ""
-	case facts.Promoted(s):
+	case facts.Promoted(s): // its own log already makes it a voter, although the cluster still has it as a learner
 		if old := s.Raft.Config.Outgoing; len(old) > 0 && !slices.Contains(old, s.ID) {
 			return "C-new only"
 		}

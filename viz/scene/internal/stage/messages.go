@@ -11,93 +11,105 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// Above these numbers of messages in flight, only a message that is selected or under the pointer has
-// a label, and no message has letters or a trail.
+// A message travels along a path from its sender to its receiver, in step with virtual time. One that carries
+// operations or entries is a line of tokens, which are small circles with the letters of Appends. Any other message
+// has a glyph, a shape that shows its type. Heartbeats and their replies are only faint dots, so that they do not
+// distract from the messages that change something.
+
+// Above maxWithLabels messages in flight, only a message that is emphasized has a label, for example a selected one.
+// Above maxWithLetters, no message has letters or a trail.
 const (
-	maxLabelled = 30
-	maxLettered = 90
+	maxWithLabels  = 30
+	maxWithLetters = 90
 )
 
-// spot is the place of a message.
-type spot struct {
-	m          *cluster.MessageView
-	p, d       draw.Point
-	near       float32 // distance to the nearest server's middle
-	head, tail float32 // distances of its first and last bead along the path
-	lettered   bool
+// messagePlace is the place of a message.
+type messagePlace struct {
+	message         *cluster.MessageView
+	point           draw.Point
+	dir             draw.Point // the direction of flight, with length 1
+	toNearestServer float32    // the distance to the nearest server's middle
+	head, tail      float32    // the distances of its first and last token along the path
+	hasLetters      bool       // its tokens have letters
 }
 
-// messages draws the lost messages, the messages in flight, and above them all beads with letters.
-func (st *stage) messages(g *Geometry) {
+// drawMessages draws the lost messages, the messages in flight, and above them all tokens with letters.
+func (st *stage) drawMessages(g *Geometry) {
 	v := st.View
-	st.mem.spots = st.mem.spots[:0]
-	st.mem.beads = st.mem.beads[:0]
+	st.mem.messages = st.mem.messages[:0]
+	st.mem.tokens = st.mem.tokens[:0]
 	st.mem.labels = st.mem.labels[:0]
-	for i := range slices.Backward(v.Lost) {
-		if m := &v.Lost[i]; st.lostLeft(m) > 0 && st.showsMessage(m) {
-			st.lost(g, m)
+
+	for i := range slices.Backward(v.Lost) { // the newest first, because its cross hides older ones at the same place
+		if m := &v.Lost[i]; st.remainingFade(m) > 0 && st.showsMessage(m) {
+			st.drawLostMessage(g, m)
 		}
 	}
 	for i := range v.InFlight {
 		if m := &v.InFlight[i]; st.showsMessage(m) {
-			st.inFlight(g, m)
+			st.drawMessageInFlight(g, m)
 		}
 	}
-	for _, halo := range [...]bool{false, true} { // the subject lies above its neighbours
-		for i := range st.mem.beads {
-			if b := &st.mem.beads[i]; b.halo == halo {
-				st.drawBead(b, st.beadRadius(g))
-				st.Take(plane.Around(b.at, 2*st.beadRadius(g), g.Area))
+
+	for _, isSubject := range [...]bool{false, true} { // the token that the caption is about comes last, above the others
+		for i := range st.mem.tokens {
+			if tok := &st.mem.tokens[i]; tok.isSubject == isSubject {
+				st.drawToken(tok, st.tokenRadius(g))
+				st.Take(plane.Around(tok.at, 2*st.tokenRadius(g), g.Area))
 			}
 		}
 	}
 }
 
-// showsMessage reports whether a message is visible. Without roles, only requests, their results and
-// copies of entries are.
+// showsMessage reports whether a message is visible. Before a lesson has introduced the roles, only the requests of
+// clients, their replies and AppendEntries with entries are.
 func (st *stage) showsMessage(m *cluster.MessageView) bool {
 	if !st.in.Hidden.Roles() {
 		return true
 	}
-	switch q := m.Payload.(type) {
+	switch payload := m.Payload.(type) {
 	case *kv.Request, *kv.Reply:
 		return true
 	case *raft.AppendEntries:
-		return len(q.Entries) > 0
+		return len(payload.Entries) > 0
 	}
 	return false
 }
 
 func isHeartbeat(m *cluster.MessageView) bool {
-	q, ok := m.Payload.(*raft.AppendEntries)
-	return ok && len(q.Entries) == 0
+	payload, ok := m.Payload.(*raft.AppendEntries)
+	return ok && len(payload.Entries) == 0
 }
 
-// isMentionedHeartbeat reports whether a message is a heartbeat of which the lesson speaks now.
+// isMentionedHeartbeat reports whether a message is a heartbeat, and the present note of a lesson is about
+// heartbeats.
 func (st *stage) isMentionedHeartbeat(m *cluster.MessageView) bool {
 	return st.in.Focus.Heartbeats && isHeartbeat(m)
 }
 
-// showsRoundTrips reports whether the replies to heartbeats look like other replies. A beginner needs only
-// the heartbeats themselves.
-func (st *stage) showsRoundTrips() bool { return st.in.Focus.Heartbeats && !st.in.simplified() }
+// showsRoundTrips reports whether the replies to heartbeats look like other replies. They do while a lesson is
+// about heartbeats, unless it is for beginners, who need only the heartbeats themselves.
+func (st *stage) showsRoundTrips() bool { return st.in.Focus.Heartbeats && !st.in.isSimplified() }
 
-// routine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
-func (st *stage) routine(m *cluster.MessageView) bool {
-	switch q := m.Payload.(type) {
+// isRoutine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
+func (st *stage) isRoutine(m *cluster.MessageView) bool {
+	switch payload := m.Payload.(type) {
 	case *raft.AppendEntries:
-		return len(q.Entries) == 0
+		return len(payload.Entries) == 0
 	case *raft.AppendEntriesReply:
-		if leader := st.View.Server(m.To.Server); leader != nil && q.Success && q.Term == leader.Raft.Term {
-			return !slices.ContainsFunc(leader.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == m.From.Server && p.Match < q.Index })
+		leader := st.View.Server(m.To.Server)
+		if leader != nil && payload.Success && payload.Term == leader.Raft.Term {
+			raisesMatchIndex := func(p raft.PeerStatus) bool { return p.ID == m.From.Server && p.Match < payload.Index }
+			return !slices.ContainsFunc(leader.Raft.Peers, raisesMatchIndex)
 		}
 	}
 	return false
 }
 
-// unit returns the scale of the shapes of messages. It is 1.25 on a laptop.
-func (st *stage) unit(g *Geometry) float32 { return max(g.Radius/44, st.Pt(0.6)) }
+// messageScale returns the scale of the shapes of messages. It is 1.25 on a laptop.
+func (st *stage) messageScale(g *Geometry) float32 { return max(g.Radius/44, st.Pt(0.6)) }
 
+// messageColor returns the colour of a message's term.
 func (st *stage) messageColor(m *cluster.MessageView) draw.Color {
 	if p, ok := m.Payload.(raft.Message); ok {
 		return st.Ink(st.Theme.Term(p.MessageTerm()))
@@ -105,105 +117,117 @@ func (st *stage) messageColor(m *cluster.MessageView) draw.Color {
 	return st.Theme.Text // requests of clients have no term
 }
 
-// trail draws a short line behind the distance s of a path, which shows the direction in a still picture.
-func (st *stage) trail(g *Geometry, w *path, s float32, c draw.Color) {
-	if long := min(s, g.Radius*1.3); long > 2 && len(st.View.InFlight) <= maxLettered {
+// drawTrail draws a short line behind a message, which shows its direction in a still picture. end is the distance
+// along the path at which the line ends.
+func (st *stage) drawTrail(g *Geometry, route *path, end float32, c draw.Color) {
+	length := min(end, g.Radius*1.3)
+	if length > 2 && len(st.View.InFlight) <= maxWithLetters {
 		var line [7]draw.Point // enough for a bend to look round
 		for i := range line {
-			line[i] = w.at(s - long + long*float32(i)/float32(len(line)-1))
+			line[i] = route.at(end - length + length*float32(i)/float32(len(line)-1))
 		}
-		st.List.Line(c.Fade(0.35), 1.6*st.unit(g), line[:]...)
+		st.List.Line(c.Fade(0.35), 1.6*st.messageScale(g), line[:]...)
 	}
 }
 
-// inFlight draws a message on its way, and asks for its label.
-func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
-	w, ok := g.path(m.From, m.To)
+// drawMessageInFlight draws a message on its way, and asks for its label.
+func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
+	// The radii of the shapes, in multiples of messageScale.
+	const (
+		smallToken      = 5.5
+		simpleHeartbeat = 4
+		unmarkedDot     = 3.5
+		routineDot      = 3
+	)
+	route, ok := g.path(m.From, m.To)
 	if !ok {
 		return
 	}
-	var memory [maxBeads]bead
-	beads := st.train(memory[:0], m)
-	unit := st.unit(g)
-	at := spot{m: m}
-	at.lettered = len(st.View.InFlight) <= maxLettered && slices.ContainsFunc(beads, func(b bead) bool { return b.letter != "" })
-	r := st.beadRadius(g)
-	if !at.lettered {
-		r = 5.5 * unit
-		beads = beads[:min(len(beads), 1)]
+
+	var memory [maxTokens]token
+	tokens := st.appendTokens(memory[:0], m)
+	unit := st.messageScale(g)
+	place := messagePlace{message: m}
+	hasLetter := func(tok token) bool { return tok.letter != "" }
+	place.hasLetters = len(st.View.InFlight) <= maxWithLetters && slices.ContainsFunc(tokens, hasLetter)
+	r := st.tokenRadius(g)
+	if !place.hasLetters { // without letters, one small token stands for all
+		r = smallToken * unit
+		tokens = tokens[:min(len(tokens), 1)]
 	}
-	st.placeOnPath(g, &w, &at, len(beads), r)
+	st.placeOnPath(g, &route, &place, len(tokens), r)
 
 	me := thing.OfMessage(m.ID)
-	picked := st.Picked(me) || st.IsCause(me) || st.IsMarked(me)
+	emphasized := st.Picked(me) || st.IsCause(me) || st.IsMarked(me)
 	color := st.messageColor(m)
-	if st.tracesMessages() {
+	if st.tracesMessages() { // a figure shows the whole path of a marked message, and only dots for the others
 		if !st.IsMarked(me) {
-			st.List.Circle(at.p, 3.5*unit, color.Fade(faint), 0, 0)
+			st.List.Circle(place.point, unmarkedDot*unit, color.Fade(unmarkedOpacity), 0, 0)
 			return
 		}
-		st.wholeArrow(&w)
+		st.drawMarkedArrow(&route)
 	}
+
 	if m.Copy { // a duplicate has a faint second shape behind it
-		st.List.Circle(w.at(at.tail-r), r, color.Fade(0.35), 0, 0)
+		st.List.Circle(route.at(place.tail-r), r, color.Fade(0.35), 0, 0)
 	}
 	switch {
-	case len(beads) > 0:
-		st.trail(g, &w, at.tail, color)
-		st.beads(g, &w, &at, beads, r)
+	case len(tokens) > 0:
+		st.drawTrail(g, &route, place.tail, color)
+		st.drawMessageTokens(g, &route, &place, tokens, r)
 	case st.isMentionedHeartbeat(m):
-		st.trail(g, &w, at.head, color)
-		st.List.Circle(at.p, r, color, 0, 0)
-		st.Take(plane.Around(at.p, 2*r, g.Area))
-	case st.in.simplified() && isHeartbeat(m): // a beginner must notice it
-		st.trail(g, &w, at.head, color)
-		st.List.Circle(at.p, 4*unit, color, 0, 0)
-	case st.routine(m) && !picked && !st.showsRoundTrips():
-		st.List.Circle(at.p, 3*unit, color.Fade(0.5), 0, 0)
+		st.drawTrail(g, &route, place.head, color)
+		st.List.Circle(place.point, r, color, 0, 0)
+		st.Take(plane.Around(place.point, 2*r, g.Area))
+	case st.in.isSimplified() && isHeartbeat(m): // it is larger than a routine dot, so that a beginner notices it
+		st.drawTrail(g, &route, place.head, color)
+		st.List.Circle(place.point, simpleHeartbeat*unit, color, 0, 0)
+	case st.isRoutine(m) && !emphasized && !st.showsRoundTrips():
+		st.List.Circle(place.point, routineDot*unit, color.Fade(0.5), 0, 0)
 		return
 	default:
-		st.trail(g, &w, at.head, color)
-		st.glyph(m, at.p, at.d, unit, color)
-		st.Take(plane.Around(at.p, 12*unit, g.Area))
+		st.drawTrail(g, &route, place.head, color)
+		st.drawGlyph(m, place.point, place.dir, unit, color)
+		st.Take(plane.Around(place.point, 12*unit, g.Area))
 	}
 
 	ring := max(r, 8*unit) + 5
-	highlighted := !at.lettered && st.carriesHighlighted(m) // a letter has its own ring
-	st.messageRing(me, at.p, ring, highlighted || st.Picked(me))
-	st.CauseRing(me, at.p, ring)
-	if picked || st.wantsLabel(g, &at) {
-		st.addLabel(&at, picked)
+	highlighted := !place.hasLetters && st.carriesHighlighted(m) // a letter has its own ring
+	st.drawMessageRing(me, place.point, ring, highlighted || st.Picked(me))
+	st.CauseRing(me, place.point, ring)
+	if emphasized || st.wantsLabel(g, &place) {
+		st.addLabel(&place, emphasized)
 	}
 }
 
-// placeOnPath completes the spot of a message with n beads of radius r, and adds it to the spots of the frame.
-func (st *stage) placeOnPath(g *Geometry, w *path, at *spot, n int, r float32) {
-	m := at.m
-	margin := min(r, w.length/3)
-	pitch := r * beadPitch
-	at.head = margin + (w.length-2*margin)*w.travelled(m, st.View.Now)
-	if at.lettered {
-		st.queueUp(at, pitch)
+// placeOnPath computes the place of a message with n tokens of radius r, and adds it to Memory.messages.
+func (st *stage) placeOnPath(g *Geometry, route *path, place *messagePlace, n int, r float32) {
+	m := place.message
+	margin := min(r, route.length/3)
+	pitch := r * tokenPitch
+	place.head = margin + (route.length-2*margin)*route.travelled(m, st.View.Now)
+	if place.hasLetters {
+		st.queueUp(place, pitch)
 	}
-	at.tail = at.head - pitch*float32(max(n-1, 0))
+	place.tail = place.head - pitch*float32(max(n-1, 0))
 
-	at.p = w.at(max(at.head, 0))
-	at.d = plane.Direction(at.p, w.at(max(at.head, 0)+1))
-	at.near = g.nearest(at.p)
+	place.point = route.at(max(place.head, 0))
+	place.dir = plane.Direction(place.point, route.at(max(place.head, 0)+1))
+	place.toNearestServer = g.distanceToNearestServer(place.point)
 	ofClient := m.From.Client != 0 || m.To.Client != 0
-	if at.lettered && ofClient {
-		at.p = g.besideCards(at.p, r)
+	if place.hasLetters && ofClient {
+		place.point = g.moveOutOfCards(place.point, r)
 	}
-	st.mem.spots = append(st.mem.spots, *at)
+	st.mem.messages = append(st.mem.messages, *place)
 }
 
-// queueUp moves a message with letters behind those on its path whose beads it would cover.
-func (st *stage) queueUp(at *spot, pitch float32) {
-	for i := range st.mem.spots {
-		o := &st.mem.spots[i]
-		samePath := o.m.From == at.m.From && o.m.To == at.m.To
-		if o.lettered && samePath && at.head > o.tail-pitch && at.head < o.head+pitch {
-			at.head = o.tail - pitch
+// queueUp moves a message with letters behind the earlier messages on its path whose tokens it would cover.
+func (st *stage) queueUp(place *messagePlace, pitch float32) {
+	for i := range st.mem.messages {
+		other := &st.mem.messages[i]
+		samePath := other.message.From == place.message.From && other.message.To == place.message.To
+		if other.hasLetters && samePath && place.head > other.tail-pitch && place.head < other.head+pitch {
+			place.head = other.tail - pitch
 		}
 	}
 }

@@ -9,8 +9,11 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// In a figure, in a task in turns and in most lessons, each server keeps its place, so that a reader can compare the
-// pictures of a series, and a button stays under the pointer. The line of a partition then encloses the minority.
+// In a figure, in a task in turns and in most lessons, each server keeps its place on the ring. A reader can then
+// compare the pictures of a series, and a button stays under the pointer. So a partition cannot move the servers to
+// islands. Instead, a dashed line, the enclosure, runs around each side that has at most half of the servers.
+//
+// The geometry then has a single side with all servers, and each server's field group has its real side.
 
 // places returns the fixed places of a figure or of a lesson. Without them, servers stand in the order of their IDs.
 func (in *In) places() map[raft.ID]int {
@@ -43,25 +46,26 @@ func (g *Geometry) fixPlaces(places map[raft.ID]int) {
 
 // enclosure is the line of a partition around some servers.
 type enclosure struct {
-	side    serverSet
-	inside  serverSet // all servers of the side, or one of them
+	side    serverSet // the servers of its side of the partition
+	inside  serverSet // the servers inside the line: the whole side, or one of its servers
 	line    [outlineCorners]draw.Point
 	preview bool // the partition would result from a drop of the held server
 }
 
-// enclose finds the line around each group that has at most half of the servers. If that line would run through
+// findEnclosures finds the line around each group that has at most half of the servers. If that line would run through
 // another server, each server of the group gets its own.
-func (st *stage) enclose(g *Geometry) {
+func (st *stage) findEnclosures(g *Geometry) {
 	g.enclosures = g.enclosures[:0]
 	radius := st.enclosureRadius(g)
 	for _, first := range g.servers {
 		group := first.group
-		if group.first() != first.id || 2*group.size() > len(g.servers) {
+		isFirstOfGroup := group.first() == first.id // so that each group is handled once
+		if !isFirstOfGroup || 2*group.size() > len(g.servers) {
 			continue
 		}
 
-		near := g.outline(group, radius+g.Radius/2)
-		isInTheWay := func(s serverPlace) bool { return !group.has(s.id) && plane.Within(s.home, near[:]) }
+		withMargin := g.outline(group, radius+g.Radius/2)
+		isInTheWay := func(s serverPlace) bool { return !group.has(s.id) && plane.Within(s.home, withMargin[:]) }
 		if !slices.ContainsFunc(g.servers, isInTheWay) {
 			g.enclosures = append(g.enclosures, enclosure{side: group, inside: group, line: g.outline(group, radius)})
 			continue
@@ -89,24 +93,27 @@ func (g *Geometry) enclosureOf(id raft.ID) *enclosure {
 	return nil
 }
 
-// crossing returns the distance after which a path between two servers meets the line of a partition. ok is false
-// if they are on the same side, or if an end is a client.
-func (g *Geometry) crossing(w *path, from, to raft.ID) (distance float32, ok bool) {
+// enclosureCrossing returns the distance after which a path between two servers meets the line of a partition. ok is
+// false if they are on the same side, or if an end is a client.
+func (g *Geometry) enclosureCrossing(route *path, from, to raft.ID) (distance float32, ok bool) {
 	const bisections = 10
 	a, b := g.server(from), g.server(to)
 	if a == nil || b == nil || a.group == b.group {
 		return 0, false
 	}
 	e := cmp.Or(g.enclosureOf(from), g.enclosureOf(to))
-	before, after := float32(0), w.length
+
+	// Find the crossing by bisection. The path is on the sender's side of the line at before, and past it at after.
+	before, after := float32(0), route.length
 	for range bisections {
 		middle := (before + after) / 2
-		if plane.Within(w.at(middle), e.line[:]) == e.inside.has(from) {
+		if plane.Within(route.at(middle), e.line[:]) == e.inside.has(from) {
 			before = middle
 		} else {
 			after = middle
 		}
 	}
+
 	return after, true
 }
 
@@ -118,33 +125,33 @@ func (st *stage) drawEnclosures(g *Geometry) {
 	st.List.Clip(draw.Rect{}) // the line of the highest server is above the stage
 	for i := range g.enclosures {
 		e := &g.enclosures[i]
-		_, tint := st.islandColors(st.majorityOf(&side{set: e.side}, e.preview).commits)
+		_, tint := st.islandColors(st.majorityOf(&side{set: e.side}, e.preview).canCommit)
 		st.List.Polygon(tint.Fade(groundOpacity), e.line[:]...)
-		st.cutLine(1, append(e.line[:], e.line[0])...)
+		st.drawPartitionLine(1, append(e.line[:], e.line[0])...)
 	}
 	st.List.Clip(g.Area)
 }
 
-// headEnclosures gives each enclosure its heading, and each enclosed side its node.
-func (st *stage) headEnclosures(g *Geometry) {
+// addEnclosureHeadings gives each enclosure its heading, and each enclosed side its node.
+func (st *stage) addEnclosureHeadings(g *Geometry) {
 	for i := range g.enclosures {
 		e := &g.enclosures[i]
-		d := side{set: e.side}
-		m := st.majorityOf(&d, e.preview)
+		part := side{set: e.side}
+		verdict := st.majorityOf(&part, e.preview)
 		if first := g.server(e.side.first()); e.inside.has(first.id) {
-			st.sideNode(g, &d, st.spokenHeading(m), plane.Around(first.at, 2*st.enclosureRadius(g), g.Area))
+			st.addSideNode(g, &part, st.spokenHeading(verdict), plane.Around(first.at, 2*st.enclosureRadius(g), g.Area))
 		}
 		if st.showsMajorities() {
-			st.headEnclosure(g, e, m)
+			st.addEnclosureHeading(g, e, verdict)
 		}
 	}
 }
 
-// headEnclosure writes a heading beside an enclosure: in one line, or else in two, or else only its count.
-func (st *stage) headEnclosure(g *Geometry, e *enclosure, m majority) {
-	h := heading{size: st.discText(g.Radius), ground: st.Theme.Background}
-	h.color, _ = st.islandColors(m.commits)
-	for _, lines := range [...][2]string{{m.heading}, {m.verdict, m.count}, {m.count}} {
+// addEnclosureHeading writes a heading beside an enclosure: in one line, or else in two, or else only its count.
+func (st *stage) addEnclosureHeading(g *Geometry, e *enclosure, verdict majority) {
+	h := heading{size: st.discFontSize(g.Radius), ground: st.Theme.Background}
+	h.color, _ = st.islandColors(verdict.canCommit)
+	for _, lines := range [...][2]string{{verdict.heading}, {verdict.title, verdict.count}, {verdict.count}} {
 		h.lines = lines
 		h.rect = st.placeBeside(g, e, st.headingSize(&h))
 		if !h.rect.Empty() {
@@ -159,10 +166,10 @@ func (st *stage) headEnclosure(g *Geometry, e *enclosure, m majority) {
 func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best draw.Rect) {
 	var bestDistance float32
 	for i, corner := range e.line {
-		way := plane.Polar(draw.Point{}, 1, float64(i)/outlineCorners)
+		outwards := plane.Polar(draw.Point{}, 1, float64(i)/outlineCorners)
 		at := draw.Point{
-			X: corner.X + plane.Clamp(3*way.X, -1, 1)*(size.W/2+2),
-			Y: corner.Y + plane.Clamp(3*way.Y, -1, 1)*(size.H/2+2),
+			X: corner.X + plane.Clamp(3*outwards.X, -1, 1)*(size.W/2+2),
+			Y: corner.Y + plane.Clamp(3*outwards.Y, -1, 1)*(size.H/2+2),
 		}
 		r := plane.Centred(size, at, g.Area)
 
@@ -182,7 +189,7 @@ func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best dr
 // hasRoomForHeading reports whether r is clear of servers, buttons, texts and enclosures.
 func (st *stage) hasRoomForHeading(g *Geometry, r draw.Rect) bool {
 	onButtons := slices.ContainsFunc(g.servers, func(s serverPlace) bool { return plane.Overlap(s.buttons, r) })
-	onServer := g.covers(r.Inset(-st.subjectGap(g.Radius)), raft.None)
+	onServer := g.coversServer(r.Inset(-st.subjectGap(g.Radius)), raft.None)
 	return !onButtons && !onServer && st.Free(r.Inset(-headingPadding)) && !g.meetsEnclosure(r)
 }
 

@@ -7,7 +7,9 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// While the user drags a server, the stage shows the islands that a drop would leave.
+// While the user drags ("holds") a server, the stage previews the partition that a drop would make. If the network
+// is whole, a dashed outline around the ring shows how far the server must go to be cut off. If it is partitioned,
+// the headings of the islands count the server on the island below it.
 
 // heldServer returns the place of the server that the user drags, or nil.
 func (st *stage) heldServer(g *Geometry) *serverPlace {
@@ -17,31 +19,35 @@ func (st *stage) heldServer(g *Geometry) *serverPlace {
 	return nil
 }
 
-// afterDrop returns the i-th island as a drop of the held server at its present place would leave it.
-func (st *stage) afterDrop(g *Geometry, i int) (d side, changed bool) {
-	d = g.sides[i]
+// afterDrop returns the i-th island as a drop of the held server at its present place would leave it. changed
+// reports whether that drop would move the server to another island.
+func (st *stage) afterDrop(g *Geometry, i int) (part side, changed bool) {
+	part = g.sides[i]
 	held := st.heldServer(g)
 	if held == nil {
-		return d, false
+		return part, false
 	}
-	target := g.SideAt(st.in.Glide.at)
+	target := g.SideAt(st.in.Glide.heldAt)
 	if target == noSide || target == held.side {
-		return d, false
+		return part, false
 	}
-	d.set &^= setOf(held.id)
+
+	part.set &^= setOf(held.id)
 	if i == target {
-		d.set |= setOf(held.id)
+		part.set |= setOf(held.id)
 	}
-	return d, true
+	return part, true
 }
 
 // enclosePreview encloses the sides that a drop of the held server outside the ring would make. Other cut links may
 // divide the remaining servers further.
 func (st *stage) enclosePreview(g *Geometry) {
 	held := st.heldServer(g)
-	if held == nil || !g.OutsideRing(st.in.Glide.at) {
+	if held == nil || !g.OutsideRing(st.in.Glide.heldAt) {
 		return
 	}
+
+	// Find the sides in a copy of the cut links, in which all links of the held server are cut.
 	isolated := st.mem.cuts
 	for _, s := range g.servers {
 		isolated[held.id][s.id] = 1
@@ -53,16 +59,18 @@ func (st *stage) enclosePreview(g *Geometry) {
 	after.servers = slices.Clone(g.servers)
 	after.server(held.id).home = held.at
 	g.enclosures = g.enclosures[:0]
-	for _, d := range after.sides {
-		g.enclosures = append(g.enclosures, enclosure{side: d.set, inside: d.set, line: after.outline(d.set, g.outlineRadius()), preview: true})
+	for _, part := range after.sides {
+		line := after.outline(part.set, g.outlineRadius())
+		g.enclosures = append(g.enclosures, enclosure{side: part.set, inside: part.set, line: line, preview: true})
 	}
 }
 
 // drawRingOutline draws the line that a held server must cross, while it is inside the ring.
 func (st *stage) drawRingOutline(g *Geometry) {
-	if st.heldServer(g) == nil || !g.hasRing() || g.OutsideRing(st.in.Glide.at) {
+	if st.heldServer(g) == nil || !g.hasRing() || g.OutsideRing(st.in.Glide.heldAt) {
 		return
 	}
+
 	ring := g.outline(g.sides[0].set, g.outlineRadius())
 	st.List.Clip(draw.Rect{}) // the outline of the highest server is above the stage
 	st.List.DashedLine(st.Theme.Dim, 1.5, 6, 5, append(ring[:], ring[0])...)

@@ -7,6 +7,9 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
+// A screen reader cannot see the shape of a server's disc, so each server has a description in words. It says no
+// more than the picture does: it leaves out the parts that a lesson hides.
+
 // ServerWords describes the state of a server in words.
 func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerView) string {
 	st := stage{Canvas: cv, View: v, in: in}
@@ -15,11 +18,13 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 
 // serverWords describes the state of a server: "leader, currentTerm 7, commitIndex 17, last index 19".
 func (st *stage) serverWords(s *cluster.ServerView) string {
-	if st.in.simplified() {
+	if st.in.isSimplified() {
 		return st.simpleServerWords(s)
 	}
 	t := st.Texts.Begin()
-	switch label := st.standingLabel(s); {
+
+	label := st.membershipLabel(s)
+	switch {
 	case label != "":
 		t.Str(label).Str(", ").Str(facts.Role(s))
 	case s.Up && s.Paused:
@@ -33,7 +38,8 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	case collectsJointVotes(s):
 		writeJointVotes(t.Str(", ").Str(voteKind(s)).Str(": "), s)
 	case facts.InPreVote(s):
-		t.Str(", in a pre-vote, ").Num(uint64(len(s.Raft.PreVotes))).Str(" of ").Num(uint64(s.Raft.Quorum)).Str(" would vote for it")
+		t.Str(", in a pre-vote, ").Num(uint64(len(s.Raft.PreVotes)))
+		t.Str(" of ").Num(uint64(s.Raft.Quorum)).Str(" would vote for it")
 	case s.Up && s.Raft.Role == raft.Candidate:
 		t.Str(", ").Num(uint64(len(s.Raft.Votes))).Str(" of ").Num(uint64(s.Raft.Quorum)).Str(" votes")
 	}
@@ -48,7 +54,7 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	return t.End()
 }
 
-// simpleServerWords describes a simplified server: "leader, stores hello".
+// simpleServerWords describes a server while a lesson hides its role, term or log: "leader, stores hello".
 func (st *stage) simpleServerWords(s *cluster.ServerView) string {
 	value := st.storedValue(s)
 	t := st.Texts.Begin().Str(st.in.Hidden.SpokenRole(s))
@@ -61,10 +67,9 @@ func (st *stage) simpleServerWords(s *cluster.ServerView) string {
 	switch {
 	case !st.in.Hidden.Logs():
 		t.Str(", last index ").Num(uint64(s.Raft.Last()))
-	case !s.Up:
-	case value == "":
+	case s.Up && value == "":
 		t.Str(", stores nothing")
-	default:
+	case s.Up:
 		t.Str(", stores ").Str(value)
 	}
 	return t.End()

@@ -10,17 +10,25 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// side is a set of servers that are connected by links that are open in at least one direction. In a
-// partition, each side is an island.
-type side struct {
-	set              serverSet
-	servers, clients int
-	former           float32 // the mean side of its servers in the last frame
+// The stage derives the sides of a partition from the cut links, because the user can cut any links one by one. Two
+// servers are on the same side if a chain of links connects them, each of which works in at least one direction. A
+// client belongs to a side if it reaches only the servers of that side. All other clients are shared.
 
-	rect, head, ring draw.Rect // the island, its heading and the area of its servers
-	formation        int
-	deck             deck
-	mirrored         bool // its clients are at the right of its servers
+// side is one part of a partitioned network, or the whole network. In a partition, it is drawn as an island.
+type side struct {
+	set     serverSet
+	servers int // the number of its servers
+	clients int // the number of its clients
+	// formerPosition is the mean position in Geometry.sides that its servers had in the last frame. The sides are sorted
+	// by it, so that the islands do not swap places when a server moves from one to another.
+	formerPosition float32
+
+	rect        draw.Rect // the whole island
+	headingRect draw.Rect // its heading, or empty
+	serverArea  draw.Rect // the area of its servers
+	formation   int       // asRing or asRows
+	cards       cardGrid  // the cards of its clients
+	mirrored    bool      // its clients are at the right of its servers
 }
 
 // findSides lists the sides, the servers and the clients. The largest side is first, but sides keep
@@ -37,13 +45,16 @@ func (g *Geometry) findSides(v *cluster.View, cuts *facts.CutTable, gl *Glide) (
 		if all.has(g.servers[i].id) {
 			continue
 		}
-		var d side
-		g.join(cuts, &g.servers[i], &d, gl)
-		d.former /= float32(d.servers)
-		g.sides = append(g.sides, d)
-		all |= d.set
+		var part side
+		g.addConnected(cuts, &g.servers[i], &part, gl)
+		part.formerPosition /= float32(part.servers)
+		g.sides = append(g.sides, part)
+		all |= part.set
 	}
-	slices.SortStableFunc(g.sides, func(a, b side) int { return cmp.Or(cmp.Compare(a.former, b.former), b.servers-a.servers) })
+
+	slices.SortStableFunc(g.sides, func(a, b side) int {
+		return cmp.Or(cmp.Compare(a.formerPosition, b.formerPosition), b.servers-a.servers)
+	})
 	for i := range g.servers {
 		g.servers[i].side = g.sideOf(setOf(g.servers[i].id))
 	}
@@ -52,14 +63,14 @@ func (g *Geometry) findSides(v *cluster.View, cuts *facts.CutTable, gl *Glide) (
 	return g.assignClients(all)
 }
 
-// join adds a server and all servers that are connected to it to a side.
-func (g *Geometry) join(cuts *facts.CutTable, p *serverPlace, d *side, gl *Glide) {
-	d.set |= setOf(p.id)
-	d.servers++
-	d.former += float32(gl.formerSide(p))
+// addConnected adds a server and all servers that are connected to it to a side.
+func (g *Geometry) addConnected(cuts *facts.CutTable, p *serverPlace, part *side, gl *Glide) {
+	part.set |= setOf(p.id)
+	part.servers++
+	part.formerPosition += float32(gl.formerSide(p))
 	for i := range g.servers {
-		if q := &g.servers[i]; !d.set.has(q.id) && !cuts.CutBothWays(p.id, q.id) {
-			g.join(cuts, q, d, gl)
+		if other := &g.servers[i]; !part.set.has(other.id) && !cuts.CutBothWays(p.id, other.id) {
+			g.addConnected(cuts, other, part, gl)
 		}
 	}
 }
@@ -84,9 +95,11 @@ func (g *Geometry) findClientCuts(v *cluster.View) {
 		if cut.From.Server != raft.None && cut.To.Server != raft.None {
 			continue
 		}
+
+		// One end is a client, and its Server is raft.None. So one of the two sets gets the bit of no server.
 		if c := g.client(max(cut.From.Client, cut.To.Client)); c != nil {
-			c.to |= setOf(cut.To.Server)
-			c.from |= setOf(cut.From.Server)
+			c.cutTo |= setOf(cut.To.Server)
+			c.cutFrom |= setOf(cut.From.Server)
 		}
 	}
 }
@@ -95,7 +108,7 @@ func (g *Geometry) findClientCuts(v *cluster.View) {
 func (g *Geometry) assignClients(all serverSet) (shared int) {
 	for i := range g.clients {
 		c := &g.clients[i]
-		reached := all &^ (c.to & c.from)
+		reached := all &^ (c.cutTo & c.cutFrom)
 		c.cutOff = reached == 0
 		if !c.cutOff && g.partitioned() {
 			c.side = g.sideOf(reached)

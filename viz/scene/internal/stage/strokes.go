@@ -5,35 +5,40 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// struckThrough reports whether a line or an outline that the stage has drawn so far passes through r: the cut, the
-// edge of an island, a trail, a cross or a ring. It reads the draw list, so that no shape has to reserve its room.
+// A label of a message must not be struck through by a line. Lines and outlines do not reserve their room on the
+// canvas, as texts do, because their bounding rectangles would be far too large. Instead, this file searches the
+// draw list for a stroke that passes through a label.
+
+// struckThrough reports whether a line or an outline that the stage has drawn so far passes through r: the line of
+// a partition, the edge of an island, a trail, a cross or a ring.
 func (st *stage) struckThrough(r draw.Rect) bool {
 	cmds := st.List.Cmds[st.firstCmd:]
 	for i := range cmds {
-		c := &cmds[i]
-		if c.Width > 0 && st.strokeMeets(c, r.Inset(-c.Width/2)) {
+		cmd := &cmds[i]
+		if cmd.Width > 0 && st.strokeMeets(cmd, r.Inset(-cmd.Width/2)) {
 			return true
 		}
 	}
 	return false
 }
 
-// strokeMeets reports whether the middle of a command's stroke has a point in r.
-func (st *stage) strokeMeets(c *draw.Cmd, r draw.Rect) bool {
-	switch c.Op {
+// strokeMeets reports whether the middle of a command's stroke has a point in r. The whole inside of a circle
+// counts as its stroke.
+func (st *stage) strokeMeets(cmd *draw.Cmd, r draw.Rect) bool {
+	switch cmd.Op {
 	case draw.OpLine:
-		points := st.List.Points(c)
+		points := st.List.Points(cmd)
 		for i := 1; i < len(points); i++ {
 			if plane.Meets(points[i-1], points[i], r) {
 				return true
 			}
 		}
 	case draw.OpRect:
-		cornerDepth := c.Radius * 0.3 // by which a round corner lies inside the rectangle
-		return plane.Overlap(r, c.Rect) && !plane.Inside(r, c.Rect.Inset(cornerDepth))
+		cornerDepth := cmd.Radius * 0.3 // by which a round corner lies inside the rectangle
+		return plane.Overlap(r, cmd.Rect) && !plane.Inside(r, cmd.Rect.Inset(cornerDepth))
 	case draw.OpCircle:
-		nearest := draw.Point{X: plane.Clamp(c.Center.X, r.X, r.X+r.W), Y: plane.Clamp(c.Center.Y, r.Y, r.Y+r.H)}
-		return plane.Distance(nearest, c.Center) < c.Radius
+		nearest := draw.Point{X: plane.Clamp(cmd.Center.X, r.X, r.X+r.W), Y: plane.Clamp(cmd.Center.Y, r.Y, r.Y+r.H)}
+		return plane.Distance(nearest, cmd.Center) < cmd.Radius
 	}
 	return false
 }

@@ -10,10 +10,12 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// Gestures find their targets with the methods in this file.
+// The methods in this file tell the caller what a gesture of the user refers to: the server that a drag starts on,
+// the links that a line crosses, the servers inside a loop, or the island on which a server is dropped. An island
+// is the rectangle of one side of a partition.
 
-// ThingAt returns the server or the client at a point, or the zero Thing. Unlike the tree, it ignores
-// the messages that pass above them.
+// ThingAt returns the server or the client at a point, or the zero Thing. Unlike a search in the tree of controls,
+// it ignores the messages that pass above them.
 func (g *Geometry) ThingAt(p draw.Point) thing.Thing {
 	for _, s := range g.servers {
 		if plane.Distance(p, s.at) <= g.outlineRadius() {
@@ -21,7 +23,7 @@ func (g *Geometry) ThingAt(p draw.Point) thing.Thing {
 		}
 	}
 	for _, c := range g.clients {
-		if c.rect.Contains(p) && !c.counted {
+		if c.rect.Contains(p) && !c.overflows {
 			return thing.OfClient(c.id)
 		}
 	}
@@ -38,6 +40,7 @@ func (g *Geometry) OutsideRing(p draw.Point) bool {
 	return !plane.Within(p, ring[:])
 }
 
+// hasRing reports whether several servers stand together on a ring, and not on islands.
 func (g *Geometry) hasRing() bool { return len(g.sides) == 1 && len(g.servers) > 1 }
 
 // outlineRadius returns the distance from the middle of a server to the outline around it.
@@ -51,10 +54,12 @@ const outlineCorners = 60
 func (g *Geometry) outline(set serverSet, radius float32) (line [outlineCorners]draw.Point) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
-		way := plane.Polar(draw.Point{}, 1, turn)
+		outwards := plane.Polar(draw.Point{}, 1, turn)
+
+		// In each direction, the band touches the server that lies farthest out.
 		farthest := float32(-math.MaxFloat32)
 		for _, s := range g.servers {
-			if along := s.home.X*way.X + s.home.Y*way.Y; set.has(s.id) && along > farthest {
+			if along := s.home.X*outwards.X + s.home.Y*outwards.Y; set.has(s.id) && along > farthest {
 				farthest = along
 				line[i] = plane.Polar(s.home, radius, turn)
 			}
@@ -66,10 +71,10 @@ func (g *Geometry) outline(set serverSet, radius float32) (line [outlineCorners]
 // CrossedLinks returns the links between servers of one side that a line crosses, in order of servers.
 func (g *Geometry) CrossedLinks(line []draw.Point) (links [][2]raft.ID) {
 	for i, s := range g.servers {
-		for _, t := range g.servers[i+1:] {
-			for k := 1; k < len(line) && s.side == t.side; k++ {
-				if plane.Cross(s.at, t.at, line[k-1], line[k]) {
-					links = append(links, [2]raft.ID{s.id, t.id})
+		for _, other := range g.servers[i+1:] {
+			for k := 1; k < len(line) && s.side == other.side; k++ {
+				if plane.Cross(s.at, other.at, line[k-1], line[k]) {
+					links = append(links, [2]raft.ID{s.id, other.id})
 					break
 				}
 			}
@@ -80,13 +85,13 @@ func (g *Geometry) CrossedLinks(line []draw.Point) (links [][2]raft.ID) {
 
 // Enclosed returns the servers whose middles are inside a closed line.
 func (g *Geometry) Enclosed(polygon []draw.Point) []raft.ID {
-	var out []raft.ID
+	var inside []raft.ID
 	for _, s := range g.servers {
 		if plane.Within(s.at, polygon) {
-			out = append(out, s.id)
+			inside = append(inside, s.id)
 		}
 	}
-	return out
+	return inside
 }
 
 // Sides returns the servers and then the clients of each island, or nil without a partition.

@@ -13,6 +13,10 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
+// The stage shows the progress of an election in two ways. A candidate has a row of dots in its disc, one for each
+// vote that it needs, which fill as the votes arrive. And a voter has the tag "voted for S1" for as long as that
+// helps to understand the election.
+
 // collectsVotes reports whether a server collects votes or pre-votes.
 func collectsVotes(s *cluster.ServerView) bool {
 	isCandidate := facts.IsRunning(s) && s.Raft.Role == raft.Candidate
@@ -25,6 +29,7 @@ func collectsJointVotes(s *cluster.ServerView) bool {
 	return len(s.Raft.Config.Outgoing) > 0 && collectsVotes(s)
 }
 
+// voteKind returns the plural noun for what a server collects.
 func voteKind(s *cluster.ServerView) string {
 	if facts.InPreVote(s) {
 		return "pre-votes"
@@ -52,32 +57,38 @@ func writeJointVotes(t *words.Builder, s *cluster.ServerView) *words.Builder {
 	return t.Str(", new ").Num(uint64(grantedBy(s, c.Voters))).Str("/").Num(uint64(len(c.Voters)))
 }
 
-// ballot is the progress towards one majority.
-type ballot struct{ have, need int }
+// voteProgress is the progress towards one majority.
+type voteProgress struct{ have, need int }
 
-// ballots returns the progress of a candidate. The second ballot is zero outside joint consensus.
-func ballots(s *cluster.ServerView) [2]ballot {
+// progressOfVotes returns the progress of a candidate. In joint consensus, the first element is for the old voters,
+// and the second for the new ones. Otherwise the second is zero.
+func progressOfVotes(s *cluster.ServerView) [2]voteProgress {
 	if c := &s.Raft.Config; len(c.Outgoing) > 0 {
-		return [2]ballot{{grantedBy(s, c.Outgoing), raft.Quorum(len(c.Outgoing))}, {grantedBy(s, c.Voters), raft.Quorum(len(c.Voters))}}
+		return [2]voteProgress{
+			{have: grantedBy(s, c.Outgoing), need: raft.Quorum(len(c.Outgoing))},
+			{have: grantedBy(s, c.Voters), need: raft.Quorum(len(c.Voters))},
+		}
 	}
-	return [2]ballot{{len(granted(s)), max(s.Raft.Quorum, 1)}}
+	return [2]voteProgress{{have: len(granted(s)), need: max(s.Raft.Quorum, 1)}}
 }
 
-// voteDots draws a dot for each vote that the server needs, with a gap between two majorities. A filled
+// drawVoteDots draws a dot for each vote that the server needs, with a gap between two majorities. A filled
 // dot is a vote. A ring is a pre-vote, which is only a promise. The dots are at a height above the middle c of
 // a disc of radius r.
-func (st *stage) voteDots(s *cluster.ServerView, c draw.Point, r, height float32) {
+func (st *stage) drawVoteDots(s *cluster.ServerView, c draw.Point, r, height float32) {
 	const gap = 0.6 // of the distance between dots
-	all := ballots(s)
-	places := float32(all[0].need)
+	all := progressOfVotes(s)
+	places := float32(all[0].need) // the width of the row, in distances between dots
 	if all[1].need > 0 {
 		places += gap + float32(all[1].need)
 	}
+
 	color := st.Ink(st.Theme.Term(s.Raft.Term))
 	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2)
 	step := dot * 2.9
 	at := draw.Point{X: c.X - step*(places-1)/2, Y: c.Y - height}
 	row := draw.Rect{X: at.X - dot, Y: at.Y - dot, W: step*(places-1) + 2*dot, H: 2 * dot}
+
 	for _, b := range all {
 		for i := range b.need {
 			switch {
@@ -101,20 +112,22 @@ func (st *stage) voteDots(s *cluster.ServerView, c draw.Point, r, height float32
 	st.AddSymbol(canvas.Symbol{Kind: kind, Rect: row, Whole: plane.Square(c, r)})
 }
 
-// voteIsNews reports whether a server has voted for another one in an election that is open or has
-// just ended: the winner has committed nothing in its term yet.
-func (st *stage) voteIsNews(s *cluster.ServerView) bool {
-	chosen := st.View.Server(s.Raft.Vote)
-	if chosen == nil || chosen == s || !chosen.Up || chosen.Raft.Term != s.Raft.Term {
+// showsVote reports whether a server's vote for another server is worth a tag. It is while that server is a
+// candidate. After it has won, the vote stays until the winner has committed an entry of its term, the voter knows
+// the leader, and no other candidate of that term remains. A lesson may end the tag sooner.
+func (st *stage) showsVote(s *cluster.ServerView) bool {
+	candidate := st.View.Server(s.Raft.Vote)
+	if candidate == nil || candidate == s || !candidate.Up || candidate.Raft.Term != s.Raft.Term {
 		return false
 	}
-	if chosen.Raft.Role != raft.Leader {
-		return chosen.Raft.Role == raft.Candidate
+	if candidate.Raft.Role != raft.Leader {
+		return candidate.Raft.Role == raft.Candidate
 	}
 	if !st.in.Focus.Shows(focus.Votes) {
 		return false
 	}
-	justElected := !commitsInTerm(&chosen.Raft) && !st.in.simplified()
+
+	justElected := !commitsInTerm(&candidate.Raft) && !st.in.isSimplified()
 	isRival := func(other cluster.ServerView) bool {
 		return other.Up && other.Raft.Role == raft.Candidate && other.Raft.Term == s.Raft.Term
 	}
