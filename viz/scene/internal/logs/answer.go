@@ -18,7 +18,7 @@ import (
 // voteColumn is the layout of the votes of an exam answer. The column is hidden if w is 0.
 type voteColumn struct {
 	x, w     float32
-	fontSize float32 // of the font
+	fontSize float32 // at scale 1
 	wording  voteWording
 }
 

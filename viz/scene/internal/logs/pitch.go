@@ -77,10 +77,11 @@ func (lt *table) columnsAt(pitch float32) int { return int(lt.Cells.W / lt.Pt(pi
 
 // labelPadding returns the part of the pitch that a label cannot use. A low cell has its term there.
 func (lt *table) labelPadding() float32 {
+	const besideLabel, withTermTab = 10, 21
 	if lt.hasTallCells() {
-		return lt.Pt(10)
+		return lt.Pt(besideLabel)
 	}
-	return lt.Pt(21)
+	return lt.Pt(withTermTab)
 }
 
 // usualPitch returns the pitch of short logs with short labels.
@@ -88,9 +89,9 @@ func (lt *table) usualPitch() float32 {
 	const (
 		minTall, maxTall = 50, 59
 		pitchPhone       = 38
-		burst            = 5 // a phone has room for the leader's no-op and this many Appends
-		subjectAspect    = 1.3
-		minSubjectCells  = 4
+		burst            = 5   // a phone has room for the leader's no-op and this many Appends
+		wideAspect       = 1.3 // if the logs are the topic, a cell is this many times as wide as high
+		minWideCells     = 4   // unless fewer cells than this would fit
 	)
 
 	room := lt.Cells.W
@@ -102,8 +103,8 @@ func (lt *table) usualPitch() float32 {
 		pitch = min(lt.Pt(pitchPhone), room/(burst+1))
 	}
 	if lt.in.LogsFirst {
-		wide := max(lt.cellHeight*subjectAspect, lt.Pt(pitchLow))
-		pitch = max(pitch, min(wide, room/minSubjectCells))
+		wide := max(lt.cellHeight*wideAspect, lt.Pt(pitchLow))
+		pitch = max(pitch, min(wide, room/minWideCells))
 	}
 	return pitch
 }

@@ -33,7 +33,7 @@ const (
 // refusalColumn is the layout of the reasons. The column is hidden if w is 0.
 type refusalColumn struct {
 	x, w     float32
-	fontSize float32 // of the font
+	fontSize float32 // at scale 1
 }
 
 // refusalsWidth returns the width that a lesson keeps free for the reasons, or 0. total is the width that they share
