@@ -116,7 +116,7 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 		{"voter-leads", "election", judge.ElectionSafety, []string{
 			`at 0\.\d+s: election safety`, `two leaders in one term`, `becomes leader in term 1: ` + at("election.go", "voter-leads"),
 		}, unrecorded},
-		{"always-truncate", "agreement", judge.Acknowledged, []string{`has overtaken it|has left before it`}, unrecorded},
+		{"always-truncate", "agreement", judge.Acknowledged, []string{`overtaken|has left before it`}, unrecorded},
 		{"stuck-snapshot", snapshotTest, job.Progress, []string{
 			`the snapshot up to index \d+ again`, `nextIndex for S\d: ` + at("replication.go", "stuck-snapshot"),
 		}, "has refused"},

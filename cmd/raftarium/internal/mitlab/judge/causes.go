@@ -120,7 +120,10 @@ func (j *judge) overtakenCause(delivery *tape.Event) *job.Line {
 	}
 
 	var order string
-	switch sentLater, sentEarlier := j.furtherRequests(delivery); {
+	sentLater, sentEarlier := j.furtherRequests(delivery)
+	switch {
+	case sentLater != nil && delivery.At < j.event.At: // at the delivery, the later request may not even have left
+		order = fmt.Sprintf(". Before its handler finishes, it is overtaken by a later request up to index %d", lastIndex(sentLater))
 	case sentLater != nil:
 		order = fmt.Sprintf(". A later request up to index %d has overtaken it", lastIndex(sentLater))
 	case sentEarlier != nil && j.failure.Rule == Acknowledged:

@@ -106,7 +106,10 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 		r.change(1, tape.State{Term: 1, Keep: short})
 
 		want := fmt.Sprintf("A request up to index %d has left before it", long)
-		if shortLeavesFirst {
+		switch {
+		case shortLeavesFirst && stalls:
+			want = fmt.Sprintf("Before its handler finishes, it is overtaken by a later request up to index %d", long)
+		case shortLeavesFirst:
 			want = fmt.Sprintf("A later request up to index %d has overtaken it", long)
 		}
 		if got := r.evidence(); !strings.Contains(got, want) {
