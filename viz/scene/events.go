@@ -8,7 +8,11 @@ import (
 	"raftarium/viz/scene/internal/verdict"
 )
 
-// FeedLine is a line of the narration.
+// This file connects Frame to the packages eventlog and verdict. The narration is the event log, which lists the
+// notable events of the run. A story is an explanation, which lists the events that led to one result. The pill is
+// the verdict of the checkers in the top bar.
+
+// FeedLine is a line of the event log.
 type FeedLine = eventlog.Line
 
 // PlayheadHeight is the height of the mark of the playhead in a story, in points.

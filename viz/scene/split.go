@@ -5,6 +5,9 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
+// This file divides the main area between the picture of the cluster and the table of the logs. Lengths pass
+// through Pt, which applies the user's text size.
+
 // Split divides an area between the cluster and the logs of n servers. The logs are at the right,
 // or below the cluster if the area is narrow or upright. With LogsFirst, the cluster keeps only the
 // room that it needs to stay legible. Hidden logs get no room.
@@ -30,7 +33,11 @@ func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
 
 // clusterWidth returns the cluster's part of a width that it shares with a gap and the logs.
 func (o *Options) clusterWidth(all, gap float32) float32 {
-	const usualShare, smallShare, legible = 0.505, 0.34, 270
+	const (
+		usualShare = 0.505
+		smallShare = 0.34 // with LogsFirst
+		legible    = 270  // the width that the cluster needs to stay legible
+	)
 	style := o.style()
 	w := (all - gap) * usualShare
 	if o.LogsFirst {
@@ -41,24 +48,26 @@ func (o *Options) clusterWidth(all, gap float32) float32 {
 
 // logsHeight returns the part of a height that the logs of n servers get below the cluster.
 func (o *Options) logsHeight(all float32, n int) float32 {
-	const legibleCluster, usualServers = 170, 5
+	const legibleCluster = 170 // the height that the cluster needs to stay legible
+	const usualServers = 5
 	style := o.style()
-	// table returns the height of logs with a heading and rows at scale 1, up to a share of all.
-	table := func(heading, row, maxShare float32) float32 {
-		return min(style.Pt(heading+row*float32(n)), all*maxShare)
+	// size has the heights of the logs' heading and of one row, at scale 1, and the logs' largest share of all.
+	type size struct{ heading, row, maxShare float32 }
+	table := func(s size) float32 {
+		return min(style.Pt(s.heading+s.row*float32(n)), all*s.maxShare)
 	}
 
-	least := table(22, 17, 0.5) // the logs matter more than the ring
-	usual := table(24, 44, 0.33)
+	least := table(size{heading: 22, row: 17, maxShare: 0.5}) // legible logs matter more than a large cluster
+	usual := table(size{heading: 24, row: 44, maxShare: 0.33})
 	h := max(least, usual)
 	if o.Narrow && n <= usualServers { // with a line for the legend
-		h = max(h, table(40, 17, 0.42))
+		h = max(h, table(size{heading: 40, row: 17, maxShare: 0.42}))
 	}
 	if o.hidden().Tools() { // a beginner needs the word "term" in each cell
-		h = max(h, table(48, 42, 0.4))
+		h = max(h, table(size{heading: 48, row: 42, maxShare: 0.4}))
 	}
 	if o.LogsFirst {
-		h = max(h, min(table(24, 48, 0.6), all-style.Pt(legibleCluster)))
+		h = max(h, min(table(size{heading: 24, row: 48, maxShare: 0.6}), all-style.Pt(legibleCluster)))
 	}
 	return plane.Whole(h)
 }

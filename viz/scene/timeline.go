@@ -7,6 +7,10 @@ import (
 	"raftarium/viz/scene/internal/timeline"
 )
 
+// This file connects Frame to package timeline, which draws a summary of the whole run along a time axis. The
+// track is its small form, a single line. The lanes are its large form, with a line for each server. A future is
+// another branch of the run.
+
 // Timeline records what each server did during a run. The zero Timeline is empty.
 type Timeline = outline.Timeline
 

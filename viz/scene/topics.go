@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/scene/internal/logs"
 )
 
+// The logs show matchIndex, nextIndex and the session tables in a lesson that speaks of them. A scenario has no
+// keyword for that, so this file searches the texts that its author wrote.
+
 // AboutProgress reports whether a scenario tells its reader of nextIndex or matchIndex. See
 // Options.Progress.
 func AboutProgress(sc *script.Scenario) bool {

@@ -7,7 +7,8 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Within reports whether p is inside a polygon. It counts the edges to the right of p.
+// Within reports whether p is inside a polygon. That is so if a ray from p to the right crosses an odd number of
+// edges.
 func Within(p draw.Point, polygon []draw.Point) bool {
 	in := false
 	for i, a := range polygon {
@@ -27,11 +28,12 @@ func Cross(a, b, c, d draw.Point) bool {
 
 // onOppositeSides reports whether the line through a and b separates p from q.
 func onOppositeSides(a, b, p, q draw.Point) bool {
-	return (turns(a, b, p) > 0) != (turns(a, b, q) > 0)
+	return (crossProduct(a, b, p) > 0) != (crossProduct(a, b, q) > 0)
 }
 
-// turns returns a positive number if c is to the right of the line from a to b on the screen.
-func turns(a, b, c draw.Point) float32 {
+// crossProduct returns a positive number if c is to the right of the line from a to b, as seen on the screen when
+// looking from a to b.
+func crossProduct(a, b, c draw.Point) float32 {
 	return (b.X-a.X)*(c.Y-a.Y) - (b.Y-a.Y)*(c.X-a.X)
 }
 
@@ -62,7 +64,8 @@ func Mix(a, b draw.Point, t float32) draw.Point {
 	return draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
 }
 
-// Shifted moves p along the unit vector d, and to the right of it.
+// Shifted moves p by the distance along in the direction of the unit vector d, and by the distance right at a
+// right angle to it, clockwise on the screen.
 func Shifted(p, d draw.Point, along, right float32) draw.Point {
 	return draw.Point{X: p.X + d.X*along - d.Y*right, Y: p.Y + d.Y*along + d.X*right}
 }

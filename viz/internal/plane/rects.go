@@ -20,7 +20,8 @@ func Square(middle draw.Point, radius float32) draw.Rect {
 	return draw.Rect{X: middle.X - radius, Y: middle.Y - radius, W: 2 * radius, H: 2 * radius}
 }
 
-// Centred moves the middle of r to p, and then r into area.
+// Centred returns r with its middle at p. If r then sticks out of area, it is moved back in. An r that is larger
+// than area begins at its left or top edge.
 func Centred(r draw.Rect, p draw.Point, area draw.Rect) draw.Rect {
 	r.X = max(min(p.X-r.W/2, area.X+area.W-r.W), area.X)
 	r.Y = max(min(p.Y-r.H/2, area.Y+area.H-r.H), area.Y)
@@ -38,7 +39,7 @@ func CutLeft(r *draw.Rect, w float32) draw.Rect {
 // Clamp limits x to a range. If the range is empty, high wins.
 func Clamp(x, low, high float32) float32 { return min(max(x, low), high) }
 
-// Whole drops the fraction of a length. Whole points keep edges sharp.
+// Whole drops the fraction of a length, because an edge between two pixels is blurred.
 func Whole(x float32) float32 { return float32(int(x)) }
 
 // Meets reports whether the segment from a to b has a point in r.

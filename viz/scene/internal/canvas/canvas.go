@@ -8,6 +8,12 @@ import (
 	"raftarium/viz/ui"
 )
 
+// Each view draws through a Canvas, which has two outputs. List gets the shapes and texts. Tree gets a node for
+// each element that a screen reader or the keyboard can reach.
+//
+// Lengths are in points. The views state most lengths "at scale 1", and pass them through Pt, which applies the
+// user's text size.
+
 // Canvas is the target of a view. Its owner sets the first fields before each view. The rest is memory that
 // successive frames reuse. A Canvas must not be copied.
 type Canvas struct {
@@ -17,12 +23,14 @@ type Canvas struct {
 	List  *draw.List
 	Tree  *ui.Tree
 
-	Texts   words.Builder
-	Entries facts.Entries
-	Lines   []string // of the last text that was wrapped
+	Texts   words.Builder // builds the texts of a frame
+	Entries facts.Entries // decodes log entries
+	Lines   []string      // of the last text that was wrapped
 
-	taken    []draw.Rect
-	pointed  []facts.OpID // the highlighted operations
+	reserved    []draw.Rect  // the places that later labels must avoid; see room.go
+	highlighted []facts.OpID // see highlight.go
+
+	// These lists describe the last frame, for the handling of input. ForgetNodes empties them.
 	things   []thingNode
 	parts    []part
 	instants []instantNode
@@ -72,11 +80,11 @@ func (cv *Canvas) Ink(c draw.Color) draw.Color {
 	if luma(cv.Theme.Background) < lightBackground {
 		return c
 	}
-	dark := cv.Theme.Text&^alpha | c&alpha
+	dark := cv.Theme.Text&^alpha | c&alpha // the colour of text, with the opacity of c
 	return c.Mix(dark, max(luma(c)-brightColor, 0)*0.75)
 }
 
-// luma returns the brightness of a colour, from 0 to 1.
+// luma returns the brightness of a colour (0xRRGGBBAA), from 0 to 1, with the weights of Rec. 709.
 func luma(c draw.Color) float32 {
 	return (0.2126*float32(c>>24) + 0.7152*float32(c>>16&0xff) + 0.0722*float32(c>>8&0xff)) / 255
 }

@@ -9,12 +9,17 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// PointAt finds the operations to highlight: those under the pointer, or else those of the selection, unless
-// its card marks them. A view that shows operations calls it first.
+// One operation of a client appears in many places: in a message, in log cells, in a value and in a session. When
+// the user points at one of them, all get an outline, so that the user can follow the operation through the
+// cluster.
+
+// PointAt finds the operations to highlight: those of the thing under the pointer, or else those of the selected
+// thing. The selection does not count while Marked is set, because those things have their own frames. A view that
+// shows operations calls this method before it draws.
 func (cv *Canvas) PointAt(v *cluster.View) {
-	cv.pointed = cv.appendOperations(cv.pointed[:0], v, cv.Hover)
-	if len(cv.pointed) == 0 && !cv.HasMarked() {
-		cv.pointed = cv.appendOperations(cv.pointed, v, cv.Selected)
+	cv.highlighted = cv.appendOperations(cv.highlighted[:0], v, cv.Hover)
+	if len(cv.highlighted) == 0 && !cv.HasMarked() {
+		cv.highlighted = cv.appendOperations(cv.highlighted, v, cv.Selected)
 	}
 }
 
@@ -38,12 +43,13 @@ func (cv *Canvas) appendOperations(list []facts.OpID, v *cluster.View, t thing.T
 
 // Highlighted reports whether the user points at an operation.
 func (cv *Canvas) Highlighted(op facts.OpID) bool {
-	// Given entries of different terms share the number of their index.
-	return op.Client != 0 && op.Client != cluster.GivenClient && slices.Contains(cv.pointed, op)
+	// The entries of a log that a scenario gives at its start belong to GivenClient, and are numbered by their
+	// index. Different entries can thus have the same OpID, so they are never highlighted.
+	return op.Client != 0 && op.Client != cluster.GivenClient && slices.Contains(cv.highlighted, op)
 }
 
 // Highlights reports whether any operation is highlighted.
-func (cv *Canvas) Highlights() bool { return slices.ContainsFunc(cv.pointed, cv.Highlighted) }
+func (cv *Canvas) Highlights() bool { return slices.ContainsFunc(cv.highlighted, cv.Highlighted) }
 
 // Highlight outlines r if it shows a highlighted operation. The outline has the colour of text,
 // because the accent resembles the colour of a term.

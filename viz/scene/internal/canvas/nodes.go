@@ -10,13 +10,18 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A node is an element of the tree of controls (ui.Tree), which screen readers and the keyboard use. The tree
+// knows a node only by its ID. While a view adds its nodes, the canvas records what each one stands for: a thing,
+// such as a server, or a link to a moment of the run. The handler of a press then looks that up, and need not
+// parse the ID.
+
 // thingNode is a node of the tree that stands for a thing.
 type thingNode struct {
 	id    string
 	thing thing.Thing
 }
 
-// part is an area of a thing that its node may not cover.
+// part is an additional area in which a press selects a thing, such as the label of a message.
 type part struct {
 	of   thing.Thing
 	rect draw.Rect
@@ -47,7 +52,7 @@ func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
 	if cv.IsCause(t) {
 		n.Value = cv.Texts.Begin().Str(n.Value).Str(", a cause of the violation").End()
 	}
-	cv.things = append(cv.things, thingNode{n.ID, t})
+	cv.things = append(cv.things, thingNode{id: n.ID, thing: t})
 	cv.Tree.Add(n)
 }
 
@@ -71,7 +76,8 @@ func (cv *Canvas) PartAt(p draw.Point) (of thing.Thing) {
 		if !part.rect.Contains(p) {
 			continue
 		}
-		if distance := plane.Distance(part.rect.Center(), p); of.Kind == thing.Nothing || distance <= nearest {
+		distance := plane.Distance(part.rect.Center(), p)
+		if of.Kind == thing.Nothing || distance <= nearest {
 			of = part.of
 			nearest = distance
 		}
@@ -93,7 +99,7 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 
 // AddInstant adds a node to the tree as a button that links to an instant.
 func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
-	cv.instants = append(cv.instants, instantNode{n.ID, to})
+	cv.instants = append(cv.instants, instantNode{id: n.ID, to: to})
 	n.Role = ui.RoleButton
 	n.Focusable = true
 	cv.Tree.Add(n)

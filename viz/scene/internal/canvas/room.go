@@ -2,18 +2,21 @@ package canvas
 
 import "raftarium/viz/draw"
 
-// Take marks a rectangle as occupied for texts that are placed later.
-func (cv *Canvas) Take(r draw.Rect) { cv.taken = append(cv.taken, r) }
+// Labels must not cover each other or an important shape. So a view reserves the rectangle of each such element,
+// and checks that the place of a later label is free. The order of drawing thus decides which labels appear.
 
-// ReleaseAll makes all occupied rectangles free.
-func (cv *Canvas) ReleaseAll() { cv.taken = cv.taken[:0] }
+// Take reserves a rectangle, so that later labels avoid it.
+func (cv *Canvas) Take(r draw.Rect) { cv.reserved = append(cv.reserved, r) }
 
-// Taken returns the occupied rectangles. The slice is read-only.
-func (cv *Canvas) Taken() []draw.Rect { return cv.taken }
+// ReleaseAll cancels all reservations.
+func (cv *Canvas) ReleaseAll() { cv.reserved = cv.reserved[:0] }
 
-// Free reports whether r overlaps no occupied rectangle.
+// Taken returns the reserved rectangles. The slice is read-only.
+func (cv *Canvas) Taken() []draw.Rect { return cv.reserved }
+
+// Free reports whether r overlaps no reserved rectangle.
 func (cv *Canvas) Free(r draw.Rect) bool {
-	for _, t := range cv.taken {
+	for _, t := range cv.reserved {
 		if r.X < t.X+t.W && t.X < r.X+r.W && r.Y < t.Y+t.H && t.Y < r.Y+r.H {
 			return false
 		}

@@ -10,7 +10,8 @@ func (cv *Canvas) Cross(p draw.Point, r float32, c draw.Color) {
 	draw.Cross(cv.List, p, r, max(r*0.42, 1.5), c)
 }
 
-// Triangle draws a filled triangle that points along d, with its middle at p.
+// Triangle draws a filled triangle that points along the unit vector d, with its middle at p. long is its length
+// along d, and wide the length of its base.
 func (cv *Canvas) Triangle(p, d draw.Point, long, wide float32, c draw.Color) {
 	n := draw.Point{X: -d.Y * wide / 2, Y: d.X * wide / 2}
 	back := draw.Point{X: p.X - d.X*long/2, Y: p.Y - d.Y*long/2}
@@ -33,8 +34,8 @@ func (cv *Canvas) UprightDiamond(p draw.Point, r float32, c draw.Color) {
 	cv.Diamond(p, draw.Point{X: 1}, r, r, c)
 }
 
-// ScrollThumb draws a scroll bar at the right edge of an area, whose contents have a height and are scrolled
-// to top.
+// ScrollThumb draws a scroll bar at the right edge of an area. height is that of the whole contents, and top is
+// the scroll position. It draws nothing if the contents fit.
 func (cv *Canvas) ScrollThumb(area draw.Rect, top, height float32) {
 	const margin, minLength = 4, 24
 	if height <= area.H || area.H <= 0 {

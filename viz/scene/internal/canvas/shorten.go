@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/text"
 )
 
+// This file shortens a text to a width w, in points, and puts an ellipsis in the place of the removed part. The
+// methods differ in the part that they remove: the end, the middle or the start. Font sizes are at scale 1.
+
 // Fit shortens s to the width w. It cuts after a word if possible and adds an ellipsis.
 func (cv *Canvas) Fit(s string, font draw.Font, size, w float32) string {
 	size = cv.Pt(size)
@@ -33,18 +36,21 @@ func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
 	return cv.Fit(s, font, size, w)
 }
 
-// CutMiddle shortens a text that is wider than w. It returns "" if there is no room for both ends.
+// CutMiddle replaces the middle of a text that is wider than w with an ellipsis. It returns "" if there is no room
+// for both ends.
 func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	const keptBytes = 4
 	end := words.LastBytes(s, keptBytes)
-	begin, _ := text.Fit(font, cv.Pt(size), s, w-cv.Width(end, font, size)-text.Advance(font, cv.Pt(size), '…'))
+	room := w - cv.Width(end, font, size) - text.Advance(font, cv.Pt(size), '…')
+	begin, _ := text.Fit(font, cv.Pt(size), s, room)
 	if begin == 0 || begin+len(end) >= len(s) {
 		return ""
 	}
 	return cv.Texts.Begin().Str(s[:begin]).Str(text.Ellipsis).Str(end).End()
 }
 
-// ValueEnd returns the longest end of a value that fits into w. Appends change the end.
+// ValueEnd returns the longest end of a value that fits into w in the small font. It keeps the end because an
+// Append changes the end.
 func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 	size := cv.Pt(Small)
 	ellipsis := text.Advance(font, size, '…')

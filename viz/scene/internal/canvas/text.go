@@ -41,7 +41,8 @@ func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw
 	return draw.Rect{X: p.X, Y: p.Y - h/2, W: w, H: h}
 }
 
-// Shrunk returns the largest font size from size down to 12 at which s is at most w wide.
+// Shrunk returns the largest font size up to size at which s is at most w wide. It returns at least Small, even if
+// s does not fit then.
 func (cv *Canvas) Shrunk(s string, font draw.Font, size, w float32) float32 {
 	if wide := cv.Width(s, font, size); wide > w {
 		return max(float32(int(size*w/wide)), Small)
@@ -64,10 +65,13 @@ func (cv *Canvas) FirstFit(r draw.Rect, font draw.Font, ink draw.Color, texts ..
 	cv.Text(r.Center(), cv.Fitting(r.W-cv.Pt(2), font, Small, texts...), font, Small, draw.Center, ink)
 }
 
-// Wrapped writes a text in at most so many lines at the top of r, and returns its height. With the
-// colour 0, it only measures.
+// MeasureOnly is the colour with which a wrapped text is only measured, and not drawn.
+const MeasureOnly draw.Color = 0
+
+// Wrapped writes a text at the top of r, in at most maxLines lines, and returns its height. It shortens the last
+// line if the text is longer. c may be MeasureOnly.
 func (cv *Canvas) Wrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
-	const leading = 1.32
+	const leading = 1.32 // the distance between two lines, as a multiple of the font size
 	if s == "" {
 		return 0
 	}
@@ -78,7 +82,7 @@ func (cv *Canvas) Wrapped(r draw.Rect, s string, font draw.Font, size float32, m
 	}
 
 	height := cv.Pt(size * leading)
-	if c != 0 {
+	if c != MeasureOnly {
 		for i, line := range cv.Lines {
 			cv.Text(draw.Point{X: r.X, Y: r.Y + height*(float32(i)+0.5)}, line, font, size, draw.Left, c)
 		}

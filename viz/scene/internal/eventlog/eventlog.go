@@ -8,8 +8,12 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// feed draws lines with a time, a mark and words.
-type feed struct {
+// The event log lists the notable events of the run, newest first (events.go). An explanation, called a story in
+// the code, lists the events that led to one result (story.go). In both lists, a line has a time, a small shape
+// called its mark, and a text that may wrap into several rows.
+
+// listDrawer draws the lines of the event log or of an explanation.
+type listDrawer struct {
 	*canvas.Canvas
 	View *cluster.View
 }
@@ -24,15 +28,17 @@ const (
 )
 
 // wordsIndent returns the room for the time and the mark before the words of a line.
-func (fd *feed) wordsIndent(clock string) float32 {
-	const usualClock, markRoom = 38, 34
-	return max(fd.Width(clock, draw.Sans, canvas.Small), fd.Pt(usualClock)) + fd.Pt(markRoom)
+func (ld *listDrawer) wordsIndent(clock string) float32 {
+	const usualClock = 38 // the least width for the time, so that the texts of most lines align
+	const markRoom = 34   // for the margin and the mark
+	return max(ld.Width(clock, draw.Sans, canvas.Small), ld.Pt(usualClock)) + ld.Pt(markRoom)
 }
 
-// withEvent adds the number of the event in a run with a seeded bug, whose answer contains one.
-func (fd *feed) withEvent(s string, id netsim.EventID) string {
-	if fd.View.Bug == "" {
+// withEvent appends the number of an event to its text, but only in a run with a seeded bug. The student needs
+// that number for the answer to the exercise.
+func (ld *listDrawer) withEvent(s string, id netsim.EventID) string {
+	if ld.View.Bug == "" {
 		return s
 	}
-	return fd.Texts.Begin().Str(s).Str(" (event ").Num(uint64(id)).Str(")").End()
+	return ld.Texts.Begin().Str(s).Str(" (event ").Num(uint64(id)).Str(")").End()
 }

@@ -11,6 +11,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The event log has a line for each note, which is a notable event of the run, with the newest at the top. Related
+// notes, such as the retries of one request, are folded into one line that the user can open. The line at the
+// playhead is highlighted.
+
 // Line is a line of the event log.
 type Line struct {
 	cluster.Note
@@ -18,10 +22,10 @@ type Line struct {
 	// oldest of them, with the Try, the Op and the Text of their newest request.
 	Folds int
 	Until netsim.Time // of the newest folded note
-	Title string      // names folded notes that differ and are no tries
-	Open  bool        // the folded notes follow
-	Inner bool        // it belongs to an open line
-	Ahead bool        // it is after the playhead
+	Title string      // the text for folded notes that are neither equal nor retries, or ""
+	Open  bool        // the user has opened this folded line, so its notes have lines of their own
+	Inner bool        // this is one of the notes of an open line
+	Ahead bool        // the event is after the playhead
 }
 
 // HeadHeight returns the height of the event log's heading.
@@ -32,10 +36,10 @@ func HeadHeight(style canvas.Style) float32 {
 
 // MaxSkip returns the maximum number of newest lines that can be skipped while the others still fill the area.
 func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) int {
-	fd := feed{Canvas: cv, View: v}
+	ld := listDrawer{Canvas: cv, View: v}
 	room := area.H - HeadHeight(cv.Style)
 	for i := range lines {
-		room -= fd.layOut(area, &lines[i]).height
+		room -= ld.layOut(area, &lines[i]).height
 		if room < 0 {
 			return len(lines) - max(i, 1)
 		}
@@ -46,34 +50,34 @@ func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) i
 // DrawEvents lists the events of the run, newest first. lines are in order of time. skip is the scroll position:
 // the number of newest lines to omit. It returns the number of visible lines, whose nodes are the last in the tree.
 func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line, skip int) (shown int) {
-	fd := feed{Canvas: cv, View: v}
-	fd.List.Clip(area)
-	fd.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
-	x := area.X + fd.Pt(sidePadding)
+	ld := listDrawer{Canvas: cv, View: v}
+	ld.List.Clip(area)
+	ld.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
+	x := area.X + ld.Pt(sidePadding)
 	y := area.Y + HeadHeight(cv.Style)
-	fd.Text(draw.Point{X: x, Y: (area.Y + y) / 2}, "What happened", draw.SansBold, canvas.Body, draw.Left, fd.Theme.Dim)
+	ld.Text(draw.Point{X: x, Y: (area.Y + y) / 2}, "What happened", draw.SansBold, canvas.Body, draw.Left, ld.Theme.Dim)
 	if len(lines) == 0 {
-		fd.Text(draw.Point{X: x, Y: y + fd.Pt(9)}, "nothing yet", draw.Sans, canvas.Body, draw.Left, fd.Theme.Dim)
+		ld.Text(draw.Point{X: x, Y: y + ld.Pt(9)}, "nothing yet", draw.Sans, canvas.Body, draw.Left, ld.Theme.Dim)
 	}
 
 	if skip > 0 {
 		skip = min(skip, MaxSkip(cv, v, area, lines))
 	}
 	for i := len(lines) - 1 - max(skip, 0); i >= 0; i-- {
-		l := fd.layOut(area, &lines[i])
+		l := ld.layOut(area, &lines[i])
 		if excess := y + l.height - area.Y - area.H; excess > 0 {
 			// Only the first visible line may be shortened; otherwise the list could be empty.
-			if shown > 0 || !fd.shorten(&l, excess) {
+			if shown > 0 || !ld.shorten(&l, excess) {
 				break
 			}
 		}
 		isNewestPast := i == len(lines)-1 || lines[i+1].Ahead
 		atPlayhead := isNewestPast && !lines[i].Ahead
-		fd.drawLine(&lines[i], i, &l, draw.Rect{X: area.X, Y: y, W: area.W, H: l.height}, atPlayhead)
+		ld.drawLine(&lines[i], i, &l, draw.Rect{X: area.X, Y: y, W: area.W, H: l.height}, atPlayhead)
 		y += l.height
 		shown++
 	}
-	fd.List.Clip(draw.Rect{})
+	ld.List.Clip(draw.Rect{})
 	return shown
 }
 
@@ -85,50 +89,53 @@ type lineLayout struct {
 	height       float32
 }
 
-func (fd *feed) layOut(area draw.Rect, n *Line) lineLayout {
-	l := lineLayout{clock: fd.Texts.Begin().Clock(n.At).End(), words: fd.lineWords(n)}
-	l.left = area.X + fd.wordsIndent(l.clock)
-	l.width = area.X + area.W - fd.Pt(sidePadding) - l.left
-	fd.Lines = text.AppendWrap(fd.Lines[:0], draw.Sans, fd.Pt(canvas.Body), l.words, l.width)
-	rows := max(len(fd.Lines), 1)
+// layOut measures a line, and leaves its wrapped rows in the Lines of the canvas. So call drawLine before the next
+// layOut.
+func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
+	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), words: ld.lineWords(n)}
+	l.left = area.X + ld.wordsIndent(l.clock)
+	l.width = area.X + area.W - ld.Pt(sidePadding) - l.left
+	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, l.width)
+	rows := max(len(ld.Lines), 1)
 	if n.Until > n.At {
-		l.until = fd.Texts.Begin().Str("to ").Clock(n.Until).End()
+		l.until = ld.Texts.Begin().Str("to ").Clock(n.Until).End()
 		rows = max(rows, 2)
 	}
-	l.height = max(float32(rows)*fd.Pt(rowHeight)+fd.Pt(linePadding), fd.Hit())
+	l.height = max(float32(rows)*ld.Pt(rowHeight)+ld.Pt(linePadding), ld.Hit())
 	return l
 }
 
-// shorten drops the last rows of a line, so that it loses at least a height. It returns false if none would remain.
-func (fd *feed) shorten(l *lineLayout, excess float32) bool {
+// shorten drops the last rows of a line, so that it becomes at least excess points lower. It returns false if no
+// row would remain.
+func (ld *listDrawer) shorten(l *lineLayout, excess float32) bool {
 	const rounding = 0.01
-	row := fd.Pt(rowHeight)
+	row := ld.Pt(rowHeight)
 	dropped := int((excess + row - rounding) / row)
-	kept := len(fd.Lines) - dropped
+	kept := len(ld.Lines) - dropped
 	if kept < 1 {
 		return false
 	}
 	rest := l.words
-	for _, whole := range fd.Lines[:kept-1] { // each row is a substring of the words
+	for _, whole := range ld.Lines[:kept-1] { // each row is a substring of the words
 		rest = strings.TrimLeft(rest[len(whole):], " ")
 	}
-	fd.Lines = append(fd.Lines[:kept-1], fd.Fit(rest, draw.Sans, canvas.Body, l.width))
+	ld.Lines = append(ld.Lines[:kept-1], ld.Fit(rest, draw.Sans, canvas.Body, l.width))
 	l.height -= float32(dropped) * row
 	return true
 }
 
 // drawLine draws the i-th line into r, and adds its node.
-func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead bool) {
-	th := fd.Theme
+func (ld *listDrawer) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead bool) {
+	th := ld.Theme
 	if atPlayhead {
-		fd.List.Rect(r, 0, th.Raised)
-		fd.List.Rect(draw.Rect{X: r.X + 1, Y: r.Y, W: 3, H: r.H}, 0, th.Text)
+		ld.List.Rect(r, 0, th.Raised)
+		ld.List.Rect(draw.Rect{X: r.X + 1, Y: r.Y, W: 3, H: r.H}, 0, th.Text)
 	}
-	row := fd.Pt(rowHeight)
-	y := r.Y + fd.Pt(topPadding) + row/2
-	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: y}, l.clock, draw.Sans, canvas.Small, draw.Left, th.Accent)
-	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: y + row}, l.until, draw.Sans, canvas.Small, draw.Left, th.Accent)
-	fd.lineMark(n, draw.Point{X: l.left - fd.Pt(markOffset), Y: y}, r)
+	row := ld.Pt(rowHeight)
+	y := r.Y + ld.Pt(topPadding) + row/2
+	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: y}, l.clock, draw.Sans, canvas.Small, draw.Left, th.Accent)
+	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: y + row}, l.until, draw.Sans, canvas.Small, draw.Left, th.Accent)
+	ld.drawLineMark(n, draw.Point{X: l.left - ld.Pt(markOffset), Y: y}, r)
 
 	color := th.Text
 	switch {
@@ -137,11 +144,11 @@ func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead 
 	case n.Kind == cluster.NoteViolation:
 		color = th.Danger
 	}
-	for k, s := range fd.Lines {
-		fd.Text(draw.Point{X: l.left, Y: y + float32(k)*row}, s, draw.Sans, canvas.Body, draw.Left, color)
+	for k, s := range ld.Lines {
+		ld.Text(draw.Point{X: l.left, Y: y + float32(k)*row}, s, draw.Sans, canvas.Body, draw.Left, color)
 	}
 
-	node := ui.Node{ID: fd.Texts.Begin().Str("note/").Num(uint64(i)).End(), Role: ui.RoleButton, Focusable: true, Rect: r}
+	node := ui.Node{ID: ld.Texts.Begin().Str("note/").Num(uint64(i)).End(), Role: ui.RoleButton, Focusable: true, Rect: r}
 	if n.Folds > 0 { // screen readers get only the label of a button that folds
 		node.Label = l.words
 		node.Value = strings.TrimSpace(l.clock + " " + l.until)
@@ -151,5 +158,5 @@ func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead 
 		node.Label, node.Value = l.clock, l.words
 		node.Selected = n.Open || atPlayhead
 	}
-	fd.Tree.Add(node)
+	ld.Tree.Add(node)
 }

@@ -13,6 +13,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A story is an explanation: the list of the events that led to a result, such as a committed entry or a
+// violation. Each line has its time, a dot on a vertical thread, a text, and perhaps a detail in smaller type. The
+// lines after the playhead are dim, and say how far ahead they are.
+
 // PlayheadHeight is the height of the mark of the playhead in a story, in points.
 const PlayheadHeight = 18
 
@@ -38,22 +42,23 @@ type storyLayout struct {
 // detailRow is the height of a row of small text in a story, at scale 1.
 const detailRow = 15
 
-func (fd *feed) layOutStory(width float32, line *story.Line) storyLayout {
-	l := storyLayout{clock: fd.Texts.Begin().Clock(line.At).End(), words: fd.withEvent(line.String(), line.Event)}
-	l.left = fd.wordsIndent(l.clock)
-	room := width - fd.Pt(sidePadding) - l.left
-	fd.Lines = text.AppendWrap(fd.Lines[:0], draw.Sans, fd.Pt(canvas.Body), l.words, room)
-	l.textRows = len(fd.Lines)
+// layOutStory measures a line, and leaves its wrapped rows in the Lines of the canvas.
+func (ld *listDrawer) layOutStory(width float32, line *story.Line) storyLayout {
+	l := storyLayout{clock: ld.Texts.Begin().Clock(line.At).End(), words: ld.withEvent(line.String(), line.Event)}
+	l.left = ld.wordsIndent(l.clock)
+	room := width - ld.Pt(sidePadding) - l.left
+	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, room)
+	l.textRows = len(ld.Lines)
 
 	if line.Detail != "" {
-		fd.Lines = text.AppendWrap(fd.Lines, draw.Sans, fd.Pt(canvas.Small), line.Detail, room)
+		ld.Lines = text.AppendWrap(ld.Lines, draw.Sans, ld.Pt(canvas.Small), line.Detail, room)
 	}
-	if line.Event > fd.View.Events {
-		l.ahead = fromNow(line.At.Sub(fd.View.Now))
-		fd.Lines = append(fd.Lines, l.ahead)
+	if line.Event > ld.View.Events {
+		l.ahead = fromNow(line.At.Sub(ld.View.Now))
+		ld.Lines = append(ld.Lines, l.ahead)
 	}
-	detailRows := len(fd.Lines) - l.textRows
-	l.height = max(fd.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), fd.Hit())
+	detailRows := len(ld.Lines) - l.textRows
+	l.height = max(ld.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), ld.Hit())
 	return l
 }
 
@@ -70,13 +75,15 @@ func fromNow(d time.Duration) string {
 
 // StoryLineHeight returns the height of a line in a story of the given width.
 func StoryLineHeight(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) float32 {
-	fd := feed{Canvas: cv, View: v}
-	return fd.layOutStory(width, line).height
+	ld := listDrawer{Canvas: cv, View: v}
+	return ld.layOutStory(width, line).height
 }
 
 // storyColors has the colours of a line of a story.
 type storyColors struct{ text, detail, dot, dotFill draw.Color }
 
+// colorsOf returns the colours for the kind of a line. ahead means that the line is after the playhead, which
+// makes its text dim and its dot hollow.
 func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 	c := storyColors{text: th.Text, detail: th.Warning, dot: th.Dim}
 	switch line.Kind {
@@ -86,7 +93,7 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 		c.dot, c.detail = th.OK, th.Dim
 	case story.Dropped, story.Stopped:
 		c.dot = th.Warning
-	case story.Departed:
+	case story.Departed: // a disabled rule of Raft would have changed this event
 		c.dot, c.text = th.Danger, th.Warning
 	case story.Violated:
 		c.dot, c.text = th.Danger, th.Danger
@@ -101,25 +108,25 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 // DrawStoryLine draws a line of a story, dimmed if it is after the playhead. It returns its time and
 // its words for screen readers.
 func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.Line) (clock, spoken string) {
-	fd := feed{Canvas: cv, View: v}
-	l := fd.layOutStory(r.W, line)
-	c := colorsOf(fd.Theme, line, l.ahead != "")
-	at := draw.Point{X: r.X + l.left, Y: r.Y + fd.Pt(topPadding+rowHeight/2.0)}
-	dot := draw.Point{X: at.X - fd.Pt(markOffset), Y: at.Y}
-	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: at.Y}, l.clock, draw.Sans, canvas.Small, draw.Left, fd.Theme.Accent)
-	fd.List.Rect(draw.Rect{X: dot.X - 0.5, Y: r.Y, W: 1, H: r.H}, 0, fd.Theme.Line)
-	fd.List.Circle(dot, fd.Pt(3.5), c.dotFill, c.dot, 1.25)
+	ld := listDrawer{Canvas: cv, View: v}
+	l := ld.layOutStory(r.W, line)
+	c := colorsOf(ld.Theme, line, l.ahead != "")
+	at := draw.Point{X: r.X + l.left, Y: r.Y + ld.Pt(topPadding+rowHeight/2.0)}
+	dot := draw.Point{X: at.X - ld.Pt(markOffset), Y: at.Y}
+	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: at.Y}, l.clock, draw.Sans, canvas.Small, draw.Left, ld.Theme.Accent)
+	ld.List.Rect(draw.Rect{X: dot.X - 0.5, Y: r.Y, W: 1, H: r.H}, 0, ld.Theme.Line)
+	ld.List.Circle(dot, ld.Pt(3.5), c.dotFill, c.dot, 1.25)
 
-	for _, row := range fd.Lines[:l.textRows] {
-		fd.Text(at, row, draw.Sans, canvas.Body, draw.Left, c.text)
-		at.Y += fd.Pt(rowHeight)
+	for _, row := range ld.Lines[:l.textRows] {
+		ld.Text(at, row, draw.Sans, canvas.Body, draw.Left, c.text)
+		at.Y += ld.Pt(rowHeight)
 	}
-	for _, row := range fd.Lines[l.textRows:] {
-		fd.Text(at, row, draw.Sans, canvas.Small, draw.Left, c.detail)
-		at.Y += fd.Pt(detailRow)
+	for _, row := range ld.Lines[l.textRows:] {
+		ld.Text(at, row, draw.Sans, canvas.Small, draw.Left, c.detail)
+		at.Y += ld.Pt(detailRow)
 	}
 
-	t := fd.Texts.Begin().Str(l.words)
+	t := ld.Texts.Begin().Str(l.words)
 	if line.Detail != "" {
 		t.Str(". ").Str(line.Detail)
 	}

@@ -8,9 +8,10 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// lineWords returns the words of a line of the event log.
-func (fd *feed) lineWords(n *Line) string {
-	t := &fd.Texts
+// lineWords returns the text of a line of the event log. A line that folds several notes (Folds > 0) gets a
+// summary, such as "C1 tried 3 times to append A".
+func (ld *listDrawer) lineWords(n *Line) string {
+	t := &ld.Texts
 	switch {
 	case n.Folds > 0 && n.Try > 0:
 		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
@@ -25,11 +26,12 @@ func (fd *feed) lineWords(n *Line) string {
 	case n.Ahead:
 		return t.Begin().Str("Next: ").Str(n.Text).End()
 	}
-	return fd.withEvent(feedText(&n.Note), n.ID)
+	return ld.withEvent(noteText(&n.Note), n.ID)
 }
 
-// feedText returns the text of a note for a line of the event log. It omits the usual reason for a commit.
-func feedText(n *cluster.Note) string {
+// noteText returns the text of a note for the event log. For an ordinary commit it returns the brief text, because
+// the reason, a majority of copies, is the same each time.
+func noteText(n *cluster.Note) string {
 	if n.Because == cluster.BecauseMajorityStored || n.Because == cluster.BecauseJointMajorities {
 		return n.Brief
 	}

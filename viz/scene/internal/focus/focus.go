@@ -12,10 +12,11 @@ type Focus struct {
 	Places map[raft.ID]int
 	// Unmentioned has the details that the picture leaves out.
 	Unmentioned Details
-	// Cells, if not empty, has the cells that get a frame in place of the subject's entry.
+	// Cells, if not empty, has the log cells that get a frame. They replace the frame around the entry that the
+	// caption is about.
 	Cells []Cells
-	// Since is the event of the previous stop, or 0. A log shows its overwritten entries only if it has lost one
-	// after that event, or if one of them is the subject.
+	// Since is the event of the previous stop, at which the lesson last paused, or 0. A log shows its overwritten
+	// entries only if it has lost one after that event, or if the caption is about one of them.
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool

@@ -1,4 +1,5 @@
-// Package hidden describes the parts of the picture that a lesson has not introduced yet.
+// Package hidden describes the parts of the picture that a lesson has not introduced yet. A first lesson may hide
+// the roles, the terms and the logs, so that a beginner meets one idea at a time.
 package hidden
 
 import (

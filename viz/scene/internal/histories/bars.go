@@ -15,13 +15,19 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-func (h *historyPlot) rect(i int) draw.Rect {
+// This file draws each operation as a bar from its invocation to its return. Throughout, i is the index of an
+// operation in Key.Calls. If the history is not linearizable, Key.Proof lists the operations whose results
+// contradict each other. Those are red, and all others are faint.
+
+// barRect returns the rectangle of an operation's bar.
+func (h *historyPlot) barRect(i int) draw.Rect {
 	c := &h.calls[i]
-	x := h.p.Edge(c.from)
-	return draw.Rect{X: x, Y: h.y(c.row) - h.high/2, W: h.p.Edge(min(c.to, h.known())) - x, H: h.high}
+	x := h.plot.Edge(c.from)
+	return draw.Rect{X: x, Y: h.y(c.row) - h.barHeight/2, W: h.plot.Edge(min(c.to, h.knownUntil())) - x, H: h.barHeight}
 }
 
-func (h *historyPlot) about(i int) story.Subject {
+// subjectOf identifies an operation for the explanation that a press on it opens.
+func (h *historyPlot) subjectOf(i int) story.Subject {
 	return story.Subject{Client: h.Key.Calls[i].Client(), Seq: max(h.Key.Seq(i), 1)}
 }
 
@@ -39,58 +45,74 @@ func (h *historyPlot) label(i int) string {
 	return t.ShortOp(&o.Op).Str(outcome).End()
 }
 
-// bars draws the operations, and those of the proof above the others.
-func (h *historyPlot) bars() {
-	if h.room < roomBars {
-		h.mergedBars()
-	}
-	for _, i := range h.visible {
-		if h.room >= roomBars && !slices.Contains(h.Key.Proof, i) {
-			h.bar(i, false)
+// drawBars draws the operations, and those of the proof above the others.
+func (h *historyPlot) drawBars() {
+	if h.widthPerOperation < minWidthForBars {
+		h.drawMergedBars()
+	} else {
+		for _, i := range h.visible {
+			if !slices.Contains(h.Key.Proof, i) {
+				h.drawBar(i)
+			}
 		}
 	}
-	h.precedence()
+
+	h.drawPrecedence()
 	for _, i := range h.Key.Proof {
 		if _, shown := slices.BinarySearch(h.visible, i); shown {
-			h.bar(i, true)
+			h.drawBar(i)
 		}
 	}
 }
 
-// mergedBars draws the number of operations that begin in each column of a row.
-func (h *historyPlot) mergedBars() {
-	const minWidth, maxRectangles = 6, 1500
-	columns := max(min(int(h.p.Area.W/minWidth), maxRectangles/len(h.owners)), 1)
-	width := h.Window.Length()/netsim.Time(columns) + 1
+// drawMergedBars replaces bars that would be too thin to see with a bar chart. It divides each row into columns,
+// and the height of a column shows how many operations begin in it.
+func (h *historyPlot) drawMergedBars() {
+	const (
+		minWidth      = 6    // of a column, in points
+		maxRectangles = 1500 // in all rows together, which limits the cost of a frame
+	)
+	columns := max(min(int(h.plot.Area.W/minWidth), maxRectangles/len(h.rowClients)), 1)
+	width := h.Window.Length()/netsim.Time(columns) + 1 // of a column, as a length of time
 	first := h.Window.From / width
 	perRow := columns + 1 // the window begins within a column
 
-	counts := make([]int, perRow*len(h.owners))
+	counts := make([]int, perRow*len(h.rowClients))
 	for _, i := range h.visible {
 		column := int(max(h.calls[i].from/width-first, 0))
 		counts[h.calls[i].row*perRow+column]++
 	}
+
 	highest := slices.Max(counts)
 	for k, n := range counts {
 		if n == 0 {
 			continue
 		}
 		at := (first + netsim.Time(k%perRow)) * width
-		x := h.p.X(at)
-		height := h.high * float32(n) / float32(highest)
-		h.List.Rect(draw.Rect{X: x, Y: h.y(k/perRow) - height/2, W: h.p.X(at+width) - x - 1, H: height}, 0, h.Theme.Down)
+		x := h.plot.X(at)
+		height := h.barHeight * float32(n) / float32(highest)
+		h.List.Rect(draw.Rect{X: x, Y: h.y(k/perRow) - height/2, W: h.plot.X(at+width) - x - 1, H: height}, 0, h.Theme.Down)
 	}
 }
 
-// bar draws an operation. proves means that it is part of the contradiction.
-func (h *historyPlot) bar(i int, proves bool) {
+// drawBar draws the bar of an operation, with its label if that has room. A read is hollow, and a write is filled.
+func (h *historyPlot) drawBar(i int) {
+	inProof := slices.Contains(h.Key.Proof, i)
 	th := h.Theme
 	o := h.Key.Operation(i)
-	b := plot.Bar{Rect: h.rect(i), About: h.about(i), Open: o.Pending, Fill: th.Raised.Mix(th.Dim, 0.18), Line: th.Dim, Ink: th.Text}
+	b := plot.Bar{
+		Rect:   h.barRect(i),
+		About:  h.subjectOf(i),
+		Dashed: o.Pending,
+		Fill:   th.Raised.Mix(th.Dim, 0.18),
+		Line:   th.Dim,
+		Ink:    th.Text,
+	}
+
 	ofOtherClient := h.Client != 0 && h.Client != o.Client
 	faint := h.Key.Proof != nil || ofOtherClient
 	switch {
-	case proves:
+	case inProof:
 		b.Fill = th.Background.Mix(th.Danger, 0.2)
 		b.Line = th.Danger
 	case faint:
@@ -100,35 +122,37 @@ func (h *historyPlot) bar(i int, proves bool) {
 	case !h.Key.Calls[i].Writes():
 		b.Fill = th.Background
 	}
+
 	if b.About == h.Hover || b.About == h.Open {
 		b.Line = th.Text
 	}
 
 	const labelRoom = 30 // between two rows
-	roomy := h.room >= roomNumbers
-	if proves || roomy || b.W >= h.Pt(plot.MinLabelledBar) {
+	roomy := h.widthPerOperation >= minWidthForNumbers
+	if inProof || roomy || b.W >= h.Pt(plot.MinLabelledBar) {
 		b.Label = h.label(i)
-		hasRoomAbove := roomy && !faint && h.pitch >= h.high+h.Pt(labelRoom)
-		if proves || hasRoomAbove {
+		hasRoomAbove := roomy && !faint && h.rowHeight >= h.barHeight+h.Pt(labelRoom)
+		if inProof || hasRoomAbove {
 			h.moveLabelAbove(&b)
 		}
 	}
-	h.DrawBar(h.p, &b)
+	h.DrawBar(h.plot, &b)
 }
 
 // moveLabelAbove writes a label that is too long for its bar above it, if that place is free.
 func (h *historyPlot) moveLabelAbove(b *plot.Bar) {
-	visible := b.Intersect(h.p.Area)
+	visible := b.Intersect(h.plot.Area)
 	if h.Width(b.Label, draw.Sans, canvas.Small)+10 <= visible.W {
 		return
 	}
-	if h.Label(h.p, draw.Point{X: visible.Center().X, Y: b.Y - h.Pt(9)}, b.Label, draw.Sans, b.Ink) {
+	if h.DrawLabel(h.plot, draw.Point{X: visible.Center().X, Y: b.Y - h.Pt(9)}, b.Label, draw.Sans, b.Ink) {
 		b.Label = ""
 	}
 }
 
-// precedence joins each operation of the proof with the next, if it returned before that one began.
-func (h *historyPlot) precedence() {
+// drawPrecedence draws a dashed line from each operation of the proof to the next, if the first returned before
+// the second began. Every linearization must keep that order.
+func (h *historyPlot) drawPrecedence() {
 	const shortestNamedGap = 100 * time.Microsecond
 	for k := 1; k < len(h.Key.Proof); k++ {
 		first, second := h.Key.Proof[k-1], h.Key.Proof[k]
@@ -136,20 +160,21 @@ func (h *historyPlot) precedence() {
 			continue
 		}
 		a, b := h.calls[first], h.calls[second]
-		from := draw.Point{X: h.p.Edge(a.to), Y: h.y(a.row)}
-		to := draw.Point{X: h.p.Edge(b.from), Y: h.y(b.row)}
+		from := draw.Point{X: h.plot.Edge(a.to), Y: h.y(a.row)}
+		to := draw.Point{X: h.plot.Edge(b.from), Y: h.y(b.row)}
 		h.List.DashedLine(h.Theme.Danger, 1.5, 4, 4, from, draw.Point{X: from.X, Y: to.Y}, to)
 
 		inWindow := b.from >= h.Window.From && a.to <= h.Window.To
 		if inWindow && b.from.Sub(a.to) >= shortestNamedGap {
 			label := h.Texts.Begin().Str("begins ").Duration(shownGap(a.to, b.from)).Str(" later").End()
-			h.Label(h.p, draw.Point{X: (from.X + to.X) / 2, Y: to.Y + h.high/2 + h.Pt(9)}, label, draw.Sans, h.Theme.Danger)
+			below := draw.Point{X: (from.X + to.X) / 2, Y: to.Y + h.barHeight/2 + h.Pt(9)}
+			h.DrawLabel(h.plot, below, label, draw.Sans, h.Theme.Danger)
 		}
 	}
 }
 
-// shownGap returns the time between two instants. A gap that is written in whole milliseconds agrees with the
-// times in the heading.
+// shownGap returns the time between two instants, for a label. From 10 ms on, it first truncates both to whole
+// milliseconds, so that the gap equals the difference of the times that the user reads in the heading.
 func shownGap(from, to netsim.Time) time.Duration {
 	if gap := to.Sub(from); gap < 10*time.Millisecond {
 		return gap

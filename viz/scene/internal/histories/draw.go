@@ -11,25 +11,34 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The view has a row for each client, and more rows for a client whose operations overlap. Each operation on the
+// key is a bar from its invocation to its return. If the history is linearizable, a numbered point on each bar
+// shows when the operation takes effect, and a row at the bottom shows the key's value. If it is not, the
+// operations that contradict each other are red.
+
 // historyPlot draws one frame of the view.
 type historyPlot struct {
 	plot.Plotter
 	*History
-	View   *cluster.View
-	p      *plot.Plot
-	top    float32   // of the first row, after scrolling
-	pitch  float32   // the distance of two rows
-	high   float32   // the height of a bar
-	values draw.Rect // the row with the value of the key
-	room   float32   // points of the width for each operation, at scale 1
+	View *cluster.View
+	plot *plot.Plot // maps a time to x, and collects the elements that the user can select
+
+	// widthPerOperation is the plot's width divided by the number of visible operations, at scale 1.
+	// It selects the level of detail. findVisible sets it.
+	widthPerOperation float32
+
+	// arrangeRows sets these fields.
+	top       float32 // of the first row, after scrolling
+	rowHeight float32
+	barHeight float32
+	values    draw.Rect // the row with the value of the key; empty if there is none
 }
 
-// Below these values of historyPlot.room, the points have no numbers, there are no points, and bars
-// merge.
+// The least historyPlot.widthPerOperation for each level of detail.
 const (
-	roomNumbers = 22
-	roomPoints  = 4
-	roomBars    = 1
+	minWidthForNumbers = 22 // the points of the order have numbers
+	minWidthForPoints  = 4  // the points are drawn
+	minWidthForBars    = 1  // each operation has its own bar
 )
 
 // tallestRow limits the distance between two rows, at scale 1.
@@ -38,39 +47,39 @@ const tallestRow = 150
 // Draw draws the view, and describes its layout in p.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in *History, p *plot.Plot) {
 	const namesWidth, axisAndValues = 50, 64
-	h := historyPlot{Plotter: plot.Plotter{Canvas: cv, Now: v.Now}, History: in, View: v, p: p}
+	h := historyPlot{Plotter: plot.Plotter{Canvas: cv, Now: v.Now}, History: in, View: v, plot: p}
 	h.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
 	h.List.Clip(area)
 	defer h.List.Clip(draw.Rect{})
 	f := h.finding()
-	h.Heading(&area, "history/finding", f.title, f.detail, f.color)
+	h.DrawHeading(&area, "history/finding", f.title, f.detail, f.color)
 	if in.Key == nil || len(in.Key.Calls) == 0 {
 		*p = plot.Plot{Targets: p.Targets[:0]}
 		return
 	}
 
-	in.lay()
-	area.H = min(area.H, h.Pt(tallestRow*float32(len(in.owners))+axisAndValues))
+	in.assignRows()
+	area.H = min(area.H, h.Pt(tallestRow*float32(len(in.rowClients))+axisAndValues))
 	h.Begin(p, area, in.Window, h.Pt(namesWidth))
 	h.findVisible()
 	h.arrangeRows()
-	h.names(area.X)
-	h.Scrollbar(p, in.Top)
+	h.drawClientNames(area.X)
+	h.DrawScrollbar(p, in.Top)
 	if !h.values.Empty() {
 		h.Text(draw.Point{X: area.X + 12, Y: h.values.Center().Y}, "value", draw.Sans, canvas.Small, draw.Left, h.Theme.Dim)
 		h.List.Clip(h.values)
-		h.valueRow()
+		h.drawValueRow()
 	}
 
 	h.List.Clip(p.Area)
-	for row := range in.owners {
+	for row := range in.rowClients {
 		h.List.Rect(draw.Rect{X: p.Area.X, Y: h.y(row) - 0.5, W: p.Area.W, H: 1}, 0, h.Theme.Line)
 	}
-	h.Playhead(p, false)
-	h.thread()
-	h.bars()
-	h.points()
-	h.list()
+	h.DrawPlayhead(p)
+	h.drawLinesToValues()
+	h.drawBars()
+	h.drawPoints()
+	h.addNodes()
 }
 
 // findVisible lists the operations in the window, and sets the level of detail.
@@ -81,42 +90,45 @@ func (h *historyPlot) findVisible() {
 			h.visible = append(h.visible, i)
 		}
 	}
-	h.room = h.p.Area.W / h.Pt(float32(max(len(h.visible), 1)))
+	h.widthPerOperation = h.plot.Area.W / h.Pt(float32(max(len(h.visible), 1)))
 }
 
 // arrangeRows sets the height of the rows, and gives a linearizable history the row of values below them.
 func (h *historyPlot) arrangeRows() {
 	const (
-		heightForValues, valuesHeight = 100, 40
-		minPitch                      = 24
-		barShare, minBar, maxBar      = 0.38, 17, 32
+		heightForValues = 100 // a lower plot has no row of values
+		valuesHeight    = 40
+		minRowHeight    = 24
+		barShare        = 0.38 // of the height of its row
+		minBar, maxBar  = 17, 32
 	)
-	a := &h.p.Area
-	rows := float32(len(h.owners))
+	a := &h.plot.Area
+	rows := float32(len(h.rowClients))
 	var foot float32
 	if h.Key.Linearizable == check.Yes && a.H > h.Pt(heightForValues) {
 		foot = h.Pt(valuesHeight)
 	}
-	h.pitch = plane.Clamp((a.H-foot)/rows, h.Pt(minPitch), h.Pt(tallestRow))
-	h.high = plane.Clamp(h.pitch*barShare, h.Pt(minBar), h.Pt(maxBar))
+
+	h.rowHeight = plane.Clamp((a.H-foot)/rows, h.Pt(minRowHeight), h.Pt(tallestRow))
+	h.barHeight = plane.Clamp(h.rowHeight*barShare, h.Pt(minBar), h.Pt(maxBar))
 	if foot > 0 {
-		a.H = min(a.H-foot, h.pitch*rows)
+		a.H = min(a.H-foot, h.rowHeight*rows)
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.Pt(10)}
 	}
 
-	h.p.Hidden = max(h.pitch*rows-a.H-0.5, 0)
-	h.Top = plane.Clamp(h.Top, 0, h.p.Hidden)
+	h.plot.Hidden = max(h.rowHeight*rows-a.H-0.5, 0)
+	h.Top = plane.Clamp(h.Top, 0, h.plot.Hidden)
 	h.top = a.Y - h.Top
 }
 
 // y returns the middle of the bars in a row.
-func (h *historyPlot) y(row int) float32 { return h.top + h.pitch*(float32(row)+0.52) }
+func (h *historyPlot) y(row int) float32 { return h.top + h.rowHeight*(float32(row)+0.52) }
 
-// names writes the name of each client beside its first row.
-func (h *historyPlot) names(left float32) {
-	for row, id := range h.owners {
-		if row == 0 || id != h.owners[row-1] {
-			h.LaneName(h.p, left, h.y(row), h.pitch, thing.OfClient(id), h.Texts.Begin().Client(id).End(), "")
+// drawClientNames writes the name of each client beside its first row.
+func (h *historyPlot) drawClientNames(left float32) {
+	for row, id := range h.rowClients {
+		if row == 0 || id != h.rowClients[row-1] {
+			h.DrawLaneName(h.plot, left, h.y(row), h.rowHeight, thing.OfClient(id), h.Texts.Begin().Client(id).End(), "")
 		}
 	}
 }

@@ -12,13 +12,17 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
+// The heading of the view states what the linearizability checker found for the key: an order that explains all
+// results, a set of operations that contradict each other (the proof), or neither.
+
 // finding is the heading of the view.
 type finding struct {
 	title, detail string
 	color         draw.Color
 }
 
-// finding returns the heading. It names its time, because the verdict in the top bar is that of the playhead.
+// finding returns the heading. A verdict names the time up to which it holds, because it may differ from the
+// verdict in the top bar, which is about the time of the playhead.
 func (h *historyPlot) finding() finding {
 	const keyBytes = 24
 	k, th := h.Key, h.Theme
@@ -38,19 +42,22 @@ func (h *historyPlot) finding() finding {
 	t := h.Texts.Begin().Str("Key ").Str(key)
 	switch {
 	case k.Linearizable == check.No:
-		t.Str(" is not linearizable from ").Clock(h.refuted()).Str(" s on")
-		if h.Now < h.refuted() {
+		t.Str(" is not linearizable from ").Clock(h.refutedAt()).Str(" s on")
+		if h.Now < h.refutedAt() {
 			t.Str(", after the playhead")
 		}
 		return finding{title: t.End(), detail: k.Reason, color: th.Danger}
 	case k.Linearizable == check.Unknown && k.Reason != "":
-		return finding{title: t.Str(": ").Str(itsOperations(k)).Str(", without an order").End(), detail: k.Reason, color: th.Text}
+		t.Str(": ").Str(itsOperations(k)).Str(", without an order")
+		return finding{title: t.End(), detail: k.Reason, color: th.Text}
 	case k.Linearizable == check.Unknown:
 		detail := "Too many of " + itsOperations(k) + " overlap. The search found neither an order nor a proof that there is none."
 		return finding{title: t.Str(": the checker gave up").End(), detail: detail, color: th.Warning}
 	}
 
-	f := finding{title: t.Str(" is linearizable up to ").Clock(h.known()).Str(" s").End(), detail: explainOrder(k), color: th.OK}
+	t.Str(" is linearizable up to ").Clock(h.knownUntil()).Str(" s")
+	f := finding{title: t.End(), detail: explainOrder(k), color: th.OK}
+	// A linearizable key must not look like a correct run if another checker has found a violation.
 	violations := h.View.Verdict.Violations
 	if len(violations) > 0 {
 		f.color = th.Warning
@@ -62,11 +69,13 @@ func (h *historyPlot) finding() finding {
 	return f
 }
 
-// isDamage reports whether a violation is more than a delay.
+// isDamage reports whether a violation is one of safety. The other two properties only say that something took too
+// long.
 func isDamage(v check.Violation) bool {
 	return v.Property != check.Progress && v.Property != check.ChangeEnds
 }
 
+// itsOperations returns "its operation" or "its 5 operations", for a sentence about the key.
 func itsOperations(k *check.KeyHistory) string {
 	if len(k.Calls) == 1 {
 		return "its operation"
@@ -74,6 +83,7 @@ func itsOperations(k *check.KeyHistory) string {
 	return fmt.Sprintf("its %d operations", len(k.Calls))
 }
 
+// explainOrder returns the detail of the heading for a linearizable history.
 func explainOrder(k *check.KeyHistory) string {
 	switch {
 	case k.Truncated:
@@ -85,8 +95,10 @@ func explainOrder(k *check.KeyHistory) string {
 	return "The numbered order explains " + itsOperations(k) + ". Each point lies between an invocation and its return."
 }
 
-// refuted returns the time at which the last result of the proof returned.
-func (h *History) refuted() (at netsim.Time) {
+// refutedAt returns the time from which the history is not linearizable: when the last result in the proof
+// returned. Only a Get and a CompareAndSwap have a result. If the proof is the failure at the end of a recording
+// (Adopted), each operation counts.
+func (h *History) refutedAt() (at netsim.Time) {
 	for _, i := range h.Key.Proof {
 		o := h.Key.Operation(i)
 		hasResult := o.Op.Kind == kv.Get || o.Op.Kind == kv.CompareAndSwap || h.Key.Adopted

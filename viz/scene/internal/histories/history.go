@@ -19,15 +19,17 @@ type History struct {
 	End netsim.Time
 	// Top is the scroll position, if not all clients have room.
 	Top float32
-	// Hover is the operation under the pointer, and Open that of the open story.
+	// Hover is the operation under the pointer. Open is the operation whose explanation is open.
 	Hover, Open story.Subject
 	// Client, if not 0, makes the operations of other clients faint.
 	Client kv.ClientID
 
-	laid    *check.KeyHistory // that calls and owners belong to
-	calls   []callRow
-	owners  []kv.ClientID // of each row
-	visible []int         // the calls in the window
+	// assignRows computes calls and rowClients once for each Key.
+	assignedFor *check.KeyHistory // the Key for which they were computed
+	calls       []callRow         // parallel to Key.Calls
+	rowClients  []kv.ClientID     // the client of each row
+
+	visible []int // the indexes of the calls that overlap the window
 }
 
 // callRow is the interval and the row of an operation.
@@ -36,11 +38,11 @@ type callRow struct {
 	row      int
 }
 
-// maxTracks is the largest number of rows for one client.
-const maxTracks = 8
+// maxRowsPerClient is the largest number of rows for one client.
+const maxRowsPerClient = 8
 
-// known returns the time up to which the checker has kept the operations.
-func (h *History) known() netsim.Time {
+// knownUntil returns the time up to which the checker has kept the operations.
+func (h *History) knownUntil() netsim.Time {
 	if !h.Key.Truncated {
 		return h.End
 	}
@@ -48,29 +50,32 @@ func (h *History) known() netsim.Time {
 	return last
 }
 
-// lay gives each client as many rows as it has operations at once.
-func (h *History) lay() {
-	if h.laid == h.Key {
+// assignRows gives each operation a row. A client gets as many rows as it has operations at once, up to
+// maxRowsPerClient. Further operations share its last row.
+func (h *History) assignRows() {
+	if h.assignedFor == h.Key {
 		return
 	}
-	h.laid = h.Key
+	h.assignedFor = h.Key
 
+	// Number the rows within each client.
 	var tracks [cluster.GivenClient + 1]plot.Tracks // by client
 	h.calls = h.calls[:0]
 	for i := range h.Key.Calls {
 		c := &h.Key.Calls[i]
 		from, to := c.Interval()
 		t := &tracks[c.Client()]
-		h.calls = append(h.calls, callRow{from: from, to: to, row: min(t.Add(from, to), maxTracks-1)})
-		*t = (*t)[:min(len(*t), maxTracks)]
+		h.calls = append(h.calls, callRow{from: from, to: to, row: min(t.Add(from, to), maxRowsPerClient-1)})
+		*t = (*t)[:min(len(*t), maxRowsPerClient)]
 	}
 
+	// Stack the rows of all clients.
 	var firstRow [cluster.GivenClient + 1]int
-	h.owners = h.owners[:0]
+	h.rowClients = h.rowClients[:0]
 	for id := range tracks {
-		firstRow[id] = len(h.owners)
+		firstRow[id] = len(h.rowClients)
 		for range tracks[id] {
-			h.owners = append(h.owners, kv.ClientID(id))
+			h.rowClients = append(h.rowClients, kv.ClientID(id))
 		}
 	}
 	for i := range h.calls {

@@ -11,8 +11,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// words describes an operation for its tip and for screen readers.
-func (h *historyPlot) words(i int) (label, value string) {
+// This file makes the operations accessible without the drawing: as nodes for screen readers and the keyboard, and
+// as a tooltip. Throughout, i is an index into Key.Calls.
+
+// describe returns the texts about an operation, for its tooltip and for screen readers.
+func (h *historyPlot) describe(i int) (label, value string) {
 	o := h.Key.Operation(i)
 	t := &h.Texts
 	label = h.label(i)
@@ -24,7 +27,8 @@ func (h *historyPlot) words(i int) (label, value string) {
 		t.Str(", returned at ").Clock(o.Return)
 	}
 	if rank := h.Key.Calls[i].Rank; rank > 0 {
-		t.Str(", number ").Num(uint64(rank)).Str(" in the order, then the value is ").Str(chart.Quote([]byte(h.Key.ValueAfter(rank))))
+		t.Str(", number ").Num(uint64(rank)).Str(" in the order, then the value is ")
+		t.Str(chart.Quote([]byte(h.Key.ValueAfter(rank))))
 	}
 	if slices.Contains(h.Key.Proof, i) {
 		t.Str(", part of the contradiction")
@@ -32,24 +36,30 @@ func (h *historyPlot) words(i int) (label, value string) {
 	return label, t.End()
 }
 
-// list adds the proof to the tree, or else the first operations of the window in their order. It also
-// explains the operation under the pointer.
-func (h *historyPlot) list() {
-	h.Tree.Add(ui.Node{ID: "history/operations", Role: ui.RoleGroup, Label: "Operations", Rect: h.p.Area})
+// addNodes adds nodes for the operations that contradict each other (Key.Proof). Without a contradiction, it adds
+// the first operations of the window, sorted by the linearization. It also draws the tooltip of the operation
+// under the pointer.
+func (h *historyPlot) addNodes() {
+	h.Tree.Add(ui.Node{ID: "history/operations", Role: ui.RoleGroup, Label: "Operations", Rect: h.plot.Area})
 	list := h.Key.Proof
 	if list == nil {
 		list = slices.Clone(h.visible[:min(len(h.visible), plot.MaxListed)])
+		// An operation that is not in the linearization has the Rank 0, and comes last.
 		rank := func(i int) int { return cmp.Or(h.Key.Calls[i].Rank, len(h.calls)+1) }
 		slices.SortStableFunc(list, func(a, b int) int { return rank(a) - rank(b) })
 	}
 	for _, i := range list {
-		label, value := h.words(i)
-		h.AddListed(h.p, h.about(i), "history/operation/"+strconv.Itoa(i+1), label, value, h.rect(i).Center())
+		label, value := h.describe(i)
+		h.AddListed(h.plot, h.subjectOf(i), "history/operation/"+strconv.Itoa(i+1), label, value, h.barRect(i).Center())
+	}
+
+	if h.widthPerOperation < minWidthForBars {
+		return // merged bars have no tooltips
 	}
 	for _, i := range h.visible {
-		if h.room >= roomBars && h.Key.Calls[i].Client() == h.Hover.Client && h.about(i) == h.Hover {
-			label, value := h.words(i)
-			h.Tip(h.p, draw.Point{X: h.rect(i).Center().X, Y: h.point(i).Y}, label, value)
+		if h.Key.Calls[i].Client() == h.Hover.Client && h.subjectOf(i) == h.Hover {
+			label, value := h.describe(i)
+			h.DrawTip(h.plot, draw.Point{X: h.barRect(i).Center().X, Y: h.point(i).Y}, label, value)
 		}
 	}
 }

@@ -8,8 +8,10 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-// Fitted returns a window with the proof or, without one, with a few operations around a time. width
-// is that of the view, in points at scale 1.
+// This file chooses the range of time that the view shows when it fits itself to the history.
+
+// Fitted returns a window with the operations that contradict each other (Key.Proof). Without a contradiction, it
+// returns one with a few operations around the time now. width is that of the view, in points at scale 1.
 func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 	chosen := h.Key.Proof
 	if chosen == nil {
@@ -19,12 +21,13 @@ func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 	for _, i := range chosen {
 		from, to := h.Key.Calls[i].Interval()
 		first = min(first, from)
-		last = max(last, min(to, h.known()))
+		last = max(last, min(to, h.knownUntil()))
 	}
 	return plot.Around(min(first, last), max(first, last))
 }
 
-// callsAround returns as many operations as a width has room for. Two thirds of them begin before now.
+// callsAround returns the indexes of as many consecutive operations as a width has room for. If possible, two
+// thirds of them begin before now.
 func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
 	const pointsPerCall, fewest = 90, 3
 	calls := h.Key.Calls
@@ -38,25 +41,29 @@ func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
 		chosen = append(chosen, i)
 	}
 	if len(calls) > 2*n {
-		return h.nearest(chosen, now, width)
+		return h.dropFarthest(chosen, now, width)
 	}
 	return chosen
 }
 
-// nearest drops the operations farthest from a time, until half of the bars are more than a stroke.
-func (h *History) nearest(chosen []int, now netsim.Time, width float32) []int {
+// dropFarthest drops the chosen operation that is farthest from now, again and again, until the bar of median
+// length would be about leastWidth points wide. Otherwise long pauses between short operations would reduce the
+// bars to strokes.
+func (h *History) dropFarthest(chosen []int, now netsim.Time, width float32) []int {
 	const fewest, leastWidth = 4, 20
 	var lengths []netsim.Time
 	for _, i := range chosen {
 		from, to := h.Key.Calls[i].Interval()
-		lengths = append(lengths, min(to, h.known())-from)
+		lengths = append(lengths, min(to, h.knownUntil())-from)
 	}
 	slices.Sort(lengths)
+
 	for len(chosen) > fewest {
 		first, _ := h.Key.Calls[chosen[0]].Interval()
 		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
+		median := lengths[len(lengths)/2]
 		switch {
-		case float32(lengths[len(lengths)/2])*width >= float32(last-first)*leastWidth:
+		case float32(median)*width >= float32(last-first)*leastWidth:
 			return chosen
 		case now-first > last-now:
 			chosen = chosen[1:]

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file draws the rows that the other files have collected. A heading takes the whole width. Any other row has
+// its label at the left and its value at the right, where a long value wraps. A row that the edge of the panel
+// would cut is left out.
+
 // The sizes of the inspector, at scale 1.
 const (
 	sidePadding  = 12
@@ -29,7 +33,8 @@ type columns struct {
 
 // draw draws the rows that are completely visible, and returns the height of all.
 func (ins *inspector) draw(area draw.Rect) (height float32) {
-	const labelsWidth, maxLabelsShare = 98, 0.36 // room for "prevLogIndex"
+	const labelsWidth = 98 // room for "prevLogIndex"
+	const maxLabelsShare = 0.36
 	pad := ins.Pt(sidePadding)
 	c := columns{x: area.X + pad, w: area.W - 2*pad, labels: min(ins.Pt(labelsWidth), area.W*maxLabelsShare)}
 	height = ins.measure(c)
@@ -123,7 +128,8 @@ func (ins *inspector) drawValue(i int, c columns, y float32, area draw.Rect) {
 		at := draw.Point{X: c.x + c.labels, Y: firstLine + float32(k)*ins.Pt(wrappedLine)}
 		ins.Text(at, line, draw.Sans, canvas.Small, draw.Left, color)
 		if r.linked {
-			ins.List.Rect(draw.Rect{X: at.X, Y: at.Y + ins.Pt(7), W: ins.Width(line, draw.Sans, canvas.Small), H: 1}, 0, color.Fade(0.45))
+			underline := draw.Rect{X: at.X, Y: at.Y + ins.Pt(7), W: ins.Width(line, draw.Sans, canvas.Small), H: 1}
+			ins.List.Rect(underline, 0, color.Fade(0.45))
 		}
 	}
 
@@ -136,6 +142,7 @@ func (ins *inspector) drawValue(i int, c columns, y float32, area draw.Rect) {
 	}
 }
 
+// rowID returns the ID of the i-th row's node in the tree.
 func (ins *inspector) rowID(i int) string {
 	return ins.Texts.Begin().Str("inspector/").Num(uint64(i)).End()
 }

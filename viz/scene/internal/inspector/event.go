@@ -10,15 +10,16 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
-// eventRow adds the number and a short description of the last event of the selected thing. The
+// addEventRow adds the number and a short description of the last event of the selected thing. The
 // number is the one in traces and in `raftarium bug answer`. Without an event the row is empty, so
 // that the other rows do not move.
-func (ins *inspector) eventRow(label string) {
+func (ins *inspector) addEventRow(label string) {
 	r := &ins.in.Event
 	if r.ID == 0 {
-		ins.add(label, "")
+		ins.addRow(label, "")
 		return
 	}
+
 	t := ins.Texts.Begin().Num(uint64(r.ID)).Str(" · ")
 	switch {
 	case r.Kind == netsim.Delivery:
@@ -29,17 +30,19 @@ func (ins *inspector) eventRow(label string) {
 		ins.writeTimer(t, r)
 	case r.Kind == netsim.Written && known.Internals(ins.View):
 		t.Str("disk write done")
-	case r.Kind == netsim.Written:
+	case r.Kind == netsim.Written: // in a recording of another program
 		t.Str("new state")
 	default:
 		t.Str(cluster.Describe(r))
 	}
-	ins.add(label, t.End())
-	ins.linkRow(r.ID, r.At)
+	ins.addRow(label, t.End())
+	ins.linkLastRow(r.ID, r.At)
 }
 
+// writeTimer describes an event in which a timer fired. The simulator knows which timer it was, but a recording of
+// another program may not.
 func (ins *inspector) writeTimer(t *words.Builder, r *netsim.Record) {
-	ofClient := r.Node > script.MaxServers
+	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
 	switch {
 	case known.Internals(ins.View) && ofClient:
 		t.Str("retry timer")

@@ -11,6 +11,10 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
+// The inspector is the panel with the details of the selected server, client, message or link. It works in two
+// steps. First describe collects rows of text in Memory.rows, with the helpers of rows.go. Then draw measures and
+// draws them.
+
 // In has all that the inspector reads beside the view and the canvas.
 type In struct {
 	// Top is the scroll position, in points. It is limited to the end of the content.
@@ -22,7 +26,7 @@ type In struct {
 // Memory is reused by successive frames. The zero Memory is ready for use.
 type Memory struct {
 	rows []row
-	cuts facts.CutTable
+	cuts facts.CutTable // the cut links; describeServer fills it
 }
 
 // inspector describes one thing.
@@ -46,7 +50,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In, mem *Memory
 func (ins *inspector) describe() {
 	v, sel := ins.View, ins.Selected
 	switch sel.Kind {
-	case thing.Server, thing.Cell: // an entry has its card and its explanation
+	case thing.Server, thing.Cell: // a log cell shows its server, because other panels describe its entry
 		if s := v.Server(sel.Server); s != nil {
 			ins.describeServer(s)
 			return

@@ -5,25 +5,28 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// describeMembers adds the rows about the configuration of a server.
-func (ins *inspector) describeMembers(s *cluster.ServerView) {
+// addMemberRows adds the rows about the latest configuration in a server's log. A server uses that configuration
+// at once, even before it is committed (section 6).
+func (ins *inspector) addMemberRows(s *cluster.ServerView) {
 	c, t := &s.Raft.Config, &ins.Texts
 	if len(c.Voters) == 0 {
 		return
 	}
+	// Standing follows the cluster's configuration. A promoted learner is already a voter by its own log.
 	if s.Standing != cluster.Voter && !facts.Promoted(s) {
-		ins.addIn("membership", standingWords(s.Standing), ins.Theme.Warning)
+		ins.addColored("membership", standingWords(s.Standing), ins.Theme.Warning)
 	}
-	ins.add("members", t.Begin().Config(c, "S").End())
+	ins.addRow("members", t.Begin().Config(c, "S").End())
 	if s.Raft.ConfigIndex > 0 {
 		t.Begin().Str("entry ").Num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
 			t.Str(", commit unknown")
 		}
-		ins.add("since", t.End())
+		ins.addRow("since", t.End())
 	}
 }
 
+// standingWords describes the membership of a server that is not an ordinary voter.
 func standingWords(s cluster.Standing) string {
 	switch s {
 	case cluster.Learner:

@@ -9,14 +9,18 @@ import (
 	"raftarium/viz/internal/known"
 )
 
-// describeRecordedMessage describes the messages of which a recording has only a part. It returns
-// false for the others.
+// A recording is a run of another program, such as a student's Raft, that raftarium only displays. It has just a
+// part of some messages. The inspector shows only that part, because the zeros in the other fields would look like
+// real values.
+
+// describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
+// message, it adds nothing and returns false.
 func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 	if q, ok := m.Payload.(*kv.Request); ok && !known.Internals(ins.View) {
-		ins.add("type", "request of a client")
-		ins.add("operation", ins.Texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
-		ins.number("try", uint64(q.Try))
-		ins.ownFields(known.OwnText(ins.View, q))
+		ins.addRow("type", "request of a client")
+		ins.addRow("operation", ins.Texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
+		ins.addNumber("try", uint64(q.Try))
+		ins.addRecordedFields(known.OwnText(ins.View, q))
 		return true
 	}
 	if known.MessageFields(ins.View) {
@@ -25,31 +29,31 @@ func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 
 	switch q := m.Payload.(type) {
 	case *kv.Reply:
-		ins.add("type", "reply to a client")
-		ins.ownFields(string(q.Value))
+		ins.addRow("type", "reply to a client")
+		ins.addRecordedFields(string(q.Value))
 	case *raft.AppendEntriesReply:
 		if q.Success {
 			return false
 		}
-		ins.raftRows("AppendEntries reply", q.Term)
-		ins.number("refused at", uint64(q.Index))
+		ins.addTypeAndTerm("AppendEntries reply", q.Term)
+		ins.addNumber("refused at", uint64(q.Index))
 	case *raft.InstallSnapshot:
-		ins.raftRows("InstallSnapshot", q.Term)
-		ins.number("up to", uint64(q.LastIndex))
+		ins.addTypeAndTerm("InstallSnapshot", q.Term)
+		ins.addNumber("up to", uint64(q.LastIndex))
 	case *raft.InstallSnapshotReply:
-		ins.raftRows("InstallSnapshot reply", q.Term)
-		ins.number("up to", uint64(q.LastIndex))
+		ins.addTypeAndTerm("InstallSnapshot reply", q.Term)
+		ins.addNumber("up to", uint64(q.LastIndex))
 	default:
 		return false
 	}
 	return true
 }
 
-// ownFields adds a row for each field of a recorded program's own message, which a recording stores as
+// addRecordedFields adds a row for each field of a recorded program's own message, which a recording stores as
 // "Name: value, Name: value".
-func (ins *inspector) ownFields(fields string) {
+func (ins *inspector) addRecordedFields(fields string) {
 	for field := range strings.SplitSeq(fields, ", ") {
 		name, value, _ := strings.Cut(field, ": ")
-		ins.add(name, value)
+		ins.addRow(name, value)
 	}
 }

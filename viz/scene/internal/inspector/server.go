@@ -9,55 +9,63 @@ import (
 	"raftarium/viz/internal/known"
 )
 
+// describeServer adds the rows about a server: the state that all servers have, a section for its role, and the
+// sections about its key-value service.
 func (ins *inspector) describeServer(s *cluster.ServerView) {
-	t, r := &ins.Texts, &s.Raft
+	t := &ins.Texts
 	ins.cuts.Fill(ins.View)
-	ins.section(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
+	ins.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
 	if !known.Internals(ins.View) {
 		ins.describeRecordedServer(s)
 		return
 	}
 
-	ins.stateRows(s)
-	ins.snapshotRows(s)
-	ins.describeMembers(s)
-	ins.quorumRow(s)
-	ins.add("disk", t.Begin().Str("synced ").Num(uint64(s.Durable)).Str(" · ").Num(uint64(s.Writing)).Str(" pending").End())
-	ins.eventRow("last event")
-	ins.timerRow("election", s.Election)
-	ins.timerRow("heartbeat", s.Heartbeat)
-	ins.electionRows(s)
-	ins.readRows(s)
+	ins.addStateRows(s)
+	ins.addSnapshotRows(s)
+	ins.addMemberRows(s)
+	ins.addQuorumRow(s)
+	ins.addRow("disk", t.Begin().Str("synced ").Num(uint64(s.Durable)).Str(" · ").Num(uint64(s.Writing)).Str(" pending").End())
+	ins.addEventRow("last event")
+	ins.addTimerRow("election", s.Election)
+	ins.addTimerRow("heartbeat", s.Heartbeat)
+	ins.addElectionRows(s)
+	ins.addReadRows(s)
 
-	switch {
-	case !s.Up:
-	case facts.InPreVote(s):
-		ins.preVoteSection(s)
-	case r.Role == raft.Leader:
-		ins.uncommittedRow(s)
-		ins.followersSection(s)
-	case r.Role == raft.Candidate:
-		ins.votesSection(s)
+	if s.Up {
+		ins.addRoleSection(s)
 	}
-	ins.waitingSection(s)
-	ins.readersSection(s)
-	ins.sessionsSection(s)
+	ins.addWaitingSection(s)
+	ins.addReadersSection(s)
+	ins.addSessionsSection(s)
 }
 
-// stateRows adds the state that Figure 2 lists for all servers.
-func (ins *inspector) stateRows(s *cluster.ServerView) {
+// addRoleSection adds the section about a running server's pre-vote, followers or votes. A follower has none.
+func (ins *inspector) addRoleSection(s *cluster.ServerView) {
+	switch {
+	case facts.InPreVote(s):
+		ins.addPreVoteSection(s)
+	case s.Raft.Role == raft.Leader:
+		ins.addUncommittedRow(s)
+		ins.addFollowersSection(s)
+	case s.Raft.Role == raft.Candidate:
+		ins.addVotesSection(s)
+	}
+}
+
+// addStateRows adds the state that Figure 2 lists for all servers.
+func (ins *inspector) addStateRows(s *cluster.ServerView) {
 	t, r := &ins.Texts, &s.Raft
 	if s.Failed != "" {
-		ins.addIn("stopped", s.Failed, ins.Theme.Danger)
+		ins.addColored("stopped", s.Failed, ins.Theme.Danger)
 	}
-	ins.number("currentTerm", uint64(r.Term))
-	ins.add("votedFor", t.Begin().Server(r.Vote).End())
+	ins.addNumber("currentTerm", uint64(r.Term))
+	ins.addRow("votedFor", t.Begin().Server(r.Vote).End())
 	if s.Up && r.Role != raft.Leader {
-		ins.add("leader", t.Begin().Server(r.Leader).End())
+		ins.addRow("leader", t.Begin().Server(r.Leader).End())
 	}
-	ins.add("log", t.Begin().Str("last index ").Num(uint64(r.Last())).End())
-	ins.number("commitIndex", uint64(r.Commit))
-	ins.number("lastApplied", uint64(r.Applied))
+	ins.addRow("log", t.Begin().Str("last index ").Num(uint64(r.Last())).End())
+	ins.addNumber("commitIndex", uint64(r.Commit))
+	ins.addNumber("lastApplied", uint64(r.Applied))
 }
 
 // describeRecordedServer describes a server of a recording, which has no running timers. A field that could
@@ -68,48 +76,54 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 		if !known.Field(ins.View, name) {
 			value = ""
 		}
-		ins.add(name, value)
+		ins.addRow(name, value)
 	}
+
 	if !known.ExactState(ins.View) {
-		ins.addIn("source", "inferred from your fields", ins.Theme.Dim)
-		ins.number("me", uint64(s.ID-1))
+		ins.addColored("source", "inferred from your fields", ins.Theme.Dim)
+		ins.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
 	}
+
 	field("currentTerm", t.Begin().Num(uint64(r.Term)).End())
 	field("votedFor", t.Begin().Server(r.Vote).End())
 	t.Begin().Str("last ").Num(uint64(r.Last()))
 	if r.Snapshot.Index > 0 {
 		t.Str(" · snapshot to ").Num(uint64(r.Snapshot.Index))
 	}
+
 	field("log", t.End())
 	if s.Up && known.Field(ins.View, "log") {
 		field("commitIndex", t.Begin().Num(uint64(r.Commit)).End())
 	}
 
-	ins.quorumRow(s)
-	ins.eventRow("last event")
+	ins.addQuorumRow(s)
+	ins.addEventRow("last event")
 	if len(r.Peers) > 0 {
-		ins.followersSection(s)
+		ins.addFollowersSection(s)
 	}
 }
 
-// snapshotRows adds the inspector's rows about the snapshots of a server.
-func (ins *inspector) snapshotRows(s *cluster.ServerView) {
+// addSnapshotRows adds the rows about a server's snapshot, the snapshot that it is receiving, and the size of its
+// log, which triggers the next snapshot.
+func (ins *inspector) addSnapshotRows(s *cluster.ServerView) {
+	t := &ins.Texts
 	if snap := &s.Raft.Snapshot; snap.Index > 0 {
-		ins.add("snapshot", ins.Texts.Begin().Str("through ").Num(uint64(snap.Index)).Str(" (term ").Num(uint64(snap.Term)).Str("), ").
-			Num(uint64(snap.Size)).Str(" bytes").End())
+		t.Begin().Str("through ").Num(uint64(snap.Index)).Str(" (term ").Num(uint64(snap.Term)).Str("), ")
+		ins.addRow("snapshot", t.Num(uint64(snap.Size)).Str(" bytes").End())
 	}
 	if in := &s.Raft.Incoming; in.Index > 0 {
-		ins.addIn("incoming", ins.Texts.Begin().Str("snapshot through ").Num(uint64(in.Index)).Str(": ").Num(uint64(s.Raft.Have)).Str(" of ").
-			Num(uint64(in.Size)).Str(" bytes").End(), ins.Theme.Warning)
+		t.Begin().Str("snapshot through ").Num(uint64(in.Index)).Str(": ")
+		t.Num(uint64(s.Raft.Have)).Str(" of ").Num(uint64(in.Size)).Str(" bytes")
+		ins.addColored("incoming", t.End(), ins.Theme.Warning)
 	}
 	if limit := s.KV.LogLimit; limit > 0 && s.Up {
-		ins.add("log size", ins.Texts.Begin().Num(uint64(s.KV.LogBytes)).Str(" of ").Num(uint64(limit)).Str(" bytes").End())
+		ins.addRow("log size", t.Begin().Num(uint64(s.KV.LogBytes)).Str(" of ").Num(uint64(limit)).Str(" bytes").End())
 	}
 }
 
-// quorumRow lists the voters with which a server can communicate in both directions, including itself.
+// addQuorumRow lists the voters with which a server can communicate in both directions, including itself.
 // Other servers do not count for a quorum.
-func (ins *inspector) quorumRow(s *cluster.ServerView) {
+func (ins *inspector) addQuorumRow(s *cluster.ServerView) {
 	if !s.Up {
 		return
 	}
@@ -127,13 +141,14 @@ func (ins *inspector) quorumRow(s *cluster.ServerView) {
 			reached++
 		}
 	}
+
 	if reached == 0 {
 		t.Str("nobody ")
 	}
 	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
 	if s.Quorum {
-		ins.add("reaches", t.End())
+		ins.addRow("reaches", t.End())
 	} else {
-		ins.addIn("reaches", t.Str(", no majority").End(), ins.Theme.Warning)
+		ins.addColored("reaches", t.Str(", no majority").End(), ins.Theme.Warning)
 	}
 }

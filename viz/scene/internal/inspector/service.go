@@ -7,28 +7,28 @@ import (
 
 // This file has the sections about the service on a server: the requests that wait, and the sessions.
 
-// waitingSection lists the requests that wait for their log entry.
-func (ins *inspector) waitingSection(s *cluster.ServerView) {
+// addWaitingSection lists the requests that wait for their log entry.
+func (ins *inspector) addWaitingSection(s *cluster.ServerView) {
 	t, list := &ins.Texts, s.KV.Waiting
 	if len(list) == 0 {
 		return
 	}
-	ins.section("WAITING FOR THEIR INDEX")
+	ins.addHeading("WAITING FOR THEIR INDEX")
 	for i := range min(len(list), maxListed) {
 		w := &list[i]
 		name := t.Begin().Client(w.Client).Str(" #").Num(w.Seq).End()
-		ins.add(name, t.Begin().Str("index ").Num(uint64(w.Index)).Str(", term ").Num(uint64(w.Term)).End())
+		ins.addRow(name, t.Begin().Str("index ").Num(uint64(w.Index)).Str(", term ").Num(uint64(w.Term)).End())
 	}
-	ins.more(len(list))
+	ins.addOmittedCount(len(list))
 }
 
-// readersSection lists the Gets that wait for an answer and have no log entry.
-func (ins *inspector) readersSection(s *cluster.ServerView) {
+// addReadersSection lists the Gets that wait for an answer and have no log entry.
+func (ins *inspector) addReadersSection(s *cluster.ServerView) {
 	t, list := &ins.Texts, s.KV.Reading
 	if len(list) == 0 {
 		return
 	}
-	ins.section("PENDING GETS")
+	ins.addHeading("PENDING GETS")
 	for i := range min(len(list), maxListed) {
 		r := &list[i]
 		name := t.Begin().Client(r.Client).Str(" #").Num(r.Seq).End()
@@ -38,13 +38,13 @@ func (ins *inspector) readersSection(s *cluster.ServerView) {
 		} else {
 			t.Str(", until a majority answers")
 		}
-		ins.add(name, t.End())
+		ins.addRow(name, t.End())
 	}
-	ins.more(len(list))
+	ins.addOmittedCount(len(list))
 }
 
-// sessionsSection lists the client sessions on a server.
-func (ins *inspector) sessionsSection(s *cluster.ServerView) {
+// addSessionsSection lists the client sessions on a server.
+func (ins *inspector) addSessionsSection(s *cluster.ServerView) {
 	list := s.KV.Sessions
 	if !s.Up || len(list) == 0 {
 		return
@@ -53,18 +53,20 @@ func (ins *inspector) sessionsSection(s *cluster.ServerView) {
 	if s.KV.SessionLimit > 0 {
 		t.Str(" · ").Num(uint64(len(list))).Str(" OF ").Num(uint64(s.KV.SessionLimit))
 	}
-	ins.section(t.End())
+	ins.addHeading(t.End())
 
-	endsNext := -1
+	// In a full table, the next registration ends the session that was used least recently.
+	endsNext := -1 // its index in list, or -1 if the table has room
 	if len(list) == s.KV.SessionLimit {
 		endsNext = leastRecentlyUsed(list)
 	}
 	for i := range min(len(list), maxListed) {
-		ins.sessionRow(&list[i], i == endsNext)
+		ins.addSessionRow(&list[i], i == endsNext)
 	}
-	ins.more(len(list))
+	ins.addOmittedCount(len(list))
 }
 
+// leastRecentlyUsed returns the index of the session whose last use is oldest.
 func leastRecentlyUsed(list []kv.Session) (oldest int) {
 	for i := range list {
 		if list[i].Used < list[oldest].Used {
@@ -74,7 +76,10 @@ func leastRecentlyUsed(list []kv.Session) (oldest int) {
 	return oldest
 }
 
-func (ins *inspector) sessionRow(s *kv.Session, endsNext bool) {
+// addSessionRow adds the numbers of the requests that a session has applied. A client with one outstanding
+// operation has "done up to #7". One with several can have gaps, as in "done below #5, #6, #8": it has
+// acknowledged all replies below Lowest, and Kept and Seq are the later requests that took effect.
+func (ins *inspector) addSessionRow(s *kv.Session, endsNext bool) {
 	t := ins.Texts.Begin().Client(s.Client)
 	if s.ID != 0 {
 		t.Str(" · ").Num(uint64(s.ID))
@@ -96,12 +101,13 @@ func (ins *inspector) sessionRow(s *kv.Session, endsNext bool) {
 			t.Str(", #").Num(s.Seq)
 		}
 	}
+
 	if s.Used != 0 {
 		t.Str(" · used by ").Num(uint64(s.Used))
 	}
 	if endsNext {
-		ins.addIn(label, t.Str(" · ends next").End(), ins.Theme.Warning)
+		ins.addColored(label, t.Str(" · ends next").End(), ins.Theme.Warning)
 	} else {
-		ins.add(label, t.End())
+		ins.addRow(label, t.End())
 	}
 }

@@ -6,10 +6,13 @@ import (
 	"raftarium/raft"
 )
 
+// A lane is the history of one server as a list of spans. A new span begins when the server's role or term
+// changes, or when it loses or regains the connection to a majority.
+
 // Lane is the history of one server.
 type Lane struct {
 	Spans []Span
-	won   netsim.Time // time of its last election as leader
+	wonAt netsim.Time // time of its last election as leader
 }
 
 // Span is the time during which the state of a server did not change. It ends where the next begins.
@@ -53,6 +56,7 @@ func RoleOf(g *cluster.Glance) Role {
 	return Follower
 }
 
+// roleOfServer is like RoleOf, for a server in a view.
 func roleOfServer(s *cluster.ServerView) Role {
 	away := !s.Up && s.Standing == cluster.Outside
 	return RoleOf(&cluster.Glance{Away: away, Up: s.Up, Paused: s.Paused, Role: s.Raft.Role})
@@ -74,9 +78,12 @@ func (l *Lane) last() Span {
 	return l.Spans[len(l.Spans)-1]
 }
 
-// add starts a new span if the state of the server changed.
+// add starts a new span if the state of the server changed. Of two states at the same instant, only the later one
+// remains.
 func (l *Lane) add(s Span) {
-	if old := l.last(); len(l.Spans) > 0 && old.Term == s.Term && old.Role == s.Role && old.Cut == s.Cut {
+	old := l.last()
+	unchanged := old.Term == s.Term && old.Role == s.Role && old.Cut == s.Cut
+	if len(l.Spans) > 0 && unchanged {
 		return
 	}
 	if n := len(l.Spans); n > 0 && l.Spans[n-1].From == s.From {
@@ -85,6 +92,6 @@ func (l *Lane) add(s Span) {
 	}
 	l.Spans = append(l.Spans, s)
 	if len(l.Spans) > maxSpans {
-		l.Spans = thin(l.Spans, s.From, spanTime)
+		l.Spans = thinOut(l.Spans, s.From, spanTime)
 	}
 }

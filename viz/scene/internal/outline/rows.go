@@ -8,17 +8,20 @@ import (
 	"raftarium/netsim/cluster/chart"
 )
 
+// This file orders the lanes of the space-time view, in which each server and each client has a horizontal lane.
+// During a partition, the lanes of one side are neighbours, so that one red band can separate the sides.
+
 // Rows has the places of the lanes, in units of the distance between two servers.
 type Rows struct {
-	Nodes  []netsim.NodeID // from top to bottom
-	Y      [chart.Nodes + 1]float32
-	Height float32
+	Nodes  []netsim.NodeID          // from top to bottom
+	Y      [chart.Nodes + 1]float32 // the middle of each node's lane, by its ID; 0 if it has no lane
+	Height float32                  // of all lanes together
 }
 
 // The heights of a client's lane, and of the additional room between two sides.
 const (
-	ClientRow = 0.6
-	cutRow    = 0.45
+	ClientRow    = 0.6
+	partitionGap = 0.45
 )
 
 // Nodes returns the number of servers and clients in the run.
@@ -30,33 +33,39 @@ func (t *Timeline) Nodes() int {
 	return n
 }
 
-// Rows orders the lanes by a partition. Clients are on the outer edge of their side.
+// Rows orders the lanes by a partition. sides has the number of each node's side, which is 0 for a node on no
+// side. The clients of the first side are above its servers, and those of the other sides are below theirs.
+// Clients on no side come first.
 func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 	add := func(n netsim.NodeID, height float32) {
 		r.Nodes = append(r.Nodes, n)
 		r.Y[n] = r.Height + height/2
 		r.Height += height
 	}
-	clients := func(side uint8) {
+
+	// addClients adds the clients of a side that have no lane yet.
+	addClients := func(side uint8) {
 		for id := range t.traffic.clients {
 			if n := chart.ClientNode(kv.ClientID(id + 1)); sides[n] == side && r.Y[n] == 0 {
 				add(n, ClientRow)
 			}
 		}
 	}
-	clients(0)
-	for i, side := range slices.Compact(slices.Sorted(slices.Values(sides[1 : len(t.lanes)+1]))) {
+
+	addClients(0)
+	sidesWithServers := slices.Compact(slices.Sorted(slices.Values(sides[1 : len(t.lanes)+1])))
+	for i, side := range sidesWithServers {
 		if i == 0 {
-			clients(side)
+			addClients(side)
 		} else {
-			r.Height += cutRow
+			r.Height += partitionGap
 		}
 		for k := range t.lanes {
 			if sides[k+1] == side && len(t.lanes[k].Spans) > 0 {
 				add(netsim.NodeID(k+1), 1)
 			}
 		}
-		clients(side)
+		addClients(side)
 	}
 	return r
 }
@@ -64,7 +73,7 @@ func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 // Approach moves the lanes a step towards their places in to. It reports whether one has moved.
 func (r *Rows) Approach(to *Rows) (moved bool) {
 	const (
-		arrived   = 0.01
+		arrived   = 0.01 // a lane this close jumps to its place
 		remaining = 0.75 // the part of the way that is left after a step
 	)
 	step := func(at *float32, goal float32) {

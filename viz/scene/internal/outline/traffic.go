@@ -10,14 +10,16 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-// traffic has the counters of a run at some instants. They show a range that has too many events to
-// replay.
+// A long range of a run has too many events to replay for a picture. So the Timeline keeps samples of the run's
+// counters, from which the space-time view estimates the number of events, and draws bar charts of the messages.
+
+// traffic has the samples of a run, in order of time.
 type traffic struct {
 	samples []Sample // read-only up to their length: copies of a Timeline share them
 	clients int      // the highest ID of a client
 }
 
-// Sample has the counters at an instant.
+// Sample has the totals from the start of the run up to an instant.
 type Sample struct {
 	At                     netsim.Time
 	Events, Messages, Lost uint64
@@ -31,6 +33,7 @@ const (
 	maxSamples   = 4096
 )
 
+// observe adds a sample of a view, unless the last sample is close to it both in time and in events.
 func (t *traffic) observe(v *cluster.View) {
 	t.clients = max(t.clients, v.Active)
 	var last Sample
@@ -41,8 +44,14 @@ func (t *traffic) observe(v *cluster.View) {
 		}
 	}
 
-	s := Sample{At: v.Now, Events: uint64(v.Events), Messages: v.Stats.Messages, Lost: v.Stats.Lost, Done: make([]uint32, t.clients)}
-	copy(s.Done, last.Done)
+	s := Sample{
+		At:       v.Now,
+		Events:   uint64(v.Events),
+		Messages: v.Stats.Messages,
+		Lost:     v.Stats.Lost,
+		Done:     make([]uint32, t.clients),
+	}
+	copy(s.Done, last.Done) // a client that has left keeps its count
 	for i := range v.Clients {
 		if c := &v.Clients[i]; c.ID > 0 && uint64(c.ID) <= uint64(t.clients) {
 			s.Done[c.ID-1] = uint32(c.Completed)
@@ -50,7 +59,7 @@ func (t *traffic) observe(v *cluster.View) {
 	}
 	t.samples = append(t.samples, s)
 	if len(t.samples) > maxSamples {
-		t.samples = thin(slices.Clone(t.samples), v.Now, sampleAt)
+		t.samples = thinOut(slices.Clone(t.samples), v.Now, sampleTimeOf)
 	}
 }
 
@@ -84,7 +93,7 @@ func (t *Timeline) eventsAt(at netsim.Time) int {
 		return 0
 	}
 	before := samples[n-1]
-	after := Sample{At: t.observed, Events: uint64(t.events)}
+	after := Sample{At: t.lastViewAt, Events: uint64(t.events)}
 	if n < len(samples) {
 		after = samples[n]
 	}

@@ -11,6 +11,9 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
+// This file chooses the range of time, the window, that the space-time view shows by itself. A good window has
+// enough events to be interesting, and few enough that the user can tell single messages apart.
+
 // Replayable reports whether a window has so few events that the space-time view shows single ones.
 func (t *Timeline) Replayable(w plot.Window) bool { return EventsIn(t, w) <= chart.MostEvents*2/3 }
 
@@ -20,13 +23,14 @@ func (t *Timeline) Legible(v *cluster.View, width float32) plot.Window {
 	return t.legibleAround(v, v.Now, width)
 }
 
-// Opening returns the first window of the space-time view. It is that of Legible, unless the last
-// election or commit is before it: then it shows that event, and not only heartbeats.
+// Opening returns the first window of the space-time view. Usually it is that of Legible. But if the cluster is
+// idle, and its last election or commit lies before that window or in its first quarter, Opening returns a window
+// around that event. Otherwise the user would see only heartbeats.
 func (t *Timeline) Opening(v *cluster.View, width float32) plot.Window {
 	present := t.Legible(v, width)
 	last := t.LastChange(v.Now)
 	for i := range v.Clients {
-		if v.Clients[i].Busy { // its operation is the news
+		if v.Clients[i].Busy { // an operation in progress is more interesting than an earlier event
 			return present
 		}
 	}
@@ -40,19 +44,20 @@ func (t *Timeline) Opening(v *cluster.View, width float32) plot.Window {
 // legibleAround widens a window until it has some events, and then narrows it until they have room.
 func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32) plot.Window {
 	const (
-		pointsPerLatency = 26
-		pointsPerEvent   = 3
-		fewEvents        = 24
-		shortestStart    = 50 * plot.ShortestWindow
-		shortest         = 20 * plot.ShortestWindow
-		longestIdle      = netsim.Time(time.Second / 2)
+		pointsPerLatency = 26                           // the width of the slowest message in the first window that is tried
+		pointsPerEvent   = 3                            // the least width for each event
+		fewEvents        = 24                           // a window with fewer events is widened
+		shortestStart    = 50 * plot.ShortestWindow     // the least length of the first window
+		shortest         = 20 * plot.ShortestWindow     // narrowing stops here
+		longestIdle      = netsim.Time(time.Second / 2) // widening stops here
 	)
 	length := max(netsim.Time(float64(v.Network.Latency.Max)*float64(width)/pointsPerLatency), shortestStart)
 	for length < longestIdle && EventsIn(t, plot.Window{From: at - length/2, To: at + length/2}) < fewEvents {
 		length *= 2
 	}
+
 	for {
-		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.observed)
+		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.lastViewAt)
 		length = length * 3 / 4
 		if float32(EventsIn(t, w)) <= width/pointsPerEvent || length < shortest {
 			return w
@@ -60,8 +65,9 @@ func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32)
 	}
 }
 
-// ChainWindow returns a window for the story of a violation. It has the last causes and, if they are
-// near enough, the contradicted event and the effects of a missing rule.
+// ChainWindow returns a window for the explanation of a violation, whose lines end with the violation. The window
+// reaches back to the last causes, to the earlier event that the violation contradicts, and to the events that a
+// disabled rule would have changed (Departed), as far as it stays Replayable.
 func (t *Timeline) ChainWindow(lines []story.Line) plot.Window {
 	const lastCauses = 8
 	end := lines[len(lines)-1].At

@@ -10,19 +10,23 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The table of differences has a row for each fact in which the two futures differ, such as the leader or the
+// value of a key. Its three columns are the name of the fact, its value in future A (side 0), and its value in
+// future B (side 1).
+
 // namesWidth is the width of the column with the names of the facts, at scale 1.
 const namesWidth = 70
 
-// differences draws the table of the facts that differ now, and moves r below it.
-func (d *pairPlot) differences(r *draw.Rect) {
+// drawDifferences draws the table of the facts that differ now, and moves r below it.
+func (d *pairPlot) drawDifferences(r *draw.Rect) {
 	if d.in.Compared.Events == 0 {
-		d.sentence(r, "pair/now", "Comparing…", draw.SansBold, d.Theme.Dim)
+		d.drawSentence(r, "pair/now", "Comparing…", draw.SansBold, d.Theme.Dim)
 		return
 	}
 	title := d.Texts.Begin().Str("Differences at ").Clock(d.in.Compared.At).Str(" s").End()
-	d.sentence(r, "pair/now", title, draw.SansBold, d.Theme.Text)
+	d.drawSentence(r, "pair/now", title, draw.SansBold, d.Theme.Text)
 	if len(d.in.Differences) == 0 {
-		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.Theme.Dim)
+		d.drawSentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.Theme.Dim)
 		return
 	}
 
@@ -32,24 +36,26 @@ func (d *pairPlot) differences(r *draw.Rect) {
 	d.addVisible("pair/head/fact", ui.RoleColumnHeader, "Fact", d.nameCell(*r))
 	for side, letter := range pairLetters {
 		cell := d.valueCell(*r, side)
-		d.badge(side, draw.Point{X: cell.X, Y: r.Y + d.Pt(9)})
+		d.drawBadge(side, draw.Point{X: cell.X, Y: r.Y + d.Pt(9)})
 		d.addVisible("pair/head/"+letter, ui.RoleColumnHeader, d.in.Names[side], cell)
 	}
 	r.Y += r.H
 
 	for i := range d.in.Differences {
 		diff := &d.in.Differences[i]
-		r.H = d.difference(diff, *r)
-		d.differenceNodes(diff, "fact/"+strconv.Itoa(i+1), *r)
+		r.H = d.drawDifference(diff, *r)
+		d.addDifferenceNodes(diff, "fact/"+strconv.Itoa(i+1), *r)
 		r.Y += r.H
 	}
 }
 
+// nameCell returns the part of a row for the name of its fact.
 func (d *pairPlot) nameCell(row draw.Rect) draw.Rect {
 	row.W = d.Pt(namesWidth)
 	return row
 }
 
+// valueCell returns the part of a row for the value in one future.
 func (d *pairPlot) valueCell(row draw.Rect, side int) draw.Rect {
 	names := d.Pt(namesWidth)
 	each := (row.W - names) / 2
@@ -63,8 +69,8 @@ func (d *pairPlot) addVisible(id string, role ui.Role, label string, r draw.Rect
 	}
 }
 
-// difference draws one fact at the top of a row, and returns the height of that.
-func (d *pairPlot) difference(diff *chart.Difference, row draw.Rect) (height float32) {
+// drawDifference draws one fact at the top of row, and returns the height that it needs.
+func (d *pairPlot) drawDifference(diff *chart.Difference, row draw.Rect) (height float32) {
 	const padding, nameLines, valueLines = 6, 2, 4
 	th := d.Theme
 	d.List.Rect(draw.Rect{X: row.X, Y: row.Y, W: row.W, H: 1}, 0, th.Line)
@@ -85,8 +91,10 @@ func (d *pairPlot) difference(diff *chart.Difference, row draw.Rect) (height flo
 	return height + 2*padding
 }
 
-func (d *pairPlot) differenceNodes(diff *chart.Difference, id string, row draw.Rect) {
-	if !plane.Overlap(row, d.clip) { // a screen reader needs no scrolling
+// addDifferenceNodes adds the nodes of one row to the tree.
+func (d *pairPlot) addDifferenceNodes(diff *chart.Difference, id string, row draw.Rect) {
+	// A row that is scrolled out of view gets a tiny node in a corner, so that a screen reader still reads it.
+	if !plane.Overlap(row, d.clip) {
 		corner := draw.Rect{X: d.clip.X, Y: d.clip.Y + d.clip.H - 1, W: 1, H: 1}
 		values := "A: " + diff.Values[0].Text + ", B: " + diff.Values[1].Text
 		d.Tree.Add(ui.Node{ID: "pair/" + id, Role: ui.RoleText, Label: diff.What, Value: values, Rect: corner})
@@ -94,6 +102,6 @@ func (d *pairPlot) differenceNodes(diff *chart.Difference, id string, row draw.R
 	d.addVisible("pair/row/"+id, ui.RoleRow, diff.What, row)
 	d.addVisible("pair/"+id, ui.RoleRowHeader, diff.What, d.nameCell(row))
 	for side, v := range diff.Values {
-		d.node(side, v.About, ui.Node{ID: id, Label: diff.What, Value: v.Text, Rect: d.valueCell(row, side)})
+		d.addNode(side, v.About, ui.Node{ID: id, Label: diff.What, Value: v.Text, Rect: d.valueCell(row, side)})
 	}
 }

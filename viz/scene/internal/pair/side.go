@@ -16,17 +16,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// side draws the name, the cluster and the logs of one future.
-func (d *pairPlot) side(i int, r draw.Rect) {
+// Each side of the view shows one future: its name, the picture of its cluster (the stage) and its logs. The
+// packages stage and logs would give their nodes the same IDs on both sides. So they add their nodes to a separate
+// tree, d.in.tree, from which drawSide copies them with a prefix.
+
+// drawSide draws the name, the cluster and the logs of one future.
+func (d *pairPlot) drawSide(i int, r draw.Rect) {
 	clip := r.Intersect(d.clip)
 	if clip.Empty() {
 		return
 	}
 	d.List.Clip(clip)
 	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.Theme.Line)
-	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: float32(i), H: r.H}, 0, d.Theme.Line) // only the second has a left edge
+	dividerWidth := float32(i) // only the second side has a line at its left
+	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: dividerWidth, H: r.H}, 0, d.Theme.Line)
 	d.Tree.Add(ui.Node{ID: "pair/" + pairLetters[i], Role: ui.RoleGroup, Label: "Future " + pairLetters[i], Rect: clip})
-	head := d.name(i, r)
+
+	head := d.drawName(i, r)
 	r.Y += head
 	r.H = r.H - head - 6
 
@@ -34,43 +40,52 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	if v == nil || len(v.Servers) == 0 {
 		return
 	}
+
+	// The stage and the logs clip to their own areas, which may be scrolled out of the view. Replace those clips.
 	first := len(d.List.Cmds)
-	d.stageAndLogs(*v, r)
-	for k := first; k < len(d.List.Cmds); k++ { // the view scrolls, so the parts must not clip to their own areas
+	d.drawStageAndLogs(*v, r)
+	for k := first; k < len(d.List.Cmds); k++ {
 		if c := &d.List.Cmds[k]; c.Op == draw.OpClip {
 			c.Rect = clip
 		}
 	}
+
 	for _, n := range d.in.tree.Nodes {
-		if about := storyIn(v, d.in.canvas.ThingOf(n.ID)); about != (story.Subject{}) {
-			d.node(i, about, n)
+		if about := explanationOf(v, d.in.canvas.ThingOf(n.ID)); about != (story.Subject{}) {
+			d.addNode(i, about, n)
 		}
 	}
 }
 
-// name writes the letter and the name of a future at the top of r, and returns their height.
-func (d *pairPlot) name(i int, r draw.Rect) (height float32) {
-	const wideSide, large = 330, 15
+// drawName writes the letter and the name of a future at the top of r, and returns their height.
+func (d *pairPlot) drawName(i int, r draw.Rect) (height float32) {
+	const wideSide = 330 // a narrower side has a small name
+	const large, maxLines = 15, 2
 	first, n := utf8.DecodeRuneInString(d.in.Names[i])
 	name := string(unicode.ToUpper(first)) + d.in.Names[i][n:]
 	size := float32(large)
 	if r.W < d.Pt(wideSide) {
 		size = canvas.Small
 	}
-	d.badge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
-	d.Wrapped(draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: r.W - 18 - d.Pt(badgeRoom)}, name, draw.SansBold, size, 2, d.Theme.Text)
+	d.drawBadge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
+	afterBadge := draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: r.W - 18 - d.Pt(badgeRoom)}
+	d.Wrapped(afterBadge, name, draw.SansBold, size, maxLines, d.Theme.Text)
 
 	r.H = d.Pt(36) + 10
-	d.node(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: r})
+	d.addNode(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: r})
 	return r.H
 }
 
 // badgeRoom is the indent of a text after a badge, at scale 1.
 const badgeRoom = 24
 
-// stageAndLogs draws the logs of a view into r, below its stage if that has room. Their nodes go to d.in.tree.
-func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
-	const narrowSide, minStage, logsShare = 300, 110, 0.55
+// drawStageAndLogs draws the logs of a view into r, below its stage if that has room. Their nodes go to d.in.tree.
+func (d *pairPlot) drawStageAndLogs(v cluster.View, r draw.Rect) {
+	const (
+		narrowSide = 300  // a narrower side has the layout of a phone
+		minStage   = 110  // the least height of the stage, at scale 1
+		logsShare  = 0.55 // of the height of r
+	)
 	v.Clients = nil // the table has their operations
 	d.in.tree.Reset()
 	cv := &d.in.canvas
@@ -82,7 +97,7 @@ func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
 	cv.Tree = &d.in.tree
 
 	servers := float32(len(v.Servers))
-	least := d.Pt(17*servers + 20)
+	least := d.Pt(17*servers + 20) // the logs have a row for each server, and a heading
 	most := d.Pt(50*servers + 60)
 	logsArea := r
 	preferred := min(r.H*logsShare, r.H-d.Pt(minStage+1))
@@ -94,11 +109,11 @@ func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
 	} else {
 		logsArea.H += r.H
 	}
-	logs.Draw(cv, &v, logsArea, logs.In{Whole: true, Pair: logs.Pair{Paired: true, Last: d.longest(), Shared: d.in.Shared}})
+	logs.Draw(cv, &v, logsArea, logs.In{Whole: true, Pair: logs.Pair{Paired: true, Last: d.lastIndex(), Shared: d.in.Shared}})
 }
 
-// longest returns the last index in any log of the two futures.
-func (d *pairPlot) longest() (last raft.Index) {
+// lastIndex returns the last index in any log of the two futures.
+func (d *pairPlot) lastIndex() (last raft.Index) {
 	for _, v := range d.in.Views {
 		for i := 0; v != nil && i < len(v.Servers); i++ {
 			last = max(last, facts.LastShownIndex(&v.Servers[i]))
@@ -107,9 +122,11 @@ func (d *pairPlot) longest() (last raft.Index) {
 	return last
 }
 
-// storyIn returns the story of a server's term, of a log cell, or of the event that sent a message.
-func storyIn(v *cluster.View, t thing.Thing) story.Subject {
-	switch s := v.Server(t.Server); t.Kind {
+// explanationOf names the explanation that a press on a thing opens: the election of a server's term, the entry in
+// a log cell, or the event that sent a message. It returns the zero Subject for other things.
+func explanationOf(v *cluster.View, t thing.Thing) story.Subject {
+	s := v.Server(t.Server)
+	switch t.Kind {
 	case thing.Server:
 		return story.Subject{Elected: s.Raft.Term}
 	case thing.Cell:

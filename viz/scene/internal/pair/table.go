@@ -8,12 +8,17 @@ import (
 	"raftarium/viz/ui"
 )
 
-// table draws the first event that differs and the differences into r. It returns the bottom of its content.
-func (d *pairPlot) table(r draw.Rect) (bottom float32) {
+// This file draws the panel beside or below the two futures. Its first part names the first event that differs in
+// each future, and its second part is the table of differences.go. The methods that take a pointer to a rectangle
+// draw at its top, and then move it down, like a cursor.
+
+// drawTable draws the first event that differs and the differences into r. It returns the bottom of its content.
+func (d *pairPlot) drawTable(r draw.Rect) (bottom float32) {
 	const (
-		padding, gap = 14, 24
-		wideTable    = 640 // its two parts have room side by side
-		firstShare   = 0.3
+		padding    = 14
+		gap        = 24  // between the two parts
+		wideTable  = 640 // its two parts have room side by side
+		firstShare = 0.3 // of the width, for the first part
 	)
 	ground := draw.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: max(d.clip.Y+d.clip.H-r.Y, 0) + 1}
 	d.List.Box(ground, 0, d.Theme.Panel, d.Theme.Line, 1)
@@ -22,43 +27,45 @@ func (d *pairPlot) table(r draw.Rect) (bottom float32) {
 	r.W -= 2 * padding
 
 	if r.W < d.Pt(wideTable) {
-		d.parting(&r)
-		d.differences(&r)
+		d.drawFirstEvents(&r)
+		d.drawDifferences(&r)
 		return r.Y
 	}
+
 	first := r
 	first.W = r.W * firstShare
 	r.X = r.X + first.W + gap
 	r.W = r.W - first.W - gap
-	d.parting(&first)
-	d.differences(&r)
+	d.drawFirstEvents(&first)
+	d.drawDifferences(&r)
 	return max(r.Y, first.Y)
 }
 
-// sentence writes a text at the top of r, and moves r below it.
-func (d *pairPlot) sentence(r *draw.Rect, id, s string, font draw.Font, c draw.Color) {
+// drawSentence writes a text at the top of r, and moves r below it.
+func (d *pairPlot) drawSentence(r *draw.Rect, id, s string, font draw.Font, c draw.Color) {
 	r.H = d.Wrapped(*r, s, font, canvas.Body, 3, c) + 6
 	d.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: s, Rect: r.Intersect(d.clip)})
 	r.Y += r.H
 }
 
-// parting describes the event with which each future continues after the last common one. It moves r below that.
-func (d *pairPlot) parting(r *draw.Rect) {
-	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.Theme.Text)
-	switch {
-	case d.in.First != [2]chart.Happening{}:
-	case d.in.Searching:
-		d.sentence(r, "pair/same", "Searching…", draw.Sans, d.Theme.Dim)
-	default:
-		d.sentence(r, "pair/same", "There is none so far.", draw.Sans, d.Theme.Dim)
+// drawFirstEvents describes the event with which each future continues after the last common one. It moves r below that.
+func (d *pairPlot) drawFirstEvents(r *draw.Rect) {
+	d.drawSentence(r, "pair/first", "First event that differs", draw.SansBold, d.Theme.Text)
+	if d.in.First == [2]chart.Happening{} {
+		status := "There is none so far."
+		if d.in.Searching {
+			status = "Searching…"
+		}
+		d.drawSentence(r, "pair/same", status, draw.Sans, d.Theme.Dim)
 	}
-	order := [2]int{0, 1}
+
+	order := [2]int{0, 1} // of the sides, the earlier event first
 	if d.isLater(0) {
 		order = [2]int{1, 0}
 	}
 	for _, side := range order {
 		if d.in.First[side].Event != 0 {
-			d.firstEvent(r, side)
+			d.drawFirstEvent(r, side)
 		}
 	}
 	r.Y += 10
@@ -76,9 +83,9 @@ func (d *pairPlot) isLater(side int) bool {
 	return other.At < own.At
 }
 
-// firstEvent writes the first event of a side, and moves r below it. The later event may also happen in the other
+// drawFirstEvent writes the first event of a side, and moves r below it. The later event may also happen in the other
 // future, so it is not presented as the difference.
-func (d *pairPlot) firstEvent(r *draw.Rect, side int) {
+func (d *pairPlot) drawFirstEvent(r *draw.Rect, side int) {
 	h := d.in.First[side]
 	t := d.Texts.Begin()
 	color := d.Theme.Text
@@ -88,9 +95,11 @@ func (d *pairPlot) firstEvent(r *draw.Rect, side int) {
 	}
 	line := t.Clock(h.At).Str(" · ").Str(h.Text).End()
 
-	maxLines := max(int(4/d.Pt(1)), 2) // large text has fewer
-	d.badge(side, draw.Point{X: r.X, Y: r.Y + d.Pt(8)})
-	r.H = d.Wrapped(draw.Rect{X: r.X + d.Pt(badgeRoom), Y: r.Y, W: r.W - d.Pt(badgeRoom)}, line, draw.Sans, canvas.Small, maxLines, color) + 8
-	d.node(side, story.Subject{Event: h.Event}, ui.Node{ID: "first", Label: "Future " + pairLetters[side], Value: line, Rect: *r})
+	maxLines := max(int(4/d.Pt(1)), 2) // 4 at scale 1, and fewer for larger text
+	d.drawBadge(side, draw.Point{X: r.X, Y: r.Y + d.Pt(8)})
+	afterBadge := draw.Rect{X: r.X + d.Pt(badgeRoom), Y: r.Y, W: r.W - d.Pt(badgeRoom)}
+	r.H = d.Wrapped(afterBadge, line, draw.Sans, canvas.Small, maxLines, color) + 8
+	node := ui.Node{ID: "first", Label: "Future " + pairLetters[side], Value: line, Rect: *r}
+	d.addNode(side, story.Subject{Event: h.Event}, node)
 	r.Y += r.H
 }

@@ -7,10 +7,12 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Tracks distributes intervals that overlap. It has the end of the last interval in each track.
+// Tracks assigns intervals of time to rows, called tracks, so that the intervals in one track do not overlap. Each
+// element is the end of the last interval in one track.
 type Tracks []netsim.Time
 
-// Add returns the track for an interval: of the free ones, the one that was used last.
+// Add returns the index of the track for an interval. Of the tracks that are free at from, it takes the one whose
+// last interval ended latest. If none is free, it adds a track.
 func (t *Tracks) Add(from, to netsim.Time) int {
 	best := -1
 	for i, end := range *t {
@@ -32,10 +34,11 @@ func (t *Tracks) Add(from, to netsim.Time) int {
 // Bar is the bar of an operation.
 type Bar struct {
 	draw.Rect
-	About           story.Subject
-	Label           string
-	Open            bool // it has no result
-	Fill, Line, Ink draw.Color
+	About  story.Subject // the explanation that a press on the bar opens
+	Label  string
+	Dashed bool // the operation has no result
+
+	Fill, Line, Ink draw.Color // of the inside, the outline and the label
 }
 
 // MinLabelledBar is the width of a bar with a label, at scale 1.
@@ -49,15 +52,18 @@ func (pl *Plotter) DrawBar(p *Plot, b *Bar) {
 	switch {
 	case r.W < minOutlinedWidth || r.H < minOutlinedHeight:
 		pl.List.Rect(r, 0, b.Line.Mix(b.Fill, 0.3))
-	case b.Open:
+	case b.Dashed:
 		pl.List.DashedBox(r, 4, b.Fill, b.Line, 1.25, 5, 3)
 	default:
 		pl.List.Box(r, 4, b.Fill, b.Line, 1.25)
 	}
+
+	// The user can select the bar anywhere along its middle line.
 	y := b.Center().Y
 	inset := min(r.W, r.H) / 2
 	p.AddLine(b.About, draw.Point{X: r.X + inset, Y: y}, draw.Point{X: r.X + r.W - inset, Y: y}, r.H/2-2)
 
+	// The label begins in the visible part of the bar. It reserves its place against other labels.
 	r.W = r.Intersect(p.Area).W
 	r.X = max(r.X, p.Area.X)
 	if r.H < pl.Pt(canvas.Small) || r.W < pl.Pt(MinLabelledBar-2) {

@@ -7,8 +7,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Heading writes a finding at the top of an area, and takes its room from the area.
-func (pl *Plotter) Heading(area *draw.Rect, id, title, detail string, c draw.Color) {
+// This file draws the texts of a plot: the heading above it, short labels within it, and the tooltip. Labels never
+// overlap. Each one reserves its rectangle on the canvas, and a later label that needs the same place is left out.
+
+// DrawHeading writes a title in the colour c at the top of an area, with a bar of that colour at its left. The
+// detail follows if the area is high enough. It removes the heading's room from the area. id is that of its node.
+func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw.Color) {
 	const (
 		detailShare = 0.22 // of the height of the area
 		detailLine  = 17
@@ -21,13 +25,15 @@ func (pl *Plotter) Heading(area *draw.Rect, id, title, detail string, c draw.Col
 
 	h := min(inner.Y+8-area.Y, area.H)
 	pl.List.Rect(draw.Rect{X: area.X + 14, Y: area.Y + 6, W: 3, H: max(h-14, 0)}, 1.5, c)
-	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: title, Value: detail, Rect: draw.Rect{X: area.X, Y: area.Y, W: area.W, H: h}})
+	whole := draw.Rect{X: area.X, Y: area.Y, W: area.W, H: h}
+	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: title, Value: detail, Rect: whole})
 	area.Y += h
 	area.H -= h
 }
 
-// Label writes a text around a point, unless another one is there. It reports whether it did.
-func (pl *Plotter) Label(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
+// DrawLabel writes a text with its middle at a point, and moves it sideways into the plot if necessary. It writes
+// nothing if the place is reserved or outside the plot, and reports whether it wrote the text.
+func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
 	r := pl.TextRect(at, pl.Width(s, font, canvas.Small)+6, canvas.Small, draw.Center)
 	r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X)
 	if !plane.Inside(r, p.Area.Inset(-0.5)) || !pl.Free(r) {
@@ -42,19 +48,21 @@ func (pl *Plotter) Label(p *Plot, at draw.Point, s string, font draw.Font, c dra
 // tipPadding is the distance between the text of a tip and its edge, at scale 1.
 const tipPadding = 8
 
-// Tip explains the element at a point, in a box beside it.
-func (pl *Plotter) Tip(p *Plot, at draw.Point, title, detail string) {
+// DrawTip draws the tooltip of the element at a point: a box below the point and to its right, with a title and a
+// detail.
+func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	const maxWidth, maxLines = 270, 4
 	if pl.Narrow {
-		pl.narrowTip(p, title)
+		pl.drawPhoneTip(p, title)
 		return
 	}
 	th := pl.Theme
 	pad := pl.Pt(tipPadding)
 	textWidth := max(pl.Width(title, draw.SansBold, canvas.Small), pl.Width(detail, draw.Sans, canvas.Small)) + 2
 	inner := draw.Rect{W: min(textWidth, pl.Pt(maxWidth), p.Area.W-2*pad-2)}
-	titleHeight := pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, 0)
-	detailHeight := pl.Wrapped(inner, detail, draw.Sans, canvas.Small, maxLines, 0)
+	titleHeight := pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly)
+	detailHeight := pl.Wrapped(inner, detail, draw.Sans, canvas.Small, maxLines, canvas.MeasureOnly)
+
 	box := draw.Rect{W: inner.W + 2*pad, H: titleHeight + detailHeight + 2*pad}
 
 	mid := draw.Point{X: at.X + box.W/2 + pad, Y: at.Y + box.H/2 + 2*pad}
@@ -70,15 +78,14 @@ func (pl *Plotter) Tip(p *Plot, at draw.Point, title, detail string) {
 	pl.Wrapped(inner, detail, draw.Sans, canvas.Small, maxLines, th.Dim)
 }
 
-// narrowTip is the tip on a phone. It covers the time axis instead of the lanes, and leaves the details to
-// the story.
-func (pl *Plotter) narrowTip(p *Plot, title string) {
+// drawPhoneTip draws the tooltip on a phone. It covers the time axis instead of the lanes, and has only the title.
+func (pl *Plotter) drawPhoneTip(p *Plot, title string) {
 	const maxLines = 2
 	pad := pl.Pt(tipPadding)
-	names := pl.Pt(38)
+	names := pl.Pt(38) // the box also covers most of the column with the names of the lanes
 	box := draw.Rect{X: p.Area.X - names, Y: p.Area.Y - pl.Pt(axisHeight), W: p.Area.W + names + 10}
 	inner := draw.Rect{X: box.X + pad, Y: box.Y + pad/2, W: box.W - 2*pad}
-	box.H = pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, 0) + pad
+	box.H = pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly) + pad
 
 	pl.List.Clip(box.Inset(-1))
 	pl.List.Box(box, 6, pl.Theme.Panel, pl.Theme.Down, 1)

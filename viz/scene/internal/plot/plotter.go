@@ -12,6 +12,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The space-time view and the histories view have the same frame: a time axis at the top, a column of names at the
+// left, a scroll bar at the right, and the playhead as a vertical line. This file draws that frame. A lane is the
+// row of one server or client. Sizes "at scale 1" pass through Pt, which applies the user's text size.
+
 // Plotter draws the axes, headings and labels of the views of a whole run.
 type Plotter struct {
 	*canvas.Canvas
@@ -21,24 +25,27 @@ type Plotter struct {
 // axisHeight is the room of the time axis, at scale 1.
 const axisHeight = 24
 
-// Begin lays out a plot with names at the left and a time axis above, and draws the axis.
-func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, names float32) {
+// Begin resets p for a window, and draws the time axis. It leaves a column of namesWidth points at the left for
+// the names of the lanes. It also frees all places that earlier labels have reserved.
+func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, namesWidth float32) {
 	const scrollbarRoom = 14
 	top := pl.Pt(axisHeight)
+	width := max(area.W-namesWidth-scrollbarRoom, 1)
 	*p = Plot{
 		Window:  w,
-		Area:    draw.Rect{X: area.X + names, Y: area.Y + top, W: max(area.W-names-scrollbarRoom, 1), H: max(area.H-top, 1)},
+		Area:    draw.Rect{X: area.X + namesWidth, Y: area.Y + top, W: width, H: max(area.H-top, 1)},
 		Targets: p.Targets[:0],
 	}
 	pl.ReleaseAll()
 
 	y := area.Y + pl.Pt(11)
-	flag := pl.flag(p, area, y)
-	pl.ticks(p, area, y, flag)
+	flag := pl.drawTimeFlag(p, area, y)
+	pl.drawTicks(p, area, y, flag)
 }
 
-// flag writes the time of the playhead on the axis at y, if it is in the window. It returns its rectangle.
-func (pl *Plotter) flag(p *Plot, area draw.Rect, y float32) draw.Rect {
+// drawTimeFlag writes the time of the playhead in a small box, the flag, on the axis at y. It returns the flag's
+// rectangle, which is empty if the playhead is outside the window.
+func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	if !p.Contains(pl.Now) {
 		return draw.Rect{}
 	}
@@ -50,11 +57,12 @@ func (pl *Plotter) flag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	return flag
 }
 
-// ticks draws a line for each round time, with a label at y unless the flag is there.
-func (pl *Plotter) ticks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
+// drawTicks draws a line for each round time, with a label at y unless the flag is there.
+func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
 	const minDistance = 76
 	step, digits := tickStep(float64(p.Length()) * float64(pl.Pt(minDistance)/p.Area.W))
-	for at := (p.From + step - 1) / step * step; at <= p.To; at += step {
+	firstTick := (p.From + step - 1) / step * step // p.From, rounded up
+	for at := firstTick; at <= p.To; at += step {
 		mid := draw.Point{X: p.X(at), Y: y}
 		pl.List.Rect(draw.Rect{X: mid.X - 0.5, Y: p.Area.Y - 3, W: 1, H: p.Area.H + 3}, 0, pl.Theme.Line.Fade(0.55))
 
@@ -66,7 +74,8 @@ func (pl *Plotter) ticks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
 	}
 }
 
-// tickStep returns a round distance of at least so many nanoseconds, and its decimals in seconds.
+// tickStep returns the distance between ticks: the first of 0.1 ms, 0.2 ms, 0.5 ms, 1 ms and so on that is at
+// least least nanoseconds long. digits is the number of decimals that a label in seconds needs.
 func tickStep(least float64) (step netsim.Time, digits int) {
 	const shortest, longest = 1e5, 1e17
 	digits = 4 // of the shortest
@@ -81,52 +90,66 @@ func tickStep(least float64) (step netsim.Time, digits int) {
 	return step, 0
 }
 
-// Playhead draws the playhead. With veil, the part after it becomes faint.
-func (pl *Plotter) Playhead(p *Plot, veil bool) {
+// DrawVeilOverFuture makes the part of the plot after the playhead faint.
+func (pl *Plotter) DrawVeilOverFuture(p *Plot) {
 	a := p.Area
-	x := p.Edge(pl.Now)
-	if veil && x < a.X+a.W {
+	if x := p.Edge(pl.Now); x < a.X+a.W {
 		pl.List.Rect(draw.Rect{X: x, Y: a.Y, W: a.X + a.W - x, H: a.H}, 0, pl.Theme.Background.Fade(0.38))
 	}
+}
+
+// DrawPlayhead draws the playhead as a vertical line, if it is in the window.
+func (pl *Plotter) DrawPlayhead(p *Plot) {
+	a := p.Area
+	x := p.Edge(pl.Now)
 	if p.Contains(pl.Now) {
 		pl.List.Rect(draw.Rect{X: x - 0.75, Y: a.Y, W: 1.5, H: a.H}, 0, pl.Theme.Text)
 	}
 }
 
-// LaneName writes the name of a lane and, with room, its state below. y is the middle of the lane.
-func (pl *Plotter) LaneName(p *Plot, left, y, pitch float32, t thing.Thing, name, state string) {
-	const pitchForState = 33
+// DrawLaneName writes the name of the server or client t, and its state below the name if there is room. The
+// column of names begins at left. y is the middle of the lane.
+func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Thing, name, state string) {
+	const minHeightForState = 33
 	th := pl.Theme
 	scrolledAway := y < p.Area.Y+pl.Pt(5) || y > p.Area.Y+p.Area.H-pl.Pt(5)
 	if scrolledAway {
 		return
 	}
 
-	r := draw.Rect{X: left + 6, Y: y - pitch/2, W: p.Area.X - left - 10, H: pitch}
+	r := draw.Rect{X: left + 6, Y: y - laneHeight/2, W: p.Area.X - left - 10, H: laneHeight}
+
 	if pl.Picked(t) {
-		pl.List.Box(plane.Centred(draw.Rect{W: r.W, H: min(pitch, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
+		pl.List.Box(plane.Centred(draw.Rect{W: r.W, H: min(laneHeight, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
 	}
-	if state != "" && pitch >= pl.Pt(pitchForState) && pl.Width(state, draw.Sans, canvas.Small) <= r.W-5 {
+
+	if state != "" && laneHeight >= pl.Pt(minHeightForState) && pl.Width(state, draw.Sans, canvas.Small) <= r.W-5 {
 		pl.Text(draw.Point{X: r.X + 6, Y: y + pl.Pt(9)}, state, draw.Sans, canvas.Small, draw.Left, th.Dim)
 		y -= pl.Pt(7)
 	}
 	pl.Text(draw.Point{X: r.X + 6, Y: y}, name, draw.SansBold, canvas.Body, draw.Left, th.Text)
-	pl.AddThing(t, ui.Node{ID: t.ID(), Role: ui.RoleImage, Label: name, Value: state, Rect: r, Focusable: true, Selected: pl.Selected == t})
+
+	pl.AddThing(t, ui.Node{
+		ID: t.ID(), Role: ui.RoleImage, Label: name, Value: state, Rect: r,
+		Focusable: true, Selected: pl.Selected == t,
+	})
 }
 
-// Scrollbar shows that there are more lanes.
-func (pl *Plotter) Scrollbar(p *Plot, top float32) {
+// DrawScrollbar draws a scroll bar if not all lanes have room. top is the scroll position.
+func (pl *Plotter) DrawScrollbar(p *Plot, top float32) {
 	if a := p.Area; p.Hidden > 0 {
 		k := a.H / (a.H + p.Hidden)
 		pl.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*k, W: 4, H: a.H * k}, 2, pl.Theme.Down)
 	}
 }
 
-// AddListed adds an element to the list for screen readers and the keyboard.
+// AddListed adds a node for the element at a point, so that screen readers and the keyboard reach it. about names
+// the explanation that the node opens.
 func (pl *Plotter) AddListed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
 	p.Targets = append(p.Targets, Target{About: about, ID: id})
-	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: plane.Around(at, pl.Hit(), p.Area), Focusable: true})
+	r := plane.Around(at, pl.Hit(), p.Area)
+	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: r, Focusable: true})
 }
 
-// MaxListed is the length of that list.
+// MaxListed is the maximum number of elements that a view adds with AddListed.
 const MaxListed = 30

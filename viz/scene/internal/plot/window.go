@@ -32,7 +32,9 @@ func (w Window) Scaled(factor float64, at netsim.Time) Window {
 	return Window{at - netsim.Time(float64(at-w.From)*factor), at + netsim.Time(float64(w.To-at)*factor)}
 }
 
-// Within moves and shortens the window, so that it shows a part of a run with the given end.
+// Within moves and resizes the window, so that it shows a part of a run that ends at the time end. The result
+// begins at 0 or later, and is at most a little longer than the run, or 1 s for a shorter run. At most a quarter
+// of it lies after the end, unless it begins at 0.
 func (w Window) Within(end netsim.Time) Window {
 	longest := max(end+end/32, netsim.Time(time.Second))
 	length := min(max(w.Length(), ShortestWindow), longest)
@@ -40,7 +42,7 @@ func (w Window) Within(end netsim.Time) Window {
 	return Window{from, from + length}
 }
 
-// Around returns a window with two times and a margin.
+// Around returns a window that contains the times from and to, with a margin on each side.
 func Around(from, to netsim.Time) Window {
 	margin := max((to-from)/8, 5*ShortestWindow)
 	return Window{max(from-margin, 0), to + margin}

@@ -22,7 +22,7 @@ const Ms = netsim.Time(time.Millisecond)
 // Cluster builds views by hand, in the same form as World.View.
 type Cluster struct {
 	View cluster.View
-	next netsim.EventID
+	next netsim.EventID // the ID of the last message that was added
 }
 
 // New returns a cluster of followers in term 1, with empty logs and idle clients.
@@ -32,6 +32,7 @@ func New(servers, clients int, now netsim.Time) *Cluster {
 	for i := 1; i <= servers; i++ {
 		s := cluster.ServerView{ID: raft.ID(i), Up: true, Quorum: true, InQuorum: true}
 		s.Raft = raft.Status{ID: raft.ID(i), Term: 1, Quorum: raft.Quorum(servers)}
+		// Each server's timer has another remainder, so that the arcs differ.
 		s.Election = cluster.TimerView{Running: true, Total: 220 * time.Millisecond, Left: time.Duration(60+i*37%140) * time.Millisecond}
 		f.View.Servers = append(f.View.Servers, s)
 	}
@@ -56,6 +57,7 @@ func (f *Cluster) Lead(id int, term raft.Term, followers ...int) {
 	s.Raft.Leader = raft.ID(id)
 	s.Election = cluster.TimerView{}
 	s.Heartbeat = cluster.TimerView{Running: true, Left: 32 * time.Millisecond, Total: 50 * time.Millisecond}
+
 	for _, k := range followers {
 		o := f.Server(k)
 		o.Raft.Term = term
@@ -63,6 +65,7 @@ func (f *Cluster) Lead(id int, term raft.Term, followers ...int) {
 		o.Raft.Leader = raft.ID(id)
 		o.Raft.Role = raft.Follower
 	}
+
 	s.Raft.Peers = nil
 	for i := range f.View.Servers {
 		if i+1 != id {
@@ -117,6 +120,7 @@ func (f *Cluster) Log(id int, entries []raft.Entry, commit int) {
 	s.Durable, s.KV.Applied = raft.Index(len(entries)), raft.Index(commit)
 	values := map[string]string{}
 	var keys []string
+
 	for _, e := range entries[:commit] {
 		cmd, err := kv.DecodeCommand(e.Data)
 		if err != nil || cmd.Op.Kind == kv.Get {
@@ -131,6 +135,7 @@ func (f *Cluster) Log(id int, entries []raft.Entry, commit int) {
 		values[cmd.Op.Key] += cmd.Op.Value
 		s.KV.Sessions = append(s.KV.Sessions[:0], kv.Session{Client: 1, Seq: 4}, kv.Session{Client: 2, Seq: 9})
 	}
+
 	slices.Sort(keys)
 	s.KV.Keys = nil
 	for _, k := range keys {
@@ -185,7 +190,7 @@ func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
 // AppendOp returns an Append.
 func AppendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
-// Agreed is a ledger with these entries.
+// Agreed is a list of the committed entries, which a test can use as View.Ledger.
 type Agreed []raft.Entry
 
 // CommittedTerm returns the term of an entry, or 0.

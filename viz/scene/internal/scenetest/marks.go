@@ -9,6 +9,11 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file checks that no line of a drawing strikes through a text. A draw list does not say what a shape means,
+// so markOf recognizes three kinds by their style: the dashed red line of a cut link, the red cross of a lost
+// message, and the upright frame around a column of the logs. A cover is an opaque shape that is drawn later at
+// the same point.
+
 // CheckMarks reports the texts of a drawing in the dark theme that a cut, a cross or the subject's frame strikes
 // through. It also reports crosses that lie under a tag or a card.
 func CheckMarks(t *testing.T, name string, l *draw.List) {

@@ -44,7 +44,6 @@ func TextsOf(l *draw.List) []Placed {
 }
 
 // Written returns the texts of a frame.
-// Written returns the texts of a frame.
 func Written(fr *scene.Frame) (all []string) {
 	for _, p := range TextsOf(fr.List) {
 		all = append(all, p.Text)
@@ -52,20 +51,17 @@ func Written(fr *scene.Frame) (all []string) {
 	return all
 }
 
-// Wrote reports whether a frame has a text.
 // Wrote reports whether a frame contains a text.
 func Wrote(fr *scene.Frame, text string) bool {
 	return slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == text })
 }
 
-// Count returns the number of times that a frame has a text.
 // Count returns how often a frame contains a text.
 func Count(fr *scene.Frame, text string) int {
 	return len(slices.DeleteFunc(Written(fr), func(s string) bool { return s != text }))
 }
 
-// SaidIn joins the texts of a drawing.
-// SaidIn returns all texts of a picture in one string.
+// SaidIn returns all texts of a drawing in one string, with a line for each.
 func SaidIn(l *draw.List) string {
 	var words []string
 	for _, p := range TextsOf(l) {

@@ -12,10 +12,18 @@ import (
 	"raftarium/viz/scene"
 )
 
+// This file has hand-made states of a cluster, which the tests of the views draw. They need not be states that
+// Raft can reach. The helpers of cluster.go take their arguments in this order:
+//
+// Log(server, entries, commit index), Lead(server, term, followers...), Busy(client, operation, sequence number,
+// try, server), Send(from, to, percent of the way, message), and Lose(from, to, percent of the way, age in ms,
+// reason, message).
+
+// history is the middle part of the log in PartitionView, in the form that Log reads.
 const history = "4:x+=1 4:x+=2 5:y=7 6:no-op 6:x+=3 6:x+=4 7:no-op 7:x+=5 7:x+=6 "
 
-// PartitionView returns the scene of the design: a minority with a candidate, and a majority with a
-// leader.
+// PartitionView returns a partitioned cluster of five: a minority with the candidate S4 and the crashed S5, and a
+// majority with the leader S2.
 func PartitionView() *Cluster {
 	f := New(5, 5, 12483*Ms)
 	full := Log("1:no-op 1:y=3 2:no-op 3:x=0 3:y=4 3:x+=z 4:no-op 4:y=5 " + history + "7:x+=41 7:x+=42")
@@ -72,11 +80,13 @@ func ElectionView() *Cluster {
 		f.Server(i).Raft.Term = 2
 		f.Server(i).Raft.Vote = 3
 	}
+
 	for _, id := range []int{3, 5} {
 		s := f.Server(id)
 		s.Raft.Role, s.Raft.Vote = raft.Candidate, raft.ID(id)
 		s.Raft.Votes = []raft.ID{raft.ID(id)}
 	}
+
 	f.Server(3).Raft.Votes = []raft.ID{3, 2}
 	p := f.Server(1)
 	p.Paused = true
@@ -102,22 +112,26 @@ func ConcurrentView() *Cluster {
 	for i := range 30 {
 		spec += fmt.Sprintf("%d:%c+=%d ", 1+i/8, 'x'+i%3, i)
 	}
+
 	full := Log(spec)
 	for i := 1; i <= 9; i++ {
 		n := len(full) - i%4
 		f.Log(i, full[:n], min(26+i%2, n))
 		f.Server(i).Raft.Term = 4
 	}
+
 	f.Lead(3, 4, 1, 2, 4, 5, 6, 7, 8, 9)
 	f.Server(7).Durable -= 2
 	for i := 1; i <= 9; i++ {
 		f.Busy(i, AppendOp("x", fmt.Sprint(30+i)), uint64(20+i), 1, 3)
 		f.Send(fmt.Sprint("c", i), "s3", 8*i, &kv.Request{Command: kv.Command{Client: kv.ClientID(i), Seq: uint64(20 + i), Op: AppendOp("x", fmt.Sprint(30+i))}, Try: 1})
 	}
+
 	f.Busy(2, AppendOp("x", "32"), 22, 2, 5)
 	f.View.InFlight[1].To, f.View.InFlight[1].Payload = Endpoint("s5"), &kv.Request{Command: kv.Command{Client: 2, Seq: 22, Op: AppendOp("x", "32")}, Try: 2}
 	f.Send("s5", "c4", 40, &kv.Reply{Client: 4, Seq: 24, Status: kv.NotLeader, Leader: 3})
 	f.Send("s3", "c6", 60, &kv.Reply{Client: 6, Seq: 26, Status: kv.OK, Duplicate: true})
+
 	for i := 1; i <= 9; i++ {
 		if i != 3 {
 			m := f.Send("s3", fmt.Sprint("s", i), (i*29)%90+5, &raft.AppendEntries{Term: 4, PrevIndex: 28, PrevTerm: 4, Commit: 26, Entries: full[28:30]})
@@ -125,6 +139,7 @@ func ConcurrentView() *Cluster {
 			f.Send(fmt.Sprint("s", i), "s3", (i*41)%90+5, &raft.AppendEntriesReply{Term: 4, Success: i != 6, Index: 28, ConflictIndex: 25})
 		}
 	}
+
 	one := Endpoint("s1")
 	f.View.Network.Cuts = append(f.View.Network.Cuts, cluster.CutView{From: one, To: Endpoint("s7"), Since: 30000 * Ms})
 	return f
@@ -176,9 +191,8 @@ func EmptyView(servers, clients int) *Cluster {
 	return f
 }
 
-// JointView returns a cluster in joint consensus.
-// JointView returns a cluster of nine in joint consensus: S1 and S2 leave, S7 and S8 are new
-// voters, S9 is a learner, and S3 is not a member.
+// JointView returns a cluster of nine in joint consensus: S1 and S2 leave, S7 and S8 are new voters, S9 is a
+// learner, and S3 is not a member.
 func JointView() *Cluster {
 	f := New(9, 2, 2000*Ms)
 	c := raft.Config{Voters: []raft.ID{4, 5, 6, 7, 8}, Outgoing: []raft.ID{1, 2, 4, 5, 6}, Learners: []raft.ID{9}}
@@ -210,6 +224,7 @@ func FoldedView() *Cluster {
 		r.Log = r.Log[8:]
 		f.Server(id).KV.LogBytes, f.Server(id).KV.LogLimit = 510, 1000
 	}
+
 	f.View.Network.Cuts = nil
 	f.View.Lost = nil
 	f.View.InFlight = nil
@@ -232,8 +247,7 @@ func FoldedView() *Cluster {
 	return f
 }
 
-// Split returns a cluster of n servers that is partitioned into sides.
-// Split makes a cluster of n servers with a partition that is 100 ms old.
+// Split returns a cluster of n servers with a partition into sides that is 100 ms old.
 func Split(n int, sides ...[]int) *Cluster {
 	f := New(n, 3, 1000*Ms)
 	for i, side := range sides {
@@ -259,6 +273,7 @@ func Divided(clients, shared int, sizes ...int) *Cluster {
 			sides[len(sides)-1] = append(sides[len(sides)-1], n)
 		}
 	}
+
 	f := Split(n, sides...)
 	f.View.Clients = New(0, clients, 0).View.Clients
 	for c := 1; c <= clients; c++ {
@@ -273,7 +288,7 @@ func Divided(clients, shared int, sizes ...int) *Cluster {
 	return f
 }
 
-// Notes returns the notes of the design.
+// Notes returns sample events for the event log and the timeline, which lead up to PartitionView.
 func Notes() []cluster.Note {
 	return []cluster.Note{
 		{ID: 10, At: 210 * Ms, Kind: cluster.NoteElection, Term: 1, Text: "S1 has not heard from a leader for 210 ms and asks for votes in term 1", Server: 1},
@@ -294,8 +309,7 @@ func Notes() []cluster.Note {
 	}
 }
 
-// FeedOf returns a line for each note.
-// FeedOf returns a line for each note.
+// FeedOf returns a line of the event log for each note.
 func FeedOf(notes []cluster.Note) []scene.FeedLine {
 	lines := make([]scene.FeedLine, len(notes))
 	for i := range notes {

@@ -10,6 +10,9 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file lays out all views together, roughly as the real window does, so that a test can check them side by
+// side without the application. The sizes are samples, and need not match those of the application.
+
 // The areas of the cluster: in a large window, on a laptop, with Details, on a phone, and in a lesson on a phone.
 var (
 	StageArea = draw.Rect{X: 236, Y: 48, W: 888, H: 572}
@@ -20,13 +23,11 @@ var (
 )
 
 // Frame returns an empty frame for the cluster.
-// Frame returns a frame for the view.
 func (f *Cluster) Frame(o scene.Options) *scene.Frame {
 	return &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: o, Scratch: new(scene.Scratch)}
 }
 
-// Staged returns a frame with the stage of a laptop.
-// Staged returns a frame with the stage of a laptop.
+// Staged returns a frame in which the cluster is drawn at the size of a laptop.
 func (f *Cluster) Staged(o scene.Options) *scene.Frame {
 	fr := f.Frame(o)
 	fr.Stage(Laptop)
@@ -80,11 +81,13 @@ func (p *Shot) Paint() {
 	if f.Scratch != nil {
 		f.Scratch.Begin()
 	}
+
 	area := func(name string, r draw.Rect) draw.Rect {
 		p.Areas[name] = r
 		return r
 	}
-	k := cmp.Or(o.Type, 1)
+
+	k := cmp.Or(o.Type, 1) // the scale of the text
 	p.List.Rect(draw.Rect{W: p.W, H: p.H}, 0, th.Background)
 	pill := float32(150)
 	f.Pill(area("pill", draw.Rect{X: p.W - pill - 16, Y: 9, W: pill, H: 30 * k}))
@@ -92,6 +95,7 @@ func (p *Shot) Paint() {
 	if len(f.View.Without) > 0 {
 		banner += 38
 	}
+
 	stage := draw.Rect{X: 236, Y: 92, W: p.W - 236 - 316, H: p.H - 92 - 282*k}
 	logs := draw.Rect{Y: p.H - 282*k, W: p.W, H: 216 * k}
 	side := draw.Rect{X: p.W - 316, Y: 48, W: 316, H: logs.Y - 48}
@@ -100,10 +104,12 @@ func (p *Shot) Paint() {
 		logs = draw.Rect{Y: p.H - 309, W: p.W, H: 195}
 		side = draw.Rect{}
 	}
+
 	strip := draw.Rect{Y: logs.Y + logs.H, W: p.W, H: 66 * k}
 	if o.Narrow {
 		strip.H = 58
 	}
+
 	p.List.Rect(logs, 0, th.Panel)
 	p.List.Rect(strip, 0, th.Panel)
 	p.List.Rect(draw.Rect{Y: logs.Y, W: p.W, H: 1}, 0, th.Line)
@@ -116,6 +122,7 @@ func (p *Shot) Paint() {
 		f.Inspector(area("inspector", half), 0)
 		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), FeedOf(Notes()), 0)
 	}
+
 	stage.Y, stage.H = stage.Y+banner, stage.H-banner
 	f.Stage(area("stage", stage))
 	f.Logs(area("logs", logs), scene.LogScroll{Follow: true})

@@ -13,26 +13,31 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws a value as the pieces that its Puts and Appends wrote.
+// This file draws a value as a row of boxes, called pieces, one for each Put or Append that wrote a part of it.
+// For example, after C1 appends "A" and C2 appends "B", the value has the pieces "A C1" and "B C2". A piece has
+// the colour of its entry's term. It is dashed if the server has not applied it yet, and red if it is a duplicate
+// that took effect again. split.go decides which pieces have room.
 
 // piece is the part of a value that one Put or Append wrote.
 type piece struct {
 	*cluster.Execution
-	token, client string
-	width         float32
-	missing       bool // the server has not applied it yet
+	token   string // the written text, shortened to fit
+	client  string // the label that names the writer
+	width   float32
+	missing bool // the server has not applied it yet
 }
 
 // The sizes of a piece, at scale 1.
 const (
 	flatHeight    = 22 // with its client beside the token
 	stackedHeight = 32 // with its client below the token
-	highestPiece  = 38
+	highestPiece  = 38 // the limit for a stacked piece
 	pieceGap      = 3
 )
 
-// setKey selects the key of the next values, and returns its known writes. The list is valid until the next call.
-func (sv *service) setKey(key string) []*cluster.Execution {
+// collectWrites stores the known writes to a key in sv.mem.writes, where drawValue reads them, and returns them.
+// The list is valid until the next call.
+func (sv *service) collectWrites(key string) []*cluster.Execution {
 	sv.mem.writes = sv.mem.writes[:0]
 	for _, x := range sv.View.Service.Executions {
 		if x.Wrote() && x.Op.Key == key {
@@ -42,19 +47,20 @@ func (sv *service) setKey(key string) []*cluster.Execution {
 	return sv.mem.writes
 }
 
-// value draws a server's value as pieces, and after them the pieces up to index latest that the server lacks. If
+// drawValue draws a server's value as pieces, and after them the pieces up to index latest that the server lacks. If
 // not all have room, it draws the last ones. It returns the number of pieces.
-func (sv *service) value(s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
+func (sv *service) drawValue(s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
 	space := sv.Pt(pieceGap)
-	l := division{value: value, applied: s.KV.Applied, stacked: r.H >= sv.Pt(stackedHeight)}
+	l := valueSplit{value: value, applied: s.KV.Applied, stacked: r.H >= sv.Pt(stackedHeight)}
 	height := min(r.H, sv.Pt(flatHeight))
 	if l.stacked {
 		height = min(r.H, sv.Pt(highestPiece))
 	}
 	l.maxLines = max(int((r.H+space)/(height+space)), 1)
 	l.writes = facts.UpTo(sv.mem.writes, max(latest, l.applied))
-	sv.countMissing(&l, &r)
+	sv.summarizeMissing(&l, &r)
 
+	// The start of the value has no pieces if its writes are unknown or have no room. It is plain text.
 	start := sv.splitBesideText(&l, r.W)
 	if start != "" || len(l.rest) > 0 {
 		y := r.Center().Y - float32(l.lines-1)*(height+space)/2
@@ -62,6 +68,7 @@ func (sv *service) value(s *cluster.ServerView, value []byte, latest raft.Index,
 		plane.CutLeft(&r, sv.Width(start, draw.Sans, canvas.Body)+space)
 	}
 
+	// Draw the pieces from the oldest to the newest, and wrap them like words.
 	at := draw.Rect{X: r.X, Y: r.Center().Y - (float32(l.lines)*(height+space)-space)/2, H: height}
 	for _, p := range slices.Backward(sv.mem.pieces) {
 		at.W = p.width
@@ -69,15 +76,15 @@ func (sv *service) value(s *cluster.ServerView, value []byte, latest raft.Index,
 			at.X = r.X
 			at.Y = at.Y + height + space
 		}
-		sv.piece(s, &p, at, l.stacked)
+		sv.drawPiece(s, &p, at, l.stacked)
 		at.X += at.W + space
 	}
 	return len(sv.mem.pieces)
 }
 
-// countMissing replaces the missing pieces with their number at the right of r, if they are so many that they
+// summarizeMissing replaces the missing pieces with their number at the right of r, if they are so many that they
 // would hide the value.
-func (sv *service) countMissing(l *division, r *draw.Rect) {
+func (sv *service) summarizeMissing(l *valueSplit, r *draw.Rect) {
 	const usualWidth = 56
 	own := facts.UpTo(l.writes, l.applied)
 	missing := len(l.writes) - len(own)
@@ -94,7 +101,8 @@ func (sv *service) countMissing(l *division, r *draw.Rect) {
 	r.W = r.W - sv.Width(lacks, draw.Sans, canvas.Small) - 2*sv.Pt(pieceGap)
 }
 
-func (sv *service) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
+// drawPiece draws a piece of the value on the server s into r. stacked puts the client below the token.
+func (sv *service) drawPiece(s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
 	th := sv.Theme
 	t := &sv.Texts
 	radius := sv.Pt(4)
@@ -113,6 +121,7 @@ func (sv *service) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked b
 		sv.List.Rect(r, radius, th.Term(p.Term))
 	}
 	description := t.End()
+
 	c := r.Center()
 	if stacked {
 		sv.Text(draw.Point{X: c.X, Y: r.Y + r.H*0.29}, p.token, draw.SansBold, canvas.Body, draw.Center, ink)
@@ -121,6 +130,7 @@ func (sv *service) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked b
 		sv.Text(draw.Point{X: r.X + sv.Pt(5), Y: c.Y}, p.token, draw.SansBold, canvas.Body, draw.Left, ink)
 		sv.Text(draw.Point{X: r.X + r.W - sv.Pt(4), Y: c.Y}, p.client, draw.Sans, canvas.Small, draw.Right, faint)
 	}
+
 	sv.Highlight(facts.OpID{Client: p.Client, Seq: p.Seq}, r, radius)
 	sv.addNode(thing.OfOperation(p.Client, p.Seq), ui.Node{
 		ID:    t.Begin().Str("piece/").Num(uint64(s.ID)).Str("/").Num(uint64(p.Index)).End(),
@@ -131,15 +141,16 @@ func (sv *service) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked b
 // addNode adds the visible part of a thing, or of a text, to the tree.
 func (sv *service) addNode(t thing.Thing, n ui.Node) {
 	n.Rect = n.Rect.Intersect(sv.clip)
-	switch {
-	case n.Rect.Empty():
-	case t.Kind == thing.Nothing:
+	if n.Rect.Empty() {
+		return
+	}
+	if t.Kind == thing.Nothing {
 		n.Role = ui.RoleText
 		sv.Tree.Add(n)
-	default:
-		n.Role = ui.RoleImage
-		n.Focusable = true
-		n.Selected = sv.Selected == t
-		sv.AddThing(t, n)
+		return
 	}
+	n.Role = ui.RoleImage
+	n.Focusable = true
+	n.Selected = sv.Selected == t
+	sv.AddThing(t, n)
 }

@@ -14,12 +14,17 @@ import (
 	"raftarium/viz/text"
 )
 
-// division has the input and the result of the split of one value into pieces.
-type division struct {
+// This file splits a value into pieces, one for each Put or Append that wrote a part of it. It works backwards
+// from the newest write, and removes the text of each write from the end of the value. For example, "AB" with the
+// writes "A" and "B" loses "B" and then "A". The split ends at a Put, which replaced all earlier text, or when the
+// cell is full. The remaining start of the value is shown as plain text.
+
+// valueSplit has the input and the result of the split of one value into pieces.
+type valueSplit struct {
 	value    []byte
-	writes   []*cluster.Execution
-	applied  raft.Index // of the server; later writes are missing from the value
-	stacked  bool       // the client is below the token
+	writes   []*cluster.Execution // to the key, oldest first
+	applied  raft.Index           // of the server; later writes are missing from the value
+	stacked  bool                 // the client is below the token
 	maxLines int
 
 	// The results of split.
@@ -30,8 +35,8 @@ type division struct {
 
 // splitBesideText splits a value in lines of width w. It returns the text for the start of the value, whose
 // writes are unknown or have no room. That text takes room from the pieces, which may leave more text.
-func (sv *service) splitBesideText(l *division, w float32) (start string) {
-	const rounds = 2
+func (sv *service) splitBesideText(l *valueSplit, w float32) (start string) {
+	const rounds = 2 // of measuring the text and splitting again
 	sv.split(l, w)
 	if len(l.rest) == 0 {
 		return ""
@@ -43,7 +48,7 @@ func (sv *service) splitBesideText(l *division, w float32) (start string) {
 	for range rounds {
 		start = text.Ellipsis
 		if !l.full {
-			start = sv.ValueEnd(l.rest, draw.Sans, room*canvas.Small/canvas.Body)
+			start = sv.ValueEnd(l.rest, draw.Sans, room*canvas.Small/canvas.Body) // ValueEnd measures in the small font
 		}
 		sv.split(l, w-sv.Width(start, draw.Sans, canvas.Body)-sv.Pt(pieceGap))
 	}
@@ -52,8 +57,8 @@ func (sv *service) splitBesideText(l *division, w float32) (start string) {
 
 // split fills sv.mem.pieces with the last writes that fit into lines of width w, the latest first. It
 // stops at a write that is not in the value, so that a faulty server shows its true value.
-func (sv *service) split(l *division, w float32) {
-	const minShortened = 80 // the room in the last line that a long piece still fills
+func (sv *service) split(l *valueSplit, w float32) {
+	const minShortened = 80 // a long piece is shortened to the rest of the last line, if that is at least so wide
 	sv.mem.pieces = sv.mem.pieces[:0]
 	l.rest = l.value
 	l.lines = 1
@@ -67,10 +72,10 @@ func (sv *service) split(l *division, w float32) {
 			return
 		}
 
-		p := sv.measure(x, missing, w, l.stacked)
+		p := sv.measurePiece(x, missing, w, l.stacked)
 		lastLine := l.lines == l.maxLines
 		if p.width > room && lastLine && room >= sv.Pt(minShortened) {
-			p = sv.measure(x, missing, room, l.stacked)
+			p = sv.measurePiece(x, missing, room, l.stacked)
 		}
 		if p.width > room {
 			if lastLine || p.width > w {
@@ -80,6 +85,7 @@ func (sv *service) split(l *division, w float32) {
 			l.lines++
 			room = w
 		}
+
 		sv.mem.pieces = append(sv.mem.pieces, p)
 		room = room - p.width - sv.Pt(pieceGap)
 
@@ -93,13 +99,13 @@ func (sv *service) split(l *division, w float32) {
 	}
 }
 
-// measure returns the piece of a write. It shortens a token that is wider than w.
-func (sv *service) measure(x *cluster.Execution, missing bool, w float32, stacked bool) piece {
+// measurePiece returns the piece of a write. It shortens a token that is wider than w.
+func (sv *service) measurePiece(x *cluster.Execution, missing bool, w float32, stacked bool) piece {
 	const longest = 400 // bytes; no line has room for more
 	p := piece{Execution: x, client: sv.clientLabel(x, missing), missing: missing}
 	client := sv.Width(p.client, draw.Sans, canvas.Small)
 	padding := sv.Pt(9)
-	beside := padding
+	beside := padding // the width of all but the token
 	if !stacked && p.client != "" {
 		beside += client + sv.Pt(4)
 	}
@@ -108,6 +114,8 @@ func (sv *service) measure(x *cluster.Execution, missing bool, w float32, stacke
 	return p
 }
 
+// clientLabel returns the label that names the client of a write: "C1", "C1 again" for a duplicate that took
+// effect, or "C1 put" for a missing write that is no Append.
 func (sv *service) clientLabel(x *cluster.Execution, missing bool) string {
 	t := sv.Texts.Begin().Client(x.Client)
 	switch {

@@ -7,6 +7,11 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
+// A window with too many events for single arrows shows bar charts instead: the rate of messages and losses above
+// the lanes, and the rate of answered operations on each client's lane. The rates come from the samples of the
+// run's outline. A sample has the totals since the start of the run, so a column shows the difference between two
+// samples.
+
 // counter selects one of the counters of a sample.
 type counter func(*outline.Sample) uint64
 
@@ -33,13 +38,16 @@ func (c volumeColumns) each(count counter, visit func(from, to netsim.Time, rate
 
 // volumeColumns divides the window into columns.
 func (d *diagram) volumeColumns() volumeColumns {
-	const minWidth, maxRectangles = 6, 1500
+	const (
+		minWidth      = 6    // of a column, in points
+		maxRectangles = 1500 // in all rows together, which limits the cost of a frame
+	)
 	all := outline.SamplesUntil(d.Outline, d.Events.End.At)
 	first := max(len(outline.SamplesUntil(d.Outline, d.Window.From))-1, 0)
 	last := min(len(outline.SamplesUntil(d.Outline, d.end)), len(all)-1)
 
-	rows := outline.Clients(d.Outline) + 2
-	maxColumns := min(d.p.Area.W/minWidth, maxRectangles/float32(rows))
+	rows := outline.Clients(d.Outline) + 2 // with the messages and the losses
+	maxColumns := min(d.plot.Area.W/minWidth, maxRectangles/float32(rows))
 	stride := 1
 	for float32((last-first)/stride) > maxColumns {
 		stride *= 2
@@ -51,19 +59,22 @@ func (d *diagram) volumeColumns() volumeColumns {
 	return volumeColumns{samples: all[first : last+1], stride: stride}
 }
 
-// volumes draws the numbers of messages, losses and answered operations as columns.
-func (d *diagram) volumes() {
+// drawVolumes draws the numbers of messages, losses and answered operations as columns.
+func (d *diagram) drawVolumes() {
 	columns := d.volumeColumns()
 	grey := d.Theme.Down.Fade(0.6)
-	caption := func(y float32, s string) { d.Label(d.p, draw.Point{X: d.p.Area.X, Y: y}, s, draw.Sans, d.Theme.Text) }
+	caption := func(y float32, s string) {
+		d.DrawLabel(d.plot, draw.Point{X: d.plot.Area.X, Y: y}, s, draw.Sans, d.Theme.Text)
+	}
+
 	if len(d.Events.Pages) == 0 { // otherwise the actions have this row
-		height := d.Pt(actionsRow - 6)
-		d.volumeRow(columns, d.y(0), height, grey, countMessages, countMessages)
-		d.volumeRow(columns, d.y(0), height, d.Theme.Danger, countLost, countMessages)
+		height := d.Pt(actionsRowHeight - 6)
+		d.drawVolumeRow(columns, d.y(0), height, grey, countMessages, countMessages)
+		d.drawVolumeRow(columns, d.y(0), height, d.Theme.Danger, countLost, countMessages)
 		caption(d.y(0), "messages")
 	}
 
-	named := false
+	named := false // only the first client's row gets a caption
 	for _, n := range d.Rows.Nodes {
 		id := int(facts.EndpointOf(n).Client)
 		if id == 0 {
@@ -75,7 +86,7 @@ func (d *diagram) volumes() {
 			}
 			return uint64(s.Done[id-1])
 		}
-		d.volumeRow(columns, d.y(n), d.barHeight(), grey, countDone, countDone)
+		d.drawVolumeRow(columns, d.y(n), d.barHeight(), grey, countDone, countDone)
 		if !named {
 			caption(d.y(n), "answered operations")
 			named = true
@@ -83,13 +94,14 @@ func (d *diagram) volumes() {
 	}
 }
 
-// volumeRow draws the rates of a counter around y. The highest rate of scale has the full height.
-func (d *diagram) volumeRow(columns volumeColumns, y, height float32, c draw.Color, count, scale counter) {
+// drawVolumeRow draws the rates of the counter count as columns, in a row whose middle is at y. The highest rate
+// of the counter scale has the full height. For example, losses are drawn on the scale of all messages.
+func (d *diagram) drawVolumeRow(columns volumeColumns, y, height float32, c draw.Color, count, scale counter) {
 	var highest float32
 	columns.each(scale, func(_, _ netsim.Time, rate float32) { highest = max(highest, rate) })
 	columns.each(count, func(from, to netsim.Time, rate float32) {
-		x := d.p.Edge(from)
+		x := d.plot.Edge(from)
 		h := max(height*min(rate/highest, 1), 1)
-		d.List.Rect(draw.Rect{X: x, Y: y + height/2 - h, W: max(d.p.Edge(to)-x-1, 1), H: h}, 0, c)
+		d.List.Rect(draw.Rect{X: x, Y: y + height/2 - h, W: max(d.plot.Edge(to)-x-1, 1), H: h}, 0, c)
 	})
 }

@@ -31,31 +31,38 @@ func (t Thing) ID() string {
 	return ""
 }
 
-// Parse is the inverse of ID, for the selection in a link. It returns the zero Thing for any
-// other text. The canvas knows the things of a frame's nodes.
+// Parse is the inverse of ID. It reads the selection in the address of a page, and returns the zero Thing for any
+// other text. To find the thing of a node in a frame, ask the canvas instead.
 func Parse(id string) Thing {
 	kind, rest, _ := strings.Cut(id, "/")
-	first, second, two := strings.Cut(rest, "/")
-	n, err := strconv.ParseUint(first, 10, 64)
-	switch {
-	case kind == "link" && two:
-		from, ok1 := parseEndpoint(first)
-		to, ok2 := parseEndpoint(second)
-		if ok1 && ok2 {
-			return OfLink(from, to)
+	first, second, hasSecond := strings.Cut(rest, "/")
+	if kind == "link" && hasSecond {
+		from, fromOK := parseEndpoint(first)
+		to, toOK := parseEndpoint(second)
+		if !fromOK || !toOK {
+			return Thing{}
 		}
-	case err != nil:
-	case kind == "server" && !two && n <= raft.MaxServers:
+		return OfLink(from, to)
+	}
+
+	// All other IDs continue with a number.
+	n, err := strconv.ParseUint(first, 10, 64)
+	if err != nil {
+		return Thing{}
+	}
+
+	switch {
+	case kind == "server" && !hasSecond && n <= raft.MaxServers:
 		return OfServer(raft.ID(n))
-	case kind == "client" && !two && n < 1<<32:
+	case kind == "client" && !hasSecond && n < 1<<32:
 		return OfClient(kv.ClientID(n))
-	case kind == "message" && !two:
+	case kind == "message" && !hasSecond:
 		return OfMessage(netsim.EventID(n))
-	case kind == "operation" && two && n < 1<<32:
+	case kind == "operation" && hasSecond && n < 1<<32:
 		if seq, err := strconv.ParseUint(second, 10, 64); err == nil {
 			return OfOperation(kv.ClientID(n), seq)
 		}
-	case kind == "cell" && two && n <= raft.MaxServers:
+	case kind == "cell" && hasSecond && n <= raft.MaxServers:
 		if i, err := strconv.ParseUint(second, 10, 64); err == nil {
 			return OfCell(raft.ID(n), raft.Index(i))
 		}
@@ -70,6 +77,7 @@ func endpointName(e script.Endpoint) string {
 	return e.Client.String()
 }
 
+// parseEndpoint reads the name of a server or a client, such as "s1" or "c2".
 func parseEndpoint(s string) (script.Endpoint, bool) {
 	if len(s) < 2 {
 		return script.Endpoint{}, false

@@ -9,7 +9,8 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// This file draws the times above the lanes, and the flag with the present time.
+// This file draws the time axis above the lanes, and the playhead. The playhead is a vertical line with a flag at
+// its top, which is a small box with the present time.
 
 // steps are the possible distances between ticks.
 var steps = [...]time.Duration{
@@ -19,8 +20,8 @@ var steps = [...]time.Duration{
 	time.Hour, 2 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour,
 }
 
-// flag returns the place and the text of the flag.
-func (lc *laneChart) flag(area draw.Rect) (draw.Rect, string) {
+// layOutFlag returns the place and the text of the flag.
+func (lc *laneChart) layOutFlag(area draw.Rect) (draw.Rect, string) {
 	const margin = 2
 	label := lc.Texts.Begin().Clock(lc.now).Str(" s").End()
 	w := lc.Width(label, draw.Sans, canvas.Small) + lc.Pt(10)
@@ -29,15 +30,16 @@ func (lc *laneChart) flag(area draw.Rect) (draw.Rect, string) {
 	return draw.Rect{X: x, Y: max(lc.strip.Strip.Y-lc.Pt(5)-h, area.Y), W: w, H: h}, label
 }
 
-func (lc *laneChart) playhead(flag draw.Rect, label string) {
+// drawPlayhead draws the line of the playhead and its flag.
+func (lc *laneChart) drawPlayhead(flag draw.Rect, label string) {
 	lanes, th := lc.strip.Strip, lc.Theme
 	lc.List.Rect(draw.Rect{X: lc.strip.X(lc.now) - 1, Y: lanes.Y - lc.Pt(5), W: 2, H: lanes.H + lc.Pt(8)}, 1, th.Text)
 	lc.List.Rect(flag, lc.Pt(3), th.Text)
 	lc.Text(flag.Center(), label, draw.Sans, canvas.Small, draw.Center, th.Background)
 }
 
-// ticks draws the times. The flag hides those behind it.
-func (lc *laneChart) ticks(area, flag draw.Rect) {
+// drawTicks draws a tick and a label for each round time. It omits the labels that the flag would cover.
+func (lc *laneChart) drawTicks(area, flag draw.Rect) {
 	s := &lc.strip
 	step := lc.tickStep()
 	y := max(s.Strip.Y-lc.Pt(13), area.Y+lc.Pt(8))
@@ -52,7 +54,8 @@ func (lc *laneChart) ticks(area, flag draw.Rect) {
 		}
 		label := lc.tickLabel(at, step)
 		r := lc.TextRect(p, lc.Width(label, draw.Sans, canvas.Small), canvas.Small, align)
-		if r.X+r.W < flag.X-2 || r.X > flag.X+flag.W+2 {
+		clearOfFlag := r.X+r.W < flag.X-2 || r.X > flag.X+flag.W+2
+		if clearOfFlag {
 			lc.Text(p, label, draw.Sans, canvas.Small, align, lc.Theme.Dim)
 		}
 		lc.List.Rect(draw.Rect{X: p.X - 0.5, Y: s.Strip.Y - lc.Pt(3), W: 1, H: lc.Pt(3)}, 0, lc.Theme.Line)
@@ -71,6 +74,7 @@ func (lc *laneChart) tickStep() time.Duration {
 	return steps[len(steps)-1]
 }
 
+// tickLabel returns the label of a tick, in the unit that suits the step: "2 min", "5 s" or "0.2 s".
 func (lc *laneChart) tickLabel(at, step time.Duration) string {
 	t := lc.Texts.Begin()
 	switch {

@@ -9,6 +9,10 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
+// A future is a branch of the run: the user went back in time and acted differently. Each other future is a thin
+// strip below the timeline, on the same time scale. It begins at the time at which it parts from the current
+// future, where a short vertical line leads upwards.
+
 // FutureHeight is the height of the strip of a future, at scale 1.
 const FutureHeight = 18
 
@@ -21,9 +25,9 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 	right := s.X(max(run.End(), from))
 	top := area.Y - 2 // of the line to the future above
 	y := area.Y + area.H/2 - 1
-	thick := cv.Pt(8)
-	mark := cv.Pt(6)
-	if above := tc.futureName(area, y, left, right, name); above {
+	thick := cv.Pt(8)                                                  // the height of a leader's bar
+	mark := cv.Pt(6)                                                   // the radius of a violation's diamond
+	if above := tc.drawFutureName(area, y, left, right, name); above { // the strip becomes thinner, and moves below its name
 		thick = cv.Pt(4)
 		mark = cv.Pt(3.5)
 		y = area.Y + area.H - cv.Pt(3)
@@ -37,7 +41,8 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 		cv.List.Rect(r, 1.5, th.Term(l.Term).Mix(th.Panel, 0.2))
 	}
 
-	ticks := spacer{distance: cv.Pt(commitDistance), last: left - cv.Pt(commitDistance)} // none is before the strip
+	// With this last position, the spacer rejects the commits before the strip, which both futures share.
+	ticks := spacer{distance: cv.Pt(commitDistance), last: left - cv.Pt(commitDistance)}
 	for _, c := range outline.Commits(run) {
 		if x := s.X(c.At); ticks.admit(x) {
 			cv.List.Rect(draw.Rect{X: x - 0.6, Y: y - thick*0.6, W: 1.2, H: thick * 1.2}, 0, th.Text)
@@ -45,12 +50,12 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 	}
 	violations := outline.Violations(run)
 	shared, _ := slices.BinarySearch(violations, from)
-	tc.diamonds(violations[shared:], y, mark, cv.Pt(violationDistance), th.Danger)
+	tc.drawDiamonds(violations[shared:], y, diamondStyle{radius: mark, minDistance: cv.Pt(violationDistance), color: th.Danger})
 }
 
-// futureName writes the name of a strip before it or after it. Without room there, it writes the
+// drawFutureName writes the name of a strip before it or after it. Without room there, it writes the
 // name at the top of the area and returns true.
-func (tc *timeChart) futureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
+func (tc *timeChart) drawFutureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
 	gap := tc.Pt(10)
 	name = tc.FitEnds(name, draw.Sans, canvas.Small, area.W-2*gap)
 	w := tc.Width(name, draw.Sans, canvas.Small)

@@ -10,12 +10,15 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// Lanes are at least narrowLane high and at most wideLane, in points. Lanes of at least namedLane
-// have the names of their servers.
+// This file draws the large form of the timeline, with a horizontal lane for each server. A lane consists of
+// spans, during each of which the server's state stays the same. The x axis covers the whole run, and row is the
+// index of a server in laneChart.servers.
+
+// The heights of a lane, in points.
 const (
-	narrowLane = 2
-	namedLane  = 12
-	wideLane   = 15
+	minLaneHeight    = 2
+	minHeightForName = 12 // a lower lane does not show the name of its server
+	maxLaneHeight    = 15
 )
 
 // The room above the lanes, for the times and the flag with the present time, and below them.
@@ -26,7 +29,8 @@ const (
 
 // LanesHeight returns the preferred height of the lanes of a number of servers.
 func LanesHeight(style canvas.Style, servers int) float32 {
-	const usualLane, phoneLane, maxAll = 14, 9, 84
+	const usualLane, phoneLane = 14, 9
+	const maxAll = 84 // the height of all lanes together
 	lane := float32(usualLane)
 	if style.Narrow {
 		lane = phoneLane
@@ -47,25 +51,26 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 	lc := laneChart{timeChart: timeChart{Canvas: cv, run: run, now: v.Now}, servers: v.Servers}
 	lc.arrange(area, max(run.End(), end, v.Now))
 	lc.List.Clip(area)
-	flag, label := lc.flag(area)
-	lc.ticks(area, flag)
+	flag, label := lc.layOutFlag(area)
+	lc.drawTicks(area, flag)
 
 	for row := range lc.servers {
-		lc.cutOff(row)
+		lc.drawCutOff(row)
 	}
 	for row := range lc.servers {
-		lc.name(row)
-		lc.roles(row)
+		lc.drawName(row)
+		lc.drawRoles(row)
 	}
-	lc.commits()
+	lc.drawCommits()
 	for row := range lc.servers {
-		lc.stars(row)
+		lc.drawStars(row)
 	}
 
-	lc.veilFuture()
-	lc.diamonds(outline.Actions(run), lc.strip.Strip.Y-lc.Pt(3), lc.Pt(2.4), lc.Pt(5), lc.Theme.Accent)
-	lc.violations()
-	lc.playhead(flag, label)
+	lc.drawVeilOverFuture()
+	actions := diamondStyle{radius: lc.Pt(2.4), minDistance: lc.Pt(5), color: lc.Theme.Accent}
+	lc.drawDiamonds(outline.Actions(run), lc.strip.Strip.Y-lc.Pt(3), actions)
+	lc.drawViolations()
+	lc.drawPlayhead(flag, label)
 	lc.List.Clip(draw.Rect{})
 	lc.addSlider(LanesID, area)
 	return lc.strip
@@ -73,7 +78,8 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 
 // arrange lays out the lanes.
 func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
-	const maxAboveShare, maxBelowShare, namesWidth = 0.4, 0.15, 24
+	const maxAboveShare, maxBelowShare = 0.4, 0.15 // of the height of the area
+	const namesWidth = 24
 	margin := lc.Pt(16)
 	if lc.Narrow {
 		margin = 12
@@ -84,15 +90,16 @@ func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
 
 	s := &lc.strip
 	s.End = roundEnd(end)
-	s.lane = plane.Clamp((area.H-above-below)/n, narrowLane, lc.Pt(wideLane))
-	s.Strip = draw.Rect{X: area.X + margin, Y: area.Y + above, W: max(area.W-2*margin, 0), H: s.lane * n}
+	s.laneHeight = plane.Clamp((area.H-above-below)/n, minLaneHeight, lc.Pt(maxLaneHeight))
+	s.Strip = draw.Rect{X: area.X + margin, Y: area.Y + above, W: max(area.W-2*margin, 0), H: s.laneHeight * n}
 	if lc.hasNames() {
 		s.Strip.X += lc.Pt(namesWidth)
 		s.Strip.W = max(s.Strip.W-lc.Pt(namesWidth), 0)
 	}
 }
 
-func (lc *laneChart) hasNames() bool { return lc.strip.lane >= lc.Pt(namedLane) }
+// hasNames reports whether the lanes are high enough for the names of their servers.
+func (lc *laneChart) hasNames() bool { return lc.strip.laneHeight >= lc.Pt(minHeightForName) }
 
 // lane returns the history of the server in a row. It is empty if the server has none yet.
 func (lc *laneChart) lane(row int) outline.Lane {
@@ -103,15 +110,17 @@ func (lc *laneChart) lane(row int) outline.Lane {
 	return outline.Lane{}
 }
 
-func (lc *laneChart) name(row int) {
+// drawName writes the name of a server to the left of its lane, if the lanes are high enough.
+func (lc *laneChart) drawName(row int) {
 	if lc.hasNames() {
-		at := draw.Point{X: lc.strip.Strip.X - lc.Pt(8), Y: lc.strip.mid(row)}
+		at := draw.Point{X: lc.strip.Strip.X - lc.Pt(8), Y: lc.strip.laneMiddle(row)}
 		lc.Text(at, lc.Texts.Begin().Server(lc.servers[row].ID).End(), draw.Sans, canvas.Small, draw.Right, lc.Theme.Dim)
 	}
 }
 
-// cutOff shades the times at which a server was cut off.
-func (lc *laneChart) cutOff(row int) {
+// drawCutOff shades the times at which a server was cut off from the majority. It joins consecutive spans into one
+// rectangle.
+func (lc *laneChart) drawCutOff(row int) {
 	s := &lc.strip
 	l := lc.lane(row)
 	for i := 0; i < len(l.Spans); i++ {
@@ -123,16 +132,18 @@ func (lc *laneChart) cutOff(row int) {
 			i++
 		}
 		to := s.X(l.End(i, lc.run.End()))
-		lc.List.Rect(draw.Rect{X: from, Y: s.Strip.Y + s.lane*float32(row), W: max(to-from, 1), H: s.lane}, 0, lc.Theme.Danger.Fade(0.3))
+		shade := draw.Rect{X: from, Y: s.Strip.Y + s.laneHeight*float32(row), W: max(to-from, 1), H: s.laneHeight}
+		lc.List.Rect(shade, 0, lc.Theme.Danger.Fade(0.3))
 	}
 }
 
-// roles draws the roles and terms of a server.
-func (lc *laneChart) roles(row int) {
+// drawRoles draws the spans of a server in the colours of their terms. A follower is a thin line, a leader a thick
+// one, and a candidate lies between them. A paused server is dashed, and a crashed one leaves a gap.
+func (lc *laneChart) drawRoles(row int) {
 	s, th := &lc.strip, lc.Theme
-	y := s.mid(row)
-	thin := max(s.lane*0.16, 1)
-	thick := max(s.lane*0.62, min(s.lane, 2))
+	y := s.laneMiddle(row)
+	thin := max(s.laneHeight*0.16, 1)
+	thick := max(s.laneHeight*0.62, min(s.laneHeight, 2))
 	l := lc.lane(row)
 	for i, span := range l.Spans {
 		x := s.X(span.From)
@@ -154,43 +165,48 @@ func (lc *laneChart) roles(row int) {
 	}
 }
 
-// commits draws a tick for each advance of the commit index, on the lane of the leader.
-func (lc *laneChart) commits() {
+// drawCommits draws a tick for each advance of the commit index, on the lane of the leader.
+func (lc *laneChart) drawCommits() {
 	s := &lc.strip
 	ticks := newSpacer(lc.Pt(commitDistance))
 	for _, c := range outline.Commits(lc.run) {
 		x := s.X(c.At)
 		for row := range lc.servers {
 			if lc.servers[row].ID == c.Leader && ticks.admit(x) {
-				lc.List.Rect(draw.Rect{X: x - 0.6, Y: s.mid(row) - s.lane*0.45, W: 1.2, H: s.lane * 0.9}, 0, lc.Theme.Text)
+				tick := draw.Rect{X: x - 0.6, Y: s.laneMiddle(row) - s.laneHeight*0.45, W: 1.2, H: s.laneHeight * 0.9}
+				lc.List.Rect(tick, 0, lc.Theme.Text)
 			}
 		}
 	}
 }
 
-// stars marks each election that a server has won. A star covers the ticks of the first commits.
-func (lc *laneChart) stars(row int) {
+// drawStars marks each election that a server has won. A star covers the ticks of the first commits.
+func (lc *laneChart) drawStars(row int) {
 	const minRadius = 3.5
 	s := &lc.strip
-	r := s.lane / 2
+	r := s.laneHeight / 2
 	if r < lc.Pt(minRadius) {
 		return
 	}
+
 	l := lc.lane(row)
-	var starred raft.Term
+	var starred raft.Term // the last term with a star; a cut or a pause splits one leadership into several spans
 	for i, span := range l.Spans {
 		x := s.X(span.From)
-		if span.Role != outline.Leader || span.Term == starred || s.X(l.End(i, lc.run.End()))-x < 2*r {
+		if span.Role != outline.Leader || span.Term == starred {
+			continue
+		}
+		if width := s.X(l.End(i, lc.run.End())) - x; width < 2*r {
 			continue
 		}
 		starred = span.Term
-		lc.List.Rect(draw.Rect{X: x, Y: s.mid(row) - r, W: 2 * r, H: 2 * r}, 2, lc.Theme.Term(span.Term))
-		draw.Star(lc.List, draw.Point{X: x + r, Y: s.mid(row)}, r*0.75, lc.Theme.OnTerm)
+		lc.List.Rect(draw.Rect{X: x, Y: s.laneMiddle(row) - r, W: 2 * r, H: 2 * r}, 2, lc.Theme.Term(span.Term))
+		draw.Star(lc.List, draw.Point{X: x + r, Y: s.laneMiddle(row)}, r*0.75, lc.Theme.OnTerm)
 	}
 }
 
-// veilFuture makes the part after the playhead faint.
-func (lc *laneChart) veilFuture() {
+// drawVeilOverFuture makes the part after the playhead faint.
+func (lc *laneChart) drawVeilOverFuture() {
 	s := &lc.strip
 	if end := lc.run.End(); end > lc.now {
 		x := s.X(lc.now)
@@ -198,8 +214,8 @@ func (lc *laneChart) veilFuture() {
 	}
 }
 
-// violations draws a line across the lanes for each violation, with a diamond at its foot.
-func (lc *laneChart) violations() {
+// drawViolations draws a line across the lanes for each violation, with a diamond at its foot.
+func (lc *laneChart) drawViolations() {
 	lanes := lc.strip.Strip
 	marks := newSpacer(lc.Pt(violationDistance))
 	for _, at := range outline.Violations(lc.run) {

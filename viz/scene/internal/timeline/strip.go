@@ -10,9 +10,9 @@ import (
 
 // TimeStrip describes the layout of the timeline.
 type TimeStrip struct {
-	Strip draw.Rect   // the area of the lanes
-	End   netsim.Time // the time at the right edge; the left edge is 0
-	lane  float32     // the height of a server's lane
+	Strip      draw.Rect   // the area of the lanes
+	End        netsim.Time // the time at the right edge; the left edge is 0
+	laneHeight float32     // the height of a server's lane
 }
 
 // X returns the position of a time.
@@ -28,7 +28,8 @@ func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	return netsim.Time(min(max(float64((x-s.Strip.X)/s.Strip.W), 0), 1) * float64(s.End))
 }
 
-// Snap returns the time of the first violation whose diamond is at x, or else the time at x.
+// Snap returns the time that a press at x selects. Near the diamond of a violation, that is the exact time of the
+// violation, which the user could hardly hit otherwise.
 func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 	const reach = 6
 	for _, at := range outline.Violations(t) {
@@ -39,20 +40,21 @@ func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 	return s.TimeAt(x)
 }
 
-// mid returns the middle of the lane in a row.
-func (s *TimeStrip) mid(row int) float32 { return s.Strip.Y + s.lane*(float32(row)+0.5) }
+// laneMiddle returns the middle of the lane in a row.
+func (s *TimeStrip) laneMiddle(row int) float32 { return s.Strip.Y + s.laneHeight*(float32(row)+0.5) }
 
 // roundEnd returns a round time at or after the end of a run, so that the scale changes rarely.
 func roundEnd(end netsim.Time) netsim.Time {
 	round := 2 * time.Second
 	for round < end.Duration() {
-		round = rounder(round)
+		round = nextRoundLength(round)
 	}
 	return netsim.Time(round)
 }
 
-// rounder returns the round length after d: the sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 and so on.
-func rounder(d time.Duration) time.Duration {
+// nextRoundLength returns the round length after d. The sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 seconds and so
+// on.
+func nextRoundLength(d time.Duration) time.Duration {
 	for unit := time.Second; ; unit *= 10 {
 		for _, n := range [...]time.Duration{2, 3, 4, 6, 8, 10, 15} {
 			if n*unit > d {

@@ -1,5 +1,6 @@
-// Package timeline draws the outline of a run on one scale of time: as a thin track, as a lane for each server,
-// and as a strip for another future.
+// Package timeline draws the summary of a whole run (package outline) along a time axis. It has three forms: one
+// thin line (track.go), a lane for each server (lanes.go), and a strip for another future, which is another branch
+// of the same run (future.go).
 package timeline
 
 import (
@@ -16,8 +17,8 @@ import (
 type timeChart struct {
 	*canvas.Canvas
 	run   *outline.Timeline
-	strip TimeStrip
-	now   netsim.Time
+	strip TimeStrip   // maps a time to x
+	now   netsim.Time // the playhead
 }
 
 // The IDs of the nodes of the track and of the lanes.
@@ -39,7 +40,7 @@ func (tc *timeChart) addSlider(id string, area draw.Rect) {
 	})
 }
 
-// The least distances between marks, at scale 1. Commits keep one so that their lane stays visible.
+// The least distances between two marks, at scale 1. Without a distance, the ticks of the commits would cover their lane.
 const (
 	commitDistance    = 7
 	violationDistance = 11
@@ -53,7 +54,7 @@ type spacer struct {
 
 func newSpacer(distance float32) spacer { return spacer{distance: distance, last: -math.MaxFloat32} }
 
-// admit reports whether a mark at x has room, and then notes it.
+// admit reports whether a mark at x is far enough from the last one. If so, x becomes the last mark.
 func (s *spacer) admit(x float32) bool {
 	if x-s.last < s.distance {
 		return false
@@ -62,12 +63,18 @@ func (s *spacer) admit(x float32) bool {
 	return true
 }
 
-// diamonds draws a diamond at the height y for each of the times that keeps a distance from the last one.
-func (tc *timeChart) diamonds(times []netsim.Time, y, radius, distance float32, c draw.Color) {
-	marks := newSpacer(distance)
+// diamondStyle describes a row of diamonds. A diamond closer than minDistance to the previous one is left out.
+type diamondStyle struct {
+	radius, minDistance float32
+	color               draw.Color
+}
+
+// drawDiamonds draws a diamond at the height y for each of the times, which are in order.
+func (tc *timeChart) drawDiamonds(times []netsim.Time, y float32, style diamondStyle) {
+	marks := newSpacer(style.minDistance)
 	for _, at := range times {
 		if x := tc.strip.X(at); marks.admit(x) {
-			tc.UprightDiamond(draw.Point{X: x, Y: y}, radius, c)
+			tc.UprightDiamond(draw.Point{X: x, Y: y}, style.radius, style.color)
 		}
 	}
 }

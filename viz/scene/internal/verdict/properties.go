@@ -32,6 +32,7 @@ func Defence(p check.Property) string {
 	case check.LeaderTruth:
 		return "A leader believes that a follower has what it has not."
 	}
+
 	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
 		return "Details lists your lines."
 	}

@@ -8,19 +8,19 @@ import (
 
 func TestPillNamesTheProperty(t *testing.T) {
 	for _, c := range []struct {
-		v     check.Verdict
-		words string
-		mood  mood
+		v      check.Verdict
+		words  string
+		status status
 	}{
-		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes}, "safe · linearizable", good},
-		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}, "safe · linearizable?", open},
-		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.No}, "not linearizable", bad},
-		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: check.No}, "safe · no progress", bad},
-		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown, Judged: []check.Property{check.LogMatching}}, "no violation · 2 of 13", open},
-		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", bad},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes}, "safe · linearizable", passed},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}, "safe · linearizable?", undecided},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.No}, "not linearizable", failed},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: check.No}, "safe · no progress", failed},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown, Judged: []check.Property{check.LogMatching}}, "no violation · 2 of 13", undecided},
+		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", failed},
 	} {
-		if words, mood := pill(&c.v); words != c.words || mood != c.mood {
-			t.Errorf("%+v: %q, %v", c.v, words, mood)
+		if words, status := describeVerdict(&c.v); words != c.words || status != c.status {
+			t.Errorf("%+v: %q, %v", c.v, words, status)
 		}
 	}
 }

@@ -13,11 +13,15 @@ import (
 	"raftarium/raft"
 )
 
+// The views build many short texts in each frame, and fmt.Sprintf would allocate for each of them. A text is a
+// chain of calls instead, such as t.Begin().Server(2).Str(" leads term ").Num(7).End(). Finish one text before the
+// next Begin. After End, a further write continues the same text, and a second End returns the longer text.
+
 // Builder builds strings with few allocations. It cuts them from one large builder, whose written
 // bytes never change. A full builder is replaced, and its strings keep it alive.
 type Builder struct {
 	sb    strings.Builder
-	start int
+	start int // the position in sb of the last Begin
 }
 
 // A new chunk of chunkSize bytes begins when less than minFree bytes are left.
@@ -118,7 +122,8 @@ func (t *Builder) Clock(at netsim.Time) *Builder {
 // Duration writes a duration in a readable unit: "1.9 s", "180 ms", "0.4 ms".
 func (t *Builder) Duration(d time.Duration) *Builder {
 	d = max(d, 0)
-	switch us := uint64(d / time.Microsecond); {
+	us := uint64(d / time.Microsecond)
+	switch {
 	case d >= 10*time.Second:
 		return t.Num(us / 1e6).Str(" s")
 	case d >= time.Second:

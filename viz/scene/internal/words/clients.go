@@ -13,18 +13,21 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	default:
 		t.Str("idle, ").Num(uint64(c.Completed)).Str(" done")
 	}
+
 	if c.Last.Expired {
 		t.Str(", the session of the last operation had ended: it may or may not have happened")
 	}
-	if c.Swallowed {
+	if c.Swallowed { // the session table recognized a retry
 		t.Str(", a duplicate of the last operation was ignored")
 	}
+
 	if c.Queued > 0 {
 		t.Str(", ").Num(uint64(c.Queued)).Str(" waiting")
 	}
 	return t.End()
 }
 
+// writeOutstanding describes the operation for which a client waits, and what the client is doing about it.
 func writeOutstanding(t *Builder, c *cluster.ClientView) {
 	t.Op(&c.Op).Str(", number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
 	switch {

@@ -30,7 +30,8 @@ func Message(t *Builder, m *cluster.MessageView) string {
 	return t.End()
 }
 
-// AppendFields appends the fields of a message to list.
+// AppendFields appends the fields of a message to list, for the inspector and for Message. A reply that refuses a
+// request because of its term gets only that reason, since its other fields mean nothing.
 func AppendFields(list []Field, t *Builder, payload any) []Field {
 	add := func(name, value string) { list = append(list, Field{name, value}) }
 	number := func(name string, n uint64) { add(name, t.Begin().Num(n).End()) }
@@ -69,7 +70,8 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 			add("matches", t.Begin().Str("up to index ").Num(uint64(q.Index)).End())
 		} else {
 			add("refuses", t.Begin().Str("prevLogIndex ").Num(uint64(q.Index)).End())
-			add("conflict", t.Begin().Str("from index ").Num(uint64(q.ConflictIndex)).Str(" of term ").Num(uint64(q.ConflictTerm)).End())
+			t.Begin().Str("from index ").Num(uint64(q.ConflictIndex)).Str(" of term ").Num(uint64(q.ConflictTerm))
+			add("conflict", t.End())
 		}
 	case *raft.InstallSnapshot:
 		add("snapshot", t.Begin().Str("up to ").Num(uint64(q.LastIndex)).Str(" of term ").Num(uint64(q.LastTerm)).End())
@@ -90,7 +92,7 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 // outcome returns the field with the meaning of a reply to a client.
 func outcome(t *Builder, q *kv.Reply) Field {
 	switch {
-	case q.Status == cluster.Uninterpreted:
+	case q.Status == cluster.Uninterpreted: // a recording of another program has the reply only as a text
 		return Field{"says", string(q.Value)}
 	case q.Swapped:
 		return Field{"comparison", cluster.SwapResult(true)}

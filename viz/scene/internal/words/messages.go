@@ -7,6 +7,10 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
+// This file has the short texts about a message: the label that travels with it in the picture, such as "vote?
+// term 3", the name of its type, and the reason for its loss. Heartbeats and successful replies to AppendEntries
+// have no label, because there are too many of them.
+
 // Priority orders the labels of messages, which compete for room.
 type Priority uint8
 
@@ -75,9 +79,10 @@ func entriesLabel(t *Builder, entries *facts.Entries, q *raft.AppendEntries) str
 	return t.Span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).End()
 }
 
+// replyLabel returns the label of a server's reply to a client.
 func replyLabel(t *Builder, v *cluster.View, q *kv.Reply) (string, Priority) {
 	switch {
-	case q.Status == cluster.Uninterpreted:
+	case q.Status == cluster.Uninterpreted: // a recording of another program has the reply only as a text
 		return "reply", Usual
 	case v.AnswersSwap(q):
 		return cluster.SwapResult(q.Swapped), Urgent
@@ -94,7 +99,7 @@ func replyLabel(t *Builder, v *cluster.View, q *kv.Reply) (string, Priority) {
 	case q.Status == kv.Busy:
 		return "busy", Urgent
 	}
-	return "outcome unknown", Urgent // a leader that steps down replies so while the entry is intact
+	return "outcome unknown", Urgent // for example from a leader that steps down, whose entry may still commit
 }
 
 // MessageType returns the name of a message. Those of Raft have the names of the paper.

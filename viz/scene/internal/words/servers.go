@@ -2,9 +2,11 @@ package words
 
 import "raftarium/raft"
 
-// Members writes a list of servers in short form, with a prefix before each number: "S1–S3 S5".
+// Members writes a sorted list of servers in short form, with a prefix before each number. Three or more
+// consecutive IDs become a range: "S1–S3 S5 S6".
 func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {
 	for i := 0; i < len(ids); {
+		// The IDs from ids[i] to ids[j] are consecutive.
 		j := i
 		for j+1 < len(ids) && ids[j+1] == ids[j]+1 {
 			j++
@@ -26,8 +28,8 @@ func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {
 	return t
 }
 
-// Config writes a configuration in short form: "S1–S3 +S4". In joint consensus it writes both:
-// "S1–S5 & S1–S3".
+// Config writes a configuration in short form, with a plus before the learners: "S1–S3 +S4". In joint consensus it
+// writes the old voters and then the new ones: "S1–S5 & S1–S3".
 func (t *Builder) Config(c *raft.Config, prefix string) *Builder {
 	if len(c.Outgoing) > 0 {
 		t.Members(c.Outgoing, prefix).Str(" & ")

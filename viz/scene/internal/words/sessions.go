@@ -6,6 +6,9 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
+// A session table stores the last request of each client with its reply, so that a server can answer a retry
+// without executing it again. This file has the texts about sessions and such duplicates.
+
 // Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".
 func (t *Builder) Repeat(x *cluster.Execution) *Builder {
 	if x.Skipped {
@@ -30,10 +33,14 @@ func Session(t *Builder, v *cluster.View, session *kv.Session) string {
 
 // SavedReply returns the number of an applied request, and its saved reply if the request is known.
 func SavedReply(t *Builder, v *cluster.View, id facts.OpID) string {
-	const longNumber = 100 // it leaves no room for the arrow
+	const longNumber = 100 // from this number on, the cell has no room for the arrow
 	t.Begin().Str("#").Num(id.Seq)
-	switch op := facts.Request(v, id); {
-	case op == nil:
+	op := facts.Request(v, id)
+	if op == nil {
+		return t.End()
+	}
+
+	switch {
 	case op.Kind == kv.Get:
 		t.Str(" get")
 	case op.Kind == kv.CompareAndSwap:

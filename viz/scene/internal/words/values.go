@@ -9,7 +9,10 @@ import (
 	"raftarium/viz/text"
 )
 
-// MaxHead is more bytes of a value than a card or a column has room for.
+// The values of the key-value service can be of any length, so the views shorten them. Most show the end of a
+// value, because an Append changes the end.
+
+// MaxHead is the number of bytes that Head keeps. No card or column has room for that many.
 const MaxHead = 64
 
 // Head returns the start of a value.
@@ -28,7 +31,9 @@ func ShortValue(v []byte, n int) string {
 	if len(v) <= n {
 		return string(v)
 	}
-	end := LastBytes(string(v[len(v)-min(len(v), n+utf8.UTFMax-1):]), n)
+	// Convert only the end of a long value to a string, with enough extra bytes for a rune that the cut splits.
+	tail := v[len(v)-min(len(v), n+utf8.UTFMax-1):]
+	end := LastBytes(string(tail), n)
 	return text.Ellipsis + string(v[WordStart(v, len(v)-len(end)):])
 }
 

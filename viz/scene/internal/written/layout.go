@@ -9,10 +9,13 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
+// The times of a written history only say which event comes first. So the axis is not linear: it gives each pair
+// of consecutive times the same distance, a slot. For example, the times 1, 2 and 100 are evenly spaced.
+
 // The heights of the axis and of a row, at scale 1.
 const (
-	writtenAxis = 24
-	writtenRow  = 46
+	axisHeight = 24
+	rowHeight  = 46
 )
 
 // writtenPlot is the layout of a WrittenHistory.
@@ -23,14 +26,16 @@ type writtenPlot struct {
 	times      []history.Time // the starts and the ends, in order
 	left, slot float32        // the place of the first time, and the distance to the next
 	bars       []writtenBar   // of each operation
-	owners     []string       // of each row
+	rowClients []string       // the client of each row
 }
 
+// writtenBar is the place of one operation.
 type writtenBar struct {
-	row           int
-	from, to      float32
-	label         string
-	labelX, until float32 // until is the right edge of the bar or its label
+	row      int
+	from, to float32 // the left and the right edge of the bar
+	label    string
+	labelX   float32 // the left edge of the label
+	until    float32 // the right edge of the bar or of the label, whichever is farther, with a gap
 }
 
 // overlaps reports whether two bars, with their labels, need different rows.
@@ -38,6 +43,7 @@ func (b *writtenBar) overlaps(c *writtenBar) bool {
 	return min(b.from, b.labelX) < c.until && min(c.from, c.labelX) < b.until
 }
 
+// layOut places all bars in an area.
 func layOut(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) *writtenPlot {
 	p := &writtenPlot{Canvas: cv, WrittenHistory: in, area: area, bars: make([]writtenBar, len(in.Ops))}
 	var names float32
@@ -60,6 +66,7 @@ func layOut(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) *writtenPlot {
 	return p
 }
 
+// maxNameWidth returns the width limit of the column with the clients' names.
 func (p *writtenPlot) maxNameWidth() float32 { return p.area.W / 5 }
 
 // placeBar sets the horizontal place of an operation and of its label, which ends before right.
@@ -87,14 +94,15 @@ func (p *writtenPlot) assignRows(client string) {
 			rows = append(rows, nil)
 		}
 		rows[row] = append(rows[row], b)
-		b.row = len(p.owners) + row
+		b.row = len(p.rowClients) + row
 	}
 	for range rows {
-		p.owners = append(p.owners, client)
+		p.rowClients = append(p.rowClients, client)
 	}
 }
 
-// x returns the place of a time between the first start and the last end.
+// x returns the position of a time between the first start and the last end. A time between two known ones is
+// interpolated. A time after the last finite one is half a slot after that.
 func (p *writtenPlot) x(t history.Time) float32 {
 	i, exact := slices.BinarySearch(p.times, t)
 	switch {
@@ -108,7 +116,10 @@ func (p *writtenPlot) x(t history.Time) float32 {
 
 // y returns the middle of the bars in a row.
 func (p *writtenPlot) y(row int) float32 {
-	return p.area.Y + p.Pt(writtenAxis+writtenRow*float32(row+1)-14)
+	return p.area.Y + p.Pt(axisHeight+rowHeight*float32(row+1)-14)
 }
 
-func (p *writtenPlot) height() float32 { return p.Pt(writtenAxis + writtenRow*float32(len(p.owners))) }
+// height returns the height of the whole diagram.
+func (p *writtenPlot) height() float32 {
+	return p.Pt(axisHeight + rowHeight*float32(len(p.rowClients)))
+}

@@ -1,4 +1,6 @@
-// Package written draws the diagram of a history that a person wrote down.
+// Package written draws the diagram of a history that a person wrote down, which is a list of operations with
+// their start and end times. Each client has a row, and each operation is a bar. If the history is linearizable,
+// numbered points show an order that explains it. If it is not, the operations that contradict each other are red.
 package written
 
 import (
@@ -16,7 +18,7 @@ import (
 // clock, so the diagram gives all its times equal distances.
 type WrittenHistory struct {
 	*history.Answer
-	// Asking hides the answer.
+	// Asking hides the order and the contradiction, while the reader is asked whether the history is linearizable.
 	Asking bool
 }
 
@@ -40,47 +42,53 @@ func Height(cv *canvas.Canvas, width float32, in WrittenHistory) float32 {
 // each other.
 func Draw(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) {
 	p := layOut(cv, area, in)
-	p.axis()
-	p.names()
+	p.drawAxis()
+	p.drawClientNames()
 	for i := range p.bars {
-		p.bar(i)
+		p.drawBar(i)
 	}
 	if !in.Asking {
-		p.order()
+		p.drawOrder()
 	}
 }
 
-func (p *writtenPlot) axis() {
-	taken := p.area.X
+// drawAxis draws a vertical line for each start or end, with its time above it if that has room.
+func (p *writtenPlot) drawAxis() {
+	taken := p.area.X // the right edge of the last label
 	for _, t := range p.times {
-		if t == history.Never {
+		if t == history.Never { // the end of an operation without a reply
 			break
 		}
 		at := draw.Point{X: p.x(t), Y: p.area.Y + p.Pt(10)}
 		label := t.String()
-		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + p.Pt(writtenAxis-4), W: 1, H: p.height() - p.Pt(writtenAxis-4)}, 0, p.Theme.Line)
-		if half := p.Width(label, draw.Sans, canvas.Small)/2 + 2; at.X-half >= taken && at.X+half <= p.area.X+p.area.W {
+		belowLabel := p.Pt(axisHeight - 4)
+		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + belowLabel, W: 1, H: p.height() - belowLabel}, 0, p.Theme.Line)
+		half := p.Width(label, draw.Sans, canvas.Small)/2 + 2
+		if at.X-half >= taken && at.X+half <= p.area.X+p.area.W {
 			p.Text(at, label, draw.Sans, canvas.Small, draw.Center, p.Theme.Dim)
 			taken = at.X + half
 		}
 	}
 }
 
-// names writes the name of each client beside its first row.
-func (p *writtenPlot) names() {
-	for row, client := range p.owners {
-		if row == 0 || client != p.owners[row-1] {
+// drawClientNames writes the name of each client beside its first row.
+func (p *writtenPlot) drawClientNames() {
+	for row, client := range p.rowClients {
+		if row == 0 || client != p.rowClients[row-1] {
 			name := p.Fit(client, draw.SansBold, canvas.Body, p.maxNameWidth()+1)
 			p.Text(draw.Point{X: p.area.X, Y: p.y(row)}, name, draw.SansBold, canvas.Body, draw.Left, p.Theme.Text)
 		}
 	}
 }
 
-func (p *writtenPlot) bar(i int) {
+// drawBar draws the i-th operation with its label, and adds its node. A Get is hollow, and an operation without a
+// reply is dashed.
+func (p *writtenPlot) drawBar(i int) {
 	o := &p.Ops[i]
 	b := &p.bars[i]
 	th := p.Theme
 	r := draw.Rect{X: b.from - 1, Y: p.y(b.row) - p.Pt(6), W: b.to - b.from + 2, H: p.Pt(12)}
+
 	fill := th.Raised.Mix(th.Dim, 0.18)
 	line := th.Dim
 	ink := th.Text
@@ -94,6 +102,7 @@ func (p *writtenPlot) bar(i int) {
 	case o.Kind == history.Get:
 		fill = th.Background
 	}
+
 	if o.Pending() {
 		words = "from " + o.Start.String() + ", without a reply"
 		p.List.DashedBox(r, 3, fill, line, 1.25, 5, 3)
@@ -101,11 +110,12 @@ func (p *writtenPlot) bar(i int) {
 		p.List.Box(r, min(3, r.W/2), fill, line, 1.25)
 	}
 	p.Text(draw.Point{X: b.labelX, Y: r.Y - p.Pt(13)}, b.label, draw.Sans, canvas.Body, draw.Left, ink)
-	p.Tree.Add(ui.Node{ID: "written/operation/" + strconv.Itoa(i+1), Role: ui.RoleImage, Label: o.Client + ": " + o.String(), Value: words, Rect: r})
+	id := "written/operation/" + strconv.Itoa(i+1)
+	p.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: o.Client + ": " + o.String(), Value: words, Rect: r})
 }
 
-// order draws the numbered points at which the operations take effect.
-func (p *writtenPlot) order() {
+// drawOrder draws the numbered points at which the operations take effect.
+func (p *writtenPlot) drawOrder() {
 	for n, s := range p.Order {
 		at := draw.Point{X: p.x(s.Point), Y: p.y(p.bars[s.Op].row)}
 		rank := strconv.Itoa(n + 1)
