@@ -89,8 +89,8 @@ type lineLayout struct {
 	height       float32
 }
 
-// layOut measures a line, and leaves its wrapped rows in the Lines of the canvas. So call drawLine before the next
-// layOut.
+// layOut measures a line, and leaves its wrapped rows in the Lines of the canvas. drawLine reads them there, so
+// draw a line before you measure the next one.
 func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), words: ld.lineWords(n)}
 	l.left = area.X + ld.wordsIndent(l.clock)

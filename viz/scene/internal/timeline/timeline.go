@@ -1,6 +1,8 @@
-// Package timeline draws the summary of a whole run (package outline) along a time axis. It has three forms: one
-// thin line (track.go), a lane for each server (lanes.go), and a strip for another future, which is another branch
-// of the same run (future.go).
+// Package timeline draws the outline of a run on one scale of time: as a thin track, as a lane for each server,
+// and as a strip for another future.
+//
+// The outline is the summary of the whole run that package outline keeps. A future is another branch of the same
+// run. The three forms are in track.go, lanes.go and future.go.
 package timeline
 
 import (

@@ -1,6 +1,8 @@
-// Package written draws the diagram of a history that a person wrote down, which is a list of operations with
-// their start and end times. Each client has a row, and each operation is a bar. If the history is linearizable,
-// numbered points show an order that explains it. If it is not, the operations that contradict each other are red.
+// Package written draws the diagram of a history that a person wrote down.
+//
+// A history is a list of operations with their start and end times. Each client has a row, and each operation is a
+// bar. If the history is linearizable, numbered points show an order that explains it. If it is not, the
+// operations that contradict each other are red.
 package written
 
 import (
