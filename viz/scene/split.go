@@ -43,7 +43,7 @@ func (o *Options) clusterWidth(all, gap float32) float32 {
 	if o.LogsFirst {
 		w = min(w, max(all*smallShare, style.Pt(legible)))
 	}
-	return plane.Whole(w)
+	return plane.Truncate(w)
 }
 
 // logsHeight returns the part of a height that the logs of n servers get below the cluster.
@@ -69,5 +69,5 @@ func (o *Options) logsHeight(all float32, n int) float32 {
 	if o.LogsFirst {
 		h = max(h, min(table(size{heading: 24, row: 48, maxShare: 0.6}), all-style.Pt(legibleCluster)))
 	}
-	return plane.Whole(h)
+	return plane.Truncate(h)
 }

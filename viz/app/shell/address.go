@@ -137,11 +137,11 @@ func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 
 	// A link without an instant leads to a stop of the lesson.
 	hasInstant := l.Events != 0 || at != 0
-	if !hasInstant && (l.Step > 0 || m.guide.Pauses()) {
+	if !hasInstant && (l.Step > 0 || m.guide.PausesAtStops()) {
 		m.player.Preview()
 		m.enterAt(l.Step)
 		m.restoreView(l)
-		waitsAtStop := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
+		waitsAtStop := m.guide.Active() && !m.guide.PlaysToStop() && !m.player.AtQuestion()
 		if m.embedded && !l.Paused && waitsAtStop && m.guide.Following() != guide.NoStop {
 			m.nextStop() // the visitor has already pressed Play, on the picture that stood in for the embed
 		}

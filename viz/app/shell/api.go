@@ -168,7 +168,7 @@ func (s *Shell) Compare(a, b string) string {
 	if err := cmp.Or(errA, errB); err != nil {
 		return jsonText(nil, err)
 	}
-	if s.guide.Conceals() {
+	if s.guide.HasOpenQuestion() {
 		return jsonText(nil, errQuestion)
 	}
 	return jsonText(s.travel.Compare(x, y))

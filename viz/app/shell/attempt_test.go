@@ -21,7 +21,7 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 			press("PageDown")
 		}
 		press(away)
-		if r.guide.Strayed() || !r.guide.At(task) {
+		if r.guide.InUnscriptedFuture() || !r.guide.At(task) {
 			t.Fatalf("%s does not lead to the start of the task", away)
 		}
 		r.find("caption/lead", strings.Replace(back, "Page", "Page ", 1)+" returns to your attempt")
@@ -48,7 +48,7 @@ func TestTryAgainGivesUpTheAttempt(t *testing.T) {
 	r.settle()
 	r.key("PageDown")
 	r.settle()
-	if r.guide.Strayed() || !r.guide.At(task) {
+	if r.guide.InUnscriptedFuture() || !r.guide.At(task) {
 		t.Error("Page Down returns to an earlier attempt")
 	}
 }

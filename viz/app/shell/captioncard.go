@@ -128,7 +128,7 @@ type captionNews struct {
 // captionNews returns the present news.
 func (m *model) captionNews() captionNews {
 	news := captionNews{stop: guide.NoStop, alarm: m.player.Alarm}
-	if m.guide.Pauses() {
+	if m.guide.PausesAtStops() {
 		news.stop = m.guide.Current()
 	}
 	if m.screen.ShowsToastText() {
@@ -159,7 +159,7 @@ func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 		View:           v,
 		AtQuestion:     m.player.AtQuestion(),
 		AskedLater:     pointing.Indexes(m.guide.NextQuestion()),
-		HidesConflicts: m.guide.Conceals() && !m.guide.Strayed(),
+		HidesConflicts: m.guide.HasOpenQuestion() && !m.guide.InUnscriptedFuture(),
 		HidesTerms:     m.hiddenParts().Has(script.PartTerms),
 		OtherService:   m.code.Server.Name != programName,
 	}

@@ -51,7 +51,7 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
 		r.t.Errorf("at a question, the card of %s says %q", id, said)
 	}
-	if !r.guide.Conceals() && strings.Contains(said, "question") {
+	if !r.guide.HasOpenQuestion() && strings.Contains(said, "question") {
 		r.t.Errorf("without a question, the card of %s says %q", id, said)
 	}
 }

@@ -18,7 +18,7 @@ import (
 func (m *model) chart() charts.View { return views[m.screen.Tab()].chart }
 
 // hasTimeAxis reports whether the view has a time axis.
-func (m *model) hasTimeAxis() bool { return m.charts.Timed(m.chart()) }
+func (m *model) hasTimeAxis() bool { return m.charts.HasTimeAxis(m.chart()) }
 
 // drawChart draws a view of the whole run.
 func (s *Shell) drawChart(f frame, r draw.Rect) {
@@ -32,18 +32,18 @@ func (s *Shell) chartsIn() charts.In {
 	p, filter := s.player, s.eventLog.Filter()
 	whole := ui.Button{ID: command("whole").node, Label: "Whole run", Kind: ui.Quiet}
 	in := charts.In{
-		View:        s.chart(),
-		Run:         s.travel,
-		Playing:     p.Playing,
-		Seeking:     p.Seeking(),
-		InTransit:   p.InTransit(),
-		Dragging:    p.Dragging,
-		Holding:     s.gesture.Holds,
-		Story:       s.explanation.About(),
-		StoryBudget: p.Budget,
-		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
-		Zoom:        [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
-		Fade:        s.settings.Speed.Lasting(lostMessageTime),
+		View:         s.chart(),
+		Run:          s.travel,
+		Playing:      p.Playing,
+		Seeking:      p.Seeking(),
+		InTransit:    p.InTransit(),
+		Dragging:     p.Dragging,
+		Holding:      s.gesture.Holds,
+		Explained:    s.explanation.About(),
+		CausesBudget: p.Budget,
+		Filter:       charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
+		Zoom:         [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
+		Fade:         s.settings.Speed.Lasting(lostMessageTime),
 	}
 
 	if in.View == charts.SpaceTime {
@@ -56,12 +56,12 @@ func (s *Shell) chartsIn() charts.In {
 	if p.Alarm {
 		in.Alarm = p.AlarmIndex + 1 // violations are numbered from 1
 	}
-	if s.guide.Conceals() {
-		in.Hidden = futuresHidden
+	if s.guide.HasOpenQuestion() {
+		in.FuturesHiddenReason = futuresHidden
 	}
 	if s.presenting {
 		const slideWidth, slideHeight = 1280, 720 // the size at which the scale of the text is scene.HallType
-		in.HallType = max(scene.HallType*min(s.size.X/slideWidth, s.size.Y/slideHeight), 1)
+		in.PresentationScale = max(scene.HallType*min(s.size.X/slideWidth, s.size.Y/slideHeight), 1)
 	}
 	return in
 }

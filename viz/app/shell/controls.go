@@ -26,17 +26,17 @@ func (s *Shell) drawMore(r draw.Rect) {
 		return
 	}
 	in := more.In{
-		Run:           s.sliderRun(),
-		Commands:      &s.commands,
-		Folds:         &s.settings,
-		Recorded:      s.player.Recording != nil,
-		ModifiedRules: s.ruleSwitches().Modified(),
-		LoseReply:     bar.IsShort(s.areas.Bar),
-		Proposed:      s.proposedID,
-		Highlighted:   s.highlightedID(),
-		Armed:         toolCommands[s.stage.Tool()],
-		AddLabel:      s.choices().AddLabel(),
-		Key:           s.operations.Key(),
+		Run:             s.sliderRun(),
+		Commands:        &s.commands,
+		Folds:           &s.settings,
+		Recorded:        s.player.Recording != nil,
+		ModifiedRules:   s.ruleSwitches().Modified(),
+		OffersLoseReply: bar.IsShort(s.areas.Bar),
+		Proposed:        s.proposedID,
+		Highlighted:     s.highlightedID(),
+		Armed:           toolCommands[s.stage.Tool()],
+		AddLabel:        s.choices().AddLabel(),
+		Key:             s.operations.Key(),
 	}
 	if s.morePanel.Draw(s.surface(), r, &in) {
 		s.dirty = true

@@ -64,7 +64,7 @@ func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
 		r.clickAgain(next)
 		r.tick(doubleClickTicks / 2)
 	}
-	if r.guide.Strayed() {
+	if r.guide.InUnscriptedFuture() {
 		t.Errorf("the click acts: %q", r.last())
 	}
 }

@@ -23,7 +23,7 @@ import (
 // questions returns the exam questions about a server or a log entry. There are none while they would
 // reveal the answer to an open question or task of a lesson.
 func (m *model) questions(t scene.Thing) []widget.Item {
-	if m.guide.Conceals() || m.guide.TaskOpen() || m.player.Recording != nil {
+	if m.guide.HasOpenQuestion() || m.guide.TaskOpen() || m.player.Recording != nil {
 		return nil
 	}
 	return exam.Questions(m.view, t)
@@ -64,7 +64,7 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	m.stage.Cancel()
 	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
-	m.examAnswer = &exam.Outlook{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
+	m.examAnswer = &exam.AnswerPanel{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
 	m.askedAt = p.Playhead()
 }
 

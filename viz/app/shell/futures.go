@@ -27,7 +27,7 @@ func (m *model) switchFuture(to *travel.Future) {
 	name := m.travel.Name(to)
 	m.pauseAndSaveAddress()
 	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.addHistoryEntry})
-	if !m.guide.Conceals() { // the name may describe a later action
+	if !m.guide.HasOpenQuestion() { // the name may describe a later action
 		m.say("Future: " + name)
 	}
 }
@@ -87,7 +87,7 @@ func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, 
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {
-	if m.guide.Conceals() {
+	if m.guide.HasOpenQuestion() {
 		return widget.Say{Text: futuresHidden}
 	}
 	return showDialog{onscreen.DialogFutures}

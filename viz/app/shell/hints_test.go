@@ -159,14 +159,14 @@ func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
 	for _, hint := range r.origin.file.Hints() {
 		r.key("PageDown")
 		r.settle()
-		if !r.guide.Strayed() {
+		if !r.guide.InUnscriptedFuture() {
 			t.Fatalf("the hint %q has ended the attempt", hint)
 		}
 		r.find("caption/more/1", hint)
 	}
 	r.key("PageDown")
 	r.settle()
-	if r.guide.Strayed() {
+	if r.guide.InUnscriptedFuture() {
 		t.Error("after the last hint, Page Down does not return to the lecture")
 	}
 }

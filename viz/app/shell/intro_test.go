@@ -49,7 +49,7 @@ func (r *rig) checkHidden(when string) {
 			texts = append(texts, n.ID, n.Label, n.Value)
 		}
 	}
-	if r.guide.OnTheWay() {
+	if r.guide.PlaysToStop() {
 		texts = append(texts, r.status())
 	}
 	for part, words := range givesAway {
@@ -83,7 +83,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 		stops := r.guide.Stops()
 		for i, stop := range stops {
 			when := fmt.Sprintf("%v, stop %d", size, i+1)
-			for r.guide.OnTheWay() || r.Arriving() {
+			for r.guide.PlaysToStop() || r.Arriving() {
 				r.checkHidden(when)
 				if text := r.node("caption/text").Label; text == "" || !r.hidesTools() {
 					t.Fatalf("on the way to %s, the headline is %q and %v are hidden", when, text, r.hiddenParts())
@@ -152,8 +152,8 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		r := introAt(t, laptop, c.step)
 		futures := len(r.travel.Futures())
 		c.do(r)
-		if !r.guide.OnTheWay() || len(r.travel.Futures()) != futures || r.userChanges != 0 {
-			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.OnTheWay(), len(r.travel.Futures()), r.screen.Toast())
+		if !r.guide.PlaysToStop() || len(r.travel.Futures()) != futures || r.userChanges != 0 {
+			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.PlaysToStop(), len(r.travel.Futures()), r.screen.Toast())
 		}
 	}
 }
@@ -162,7 +162,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r := introAt(t, laptop, 5)
 	stays := func(input string) {
 		t.Helper()
-		if !r.guide.At(4) || r.guide.Strayed() || r.screen.Modal() || r.card != nil || r.toolArmed() {
+		if !r.guide.At(4) || r.guide.InUnscriptedFuture() || r.screen.Modal() || r.card != nil || r.toolArmed() {
 			t.Fatalf("%s leaves the stop", input)
 		}
 		r.checkHidden(input)
@@ -242,7 +242,7 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 
 			r.click(end)
 			r.settle()
-			for r.guide.OnTheWay() {
+			for r.guide.PlaysToStop() {
 				r.tick(1)
 			}
 			r.Apply(library.FreePlay{})

@@ -101,7 +101,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 				continue
 			}
 			r.settle()
-			if !r.guide.Strayed() {
+			if !r.guide.InUnscriptedFuture() {
 				continue
 			}
 			said := []string{r.status()}

@@ -54,7 +54,7 @@ func (s *Shell) status() string {
 	}
 
 	// At a stop of a lesson, the status is the text of its card.
-	if s.guide.Pauses() && !s.player.Playing {
+	if s.guide.PausesAtStops() && !s.player.Playing {
 		praise, _ := s.guide.Task() // not empty once the task is solved
 		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
 			text := strings.Join(append([]string{c.Text}, c.More...), " ")
@@ -71,7 +71,7 @@ func (s *Shell) status() string {
 	if s.hiddenParts() != 0 { // the description of an event could name a part that the lesson still hides
 		return ""
 	}
-	if s.player.Playing && !s.guide.Pauses() { // single events follow each other too fast
+	if s.player.Playing && !s.guide.PausesAtStops() { // single events follow each other too fast
 		return s.currentCaption().Text
 	}
 	text := ""

@@ -46,8 +46,8 @@ func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
 			r.Apply(headline.GoToStop(i))
 			r.settle()
 			r.Apply(headline.Next{})
-			for r.guide.OnTheWay() || r.Arriving() {
-				if c := r.guide.Caption(); r.guide.OnTheWay() && c.Text == stop.Text {
+			for r.guide.PlaysToStop() || r.Arriving() {
+				if c := r.guide.Caption(); r.guide.PlaysToStop() && c.Text == stop.Text {
 					t.Fatalf("lesson %d shows %q at %v", lesson, c.Text, r.view.Now)
 				}
 				r.Update(Tick{Size: laptop})

@@ -38,7 +38,7 @@ func (m *model) proposedControls() voice.Controls {
 		c.Crash = "Crash"
 		c.LoseReply = "More, then " + choices.LoseLabel
 	}
-	if m.library.DueLesson(&m.course) != nil && !m.embedded {
+	if m.library.NextLesson(&m.course) != nil && !m.embedded {
 		c.Lesson = "Lessons for a guided path"
 		if m.isPhone {
 			c.Lesson = "the menu at the top, then Lessons"

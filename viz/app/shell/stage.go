@@ -25,10 +25,10 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 	if !s.place(&s.stage, r) {
 		return
 	}
-	in := stage.In{Labels: s.showsMessageLabels(), Fade: s.settings.Speed.Lasting(lostMessageTime), Recorded: s.player.Recording != nil}
+	in := stage.In{ShowsMessageLabels: s.showsMessageLabels(), Fade: s.settings.Speed.Lasting(lostMessageTime), Recorded: s.player.Recording != nil}
 	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
-	in.Clients = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
-	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
+	in.KeepsClientRoom = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
+	if s.guide.PausesAtStops() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}
 	s.stage.Draw(s.surface(), f, r, in)
@@ -54,7 +54,7 @@ func (m *model) lastActionTime() netsim.Time {
 // overwritesSince returns the event from which the logs keep showing overwritten entries. That is the user's last
 // action, so that they see its damage. It returns 0 if notes, a task or a recording lead through the run.
 func (m *model) overwritesSince() netsim.EventID {
-	if m.guide.Pauses() || m.inTurnBasedTask() || m.player.Recording != nil {
+	if m.guide.PausesAtStops() || m.inTurnBasedTask() || m.player.Recording != nil {
 		return 0
 	}
 	return max(lastAction(m.player.World.Performed()).Event, 1)
@@ -79,8 +79,8 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 	if s.place(&s.logs, r) {
 		s.logs.Draw(f, r, logs.In{
 			Whole:    s.view.Now == 0 && s.hasInitialLogs(),
-			Lesson:   s.guide.Pauses(),
-			Progress: s.guide.Pauses() && s.aboutProgress,
+			Lesson:   s.guide.PausesAtStops(),
+			Progress: s.guide.PausesAtStops() && s.aboutProgress,
 			Sessions: s.aboutSessions,
 		})
 	}

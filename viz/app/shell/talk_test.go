@@ -71,8 +71,8 @@ func (r *rig) playOn() {
 func (r *rig) restsAt(want int) {
 	r.t.Helper()
 	r.playOn()
-	if at := r.guide.Current(); at != want || !r.guide.At(at) || r.guide.Strayed() {
-		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.guide.Strayed(), want)
+	if at := r.guide.Current(); at != want || !r.guide.At(at) || r.guide.InUnscriptedFuture() {
+		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.guide.InUnscriptedFuture(), want)
 	}
 }
 
@@ -279,7 +279,7 @@ func TestAWhatIfHasNoLaterFaults(t *testing.T) {
 	r.updateAddress()
 	again := openWith(t, wide, Options{Library: r.library.All})
 	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
-	if again.playOn(); again.view.Digest != r.view.Digest || !again.guide.Strayed() {
+	if again.playOn(); again.view.Digest != r.view.Digest || !again.guide.InUnscriptedFuture() {
 		t.Errorf("after a reload, the run is at %v", again.travel.Now())
 	}
 	r.key("Backspace")

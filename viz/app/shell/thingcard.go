@@ -130,7 +130,7 @@ func (m *model) otherActions(t scene.Thing) []widget.Item {
 
 // cardHasFields reports whether the card of a client is open, with its key and its value.
 func (m *model) cardHasFields() bool {
-	return m.card != nil && m.selected.Kind == scene.Client && cards.Sends(m.view, m.selected.Client)
+	return m.card != nil && m.selected.Kind == scene.Client && cards.CanSend(m.view, m.selected.Client)
 }
 
 // keySentFromCard returns the key that the user has last sent from a client's card, so that the logs can show its
@@ -166,7 +166,7 @@ func (s *Shell) drawCard() {
 		s.dirty = true // this layout has drawn the selection
 	}
 	if s.card == nil {
-		if cards.Has(s.focus) {
+		if cards.HasNode(s.focus) {
 			s.focus = s.focusBeforeCard
 		}
 		return
@@ -174,7 +174,7 @@ func (s *Shell) drawCard() {
 
 	opens := !s.card.drawn
 	s.card.drawn = true
-	if opens && !cards.Has(s.focus) {
+	if opens && !cards.HasNode(s.focus) {
 		s.focusBeforeCard = s.focus
 	}
 	// Without the focus in a field, the letters of a value would be the keys of faults.
@@ -277,7 +277,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 // it, and has its usual effect too.
 func (s *Shell) clickWithCard(n *ui.Node) {
 	card := s.card
-	inside := n != nil && (n.ID == cards.ID || cards.Has(n.ID))
+	inside := n != nil && (n.ID == cards.ID || cards.HasNode(n.ID))
 	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
 		s.focus = ""
 	} else if !n.Disabled && n.ID != cards.ID {

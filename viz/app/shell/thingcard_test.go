@@ -148,7 +148,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 		got := r.node(cards.ID).Label + ":"
 		for _, n := range r.tree.Nodes {
 			isAction := n.Focusable && r.bindings[n.ID].Command != ""
-			if cards.Has(n.ID) && (isAction || n.Role == ui.RoleText) {
+			if cards.HasNode(n.ID) && (isAction || n.Role == ui.RoleText) {
 				got += strings.TrimRight(" "+n.Label+" "+n.Value, " ")
 			}
 		}
@@ -263,7 +263,7 @@ func TestTheCardsOfARecordingHaveNoActions(t *testing.T) {
 	r.click("server/1")
 	var got []string
 	for _, n := range r.tree.Nodes {
-		if cards.Has(n.ID) {
+		if cards.HasNode(n.ID) {
 			got = append(got, n.Label)
 		}
 	}

@@ -8,12 +8,12 @@ import "raftarium/viz/internal/panel/timeline"
 // timelineIn returns the contents of the lanes and of the track.
 func (s *Shell) timelineIn() timeline.In {
 	return timeline.In{
-		Run:      s.travel,
-		View:     s.view,
-		Outlines: s.played,
-		Commands: &s.commands,
-		InLesson: s.guide.InLesson(),
-		Conceals: s.guide.Conceals(),
+		Run:               s.travel,
+		View:              s.view,
+		Outlines:          s.played,
+		Commands:          &s.commands,
+		InLesson:          s.guide.InLesson(),
+		HidesOtherFutures: s.guide.HasOpenQuestion(),
 	}
 }
 

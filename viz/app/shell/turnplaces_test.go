@@ -32,7 +32,7 @@ func (r *rig) playRandomly(seed uint64, steps int, look func()) {
 			return
 		}
 		look()
-		if random.IntN(3) == 0 && r.guide.HintDue() {
+		if random.IntN(3) == 0 && r.guide.HasMoreHints() {
 			r.click("stops/hint")
 			r.tick(1)
 			look()

@@ -26,21 +26,21 @@ var errOnlyMoves = errors.New("this task has its own moves: press one of their b
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
-		Attempt:   s.guide.Turns(),
-		Text:      s.guide.Stops()[stop].Text,
-		View:      s.view,
-		Moment:    s.guide.Moment(),
-		AtMoment:  s.guide.AtMoment(),
-		ShowsFlaw: s.guide.ShowsFlaw(),
-		HintDue:   s.guide.HintDue(),
-		Shortest:  s.isBuiltIn(),
-		Onward:    s.onwardButton(),
-		First:     stop == 0,
-		Narrow:    window.Narrow(s.size),
-		LogsFirst: s.logsFirst(),
-		Scale:     window.Scale(s.size, false),
+		Attempt:             s.guide.Turns(),
+		Text:                s.guide.Stops()[stop].Text,
+		View:                s.view,
+		Moment:              s.guide.Moment(),
+		AtMoment:            s.guide.AtMoment(),
+		ShowsRunWithoutRule: s.guide.ShowsRunWithoutRule(),
+		HasMoreHints:        s.guide.HasMoreHints(),
+		SolutionIsShortest:  s.isBuiltIn(),
+		Onward:              s.onwardButton(),
+		IsFirstStop:         stop == 0,
+		Narrow:              window.Narrow(s.size),
+		LogsFirst:           s.logsFirst(),
+		Scale:               window.Scale(s.size, false),
 	}
-	in.FewestAfterWin = s.origin.file.HidesFewestMoves()
+	in.HidesSolutionLength = s.origin.file.HidesFewestMoves()
 	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Hidden().Has(script.PartTools)
 	in.Effects, in.FirstMoves = s.guide.Effects()
 	in.TurnViews = s.guide.TurnViews()
@@ -48,7 +48,7 @@ func (s *Shell) turnsIn() *turns.In {
 	in.Notes, _ = s.player.Notes()
 
 	// After the win, the screen can show another run than that of the playhead.
-	if in.ShowsFlaw {
+	if in.ShowsRunWithoutRule {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
 	}
@@ -75,7 +75,7 @@ func (s *Shell) turnsIn() *turns.In {
 	switch {
 	case s.presenting:
 		in.Scale = s.areas.Scale
-		in.Hall = true
+		in.Presenting = true
 		in.Exit = widget.Item{Label: "End the presentation", Intent: present{on: false}}
 	case !in.Task.IsPuzzle():
 		in.Exit = widget.Item{Label: "Leave", Intent: headline.Leave{}}
@@ -90,7 +90,7 @@ func (s *Shell) drawPuzzleState(r draw.Rect) bool {
 	if task == nil || r.Empty() {
 		return false
 	}
-	in := &turns.In{Attempt: &lecture.Attempt{Task: task}, View: s.view, Narrow: s.areas.Narrow, Hall: s.presenting, Scale: s.areas.Scale}
+	in := &turns.In{Attempt: &lecture.Attempt{Task: task}, View: s.view, Narrow: s.areas.Narrow, Presenting: s.presenting, Scale: s.areas.Scale}
 	if in.ShowsLogs() {
 		return false
 	}

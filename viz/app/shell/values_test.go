@@ -211,7 +211,7 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 	r.settle()
 	r.find("caption/text", "x is abb")
 	r.key("PageDown")
-	for r.tick(1); r.guide.OnTheWay(); r.tick(1) {
+	for r.tick(1); r.guide.PlaysToStop(); r.tick(1) {
 		if text := r.guide.Caption().Text; strings.Contains(text, "abb") {
 			t.Fatalf("x is %s, and the caption says %q", r.x(), text)
 		}

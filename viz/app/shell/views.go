@@ -72,7 +72,7 @@ var viewTabs = func() (tabs []topbar.View) {
 // offeredViews returns the number of views that have a tab. The last one, Two futures, appears with the
 // second future.
 func (m *model) offeredViews() int {
-	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.Conceals()
+	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.HasOpenQuestion()
 	if showsOthers || m.screen.Tab() == onscreen.TabFutures {
 		return len(views)
 	}

@@ -7,9 +7,9 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Within reports whether p is inside a polygon. That is so if a ray from p to the right crosses an odd number of
+// InPolygon reports whether p is inside a polygon. That is so if a ray from p to the right crosses an odd number of
 // edges.
-func Within(p draw.Point, polygon []draw.Point) bool {
+func InPolygon(p draw.Point, polygon []draw.Point) bool {
 	in := false
 	for i, a := range polygon {
 		b := polygon[(i+1)%len(polygon)]
@@ -21,8 +21,8 @@ func Within(p draw.Point, polygon []draw.Point) bool {
 	return in
 }
 
-// Cross reports whether the segments ab and cd cross. An end of ab on cd does not count.
-func Cross(a, b, c, d draw.Point) bool {
+// SegmentsCross reports whether the segments ab and cd cross. An end of ab on cd does not count.
+func SegmentsCross(a, b, c, d draw.Point) bool {
 	return onOppositeSides(c, d, a, b) && onOppositeSides(a, b, c, d)
 }
 
@@ -77,8 +77,8 @@ func Polar(p draw.Point, r float32, turn float64) draw.Point {
 	return draw.Point{X: p.X + r*float32(sin), Y: p.Y - r*float32(cos)}
 }
 
-// Exit returns the distance after which the ray from p along the unit vector d leaves r.
-func Exit(p, d draw.Point, r draw.Rect) float32 {
+// ExitDistance returns the distance after which the ray from p along the unit vector d leaves r.
+func ExitDistance(p, d draw.Point, r draw.Rect) float32 {
 	far := float32(math.MaxFloat32)
 	if d.X != 0 {
 		far = max((r.X-p.X)/d.X, (r.X+r.W-p.X)/d.X)

@@ -106,7 +106,7 @@ func (c *captioner) caption(s *cluster.Session) string {
 // updateVoice brings the voice to the present. news has the notes since the last call. The sentence stays
 // for as long as it is true, unless an event or a warning brings one that has not been said yet.
 func (c *captioner) updateVoice(s *cluster.Session, news []cluster.Note) {
-	in := &voice.Instant{Notes: c.notes, History: voice.Summarise(s.Performed()), Elementary: c.options.Omit.Remarks}
+	in := &voice.RunState{Notes: c.notes, History: voice.Summarise(s.Performed()), OmitsOldEntries: c.options.Omit.Remarks}
 	in.Run = diagnosis.Run{View: &c.view, LastActionAt: diagnosis.LastActionAt(s.Performed())}
 
 	// The voice can name an overwritten entry only when the disk has written its replacement.

@@ -306,7 +306,7 @@ func (w *witness) readCards(s *cluster.ServerView) {
 // readCaption records the prediction of the caption, and compares it with the card of its entry.
 func (w *witness) readCaption() {
 	var v voice.Voice
-	v.Arrive(&voice.Instant{Run: diagnosis.Run{View: &w.view}})
+	v.Arrive(&voice.RunState{Run: diagnosis.Run{View: &w.view}})
 	caption := v.Sentence()
 	neverCommits := strings.Contains(caption.Text, "can never commit")
 	mayCommit := strings.Contains(caption.Text, "To commit it")

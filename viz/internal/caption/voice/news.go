@@ -17,7 +17,7 @@ type beforeNote struct {
 
 // news returns the fact of Notes[i], or the zero fact if that note gets no caption. The view may be later than the
 // note.
-func (run *Instant) news(i int, before beforeNote) fact {
+func (run *RunState) news(i int, before beforeNote) fact {
 	n := &run.Notes[i]
 	s := run.Server(n.Server)
 	var f fact
@@ -43,7 +43,7 @@ func (run *Instant) news(i int, before beforeNote) fact {
 }
 
 // serverNews is news for a note about the elections or the log of a server.
-func (run *Instant) serverNews(i int, s *cluster.ServerView, before beforeNote) fact {
+func (run *RunState) serverNews(i int, s *cluster.ServerView, before beforeNote) fact {
 	n := &run.Notes[i]
 	switch n.Says {
 	case cluster.SaysPreVote, cluster.SaysCandidacy:

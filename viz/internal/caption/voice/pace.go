@@ -69,7 +69,7 @@ type pace struct {
 
 // Pace returns the virtual time that Auto plays in a tick of a real time. untilStep and untilNote are the virtual
 // times until the next scheduled action and until the next note of a recording. Each is 0 if there is none.
-func (v *Voice) Pace(run *Instant, real, untilStep, untilNote time.Duration) time.Duration {
+func (v *Voice) Pace(run *RunState, real, untilStep, untilNote time.Duration) time.Duration {
 	p := &v.pace
 	p.sinceNews += real
 	if v.shown.rank >= rankMajor && v.shownFor == 0 {
@@ -89,14 +89,14 @@ func (v *Voice) Pace(run *Instant, real, untilStep, untilNote time.Duration) tim
 }
 
 // hopTime returns the typical latency of a message.
-func (run *Instant) hopTime() time.Duration {
+func (run *RunState) hopTime() time.Duration {
 	const shortest = 2 * time.Millisecond // with a shorter hop, a recording would hardly move
 	return max((run.Network.Latency.Min+run.Network.Latency.Max)/2, shortest)
 }
 
 // activityRate returns the rate that suits the activity of the cluster. hop is the typical latency, and untilNext
 // is the virtual time until the next scheduled event, or 0.
-func (v *Voice) activityRate(run *Instant, hop, untilNext time.Duration) float64 {
+func (v *Voice) activityRate(run *RunState, hop, untilNext time.Duration) float64 {
 	hasRecentNews := v.pace.sinceNews < followTime
 	traffic := run.traffic()
 	electing := traffic == electionTraffic
@@ -120,9 +120,9 @@ func (v *Voice) activityRate(run *Instant, hop, untilNext time.Duration) float64
 
 // readingRate returns the highest rate at which the user can read the captions before they become false. hop is the
 // typical latency, and untilStep is the virtual time until the next scheduled action, or 0.
-func (v *Voice) readingRate(run *Instant, hop, untilStep time.Duration) float64 {
+func (v *Voice) readingRate(run *RunState, hop, untilStep time.Duration) float64 {
 	holdingRate := hop.Seconds() * holdingHopsPerSecond
-	if run.Hidden { // nobody reads the caption
+	if run.CaptionCovered { // nobody reads the caption
 		holdingRate = hop.Seconds() * resumingHopsPerSecond
 	}
 	rate := highestRate
@@ -137,7 +137,7 @@ func (v *Voice) readingRate(run *Instant, hop, untilStep time.Duration) float64 
 	isReading := v.readingLeft > 0
 	showsReason := v.shown.rank >= rankMajor && run.userClient() == nil
 	showsIntroduction := run.Stats.Messages == 0
-	if isReading && (showsReason || showsIntroduction) && !run.Hidden {
+	if isReading && (showsReason || showsIntroduction) && !run.CaptionCovered {
 		lowestRate := holdingRate / 4 // time never stands still
 		if left, ok := run.untilElectionNews(); ok {
 			rate = min(rate, max(left.Seconds()/v.readingLeft.Seconds(), lowestRate))
@@ -166,7 +166,7 @@ func (v *Voice) readingRate(run *Instant, hop, untilStep time.Duration) float64 
 
 // untilElectionNews returns the least virtual time until a running election ends, or else until the
 // next one begins. ok is false if no election with a chance is in sight.
-func (run *Instant) untilElectionNews() (left time.Duration, ok bool) {
+func (run *RunState) untilElectionNews() (left time.Duration, ok bool) {
 	keepShortest := func(d time.Duration) {
 		if !ok || d < left {
 			left, ok = d, true
@@ -207,7 +207,7 @@ func hopsToVote(m *cluster.MessageView) (hops int, ok bool) {
 }
 
 // traffic classifies all messages in flight. The kind with the lowest speed wins.
-func (run *Instant) traffic() trafficKind {
+func (run *RunState) traffic() trafficKind {
 	slowest := noTraffic
 	for i := range run.InFlight {
 		kind := run.trafficOf(&run.InFlight[i])
@@ -229,7 +229,7 @@ func (run *Instant) traffic() trafficKind {
 
 // trafficOf classifies one message as noTraffic, operationTraffic or electionTraffic. A server with Quorum is
 // connected to a majority, so its election or its entries can succeed.
-func (run *Instant) trafficOf(m *cluster.MessageView) trafficKind {
+func (run *RunState) trafficOf(m *cluster.MessageView) trafficKind {
 	from, to := run.Server(m.From.Server), run.Server(m.To.Server) // nil for a client
 	arrives := func() bool { return (to == nil || facts.IsRunning(to)) && !run.IsCut(m.From, m.To) }
 	toWorkingLeader := facts.Leads(to) && to.Quorum
@@ -269,7 +269,7 @@ func (run *Instant) trafficOf(m *cluster.MessageView) trafficKind {
 
 // awaitsTimer reports whether a timer is about to change the cluster: it will start an election, let a client
 // retry, or depose an old leader, by check-quorum or by a heartbeat of the new one.
-func (run *Instant) awaitsTimer() bool {
+func (run *RunState) awaitsTimer() bool {
 	leader := run.Leader()
 	if leader == nil || !leader.Quorum || run.hasWaitingClient(leader) {
 		return true

@@ -124,12 +124,12 @@ func newPlayerOf(t *testing.T, header string, checks scope) *player {
 	return p
 }
 
-func (p *player) instant() *voice.Instant {
+func (p *player) instant() *voice.RunState {
 	p.session.View(&p.view)
 	notes, _ := p.session.Notes(0)
-	return &voice.Instant{
+	return &voice.RunState{
 		Run:   diagnosis.Run{View: &p.view, LastActionAt: diagnosis.LastActionAt(p.session.Performed())},
-		Notes: notes, Invite: p.invite, Live: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		Notes: notes, ProposesSteps: p.invite, NoStepsAhead: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
 		Controls: voice.Controls{Fire: "Fire 3 Appends", Crash: "Crash leader", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1", TimeOut: true},
 	}
 }

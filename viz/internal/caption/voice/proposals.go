@@ -48,10 +48,10 @@ type Controls struct {
 
 // awaitsUser reports whether the effects of the last action are over, so that the run has nothing new to
 // show until the user acts.
-func (run *Instant) awaitsUser() bool {
+func (run *RunState) awaitsUser() bool {
 	leader := run.Leader()
 	switch {
-	case run.Waits || run.IsBlocked() || run.IsStalled():
+	case run.WaitsAfterPartition || run.IsBlocked() || run.IsStalled():
 		return true
 	case leader == nil:
 		return false
@@ -71,18 +71,18 @@ func (run *Instant) awaitsUser() bool {
 }
 
 // operatorIsBusy reports whether a change of membership or a transfer goes on without the user's help.
-func (run *Instant) operatorIsBusy(leader *cluster.ServerView) bool {
+func (run *RunState) operatorIsBusy(leader *cluster.ServerView) bool {
 	changeProceeds := len(run.Changes) > 0 && run.waitingChange().remedy == NoStep && run.oldEntries().remedy == NoStep
 	return changeProceeds || leader.Raft.Transferee != raft.None
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
-func (run *Instant) hasJustBegun(c cluster.ClientView) bool {
+func (run *RunState) hasJustBegun(c cluster.ClientView) bool {
 	return c.Busy && run.Now.Sub(c.Since) < newsLifetime
 }
 
 // isAboutToBeReplaced reports whether a timer will end the leadership of a server that has an obstacle.
-func (run *Instant) isAboutToBeReplaced(leader *cluster.ServerView) bool {
+func (run *RunState) isAboutToBeReplaced(leader *cluster.ServerView) bool {
 	failsCheckQuorum := diagnosis.ChecksQuorum(run.View, leader) && !leader.Quorum
 	if failsCheckQuorum || (leader.Quorum && run.Challenger(leader) != nil) {
 		return true
@@ -91,20 +91,20 @@ func (run *Instant) isAboutToBeReplaced(leader *cluster.ServerView) bool {
 }
 
 // awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
-func (run *Instant) awaitsElection(s *cluster.ServerView) bool {
+func (run *RunState) awaitsElection(s *cluster.ServerView) bool {
 	leader := run.Leader()
 	getsHeartbeats := facts.IsRunning(leader) && run.LinkWorks(leader.ID, s.ID)
 	return s.Quorum && s.Election.Running && !getsHeartbeats
 }
 
 // nextStep returns the step that helps the reader of a fact most, or NoStep while an action still has effects.
-func (run *Instant) nextStep(f *fact) Step {
+func (run *RunState) nextStep(f *fact) Step {
 	switch {
 	case run.AwaitsPlay:
 		return Play
 	case !known.Actions(run.View): // the user cannot act on a recording
 		return NoStep
-	case f.remedy != NoStep && !run.Waits && !run.IsBlocked(): // the caption gives the reason, so the step need not wait
+	case f.remedy != NoStep && !run.WaitsAfterPartition && !run.IsBlocked(): // the caption gives the reason, so the step need not wait
 		return f.remedy
 	case !run.awaitsUser():
 		return NoStep
@@ -112,7 +112,7 @@ func (run *Instant) nextStep(f *fact) Step {
 
 	leader := run.Leader()
 	switch {
-	case run.Waits && run.Active > 0:
+	case run.WaitsAfterPartition && run.Active > 0:
 		return Fire
 	case leader == nil || run.HasObstacle(leader):
 		return run.remedyStep(f)
@@ -123,7 +123,7 @@ func (run *Instant) nextStep(f *fact) Step {
 }
 
 // nextExperiment is nextStep for a cluster whose leader works. It proposes an action that the user has yet to see.
-func (run *Instant) nextExperiment(leader *cluster.ServerView) Step {
+func (run *RunState) nextExperiment(leader *cluster.ServerView) Step {
 	tried := &run.History
 	hasCuts := len(run.Network.Cuts) > 0
 	hasClients := run.Active > 0
@@ -132,17 +132,17 @@ func (run *Instant) nextExperiment(leader *cluster.ServerView) Step {
 		return Heal
 	case run.cutOffCandidate().Text != "":
 		return Heal
-	case run.Invite && !hasCuts && !run.LosesReply && len(run.crashedMembers()) > 0:
+	case run.ProposesSteps && !hasCuts && !run.LosesReply && len(run.crashedMembers()) > 0:
 		return Restart
 	case !hasClients:
 		return NoStep
 	case hasCuts || run.LosesReply: // only a request shows the effect of this fault
 		return Fire
-	case run.Invite && tried.healed && !tried.crashed && !tried.lostReply && run.survivesCrash(leader):
+	case run.ProposesSteps && tried.healed && !tried.crashed && !tried.lostReply && run.survivesCrash(leader):
 		return Crash
-	case run.Invite && tried.healed && !tried.lostReply:
+	case run.ProposesSteps && tried.healed && !tried.lostReply:
 		return LoseReply
-	case run.Invite && tried.healed && run.Controls.Lesson != "":
+	case run.ProposesSteps && tried.healed && run.Controls.Lesson != "":
 		return Lesson
 	case tried.fired && !tried.healed && len(run.Servers) > 1:
 		return Partition
@@ -151,7 +151,7 @@ func (run *Instant) nextExperiment(leader *cluster.ServerView) Step {
 }
 
 // survivesCrash reports whether the other voters of a leader could elect a new one.
-func (run *Instant) survivesCrash(leader *cluster.ServerView) bool {
+func (run *RunState) survivesCrash(leader *cluster.ServerView) bool {
 	voters := run.Voters(leader)
 	others := facts.Count(voters, func(id raft.ID) bool {
 		s := run.Server(id)
@@ -161,7 +161,7 @@ func (run *Instant) survivesCrash(leader *cluster.ServerView) bool {
 }
 
 // crashedMembers returns the voters and learners that are down, unless their code has failed.
-func (run *Instant) crashedMembers() (ids []raft.ID) {
+func (run *RunState) crashedMembers() (ids []raft.ID) {
 	for i := range run.Servers {
 		if s := &run.Servers[i]; !s.Up && s.Failed == "" && s.Standing != cluster.Outside {
 			ids = append(ids, s.ID)
@@ -172,7 +172,7 @@ func (run *Instant) crashedMembers() (ids []raft.ID) {
 
 // targetOf returns the server on which a step acts. It returns None if the user has a choice, or if the
 // step acts on no single server.
-func (run *Instant) targetOf(step Step) raft.ID {
+func (run *RunState) targetOf(step Step) raft.ID {
 	switch step {
 	case Restart:
 		if crashed := run.crashedMembers(); len(crashed) == 1 {
@@ -186,13 +186,13 @@ func (run *Instant) targetOf(step Step) raft.ID {
 
 // reasonComesFirst reports whether news must show without a proposal, because only the later caption about the
 // state gives the reason for it. "Press Heal" makes sense after "S1 reaches only 2 of 5 servers", and not after a commit.
-func (run *Instant) reasonComesFirst(f *fact) bool {
+func (run *RunState) reasonComesFirst(f *fact) bool {
 	hasReason := f.rank == rankState || f.lacksQuorum || f.remedy != NoStep
-	return !hasReason && !run.Waits && (run.IsBlocked() || run.IsStalled() || run.describeState().remedy != NoStep)
+	return !hasReason && !run.WaitsAfterPartition && (run.IsBlocked() || run.IsStalled() || run.describeState().remedy != NoStep)
 }
 
 // proposal returns the sentences that propose a step other than Play, the longest first.
-func (run *Instant) proposal(step Step, target raft.ID) []phrase {
+func (run *RunState) proposal(step Step, target raft.ID) []phrase {
 	switch {
 	case step == TimeOut:
 		return []phrase{compose("Press Time out %v.", target)}
@@ -207,10 +207,10 @@ func (run *Instant) proposal(step Step, target raft.ID) []phrase {
 }
 
 // untargetedProposal is proposal for a step without a target.
-func (run *Instant) untargetedProposal(step Step) []string {
+func (run *RunState) untargetedProposal(step Step) []string {
 	switch step {
 	case Fire:
-		if run.Waits {
+		if run.WaitsAfterPartition {
 			return []string{"Press " + run.Controls.Fire + ", or Play."}
 		}
 		return []string{"Press " + run.Controls.Fire + "."}

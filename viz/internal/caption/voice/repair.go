@@ -20,7 +20,7 @@ type hopCounter func(m *cluster.MessageView) (hops int, ok bool)
 
 // untilRepairNews returns the least virtual time until the next of these events. ok is false if no
 // message in flight leads to one.
-func (v *Voice) untilRepairNews(run *Instant) (left time.Duration, ok bool) {
+func (v *Voice) untilRepairNews(run *RunState) (left time.Duration, ok bool) {
 	if run.HasWorkload() || run.Leader() == nil || run.IsStalled() {
 		return 0, false
 	}
@@ -46,7 +46,7 @@ func (v *Voice) untilRepairNews(run *Instant) (left time.Duration, ok bool) {
 }
 
 // hopsToStepDown is the hopCounter for an old leader that hears of a later term.
-func (run *Instant) hopsToStepDown(m *cluster.MessageView) (hops int, ok bool) {
+func (run *RunState) hopsToStepDown(m *cluster.MessageView) (hops int, ok bool) {
 	to := run.Server(m.To.Server)
 	if !facts.IsRunning(to) || !facts.Leads(to) {
 		return 0, false
@@ -61,7 +61,7 @@ func (run *Instant) hopsToStepDown(m *cluster.MessageView) (hops int, ok bool) {
 }
 
 // hopsToOverwrite is the hopCounter for a server that overwrites a conflicting command.
-func (run *Instant) hopsToOverwrite(m *cluster.MessageView) (hops int, ok bool) {
+func (run *RunState) hopsToOverwrite(m *cluster.MessageView) (hops int, ok bool) {
 	hasConflict := func(id raft.ID, from raft.Index) bool {
 		s := run.Server(id)
 		return facts.IsRunning(s) && slices.ContainsFunc(uncommitted(s), func(e raft.Entry) bool {
@@ -79,7 +79,7 @@ func (run *Instant) hopsToOverwrite(m *cluster.MessageView) (hops int, ok bool) 
 
 // hopsToRetryResult is the hopCounter for the result of an operation whose first entry has lost against another one.
 // The way has four messages: the request, the AppendEntries, its reply, and the reply to the client.
-func (run *Instant) hopsToRetryResult(m *cluster.MessageView) (hops int, ok bool) {
+func (run *RunState) hopsToRetryResult(m *cluster.MessageView) (hops int, ok bool) {
 	leader := run.Leader()
 	isRetry := func(e raft.Entry) bool { return e.Kind == raft.EntryCommand && run.hasLostCopy(entryNoun(&e)) }
 	switch p := m.Payload.(type) {

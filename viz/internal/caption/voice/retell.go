@@ -12,7 +12,7 @@ import (
 //
 // The view of the run may be later than the note. A note without words of its own keeps its text.
 func Retell(n *cluster.Note, run diagnosis.Run) string {
-	in := &Instant{Run: run}
+	in := &RunState{Run: run}
 	retold := in.retellOperation(n)
 	if n.Kind == cluster.NoteAction {
 		retold = in.retellAction(n)
@@ -24,7 +24,7 @@ func Retell(n *cluster.Note, run diagnosis.Run) string {
 }
 
 // retellAction is Retell for an action. It returns the zero phrase if the note's own text should show.
-func (run *Instant) retellAction(n *cluster.Note) phrase {
+func (run *RunState) retellAction(n *cluster.Note) phrase {
 	servers := n.Named.Servers()
 	clients := n.Named.Clients()
 	isOneOperation := len(clients) == 1 && n.Action != script.Fire{}.Verb()
@@ -52,7 +52,7 @@ func (run *Instant) retellAction(n *cluster.Note) phrase {
 }
 
 // retellOperation is retellAction for the steps of an operation.
-func (run *Instant) retellOperation(n *cluster.Note) phrase {
+func (run *RunState) retellOperation(n *cluster.Note) phrase {
 	op := operationNoun(n.Client, n.Seq, n.Op)
 	switch n.Says {
 	case cluster.SaysRequest:

@@ -35,8 +35,8 @@ func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	for _, id := range []string{"part/2", "digit/0", "digit/4", "digit/2", "erase", "check"} {
 		s.Press("answer/" + id)
 	}
-	if a.Given().Event != 4 || strings.Contains(s.Text(), missingRule) {
-		t.Errorf("the answer %+v gives:\n%s", a.Given(), s.Text())
+	if a.Entered().Event != 4 || strings.Contains(s.Text(), missingRule) {
+		t.Errorf("the answer %+v gives:\n%s", a.Entered(), s.Text())
 	}
 	s.Press("answer/solution")
 	if !strings.Contains(s.Text(), missingRule) {

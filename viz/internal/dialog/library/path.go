@@ -94,7 +94,7 @@ func (p *page) path() []part {
 	switch {
 	case inMiddleOfCourse:
 		course.next.Kind = ui.Primary
-	case solved == 0 && l.DueLesson(p.Progress) == l.intro:
+	case solved == 0 && l.NextLesson(p.Progress) == l.intro:
 		intro.next.Kind = ui.Primary
 	case solved < len(l.Puzzles):
 		puzzles.next.Kind = ui.Primary
@@ -115,7 +115,7 @@ const continueID = "library/continue"
 // continueButton returns the button that opens a lesson at its bookmark. It has the given ID, except that
 // the button of the lesson to take next always has continueID.
 func (p *page) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
-	if lesson == p.library.DueLesson(p.Progress) {
+	if lesson == p.library.NextLesson(p.Progress) {
 		id = continueID
 	}
 	name := p.library.LessonName(lesson)
@@ -171,7 +171,7 @@ func (p *page) coursePart() part {
 		about:   fmt.Sprintf("%d of %d done", p.Progress.done(l.Lessons), len(l.Lessons)),
 		entries: p.entriesOf(l.Lessons),
 	}
-	due := l.DueLesson(p.Progress)
+	due := l.NextLesson(p.Progress)
 	if due == nil || due == l.intro {
 		due = &l.Lessons[0]
 	}

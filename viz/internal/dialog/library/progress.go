@@ -157,10 +157,10 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 	store.Store(l.progressKey(), string(text))
 }
 
-// DueLesson returns the lesson that the user should take next, or nil if all are done. That is the first
+// NextLesson returns the lesson that the user should take next, or nil if all are done. That is the first
 // unfinished one, counting from the last open lesson and wrapping around. The introduction comes first,
 // until it is done or a numbered lesson has begun.
-func (l *Library) DueLesson(p *Progress) *scenarios.Scenario {
+func (l *Library) NextLesson(p *Progress) *scenarios.Scenario {
 	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
 		return l.intro
 	}

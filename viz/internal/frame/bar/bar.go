@@ -68,7 +68,7 @@ func (p *Panel) Short() bool { return p.short }
 // FireLabel returns the label of the button Fire in the last layout.
 func (p *Panel) FireLabel(targets choices.In) string {
 	if p.shortFire {
-		return "Fire " + strconv.Itoa(targets.Firing())
+		return "Fire " + strconv.Itoa(targets.AppendsPerClick())
 	}
 	return targets.FireLabel()
 }

@@ -94,7 +94,7 @@ func (b *slideBar) drawEmbeddedButtons() {
 	b.drawAtRight(play)
 
 	b.drawAtRight(b.Commands.IconButton("earlier", draw.IconStepBack))
-	if b.Stops.Guide.HintDue() {
+	if b.Stops.Guide.HasMoreHints() {
 		b.drawAtRight(headline.HintButton(b.c))
 	}
 }

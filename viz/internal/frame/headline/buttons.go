@@ -39,12 +39,12 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	g := in.Guide
 	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
 	back := in.backButton(c, now)
-	runIsSubject := g.OnTheWay() && in.HidesTools
+	runIsSubject := g.PlaysToStop() && in.HidesTools
 	isLastStop := g.Following() == guide.NoStop
 	switch {
 	case in.ShowsCue || runIsSubject: // Next is not highlighted, because the cluster must get the attention
 		next.Kind = back.Kind
-	case g.OnTheWay():
+	case g.PlaysToStop():
 		next.Label = "Skip"
 		return []ui.Button{next, back}
 	case in.inExperiment() && in.ClusterHasPrimaryButton():
@@ -91,6 +91,6 @@ func (in *Source) taskButtons(c widget.Surface, next, back ui.Button) []ui.Butto
 	}
 	hint := HintButton(c)
 	repeats := in.Narrow && in.Guide.TaskOpen() // a phone shows one hint at a time
-	hint.Disabled = !in.Guide.HintDue() && !repeats
+	hint.Disabled = !in.Guide.HasMoreHints() && !repeats
 	return []ui.Button{hint, next, back}
 }

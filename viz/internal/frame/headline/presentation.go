@@ -56,7 +56,7 @@ func (in *Source) backToAttempt() string {
 // becomes Again, and returns to the first one. The button stays as it is during a task or an experiment.
 func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	g := in.Guide
-	if _, task := g.Task(); task || !g.Active() || g.Strayed() {
+	if _, task := g.Task(); task || !g.Active() || g.InUnscriptedFuture() {
 		return
 	}
 	if g.Following() != guide.NoStop || in.AtQuestion {
@@ -72,7 +72,7 @@ func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 // is no such task.
 func (in *Source) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
 	g := in.Guide
-	if !g.TaskOpen() || g.OnTheWay() {
+	if !g.TaskOpen() || g.PlaysToStop() {
 		return ui.Button{}, false
 	}
 	stop := g.Current()

@@ -19,12 +19,14 @@ const HintID = "caption/more/1"
 
 // ShowsStops reports whether the card of the stops replaces the automatic caption. A scenario that plays through
 // its notes without pausing gets no such card on a phone, which has no room for the buttons.
-func (in *Source) ShowsStops() bool { return in.Guide.Pauses() || (in.Guide.Active() && !in.Narrow) }
+func (in *Source) ShowsStops() bool {
+	return in.Guide.PausesAtStops() || (in.Guide.Active() && !in.Narrow)
+}
 
 // OnlyReading reports whether the user only follows the stops. Their buttons then replace the actions in
 // the bar, far from the choices, so that a second click on Next answers no question.
 func (in *Source) OnlyReading() bool {
-	onlyReads := !in.Guide.Strayed()
+	onlyReads := !in.Guide.InUnscriptedFuture()
 	if praise, task := in.Guide.Task(); task {
 		onlyReads = praise != "" // the task is solved
 	}
@@ -33,13 +35,13 @@ func (in *Source) OnlyReading() bool {
 
 // barLeadsThroughStops reports whether the bar has the buttons of the stops while the user only follows them.
 func (in *Source) barLeadsThroughStops() bool {
-	return in.Guide.Pauses() && (in.Guide.InLesson() || in.Narrow || in.HidesTools)
+	return in.Guide.PausesAtStops() && (in.Guide.InLesson() || in.Narrow || in.HidesTools)
 }
 
 // inExperiment reports whether the user has left the script outside a task.
 func (in *Source) inExperiment() bool {
 	_, task := in.Guide.Task()
-	return in.Guide.Strayed() && !task
+	return in.Guide.InUnscriptedFuture() && !task
 }
 
 // Count returns the position of a stop: "3 of 8".

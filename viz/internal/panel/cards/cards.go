@@ -26,8 +26,8 @@ const ID = "card"
 // CloseID is the node of the button that closes the card.
 const CloseID = ID + "/close"
 
-// Has reports whether a node is a part of a card.
-func Has(node string) bool { return strings.HasPrefix(node, ID+"/") }
+// HasNode reports whether a node is a part of a card.
+func HasNode(node string) bool { return strings.HasPrefix(node, ID+"/") }
 
 // Panel has the fields of a client's card, and the last operation from one.
 type Panel struct {

@@ -22,7 +22,7 @@ const PlotID = "plot"
 // or a [widget.Wheeler] that is also a [widget.Grabber].
 func (p *Panel) Receiver(v View) any {
 	switch {
-	case p.Timed(v):
+	case p.HasTimeAxis(v):
 		return timeAxis{p}
 	case v == Futures:
 		return laneScroller{p}
@@ -30,8 +30,8 @@ func (p *Panel) Receiver(v View) any {
 	return &p.written
 }
 
-// Point tells the charts the place of the pointer, and whether it is a finger.
-func (p *Panel) Point(at draw.Point, finger bool) {
+// SetPointer tells the charts the place of the pointer, and whether it is a finger.
+func (p *Panel) SetPointer(at draw.Point, finger bool) {
 	p.pointer = at
 	p.finger = finger
 }

@@ -47,9 +47,9 @@ func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 	return nil
 }
 
-// Outlook is the panel with the answer to a question about a server or a log entry. It takes the place
+// AnswerPanel is the panel with the answer to a question about a server or a log entry. It takes the place
 // of the cluster, so that the logs stay in view.
-type Outlook struct {
+type AnswerPanel struct {
 	Asked   Ask
 	Answer  cluster.Answer
 	Remarks []string // warnings below the answer; empty ones are skipped
@@ -66,7 +66,7 @@ type In struct {
 }
 
 // Scroll implements [widget.Scroller].
-func (p *Outlook) Scroll(by draw.Point) { p.top += by.Y }
+func (p *AnswerPanel) Scroll(by draw.Point) { p.top += by.Y }
 
 // spacing returns the room around the panel, and between its edge and its contents.
 func (in In) spacing() (margin, padding float32) {
@@ -81,7 +81,7 @@ func (in In) spacing() (margin, padding float32) {
 
 // Split divides an area between the panel and the logs. The panel is at the left of the logs in a wide
 // area, and below them otherwise.
-func (p *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.Rect) {
+func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.Rect) {
 	margin, padding := in.spacing()
 	needed := func(width float32) float32 { return p.card(c, in).height(width-2*padding) + 2*padding }
 	widget.CutBottom(&r, 8)
@@ -102,7 +102,7 @@ func (p *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.
 }
 
 // Draw draws the panel in r.
-func (p *Outlook) Draw(c widget.Surface, r draw.Rect, in In) {
+func (p *AnswerPanel) Draw(c widget.Surface, r draw.Rect, in In) {
 	_, padding := in.spacing()
 	c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
 	c.Add(ui.Node{ID: "outlook/question", Role: ui.RoleGroup, Label: p.Answer.Question, Rect: r})
@@ -110,7 +110,7 @@ func (p *Outlook) Draw(c widget.Surface, r draw.Rect, in In) {
 }
 
 // card returns the texts and the buttons of the panel.
-func (p *Outlook) card(c widget.Surface, in In) *card {
+func (p *AnswerPanel) card(c widget.Surface, in In) *card {
 	card := newCard(c, in.Narrow, in.textScale())
 	card.addLead("outlook/answer", p.verdict(in.View), c.Theme.Text)
 	card.addText("outlook/reason", p.Answer.Reason, c.Theme.Text)
@@ -137,13 +137,13 @@ func (in In) textScale() float32 { return max(in.Scale*0.75, 1) }
 
 // asksAboutLoss reports whether the question is "Can this entry be lost?". The question about committing
 // has the same kind of fact.
-func (p *Outlook) asksAboutLoss() bool {
+func (p *AnswerPanel) asksAboutLoss() bool {
 	return p.Asked.About.Kind == script.FactSafe && !p.Asked.Commit
 }
 
 // verdict returns the first sentence of the answer. If an entry can be lost although a majority stores it,
 // the sentence says so, because that is the surprise of Figure 8 in the paper.
-func (p *Outlook) verdict(v *cluster.View) string {
+func (p *AnswerPanel) verdict(v *cluster.View) string {
 	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || len(p.Answer.Down) > 0 {
 		return p.Answer.Verdict()
 	}
@@ -163,7 +163,7 @@ func (p *Outlook) verdict(v *cluster.View) string {
 }
 
 // Mark makes the logs show the votes of the answer, and the column of its entry.
-func (p *Outlook) Mark(options *scene.Options) {
+func (p *AnswerPanel) Mark(options *scene.Options) {
 	options.Answer = &p.Answer
 	options.Whole = true
 	options.Subject = scene.Subject{}
@@ -174,7 +174,7 @@ func (p *Outlook) Mark(options *scene.Options) {
 
 // AskAbout returns the question about another cell or server, or nil if it has none. A cell gets the
 // same question as the present entry.
-func (p *Outlook) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
+func (p *AnswerPanel) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 	questions := Questions(v, t)
 	switch {
 	case len(questions) == 0:
@@ -187,7 +187,7 @@ func (p *Outlook) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 
 // OfferServers lets a click on a server's name in the logs ask about it, because the cluster is hidden.
 // Call it after drawing the logs.
-func (p *Outlook) OfferServers(c widget.Surface, v *cluster.View) {
+func (p *AnswerPanel) OfferServers(c widget.Surface, v *cluster.View) {
 	for i := range v.Servers {
 		id := v.Servers[i].ID
 		heading := c.Tree.Find("log/" + strconv.Itoa(int(id)))

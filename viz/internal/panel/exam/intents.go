@@ -15,6 +15,6 @@ type (
 	Close struct{}
 	// NextQuestion opens the next question of the [Practice].
 	NextQuestion struct{}
-	// StageQuestion opens a run that starts from the logs of the present question of the [Practice].
-	StageQuestion struct{}
+	// OpenQuestionRun opens a run that starts from the logs of the present question of the [Practice].
+	OpenQuestionRun struct{}
 )

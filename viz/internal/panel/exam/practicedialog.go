@@ -87,7 +87,7 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	q.addAnswer(card)
 	card.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
 	if q.History == nil && q.Logs.Scenario != "" {
-		show := ui.Button{ID: c.On("practice/show", StageQuestion{}), Label: "Show me"}
+		show := ui.Button{ID: c.On("practice/show", OpenQuestionRun{}), Label: "Show me"}
 		if q.Solution() == cluster.No { // there is no run that shows a yes, but the user can try to find one
 			show.Label = "Try it"
 		}

@@ -36,14 +36,14 @@ type In struct {
 	Commands *widget.Commands
 	Folds    Folds
 
-	Recorded      bool   // the run is a recording, which has no actions
-	ModifiedRules bool   // the code has a seeded bug, or other rules than a preset
-	LoseReply     bool   // the panel offers the button that loses a reply, because the bar has no room for it
-	Proposed      string // the node of the button that the caption proposes, or ""
-	Highlighted   string // the node of the primary button, or ""
-	Armed         string // the command of the armed tool, or ""
-	AddLabel      string // of the button that adds a server
-	Key           string // that the operation buttons use
+	Recorded        bool   // the run is a recording, which has no actions
+	ModifiedRules   bool   // the code has a seeded bug, or other rules than a preset
+	OffersLoseReply bool   // the panel offers the button that loses a reply, because the bar has no room for it
+	Proposed        string // the node of the button that the caption proposes, or ""
+	Highlighted     string // the node of the primary button, or ""
+	Armed           string // the command of the armed tool, or ""
+	AddLabel        string // of the button that adds a server
+	Key             string // that the operation buttons use
 }
 
 // The margins around the controls, in points.

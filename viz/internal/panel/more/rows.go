@@ -66,7 +66,7 @@ func (k *controls) sliderRows(ids ...string) []row {
 
 // loseButtons returns the button that loses a reply, unless the bar has it.
 func (k *controls) loseButtons() []ui.Button {
-	if !k.LoseReply {
+	if !k.OffersLoseReply {
 		return nil
 	}
 	return []ui.Button{choices.LoseButton(k.Commands, k.View)}

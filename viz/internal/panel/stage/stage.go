@@ -40,10 +40,10 @@ type Panel struct {
 
 // In has all that the panel may read beside the frame.
 type In struct {
-	Labels   bool          // time is so slow that the labels of messages are readable
-	Fade     time.Duration // the virtual time for which a lost message stays visible
-	Recorded bool          // the run is a recording
-	Clients  bool          // the scenario has clients, so their room stays free without them
+	ShowsMessageLabels bool          // time is so slow that the labels of messages are readable
+	Fade               time.Duration // the virtual time for which a lost message stays visible
+	Recorded           bool          // the run is a recording
+	KeepsClientRoom    bool          // the scenario has clients, so their room stays free without them
 }
 
 // Draw draws the cluster in r.
@@ -52,14 +52,14 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.scratch = f.Scratch
 	p.tree = f.Tree
 	p.glide.Instant = c.ReducedMotion
-	p.glide.KeepClientRoom = in.Clients
+	p.glide.KeepClientRoom = in.KeepsClientRoom
 
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
 	// Live lets the scene offer actions, such as the button Restart on a crashed server.
 	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
 	f.Options.Live = known.Actions(f.View) && !lessonForbidsActions
-	f.Options.Labels = in.Labels
+	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
 	for i := range f.View.Servers {

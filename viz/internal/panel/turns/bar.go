@@ -169,11 +169,11 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	if len(in.Moves) == 0 {
 		undo.Disabled = true
 		again = button(c, againID, readAgainLabel, Back{})
-		again.Disabled = in.First
+		again.Disabled = in.IsFirstStop
 	}
 
 	hint := button(c, hintID, "Hint", Hint{})
-	if !in.HintDue {
+	if !in.HasMoreHints {
 		hint = button(c, hintID, in.solutionLabel(), PlaySolution{})
 	}
 	return []ui.Button{undo, again, hint}
@@ -185,7 +185,7 @@ func (in *In) momentButtons(c widget.Surface) []ui.Button {
 	onward := button(c, finishID, "Continue", FinishTurn{})
 	onward.Kind = ui.Primary
 	other := button(c, "moment/switch", "See it without the rule", SwitchPicture{})
-	if in.ShowsFlaw {
+	if in.ShowsRunWithoutRule {
 		other.Label = "See it with the rule"
 	}
 	return []ui.Button{onward, other}

@@ -43,9 +43,9 @@ func (in *In) exchange() exchange {
 		}
 		switch n.Says {
 		case cluster.SaysVoteRefused:
-			return voteExchange(m, &n, in.ShowsFlaw)
+			return voteExchange(m, &n, in.ShowsRunWithoutRule)
 		case cluster.SaysAppendRefused:
-			return appendExchange(m, &n, in.ShowsFlaw)
+			return appendExchange(m, &n, in.ShowsRunWithoutRule)
 		}
 	}
 	return exchange{}

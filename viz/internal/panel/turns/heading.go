@@ -31,7 +31,7 @@ func (in *In) heading() heading {
 	switch {
 	case in.ShowsFollowUp && !in.FollowUp.EndsReplay:
 		return heading{title: in.FollowUp.Title, text: in.FollowUp.Text, good: in.Real}
-	case in.AtMoment && in.ShowsFlaw:
+	case in.AtMoment && in.ShowsRunWithoutRule:
 		return heading{title: "Here the rule would act. The picture shows your run without it."}
 	case in.AtMoment && rule.IsOff(in.View, rule.NoOp):
 		return heading{title: "Here the rule acts. The picture shows real Raft, without the no-op of free play."}
@@ -78,7 +78,7 @@ func (in *In) praise() string {
 		return "That is a solution in " + moves + ". Now try it yourself."
 	case len(in.Moves) > known:
 		return fmt.Sprintf("%s%s. It can be done in %d.", success, moves, known)
-	case in.Shortest:
+	case in.SolutionIsShortest:
 		return success + moves + ", the fewest possible."
 	}
 	return success + moves + "."
@@ -91,7 +91,7 @@ func (in *In) headingType(c widget.Surface, h heading, width float32) (title, te
 		return 15, ui.SizeBody
 	case in.AtMoment && h.text == "": // the two boxes of the moment need the room
 		return 17, 15
-	case !in.Hall && c.Width(draw.SansBold, 22, h.title) > width:
+	case !in.Presenting && c.Width(draw.SansBold, 22, h.title) > width:
 		return 17, 15
 	}
 	return 22, 15

@@ -125,7 +125,7 @@ func (in *In) entries(th *ui.Theme) []entry {
 func (in *In) markMoment(e *entry, th *ui.Theme) {
 	e.color = th.Text
 	switch {
-	case in.ShowsFlaw:
+	case in.ShowsRunWithoutRule:
 		e.text = "The rule would act in this move."
 		e.mark = th.Accent
 	case in.AtMoment: // the boxes "Without it" and "With it" already say what happens
@@ -174,7 +174,7 @@ func (in *In) nameWidth(c widget.Surface, list []entry, width float32) (names fl
 	if in.Narrow {
 		return 0
 	}
-	if !in.Hall {
+	if !in.Presenting {
 		names = c.Size(116)
 	}
 	for _, e := range list {
@@ -307,7 +307,7 @@ func (e *entry) draw(c widget.Surface, r draw.Rect, nameWidth float32) {
 func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 	title := "Your moves"
 	switch {
-	case in.ShowsFlaw:
+	case in.ShowsRunWithoutRule:
 		title = "Without the rule"
 	case in.Real:
 		title = "On real Raft"
@@ -316,7 +316,7 @@ func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 	}
 	y := r.Center().Y
 	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", title, draw.SansBold, listType, draw.Left, c.Theme.Dim, false)
-	revealsAnswer := in.FewestAfterWin && in.Goal == nil
+	revealsAnswer := in.HidesSolutionLength && in.Goal == nil
 	if in.Replay == nil && !revealsAnswer {
 		fewest := fmt.Sprintf("It can be done in %d", len(in.Task.Solution))
 		c.Label(draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, draw.Sans, listType, draw.Right, c.Theme.Dim, false)

@@ -26,8 +26,8 @@ const (
 // outcomeBoxes returns the box of the run without the rule, and then that of the run with it.
 func (in *In) outcomeBoxes(th *ui.Theme) [2]outcomeBox {
 	return [2]outcomeBox{
-		{id: "moment/without", label: "Without it", text: in.Moment.Without.Text, color: th.Danger, shown: in.ShowsFlaw},
-		{id: "moment/with", label: "With it", text: in.Moment.With.Text, color: th.OK, shown: !in.ShowsFlaw},
+		{id: "moment/without", label: "Without it", text: in.Moment.Without.Text, color: th.Danger, shown: in.ShowsRunWithoutRule},
+		{id: "moment/with", label: "With it", text: in.Moment.With.Text, color: th.OK, shown: !in.ShowsRunWithoutRule},
 	}
 }
 

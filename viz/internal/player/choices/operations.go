@@ -66,7 +66,7 @@ func (in OperationIn) Fire() widget.Intent {
 	if in.Targets.View.Active == 0 {
 		return widget.Say{Text: NoClients}
 	}
-	n := in.Targets.Firing()
+	n := in.Targets.AppendsPerClick()
 	return StartOperations{script.Fire{N: n, Key: in.Key, From: FreeTokens(in.World, n)}}
 }
 

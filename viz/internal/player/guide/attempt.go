@@ -42,7 +42,7 @@ func (g *Guide) leaveAttempt(wayBack Direction) {
 func (g *Guide) WayToAttempt() Direction {
 	a := &g.attempt
 	exists := slices.Contains(g.player.Travel.Futures(), a.playhead.Future)
-	if !exists || !g.owner.Setting().Presenting || g.Strayed() || !g.At(a.task) {
+	if !exists || !g.owner.Setting().Presenting || g.InUnscriptedFuture() || !g.At(a.task) {
 		return NoDirection
 	}
 	return a.wayBack

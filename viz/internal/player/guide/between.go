@@ -16,12 +16,12 @@ import (
 // because nobody could read it otherwise.
 func (g *Guide) hasPassed(stop int) bool {
 	questionStays := g.question(stop) != nil && (g.awaitsAnswer(stop) || g.hasResultNote(stop))
-	if questionStays || !g.Pauses() || stop == len(g.stops)-1 {
+	if questionStays || !g.PausesAtStops() || stop == len(g.stops)-1 {
 		return false
 	}
 	v, s := &g.player.View, &g.stops[stop]
 	hasMovedOn := v.Now != s.At && v.Events != s.Event // time without an event changes nothing
-	return g.OnTheWay() || hasMovedOn
+	return g.PlaysToStop() || hasMovedOn
 }
 
 // watchServers is the caption between two stops if nothing more exact is known.
@@ -29,7 +29,7 @@ const watchServers = "Watch the servers."
 
 // headsForNext reports whether the run plays from a stop to the next one, after Next or after Play.
 func (g *Guide) headsForNext(stop int) bool {
-	return g.OnTheWay() || (g.player.Playing && stop != NoStop && g.hasPassed(stop))
+	return g.PlaysToStop() || (g.player.Playing && stop != NoStop && g.hasPassed(stop))
 }
 
 // watchLine returns the caption that a built-in lesson has for the way from a stop to the next one, or "".

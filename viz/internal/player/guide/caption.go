@@ -49,7 +49,7 @@ func (g *Guide) Caption() Caption {
 	setting := g.owner.Setting()
 	stop := g.Current()
 	praise, inTask := g.Task() // praise is "" until the task is solved
-	if g.OnTheWay() {
+	if g.PlaysToStop() {
 		stop = g.destination - 1
 		inTask = false
 	}
@@ -65,19 +65,19 @@ func (g *Guide) Caption() Caption {
 		c.Text = g.stops[stop].Text
 		c.Kind = Task
 		c.More = hints[:min(g.hints, len(hints))]
-	case g.Strayed():
+	case g.InUnscriptedFuture():
 		// The user has acted, so the notes do not describe this future. One of them may have invited the action.
 		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
 	case g.headsForNext(stop) && g.watchLine(stop) != "":
 		c.Text = g.watchLine(stop)
 		c.Kind = Between
-	case g.Hidden() != 0 && g.OnTheWay() && g.question(stop) == nil: // other words could name hidden parts
+	case g.Hidden() != 0 && g.PlaysToStop() && g.question(stop) == nil: // other words could name hidden parts
 		c.Text = watchServers
 		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
-	case g.OnTheWay() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here
+	case g.PlaysToStop() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here
 		fork := g.player.Travel.Parting(g.Future(stop), g.player.Travel.Current())
 		c.Lead = "Another future"
 		c.Text = "The run continues from " + names.Clock(fork.At.Duration()) + "."
@@ -110,7 +110,7 @@ func (g *Guide) taskLead(task int) (string, widget.Tone) {
 		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= effectsWithin:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
-	case g.Strayed() && !p.Playing && !g.owner.Setting().ActedInVain:
+	case g.InUnscriptedFuture() && !p.Playing && !g.owner.Setting().ActedInVain:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
 	return "Your turn", widget.Neutral

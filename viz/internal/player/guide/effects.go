@@ -29,7 +29,7 @@ type effects struct {
 func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 	a := g.Turns()
 	e := &g.turns.effects
-	real := a.Real && !g.ShowsFlaw()
+	real := a.Real && !g.ShowsRunWithoutRule()
 	finished := a.Moves
 	if a.InTurn {
 		finished = finished[:len(finished)-1]

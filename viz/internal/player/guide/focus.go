@@ -18,7 +18,7 @@ import (
 // Focus returns the differences between the picture at the playhead and that of free play.
 func (g *Guide) Focus() scene.Focus {
 	f := scene.Focus{Heartbeats: g.speaksOfHeartbeats()}
-	if g.Conceals() && !g.Strayed() { // the remark "will be overwritten" could answer a later question
+	if g.HasOpenQuestion() && !g.InUnscriptedFuture() { // the remark "will be overwritten" could answer a later question
 		f.Unmentioned = scene.DetailConflicts
 	}
 	style, isBuiltIn := g.lessonStyle()
@@ -34,7 +34,7 @@ func (g *Guide) Focus() scene.Focus {
 		return f
 	}
 
-	if g.Strayed() {
+	if g.InUnscriptedFuture() {
 		// An experiment may need any detail. Only hidden logs stay hidden, because their return would move the servers.
 		f.Unmentioned = unmentioned & scene.DetailLogs
 	} else {
@@ -58,7 +58,7 @@ func (g *Guide) Focus() scene.Focus {
 func (g *Guide) PreparesQuestion() bool {
 	style, _ := g.lessonStyle()
 	questionIsNear := max(g.Current(), g.destination) >= g.openQuestion-1
-	return style.asksForMajorities && g.Conceals() && questionIsNear && !g.Strayed()
+	return style.asksForMajorities && g.HasOpenQuestion() && questionIsNear && !g.InUnscriptedFuture()
 }
 
 // heartbeatWords has the words by which the author of a note refers to heartbeats, which are AppendEntries without
@@ -75,7 +75,7 @@ func mentionsHeartbeats(text string) bool {
 
 // speaksOfHeartbeats reports whether the current stop mentions heartbeats, or the one to which the run plays.
 func (g *Guide) speaksOfHeartbeats() bool {
-	if !g.Active() || g.Strayed() {
+	if !g.Active() || g.InUnscriptedFuture() {
 		return false
 	}
 	mentions := func(stop int) bool { return stop != NoStop && mentionsHeartbeats(g.stops[stop].Text) }
@@ -85,7 +85,7 @@ func (g *Guide) speaksOfHeartbeats() bool {
 // userHasPartitioned reports whether the user has cut links since the run left the scenario. The servers must then
 // glide to the sides of the partition, so that the user can drag them from one side to the other.
 func (g *Guide) userHasPartitioned() bool {
-	if !g.Strayed() {
+	if !g.InUnscriptedFuture() {
 		return false
 	}
 	scripted := g.Future(max(g.Current(), 0))

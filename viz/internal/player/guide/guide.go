@@ -180,8 +180,8 @@ func (g *Guide) Active() bool { return len(g.stops) > 0 && !g.left }
 // Left reports whether the scenario has stops, and the user has left them.
 func (g *Guide) Left() bool { return len(g.stops) > 0 && g.left }
 
-// Pauses reports whether the run pauses at each stop. A plain file with notes plays through them.
-func (g *Guide) Pauses() bool {
+// PausesAtStops reports whether the run pauses at each stop. A plain file with notes plays through them.
+func (g *Guide) PausesAtStops() bool {
 	if !g.Active() {
 		return false
 	}
@@ -194,8 +194,8 @@ func (g *Guide) InLesson() bool {
 	return g.Active() && g.demo == nil && (g.hasTurns || g.owner.Setting().File.Lesson())
 }
 
-// Strayed reports whether the current future is one that no stop describes, because the user has acted.
-func (g *Guide) Strayed() bool {
+// InUnscriptedFuture reports whether the current future is one that no stop describes, because the user has acted.
+func (g *Guide) InUnscriptedFuture() bool {
 	f := g.player.Travel.Current()
 	return g.Active() && f != g.futures[0] && g.firstIn(f) == NoStop
 }
@@ -205,8 +205,8 @@ func (g *Guide) ExplainsViolations() bool {
 	if _, inTask := g.Task(); inTask {
 		return true
 	}
-	follows := g.Active() && !g.Strayed()
-	return follows && (g.InLesson() || g.owner.Setting().Presenting || g.OnTheWay())
+	follows := g.Active() && !g.InUnscriptedFuture()
+	return follows && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())
 }
 
 // HasTurns reports whether the scenario has a task in turns.

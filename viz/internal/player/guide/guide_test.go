@@ -96,11 +96,11 @@ func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
 	play(g)
 	g.Next()
 	play(g)
-	if c := g.Caption(); !g.At(1) || !g.Conceals() || len(c.Choices) != 2 {
+	if c := g.Caption(); !g.At(1) || !g.HasOpenQuestion() || len(c.Choices) != 2 {
 		t.Fatalf("at %v, with the caption %+v", g.player.View.Now, c)
 	}
 	g.Leave()
-	if g.player.AtQuestion() || g.Conceals() {
+	if g.player.AtQuestion() || g.HasOpenQuestion() {
 		t.Error("the question stays after Leave")
 	}
 }
@@ -119,7 +119,7 @@ func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
 func TestATaskPausesWhenItIsSolved(t *testing.T) {
 	g := quizAt(t, 3)
 	g.ShowHint()
-	if c := g.Caption(); !g.TaskOpen() || g.HintDue() || !slices.Equal(c.More, []string{"Restart a server."}) {
+	if c := g.Caption(); !g.TaskOpen() || g.HasMoreHints() || !slices.Equal(c.More, []string{"Restart a server."}) {
 		t.Fatalf("the task has the caption %+v", c)
 	}
 	g.ProtectStops()

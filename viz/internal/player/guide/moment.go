@@ -69,8 +69,8 @@ func (g *Guide) AtMoment() bool {
 	return !pending || next > at
 }
 
-// ShowsFlaw reports whether the picture of the moment is that of the run without the rule.
-func (g *Guide) ShowsFlaw() bool { return g.turns.showsFlaw && g.AtMoment() }
+// ShowsRunWithoutRule reports whether the picture of the moment is that of the run without the rule.
+func (g *Guide) ShowsRunWithoutRule() bool { return g.turns.showsFlaw && g.AtMoment() }
 
 // SwitchPicture switches between the two pictures of the moment.
 func (g *Guide) SwitchPicture() { g.turns.showsFlaw = !g.turns.showsFlaw }

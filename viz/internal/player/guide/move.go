@@ -62,8 +62,8 @@ func (g *Guide) PlayTo(stop int) {
 	p.JumpTo(from, playback.Arrival{Arrived: depart})
 }
 
-// OnTheWay reports whether the run plays to a stop.
-func (g *Guide) OnTheWay() bool { return g.destination != NoStop }
+// PlaysToStop reports whether the run plays to a stop.
+func (g *Guide) PlaysToStop() bool { return g.destination != NoStop }
 
 // Interrupt ends the way to a stop, because time has stopped or the user has acted.
 func (g *Guide) Interrupt() { g.destination = NoStop }
@@ -73,12 +73,12 @@ func (g *Guide) Interrupt() { g.destination = NoStop }
 func (g *Guide) Pass(d time.Duration) bool {
 	p, stop := g.player, g.destination
 	switch {
-	case g.OnTheWay():
+	case g.PlaysToStop():
 		d = max(d, g.leastPace())
 	case g.TaskOpen():
 		g.passInTask(p.View.Now.Add(d))
 		return true
-	case !g.Pauses() || g.Strayed():
+	case !g.PausesAtStops() || g.InUnscriptedFuture():
 		return false
 	default:
 		stop = g.Following()
@@ -110,11 +110,11 @@ func (g *Guide) Next() bool {
 	// In a task, the user's own future is the point. Only a presenter leaves it, when no hint is left to show.
 	presenting := g.owner.Setting().Presenting
 	praise, inTask := g.Task()
-	givesUpTask := presenting && praise == "" && !g.HintDue()
-	returnsToStop := g.Strayed() && (!inTask || givesUpTask)
+	givesUpTask := presenting && praise == "" && !g.HasMoreHints()
+	returnsToStop := g.InUnscriptedFuture() && (!inTask || givesUpTask)
 	next := g.Following()
 	switch {
-	case g.OnTheWay():
+	case g.PlaysToStop():
 		g.JumpTo(g.destination)
 	case g.WayToAttempt() == Forward:
 		g.returnToAttempt()
@@ -126,7 +126,7 @@ func (g *Guide) Next() bool {
 		g.choicesListed = true
 	case g.player.AtQuestion():
 		g.Answer(unanswered)
-	case presenting && g.HintDue():
+	case presenting && g.HasMoreHints():
 		g.ShowHint()
 	case next != NoStop:
 		g.PlayTo(next)
@@ -145,13 +145,13 @@ func (g *Guide) Back() bool {
 
 	stop := g.precedingStop()
 	switch {
-	case g.Turns() != nil && g.Strayed():
+	case g.Turns() != nil && g.InUnscriptedFuture():
 		g.UndoMove()
 	case g.WayToAttempt() == Backward:
 		g.returnToAttempt()
 	case stop < 0:
 		return false
-	case g.Strayed() && !g.OnTheWay():
+	case g.InUnscriptedFuture() && !g.PlaysToStop():
 		g.leaveAttempt(Forward)
 	default:
 		g.JumpTo(stop)
@@ -163,9 +163,9 @@ func (g *Guide) Back() bool {
 func (g *Guide) precedingStop() int {
 	current := g.Current()
 	switch {
-	case g.OnTheWay():
+	case g.PlaysToStop():
 		return g.destination - 1
-	case g.At(current) && !g.Strayed():
+	case g.At(current) && !g.InUnscriptedFuture():
 		return current - 1
 	}
 	return current

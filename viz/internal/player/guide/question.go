@@ -60,13 +60,13 @@ func (g *Guide) updateLimit() {
 	g.owner.LimitChanged()
 }
 
-// Conceals reports whether a question waits for its answer, at the playhead or later. The interface must then hide
+// HasOpenQuestion reports whether a question waits for its answer, at the playhead or later. The interface must then hide
 // whatever would reveal the answer, such as other futures.
-func (g *Guide) Conceals() bool { return g.Active() && g.openQuestion != NoStop }
+func (g *Guide) HasOpenQuestion() bool { return g.Active() && g.openQuestion != NoStop }
 
 // NextQuestion returns the text of the first question that waits for its answer, or "".
 func (g *Guide) NextQuestion() string {
-	if !g.Conceals() {
+	if !g.HasOpenQuestion() {
 		return ""
 	}
 	return g.stops[g.openQuestion].Text
@@ -75,7 +75,7 @@ func (g *Guide) NextQuestion() string {
 // Reveals reports whether a future may show the answer to the open question.
 func (g *Guide) Reveals(f *travel.Future) bool {
 	open := g.openQuestion
-	if !g.Conceals() || f == g.Future(open) {
+	if !g.HasOpenQuestion() || f == g.Future(open) {
 		return false
 	}
 	forksEarlier := g.player.Travel.Parting(f, g.Future(open)).Before(g.instantOf(open))

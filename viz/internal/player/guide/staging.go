@@ -24,7 +24,7 @@ func (g *Guide) Hidden() script.Parts {
 	if g.Turns() != nil {
 		return g.player.View.Hidden & script.PartTools
 	}
-	if !g.staged || !g.Active() || g.Strayed() {
+	if !g.staged || !g.Active() || g.InUnscriptedFuture() {
 		return 0
 	}
 	if _, inTask := g.Task(); inTask {
@@ -35,7 +35,7 @@ func (g *Guide) Hidden() script.Parts {
 	switch {
 	case g.Current() != NoStop:
 		return g.player.View.Hidden
-	case g.OnTheWay():
+	case g.PlaysToStop():
 		return g.stops[g.destination].Hidden
 	}
 	return g.stops[g.Following()].Hidden
@@ -76,7 +76,7 @@ func hasEffect(v *cluster.View, m *cluster.MessageView) bool {
 // Cue returns the action that the scenario hands to the user at the playhead, or nil. Its button does
 // the same as Next.
 func (g *Guide) Cue() *lecture.Cue {
-	if !g.staged || !g.Active() || g.Strayed() || g.OnTheWay() || g.player.AtQuestion() {
+	if !g.staged || !g.Active() || g.InUnscriptedFuture() || g.PlaysToStop() || g.player.AtQuestion() {
 		return nil
 	}
 	current, next := g.Current(), g.Following()

@@ -55,8 +55,10 @@ func (g *Guide) passInTask(to netsim.Time) {
 	}
 }
 
-// HintDue reports whether an open task has a hint that is not shown yet.
-func (g *Guide) HintDue() bool { return g.TaskOpen() && g.hints < len(g.owner.Setting().File.Hints()) }
+// HasMoreHints reports whether an open task has a hint that is not shown yet.
+func (g *Guide) HasMoreHints() bool {
+	return g.TaskOpen() && g.hints < len(g.owner.Setting().File.Hints())
+}
 
 // ShowHint shows one more hint of the task. After the last one, it starts again.
 func (g *Guide) ShowHint() {
@@ -84,7 +86,7 @@ func (g *Guide) EndsScript(a script.Action) bool {
 	presents := g.Active() && (g.owner.Setting().Presenting || g.demo != nil)
 	lectures := g.InLesson() || presents
 	keepsScript := switchesRule(a) || script.Commentary(script.Final(a))
-	return lectures && !inTask && !keepsScript && !g.Strayed()
+	return lectures && !inTask && !keepsScript && !g.InUnscriptedFuture()
 }
 
 // switchedRule reports whether the user has switched a rule between two events. The praise of a
@@ -92,7 +94,7 @@ func (g *Guide) EndsScript(a script.Action) bool {
 func (g *Guide) switchedRule(from, to netsim.EventID) bool {
 	for _, st := range g.player.World.Performed() {
 		if st.Event >= from && st.Event < to && switchesRule(st.Action) {
-			return g.Strayed()
+			return g.InUnscriptedFuture()
 		}
 	}
 	return false

@@ -32,7 +32,7 @@ type turnState struct {
 
 // Turns returns the attempt at the playhead, or nil outside a task in turns. It is read-only.
 func (g *Guide) Turns() *lecture.Attempt {
-	if !g.hasTurns || !g.Active() || g.OnTheWay() || g.player.Seeking() {
+	if !g.hasTurns || !g.Active() || g.PlaysToStop() || g.player.Seeking() {
 		return nil
 	}
 	if at := g.player.Playhead(); at != g.turns.at {
@@ -48,7 +48,7 @@ func (g *Guide) Turns() *lecture.Attempt {
 // ComingPuzzle returns the puzzle that the notes at the playhead introduce, or nil. The notes of a lesson have
 // other subjects too.
 func (g *Guide) ComingPuzzle() *lecture.Task {
-	if !g.hasTurns || !g.Active() || g.Strayed() || g.owner.Setting().File.Lesson() {
+	if !g.hasTurns || !g.Active() || g.InUnscriptedFuture() || g.owner.Setting().File.Lesson() {
 		return nil
 	}
 	if task := g.stops[len(g.stops)-1].Turns; task != nil && task.IsPuzzle() {
@@ -68,7 +68,7 @@ func (g *Guide) Move(m *lecture.Move) {
 func (g *Guide) extendAttempt(actions []script.Action) {
 	p := g.player
 	before := p.Travel.Current()
-	if !g.Strayed() {
+	if !g.InUnscriptedFuture() {
 		p.Travel.Extend(p.View.Now + 1) // the action then starts a future, and the scenario's stays
 	}
 	var err error
@@ -166,7 +166,7 @@ func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
 		g.PlayOnRealRaft()
 	case a.Over():
 		return false
-	case g.HintDue():
+	case g.HasMoreHints():
 		g.ShowHint()
 	default:
 		g.PlaySolution()

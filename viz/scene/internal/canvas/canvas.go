@@ -61,17 +61,17 @@ const (
 	touchHit = 44
 )
 
-// Hit returns the minimum side of a hit area, in points.
-func (s *Style) Hit() float32 {
+// MinHitSize returns the minimum side of a hit area, in points.
+func (s *Style) MinHitSize() float32 {
 	if s.Touch {
 		return touchHit
 	}
 	return MouseHit
 }
 
-// Ink returns the colour of a term for thin shapes. On a light background it darkens bright
+// StrokeColor returns the colour of a term for thin shapes. On a light background it darkens bright
 // colours, so that a yellow ring is visible. Filled shapes use the original colour.
-func (cv *Canvas) Ink(c draw.Color) draw.Color {
+func (cv *Canvas) StrokeColor(c draw.Color) draw.Color {
 	const (
 		lightBackground = 0.5
 		brightColor     = 0.48

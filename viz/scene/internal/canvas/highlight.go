@@ -13,10 +13,10 @@ import (
 // the user points at one of them, all get an outline, so that the user can follow the operation through the
 // cluster.
 
-// PointAt finds the operations to highlight: those of the thing under the pointer, or else those of the selected
+// FindHighlighted finds the operations to highlight: those of the thing under the pointer, or else those of the selected
 // thing. The selection does not count while Marked is set, because those things have their own frames. A view that
 // shows operations calls this method before it draws.
-func (cv *Canvas) PointAt(v *cluster.View) {
+func (cv *Canvas) FindHighlighted(v *cluster.View) {
 	cv.highlighted = cv.appendOperations(cv.highlighted[:0], v, cv.Hover)
 	if len(cv.highlighted) == 0 && !cv.HasMarked() {
 		cv.highlighted = cv.appendOperations(cv.highlighted, v, cv.Selected)
@@ -48,12 +48,12 @@ func (cv *Canvas) Highlighted(op facts.OpID) bool {
 	return op.Client != 0 && op.Client != cluster.GivenClient && slices.Contains(cv.highlighted, op)
 }
 
-// Highlights reports whether any operation is highlighted.
-func (cv *Canvas) Highlights() bool { return slices.ContainsFunc(cv.highlighted, cv.Highlighted) }
+// HasHighlighted reports whether any operation is highlighted.
+func (cv *Canvas) HasHighlighted() bool { return slices.ContainsFunc(cv.highlighted, cv.Highlighted) }
 
-// Highlight outlines r if it shows a highlighted operation. The outline has the colour of text,
+// DrawHighlight outlines r if it shows a highlighted operation. The outline has the colour of text,
 // because the accent resembles the colour of a term.
-func (cv *Canvas) Highlight(op facts.OpID, r draw.Rect, radius float32) {
+func (cv *Canvas) DrawHighlight(op facts.OpID, r draw.Rect, radius float32) {
 	if cv.Highlighted(op) {
 		cv.List.Box(r.Inset(-1), radius+1, 0, cv.Theme.Text, 2)
 	}

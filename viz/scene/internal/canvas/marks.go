@@ -28,36 +28,36 @@ func (m *Marks) IsMarked(t thing.Thing) bool { return slices.Contains(m.Marked, 
 // HasMarked reports whether any thing is marked.
 func (m *Marks) HasMarked() bool { return len(m.Marked) > 0 }
 
-// Picked reports whether a thing is selected or under the pointer.
-func (m *Marks) Picked(t thing.Thing) bool { return m.Selected == t || m.Hover == t }
+// IsSelectedOrHovered reports whether a thing is selected or under the pointer.
+func (m *Marks) IsSelectedOrHovered(t thing.Thing) bool { return m.Selected == t || m.Hover == t }
 
 // IsCause reports whether a thing is a cause of a violation.
 func (m *Marks) IsCause(t thing.Thing) bool {
 	return len(m.Causes) > 0 && slices.Contains(m.Causes, t)
 }
 
-// CauseRing draws a red ring with a badge around a round thing, if the thing is a cause of a violation.
-func (cv *Canvas) CauseRing(t thing.Thing, c draw.Point, r float32) {
+// DrawCauseRing draws a red ring with a badge around a round thing, if the thing is a cause of a violation.
+func (cv *Canvas) DrawCauseRing(t thing.Thing, c draw.Point, r float32) {
 	if cv.IsCause(t) {
 		cv.List.Circle(c, r, 0, cv.Theme.Danger, 2.5)
 		const upperRight = 0.16 // of a full turn, clockwise from the top
-		cv.CauseBadge(plane.Polar(c, r, upperRight), max(r*0.24, cv.Pt(8)))
+		cv.DrawCauseBadge(plane.Polar(c, r, upperRight), max(r*0.24, cv.Pt(8)))
 	}
 }
 
-// CauseBox draws a red frame with a badge around a rectangular thing, if the thing is a cause of a violation.
-func (cv *Canvas) CauseBox(t thing.Thing, r draw.Rect, radius float32) {
+// DrawCauseBox draws a red frame with a badge around a rectangular thing, if the thing is a cause of a violation.
+func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 	if cv.IsCause(t) {
 		cv.List.Box(r.Inset(-1.5), radius+1.5, 0, cv.Theme.Danger, 2.5)
-		cv.CauseBadge(draw.Point{X: r.X + 2, Y: r.Y + 2}, min(cv.Pt(8), r.H/2))
+		cv.DrawCauseBadge(draw.Point{X: r.X + 2, Y: r.Y + 2}, min(cv.Pt(8), r.H/2))
 	}
 }
 
-// CauseBadge draws a red diamond, the sign of a violation, with an exclamation mark.
-func (cv *Canvas) CauseBadge(p draw.Point, r float32) {
+// DrawCauseBadge draws a red diamond, the sign of a violation, with an exclamation mark.
+func (cv *Canvas) DrawCauseBadge(p draw.Point, r float32) {
 	th := cv.Theme
-	cv.UprightDiamond(p, r+2, th.Background)
-	cv.UprightDiamond(p, r, th.Danger)
+	cv.DrawUprightDiamond(p, r+2, th.Background)
+	cv.DrawUprightDiamond(p, r, th.Danger)
 
 	// The stroke and the dot of the exclamation mark.
 	cv.List.Line(th.Background, r*0.24, draw.Point{X: p.X, Y: p.Y - r*0.52}, draw.Point{X: p.X, Y: p.Y + r*0.12})

@@ -51,8 +51,8 @@ func (cv *Canvas) AddSymbol(s Symbol) {
 	cv.symbols = append(cv.symbols, s)
 }
 
-// AddStar draws the star of a leader with the radius r, as a part of whole, which may be empty.
-func (cv *Canvas) AddStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
+// DrawStar draws the star of a leader with the radius r, as a part of whole, which may be empty.
+func (cv *Canvas) DrawStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
 	draw.Star(cv.List, at, r, color)
 	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: plane.Square(at, r), Whole: whole})
 }

@@ -41,17 +41,17 @@ func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw
 	return draw.Rect{X: p.X, Y: p.Y - h/2, W: w, H: h}
 }
 
-// Shrunk returns the largest font size up to size at which s is at most w wide. It returns at least Small, even if
+// ShrunkSize returns the largest font size up to size at which s is at most w wide. It returns at least Small, even if
 // s does not fit then.
-func (cv *Canvas) Shrunk(s string, font draw.Font, size, w float32) float32 {
+func (cv *Canvas) ShrunkSize(s string, font draw.Font, size, w float32) float32 {
 	if wide := cv.Width(s, font, size); wide > w {
 		return max(float32(int(size*w/wide)), Small)
 	}
 	return size
 }
 
-// Fitting returns the first of the texts that is at most w wide, or "".
-func (cv *Canvas) Fitting(w float32, font draw.Font, size float32, texts ...string) string {
+// FirstFitting returns the first of the texts that is at most w wide, or "".
+func (cv *Canvas) FirstFitting(w float32, font draw.Font, size float32, texts ...string) string {
 	for _, s := range texts {
 		if s != "" && cv.Width(s, font, size) <= w {
 			return s
@@ -60,17 +60,17 @@ func (cv *Canvas) Fitting(w float32, font draw.Font, size float32, texts ...stri
 	return ""
 }
 
-// FirstFit writes the first of the texts that fits into r, in the smallest font size.
-func (cv *Canvas) FirstFit(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
-	cv.Text(r.Center(), cv.Fitting(r.W-cv.Pt(2), font, Small, texts...), font, Small, draw.Center, ink)
+// DrawFirstFitting writes the first of the texts that fits into r, in the smallest font size.
+func (cv *Canvas) DrawFirstFitting(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
+	cv.Text(r.Center(), cv.FirstFitting(r.W-cv.Pt(2), font, Small, texts...), font, Small, draw.Center, ink)
 }
 
 // MeasureOnly is the colour with which a wrapped text is only measured, and not drawn.
 const MeasureOnly draw.Color = 0
 
-// Wrapped writes a text at the top of r, in at most maxLines lines, and returns its height. It shortens the last
+// DrawWrapped writes a text at the top of r, in at most maxLines lines, and returns its height. It shortens the last
 // line if the text is longer. c may be MeasureOnly.
-func (cv *Canvas) Wrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
+func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
 	const leading = 1.32 // the distance between two lines, as a multiple of the font size
 	if s == "" {
 		return 0

@@ -31,7 +31,7 @@ type Line struct {
 // HeadHeight returns the height of the event log's heading.
 func HeadHeight(style canvas.Style) float32 {
 	const usual = 31
-	return max(style.Pt(usual), style.Hit())
+	return max(style.Pt(usual), style.MinHitSize())
 }
 
 // MaxSkip returns the maximum number of newest lines that can be skipped while the others still fill the area.
@@ -101,7 +101,7 @@ func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 		l.until = ld.Texts.Begin().Str("to ").Clock(n.Until).End()
 		rows = max(rows, 2)
 	}
-	l.height = max(float32(rows)*ld.Pt(rowHeight)+ld.Pt(linePadding), ld.Hit())
+	l.height = max(float32(rows)*ld.Pt(rowHeight)+ld.Pt(linePadding), ld.MinHitSize())
 	return l
 }
 

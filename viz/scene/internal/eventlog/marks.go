@@ -29,7 +29,7 @@ func (ld *listDrawer) drawNoteMark(n *cluster.Note, p draw.Point) {
 	r := ld.Pt(4.5)
 	c := th.Dim
 	if n.Term > 0 {
-		c = ld.Ink(th.Term(n.Term))
+		c = ld.StrokeColor(th.Term(n.Term))
 	}
 
 	switch n.Kind {
@@ -40,7 +40,7 @@ func (ld *listDrawer) drawNoteMark(n *cluster.Note, p draw.Point) {
 	case cluster.NoteStepDown:
 		draw.Chevron(ld.List, p, r*0.8, draw.Point{Y: 1}, c)
 	case cluster.NoteAction:
-		ld.UprightDiamond(p, r*1.1, th.Accent)
+		ld.DrawUprightDiamond(p, r*1.1, th.Accent)
 	case cluster.NoteCommit:
 		draw.Check(ld.List, p, r, th.OK)
 	case cluster.NoteClient:

@@ -58,7 +58,7 @@ func (ld *listDrawer) layOutStory(width float32, line *story.Line) storyLayout {
 		ld.Lines = append(ld.Lines, l.ahead)
 	}
 	detailRows := len(ld.Lines) - l.textRows
-	l.height = max(ld.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), ld.Hit())
+	l.height = max(ld.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), ld.MinHitSize())
 	return l
 }
 

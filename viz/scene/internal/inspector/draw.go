@@ -51,7 +51,7 @@ func (ins *inspector) draw(area draw.Rect) (height float32) {
 		}
 		y += ins.rows[i].height
 	}
-	ins.ScrollThumb(area, top, height)
+	ins.DrawScrollThumb(area, top, height)
 	ins.List.Clip(draw.Rect{})
 	return height
 }
@@ -71,7 +71,7 @@ func (ins *inspector) measure(c columns) float32 {
 			ins.wrap(r, c)
 			r.height = float32(max(len(ins.Lines), 1))*ins.Pt(wrappedLine) + ins.Pt(belowValue)
 			if r.linked {
-				r.margin = max(ins.Hit()-r.height, 0) / 2
+				r.margin = max(ins.MinHitSize()-r.height, 0) / 2
 				r.height += 2 * r.margin
 			}
 		case i > 0:

@@ -107,7 +107,7 @@ func (lt *table) placeVotes(x float32) {
 	col.x = x
 	col.w = lt.right - x
 	fitting := canvas.Small * (col.w - lt.Pt(voteIndent)) / lt.votesWidth(col.wording)
-	col.fontSize = max(plane.Whole(min(fitting, lt.cellHeight/lt.Pt(2), largestVote)), canvas.Small)
+	col.fontSize = max(plane.Truncate(min(fitting, lt.cellHeight/lt.Pt(2), largestVote)), canvas.Small)
 }
 
 // chooseWording divides a width between the cells of a number of entries and the texts of the votes. It selects the
@@ -132,7 +132,7 @@ func (lt *table) chooseWording(width, entries float32) float32 {
 func (lt *table) fitCellsToLogs(base raft.Index, entries float32) {
 	const maxAspect = 1.35
 	widest := max(lt.Pitch, lt.cellHeight*maxAspect)
-	lt.Pitch = plane.Whole(min(lt.Cells.W/entries, widest))
+	lt.Pitch = plane.Truncate(min(lt.Cells.W/entries, widest))
 	lt.Columns = entries
 	lt.Cells.W = entries * lt.Pitch
 	lt.First = float32(base)

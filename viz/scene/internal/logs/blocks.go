@@ -18,10 +18,10 @@ func (lt *table) drawSharedBlock(s *cluster.ServerView, y float32) {
 	r := lt.cellsRect(lt.lastShared, lt.lastShared, y)
 	if lt.lastShared < s.Raft.FirstIndex() || facts.IsCommitted(lt.View, s, lt.lastShared) {
 		lt.List.Rect(r, lt.cornerRadius(), lt.Theme.Line)
-		lt.FirstFit(r, draw.Sans, lt.Theme.Text, "shared", "…")
+		lt.DrawFirstFitting(r, draw.Sans, lt.Theme.Text, "shared", "…")
 	} else {
 		lt.List.DashedBox(r.Inset(0.5), lt.cornerRadius(), 0, lt.Theme.Down, 1, 3, 3)
-		lt.FirstFit(r, draw.Sans, lt.Theme.Dim, "behind", "…")
+		lt.DrawFirstFitting(r, draw.Sans, lt.Theme.Dim, "behind", "…")
 	}
 }
 
@@ -42,7 +42,7 @@ func (lt *table) drawSnapshot(s *cluster.ServerView, from raft.Index, y float32)
 
 	long := t.Begin().Str("snapshot ≤ ").Num(uint64(last)).End()
 	short := t.Begin().Str("≤").Num(uint64(last)).End()
-	lt.FirstFit(r, draw.Sans, ink, long, "snapshot", short)
+	lt.DrawFirstFitting(r, draw.Sans, ink, long, "snapshot", short)
 	lt.Tree.Add(ui.Node{
 		ID:    t.Begin().Str("snapshot/").Num(uint64(s.ID)).End(),
 		Label: t.Begin().Str("Snapshot of ").Server(s.ID).End(),
@@ -70,7 +70,7 @@ func (lt *table) drawIncomingSnapshot(s *cluster.ServerView, from raft.Index, y 
 
 	short := t.Begin().Percent(s.Raft.Have, incoming.Size).End()
 	long := t.Begin().Str("snapshot ≤ ").Num(uint64(incoming.Index)).Str(" · ").Str(short).End()
-	lt.FirstFit(r, draw.Sans, th.Text, long, short)
+	lt.DrawFirstFitting(r, draw.Sans, th.Text, long, short)
 }
 
 // drawMergedCells draws a range of entries as one block for each run of entries that would look alike. A block ends
@@ -87,7 +87,7 @@ func (lt *table) drawMergedCells(s *cluster.ServerView, from, to, conflict raft.
 		r := lt.cellsRect(from, i, y)
 		ink := lt.drawCellShape(s, i, conflict > 0 && i >= conflict, r)
 		if !lt.in.Hidden.Terms() {
-			lt.FirstFit(r.Inset(max(lt.Pt(1), lt.strokeWidth())), draw.Sans, ink, lt.termNumber(term))
+			lt.DrawFirstFitting(r.Inset(max(lt.Pt(1), lt.strokeWidth())), draw.Sans, ink, lt.termNumber(term))
 		}
 		from = i + 1
 	}

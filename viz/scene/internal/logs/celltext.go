@@ -110,13 +110,13 @@ func (lt *table) termWordFits() bool {
 // tallLabelSize returns the largest font size of a label that stands above its term in r.
 func (lt *table) tallLabelSize(r draw.Rect) float32 {
 	const largest, heightShare, widthShare = 24, 0.42, 0.55
-	return plane.Clamp(plane.Whole(min(r.H*heightShare, r.W*widthShare)/lt.Pt(1)), canvas.Small, largest)
+	return plane.Clamp(plane.Truncate(min(r.H*heightShare, r.W*widthShare)/lt.Pt(1)), canvas.Small, largest)
 }
 
 // lowLabelSize returns the largest font size of a label that is the only line in r.
 func (lt *table) lowLabelSize(r draw.Rect) float32 {
 	const largest, leading = 16, 1.4
-	return plane.Clamp(plane.Whole(r.H/lt.Pt(leading)), canvas.Small, largest)
+	return plane.Clamp(plane.Truncate(r.H/lt.Pt(leading)), canvas.Small, largest)
 }
 
 // styleLabel gives the label in the cell r its font, and a font size of at most size. Only a command of one or two
@@ -147,7 +147,7 @@ func (lt *table) largestLabel(r draw.Rect) float32 {
 // drawLabelAlone writes the label of an entry whose term is hidden.
 func (lt *table) drawLabelAlone(r draw.Rect, label string, ink draw.Color) {
 	room := r.W - lt.Pt(8)
-	size := lt.Shrunk(label, draw.SansBold, min(max(r.H/lt.Pt(1.6), canvas.Small), lt.largestLabel(r)), room)
+	size := lt.ShrunkSize(label, draw.SansBold, min(max(r.H/lt.Pt(1.6), canvas.Small), lt.largestLabel(r)), room)
 	lt.Text(r.Center(), lt.Fit(label, draw.SansBold, size, room), draw.SansBold, size, draw.Center, ink)
 }
 
@@ -163,7 +163,7 @@ func (lt *table) drawTermAlone(r draw.Rect, term raft.Term, size float32, ink dr
 // drawNumberAlone writes a number into the middle of a cell. If the number reaches the sides of a cell that is not
 // filled, a patch of the background hides the outline behind it.
 func (lt *table) drawNumberAlone(r draw.Rect, number string, font draw.Font, size float32, ink draw.Color) {
-	size = lt.Shrunk(number, font, size, lt.textRoom(r))
+	size = lt.ShrunkSize(number, font, size, lt.textRoom(r))
 	isFilled := ink == lt.Theme.OnTerm || ink == lt.Theme.OnAccent
 	if lt.Width(number, font, size) > lt.textRoom(r) && !isFilled {
 		patch := lt.TextRect(r.Center(), r.W+1, size, draw.Center)
@@ -180,14 +180,14 @@ func (lt *table) textRoom(r draw.Rect) float32 { return r.W - max(lt.Pt(5), 2*lt
 // drawLabelAboveTerm writes the two lines of a tall cell. room is the width that the label may take.
 func (lt *table) drawLabelAboveTerm(r draw.Rect, label styledText, room float32, term string, ink draw.Color) {
 	x := r.Center().X
-	size := lt.Shrunk(label.text, label.font, label.size, room-lt.Pt(2))
+	size := lt.ShrunkSize(label.text, label.font, label.size, room-lt.Pt(2))
 	lt.Text(draw.Point{X: x, Y: r.Y + (r.H-lt.Pt(13))*0.48}, label.text, label.font, size, draw.Center, ink)
 	lt.Text(draw.Point{X: x, Y: r.Y + r.H - max(r.H*0.23, lt.Pt(9))}, term, draw.Sans, canvas.Small, draw.Center, ink)
 }
 
 // drawLowLabel writes a label into the room from x on in the low cell r.
 func (lt *table) drawLowLabel(x float32, r draw.Rect, label styledText, room float32, ink draw.Color) {
-	size := lt.Shrunk(label.text, label.font, label.size, room-lt.Pt(2))
+	size := lt.ShrunkSize(label.text, label.font, label.size, room-lt.Pt(2))
 	lt.Text(draw.Point{X: x + room/2, Y: r.Center().Y}, label.text, label.font, size, draw.Center, ink)
 }
 
@@ -211,6 +211,6 @@ func (lt *table) drawLabelAfterTab(r draw.Rect, e *raft.Entry, label string, ink
 // drawTermTab draws the number of a term on a pale patch of its colour.
 func (lt *table) drawTermTab(r draw.Rect, color draw.Color, number string) {
 	const white, paleness = 0xffffff, 0.6
-	lt.List.Box(r.Inset(0.5), min(lt.cornerRadius(), r.W/3), color.Mix(draw.RGB(white), paleness), lt.Ink(color), 1)
+	lt.List.Box(r.Inset(0.5), min(lt.cornerRadius(), r.W/3), color.Mix(draw.RGB(white), paleness), lt.StrokeColor(color), 1)
 	lt.Text(r.Center(), number, draw.SansBold, canvas.Small, draw.Center, lt.Theme.OnTerm)
 }

@@ -153,7 +153,7 @@ func (lt *table) minCellsWidth(entries float32) float32 {
 	if entries > maxWholeLog {
 		return w
 	}
-	if lt.in.Whole {
+	if lt.in.ShowWholeLogs {
 		w = max(w, entries*lt.Pt(pitchTerm))
 	}
 	if lt.in.LogsFirst && !lt.hasVotersColumn { // the commands matter more than the value
@@ -257,7 +257,7 @@ func (lt *table) sizeColumns(largest float32) {
 		c.fontSize = largest
 		for i := 0; i < len(lt.View.Servers) && c.w > 0; i++ {
 			value := lt.columnValue(kind, &lt.View.Servers[i])
-			c.fontSize = min(c.fontSize, lt.Shrunk(value.text, draw.SansBold, largest, c.w))
+			c.fontSize = min(c.fontSize, lt.ShrunkSize(value.text, draw.SansBold, largest, c.w))
 		}
 	}
 }
@@ -313,5 +313,5 @@ func (c column) anchor(y float32) draw.Point {
 
 // drawColumnText writes a text into a column at the height y. The font shrinks if the text is too wide.
 func (lt *table) drawColumnText(c column, y float32, s string, font draw.Font, size float32, ink draw.Color) {
-	lt.Text(c.anchor(y), s, font, lt.Shrunk(s, font, size, c.w), c.align, ink)
+	lt.Text(c.anchor(y), s, font, lt.ShrunkSize(s, font, size, c.w), c.align, ink)
 }

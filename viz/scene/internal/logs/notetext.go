@@ -63,7 +63,7 @@ func (lt *table) drawNote(n note, free slots, y float32) bool {
 
 	size := float32(canvas.Small)
 	if lt.cellHeight >= lt.Pt(tallCell) {
-		size = max(min(plane.Whole(size*room/lines.w), largestFont), size)
+		size = max(min(plane.Truncate(size*room/lines.w), largestFont), size)
 	}
 
 	at := draw.Point{X: r.X + indent, Y: y + lt.cellHeight/2}

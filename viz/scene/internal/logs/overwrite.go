@@ -121,12 +121,12 @@ func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
 	const gap, letterWidth = 1, 11
 	old, successor = cell, cell
 	if lt.halvesAreStacked() {
-		old.H = plane.Whole((cell.H - gap) / 2)
+		old.H = plane.Truncate((cell.H - gap) / 2)
 		successor.Y += old.H + gap
 		successor.H -= old.H + gap
 		return old, successor
 	}
-	old.W = max(plane.Whole((cell.W-gap)/2), lt.Pt(letterWidth))
+	old.W = max(plane.Truncate((cell.W-gap)/2), lt.Pt(letterWidth))
 	plane.CutLeft(&successor, old.W+gap)
 	return old, successor
 }
@@ -158,7 +158,7 @@ func (lt *table) drawTruncatedEntries(s *cluster.ServerView, from raft.Index, y 
 		firstOfTerm := i == from || lt.isFirstOfTerm(old, facts.Overwritten(s, i-1))
 		lt.drawOverwrittenBox(r)
 		lt.drawCellTexts(r, old, lt.cellLabel(old), firstOfTerm, lt.Theme.Text)
-		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.cornerRadius())
+		lt.DrawCauseBox(thing.OfCell(s.ID, i), r, lt.cornerRadius())
 		lt.addOverwritten(s, i, r)
 	}
 }

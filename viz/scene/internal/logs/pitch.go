@@ -197,7 +197,7 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 			return 0
 		}
 		return lag
-	case lt.in.Whole && entries <= maxWholeLog:
+	case lt.in.ShowWholeLogs && entries <= maxWholeLog:
 		return min(entries, lt.columnsAt(pitchTerm))
 	case sinceConflict <= lt.columnsAt(pitchTerm):
 		return sinceConflict
@@ -261,8 +261,8 @@ func (lt *table) setPitch(columns int) {
 		lt.cellGap = 1
 		return
 	}
-	lt.Pitch = plane.Whole(pitch)
-	lt.cellGap = plane.Whole(plane.Clamp(pitch*gapShare, lt.Pt(minGap), lt.Pt(maxGap)))
+	lt.Pitch = plane.Truncate(pitch)
+	lt.cellGap = plane.Truncate(plane.Clamp(pitch*gapShare, lt.Pt(minGap), lt.Pt(maxGap)))
 }
 
 // firstColumn returns the number of cells to the left of the view. If the user has scrolled, that position holds.
@@ -272,9 +272,9 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 	first := lt.MaxFirst()
 	switch {
 	case !scroll.Follow:
-		first = min(plane.Whole(max(scroll.First, 0)+0.5), first)
+		first = min(plane.Truncate(max(scroll.First, 0)+0.5), first)
 	case lt.failedCell().Index > 0:
-		first = min(first, max(plane.Whole(float32(lt.failedCell().Index)-lt.Columns/2), 0))
+		first = min(first, max(plane.Truncate(float32(lt.failedCell().Index)-lt.Columns/2), 0))
 	case lt.keepsSubjectInView():
 		first = min(first, float32(lt.in.Subject.Index-1))
 	case lt.keptOverwrite > 0:

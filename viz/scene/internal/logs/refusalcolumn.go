@@ -152,8 +152,8 @@ func (lt *table) fitReason(r reason) (lines []string, size float32) {
 
 	for _, wording := range wordings {
 		if lt.Width(wording, draw.Sans, canvas.Small) <= w {
-			largest := max(plane.Whole(h/lt.Pt(reasonLeading+0.2)), canvas.Small)
-			return append(lt.Lines[:0], wording), lt.Shrunk(wording, draw.Sans, largest, w)
+			largest := max(plane.Truncate(h/lt.Pt(reasonLeading+0.2)), canvas.Small)
+			return append(lt.Lines[:0], wording), lt.ShrunkSize(wording, draw.Sans, largest, w)
 		}
 		lt.Lines = text.AppendWrap(lt.Lines[:0], draw.Sans, lt.Pt(canvas.Small), wording, w)
 		if float32(len(lt.Lines))*lt.Pt(canvas.Small*reasonLeading) <= h {
@@ -189,7 +189,7 @@ func (lt *table) drawReason(r reason, y float32) {
 		draw.Cross(lt.List, draw.Point{X: c.x + lt.Pt(8), Y: at.Y}, lt.Pt(c.fontSize*0.36), lt.Pt(2), ink)
 	}
 	if titled {
-		lt.Text(at, r.title, draw.SansBold, lt.Shrunk(r.title, draw.SansBold, c.fontSize, w), draw.Left, ink)
+		lt.Text(at, r.title, draw.SansBold, lt.ShrunkSize(r.title, draw.SansBold, c.fontSize, w), draw.Left, ink)
 		at.X = c.x + lt.wordingIndent()
 		at.Y += step
 	}

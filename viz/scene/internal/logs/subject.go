@@ -134,7 +134,7 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) 
 	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
 	height := min(bottom-top, lt.Pt(lt.headingFontSize()*1.5))
 	width := max(lt.Width(count, draw.SansBold, lt.headingFontSize()), lt.Pitch) + height*0.7
-	lt.copiesBadge = plane.Centred(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
+	lt.copiesBadge = plane.CentredWithin(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
 	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H) {
 		lt.moveBadgeOffLegend()
 	}

@@ -77,7 +77,7 @@ func (d *pairPlot) drawDifference(diff *chart.Difference, row draw.Rect) (height
 	row.Y += padding
 	name := d.nameCell(row)
 	name.W -= 4
-	height = d.Wrapped(name, diff.What, draw.Sans, canvas.Small, nameLines, th.Dim)
+	height = d.DrawWrapped(name, diff.What, draw.Sans, canvas.Small, nameLines, th.Dim)
 	for side, v := range diff.Values {
 		color := th.Text
 		switch {
@@ -86,7 +86,7 @@ func (d *pairPlot) drawDifference(diff *chart.Difference, row draw.Rect) (height
 		case v.Term != 0:
 			color = th.Readable(th.Term(v.Term), th.Panel)
 		}
-		height = max(height, d.Wrapped(d.valueCell(row, side), v.Text, draw.Sans, canvas.Small, valueLines, color))
+		height = max(height, d.DrawWrapped(d.valueCell(row, side), v.Text, draw.Sans, canvas.Small, valueLines, color))
 	}
 	return height + 2*padding
 }

@@ -69,7 +69,7 @@ func (d *pairPlot) drawName(i int, r draw.Rect) (height float32) {
 	}
 	d.drawBadge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
 	afterBadge := draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: r.W - 18 - d.Pt(badgeRoom)}
-	d.Wrapped(afterBadge, name, draw.SansBold, size, maxLines, d.Theme.Text)
+	d.DrawWrapped(afterBadge, name, draw.SansBold, size, maxLines, d.Theme.Text)
 
 	r.H = d.Pt(36) + 10
 	d.addNode(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: r})
@@ -109,7 +109,7 @@ func (d *pairPlot) drawStageAndLogs(v cluster.View, r draw.Rect) {
 	} else {
 		logsArea.H += r.H
 	}
-	logs.Draw(cv, &v, logsArea, logs.In{Whole: true, Pair: logs.Pair{Paired: true, Last: d.lastIndex(), Shared: d.in.Shared}})
+	logs.Draw(cv, &v, logsArea, logs.In{ShowWholeLogs: true, Pair: logs.Pair{Paired: true, Last: d.lastIndex(), Shared: d.in.Shared}})
 }
 
 // lastIndex returns the last index in any log of the two futures.

@@ -43,7 +43,7 @@ func (d *pairPlot) drawTable(r draw.Rect) (bottom float32) {
 
 // drawSentence writes a text at the top of r, and moves r below it.
 func (d *pairPlot) drawSentence(r *draw.Rect, id, s string, font draw.Font, c draw.Color) {
-	r.H = d.Wrapped(*r, s, font, canvas.Body, 3, c) + 6
+	r.H = d.DrawWrapped(*r, s, font, canvas.Body, 3, c) + 6
 	d.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: s, Rect: r.Intersect(d.clip)})
 	r.Y += r.H
 }
@@ -98,7 +98,7 @@ func (d *pairPlot) drawFirstEvent(r *draw.Rect, side int) {
 	maxLines := max(int(4/d.Pt(1)), 2) // 4 at scale 1, and fewer for larger text
 	d.drawBadge(side, draw.Point{X: r.X, Y: r.Y + d.Pt(8)})
 	afterBadge := draw.Rect{X: r.X + d.Pt(badgeRoom), Y: r.Y, W: r.W - d.Pt(badgeRoom)}
-	r.H = d.Wrapped(afterBadge, line, draw.Sans, canvas.Small, maxLines, color) + 8
+	r.H = d.DrawWrapped(afterBadge, line, draw.Sans, canvas.Small, maxLines, color) + 8
 	node := ui.Node{ID: "first", Label: "Future " + pairLetters[side], Value: line, Rect: *r}
 	d.addNode(side, story.Subject{Event: h.Event}, node)
 	r.Y += r.H

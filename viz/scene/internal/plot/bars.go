@@ -72,5 +72,5 @@ func (pl *Plotter) DrawBar(p *Plot, b *Bar) {
 	label := pl.Fit(b.Label, draw.Sans, canvas.Small, r.W-8)
 	pl.Text(draw.Point{X: r.X + 5, Y: y}, label, draw.Sans, canvas.Small, draw.Left, b.Ink)
 	r.W = pl.Width(label, draw.Sans, canvas.Small) + 8
-	pl.Take(r)
+	pl.Reserve(r)
 }

@@ -18,9 +18,9 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 		detailLine  = 17
 	)
 	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40}
-	inner.Y += pl.Wrapped(inner, title, draw.SansBold, 14, 2, c)
+	inner.Y += pl.DrawWrapped(inner, title, draw.SansBold, 14, 2, c)
 	if lines := int(area.H * detailShare / pl.Pt(detailLine)); lines > 1 {
-		inner.Y += pl.Wrapped(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
+		inner.Y += pl.DrawWrapped(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
 	}
 
 	h := min(inner.Y+8-area.Y, area.H)
@@ -36,10 +36,10 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
 	r := pl.TextRect(at, pl.Width(s, font, canvas.Small)+6, canvas.Small, draw.Center)
 	r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X)
-	if !plane.Inside(r, p.Area.Inset(-0.5)) || !pl.Free(r) {
+	if !plane.Inside(r, p.Area.Inset(-0.5)) || !pl.IsFree(r) {
 		return false
 	}
-	pl.Take(r)
+	pl.Reserve(r)
 	pl.List.Rect(r, 3, pl.Theme.Background.Fade(0.82))
 	pl.Text(r.Center(), s, font, canvas.Small, draw.Center, c)
 	return true
@@ -60,8 +60,8 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	pad := pl.Pt(tipPadding)
 	textWidth := max(pl.Width(title, draw.SansBold, canvas.Small), pl.Width(detail, draw.Sans, canvas.Small)) + 2
 	inner := draw.Rect{W: min(textWidth, pl.Pt(maxWidth), p.Area.W-2*pad-2)}
-	titleHeight := pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly)
-	detailHeight := pl.Wrapped(inner, detail, draw.Sans, canvas.Small, maxLines, canvas.MeasureOnly)
+	titleHeight := pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly)
+	detailHeight := pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, canvas.MeasureOnly)
 
 	box := draw.Rect{W: inner.W + 2*pad, H: titleHeight + detailHeight + 2*pad}
 
@@ -69,13 +69,13 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	if mid.Y+box.H/2 > p.Area.Y+p.Area.H { // it goes above the point instead
 		mid.Y = 2*at.Y - mid.Y
 	}
-	box = plane.Centred(box, mid, p.Area.Inset(1))
+	box = plane.CentredWithin(box, mid, p.Area.Inset(1))
 
 	pl.List.Box(box, 6, th.Panel, th.Down, 1)
 	inner.X = box.X + pad
 	inner.Y = box.Y + pad
-	inner.Y += pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, th.Text)
-	pl.Wrapped(inner, detail, draw.Sans, canvas.Small, maxLines, th.Dim)
+	inner.Y += pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, th.Text)
+	pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, th.Dim)
 }
 
 // drawPhoneTip draws the tooltip on a phone. It covers the time axis instead of the lanes, and has only the title.
@@ -85,10 +85,10 @@ func (pl *Plotter) drawPhoneTip(p *Plot, title string) {
 	names := pl.Pt(38) // the box also covers most of the column with the names of the lanes
 	box := draw.Rect{X: p.Area.X - names, Y: p.Area.Y - pl.Pt(axisHeight), W: p.Area.W + names + 10}
 	inner := draw.Rect{X: box.X + pad, Y: box.Y + pad/2, W: box.W - 2*pad}
-	box.H = pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly) + pad
+	box.H = pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly) + pad
 
 	pl.List.Clip(box.Inset(-1))
 	pl.List.Box(box, 6, pl.Theme.Panel, pl.Theme.Down, 1)
-	pl.Wrapped(inner, title, draw.SansBold, canvas.Small, maxLines, pl.Theme.Text)
+	pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, pl.Theme.Text)
 	pl.List.Clip(p.Area)
 }

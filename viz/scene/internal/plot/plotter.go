@@ -51,7 +51,7 @@ func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	}
 	label := pl.Texts.Begin().Clock(pl.Now).Str(" s").End()
 	flag := draw.Rect{W: pl.Width(label, draw.SansBold, canvas.Small) + pl.Pt(12), H: pl.Pt(18)}
-	flag = plane.Centred(flag, draw.Point{X: p.X(pl.Now), Y: y}, area)
+	flag = plane.CentredWithin(flag, draw.Point{X: p.X(pl.Now), Y: y}, area)
 	pl.List.Rect(flag, 4, pl.Theme.Text)
 	pl.Text(flag.Center(), label, draw.SansBold, canvas.Small, draw.Center, pl.Theme.Background)
 	return flag
@@ -119,8 +119,8 @@ func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Th
 
 	r := draw.Rect{X: left + 6, Y: y - laneHeight/2, W: p.Area.X - left - 10, H: laneHeight}
 
-	if pl.Picked(t) {
-		pl.List.Box(plane.Centred(draw.Rect{W: r.W, H: min(laneHeight, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
+	if pl.IsSelectedOrHovered(t) {
+		pl.List.Box(plane.CentredWithin(draw.Rect{W: r.W, H: min(laneHeight, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
 	}
 
 	if state != "" && laneHeight >= pl.Pt(minHeightForState) && pl.Width(state, draw.Sans, canvas.Small) <= r.W-5 {
@@ -147,7 +147,7 @@ func (pl *Plotter) DrawScrollbar(p *Plot, top float32) {
 // the explanation that the node opens.
 func (pl *Plotter) AddListed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
 	p.Targets = append(p.Targets, Target{About: about, ID: id})
-	r := plane.Around(at, pl.Hit(), p.Area)
+	r := plane.SquareWithin(at, pl.MinHitSize(), p.Area)
 	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: r, Focusable: true})
 }
 

@@ -67,7 +67,7 @@ func (sv *service) drawServer(s, latest *cluster.ServerView, r draw.Rect, band i
 
 	me := thing.OfServer(s.ID)
 	r.W -= sv.Pt(6)
-	if sv.Picked(me) {
+	if sv.IsSelectedOrHovered(me) {
 		sv.List.Box(draw.Rect{X: r.X - 4, Y: r.Y + 1, W: r.W + 4, H: r.H - 1}, 4, th.Raised, th.Accent, 1)
 	}
 
@@ -75,7 +75,7 @@ func (sv *service) drawServer(s, latest *cluster.ServerView, r draw.Rect, band i
 	sv.Text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, canvas.Body, draw.Left, nameInk)
 	x := r.X + sv.Width(name, draw.SansBold, canvas.Body) + sv.Pt(3)
 	if facts.Leads(s) {
-		draw.Star(sv.List, draw.Point{X: x + sv.Pt(5), Y: y}, sv.Pt(5), sv.Ink(th.Term(s.Raft.Term)))
+		draw.Star(sv.List, draw.Point{X: x + sv.Pt(5), Y: y}, sv.Pt(5), sv.StrokeColor(th.Term(s.Raft.Term)))
 	}
 
 	x += sv.Pt(13)

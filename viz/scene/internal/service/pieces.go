@@ -131,7 +131,7 @@ func (sv *service) drawPiece(s *cluster.ServerView, p *piece, r draw.Rect, stack
 		sv.Text(draw.Point{X: r.X + r.W - sv.Pt(4), Y: c.Y}, p.client, draw.Sans, canvas.Small, draw.Right, faint)
 	}
 
-	sv.Highlight(facts.OpID{Client: p.Client, Seq: p.Seq}, r, radius)
+	sv.DrawHighlight(facts.OpID{Client: p.Client, Seq: p.Seq}, r, radius)
 	sv.addNode(thing.OfOperation(p.Client, p.Seq), ui.Node{
 		ID:    t.Begin().Str("piece/").Num(uint64(s.ID)).Str("/").Num(uint64(p.Index)).End(),
 		Label: t.Begin().Str("Piece on ").Server(s.ID).End(), Value: description, Rect: r,

@@ -110,7 +110,7 @@ func (sv *service) measurePiece(x *cluster.Execution, missing bool, w float32, s
 		beside += client + sv.Pt(4)
 	}
 	p.token = sv.FitEnds(token(words.Tail(x.Op.Value, longest)), draw.SansBold, canvas.Body, w-beside-1)
-	p.width = plane.Whole(max(sv.Width(p.token, draw.SansBold, canvas.Body)+beside, client+padding) + 1)
+	p.width = plane.Truncate(max(sv.Width(p.token, draw.SansBold, canvas.Body)+beside, client+padding) + 1)
 	return p
 }
 

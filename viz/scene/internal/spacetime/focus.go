@@ -104,7 +104,7 @@ func (d *diagram) drawChainMarks() {
 			if l.Server != 0 {
 				at.Y = d.y(netsim.NodeID(l.Server))
 			}
-			d.CauseBadge(at, d.leaderThickness()*0.75+2)
+			d.DrawCauseBadge(at, d.leaderThickness()*0.75+2)
 			d.drawLaneLabel(at, "violation", draw.SansBold, d.Theme.Danger)
 		case l.Contradicted:
 			d.List.Circle(at, d.Pt(11), 0, d.Theme.Danger, 2)

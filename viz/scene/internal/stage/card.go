@@ -45,8 +45,8 @@ func (st *stage) drawCard(c *cluster.ClientView, p *clientPlace) {
 	radius := min(st.Pt(10), p.rect.H/4)
 	st.List.Box(p.rect, radius, th.Panel, stroke, width)
 	st.drawCardContents(c, p)
-	st.Highlight(op, p.rect, radius)
-	st.CauseBox(me, p.rect, radius)
+	st.DrawHighlight(op, p.rect, radius)
+	st.DrawCauseBox(me, p.rect, radius)
 	st.AddClient(c, p.rect)
 	st.AddSymbol(canvas.Symbol{Kind: canvas.ClientCard, Rect: p.rect})
 }
@@ -114,7 +114,7 @@ func (st *stage) drawNarrowCard(c *cluster.ClientView, r draw.Rect, color draw.C
 	if c.Busy && color == st.Theme.Dim {
 		color = st.Theme.Text
 	}
-	name := st.Fitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
+	name := st.FirstFitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
 	at := r.Center()
 
 	if color == st.Theme.OK {
@@ -136,7 +136,7 @@ func (st *stage) drawNarrowCard(c *cluster.ClientView, r draw.Rect, color draw.C
 // drawTallCard writes the name and the operation, which may be nil, above the state.
 func (st *stage) drawTallCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
 	middle := r.Center().Y
-	shown := st.Fitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
+	shown := st.FirstFitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
 	st.Text(draw.Point{X: r.X, Y: middle + st.Pt(9)}, shown, draw.Sans, canvas.Body, draw.Left, state.color)
 
 	y := middle - st.Pt(8.5)
@@ -152,7 +152,7 @@ func (st *stage) drawFlatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, sta
 	line := st.cardOperation(op, 0, r.W)
 	color := st.Theme.Text
 	if line == "" || !c.Busy || c.TimedOut {
-		line = st.Fitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
+		line = st.FirstFitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
 		color = state.color
 	}
 	st.Text(draw.Point{X: r.X, Y: y}, line, draw.Sans, canvas.Small, draw.Left, color)
@@ -175,7 +175,7 @@ func (st *stage) cardOperation(op *kv.Op, more int, w float32) string {
 	if more > 0 {
 		t.Str("+").Num(uint64(more))
 	}
-	return st.Fitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
+	return st.FirstFitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
 }
 
 // furtherOperations returns the number of operations that are outstanding or queued in addition to the

@@ -17,13 +17,13 @@ const crossSize = 5.5
 // overlapsStationary reports whether r overlaps a thing that stands still: a server's tag, a client's card, a heading
 // or a lesson's button.
 func (st *stage) overlapsStationary(r draw.Rect) bool {
-	return slices.ContainsFunc(st.Taken()[:st.stationaryCount], func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
+	return slices.ContainsFunc(st.Reserved()[:st.stationaryCount], func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
 }
 
 // hasRoomForCross reports whether a cross at p would touch no server and nothing that stands still.
 func (st *stage) hasRoomForCross(g *Geometry, p draw.Point) bool {
 	const margin = 2
-	r := plane.Around(p, 2*(crossSize*st.messageScale(g)+margin), g.Area)
+	r := plane.SquareWithin(p, 2*(crossSize*st.messageScale(g)+margin), g.Area)
 	return !g.coversServer(r, raft.None) && !st.overlapsStationary(r)
 }
 

@@ -56,7 +56,7 @@ func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 	directions := besideThing
 	hasTip := !target.Empty()
 	if !hasTip {
-		target = plane.Around(g.middle(), 2*g.Radius, g.Area)
+		target = plane.SquareWithin(g.middle(), 2*g.Radius, g.Area)
 		directions = amidServers
 	}
 
@@ -64,7 +64,7 @@ func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 	for _, size := range [...]float32{large, canvas.Body} {
 		button := draw.Rect{
 			W: st.Width(cue.Label, draw.SansBold, size) + st.Pt(2*cuePadding*size),
-			H: max(st.Pt(cueHeight*size), st.Hit()),
+			H: max(st.Pt(cueHeight*size), st.MinHitSize()),
 		}
 		gap := st.Pt(cueTip*size) + st.subjectGap(g.Radius)
 		for _, direction := range directions {
@@ -72,7 +72,7 @@ func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 			at.X += direction.X * ((target.W+button.W)/2 + gap)
 			at.Y += direction.Y * ((target.H+button.H)/2 + gap)
 
-			place := cuePlace{rect: plane.Centred(button, at, g.Area), size: size, target: target.Center()}
+			place := cuePlace{rect: plane.CentredWithin(button, at, g.Area), size: size, target: target.Center()}
 			if hasTip {
 				place.towards = draw.Point{X: -direction.X, Y: -direction.Y}
 			} else {
@@ -83,7 +83,7 @@ func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 			}
 		}
 	}
-	st.Take(best.rect)
+	st.Reserve(best.rect)
 	return best
 }
 
@@ -122,12 +122,12 @@ func (st *stage) coveredArea(g *Geometry, r draw.Rect) (area float32) {
 		}
 	}
 
-	for _, taken := range st.Taken() {
+	for _, taken := range st.Reserved() {
 		add(taken)
 	}
 	if g.coversServer(r.Inset(-st.Pt(2)), raft.None) {
 		for _, s := range g.servers {
-			add(plane.Around(s.at, 2*g.Radius, g.Area))
+			add(plane.SquareWithin(s.at, 2*g.Radius, g.Area))
 		}
 	}
 	return area
@@ -158,7 +158,7 @@ func (st *stage) drawCue(p cuePlace) {
 			at = plane.Shifted(r.Center(), p.towards, r.H/2, 0)
 			at.X = min(max(p.target.X, r.X+r.H/2), r.X+r.W-r.H/2)
 		}
-		st.Triangle(at, p.towards, 2*tip, 3.6*tip, fill)
+		st.DrawTriangle(at, p.towards, 2*tip, 3.6*tip, fill)
 	}
 
 	st.Text(r.Center(), st.Fit(cue.Label, draw.SansBold, p.size, r.W), draw.SansBold, p.size, draw.Center, th.OnAccent)

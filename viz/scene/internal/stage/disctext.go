@@ -51,7 +51,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		name.size, name.color = smallSize, dim
 		valueSize = largeSize
 	}
-	name.text = st.Fitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
+	name.text = st.FirstFitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
 	lines = append(lines, name)
 
 	value := ""
@@ -69,7 +69,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		lines = append(lines, discLine{text: "empty", font: draw.Sans, size: smallSize, color: dim})
 	}
 	if value != "" {
-		valueSize = st.Shrunk(value, draw.SansBold, valueSize, 1.55*r)
+		valueSize = st.ShrunkSize(value, draw.SansBold, valueSize, 1.55*r)
 		value = st.Fit(value, draw.SansBold, valueSize, 1.6*r)
 		lines = append(lines, discLine{text: value, font: draw.SansBold, size: valueSize, color: ink})
 	}
@@ -77,7 +77,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	if !hides.Terms() && known.Field(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
-		term := st.Fitting(1.5*r, draw.Sans, smallSize, long, short)
+		term := st.FirstFitting(1.5*r, draw.Sans, smallSize, long, short)
 		lines = append(lines, discLine{text: term, font: draw.Sans, size: smallSize, color: dim})
 	}
 	return lines

@@ -35,7 +35,7 @@ func (st *stage) drawFoot(area draw.Rect) {
 		return
 	}
 
-	shown := st.Fitting(row.W, draw.Sans, canvas.Small, line, short, st.Fit(line, draw.Sans, canvas.Small, row.W))
+	shown := st.FirstFitting(row.W, draw.Sans, canvas.Small, line, short, st.Fit(line, draw.Sans, canvas.Small, row.W))
 	patch := draw.Rect{X: area.X, Y: row.Y, W: st.Width(shown, draw.Sans, canvas.Small) + st.Pt(12), H: row.H}
 	st.List.Rect(patch, st.Pt(4), st.Theme.Background) // this patch hides the edge of an island behind the text
 	st.drawFittingText(row, draw.Sans, canvas.Small, color, shown)

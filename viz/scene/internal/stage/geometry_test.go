@@ -72,7 +72,7 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 				g, name := fr.Stage(area), fmt.Sprint(sizes, clients, area)
 				scenetest.CheckTexts(t, name, fr, area)
 				for i, p := range g.Servers() {
-					if disc := plane.Around(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
+					if disc := plane.SquareWithin(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
 						t.Errorf("%s: %v leaves its island", name, p.Server)
 					}
 					for _, q := range g.Servers()[:i] {

@@ -14,8 +14,8 @@ import (
 // The user can cut links with two gestures. A slice is a line across the links to cut, and a lasso is a loop around
 // the servers to separate. This file draws their previews above the stage while the user drags.
 
-// Slice draws the line of a drag across the stage, and all working links. Those that it would cut are red.
-func Slice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Point) {
+// DrawSlice draws the line of a drag across the stage, and all working links. Those that it would cut are red.
+func DrawSlice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Point) {
 	var cuts facts.CutTable
 	cuts.Fill(v)
 	crossed := g.CrossedLinks(line)
@@ -40,13 +40,13 @@ func Slice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Point) {
 	cv.List.Clip(draw.Rect{})
 }
 
-// Lasso draws the closed line of a drag, which may be empty. It marks the servers inside it and the
+// DrawLasso draws the closed line of a drag, which may be empty. It marks the servers inside it and the
 // chosen ones.
-func Lasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.ID) {
+func DrawLasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.ID) {
 	red := cv.Theme.Danger
 	cv.List.Clip(g.Area)
 	for _, s := range g.servers {
-		if plane.Within(s.at, line) || slices.Contains(chosen, s.id) {
+		if plane.InPolygon(s.at, line) || slices.Contains(chosen, s.id) {
 			cv.List.DashedCircle(s.at, g.Radius+max(g.Radius*0.12, 4), 0, red, 2, 5, 4)
 		}
 	}

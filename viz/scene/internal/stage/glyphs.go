@@ -19,10 +19,10 @@ func (st *stage) drawGlyph(m *cluster.MessageView, at, dir draw.Point, unit floa
 	bg := st.Theme.Background
 	switch payload := m.Payload.(type) {
 	case *raft.RequestVote:
-		st.Diamond(at, dir, 9.5*unit, 6*unit, color)
+		st.DrawDiamond(at, dir, 9.5*unit, 6*unit, color)
 	case *raft.RequestVoteReply:
-		st.Diamond(at, dir, 9*unit, 8*unit, color)
-		st.Diamond(at, dir, 6.4*unit, 5.6*unit, bg)
+		st.DrawDiamond(at, dir, 9*unit, 8*unit, color)
+		st.DrawDiamond(at, dir, 6.4*unit, 5.6*unit, bg)
 		st.drawSign(at, 2.6*unit, payload.Granted, color)
 	case *raft.PreVote:
 		st.drawDashedDiamond(at, dir, 9.5*unit, 6*unit, unit, color)
@@ -34,7 +34,7 @@ func (st *stage) drawGlyph(m *cluster.MessageView, at, dir draw.Point, unit floa
 	case *raft.TimeoutNow:
 		draw.Star(st.List, at, 7*unit, color)
 	case *raft.AppendEntries:
-		st.Triangle(at, dir, 10*unit, 9*unit, color)
+		st.DrawTriangle(at, dir, 10*unit, 9*unit, color)
 	case *raft.AppendEntriesReply:
 		st.List.Circle(at, 6*unit, bg, color, 1.6*unit)
 		st.drawSign(at, 3*unit, payload.Success, color)
@@ -59,8 +59,8 @@ func (st *stage) drawDashedDiamond(at, dir draw.Point, long, wide, unit float32,
 
 	// The edge is 1.5 units wide, half of it outside the diamond. An edge below one point would blur.
 	edge := max(1.5*unit, 1.25) * side / (2 * long * wide)
-	st.Diamond(at, dir, long*(1+edge), wide*(1+edge), color)
-	st.Diamond(at, dir, long*(1-edge), wide*(1-edge), bg)
+	st.DrawDiamond(at, dir, long*(1+edge), wide*(1+edge), color)
+	st.DrawDiamond(at, dir, long*(1-edge), wide*(1-edge), bg)
 
 	// Each bar extends slightly beyond the middles of two opposite sides.
 	reach := 0.5 * (1 + 2*edge)

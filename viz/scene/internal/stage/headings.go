@@ -44,7 +44,7 @@ func (st *stage) headingSize(h *heading) (r draw.Rect) {
 // addHeading takes the room of a heading. [stage.drawHeadings] draws it later.
 func (st *stage) addHeading(g *Geometry, h heading) {
 	g.headings = append(g.headings, h)
-	st.Take(h.rect)
+	st.Reserve(h.rect)
 }
 
 // drawHeadings draws each heading on a patch of its ground, so that messages pass behind it.

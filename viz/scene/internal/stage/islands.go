@@ -75,7 +75,7 @@ func (st *stage) addIslandHeading(g *Geometry, island *side, verdict majority, o
 	color, tint := st.islandColors(verdict.canCommit)
 	h := heading{color: color, ground: st.Theme.Background.Mix(tint, groundOpacity*opacity)}
 	h.size = plane.Clamp(island.headingRect.H/st.Pt(1.55), canvas.Small, largest)
-	h.lines[0] = st.Fitting(island.headingRect.W, draw.SansBold, h.size, verdict.heading, verdict.count)
+	h.lines[0] = st.FirstFitting(island.headingRect.W, draw.SansBold, h.size, verdict.heading, verdict.count)
 	h.rect = st.headingSize(&h)
 	h.rect.X = island.headingRect.X - headingPadding
 	h.rect.Y = island.headingRect.Center().Y - h.rect.H/2
@@ -134,10 +134,10 @@ func (st *stage) drawDragHint(g *Geometry) {
 	at := draw.Point{X: island.headingRect.X + island.headingRect.W, Y: island.headingRect.Center().Y}
 	r := st.TextRect(at, st.Width(hint, draw.Sans, canvas.Small), canvas.Small, draw.Right)
 
-	hasRoom := r.W < island.headingRect.W && st.Free(r.Inset(-st.Pt(8))) && !g.coversServer(r.Inset(-2), raft.None)
+	hasRoom := r.W < island.headingRect.W && st.IsFree(r.Inset(-st.Pt(8))) && !g.coversServer(r.Inset(-2), raft.None)
 	if st.in.Live && hasRoom && !g.moving {
 		st.Text(at, hint, draw.Sans, canvas.Small, draw.Right, st.Theme.Dim)
-		st.Take(r)
+		st.Reserve(r)
 	}
 }
 

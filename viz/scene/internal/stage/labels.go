@@ -206,10 +206,10 @@ func (st *stage) drawLabel(g *Geometry, l *label) bool {
 
 		r := st.TextRect(at, w, size, align)
 		withGaps := draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2} // two adjacent labels would read as one
-		free := plane.Inside(r, g.Area.Inset(3)) && !g.coversServer(r, raft.None) && st.Free(withGaps)
+		free := plane.Inside(r, g.Area.Inset(3)) && !g.coversServer(r, raft.None) && st.IsFree(withGaps)
 		if free && !st.struckThrough(r) {
 			st.Text(at, l.text, draw.Sans, size, align, l.color)
-			st.Take(r)
+			st.Reserve(r)
 			st.AddPart(thing.OfMessage(l.message.ID), r)
 			return true
 		}

@@ -61,7 +61,7 @@ func (st *stage) drawClientLinks(g *Geometry, c *cluster.ClientView, p *clientPl
 	for _, s := range g.servers {
 		onOtherIsland := p.side != noSide && p.side != s.side
 		inUse := c.Busy && !c.Resting && c.Server == s.id
-		matters := inUse || st.Picked(thing.OfClient(c.ID))
+		matters := inUse || st.IsSelectedOrHovered(thing.OfClient(c.ID))
 		if onOtherIsland || !matters {
 			continue
 		}
@@ -101,9 +101,9 @@ func (st *stage) drawCutLink(g *Geometry, from, to script.Endpoint, bothWays boo
 
 	mid := route.at(route.length / 2)
 	st.List.Line(red, max(size*0.4, 2), plane.Shifted(mid, route.dir, 0, size), plane.Shifted(mid, route.dir, 0, -size))
-	st.Take(plane.Around(mid, 2*size, g.Area))
+	st.Reserve(plane.SquareWithin(mid, 2*size, g.Area))
 	if !bothWays {
-		st.Triangle(route.at(end-size*1.1), route.dir, size*1.5, size*1.4, red)
+		st.DrawTriangle(route.at(end-size*1.1), route.dir, size*1.5, size*1.4, red)
 	}
 }
 
@@ -125,10 +125,10 @@ func (st *stage) addLinkNode(g *Geometry, s, t serverPlace, cutThere, cutBack bo
 	st.AddThing(me, ui.Node{
 		ID: st.Texts.Begin().Str("link/s").Num(uint64(s.id)).Str("/s").Num(uint64(t.id)).End(), Role: ui.RoleImage,
 		Label: st.Texts.Begin().Str("Link from ").Server(s.id).Str(" to ").Server(t.id).End(), Value: value,
-		Rect: plane.Around(at, st.Hit(), g.Area), Selected: st.Selected == me,
+		Rect: plane.SquareWithin(at, st.MinHitSize(), g.Area), Selected: st.Selected == me,
 	})
 
-	if st.Picked(me) {
+	if st.IsSelectedOrHovered(me) {
 		from, to := g.linkEnds(s.at, t.at)
 		draw.Arrow(st.List, from, to, 1.5, max(g.Radius*0.2, 6), st.Theme.Dim)
 	}

@@ -41,7 +41,7 @@ func (st *stage) drawLostMessage(g *Geometry, m *cluster.MessageView) {
 	place := messagePlace{message: m, point: route.at(along), dir: route.dir}
 	isTooClose := func(o messagePlace) bool { return plane.Distance(o.point, place.point) < minDistance*unit }
 	standsOut := st.IsCause(me) || st.IsMarked(me)
-	if !st.Picked(me) && !standsOut && slices.ContainsFunc(st.mem.messages, isTooClose) {
+	if !st.IsSelectedOrHovered(me) && !standsOut && slices.ContainsFunc(st.mem.messages, isTooClose) {
 		return
 	}
 	place.toNearestServer = g.distanceToNearestServer(place.point)
@@ -65,13 +65,13 @@ func (st *stage) drawLostMessage(g *Geometry, m *cluster.MessageView) {
 	if m.Why == "cut" || m.Why == "dropped" {
 		color = st.Theme.Danger
 	}
-	if !st.overlapsStationary(plane.Around(place.point, 2*size, g.Area)) {
-		st.Cross(place.point, size, color.Fade(opacity))
+	if !st.overlapsStationary(plane.SquareWithin(place.point, 2*size, g.Area)) {
+		st.DrawCross(place.point, size, color.Fade(opacity))
 	}
 
-	st.CauseRing(me, place.point, 12*unit)
+	st.DrawCauseRing(me, place.point, 12*unit)
 	st.drawMessageRing(me, place.point, 11*unit+2, st.Selected == me || st.carriesHighlighted(m))
-	st.Take(plane.Around(place.point, 12*unit, g.Area))
+	st.Reserve(plane.SquareWithin(place.point, 12*unit, g.Area))
 	if st.labelsMessages() || st.IsMarked(me) {
 		st.addLossLabel(&place, opacity)
 	}

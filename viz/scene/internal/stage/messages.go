@@ -55,7 +55,7 @@ func (st *stage) drawMessages(g *Geometry) {
 		for i := range st.mem.tokens {
 			if tok := &st.mem.tokens[i]; tok.isSubject == isSubject {
 				st.drawToken(tok, st.tokenRadius(g))
-				st.Take(plane.Around(tok.at, 2*st.tokenRadius(g), g.Area))
+				st.Reserve(plane.SquareWithin(tok.at, 2*st.tokenRadius(g), g.Area))
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func (st *stage) messageScale(g *Geometry) float32 { return max(g.Radius/44, st.
 // messageColor returns the colour of a message's term.
 func (st *stage) messageColor(m *cluster.MessageView) draw.Color {
 	if p, ok := m.Payload.(raft.Message); ok {
-		return st.Ink(st.Theme.Term(p.MessageTerm()))
+		return st.StrokeColor(st.Theme.Term(p.MessageTerm()))
 	}
 	return st.Theme.Text // requests of clients have no term
 }
@@ -158,7 +158,7 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 	st.placeOnPath(g, &route, &place, len(tokens), r)
 
 	me := thing.OfMessage(m.ID)
-	emphasized := st.Picked(me) || st.IsCause(me) || st.IsMarked(me)
+	emphasized := st.IsSelectedOrHovered(me) || st.IsCause(me) || st.IsMarked(me)
 	color := st.messageColor(m)
 	if st.tracesMessages() { // a figure shows the whole path of a marked message, and only dots for the others
 		if !st.IsMarked(me) {
@@ -178,7 +178,7 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 	case st.isMentionedHeartbeat(m):
 		st.drawTrail(g, &route, place.head, color)
 		st.List.Circle(place.point, r, color, 0, 0)
-		st.Take(plane.Around(place.point, 2*r, g.Area))
+		st.Reserve(plane.SquareWithin(place.point, 2*r, g.Area))
 	case st.in.isSimplified() && isHeartbeat(m): // it is larger than a routine dot, so that a beginner notices it
 		st.drawTrail(g, &route, place.head, color)
 		st.List.Circle(place.point, simpleHeartbeat*unit, color, 0, 0)
@@ -188,13 +188,13 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 	default:
 		st.drawTrail(g, &route, place.head, color)
 		st.drawGlyph(m, place.point, place.dir, unit, color)
-		st.Take(plane.Around(place.point, 12*unit, g.Area))
+		st.Reserve(plane.SquareWithin(place.point, 12*unit, g.Area))
 	}
 
 	ring := max(r, 8*unit) + 5
 	highlighted := !place.hasLetters && st.carriesHighlighted(m) // a letter has its own ring
-	st.drawMessageRing(me, place.point, ring, highlighted || st.Picked(me))
-	st.CauseRing(me, place.point, ring)
+	st.drawMessageRing(me, place.point, ring, highlighted || st.IsSelectedOrHovered(me))
+	st.DrawCauseRing(me, place.point, ring)
 	if emphasized || st.wantsLabel(g, &place) {
 		st.addLabel(&place, emphasized)
 	}
@@ -234,7 +234,7 @@ func (st *stage) queueUp(place *messagePlace, pitch float32) {
 
 // carriesHighlighted reports whether a message carries a highlighted operation.
 func (st *stage) carriesHighlighted(m *cluster.MessageView) bool {
-	if !st.Highlights() {
+	if !st.HasHighlighted() {
 		return false
 	}
 	st.mem.carried = st.Entries.AppendCarried(st.mem.carried[:0], m)

@@ -86,7 +86,7 @@ func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
 
 	route.blocked = sender.side != receiver.side && sender.side != noSide && receiver.side != noSide
 	if route.blocked {
-		toLine := plane.Exit(route.start, route.dir, g.linesAround(sender.side, receiver.side))
+		toLine := plane.ExitDistance(route.start, route.dir, g.linesAround(sender.side, receiver.side))
 		route.length = plane.Clamp(toLine, g.Radius*minBlocked, route.length)
 	}
 	if len(g.servers) <= maxServersForBends {

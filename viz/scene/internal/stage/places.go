@@ -65,7 +65,7 @@ func (st *stage) findEnclosures(g *Geometry) {
 		}
 
 		withMargin := g.outline(group, radius+g.Radius/2)
-		isInTheWay := func(s serverPlace) bool { return !group.has(s.id) && plane.Within(s.home, withMargin[:]) }
+		isInTheWay := func(s serverPlace) bool { return !group.has(s.id) && plane.InPolygon(s.home, withMargin[:]) }
 		if !slices.ContainsFunc(g.servers, isInTheWay) {
 			g.enclosures = append(g.enclosures, enclosure{side: group, inside: group, line: g.outline(group, radius)})
 			continue
@@ -107,7 +107,7 @@ func (g *Geometry) enclosureCrossing(route *path, from, to raft.ID) (distance fl
 	before, after := float32(0), route.length
 	for range bisections {
 		middle := (before + after) / 2
-		if plane.Within(route.at(middle), e.line[:]) == e.inside.has(from) {
+		if plane.InPolygon(route.at(middle), e.line[:]) == e.inside.has(from) {
 			before = middle
 		} else {
 			after = middle
@@ -139,7 +139,7 @@ func (st *stage) addEnclosureHeadings(g *Geometry) {
 		part := side{set: e.side}
 		verdict := st.majorityOf(&part, e.preview)
 		if first := g.server(e.side.first()); e.inside.has(first.id) {
-			st.addSideNode(g, &part, st.spokenHeading(verdict), plane.Around(first.at, 2*st.enclosureRadius(g), g.Area))
+			st.addSideNode(g, &part, st.spokenHeading(verdict), plane.SquareWithin(first.at, 2*st.enclosureRadius(g), g.Area))
 		}
 		if st.showsMajorities() {
 			st.addEnclosureHeading(g, e, verdict)
@@ -171,7 +171,7 @@ func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best dr
 			X: corner.X + plane.Clamp(3*outwards.X, -1, 1)*(size.W/2+2),
 			Y: corner.Y + plane.Clamp(3*outwards.Y, -1, 1)*(size.H/2+2),
 		}
-		r := plane.Centred(size, at, g.Area)
+		r := plane.CentredWithin(size, at, g.Area)
 
 		distance := g.Area.W + g.Area.H
 		for _, s := range g.servers {
@@ -190,7 +190,7 @@ func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best dr
 func (st *stage) hasRoomForHeading(g *Geometry, r draw.Rect) bool {
 	onButtons := slices.ContainsFunc(g.servers, func(s serverPlace) bool { return plane.Overlap(s.buttons, r) })
 	onServer := g.coversServer(r.Inset(-st.subjectGap(g.Radius)), raft.None)
-	return !onButtons && !onServer && st.Free(r.Inset(-headingPadding)) && !g.meetsEnclosure(r)
+	return !onButtons && !onServer && st.IsFree(r.Inset(-headingPadding)) && !g.meetsEnclosure(r)
 }
 
 // meetsEnclosure reports whether the line or the ground of an enclosure has a point in r.
@@ -198,11 +198,11 @@ func (g *Geometry) meetsEnclosure(r draw.Rect) bool {
 	for i := range g.enclosures {
 		line := g.enclosures[i].line[:]
 		for k, p := range line {
-			if plane.Meets(p, line[(k+1)%len(line)], r) {
+			if plane.SegmentMeets(p, line[(k+1)%len(line)], r) {
 				return true
 			}
 		}
-		if plane.Within(r.Center(), line) {
+		if plane.InPolygon(r.Center(), line) {
 			return true
 		}
 	}

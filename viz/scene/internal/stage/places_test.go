@@ -29,7 +29,7 @@ func partitionLines(fr *scene.Frame) (lines [][]draw.Point) {
 func nearALine(lines [][]draw.Point, p draw.Point, distance float32) bool {
 	for _, line := range lines {
 		for i := 1; i < len(line); i++ {
-			if plane.Meets(line[i-1], line[i], plane.Square(p, distance)) {
+			if plane.SegmentMeets(line[i-1], line[i], plane.Square(p, distance)) {
 				return true
 			}
 		}
@@ -60,7 +60,7 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 				if s.At != before[i].At {
 					t.Errorf("%s: %v has moved from %v to %v", name, s.Server, before[i].At, s.At)
 				}
-				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.Within(s.At, line) })
+				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.InPolygon(s.At, line) })
 				if want := slices.Contains(minority, int(s.Server)); got != want {
 					t.Errorf("%s: the line encloses %v: got %v, want %v", name, s.Server, got, want)
 				}

@@ -43,7 +43,7 @@ func (st *stage) drawServer(g *Geometry, s *cluster.ServerView, center draw.Poin
 		ID:    st.Texts.Begin().Str("server/").Num(uint64(s.ID)).End(),
 		Label: st.Texts.Begin().Str("Server ").Server(s.ID).End(),
 		Value: st.serverWords(s),
-		Rect:  plane.Around(center, max(2*r, st.Hit()), g.Area),
+		Rect:  plane.SquareWithin(center, max(2*r, st.MinHitSize()), g.Area),
 		Role:  ui.RoleImage, Focusable: true, Selected: st.Selected == me,
 	})
 }
@@ -73,7 +73,7 @@ func (st *stage) drawRings(g *Geometry, s *cluster.ServerView, center draw.Point
 	case showsRaftMarks && !st.IsCause(me):
 		st.drawSubjectRing(g, s.ID, center, r)
 	}
-	st.CauseRing(me, center, outside)
+	st.DrawCauseRing(me, center, outside)
 }
 
 // drawSubjectRing draws a ring around a server that is marked, or that the caption is about. It does nothing if the
@@ -81,7 +81,7 @@ func (st *stage) drawRings(g *Geometry, s *cluster.ServerView, center draw.Point
 func (st *stage) drawSubjectRing(g *Geometry, id raft.ID, center draw.Point, r float32) {
 	isNamed := st.in.Subject.Server == id && !st.HasMarked()
 	isSubject := isNamed || st.IsMarked(thing.OfServer(id))
-	if !isSubject || st.Picked(thing.OfServer(id)) {
+	if !isSubject || st.IsSelectedOrHovered(thing.OfServer(id)) {
 		return
 	}
 	st.List.Clip(draw.Rect{}) // the highest server has no room for the ring
@@ -92,7 +92,7 @@ func (st *stage) drawSubjectRing(g *Geometry, id raft.ID, center draw.Point, r f
 // drawDisc draws the shape of a server's role. It returns the colours of its name and of other texts.
 func (st *stage) drawDisc(s *cluster.ServerView, center draw.Point, r float32) (name, dim draw.Color) {
 	th := st.Theme
-	color := st.Ink(th.Term(s.Raft.Term))
+	color := st.StrokeColor(th.Term(s.Raft.Term))
 	ringWidth := max(r*0.11, 2)
 	inner := r - ringWidth/2
 	idleOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
@@ -164,7 +164,7 @@ func (st *stage) drawStarBefore(at draw.Point, w, size float32, disc draw.Rect, 
 	const maxLine = 1.45 // in radii
 	star := st.Pt(size * 0.36)
 	if w+2.6*star < maxLine*disc.W/2 {
-		st.AddStar(draw.Point{X: at.X - w/2 - 0.3*star, Y: at.Y}, star, ink, disc)
+		st.DrawStar(draw.Point{X: at.X - w/2 - 0.3*star, Y: at.Y}, star, ink, disc)
 		at.X += 1.3 * star
 	}
 	return at

@@ -29,7 +29,7 @@ func (st *stage) strokeMeets(cmd *draw.Cmd, r draw.Rect) bool {
 	case draw.OpLine:
 		points := st.List.Points(cmd)
 		for i := 1; i < len(points); i++ {
-			if plane.Meets(points[i-1], points[i], r) {
+			if plane.SegmentMeets(points[i-1], points[i], r) {
 				return true
 			}
 		}

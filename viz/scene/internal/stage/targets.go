@@ -37,7 +37,7 @@ func (g *Geometry) OutsideRing(p draw.Point) bool {
 		return false
 	}
 	ring := g.outline(g.sides[0].set, g.outlineRadius())
-	return !plane.Within(p, ring[:])
+	return !plane.InPolygon(p, ring[:])
 }
 
 // hasRing reports whether several servers stand together on a ring, and not on islands.
@@ -73,7 +73,7 @@ func (g *Geometry) CrossedLinks(line []draw.Point) (links [][2]raft.ID) {
 	for i, s := range g.servers {
 		for _, other := range g.servers[i+1:] {
 			for k := 1; k < len(line) && s.side == other.side; k++ {
-				if plane.Cross(s.at, other.at, line[k-1], line[k]) {
+				if plane.SegmentsCross(s.at, other.at, line[k-1], line[k]) {
 					links = append(links, [2]raft.ID{s.id, other.id})
 					break
 				}
@@ -87,7 +87,7 @@ func (g *Geometry) CrossedLinks(line []draw.Point) (links [][2]raft.ID) {
 func (g *Geometry) Enclosed(polygon []draw.Point) []raft.ID {
 	var inside []raft.ID
 	for _, s := range g.servers {
-		if plane.Within(s.at, polygon) {
+		if plane.InPolygon(s.at, polygon) {
 			inside = append(inside, s.id)
 		}
 	}

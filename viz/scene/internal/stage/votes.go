@@ -83,7 +83,7 @@ func (st *stage) drawVoteDots(s *cluster.ServerView, c draw.Point, r, height flo
 		places += gap + float32(all[1].need)
 	}
 
-	color := st.Ink(st.Theme.Term(s.Raft.Term))
+	color := st.StrokeColor(st.Theme.Term(s.Raft.Term))
 	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2)
 	step := dot * 2.9
 	at := draw.Point{X: c.X - step*(places-1)/2, Y: c.Y - height}

@@ -150,7 +150,7 @@ func (lc *laneChart) drawRoles(row int) {
 		w := max(s.X(l.End(i, lc.run.End()))-x, 0.5)
 		ink := th.Line
 		if span.Term > 0 {
-			ink = lc.Ink(th.Term(span.Term))
+			ink = lc.StrokeColor(th.Term(span.Term))
 		}
 		switch span.Role {
 		case outline.Follower:
@@ -222,7 +222,7 @@ func (lc *laneChart) drawViolations() {
 		x := lc.strip.X(at)
 		lc.List.Rect(draw.Rect{X: x - 1, Y: lanes.Y, W: 2, H: lanes.H}, 0, lc.Theme.Danger)
 		if marks.admit(x) {
-			lc.UprightDiamond(draw.Point{X: x, Y: lanes.Y + lanes.H}, lc.Pt(6), lc.Theme.Danger)
+			lc.DrawUprightDiamond(draw.Point{X: x, Y: lanes.Y + lanes.H}, lc.Pt(6), lc.Theme.Danger)
 		}
 	}
 }

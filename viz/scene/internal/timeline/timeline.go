@@ -76,7 +76,7 @@ func (tc *timeChart) drawDiamonds(times []netsim.Time, y float32, style diamondS
 	marks := newSpacer(style.minDistance)
 	for _, at := range times {
 		if x := tc.strip.X(at); marks.admit(x) {
-			tc.UprightDiamond(draw.Point{X: x, Y: y}, style.radius, style.color)
+			tc.DrawUprightDiamond(draw.Point{X: x, Y: y}, style.radius, style.color)
 		}
 	}
 }

@@ -89,7 +89,7 @@ func drawStatus(cv *canvas.Canvas, area draw.Rect, full, short string, status st
 	w := widthWith(shown)
 	if w > area.W { // the sign and the colour remain
 		shown = ""
-		w = min(area.W, cv.Hit())
+		w = min(area.W, cv.MinHitSize())
 	}
 	area.X = area.X + area.W - w
 	area.W = w
