@@ -243,7 +243,8 @@ func (e *entry) tellStored(t *Teller, r *netsim.Record, s *cluster.ServerView, c
 	}
 }
 
-// watchCommit tells of the commit, or that the entry is lost. lastApplied is the last applied index of the run.
+// watchCommit tells of the commit, or of another commit that excludes the entry. Servers in a minority may still
+// store it after that. lastApplied is the last applied index of the run.
 func (e *entry) watchCommit(t *Teller, r *netsim.Record, lastApplied raft.Index) {
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
@@ -273,7 +274,7 @@ func (e *entry) watchCommit(t *Teller, r *netsim.Record, lastApplied raft.Index)
 		hasOther := e.servers[s.ID].differs && other != nil && other.Term == e.term
 		if hasOther && s.Up && s.Raft.Commit >= e.index {
 			e.lost = true
-			t.tell(r, Dropped, s.ID, fmt.Sprintf("%slost, because %s commits the other entry of term %d", e.label, words.Upper(s.ID), e.term))
+			t.tell(r, Dropped, s.ID, fmt.Sprintf("%sRaft can never commit it, because %s commits the other entry of term %d", e.label, words.Upper(s.ID), e.term))
 			return
 		}
 	}
@@ -284,7 +285,7 @@ func (e *entry) watchCommit(t *Teller, r *netsim.Record, lastApplied raft.Index)
 	replaced := at == e.index && term != 0 && term != e.term
 	if term > e.term || replaced {
 		e.lost = true
-		t.tell(r, Dropped, actor(r), fmt.Sprintf("%slost, because an entry of term %d is committed at index %d", e.label, term, at))
+		t.tell(r, Dropped, actor(r), fmt.Sprintf("%sRaft can never commit it, because an entry of term %d is committed at index %d", e.label, term, at))
 	}
 }
 

@@ -130,7 +130,7 @@ S3 replaces it by an entry of term 3
 S1 restarts
 the network heals
 S1 replaces it by an entry of term 3
-lost, because an entry of term 3 is committed at index 2`},
+Raft can never commit it, because an entry of term 3 is committed at index 2`},
 		{"an operation whose first entry is lost", figure8, "operation:c6:1", `
 C6 begins: append x c
 C6 asks S1, leader of term 4
@@ -155,7 +155,7 @@ C6's request to S1 is lost: the link is cut
 S1 restarts
 the network heals
 S1 removes it
-lost, because an entry of term 5 is committed at index 3
+Raft can never commit it, because an entry of term 5 is committed at index 3
 S2 refuses and sends C6 to S5
 C6 asks S5, leader of term 5
 S5 proposes entry 4 in term 5
@@ -234,7 +234,7 @@ the copy for S3 is lost: the link is cut
 S1 crashes
 S1 loses it before its disk has it
 S2 wins term 2
-lost, because an entry of term 2 is committed at index 2`},
+Raft can never commit it, because an entry of term 2 is committed at index 2`},
 		{"a slow disk that replaces an entry", three + "at 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s timeout s2\nat 1.2s disk s1 1s\nat 1.3s heal\nat 1.5s crash s1\nat 2s restart s1\n", "entry:2:2", `
 S2 proposes entry 2 in term 2
   It is the new leader's no-op: its commit also commits the entries of earlier terms.
@@ -365,5 +365,28 @@ func TestStoriesOfRareCases(t *testing.T) {
 		if got := strings.Join(tell(t, c.scenario, c.about, 3000), "\n"); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %q is missing in\n%s", c.name, c.want, got)
 		}
+	}
+}
+
+// An old leader can propose an entry at an index that is already committed. The entry is then still stored.
+func TestAnExcludedEntryIsNotCalledLostBeforeItIsStored(t *testing.T) {
+	const scenario = `servers 3
+clients 1
+election 1h..2h
+workload none
+without leader-stickiness pre-vote check-quorum
+at 10ms  timeout s1
+at 300ms partition s1 c1 | s2 s3
+at 310ms timeout s2
+at 600ms append c1 x a via s1
+`
+	var texts []string
+	for _, l := range told(open(t, scenario), story.Subject{Index: 2, Term: 1}, 500).Lines() {
+		texts = append(texts, l.Text)
+	}
+	const want = "Raft can never commit it, because an entry of term 2 is committed at index 2\n"
+	_, later, found := strings.Cut(strings.Join(texts, "\n"), want)
+	if !found || !strings.Contains(later, "stored on S1") {
+		t.Errorf("got the lines %q, want %q before the copy on S1", texts, want)
 	}
 }

@@ -173,9 +173,12 @@ func (t *Teller) tellOnce(r *netsim.Record, kind Kind, server raft.ID, text stri
 func (t *Teller) tellRepeated(r *netsim.Record, kind Kind, server raft.ID, text string) {
 	if l := t.tellOnce(r, kind, server, text); l != nil {
 		l.Times++
-		l.Detail = "The last time is at " + seconds(r.At) + "."
+		l.Detail = lastTime(r)
 	}
 }
+
+// lastTime returns the detail of a line with repetitions, because the line itself has the time of the first.
+func lastTime(r *netsim.Record) string { return "The last time is at " + seconds(r.At) + "." }
 
 func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 

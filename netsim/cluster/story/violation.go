@@ -229,9 +229,12 @@ func (q *inquiry) marksOutsideChains(all, first Marks) (causes []Cause) {
 func (c *Cause) line() Line {
 	r := &c.Records[0]
 	l := Line{At: r.At, Event: r.ID, Server: actor(r), Text: c.Text, Times: len(c.Records)}
+	if l.Times > 1 {
+		l.explain(lastTime(&c.Records[l.Times-1]))
+	}
 	if len(c.Without) > 0 {
 		l.Kind = Departed
-		l.Detail = fmt.Sprintf("With %s on, this event would have had another result.", strings.Join(c.Without, " or "))
+		l.explain(fmt.Sprintf("With %s on, this event would have had another result.", strings.Join(c.Without, " or ")))
 	}
 	return l
 }
