@@ -222,9 +222,6 @@ func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, contents *frame)
 	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
 		frame.Options.Labels = false
 	}
-	if f.inBook {
-		frame.Options.Acted = frame.View.Now + 1 // a beat tells of a duplicate, so the cluster needs no line about it
-	}
 	ring := frame.Stage(area)
 	drawRingNotes(frame, ring, area, contents.notes)
 	if contents.targets != nil {
