@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -197,6 +198,32 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 			if _, found := shipped.Find(lesson); name != z.file.Name || !found || !strings.HasPrefix(lesson, "lesson-") {
 				t.Errorf("%s leads to the puzzle %q and the lesson %q", rule, name, lesson)
 			}
+		}
+	})
+}
+
+// The puzzles play without the no-op of free play. That confuses a beginner, so a puzzle says it only where it matters.
+func TestAPuzzleMentionsTheNoOpOnlyIfItChangesTheReplay(t *testing.T) {
+	expectations := regexp.MustCompile(`(?m)^at \S+ +expect .*`) // they count the entries
+	eachPuzzle(t, func(t *testing.T, z puzzle) {
+		outcome := func(task *lecture.Task) (rolesAndValues string) {
+			var v cluster.View
+			follow(t, firstPosition(t, task, true), z.Solution...).Session.View(&v)
+			for _, s := range v.Servers {
+				rolesAndValues += fmt.Sprintln(s.Raft.Role)
+				for _, key := range s.KV.Keys {
+					rolesAndValues += fmt.Sprintln(string(key.Value))
+				}
+			}
+			return rolesAndValues
+		}
+
+		withNoOp := z.file
+		withNoOp.Text = strings.Replace(withNoOp.Text, "without leader-noop", "without", 1)
+		withNoOp.Text = expectations.ReplaceAllString(withNoOp.Text, "")
+		want := outcome(z.Task) != outcome(taskIn(t, withNoOp))
+		if got := strings.Contains(z.Flaw.Rule, "no-op"); got != want {
+			t.Errorf("the rule %q mentions the no-op: got %v, want %v", z.Flaw.Rule, got, want)
 		}
 	})
 }

@@ -3,7 +3,6 @@ package shell
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 	"testing"
 
@@ -22,10 +21,7 @@ func (r *rig) checkMoment() {
 	if !r.guide.AtMoment() || r.view.Now != m.At {
 		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
 	}
-	if slices.Contains(m.With.View.Without, "leader-noop") {
-		r.wantTaskTitle("without the no-op of free play")
-	}
-	for i, title := range []string{"shows real Raft", "shows your run"} {
+	for i, title := range []string{"shows real Raft.", "shows your run"} {
 		r.wantTaskTitle(title)
 		if r.size == laptop {
 			r.find("task/heading", []string{"On real Raft", "Without the rule"}[i])

@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -33,8 +32,6 @@ func (in *In) heading() heading {
 		return heading{title: in.FollowUp.Title, text: in.FollowUp.Text, good: in.Real}
 	case in.AtMoment && in.ShowsFlaw:
 		return heading{title: "Here the rule would act. The picture shows your run without it."}
-	case in.AtMoment && rule.IsOff(in.View, rule.NoOp):
-		return heading{title: "Here the rule acts. The picture shows real Raft, without the no-op of free play."}
 	case in.AtMoment:
 		return heading{title: "Here the rule acts. The picture shows real Raft."}
 	case in.Real && in.Running():
