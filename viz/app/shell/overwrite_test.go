@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 )
 
 // overwrittenNodes returns the IDs of the overwritten entries that the logs show.
@@ -58,6 +60,33 @@ func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 					t.Errorf("after further actions, the logs still show %q", got)
 				}
 			})
+		}
+	}
+}
+
+// The texts of lessons and puzzles speak of the overwrites, so a phone must not omit any.
+func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
+	for _, file := range scenarios.All() {
+		isSample := file.Name == "lesson-4" || file.Name == "lesson-5"
+		isGuided := strings.HasPrefix(file.Name, "lesson-") || strings.HasPrefix(file.Name, "puzzle-")
+		if !isGuided || (!isSample && !slow.On()) {
+			continue
+		}
+		large, small := lessonStop(t, laptop, file.Name, 1), lessonStop(t, handset, file.Name, 1)
+		compareAfter := func(step string, act func(*rig)) {
+			for _, r := range []*rig{large, small} {
+				act(r)
+				r.settle()
+			}
+			if got, want := small.overwrittenNodes(), large.overwrittenNodes(); !slices.Equal(got, want) {
+				t.Errorf("%s, %s: a phone shows %q, want %q", file.Name, step, got, want)
+			}
+		}
+		for i := range large.guide.Stops() {
+			compareAfter(fmt.Sprint("step ", i+1), func(r *rig) { r.Apply(headline.GoToStop(i)) })
+		}
+		if large.inTurnBasedTask() {
+			compareAfter("solved", func(r *rig) { r.playMoves(r.guide.Turns().Task.Solution...) })
 		}
 	}
 }
