@@ -141,18 +141,19 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 }
 
 func TestTheRowsOfTwoFuturesAlignIfOnlyOneHasAViolation(t *testing.T) {
-	const scenario = `clients 1
+	const scenario = `"needs raftarium format 2"
+clients 1
 workload none
 future 1 "with the table"
 at 1s lose reply
 at 1s append c1 x a
+at 1.5s append c1 x b
 future 2 "without the table" from 1 at 1010ms
 at 1010ms without session-table
 `
 	for _, size := range []draw.Point{wide, laptop, handset, phone, {X: 900, Y: 640}} {
 		r := charted(t, size, scenario, "2s", "%")
-		r.find("pair/B/fact/", "exactly once")
-		left, right := r.node("pair/A/cell/5/2").Rect, r.node("pair/B/cell/5/2").Rect
+		left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
 		if left.Y != right.Y || left.H != right.H {
 			t.Errorf("at %v, the last rows have the cells %v and %v, want them side by side", size, left, right)
 		}

@@ -78,7 +78,12 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 				act(r)
 				r.settle()
 			}
-			if got, want := small.overwrittenNodes(), large.overwrittenNodes(); !slices.Equal(got, want) {
+			isScrolledAway := func(id string) bool {
+				cell := strings.Replace(id, "overwritten", "cell", 1)
+				return small.tree.Find(id) == nil && small.tree.Find(cell) == nil
+			}
+			want := slices.DeleteFunc(large.overwrittenNodes(), isScrolledAway)
+			if got := small.overwrittenNodes(); !slices.Equal(got, want) {
 				t.Errorf("%s, %s: a phone shows %q, want %q", file.Name, step, got, want)
 			}
 		}

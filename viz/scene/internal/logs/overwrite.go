@@ -71,7 +71,7 @@ func overwriteIsRecent(s *cluster.ServerView) bool {
 
 // shownOverwritten returns the overwritten entry that a server's cell shows, or nil. In a narrow cell, an old
 // overwrite is hard to read, and makes equal logs look different. A lesson, a puzzle and a violation keep it
-// as long as possible, because their texts refer to it.
+// in cells of any width, because their texts refer to it.
 func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	old := facts.Overwritten(s, i)
 	if old == nil {
@@ -80,17 +80,12 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 
 	hasNoSuccessor := i > s.Raft.Last()
 	isLatest := lt.keptOverwrite > 0 && i >= lt.keptOverwrite
-	isSubject := i == lt.in.Subject.Index && lt.Pitch >= lt.pitchForHalves()
-	if hasNoSuccessor || isLatest || isSubject {
+	if hasNoSuccessor || isLatest || i == lt.in.Subject.Index {
 		return old
 	}
 
-	leastPitch := lt.Pt(pitchComfortable)
 	textsReferToIt := lt.in.Lesson || lt.in.InTurns || len(lt.View.Verdict.Violations) > 0
-	if textsReferToIt {
-		leastPitch = lt.pitchForHalves()
-	}
-	if overwriteIsRecent(s) && lt.Pitch >= leastPitch {
+	if overwriteIsRecent(s) && (textsReferToIt || lt.Pitch >= lt.Pt(pitchComfortable)) {
 		return old
 	}
 	return nil
@@ -116,9 +111,10 @@ func (lt *table) pitchForHalves() float32 {
 	return lt.Pt(sideBySide)
 }
 
-// splitCell divides a cell between an overwritten entry and its successor.
+// splitCell divides a cell between an overwritten entry and its successor. If the cell has room for only one
+// character, the successor gets it, and the overwritten entry is a strip without text.
 func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
-	const gap, letterWidth = 1, 11
+	const gap, letterWidth, stripWidth = 1, 11, 5
 	old, successor = cell, cell
 	if lt.halvesAreStacked() {
 		old.H = plane.Whole((cell.H - gap) / 2)
@@ -127,6 +123,9 @@ func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
 		return old, successor
 	}
 	old.W = max(plane.Whole((cell.W-gap)/2), lt.Pt(letterWidth))
+	if lt.Pitch < lt.pitchForHalves() {
+		old.W = lt.Pt(stripWidth)
+	}
 	plane.CutLeft(&successor, old.W+gap)
 	return old, successor
 }
@@ -138,6 +137,7 @@ func (lt *table) drawOverwrittenHalf(old *raft.Entry, r draw.Rect) {
 	label := lt.styleLabel(r, old, lt.cellLabel(old), lt.lowLabelSize(r))
 	label = lt.fitLabel(old, label, r.W-lt.Pt(1))
 	switch {
+	case lt.Pitch < lt.pitchForHalves():
 	case label.text != "":
 		lt.drawLowLabel(r.X, r, label, r.W, lt.Theme.Text)
 	case !lt.in.Hidden.Terms():
