@@ -113,7 +113,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 		"link/s1/s4":   "cut",
 		"cell/2/19":    "x+=42, term 7, not known to be committed, not on disk",
 		"cell/1/15":    "no-op, term 7, committed",
-		"message/803":  "term 7, prevLogIndex 17, prevLogTerm 7, entries 18–19, leaderCommit 17",
+		"message/803":  "term 7, prevLogIndex 17, prevLogTerm 7, entries at index 18–19, leaderCommit 17",
 		"stage/side/4": "Minority: 1 of 5 up",
 		"verdict":      "safe · linearizable",
 	} {

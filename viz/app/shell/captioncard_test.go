@@ -221,7 +221,7 @@ func TestTheCardOfAMessageDropsIt(t *testing.T) {
 	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c2 x D", "15ms")
 	r.click(r.find("message/", "AppendEntries from S1 to S2").ID)
-	r.wantCard("S1 sends D to S2 in an AppendEntries. term 1, prevLogIndex 2, prevLogTerm 1, entries 3, leaderCommit 2")
+	r.wantCard("S1 sends D to S2 in an AppendEntries. term 1, prevLogIndex 2, prevLogTerm 1, entries at index 3, leaderCommit 2")
 	message := r.selected
 
 	r.click(cards.OtherID)

@@ -70,7 +70,7 @@ func TestSpaceTimeNamesACutLinkToAnyClient(t *testing.T) {
 }
 
 func TestTwoFuturesArePresentedOnALargeScreen(t *testing.T) {
-	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("Not here")
+	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("A lacks that event")
 }
 
 func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {

@@ -130,7 +130,7 @@ func TestADoubledPieceIsRed(t *testing.T) {
 	for _, rule := range []string{"session-table", "one-sequence-number"} {
 		r := openService(t, pageSizes[0], "without "+rule)
 		r.perform("lose reply", "append c1 x B", "400ms")
-		const again = "not skipped: a duplicate of entry 3"
+		const again = "applied, although it repeats entry 3"
 		r.wantValues("piece/1/3", "entry 3", "piece/1/4", again, "cell/1/4", again)
 		for id, want := range map[string]bool{"piece/1/3": false, "piece/1/4": true} {
 			if red := slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {

@@ -62,8 +62,8 @@ var logLabels = map[string]func(labelled) bool{
 	`conflicts with a commit`:                    func(l labelled) bool { return l.firstConflict() != 0 },
 	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.firstSafeRival() != 0 },
 	`learner`: func(l labelled) bool { return l.server.Standing == cluster.Learner },
-	`entry # is not skipped: a duplicate of entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
-	`entry # is skipped: a duplicate of entry #`:     func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
+	`entry # is applied, although it repeats entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
+	`entry # is skipped: a duplicate of entry #`:      func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
 }
 
 // replyLabels has the claim of each label of a reply, by its pattern.
@@ -308,7 +308,7 @@ func TestLabelsOfRareStates(t *testing.T) {
 		`waits for a majority of the new voters`: {"timeout s1", "isolate s2; remove s3 joint"},
 		`waits for a majority of the old voters`: {"timeout s1", "add s4 s5", "partition s1 s4 s5 | s2 s3; promote s4 s5"},
 		`outcome unknown`:                        {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
-		`entry # is not skipped: a duplicate of entry #`: { // only S2 has lost its session table
+		`entry # is applied, although it repeats entry #`: { // only S2 has lost its session table
 			"without sessions-in-snapshot; timeout s1", "append c1 x <1>; cut s1 -> c1; cut s2 -> c1; cut s3 -> c1",
 			"append c2 x " + strings.Repeat("long", 30), "crash s2", "restart s2", "timeout s2", "heal", "heal",
 		},

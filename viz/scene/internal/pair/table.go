@@ -90,7 +90,7 @@ func (d *pairPlot) drawFirstEvent(r *draw.Rect, side int) {
 	t := d.Texts.Begin()
 	color := d.Theme.Text
 	if d.isLater(side) {
-		t.Str("Not here. Next: ")
+		t.Str(pairLetters[side]).Str(" lacks that event, and continues at ")
 		color = d.Theme.Dim
 	}
 	line := t.Clock(h.At).Str(" · ").Str(h.Text).End()

@@ -61,7 +61,7 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 		if len(q.Entries) == 0 {
 			add("entries", "none")
 		} else {
-			add("entries", t.Begin().Span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).End())
+			add("entries", t.Begin().Str("at index ").Span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).End())
 		}
 		number("leaderCommit", uint64(q.Commit))
 	case *raft.AppendEntriesReply:

@@ -12,11 +12,11 @@ import (
 // Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".
 func (t *Builder) Repeat(x *cluster.Execution) *Builder {
 	if x.Skipped {
-		t.Str("skipped")
+		t.Str("skipped: a duplicate of entry ")
 	} else {
-		t.Str("not skipped")
+		t.Str("applied, although it repeats entry ")
 	}
-	return t.Str(": a duplicate of entry ").Num(uint64(x.First))
+	return t.Num(uint64(x.First))
 }
 
 // Session returns the last request of a session and the saved reply: "#2 → ok". The result of a Get is not
