@@ -18,7 +18,8 @@ func steps() []lab.Step {
 		}},
 		{Title: "Save a term that you have only heard of", Tests: []string{"saves-each-term", "term-heard"}},
 		{Title: "Count your own copy only when it is durable", Tests: []string{
-			"applies-durable", "leads-durable", "state-writes", "alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
+			"applies-durable", "leads-durable", "counts-all-saved", "sends-all-saved", "state-writes",
+			"alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
 		}},
 	}
 }
@@ -31,6 +32,8 @@ func checks() []lab.Test {
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
 		ladder.Check("applies-durable", "a single server applies an entry only when it is durable", appliesWhenDurable),
 		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
+		ladder.Check("counts-all-saved", "a single server counts all saves that one Saved reports", countsAllSaved),
+		ladder.Check("sends-all-saved", "no message and no commit waits for a save that a later Saved has reported", sendsAllSaved),
 		ladder.Check("rests", "a Saved that changes nothing causes no further Save", restsAfterVote),
 		ladder.Check("names-last-save", "each message waits for exactly the last Save", namesLastSave),
 		ladder.Check("saves-each-change", "the disk has the log of a follower and of a leader after each event", savesLogInEachRole),

@@ -66,7 +66,7 @@ func (p *Probe) ExpectApplied(m Mismatch) {
 	m.Rule = "Whenever the commit index is ahead of the applied index, a server passes the entries in between to its service, each once and in order. Inspect reports the applied index in st.Applied."
 	for range 3 { // a node may apply its entries when a timer fires
 		if p.applied < p.Status().Commit {
-			p.fireOtherTimers()
+			p.FireOtherTimers()
 		}
 	}
 
@@ -85,8 +85,24 @@ func (p *Probe) ExpectApplied(m Mismatch) {
 	m.Compare("", Is("applied entries up to index", applied, st.Commit), IsOrUnset("st.Applied", st.Applied, applied))
 }
 
-// fireOtherTimers fires each running timer except the election timer.
-func (p *Probe) fireOtherTimers() {
+// FinishWrites ends [Probe.SlowDisk], and reports all writes in progress with a single Saved.
+func (p *Probe) FinishWrites() {
+	p.SlowDisk = false
+	saves := p.total.Saves
+	if len(saves) == 0 {
+		return
+	}
+
+	last := saves[len(saves)-1].Seq
+	needsReport := func(s raft.Save) bool { return s.Seq > p.durable && !s.Quiet }
+	if slices.ContainsFunc(saves, needsReport) {
+		p.Step(&raft.Saved{Seq: last})
+	}
+	p.durable = max(p.durable, last) // quiet writes end too
+}
+
+// FireOtherTimers fires each running timer except the election timer.
+func (p *Probe) FireOtherTimers() {
 	for _, key := range slices.Clone(p.timers) {
 		if key != raft.TimerElection {
 			p.Step(&raft.TimerFired{Key: key})

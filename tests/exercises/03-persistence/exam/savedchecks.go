@@ -1,0 +1,86 @@
+package exam
+
+// The checks in this file have no points. Each lets a server ask for two writes, and reports only the second.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// afterOneSaved gives a server some events while its disk is busy, and then one Saved for all their writes. It
+// returns that situation, in which got describes the events.
+func afterOneSaved(p *spy.Probe, had, got string, events ...raft.Event) spy.Mismatch {
+	p.SlowDisk = true
+	for _, ev := range events {
+		if ev != electionTimeout || p.Runs(raft.TimerElection) { // a candidate may start its timer only at Saved
+			p.Step(ev)
+		}
+	}
+	p.FinishWrites()
+
+	return spy.Mismatch{
+		Mistake: "a server still waits for a save that is durable",
+		Had:     had,
+		Got:     got + ", and then Saved only for its last Save",
+		Rule:    "A Saved reports all saves up to its Seq. The earlier ones may never get a Saved of their own.",
+	}
+}
+
+func countsAllSaved(r *lab.T) {
+	const got = "Propose twice"
+	proposals := []raft.Event{spy.Commands(spy.Handle), spy.Commands(spy.Handle + 1)}
+	expectCommit := func(p *spy.Probe, m spy.Mismatch) {
+		p.FireOtherTimers() // a leader may count only at its heartbeat
+		st := p.Status()
+		m.Require(st.Commit == st.Last(), fmt.Sprintf("the commit index %d", st.Last()), fmt.Sprintf("the commit index %d", st.Commit))
+	}
+
+	p := spy.Alone(r.Code.Raft)
+	p.Step(electionTimeout)
+	expectCommit(p, afterOneSaved(p, "the lead of a cluster of one server", got, proposals...))
+
+	p = spy.Alone(r.Code.Raft)
+	m := afterOneSaved(p, "no other server in its cluster", "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
+	m.Require(p.Status().Role == raft.Leader, "a leader", fmt.Sprintf("a %v", p.Status().Role))
+	expectCommit(p, m)
+}
+
+// sendsAllSaved concerns a server that holds its messages back by itself, in place of setting After.
+func sendsAllSaved(r *lab.T) {
+	const had = "the term 0, as a follower"
+	sent := func(p *spy.Probe) *spy.Effects {
+		out := new(spy.Effects)
+		out.Sends = slices.DeleteFunc(slices.Clone(p.Total().Sends), p.Waits)
+		return out
+	}
+
+	p := spy.Fresh(r.Code.Raft)
+	m := afterOneSaved(p, had, "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
+	term := p.Status().Term
+	asks := slices.ContainsFunc(spy.Sent[*raft.RequestVote](sent(p), 2), func(m *raft.RequestVote) bool { return m.Term == term })
+	m.Require(asks, fmt.Sprintf("a RequestVote of term %d to S2", term), "no such request that can leave")
+
+	p = spy.Fresh(r.Code.Raft)
+	m = afterOneSaved(p, had, "TimerFired for TimerElection, a RequestVote of term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
+	m.Require(sent(p).Granted(2), "a vote for S2", "no such reply that can leave")
+
+	p = spy.Fresh(r.Code.Raft)
+	first := &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}
+	second := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1)[1:]}
+	m = afterOneSaved(p, had, "AppendEntries with entry 1, another with entry 2", spy.From(2, first), spy.From(2, second))
+	p.FireOtherTimers() // a follower may collect its replies for a moment
+	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that can leave")
+
+	p = spy.Fresh(r.Code.Raft)
+	p.Elect()
+	m = afterOneSaved(p, "the lead of three servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
+	m.Got += ". S2 acknowledges each request"
+	last := p.Status().Last()
+	isCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == last }
+	p.Replicate(2, 0, sent(p), isCommitted)
+	m.Compare("", spy.Is("st.Commit", p.Status().Commit, last))
+}
