@@ -91,7 +91,7 @@ func turnPassage(index int, turn spy.Turn) passage {
 		label = fmt.Sprintf("no. %d", index+1)
 	}
 	if len(turn.Did) == 0 {
-		return rowsOf(label, turn.Event+" (it did nothing)")
+		return rowsOf(label, turn.Event+" (no visible effect)")
 	}
 	return append(rowsOf(label, turn.Event), reaction(turn)...)
 }
@@ -99,7 +99,7 @@ func turnPassage(index int, turn spy.Turn) passage {
 // reaction returns the rows "it did".
 func reaction(turn spy.Turn) (rows passage) {
 	if len(turn.Did) == 0 {
-		return passage{{Label: "it did", Text: "nothing"}}
+		return passage{{Label: "it did", Text: "nothing visible"}}
 	}
 	for i, phrase := range turn.Did {
 		if left := len(turn.Did) - i; i == maxPhrases-1 && left > 1 {

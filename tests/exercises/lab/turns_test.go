@@ -35,8 +35,8 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
 			p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Commit: 2, Entries: spy.Log(1, 2)[1:]})
 		}, []string{
-			"AppendEntries from S3: Term 2, PrevIndex 1, PrevTerm 1, Commit 2, entry 2 of term 2 it did become a follower in term 2",
-			"remove entries 2 to 3 of term 1 from its log add entry 2 of term 2 to its log set its commit index to 2",
+			"AppendEntries from S3: Term 2, PrevIndex 1, PrevTerm 1, Commit 2, entry 2 of term 2 it did move to term 2 as a follower",
+			"remove entries 2 to 3 of term 1 from its log add entry 2 of term 2 to its log set commitIndex to 2",
 			"Save 2: Term 2, Vote 0, From 2, entry 2 of term 2",
 			"set TimerElection to between 150ms and 300ms",
 			"Apply entry 1 of term 1, entry 2 of term 2",
@@ -45,7 +45,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 		{"the last of two nodes", func(r *T) {
 			spy.Fresh(r.Code.Raft).Elect()
 			spy.Fresh(r.Code.Raft).Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
-		}, []string{"found less it did nothing A rule."}},
+		}, []string{"found less it did nothing visible A rule."}},
 		{"copy of a running node", func(r *T) {
 			leader := r.Elected(soon)
 			r.Wait(soon)
@@ -62,7 +62,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			s.Apply(1, 1, put)
 		}, []string{
 			`event 1 ServerDeliver: Client 1, Seq 1, Put "a" at "x" it did propose with Handle`,
-			`store "a" at "x" report Performed: Index 1, Client 1, Seq 1, Kind Put reply: Client 1, Seq 1, Status OK`,
+			`store "a" at "x", set st.Applied to 1`, `report Performed: Index 1, Client 1, Seq 1, Kind Put reply: Client 1, Seq 1, Status OK`,
 		}},
 		{"client", func(r *T) {
 			c := spy.FreshClient(r.Code.Client)
@@ -75,7 +75,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 				p.Step(propose)
 				p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
 			}
-		}, []string{"event 2 TimerFired for TimerHeartbeat (it did nothing) then the events 1 to 2 again and again up to event 200"}},
+		}, []string{"event 2 TimerFired for TimerHeartbeat (no visible effect) then the events 1 to 2 again and again up to event 200"}},
 	} {
 		var report strings.Builder
 		PrintReport(&report, failedProbe(c.events))

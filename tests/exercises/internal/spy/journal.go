@@ -65,38 +65,64 @@ func (h *history) add(event string, did ...[]string) {
 	h.journal.last = h
 }
 
-// inspect returns the status of a machine. Inspect may panic before the start or after a step that has
-// panicked, and the status then has the fields that were set until then.
-func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status) {
+// inspect returns the status of a machine, and false if Inspect panics. That may happen before the start, or
+// after a step that has panicked. A part of a status would show changes that have not happened.
+func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status, ok bool) {
 	defer func() { _ = recover() }()
 	machine.Inspect(&st)
-	return st
+	return st, true
 }
 
 type recordedNode struct {
 	raft.Machine
 	history
-	words *narrator
+	words   *narrator
+	writing []raft.SaveSeq // the Saves that no Saved has reported yet
 }
 
 // Step performs a step and records it, also if it panics.
 func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
+	before, knowsBefore := inspect(n.Machine)
 	if start, ok := ev.(*raft.Start); ok {
 		n.startedEmpty = start.State == raft.HardState{} && start.Snapshot == nil && len(start.Log) == 0
+		knowsBefore = true
 	}
 	event := n.words.describeEvent(ev)
-	before := inspect(n.Machine)
-	before.Log = slices.Clone(before.Log) // the step may write to it
+	reported := n.finishWrites(ev)
+
+	// The step may write to these slices.
+	before.Log = slices.Clone(before.Log)
+	before.Votes = slices.Clone(before.Votes)
+	before.Peers = slices.Clone(before.Peers)
+	before.Config.Voters = slices.Clone(before.Config.Voters)
 
 	defer func() {
-		after := inspect(n.Machine)
-		did := slices.Concat(describeChanges(&before, &after), n.words.describeEffects(out))
-		// A probe completes each write by itself, and most nodes have nothing to do then.
-		if _, isSaved := ev.(*raft.Saved); !isSaved || len(did) > 0 {
+		var did []string
+		if after, knowsAfter := inspect(n.Machine); knowsBefore && knowsAfter {
+			did = nodeStep{event: ev, out: out, before: &before, after: &after}.describeChanges()
+		}
+		did = append(did, n.words.describeEffects(out)...)
+		for _, s := range out.Saves {
+			n.writing = append(n.writing, s.Seq)
+		}
+
+		// A probe usually completes each write by itself, and most nodes have nothing to do then.
+		if reported != 1 || len(did) > 0 {
 			n.add(event, did)
 		}
 	}()
 	n.Machine.Step(ev, out)
+}
+
+// finishWrites forgets the Saves that an event reports as durable, and returns their number.
+func (n *recordedNode) finishWrites(ev raft.Event) int {
+	saved, ok := ev.(*raft.Saved)
+	if !ok {
+		return 0
+	}
+	inProgress := len(n.writing)
+	n.writing = slices.DeleteFunc(n.writing, func(seq raft.SaveSeq) bool { return seq <= saved.Seq })
+	return inProgress - len(n.writing)
 }
 
 type recordedServer struct {
@@ -106,19 +132,25 @@ type recordedServer struct {
 
 // Step performs a step and records it, also if it panics.
 func (s *recordedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
-	if _, ok := ev.(*kv.ServerStart); ok {
-		s.startedEmpty = true
-	}
-	before := s.values()
+	_, isStart := ev.(*kv.ServerStart)
+	s.startedEmpty = s.startedEmpty || isStart
+	before, knowsBefore := inspect(s.Server)
+	oldValues := valuesOf(&before) // the step may write to them
+
 	defer func() {
-		s.add(describeServerEvent(ev), describeNewValues(before, s.values()), describeServerEffects(out))
+		var changes []string
+		if after, knowsAfter := inspect(s.Server); knowsBefore && knowsAfter && !isStart {
+			changes = describeNewValues(oldValues, valuesOf(&after))
+			changes = append(changes, describeNewFields("st.", before, after, "Keys"))
+		}
+		s.add(describeServerEvent(ev), joined(changes...), describeServerEffects(out))
 	}()
 	s.Server.Step(ev, out)
 }
 
-func (s *recordedServer) values() map[string]string {
+func valuesOf(st *kv.ServerStatus) map[string]string {
 	values := map[string]string{}
-	for _, pair := range inspect(s.Server).Keys {
+	for _, pair := range st.Keys {
 		values[pair.Key] = string(pair.Value)
 	}
 	return values
@@ -131,9 +163,16 @@ type recordedClient struct {
 
 // Step performs a step and records it, also if it panics.
 func (c *recordedClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
-	if _, ok := ev.(*kv.ClientStart); ok {
-		c.startedEmpty = true
-	}
-	defer func() { c.add(describeClientEvent(ev), describeClientEffects(out)) }()
+	_, isStart := ev.(*kv.ClientStart)
+	c.startedEmpty = c.startedEmpty || isStart
+	before, knowsBefore := inspect(c.Client)
+
+	defer func() {
+		var changes []string
+		if after, knowsAfter := inspect(c.Client); knowsBefore && knowsAfter && !isStart {
+			changes = joined(describeNewFields("st.", before, after))
+		}
+		c.add(describeClientEvent(ev), changes, describeClientEffects(out))
+	}()
 	c.Client.Step(ev, out)
 }

@@ -49,7 +49,7 @@ func (n *narrator) describeEvent(ev raft.Event) string {
 	case *raft.Start:
 		return describeStart(ev)
 	case *raft.Deliver:
-		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), n.fields(ev.Msg))
+		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), n.fields(ev.Msg)) + earlyReplyNote(ev)
 	case *raft.TimerFired:
 		return "TimerFired for " + timerName(ev.Key)
 	case *raft.Saved:
@@ -65,6 +65,16 @@ func (n *narrator) describeEvent(ev raft.Event) string {
 		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", serverNames(ev.Voters), n.number(ev.Handle))
 	}
 	return typeName(ev)
+}
+
+// earlyReplyNote explains a reply that has both Success and a ConflictIndex (see [raft.AppendEntriesReply]), and
+// is "" for other messages. The course does not teach such replies, so one would look like a mistake of the test.
+func earlyReplyNote(ev *raft.Deliver) string {
+	reply, ok := ev.Msg.(*raft.AppendEntriesReply)
+	if !ok || !reply.Success || reply.ConflictIndex == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (an early reply: %s is still storing entry %d)", serverName(ev.From), reply.ConflictIndex-1)
 }
 
 func (n *narrator) describePropose(ev *raft.Propose) string {
@@ -87,58 +97,6 @@ func describeStart(ev *raft.Start) string {
 		text += ", " + describeSnapshot(ev.Snapshot)
 	}
 	return text + ", " + describeEntries(ev.Log)
-}
-
-// describeChanges returns one phrase for each change of the state that Inspect reports.
-func describeChanges(before, after *raft.Status) (did []string) {
-	if after.Role != before.Role || after.Term != before.Term {
-		did = append(did, fmt.Sprintf("become a %v in term %d", after.Role, after.Term))
-	}
-	if after.Vote != raft.None && (after.Vote != before.Vote || after.Term != before.Term) {
-		did = append(did, "record a vote for "+serverName(after.Vote))
-	} else if after.Vote != before.Vote {
-		did = append(did, "forget its vote")
-	}
-	if after.Leader != before.Leader {
-		did = append(did, fmt.Sprintf("record %s as the leader", serverName(after.Leader)))
-	}
-	if after.Snapshot != before.Snapshot {
-		did = append(did, fmt.Sprintf("keep a snapshot up to entry %d of term %d", after.Snapshot.Index, after.Snapshot.Term))
-	}
-	if removed := missingFrom(after.Log, before.Log); len(removed) > 0 {
-		did = append(did, fmt.Sprintf("remove %s from its log", describeEntries(removed)))
-	}
-	if added := missingFrom(before.Log, after.Log); len(added) > 0 {
-		did = append(did, fmt.Sprintf("add %s to its log", describeEntries(added)))
-	}
-	if len(before.Config.Voters) > 0 && !slices.Equal(after.Config.Voters, before.Config.Voters) {
-		did = append(did, "use the voters "+serverNames(after.Config.Voters))
-	}
-	if after.Commit != before.Commit {
-		did = append(did, fmt.Sprintf("set its commit index to %d", after.Commit))
-	}
-	return did
-}
-
-// missingFrom returns those of the entries that a log lacks. A wrong log may have an entry twice, so each
-// entry of the log matches only once.
-func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
-	type identity struct {
-		index raft.Index
-		term  raft.Term
-	}
-	copies := map[identity]int{}
-	for _, e := range log {
-		copies[identity{e.Index, e.Term}]++
-	}
-	for _, e := range entries {
-		id := identity{e.Index, e.Term}
-		copies[id]--
-		if copies[id] < 0 {
-			missing = append(missing, e)
-		}
-	}
-	return missing
 }
 
 func (n *narrator) describeEffects(out *raft.Effects) (did []string) {

@@ -124,7 +124,13 @@ func firstDifference(a, b []string) string {
 
 func (p *Probe) state() encoder                { return p.machine }
 func (p *Probe) describe(ev raft.Event) string { return DescribeEvent(ev) }
-func (p *Probe) visible() []string             { return describeChanges(new(raft.Status), p.Status()) }
+
+// visible has only the fields that every node reports. The others may be statistics, which AppendState can omit.
+func (p *Probe) visible() []string {
+	st := p.Status()
+	state := raft.Status{Role: st.Role, Term: st.Term, Vote: st.Vote, Leader: st.Leader, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
+	return nodeStep{out: new(raft.Effects), before: new(raft.Status), after: &state}.describeChanges()
+}
 
 func (p *Probe) react(ev raft.Event) []string {
 	if compact, ok := ev.(*raft.Compact); ok && compact.Index > p.applied {
@@ -138,13 +144,7 @@ func (s *Service) state() encoder                    { return s.server }
 func (s *Service) describe(ev kv.ServerEvent) string { return describeServerEvent(ev) }
 func (s *Service) react(ev kv.ServerEvent) []string  { return describeServerEffects(s.step(ev)) }
 
-func (s *Service) visible() []string {
-	values := map[string]string{}
-	for _, pair := range s.Status().Keys {
-		values[pair.Key] = string(pair.Value)
-	}
-	return describeNewValues(nil, values)
-}
+func (s *Service) visible() []string { return describeNewValues(nil, valuesOf(s.Status())) }
 
 func (c *Client) clone() *Client                    { return &Client{client: c.client.Clone()} }
 func (c *Client) state() encoder                    { return c.client }

@@ -1,0 +1,248 @@
+package spy
+
+// The functions in this file put the changes of the state that Inspect reports into words. They see only the
+// state before and after a step, so they must not name an action for a value that has stayed the same.
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// nodeStep is one step of a node, with its state before and after.
+type nodeStep struct {
+	event         raft.Event
+	out           *raft.Effects
+	before, after *raft.Status
+}
+
+// describeChanges returns the phrases for all changes of the state. Related changes share a phrase, because
+// a report has few rows.
+func (s nodeStep) describeChanges() []string {
+	return slices.Concat(
+		joined(s.roleChange(), s.voteChange(), s.leaderChange(), s.tallyChange()),
+		s.logChanges(),
+		joined(append(s.peerChanges(), s.commitChange(), s.otherChanges())...))
+}
+
+// joined returns one phrase that consists of all parts except the empty ones, or nil if all are empty.
+func joined(parts ...string) []string {
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+	if len(parts) == 0 {
+		return nil
+	}
+	return []string{strings.Join(parts, ", ")}
+}
+
+func (s nodeStep) isStart() bool {
+	_, ok := s.event.(*raft.Start)
+	return ok
+}
+
+func (s nodeStep) hasNewTerm() bool { return s.after.Term != s.before.Term }
+
+func (s nodeStep) roleChange() string {
+	hasNewRole := s.after.Role != s.before.Role
+	switch {
+	case !hasNewRole && !s.hasNewTerm():
+		return ""
+	case s.isStart():
+		return fmt.Sprintf("begin as a %v in term %d", s.after.Role, s.after.Term)
+	case hasNewRole:
+		return fmt.Sprintf("become a %v in term %d", s.after.Role, s.after.Term)
+	}
+	return fmt.Sprintf("move to term %d as a %v", s.after.Term, s.after.Role)
+}
+
+func (s nodeStep) voteChange() string {
+	vote := s.after.Vote
+	isSame := vote == s.before.Vote
+	switch {
+	case isSame && (vote == raft.None || !s.hasNewTerm()):
+		return ""
+	case vote == raft.None:
+		return "forget its vote"
+	case s.isStart():
+		return "have a vote for " + serverName(vote)
+	case isSame && !s.votesFor(vote):
+		return "keep its vote for " + serverName(vote)
+	}
+	return "record a vote for " + serverName(vote)
+}
+
+// votesFor reports whether a step into a new term casts a vote. The state cannot show that if the server has
+// voted for the same candidate in its old term.
+func (s nodeStep) votesFor(candidate raft.ID) bool {
+	if _, isTimeout := s.event.(*raft.TimerFired); isTimeout {
+		return candidate == s.after.ID
+	}
+	return (&Effects{*s.out}).Granted(candidate)
+}
+
+func (s nodeStep) leaderChange() string {
+	switch s.after.Leader {
+	case s.before.Leader:
+		return ""
+	case raft.None:
+		return "forget the leader"
+	}
+	return fmt.Sprintf("record %s as the leader", serverName(s.after.Leader))
+}
+
+// tallyChange describes the votes that a candidate counts. They end with its candidacy, which needs no words.
+func (s nodeStep) tallyChange() string {
+	votes := slices.Sorted(slices.Values(s.after.Votes))
+	isSame := slices.Equal(votes, slices.Sorted(slices.Values(s.before.Votes)))
+	switch {
+	case len(votes) == 0 && !isSame && s.after.Role == raft.Candidate:
+		return "count no votes"
+	case len(votes) == 0 || (isSame && !s.hasNewTerm()):
+		return ""
+	case len(votes) == 1:
+		return "count the vote of " + serverName(votes[0])
+	}
+	return "count the votes of " + serverNames(votes)
+}
+
+func (s nodeStep) logChanges() (did []string) {
+	switch snapshot := s.after.Snapshot; {
+	case snapshot == s.before.Snapshot:
+	case snapshot == raft.SnapshotStatus{}:
+		did = append(did, "drop its snapshot")
+	default:
+		did = append(did, fmt.Sprintf("set its snapshot to one up to entry %d of term %d", snapshot.Index, snapshot.Term))
+	}
+
+	if removed := missingFrom(s.after.Log, s.before.Log); len(removed) > 0 {
+		did = append(did, fmt.Sprintf("remove %s from its log", describeEntries(removed)))
+	}
+	if added := missingFrom(s.before.Log, s.after.Log); len(added) > 0 {
+		did = append(did, fmt.Sprintf("add %s to its log", describeEntries(added)))
+	}
+	if !s.isStart() && !slices.Equal(s.after.Config.Voters, s.before.Config.Voters) {
+		did = append(did, "use the voters "+serverNames(s.after.Config.Voters))
+	}
+	return did
+}
+
+// missingFrom returns those of the entries that a log lacks. A wrong log may have an entry twice, so each
+// entry of the log matches only once.
+func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
+	copies := map[string]int{}
+	for _, e := range log {
+		copies[string(e.AppendTo(nil))]++
+	}
+	for _, e := range entries {
+		encoded := string(e.AppendTo(nil))
+		copies[encoded]--
+		if copies[encoded] < 0 {
+			missing = append(missing, e)
+		}
+	}
+	return missing
+}
+
+// peerChanges describes a leader's view of its followers. It names followers with the same change together.
+func (s nodeStep) peerChanges() (did []string) {
+	followers := map[string][]raft.ID{}
+	add := func(change string, id raft.ID) {
+		if followers[change] == nil {
+			did = append(did, change)
+		}
+		followers[change] = append(followers[change], id)
+	}
+
+	for _, peer := range s.after.Peers {
+		old, wasListed := findPeer(s.before, peer.ID)
+		if !wasListed { // the numbers may be left over from an earlier term
+			add(fmt.Sprintf("begin with nextIndex %d, matchIndex %d", peer.Next, peer.Match), peer.ID)
+		} else if change := describeNewFields("", old, peer); change != "" {
+			add(change, peer.ID)
+		}
+	}
+	for _, peer := range s.before.Peers {
+		if _, isListed := findPeer(s.after, peer.ID); !isListed && s.after.Role == raft.Leader {
+			add("drop nextIndex and matchIndex", peer.ID)
+		}
+	}
+
+	for i, change := range did {
+		did[i] = change + " for " + serverNames(followers[change])
+	}
+	return did
+}
+
+func findPeer(st *raft.Status, id raft.ID) (raft.PeerStatus, bool) {
+	for _, peer := range st.Peers {
+		if peer.ID == id {
+			return peer, true
+		}
+	}
+	return raft.PeerStatus{}, false
+}
+
+func (s nodeStep) commitChange() string {
+	if s.after.Commit == s.before.Commit {
+		return ""
+	}
+	return fmt.Sprintf("set commitIndex to %d", s.after.Commit)
+}
+
+// otherChanges describes the fields that have no words of their own. It omits a field that only repeats the
+// event or an effect, such as the applied index after an Apply.
+func (s nodeStep) otherChanges() string {
+	if s.isStart() {
+		return ""
+	}
+
+	omitted := []string{"Role", "Term", "Vote", "Leader", "Votes", "Snapshot", "Log", "Peers", "Commit"}
+	if !slices.Equal(s.after.Config.Voters, s.before.Config.Voters) {
+		omitted = append(omitted, "Config")
+	}
+	if s.after.Snapshot != s.before.Snapshot && s.after.First == s.after.Snapshot.Index+1 {
+		omitted = append(omitted, "First")
+	}
+	if len(s.out.Applies) > 0 && s.after.Applied == s.after.Commit {
+		omitted = append(omitted, "Applied")
+	}
+	if len(s.out.Saves) > 0 {
+		omitted = append(omitted, "LastSave")
+	}
+	if _, isSaved := s.event.(*raft.Saved); isSaved {
+		omitted = append(omitted, "DurableSave")
+	}
+	return describeNewFields("st.", *s.before, *s.after, omitted...)
+}
+
+// paperNames has the names that Figure 2 gives the fields of [raft.PeerStatus].
+var paperNames = map[string]string{"Next": "nextIndex", "Match": "matchIndex"}
+
+// describeNewFields compares two structs, and returns "set st.Reads to 1, st.Quorum to 2 (was 3)", or "" if they
+// are equal. A number that has fallen has its old value too. prefix stands before the name of each field.
+func describeNewFields[Struct any](prefix string, before, after Struct, omitted ...string) string {
+	var changes []string
+	for field, value := range reflect.ValueOf(after).Fields() {
+		old := reflect.ValueOf(before).FieldByIndex(field.Index)
+		if slices.Contains(omitted, field.Name) || fmt.Sprint(old) == fmt.Sprint(value) {
+			continue
+		}
+
+		text := fmt.Sprint(value)
+		switch {
+		case value.Kind() == reflect.Slice || value.Kind() == reflect.Struct:
+			text = "a new value"
+		case value.CanUint() && value.Uint() < old.Uint(), value.CanInt() && value.Int() < old.Int():
+			text += fmt.Sprintf(" (was %v)", old)
+		}
+		changes = append(changes, prefix+cmp.Or(paperNames[field.Name], field.Name)+" to "+text)
+	}
+
+	if len(changes) == 0 {
+		return ""
+	}
+	return "set " + strings.Join(changes, ", ")
+}

@@ -1,0 +1,135 @@
+package spy
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+)
+
+func TestChangesAreNamedAsTheyHappened(t *testing.T) {
+	type status = raft.Status
+	leader := func(peers ...raft.PeerStatus) status { return status{Role: raft.Leader, Peers: peers} }
+	candidate := func(term raft.Term, votes ...raft.ID) status {
+		return status{ID: 1, Role: raft.Candidate, Term: term, Vote: 1, Votes: votes}
+	}
+	request := From(2, &raft.RequestVote{Term: 2})
+	grant := raft.Effects{Sends: []raft.Send{{To: 2, Msg: &raft.RequestVoteReply{Term: 2, Granted: true}}}}
+
+	for _, c := range []struct {
+		event         raft.Event
+		out           raft.Effects
+		before, after status
+		want          string
+	}{
+		{event: request, before: candidate(1), after: status{ID: 1, Term: 2, Vote: 1}, want: "become a follower in term 2, keep its vote for S1"},
+		{event: request, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, keep its vote for S2"},
+		{event: request, out: grant, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, record a vote for S2"},
+		{event: new(raft.TimerFired), before: candidate(1, 1), after: candidate(2, 1), want: "move to term 2 as a candidate, record a vote for S1, count the vote of S1"},
+		{event: new(raft.Start), after: status{ID: 1, Term: 4, Vote: 2, Quorum: 2}, want: "begin as a follower in term 4, have a vote for S2"},
+		{before: leader(), after: status{Role: raft.Leader, Term: 2}, want: "move to term 2 as a leader"},
+		{before: status{Vote: 2, Leader: 2}, want: "forget its vote, forget the leader"},
+		{before: status{Snapshot: raft.SnapshotStatus{Index: 3}}, want: "drop its snapshot"},
+		{before: candidate(1, 1, 2), after: candidate(1, 1, 2, 2), want: "count the votes of S1 S2 S2"},
+		{before: candidate(1, 1, 2), after: candidate(1), want: "count no votes"},
+		{before: candidate(1, 1, 2), after: candidate(1, 2, 1)},
+		{before: leader(), after: leader(raft.PeerStatus{ID: 2, Next: 1}, raft.PeerStatus{ID: 3, Next: 1}), want: "begin with nextIndex 1, matchIndex 0 for S2 S3"},
+		{before: leader(raft.PeerStatus{ID: 2, Next: 4, Match: 3}), after: leader(raft.PeerStatus{ID: 2, Next: 2, Match: 3}), want: "set nextIndex to 2 (was 4) for S2"},
+		{before: leader(raft.PeerStatus{ID: 2}), after: leader(raft.PeerStatus{ID: 2, Next: 3, Match: 2}), want: "set matchIndex to 2, nextIndex to 3 for S2"},
+		{before: leader(raft.PeerStatus{ID: 2}), after: leader(), want: "drop nextIndex and matchIndex for S2"},
+		{after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2, set st.Applied to 2"},
+		{out: raft.Effects{Applies: []raft.Apply{{}}}, after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2"},
+	} {
+		step := nodeStep{event: c.event, out: &c.out, before: &c.before, after: &c.after}
+		if got := strings.Join(step.describeChanges(), "; "); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+// alter changes the zero value of a field.
+func alter(v reflect.Value) {
+	switch {
+	case v.CanUint():
+		v.SetUint(1)
+	case v.CanInt():
+		v.SetInt(1)
+	case v.Kind() == reflect.Bool:
+		v.SetBool(true)
+	case v.Kind() == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		alter(v.Index(0))
+	case v.Kind() == reflect.String:
+		v.SetString("a")
+	default:
+		alter(v.Field(0))
+	}
+}
+
+func TestAChangeOfAnyFieldIsShown(t *testing.T) {
+	for field := range reflect.TypeFor[raft.Status]().Fields() {
+		var before, after raft.Status
+		alter(reflect.ValueOf(&after).Elem().FieldByIndex(field.Index))
+		if did := (nodeStep{out: new(raft.Effects), before: &before, after: &after}).describeChanges(); len(did) != 1 {
+			t.Errorf("a change of %s gives %q, want one phrase", field.Name, did)
+		}
+	}
+}
+
+func TestAnEarlyReplyIsExplained(t *testing.T) {
+	for reply, want := range map[raft.AppendEntriesReply]string{
+		{Success: true, Index: 71, ConflictIndex: 73}: "ConflictIndex 73 (an early reply: S2 is still storing entry 72)",
+		{Success: true, Index: 71}:                    "Index 71",
+		{Index: 71, ConflictIndex: 1}:                 "ConflictIndex 1",
+	} {
+		if got := DescribeEvent(From(2, &reply)); !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want %q at its end", got, want)
+		}
+	}
+}
+
+// savingNode saves at each timeout. Its Inspect panics halfway after a Propose.
+type savingNode struct {
+	raft.Machine
+	saves    raft.SaveSeq
+	isBroken bool
+}
+
+func (n *savingNode) Step(ev raft.Event, out *raft.Effects) {
+	_, n.isBroken = ev.(*raft.Propose)
+	if _, ok := ev.(*raft.TimerFired); ok {
+		n.saves++
+		out.Saves = append(out.Saves, raft.Save{Seq: n.saves})
+	}
+}
+
+func (n *savingNode) Inspect(st *raft.Status) {
+	if n.isBroken {
+		panic("broken")
+	}
+	st.Log = Log(1)
+}
+
+func TestAJournalOmitsOnlyASavedForASingleSave(t *testing.T) {
+	journal := new(Journal)
+	node := journal.node(new(savingNode))
+	timeout := new(raft.TimerFired)
+	for _, ev := range []raft.Event{timeout, &raft.Saved{Seq: 1}, timeout, timeout, &raft.Saved{Seq: 3}} {
+		node.Step(ev, new(raft.Effects))
+	}
+
+	got := slices.DeleteFunc(journal.Turns(), func(turn Turn) bool { return !strings.HasPrefix(turn.Event, "Saved") })
+	if len(got) != 1 || got[0].Event != "Saved with Seq 3" {
+		t.Errorf("got %v, want only Saved with Seq 3", got)
+	}
+}
+
+func TestAPanicOfInspectShowsNoChange(t *testing.T) {
+	journal := new(Journal)
+	journal.node(new(savingNode)).Step(Commands(Handle), new(raft.Effects))
+	if did := journal.Turns()[0].Did; len(did) > 0 {
+		t.Errorf("got %q, want no phrase", did)
+	}
+}
