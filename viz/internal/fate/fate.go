@@ -110,7 +110,7 @@ const ourRaft = "raftarium"
 // DoubtIn returns the doubt about a run. Of several, it returns the likely cause of the others.
 func DoubtIn(v *cluster.View) Doubt {
 	switch {
-	case !known.Faults(v):
+	case !known.CoversFaults(v):
 		return Recording
 	case v.RaftName != ourRaft || v.Bug != "":
 		return OtherCode

@@ -15,41 +15,41 @@ import (
 	"raftarium/raft"
 )
 
-// Internals reports whether the view has the whole state of the machines, such as their timers and counters.
-func Internals(v *cluster.View) bool { return v.Playback == nil }
+// CoversInternals reports whether the view has the whole state of the machines, such as their timers and counters.
+func CoversInternals(v *cluster.View) bool { return v.Playback == nil }
 
-// Faults reports whether the view has the causes of delays and losses: cut links, slow disks and a lossy network.
-func Faults(v *cluster.View) bool { return v.Playback == nil }
+// CoversFaults reports whether the view has the causes of delays and losses: cut links, slow disks and a lossy network.
+func CoversFaults(v *cluster.View) bool { return v.Playback == nil }
 
-// Actions reports whether the operations and faults of the run come from actions, to which the user can add.
-func Actions(v *cluster.View) bool { return v.Playback == nil }
+// AcceptsActions reports whether the operations and faults of the run come from actions, to which the user can add.
+func AcceptsActions(v *cluster.View) bool { return v.Playback == nil }
 
-// AllProperties reports whether the verdict is about the properties of package check. A recording has
+// CoversAllProperties reports whether the verdict is about the properties of package check. A recording has
 // properties of its own.
-func AllProperties(v *cluster.View) bool { return v.Playback == nil }
+func CoversAllProperties(v *cluster.View) bool { return v.Playback == nil }
 
-// Disks reports whether the view has the contents of the disks.
-func Disks(v *cluster.View) bool { return !v.Playback.Lab() }
+// CoversDisks reports whether the view has the contents of the disks.
+func CoversDisks(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// Service reports whether the view has the values and the session tables of the servers.
-func Service(v *cluster.View) bool { return !v.Playback.Lab() }
+// CoversService reports whether the view has the values and the session tables of the servers.
+func CoversService(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// MessageFields reports whether messages have all their fields.
-func MessageFields(v *cluster.View) bool { return !v.Playback.Lab() }
+// CoversMessageFields reports whether messages have all their fields.
+func CoversMessageFields(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// TimerNames reports whether the event of a server's timer says which timer it is.
-func TimerNames(v *cluster.View) bool { return !v.Playback.Lab() }
+// CoversTimerNames reports whether the event of a server's timer says which timer it is.
+func CoversTimerNames(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// ExactState reports whether the state of a server is the one that it reports. That of a lab is inferred
+// HasExactState reports whether the state of a server is the one that it reports. That of a lab is inferred
 // from the names of its fields.
-func ExactState(v *cluster.View) bool { return !v.Playback.Lab() }
+func HasExactState(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// WholeRun reports whether the view covers each server at all times. Real servers may be missing from the
+// CoversWholeRun reports whether the view covers each server at all times. Real servers may be missing from the
 // records, and the actions of such a run only mark the ends of records.
-func WholeRun(v *cluster.View) bool { return !v.Playback.Real() }
+func CoversWholeRun(v *cluster.View) bool { return !v.Playback.Real() }
 
-// Field reports whether the view has a field of Figure 2, such as "commitIndex".
-func Field(v *cluster.View, name string) bool { return !v.Playback.Lacks(name) }
+// CoversField reports whether the view has a field of Figure 2, such as "commitIndex".
+func CoversField(v *cluster.View, name string) bool { return !v.Playback.Lacks(name) }
 
 // OwnText returns the recorded program's own text for a *kv.Request, or for the address of an entry's data.
 // It is "" if there is none.

@@ -17,7 +17,7 @@ import (
 
 // ElectionObstacle returns the reason why no server can expect to win an election.
 func (r *Run) ElectionObstacle() Obstacle {
-	if !known.Faults(r.View) {
+	if !known.CoversFaults(r.View) {
 		return Obstacle{}
 	}
 	candidates := r.possibleCandidates()
@@ -135,7 +135,7 @@ func (r *Run) NeedsElection() bool {
 	if leader == nil {
 		return true
 	}
-	if !leader.Paused || !known.Faults(r.View) || r.hasLaterVoters(leader) {
+	if !leader.Paused || !known.CoversFaults(r.View) || r.hasLaterVoters(leader) {
 		return false
 	}
 

@@ -20,7 +20,7 @@ func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObst
 
 // LeaderObstacle returns the reason why a leader does not commit.
 func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
-	if !known.Faults(r.View) {
+	if !known.CoversFaults(r.View) {
 		return Obstacle{} // a recording does not show the causes
 	}
 

@@ -19,7 +19,7 @@ import (
 func (r *Run) IsStalled() bool {
 	long := r.stallTime()
 	isRecent := func(c cluster.ClientView) bool { return c.Busy && r.Now.Sub(c.Since) <= long }
-	return known.Faults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
+	return known.CoversFaults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
 }
 
 // stallTime returns the time after which a wait is a stall: three election timeouts, and at least a second.

@@ -41,7 +41,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	if q, ok := m.Payload.(raft.Message); ok {
 		t.Picture.Term = q.MessageTerm()
 	}
-	if known.MessageFields(in.View) && !in.HidesTerms {
+	if known.CoversMessageFields(in.View) && !in.HidesTerms {
 		t.Reason = scene.MessageFields(m)
 	}
 	return t

@@ -53,7 +53,7 @@ type applications struct {
 // view may lack some of them.
 func (d *describer) applications() (a applications) {
 	v, c := d.View, &d.command
-	hasAllExecutions := known.WholeRun(v) && known.Service(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
+	hasAllExecutions := known.CoversWholeRun(v) && known.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
 	if !facts.IsOfClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {

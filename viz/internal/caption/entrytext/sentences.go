@@ -62,7 +62,7 @@ func (d *describer) stateInRow() string {
 	switch {
 	case d.overwritten:
 		return d.overwrittenInRow()
-	case !s.Up || !known.Field(d.View, "commitIndex"):
+	case !s.Up || !known.CoversField(d.View, "commitIndex"):
 		return "This entry is in the log of " + d.serverName() + "."
 	case d.entry.Index <= s.Raft.Commit:
 		return d.serverName() + " has marked this entry as committed."

@@ -27,7 +27,7 @@ func (run *RunState) news(i int, before beforeNote) fact {
 	case n.Client != 0:
 		f = run.operationNews(i)
 		// The speed Auto cannot slow down for each of the many operations of a workload or a recording.
-		hasManyOperations := run.HasWorkload() || !known.Actions(run.View)
+		hasManyOperations := run.HasWorkload() || !known.AcceptsActions(run.View)
 		if f.rank == rankMajor && hasManyOperations && !run.isSingleOperation(n.Client, n.Op) {
 			f.rank, f.topic = rankRoutine, topic{kind: topicWorkload}
 		}

@@ -101,7 +101,7 @@ func (v *Voice) activityRate(run *RunState, hop, untilNext time.Duration) float6
 	traffic := run.traffic()
 	electing := traffic == electionTraffic
 	switch {
-	case hasRecentNews && run.Stats.Messages == 0 && known.Internals(run.View):
+	case hasRecentNews && run.Stats.Messages == 0 && known.CoversInternals(run.View):
 		return startRate
 	case hasRecentNews && electing && v.told[splitVoteTopic]: // the user has seen an election fail already
 		return timerRate

@@ -102,7 +102,7 @@ func (run *RunState) nextStep(f *fact) Step {
 	switch {
 	case run.AwaitsPlay:
 		return Play
-	case !known.Actions(run.View): // the user cannot act on a recording
+	case !known.AcceptsActions(run.View): // the user cannot act on a recording
 		return NoStep
 	case f.remedy != NoStep && !run.WaitsAfterPartition && !run.IsBlocked(): // the caption gives the reason, so the step need not wait
 		return f.remedy

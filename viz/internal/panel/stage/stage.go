@@ -58,7 +58,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	f.Options.Hint = p.hint(in)
 	// Live lets the scene offer actions, such as the button Restart on a crashed server.
 	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
-	f.Options.Live = known.Actions(f.View) && !lessonForbidsActions
+	f.Options.Live = known.AcceptsActions(f.View) && !lessonForbidsActions
 	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
@@ -101,7 +101,7 @@ func (p *Panel) hint(in In) string {
 		return "Drag from empty ground, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
-	case !known.WholeRun(p.view):
+	case !known.CoversWholeRun(p.view):
 		return "From the records of the servers"
 	case in.Recorded:
 		return "Inferred from your fields"

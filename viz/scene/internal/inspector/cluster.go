@@ -14,7 +14,7 @@ func (ins *inspector) describeCluster() {
 	switch {
 	case leader != nil:
 		ins.addRow("leader", t.Begin().Server(leader.ID).Str(", term ").Num(uint64(leader.Raft.Term)).End())
-	case known.WholeRun(v):
+	case known.CoversWholeRun(v):
 		ins.addColored("leader", "none", ins.Theme.Warning)
 	default: // the leader may be a server whose records are missing
 		ins.addColored("leader", "none in the records", ins.Theme.Warning)
@@ -26,7 +26,7 @@ func (ins *inspector) describeCluster() {
 		ins.addRow("raft", v.RaftName)
 	}
 
-	if !known.Internals(v) {
+	if !known.CoversInternals(v) {
 		return
 	}
 

@@ -28,7 +28,7 @@ func (ins *inspector) addEventRow(label string) {
 		t.Str(words.MessageType(r.Payload)).Str(" lost")
 	case r.Kind == netsim.Timer:
 		ins.writeTimer(t, r)
-	case r.Kind == netsim.Written && known.Internals(ins.View):
+	case r.Kind == netsim.Written && known.CoversInternals(ins.View):
 		t.Str("disk write done")
 	case r.Kind == netsim.Written: // in a recording of another program
 		t.Str("new state")
@@ -44,11 +44,11 @@ func (ins *inspector) addEventRow(label string) {
 func (ins *inspector) writeTimer(t *words.Builder, r *netsim.Record) {
 	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
 	switch {
-	case known.Internals(ins.View) && ofClient:
+	case known.CoversInternals(ins.View) && ofClient:
 		t.Str("retry timer")
-	case known.Internals(ins.View):
+	case known.CoversInternals(ins.View):
 		t.Str(raft.TimerKey(r.Key).String()).Str(" timer")
-	case ofClient || known.TimerNames(ins.View):
+	case ofClient || known.CoversTimerNames(ins.View):
 		t.Str(cluster.Describe(r))
 	default:
 		t.Str("a timer or a call")

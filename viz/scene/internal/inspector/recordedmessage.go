@@ -16,14 +16,14 @@ import (
 // describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
 // message, it adds nothing and returns false.
 func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
-	if q, ok := m.Payload.(*kv.Request); ok && !known.Internals(ins.View) {
+	if q, ok := m.Payload.(*kv.Request); ok && !known.CoversInternals(ins.View) {
 		ins.addRow("type", "request of a client")
 		ins.addRow("operation", ins.Texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
 		ins.addNumber("try", uint64(q.Try))
 		ins.addRecordedFields(known.OwnText(ins.View, q))
 		return true
 	}
-	if known.MessageFields(ins.View) {
+	if known.CoversMessageFields(ins.View) {
 		return false
 	}
 

@@ -15,7 +15,7 @@ func (ins *inspector) describeServer(s *cluster.ServerView) {
 	t := &ins.Texts
 	ins.cuts.Fill(ins.View)
 	ins.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
-	if !known.Internals(ins.View) {
+	if !known.CoversInternals(ins.View) {
 		ins.describeRecordedServer(s)
 		return
 	}
@@ -73,13 +73,13 @@ func (ins *inspector) addStateRows(s *cluster.ServerView) {
 func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 	t, r := &ins.Texts, &s.Raft
 	field := func(name, value string) {
-		if !known.Field(ins.View, name) {
+		if !known.CoversField(ins.View, name) {
 			value = ""
 		}
 		ins.addRow(name, value)
 	}
 
-	if !known.ExactState(ins.View) {
+	if !known.HasExactState(ins.View) {
 		ins.addColored("source", "inferred from your fields", ins.Theme.Dim)
 		ins.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
 	}
@@ -92,7 +92,7 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 	}
 
 	field("log", t.End())
-	if s.Up && known.Field(ins.View, "log") {
+	if s.Up && known.CoversField(ins.View, "log") {
 		field("commitIndex", t.Begin().Num(uint64(r.Commit)).End())
 	}
 

@@ -133,7 +133,7 @@ func (lt *table) showsValues() bool {
 	if lt.in.Omit.Values || !lt.in.Focus.Shows(focus.Values) {
 		return false
 	}
-	return lt.Key != "" && !lt.in.Pair.Paired && known.Service(lt.View)
+	return lt.Key != "" && !lt.in.Pair.Paired && known.CoversService(lt.View)
 }
 
 // widthLeftForCells returns the part of a total width that the visible columns and their gaps leave to the cells.
@@ -215,7 +215,7 @@ func (lt *table) commitValue(s *cluster.ServerView) columnValue {
 	switch {
 	case !s.Up:
 		return downValue
-	case !known.Field(lt.View, "commitIndex") || !known.Field(lt.View, "log"):
+	case !known.CoversField(lt.View, "commitIndex") || !known.CoversField(lt.View, "log"):
 		return columnValue{text: "?", placeholder: true}
 	}
 	number := lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End()

@@ -74,7 +74,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		lines = append(lines, discLine{text: value, font: draw.SansBold, size: valueSize, color: ink})
 	}
 
-	if !hides.Terms() && known.Field(st.View, "currentTerm") {
+	if !hides.Terms() && known.CoversField(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
 		term := st.FirstFitting(1.5*r, draw.Sans, smallSize, long, short)

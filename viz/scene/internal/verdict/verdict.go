@@ -51,7 +51,7 @@ func describeVerdict(v *check.Verdict) (words string, status status) {
 func summary(view *cluster.View) (string, status) {
 	v := &view.Verdict
 	switch {
-	case known.AllProperties(view):
+	case known.CoversAllProperties(view):
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
 		return "failed: " + string(v.Violations[0].Property), failed
