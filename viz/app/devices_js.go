@@ -56,6 +56,7 @@ func (d *devices) state(g *game) shell.Tick {
 	return t
 }
 
+// listen adds the listeners to the canvas. Those for touches run before the listeners of Ebitengine.
 func (d *devices) listen(g *game) {
 	h := g.platform.(*pageHost)
 	canvas := js.Global().Get("document").Call("querySelector", "canvas")
@@ -79,7 +80,8 @@ func (g *game) sendPointer(t shell.Tick) {
 	}
 }
 
-// positionOf returns the position of a mouse event or a touch, in points.
+// positionOf returns the position of a mouse event or a touch, in points. The event has CSS pixels and not device
+// pixels, so the divisor is g.zoom and not g.scale.
 func (g *game) positionOf(event js.Value) draw.Point {
 	return draw.Point{X: float32(event.Get("clientX").Float() / g.zoom), Y: float32(event.Get("clientY").Float() / g.zoom)}
 }
@@ -183,6 +185,7 @@ func (d *devices) leaveSwipe(event js.Value) {
 	}
 }
 
+// touchEnd shows the shell each lifted finger once, with End set, and then forgets it.
 func (d *devices) touchEnd(g *game, event js.Value) {
 	// The browser has scrolled if the event cannot be cancelled. It would log Ebitengine's attempt to do so.
 	if !event.Get("cancelable").Truthy() {

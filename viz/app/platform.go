@@ -12,7 +12,7 @@ type platform interface {
 	shell.Linker
 	shell.Screen
 
-	// scale returns the number of device pixels per point.
+	// scale returns the number of device pixels per device-independent pixel. game.scale also includes the zoom.
 	scale() float64
 	// hidden reports whether the window is minimised, or the page is in a background tab.
 	hidden() bool

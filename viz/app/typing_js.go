@@ -28,8 +28,9 @@ func (h *pageHost) sendField(g *game) {
 		scale := float32(g.scale)
 		text := t.Before + t.After
 		caret := len(t.Before)
-		from, to := min(caret, caret+t.Extent), max(caret, caret+t.Extent) // the selection
-		if t.Selected {
+		// from and to delimit the selection, in bytes. Extent is negative if the selection lies before the caret.
+		from, to := min(caret, caret+t.Extent), max(caret, caret+t.Extent)
+		if t.Selected { // the whole text is selected
 			from, to = 0, len(text)
 		}
 		b, err := json.Marshal(map[string]any{

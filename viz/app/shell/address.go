@@ -24,12 +24,18 @@ import (
 // This file opens the address of the page. An address names or contains a scenario, and can add a moment, a view
 // and a selection. Back and Forward of the browser also arrive here as addresses. So the shell first looks for the
 // run in memory, where it still has the user's futures, and only then opens it anew.
+//
+// A future is a branch of the run. A stop is an instant at which a lesson pauses: a link counts stops from 1 (Step),
+// and the guide from 0. A link either contains the text of a scenario (Scenario) or names one of the library (Open).
+// It gives its moment as a time (At), and may add the number of events up to there (Events), which is exact.
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.
 func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.dirty = true
 	s.history.SetPending(false) // the browser has already made an entry for this address
+
+	// After an error, l may still have a scenario. So err is carried along, and reported only further down.
 	l, err := link.Parse(fragment)
 	if err == nil && l == (link.Start{}) {
 		return
@@ -50,6 +56,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 			return
 		}
 	}
+	// The run that the user leaves is paused, whether an earlier one returns from memory or a new one opens.
 	if !first {
 		s.player.Halt()
 	}
@@ -57,6 +64,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		return
 	}
 
+	// The run is not in memory. Opening it replaces s.run and the entries of the history, so both are saved first.
 	old := s.run
 	left := s.history.Snapshot(old, old.travel)
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
@@ -77,21 +85,24 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 			title = "The run was opened at its start"
 		}
 		s.Complain(title, err.Error())
+		// The faulty address stays in the browser until the user acts, so that they can repair it.
 		s.KeepRun()
 		return
 	}
 
+	// The old run is kept for Back, unless it had this very address.
 	back := func() { s.replaceRun(old) }
 	if first || !opened {
 		back = nil
 	} else if !left.IsAt(l) {
 		s.history.Keep(left)
 	}
-	if opened && s.failed != nil {
+	if opened && s.failed != nil { // the scenario was saved by a failed test
 		s.openAtFailure(l, back)
 		return
 	}
 	f := s.travel.Current()
+	// A stop of a scenario from the library may lie in another future than the current one.
 	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
 		f = s.guide.Future(l.Step - 1)
 	}
@@ -129,8 +140,9 @@ func (m *model) openLink(l link.Start) error {
 	return nil
 }
 
-// restoreMoment goes to the moment of a link in a future of the open run. back returns to the run before
-// the link; it is nil if there is none.
+// restoreMoment goes to the moment of a link in the future f of the open run. back returns to the run before the
+// link, if the user cancels the jump or the run differs from that of the link. It is nil if there is no such run. A
+// jump can take many ticks, so restoreMoment may return before the playhead arrives.
 func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
@@ -148,9 +160,13 @@ func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 		return
 	}
 
+	// The playhead cannot pass an open question, so the questions before the destination are closed first.
 	m.guide.SkipQuestionsBefore(l.Step - 1)
 	m.guide.SkipQuestionsTo(f, at, netsim.EventID(l.Events))
-	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
+
+	// An address with only a time, which is not behind the playhead, plays to that time. A scenario from the library
+	// then pauses there, unless the link says Play. Any other run plays on.
+	if l.Events == 0 && at >= m.view.Now {
 		onlyLogs := m.hasInitialLogs() && len(m.player.Base.Steps) == 0
 		m.player.Playing = !onlyLogs || at > 0 || l.Play // the first election would overwrite the logs
 		m.player.Preview()
@@ -161,8 +177,10 @@ func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 		return
 	}
 
+	// Any other address needs a jump. It goes to the event if the link has one. If that leads to another time or
+	// another digest (the hash of the run so far), a second jump goes to the time.
 	arrived := func() {
-		m.travel.Extend(netsim.Time(l.Until))
+		m.travel.Extend(netsim.Time(l.Until)) // the timeline gets the length that it had for the link's author
 		m.restoreView(l)
 		if !address.Matches(l, m.view) {
 			m.reportDifferentRun(l, back)
@@ -206,7 +224,7 @@ func (m *model) restoreView(l link.Start) {
 // made. back is as for restoreMoment.
 func (m *model) reportDifferentRun(l link.Start, back func()) {
 	m.player.Playing = false
-	m.history.Withhold(m.travel)
+	m.history.Withhold(m.travel) // the browser keeps the original address until the user acts
 	message := address.Mismatch(l, m.view)
 	if back != nil {
 		message.Remedy = widget.Item{Label: "Back to the run before", Intent: back}

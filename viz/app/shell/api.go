@@ -19,9 +19,13 @@ import (
 
 // This file has the calls with which a script drives the visualizer, such as those of window.raftarium in a page.
 // A user's jump is spread over many ticks, but each of these calls has finished its work when it returns.
+//
+// A script cannot pass an unanswered question of a lesson: the call then returns errQuestion. A future is a branch of
+// the run.
 
-// Do performs an action line. It returns an error if the line is invalid or cannot be performed. At a task
-// in turns, the action first leaves the task.
+// Do performs an action line. It returns an error if the line is invalid or cannot be performed. A task in turns,
+// such as a puzzle, accepts only its own moves. So Do first leaves such a task, and returns to it if the action
+// fails.
 func (s *Shell) Do(line string) error {
 	s.dirty = true
 	defer s.speaker.Resume(s.player) // Auto waits for a user, not for a program
@@ -102,10 +106,11 @@ func (s *Shell) Seek(text string) error {
 
 // SeekEvent is like Seek, for the state after n events.
 func (s *Shell) SeekEvent(n float64) error {
+	// A float64 holds every whole number only up to 2^53. The negation also rejects NaN.
 	if !(n >= 0 && n <= 1<<53) || n != math.Trunc(n) {
 		return fmt.Errorf("%v is not a number of events: write a whole number such as 1820, or a time such as \"2.1s\"", n)
 	}
-	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))})
+	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))}) // Event 0 would mean a time
 }
 
 // seekNow moves the playhead to an event or a time within this call. It returns an error if the playhead stops
@@ -116,6 +121,9 @@ func (s *Shell) seekNow(to widget.Visit) error {
 		startSeek(s.travel, to)
 		s.travel.Work(playback.MaxEvents)
 	}, playback.Arrival{})
+
+	// Either the seek needs more than MaxEvents events, or it has ended before its destination, as at an open
+	// question.
 	if s.player.Seeking() || s.view.Events < to.Event || s.view.Now < to.At {
 		s.player.Halt()
 		if s.player.AtQuestion() {

@@ -7,7 +7,8 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time.
+// drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time. It reads
+// headlineSource and headlineIn, so fillHeadline must have run in this layout.
 func (s *Shell) drawBar(f frame) {
 	p := s.player
 	in := bar.In{
@@ -18,9 +19,9 @@ func (s *Shell) drawBar(f frame) {
 		Speed:                s.settings.Speed.String(),
 		Highlighted:          s.highlightedID(),
 		Playing:              p.Playing,
-		Computing:            p.SeekIsLong(),
-		Full:                 p.Full(),
-		Alarm:                p.Alarm,
+		Computing:            p.SeekIsLong(), // a jump takes long enough to show its progress
+		Full:                 p.Full(),       // the run has reached its limit of memory
+		Alarm:                p.Alarm,        // a violation has stopped time
 		AwaitsPlay:           s.awaitsPlay(),
 		CardHasPrimaryButton: s.cardHasFields(),
 		MoreOpen:             s.screen.Drawer() == onscreen.DrawerMore,

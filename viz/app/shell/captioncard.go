@@ -60,6 +60,8 @@ func (m *model) openMessageCard(message scene.Thing) {
 // openCaptionCard selects a thing, and opens its card in the place of the caption. It neither opens nor closes
 // Details, because both would move the picture. node is the ID of the clicked node, or "".
 func (m *model) openCaptionCard(of scene.Thing, node string) {
+	// showsDetails depends on the selection, so it is read before openCard selects the thing. selectedByCard makes
+	// the selection end with the card.
 	detailsOpen := m.showsDetails(m.isPhone) && !m.presenting
 	m.closeCard()
 	openCard{Of: of, Node: node}.apply(m)
@@ -76,6 +78,7 @@ type pressValuePart struct {
 }
 
 func (i pressValuePart) apply(m *model) {
+	// The first server whose log has an entry with the index and the term of the operation supplies the card.
 	if applied := m.view.Service.Find(i.operation.Client, i.operation.Seq); applied != nil {
 		for k := range m.view.Servers {
 			entry := m.currentEntry(m.view.Servers[k].ID, applied.Index)

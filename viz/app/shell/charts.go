@@ -20,7 +20,7 @@ func (m *model) chart() charts.View { return views[m.screen.Tab()].chart }
 // hasTimeAxis reports whether the view has a time axis.
 func (m *model) hasTimeAxis() bool { return m.charts.HasTimeAxis(m.chart()) }
 
-// drawChart draws a view of the whole run.
+// drawChart draws a view of the whole run. If the chart is still incomplete, it requests another layout.
 func (s *Shell) drawChart(f frame, r draw.Rect) {
 	if s.place(s.charts.Receiver(s.chart()), r) && s.charts.Draw(s.surface(), f, r, s.chartsIn()) {
 		s.dirty = true
@@ -48,7 +48,7 @@ func (s *Shell) chartsIn() charts.In {
 
 	if in.View == charts.SpaceTime {
 		in.Outline = p.Timeline(s.travel.Current())
-		if h, ok := s.travel.Horizon(); ok {
+		if h, ok := s.travel.Horizon(); ok { // an open question hides the events after it
 			in.Outline = in.Outline.Until(h.Events, h.At)
 		}
 		in.Sides = chart.SidesOf(p.World.World)
@@ -130,7 +130,8 @@ func (i showCauses) apply(m *model) {
 	m.charts.FrameViolation()
 }
 
-// hideCauses ends the emphasis on the causes of a violation.
+// hideCauses ends the emphasis on the causes of a violation. It also dismisses the violation and closes its
+// explanation.
 func (m *model) hideCauses() {
 	m.player.Alarm = false
 	if m.explanation.About().Violation != 0 {

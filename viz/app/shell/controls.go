@@ -20,7 +20,8 @@ type Slider = more.Slider
 // on the cluster, and the drawer marks its button.
 var toolCommands = map[stage.Tool]string{stage.Slice: "slice", stage.OneWay: "oneway", stage.Lasso: "lasso"}
 
-// drawMore draws the drawer in r, unless r is empty.
+// drawMore draws the drawer in r, unless r is empty. It requests another layout if the height of the contents or the
+// scroll position has changed.
 func (s *Shell) drawMore(r draw.Rect) {
 	if !s.place(&s.morePanel, r) {
 		return

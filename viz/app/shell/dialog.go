@@ -73,11 +73,12 @@ func (s *Shell) drawDialog() {
 	s.bindPress("dialog/backdrop", showDialog{onscreen.NoDialog})
 
 	k := &dialogKinds[s.screen.Dialog()]
+	// ctx.Type is the scale of all text. It returns to 0, the normal size, after the dialog is drawn.
 	if k.grows && s.presenting && !s.areas.Narrow {
 		s.ctx.Type = s.areas.Scale
 	}
 	if k.draw == nil {
-		fieldHasFocus := s.focus == ""
+		fieldHasFocus := s.focus == "" // in a form, the field has the focus by default
 		k.form.prompt.Draw(s.surface(), &s.dialogFrame, &s.field, fieldHasFocus)
 	} else {
 		k.draw(s)
@@ -88,6 +89,7 @@ func (s *Shell) drawDialog() {
 // showDialog opens a dialog; onscreen.NoDialog closes it.
 type showDialog struct{ Dialog onscreen.Dialog }
 
+// apply also resets the scroll position and the text field, which all dialogs share.
 func (i showDialog) apply(m *model) {
 	m.screen.ShowDialog(i.Dialog)
 	m.dialogFrame.Top = 0

@@ -50,6 +50,8 @@ func (m *model) questionAbout(entry entrytext.Subject) widget.Item {
 func (m *model) askExamQuestion(question exam.Ask) {
 	p := m.player
 	p.Halt()
+
+	// A question about a commit has the index of its entry in the field N of the fact.
 	ask := p.World.Answer
 	if question.Commit {
 		ask = func(f script.Fact) (cluster.Answer, error) { return p.World.Committable(raft.Index(f.N), f.Term) }
@@ -60,6 +62,8 @@ func (m *model) askExamQuestion(question exam.Ask) {
 		return
 	}
 
+	// showsExamAnswer is false while there is a selection, an armed tool, a drawer or another view, and Layout would
+	// then drop the answer. So these are cleared first.
 	Select{}.apply(m)
 	m.stage.Cancel()
 	m.screen.MakeRoomForAnswer()
@@ -74,7 +78,7 @@ func (m *model) showsExamAnswer() bool {
 	if m.examAnswer == nil || m.player.Playing || m.player.Playhead() != m.askedAt {
 		return false
 	}
-	hasSelection := m.selected.Kind != scene.Nothing && !m.selectedByMenu
+	hasSelection := m.selected.Kind != scene.Nothing && !m.selectedByMenu // a menu selects only while it is open
 	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
 	return hasRoom && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
 }
@@ -140,7 +144,8 @@ func (i endDemo) apply(m *model) {
 	m.player.JumpTo(i.askedAt, playback.Arrival{})
 }
 
-// nextQuestion opens the first practice question that the user has not answered.
+// nextQuestion opens the first practice question that the user has not answered. It has nothing to do with the
+// questions of a lesson.
 func (m *model) nextQuestion() {
 	if err := m.practiceQuiz.Next(m.code); err != nil {
 		m.showError("Practice needs a complete Raft", err.Error())

@@ -19,12 +19,15 @@ func (m *model) switchFuture(to *travel.Future) {
 	if to == m.travel.Current() {
 		return
 	}
+	// The other future may show the answer to the open question.
 	if m.guide.Reveals(to) {
 		m.say(futuresHidden)
 		return
 	}
 	m.tips.LeaveFuture()
 	name := m.travel.Name(to)
+	// The address is saved before the jump and a new entry is added after it, so that the browser's Back returns
+	// here.
 	m.pauseAndSaveAddress()
 	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.addHistoryEntry})
 	if !m.guide.HasOpenQuestion() { // the name may describe a later action

@@ -40,9 +40,9 @@ func (m *model) openRuleLesson(l *rulelesson.Lesson, off bool) error {
 		return err
 	}
 	m.beginRuleLesson(l)
-	m.guide.Leave()
+	m.guide.Leave() // any stops of the scenario are ignored
 	m.screen.DismissToast()
-	m.player.PassTo(l.From, playback.MaxEvents)
+	m.player.PassTo(l.From, playback.MaxEvents) // skips the start of the scenario
 	m.player.Playing = true
 	return nil
 }

@@ -27,21 +27,25 @@ func titleOf(name string, sc *script.Scenario) string {
 	if sc == nil || len(sc.Steps) == 0 {
 		return cmp.Or(name, freePlay)
 	}
+
+	// With a name, only the shipped scenario of that name can match; without one, any can. A match has exactly the
+	// same steps.
 	named, _ := scenarios.Find(name)
-	for _, own := range scenarios.All() {
-		if name != "" && own.Name != named.Name {
+	for _, shipped := range scenarios.All() {
+		if name != "" && shipped.Name != named.Name {
 			continue
 		}
-		parsed, err := script.Parse(strings.NewReader(own.Text), name)
+		parsed, err := script.Parse(strings.NewReader(shipped.Text), name)
 		if err == nil && script.SharedSteps(parsed.Steps, sc.Steps) == max(len(parsed.Steps), len(sc.Steps)) {
-			return own.Heading()
+			return shipped.Heading()
 		}
 	}
 	return cmp.Or(name, freePlay)
 }
 
-// openFromLibrary opens a scenario of the library at a step, counted from 1. At step 0, a lesson waits
-// at its first stop, and another scenario plays to it.
+// openFromLibrary opens a scenario of the library at a step. A step is the number of a stop, counted from 1, and a
+// stop is an instant with a note, a question or a task. At step 0, a lesson waits at its first stop, and another
+// scenario plays to it.
 type openFromLibrary struct {
 	*scenarios.Scenario
 	step int
@@ -54,7 +58,7 @@ const (
 )
 
 func (i openFromLibrary) apply(m *model) {
-	replacesActions := m.userChanges > 0
+	replacesActions := m.userChanges > 0 // of the old run, so it must be read before the new one opens
 	if !m.openInNewEntry(Open{Name: i.File(), Text: i.Text}, onscreen.FromLibrary) {
 		return
 	}
@@ -109,12 +113,12 @@ func (m *model) enterAt(step int) {
 	m.guide.FindStops(playback.MaxEvents)
 	stops := m.guide.Stops()
 	switch {
-	case !m.guide.Active():
+	case !m.guide.Active(): // the scenario has no stops to follow
 		m.player.Playing = true
 	case step == savedStep:
 		m.guide.JumpTo(m.course.Lessons[m.origin.file.Name].Resume(stops))
 	case step > 0 || m.guide.InLesson():
-		m.guide.JumpTo(min(max(step, 1), len(stops)) - 1)
+		m.guide.JumpTo(min(max(step, 1), len(stops)) - 1) // the guide counts stops from 0
 	default:
 		m.guide.PlayTo(0)
 	}
@@ -131,6 +135,7 @@ func (m *model) startFreePlay() {
 var searchForm = form{
 	mode: "search",
 	submit: func(m *model, text string) string {
+		// For a query that is not empty, Search returns one topic with all matches.
 		found := m.library.Search(text)[0].Scenarios
 		if text == "" || len(found) == 0 {
 			return "No scenario fits. Type a question, or a word such as vote."
@@ -184,7 +189,7 @@ func (s *Shell) drawLibrary() {
 		in.Field = s.field.View(fieldID)
 	}
 
-	for _, run := range s.shelf {
+	for _, run := range s.shelf { // the runs that the user has changed and left
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
 		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: widget.Closing{Intent: shelved(run)}}, About: run.Summary})
 	}

@@ -59,7 +59,8 @@ func lineOf(i intent) string {
 	return ""
 }
 
-// buttonMenu returns the intent that opens a menu beside a button.
+// buttonMenu returns the intent that opens a menu beside a button. Despite its name, Menu.Centered places a menu
+// beside its button or its thing, and not at the pointer.
 func buttonMenu(button, title string, list menuList) intent {
 	return showMenu{popup.Menu{Centered: true, Title: title, Button: button}, list}
 }
@@ -88,7 +89,7 @@ func (i showMenu) apply(m *model) {
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
 		detailsOpen := m.hasDetailsSubject() // a menu neither opens nor closes Details
 		m.setSelected(menu.Of)
-		m.selectedByMenu = !detailsOpen
+		m.selectedByMenu = !detailsOpen // the selection then ends when the menu closes
 	}
 }
 

@@ -44,10 +44,10 @@ func (s *Shell) status() string {
 		return "" // one announcement follows, on arrival
 	case s.inTurnBasedTask():
 		return s.turnsIn().Status()
-	case s.player.Alarm:
+	case s.player.Alarm: // a violation has stopped time
 		v := s.player.Violation()
 		return "Violated: " + string(v.Property) + ". " + v.Text
-	case s.speaker.Waits(s.player):
+	case s.speaker.Waits(s.player): // the speed Auto holds time until the user acts
 		return s.currentCaption().Text
 	case s.screen.HasToast():
 		return s.screen.Toast().Text
@@ -78,6 +78,7 @@ func (s *Shell) status() string {
 	if s.player.Arrived() {
 		text = "At " + names.Clock(s.view.Now.Duration()) + ", event " + names.Event(s.view.Events) + ". "
 	}
+	// notes[:next] describe events up to the playhead, so this is the latest one.
 	if notes, next := s.travel.Notes(1, 0); next > 0 {
 		text += notes[next-1].Text
 	}

@@ -39,6 +39,7 @@ func (m *model) open(o opening) error {
 		return err
 	}
 
+	// replaceRun changes m.guide and the run of m.player, so the lines after it refer to the new run.
 	old := m.run
 	m.replaceRun(next)
 	m.guide.Begin(m.code)
@@ -93,7 +94,8 @@ func (m *model) load(o opening) (run, error) {
 	return r, nil
 }
 
-// isWorthKeeping reports whether the run has a past, actions or given logs.
+// isWorthKeeping reports whether Undo should offer to bring the run back: time has passed in it, the user has changed
+// it, or it starts with prepared logs.
 func (r *run) isWorthKeeping() bool {
 	return r.travel.End().At > 0 || r.userChanges > 0 || !r.played.Base.Config.Given.IsZero()
 }
@@ -104,6 +106,7 @@ type restoreRun struct{ old *run }
 func (i restoreRun) apply(m *model) {
 	m.player.Halt()
 	m.replaceRun(*i.old)
+	// As after a jump, the next operation of a client starts time again: see resumeAfterRewind.
 	m.pause.rewoundRun = m.played
 	m.say("The run from before is back.")
 }

@@ -9,6 +9,9 @@ import (
 // entry is replaced, so a reload returns to the same place. A new run adds an entry, and so does a jump to an
 // event or to another future, so that Back undoes it. Such a jump calls pauseAndSaveAddress before it starts, and
 // addHistoryEntry on arrival.
+//
+// m.history is the browser's history. A "pasted history" (link.Start.History) is something else: a list of client
+// operations that is checked for linearizability.
 
 // addressInterval is the interval between two updates of the address, in ticks.
 const addressInterval = TicksPerSecond / 2
@@ -52,7 +55,9 @@ func (m *model) linkIntoRun() link.Start {
 	return l
 }
 
-// updateAddress replaces the address of the present entry of the history.
+// updateAddress replaces the address of the present entry of the history, or adds an entry after inNewHistoryEntry.
+// It does nothing during a jump, while the library covers the run, or while the history keeps the address of a link
+// that has failed.
 func (m *model) updateAddress() {
 	if r := m.addressRun(); m.history.Accepts(r) && !m.screen.ShowsLibrary() {
 		m.history.Replace(m.host, r, m.currentLink())
@@ -69,8 +74,9 @@ func (m *model) pauseAndSaveAddress() {
 // addHistoryEntry adds the present place to the history.
 func (m *model) addHistoryEntry() { m.history.Visit(m.host, m.addressRun(), m.currentLink()) }
 
-// inNewHistoryEntry calls a function that opens a run, and returns its error. The new run gets its own entry in
-// the history.
+// inNewHistoryEntry calls a function that opens a run, and returns its error. The new run gets its own entry in the
+// history, at the next updateAddress. The address and the snapshot of the old run must be taken before open replaces
+// it.
 func (m *model) inNewHistoryEntry(open func() error) error {
 	if r := m.addressRun(); m.history.Accepts(r) {
 		m.history.Replace(m.host, r, m.currentLink())

@@ -60,21 +60,21 @@ const timeoutID = "sentence/timeout"
 // timeoutCue returns the button for the timeout that the caption proposes, or the zero Cue. The button stands amid
 // the servers, because an embed has no bar of actions.
 func (s *Shell) timeoutCue() scene.Cue {
-	now := s.currentCaption()
-	if now.Next != voice.TimeOut {
+	caption := s.currentCaption()
+	if caption.Next != voice.TimeOut {
 		return scene.Cue{}
 	}
 	return scene.Cue{
-		ID:      s.surface().OnFor(timeoutID, script.Timeout{Servers: choices.Only(now.Target)}, "timeout"),
-		Label:   "Time out " + names.Server(now.Target),
+		ID:      s.surface().OnFor(timeoutID, script.Timeout{Servers: choices.Only(caption.Target)}, "timeout"),
+		Label:   "Time out " + names.Server(caption.Target),
 		Focused: s.focusVisible && s.focus == timeoutID,
 	}
 }
 
-// proposedNode returns the ID of the control for the step that a sentence proposes, or "". Play
-// highlights itself, and the card of a server has its own buttons.
-func (m *model) proposedNode(now voice.Sentence) string {
-	switch now.Next {
+// proposedNode returns the ID of the control for the step that the caption proposes, or "". Play highlights itself,
+// and the card of a server has its own buttons. fillHeadline stores the result in proposedID.
+func (m *model) proposedNode(caption voice.Sentence) string {
+	switch caption.Next {
 	case voice.Fire:
 		return command("fire").node
 	case voice.Partition:
@@ -82,17 +82,18 @@ func (m *model) proposedNode(now voice.Sentence) string {
 	case voice.Heal:
 		return command("heal").node
 	case voice.Crash:
-		if id := m.target().Server; id == raft.None || id == m.choices().Leader() { // the button prefers the selection
+		// The caption proposes to crash the leader. If another server is selected, the button would crash that one.
+		if id := m.target().Server; id == raft.None || id == m.choices().Leader() {
 			return command("crash").node
 		}
 	case voice.Restart:
-		if now.Target != raft.None {
-			return scene.RestartID(now.Target)
+		if caption.Target != raft.None {
+			return scene.RestartID(caption.Target)
 		}
 	case voice.TimeOut:
 		return timeoutID
 	case voice.LoseReply:
-		if m.bar.Short() && m.screen.Drawer() != onscreen.DrawerMore {
+		if m.bar.Short() && m.screen.Drawer() != onscreen.DrawerMore { // a narrow bar moves this button to More
 			return command("more").node
 		}
 		return command("lose").node
@@ -115,8 +116,8 @@ func (m *model) proposedNode(now voice.Sentence) string {
 	return ""
 }
 
-// highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a
-// card has its own step.
+// highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a card has its
+// own step. It reads the results of fillHeadline, so it is valid only after that call in a layout.
 func (s *Shell) highlightedID() string {
 	_, task := s.guide.Task()
 	isPrimary := func(b ui.Button) bool { return b.Kind == ui.Primary }

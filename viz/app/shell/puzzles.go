@@ -16,9 +16,9 @@ import (
 // the play itself. This file adds the parts that come from the library: the puzzle's number, and the links after
 // its end.
 
-// isBuiltIn reports whether the open run is a file of our own library.
+// isBuiltIn reports whether the open run is a file of our own library, and not of a teacher's.
 func (m *model) isBuiltIn() bool {
-	teachers := m.addressLibrary()
+	teachers := m.addressLibrary() // the teacher's library if Custom is set, and else our own
 	return m.origin.inLibrary && !(teachers.Custom && teachers.Has(&m.origin.file))
 }
 

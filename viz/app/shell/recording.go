@@ -20,7 +20,7 @@ func (m *model) openRecording(text, name string) error {
 // goToRecordingEnd goes to the last instant of a recording, which has its failure.
 func (m *model) goToRecordingEnd() {
 	// A jump is fast, but only playing shows the card of a violation. So jump to just before the end, and play the
-	// rest.
+	// last nanosecond.
 	end := m.player.Recording.End.At
 	m.player.JumpToTime(end-1, playback.Arrival{Arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
 }

@@ -18,6 +18,8 @@ import (
 // begins at the loss of the reply. If the user has acted between that and the retry, it begins after the last such
 // action, so that the table is the only difference between the two futures.
 func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
+	// Lost is the event in which the reply was lost, and Recognized the one in which the session table recognized the
+	// retry.
 	start := i.Lost
 	for _, step := range m.player.World.Performed() {
 		if step.Event < i.Recognized {
@@ -37,7 +39,8 @@ func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 	}})
 }
 
-// nameFutures names the future without the session table, and its parent if that has no name.
+// nameFutures names the current future, which lacks the session table, and selects its parent for the comparison. It
+// also names the parent, if that is the only other future and has no name.
 func (m *model) nameFutures() {
 	f := m.travel.Current()
 	m.charts.CompareWith(f.Parent())
@@ -87,7 +90,10 @@ func (m *model) startReplay(p disruption.Problem, later []script.Step) {
 	m.tips.FollowReplay(m.view.Events, p)
 	m.speaker.CancelWait()
 	m.player.Playing = true
-	// A server may have been cut off for minutes. The last election timeout shows all that matters.
+
+	// A server may have been cut off for minutes, so the replay skips to one election timeout before p.At, the time
+	// at which the problem showed. It skips nothing for a DeafLeader, which keeps its followers but gets replies from
+	// no majority.
 	if start := p.At.Add(-m.view.Timing.ElectionMax); p.Kind != disruption.DeafLeader && start > m.view.Now {
 		m.player.JumpToTime(start, playback.Arrival{Plays: true})
 	}

@@ -15,9 +15,10 @@ import (
 type pause struct {
 	// byUser reports that the user has stopped time. Such a pause outlasts jumps and actions.
 	byUser bool
-	// rewoundRun is the run in which a jump or Undo has stopped time, or nil.
+	// rewoundRun is the run in which a jump or Undo has stopped time, or nil. It is a pointer and not a flag, so that
+	// it has no effect once another run is open. owner.Jumped and restoreRun set it.
 	rewoundRun *playback.Run
-	// lastActionAt is the instant of the last action.
+	// lastActionAt is the playhead just after the last action. model.act sets it, and a jump clears it.
 	lastActionAt playback.Playhead
 	// actionHadNoEffect reports that this action has changed nothing.
 	actionHadNoEffect bool
@@ -58,6 +59,6 @@ func changesNothing(s *cluster.Session, v *cluster.View, a script.Action) bool {
 // screen has only one primary button at a time.
 func (m *model) demotePrimary(b *ui.Button) {
 	if b.Kind == ui.Primary && (m.awaitsPlay() || m.cardHasFields()) {
-		b.Kind = ui.Button{}.Kind
+		b.Kind = ui.Button{}.Kind // the default kind
 	}
 }

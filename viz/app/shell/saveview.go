@@ -36,7 +36,7 @@ func (s *Shell) savePicture() {
 	p := s.viewPicture()
 	name := "raftarium-" + views[s.screen.Tab()].name + s.requestedPicture
 	switch {
-	case p == nil:
+	case p == nil: // only the view Two futures can be empty
 		err = errors.New("there are no two futures to show")
 	case s.requestedPicture == ".png":
 		err = p.WritePNG(&file, pixelsPerPoint)
@@ -61,8 +61,9 @@ func (s *Shell) viewPicture() *picture.Picture {
 	o := scene.Options{Theme: s.settings.Palette(s.host), Asking: s.player.AtQuestion(), LogsFirst: s.logsFirst()}
 	switch s.screen.Tab() {
 	case onscreen.TabCluster:
-		return picture.Slide(s.view, o, "", picture.Width, picture.Height, 16)
-	case onscreen.TabKeys:
+		const noCaption, smallestFont = "", 16
+		return picture.Slide(s.view, o, noCaption, picture.Width, picture.Height, smallestFont)
+	case onscreen.TabKeys: // the view Service
 		return picture.Chart(s.view, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) {
 			f.Options.Labels = true
 			f.Service(r, s.values.top)
