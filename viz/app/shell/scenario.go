@@ -24,7 +24,8 @@ type Open struct{ Name, Text string }
 
 func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // it shows its error
 
-// openInNewEntry opens a file in a new entry of the history, and reports whether that has worked.
+// openInNewEntry opens a file in a new entry of the browser's history, so that Back returns to the run before. It
+// reports whether the file was opened.
 func (m *model) openInNewEntry(file Open, from onscreen.Source) bool {
 	return m.inNewHistoryEntry(func() error { return m.openText(file, from) }) == nil
 }
@@ -56,20 +57,25 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.screen.CloseDialog() // it would cover the toast
 		return err
 	}
+
+	// adoptFile reads the run that m.open has just installed, and sets m.origin and m.failed for the lines below.
 	m.adoptFile(file.Name, file.Text)
 	if warning := m.origin.file.Warning(); warning != "" {
 		m.sayProblem("In " + file.Name + ", " + warning + ".")
 	}
-	m.player.Preview()
-	if m.failed != nil {
+	m.player.Preview()   // the timeline shows the whole scenario before it has played
+	if m.failed != nil { // the file describes a failed test
 		m.screen.DismissToast() // it would replace the name of the test
 		m.visitFailure(nil)
 	}
 	return nil
 }
 
-// adoptFile takes the origin, the name and the first view of the open run from the text of its file. It recognizes
-// a file of the library by that text. Another lesson gets its title and its hints from its comments.
+// adoptFile sets the origin, the name and the first view of the open run from the text of its file. Call it after
+// m.open, because it reads m.player.Base, which is the scenario of the run without the user's actions.
+//
+// It recognizes a file of the library by its text. Any other lesson gets its title and its hints from its comments, and
+// a file that teaches nothing keeps the zero origin.
 func (m *model) adoptFile(name, text string) {
 	if m.hasInitialLogs() && len(m.player.Base.Steps) == 0 {
 		m.player.Playing = false // the first election would overwrite the given logs
@@ -89,6 +95,7 @@ func (m *model) adoptFile(name, text string) {
 		}
 	}
 
+	// firstTab reads the new origin. readFailedTest comes last, because the name of a failed test replaces the heading.
 	m.screen.PreferTab(m.firstTab())
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()

@@ -11,6 +11,9 @@ import (
 //
 // A thing is also selected while its menu or its card is open. That must not open Details, which would move the
 // picture under the pointer. Two flags mark such a selection, and setSelected clears both.
+//
+// So three things can differ: selected is the thing that the user has picked, target() is the one on which commands
+// act, and inspectedThing() is the one that Details shows.
 
 // selection has the things that the user points at. All panels share it.
 type selection struct {
@@ -39,6 +42,7 @@ func (s *selection) target() scene.Thing {
 
 // setSelected selects a thing, and closes the card of the one before.
 func (s *selection) setSelected(t scene.Thing) {
+	// This line comes first, because target reads the old selection.
 	s.targetBeforeCell = s.target()
 	s.selected = t
 	s.selectedByMenu = false

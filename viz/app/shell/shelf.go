@@ -13,7 +13,8 @@ func (m *model) shelve() {
 	if m.userChanges == 0 {
 		return
 	}
-	if m.inTurnBasedTask() && m.isBuiltIn() && !m.guide.TaskOpen() { // the saved progress already records the finished task
+	// A solved puzzle of our own library needs no place on the shelf, because the saved progress records it.
+	if m.inTurnBasedTask() && m.isBuiltIn() && !m.guide.TaskOpen() {
 		return
 	}
 	m.shelf.Keep(m.addressRun(), m.linkIntoRun())
@@ -25,5 +26,6 @@ func (s shelved) apply(m *model) {
 		m.showError("The run was not opened", err.Error())
 		return
 	}
+	// The shelf keeps a run as a link. openLink has opened the run, and this call goes to the link's instant.
 	m.restoreMoment(s.Start, m.travel.Current(), nil)
 }

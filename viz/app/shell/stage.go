@@ -22,6 +22,7 @@ const lostMessageTime = 1200 * time.Millisecond
 
 // drawStage draws the view of the cluster.
 func (s *Shell) drawStage(f frame, r draw.Rect) {
+	// place sends the input in r to the panel. It returns false if r is empty.
 	if !s.place(&s.stage, r) {
 		return
 	}
@@ -29,12 +30,13 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
 	in.KeepsClientRoom = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
 	if s.guide.PausesAtStops() && !s.player.Playing { // at a stop, older losses would hide the subject
-		in.Fade = min(in.Fade, 25*time.Millisecond)
+		in.Fade = min(in.Fade, 25*time.Millisecond) // virtual time, unlike lostMessageTime
 	}
 	s.stage.Draw(s.surface(), f, r, in)
 }
 
-// addsClients reports whether a step of a scenario adds clients.
+// addsClients reports whether a step of a scenario adds clients. script.Final removes the conditions of a step ("when
+// ..."), and leaves its action.
 func addsClients(sc *script.Scenario) bool {
 	return slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
 		clients, ok := script.Final(st.Action).(script.Clients)
@@ -57,7 +59,7 @@ func (m *model) overwritesSince() netsim.EventID {
 	if m.guide.PausesAtStops() || m.inTurnBasedTask() || m.player.Recording != nil {
 		return 0
 	}
-	return max(lastAction(m.player.World.Performed()).Event, 1)
+	return max(lastAction(m.player.World.Performed()).Event, 1) // without an action, from the first event on
 }
 
 // lastAction returns the newest step that is no commentary, such as a note or a question, or the zero Step. steps

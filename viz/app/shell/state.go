@@ -7,6 +7,7 @@ type State = state.State
 
 // State returns the present state of the run.
 func (m *model) State() State {
+	// The view of a seeded bug hides the properties that were violated. The state names them, so change a copy.
 	view := *m.view
 	view.Verdict.Violations = m.player.NamedViolations
 	s := state.Of(&view)

@@ -28,11 +28,12 @@ func (m *model) newHeadlineSource() headline.Source {
 		ShowsCue:   m.showsCue(),
 		AtQuestion: m.player.AtQuestion(),
 	}
+	// The guide is active if the scenario has stops, and the user has not left them.
 	if !m.guide.Active() {
 		return in
 	}
 	in.Title = m.stopsTitle()
-	if m.guide.Following() == guide.NoStop {
+	if m.guide.Following() == guide.NoStop { // no stop follows, so the card leads on beyond this lesson
 		in.Onward = m.onwardButton()
 		in.Chapter = m.chapter()
 	}
@@ -42,6 +43,7 @@ func (m *model) newHeadlineSource() headline.Source {
 // headroom returns the height to reserve above the stage, for cards of the given width. It depends on the tallest
 // card of the lesson and not on the present one, so that the servers do not move from stop to stop.
 func (s *Shell) headroom(width float32) window.Headroom {
+	// The ruler reads s.headlineSource and s.headlineIn, which fillHeadline sets earlier in each layout.
 	ruler := headline.Ruler{Source: &s.headlineSource, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
 	room := window.Headroom{MaySqueeze: s.headlineSource.ShowsStops()}
 	if s.ruleLesson != nil {

@@ -21,6 +21,9 @@ import (
 // A click on a server or a client opens a floating card beside it, with its state and its actions. The card of a
 // client also has fields for a key and a value. An entry or a message has a card in the place of the caption: see
 // captioncard.go. This file opens and closes both kinds, and moves the keyboard's focus into the card and back.
+//
+// s.focus is the ID of the node with the keyboard's focus, and "" is the stage, where keys are commands. Details is the
+// drawer that inspects the selection.
 
 // thingCard is the open card of the selected server, client, entry or message.
 type thingCard struct {
@@ -30,7 +33,7 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool // a layout has drawn the card; the first one moves the focus
 
-	entry       entrytext.Subject // of the card of an entry
+	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the next
 	coveredNews captionNews       // the news that a card in the place of the caption covered in the last layout
 }
 
@@ -46,15 +49,19 @@ type openCard struct {
 func (i openCard) apply(m *model) {
 	m.stage.Cancel()
 	m.screen.CloseMenu()
-	inDetails := m.selectionOpensDetails() // closing Details would move the layout too
+	// If Details is open, it stays open, because closing it would move the layout. Ask before setSelected, which clears
+	// the flags that the answer depends on, and also m.card.
+	inDetails := m.selectionOpensDetails()
 	m.setSelected(i.Of)
 	m.selectedByCard = !inDetails
 	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
+	// Propose a key, and a value that no other action writes. Only the card of a client shows these fields.
 	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), choices.FreeTokens(m.player.World, 1))
 }
 
-// proposedKey returns the key for the card of a client: that of its outstanding or last operation, or
-// else the one that the logs show. A workload does not replace the key that the user has just sent.
+// proposedKey returns the key for the card of a client. The key that the user has just sent from this client's card
+// comes first. The next choices are the key of the client's outstanding or last operation, the key sent from another
+// card, the key that the logs show, and the key of new operations.
 func (m *model) proposedKey(id kv.ClientID) string {
 	own, last := m.keySentFromCard(), ""
 	if own != "" && m.cards.Sent().Client == id {
@@ -104,7 +111,7 @@ func (m *model) sendFromCard(kind kv.Kind) {
 // openCardDetails replaces the card with Details.
 func (m *model) openCardDetails() {
 	if m.hasEntryCard() {
-		entry := m.card.entry
+		entry := m.card.entry // Select sets m.card to nil
 		Select{m.selected}.apply(m)
 		m.explainEntry(entry)
 		return
@@ -115,7 +122,7 @@ func (m *model) openCardDetails() {
 
 // openCardMenu replaces the card with the menu of the other actions.
 func (m *model) openCardMenu() {
-	t := m.selected
+	t := m.selected // closing the card may end the selection
 	list := func(s *Shell) []widget.Item { return s.otherActions(t) }
 	m.performFromCard(showMenu{popup.Menu{Of: t, Centered: true}, list})
 }
@@ -154,7 +161,8 @@ func (m *model) keySentFromCard() string {
 	return ""
 }
 
-// largestCard is the maximum scale of a card. A larger one would hide the cluster on a projector.
+// largestCard is the maximum scale of a card's text, where 1 is the normal size. A larger card would hide the cluster
+// on a projector.
 const largestCard = 1.8
 
 // drawCard draws the card of the selection, and moves the focus into it and back.
@@ -163,10 +171,10 @@ func (s *Shell) drawCard() {
 	hasSubject := s.hasCaptionCard() || (hasFloatingCard(s.selected) && s.choices().Exists(s.selected))
 	if s.card != nil && (s.screen.Modal() || s.toolArmed() || !hasSubject) {
 		s.closeCard()
-		s.dirty = true // this layout has drawn the selection
+		s.dirty = true // this layout has already drawn the selection, which may have just ended
 	}
 	if s.card == nil {
-		if cards.HasNode(s.focus) {
+		if cards.HasNode(s.focus) { // the focus is still in the card that has closed
 			s.focus = s.focusBeforeCard
 		}
 		return
@@ -182,18 +190,21 @@ func (s *Shell) drawCard() {
 		s.focus = s.cards.NextField()
 	}
 
+	// Layout has copied the focus into ctx before the lines above changed it.
 	s.ctx.Focus = s.focus
 	if s.hasCaptionCard() {
 		s.drawCaptionCard()
 	} else {
 		s.drawFloatingCard()
 	}
+	// A card that a key has opened takes the focus, unless its field has it already.
 	if opens && !s.card.byPointer && s.focus != s.cards.NextField() {
 		s.focusCard()
 	}
 }
 
-// drawFloatingCard draws the card of a server or a client beside it.
+// drawFloatingCard draws the card of a server or a client beside it. ctx.Type is the scale of all text, and 0 restores
+// the normal size for whatever is drawn next.
 func (s *Shell) drawFloatingCard() {
 	if !s.areas.Narrow {
 		s.ctx.Type = min(widget.BarType*s.areas.Scale, largestCard)
@@ -202,7 +213,8 @@ func (s *Shell) drawFloatingCard() {
 	s.ctx.Type = 0
 }
 
-// focusCard moves the focus to the first control of the card.
+// focusCard moves the focus into the card: to its field, to its first control if the focus has a ring that shows this
+// choice, or else to its close button.
 func (s *Shell) focusCard() {
 	switch {
 	case s.cardHasFields():
@@ -236,15 +248,19 @@ func (s *Shell) cardIn() cards.In {
 // cardRoom returns the rectangles in which the card of the selection may stand, beside the node with the given ID.
 // The card leaves the logs visible. On a phone with a task's hint, it covers the logs and leaves the hint visible
 // instead, because the hint names the button to press on the card.
+//
+// It looks up the logs, the hint and the node in s.tree, so the layout must have drawn them before the card.
 func (s *Shell) cardRoom(node string) cards.Room {
-	const margin = 6
+	const margin = 6 // in points, not scaled
 	a := &s.areas
 	widest := a.Whole
-	if !window.Landscape(s.size) { // such a phone is too low
+	// The card leaves the bottom bar visible, except on a phone in landscape orientation, which is too low for that.
+	if !window.Landscape(s.size) {
 		widest.H -= a.Bar.H
 	}
 	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
 		hint := s.tree.Find(headline.HintID)
+		// Logs below the cluster begin near the left edge of the stage. The quarter only tells the two layouts apart.
 		logsAreBeside := logs.Rect.X > a.Stage.X+a.Stage.W/4
 		switch {
 		case logsAreBeside:
@@ -258,14 +274,14 @@ func (s *Shell) cardRoom(node string) cards.Room {
 
 	centre := a.Stage.Center()
 	room := cards.Room{
-		Subject: draw.Rect{X: centre.X, Y: centre.Y},
+		Subject: draw.Rect{X: centre.X, Y: centre.Y}, // unless the thing has a node: see below
 		Stage:   a.Stage.Intersect(widest).Inset(margin),
 		Widest:  widest.Inset(margin),
 	}
 	if a.Narrow { // the stage is low, and the caption matters more than margins
 		room.Stage.Y -= margin
 		room.Stage.H += 2 * margin
-		room.Rim = 10
+		room.Rim = 10 // the card may cover this many points of its subject's edge
 	}
 	if n := cmp.Or(s.tree.Find(node), s.tree.Find(s.selected.ID())); n != nil {
 		room.Subject = n.Rect
@@ -277,6 +293,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 // it, and has its usual effect too.
 func (s *Shell) clickWithCard(n *ui.Node) {
 	card := s.card
+	// cards.ID is the card's background, and HasNode is true of the controls on it.
 	inside := n != nil && (n.ID == cards.ID || cards.HasNode(n.ID))
 	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
 		s.focus = ""

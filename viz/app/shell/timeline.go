@@ -23,7 +23,8 @@ func (m *model) beginDrag() {
 	m.player.Dragging = true
 }
 
-// endDrag ends a drag of the playhead.
+// endDrag ends a drag of the playhead. The jump may still be under way, so the browser's history gets its new entry
+// only on arrival.
 func (m *model) endDrag() {
 	m.player.Dragging = false
 	m.player.OnArrival(m.addHistoryEntry)

@@ -15,7 +15,8 @@ import (
 // programName is the name of the program, which is also the name of its own Raft, server and client.
 const programName = topbar.Program
 
-// Title returns the title of the window. It includes the name of foreign code.
+// Title returns the title of the window. If the user runs their own Raft, server or client, it includes their names.
+// The unexported title is another text, which the top bar shows.
 func (s *Shell) Title() string {
 	if !s.codeNames.IsCustom() {
 		return programName
@@ -60,7 +61,8 @@ func (d puzzleDots) Width() float32 { return d.library.DotsWidth() }
 
 func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, r, d.progress, d.open) }
 
-// programItems lists the commands that do not change the run. It adds the buttons that have no room on a phone.
+// programItems lists the commands that do not change the run. It adds the buttons that have no room on a phone, and
+// searches s.tree to see which ones are missing. An item with a Command gets its intent from the command with that ID.
 func (s *Shell) programItems() (items []widget.Item) {
 	if dialog.HasManual(s.host) {
 		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})

@@ -16,13 +16,18 @@ import (
 // In a task in turns, such as a puzzle, time stands still until the user picks a move from a list. The run then
 // plays the effects of the move, which is one turn. Such a task has a screen of its own, which package turns
 // draws. This file fills its input from the guide, and draws the cluster and the logs for it.
+//
+// In a puzzle, one rule of Raft is missing, and the user wins by causing a violation. Afterwards they can replay their
+// moves on real Raft. The "moment" is the instant at which the rule makes the two runs differ. A "follow-up" has
+// further moves that the screen offers after the win or the replay.
 
 // inTurnBasedTask reports whether the playhead is in a task in turns, where only its moves change the run.
 func (m *model) inTurnBasedTask() bool { return m.guide.Turns() != nil }
 
 var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
 
-// turnsIn returns the input of the panel.
+// turnsIn returns the input of the panel. Call it only in a task in turns. The result embeds the user's attempt, from
+// which in.Task, in.Over and in.Running come.
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
@@ -47,7 +52,7 @@ func (s *Shell) turnsIn() *turns.In {
 	in.SkipReasons = s.guide.SkipReasons()
 	in.Notes, _ = s.player.Notes()
 
-	// After the win, the screen can show another run than that of the playhead.
+	// After the win, the screen can show another run than that of the playhead. A follow-up takes precedence.
 	if in.ShowsRunWithoutRule {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
@@ -83,13 +88,14 @@ func (s *Shell) turnsIn() *turns.In {
 	return in
 }
 
-// drawPuzzleState draws the table of a puzzle beside the notes before it, so that they show the votes or
-// the disks that they speak of. It reports whether there is such a table.
+// drawPuzzleState draws the table of a puzzle beside the notes before it, so that they show the votes or the disks that
+// they speak of. It reports whether there is such a table. A puzzle that shows the logs has none.
 func (s *Shell) drawPuzzleState(r draw.Rect) bool {
 	task := s.guide.ComingPuzzle()
 	if task == nil || r.Empty() {
 		return false
 	}
+	// The puzzle has not begun, so an attempt without moves stands in for the user's.
 	in := &turns.In{Attempt: &lecture.Attempt{Task: task}, View: s.view, Narrow: s.areas.Narrow, Presenting: s.presenting, Scale: s.areas.Scale}
 	if in.ShowsLogs() {
 		return false
@@ -99,7 +105,8 @@ func (s *Shell) drawPuzzleState(r draw.Rect) bool {
 	return true
 }
 
-// drawTurns draws the window for a task in turns.
+// drawTurns draws the window for a task in turns. This screen divides the window itself, and writes the result into
+// s.areas. f points to the frame of the whole layout, so changes to it outlast this call.
 func (s *Shell) drawTurns(f frame) {
 	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
@@ -115,11 +122,12 @@ func (s *Shell) drawTurns(f frame) {
 	a.Bar = parts.Bar
 
 	in.DrawHeading(s.surface(), a.Headline)
-	f.Options.Type = in.Scale
+	f.Options.Type = in.Scale // the scale of all text; 0 is the normal size
 	f.Options.InTurns = true
 	f.Options.ButtonRoom = parts.ButtonRoom
 	f.Options.Causes = in.Damage()
 	f.Options.Selected = scene.Thing{}
+	// DrawCluster gets a copy of the frame, so its changes do not reach the logs.
 	in.DrawCluster(s.surface(), *f, func(f frame) *scene.Geometry {
 		s.drawStage(f, a.Stage)
 		return s.stage.Geometry()
@@ -129,6 +137,8 @@ func (s *Shell) drawTurns(f frame) {
 		s.drawLogs(f, a.Logs)
 	}
 
+	// The rest of the window shows the run at the playhead again, in the normal size. The moves come after the stage,
+	// because they need the places of its servers.
 	f.View = s.view
 	f.Options.Type = 0
 	s.place(&s.turns, parts.List)
@@ -138,7 +148,7 @@ func (s *Shell) drawTurns(f frame) {
 	}
 	a.DrawLines(s.surface())
 	a.EventLog = parts.List // the event log of this screen, which has no lines around it
-	s.ctx.Ring()
+	s.ctx.Ring()            // the ring around the focused control
 	s.keepFocusInTurns(in)
 }
 
@@ -151,6 +161,7 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
 		s.lostFocus = true
 	}
+	// A replay that waits at its moment is in the middle of a turn, but needs the user's input too.
 	if s.lostFocus && (in.AtMoment || !in.Running()) {
 		s.lostFocus = false
 		s.focus = in.NextFocus()
@@ -158,7 +169,8 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 	}
 }
 
-// finishesTurn reports whether a click at a point finishes the turn that is playing.
+// finishesTurn reports whether a click at a point skips the rest of the turn that is playing. A click on a bar or in a
+// dialog does not, and neither does one while the replay waits at its moment.
 func (s *Shell) finishesTurn(at draw.Point) bool {
 	attempt := s.guide.Turns()
 	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)

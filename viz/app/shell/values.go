@@ -4,8 +4,8 @@ import "raftarium/viz/draw"
 
 // valuesPanel is the view of the service: the values and the session table of each server.
 type valuesPanel struct {
-	top      float32 // the scroll position
-	overflow float32 // the height that has no room
+	top      float32 // the scroll position, in points; draw limits it to the range from 0 to overflow
+	overflow float32 // the height that had no room in the last layout, in points
 }
 
 // draw draws the view in r. With labels, it also draws the labels of messages.

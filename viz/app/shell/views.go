@@ -19,8 +19,12 @@ import (
 // The tabs of the top bar choose the view. Cluster and Service show the instant of the playhead, and the others
 // are charts of the whole run. This file also writes the view into a link and reads it back. The form of that text
 // must stay, because old links use it.
+//
+// In this file, a view is the content of a tab, whereas m.view is the state of the cluster at the playhead. The view
+// that the user knows as Service is TabKeys in the code, "keys" in links, and "service" in a scenario file.
 
-// views is the table of the views of the stage. Tabs and links are made from it.
+// views is the table of the views of the stage. Tabs and links are made from it. The order of the tabs matters: Two
+// futures must be the last one (see offeredViews), and the charts must follow the first two (see viewsMenu).
 var views = [...]struct {
 	name    string // in links, and in the ID of its tab
 	label   string
@@ -72,6 +76,7 @@ var viewTabs = func() (tabs []topbar.View) {
 // offeredViews returns the number of views that have a tab. The last one, Two futures, appears with the
 // second future.
 func (m *model) offeredViews() int {
+	// Another future could give away the answer to an open question. A tab that is already open stays in any case.
 	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.HasOpenQuestion()
 	if showsOthers || m.screen.Tab() == onscreen.TabFutures {
 		return len(views)
@@ -100,6 +105,7 @@ func (i showTab) apply(m *model) { m.screen.ShowTab(i.Tab) }
 
 // firstTab returns the view in which the open scenario starts.
 func (m *model) firstTab() onscreen.Tab {
+	// Contradiction has the client operations that prove a wrong result, and the view Histories shows those.
 	if m.player.Recording != nil && m.player.Recording.Code.Playback.Contradiction != nil {
 		return onscreen.TabHistories
 	}
@@ -148,6 +154,8 @@ func (m *model) openView(text string) {
 	}
 	m.screen.RestoreTab(tab)
 
+	// parts[1] is either the number of a future, counted from 1, or the start of a window. A duration has a unit unless
+	// it is 0, so at most one of the two readings applies.
 	chosen := charts.Choices{Key: parts[3]}
 	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(m.travel.Futures()) {
 		chosen.Other = m.travel.Futures()[n-1]

@@ -10,6 +10,8 @@ import (
 // A written history is a list of client operations as text, such as one from a lecture or an exam. The user pastes
 // it, drops it or opens it by a link. The view Histories then shows whether it is linearizable, in place of the
 // history of the run.
+//
+// addHistoryEntry is about another history: that of the browser's Back and Forward.
 
 // showsWrittenHistory reports whether the stage shows a written history.
 func (m *model) showsWrittenHistory() bool { return m.charts.ShowsWritten(m.chart()) }
@@ -35,7 +37,7 @@ func (i openHistory) apply(m *model) {
 	m.addHistoryEntry()
 }
 
-// showWritten pauses the run, and shows an answer.
+// showWritten pauses the run, and shows the result of the check of a written history.
 func (m *model) showWritten(a *history.Answer) {
 	m.player.Halt()
 	m.charts.ShowWritten(a)

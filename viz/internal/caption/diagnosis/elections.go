@@ -14,6 +14,10 @@ import (
 // This file finds the reason why no election has a winner. ServerView.Quorum means that a server is connected to a
 // majority. If no voter is, the obstacle is the missing majority. Otherwise it may be a full disk, or a setting of the
 // network or the timers.
+//
+// A server is "up" if it has not crashed, and "running" if it is not paused either. Config.Outgoing has the old voters
+// during joint consensus, and is empty otherwise. known.CoversFaults is false for a recording of real servers, which
+// does not show the causes of a stall.
 
 // ElectionObstacle returns the reason why no server can expect to win an election.
 func (r *Run) ElectionObstacle() Obstacle {
@@ -39,7 +43,7 @@ func (r *Run) ElectionObstacle() Obstacle {
 	switch {
 	case loss.Exists():
 		return loss
-	case roundTrip > timeout && !r.Network.Uneven:
+	case roundTrip > timeout && !r.Network.Uneven: // if links have their own latencies, some may be quick enough
 		return Obstacle{Kind: SlowVotes, Remedy: RepairNetwork, Delay: roundTrip, Timeout: timeout}
 	case len(candidates) > 1 && r.hasEqualTimeouts() && r.electionsKeepFailing(candidates):
 		return Obstacle{Kind: EqualTimeouts}
@@ -49,6 +53,7 @@ func (r *Run) ElectionObstacle() Obstacle {
 
 // hasEqualTimeouts reports whether all election timeouts have the same length: none is random, and no clock drifts.
 func (r *Run) hasEqualTimeouts() bool {
+	// Clock is the drift of a server's clock, and 0 is exact.
 	hasWrongClock := slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
 	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasWrongClock
 }
@@ -72,6 +77,7 @@ func (r *Run) missingMajority() Obstacle {
 		o.Down = len(voters) - up
 		o.Paused = up - running
 		o.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
+		// No voter has two-way links to a majority here. So one that can send to a majority lacks the links back.
 		o.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
 			s := r.Server(id)
 			return facts.IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
@@ -99,6 +105,8 @@ func (r *Run) campaignsInVain() bool {
 	for i := range r.Servers {
 		s := &r.Servers[i]
 		hasTimer := facts.IsRunning(s) && s.Election.Running
+		// Either of these makes the claim uncertain. A server that is no plain voter, such as a learner, may time out
+		// without starting a term. A vote that a server gave before its crash may still complete a majority.
 		keepsItsTerm := hasTimer && s.Standing != cluster.Voter
 		hasVoteOfCrashed := s.Up && slices.ContainsFunc(s.Raft.Votes, isDown)
 		if keepsItsTerm || hasVoteOfCrashed {
@@ -123,6 +131,8 @@ func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
 		term = max(term, s.Raft.Term)
 		lastLedTerm = max(lastLedTerm, facts.LastTerm(s))
 	}
+	// Each term after lastLedTerm has probably had an election without a winner. Right after an action, these failures
+	// may have had another cause, so the action must be at least one timeout ago.
 	const failedTerms = 5
 	manyHaveFailed := term >= lastLedTerm+failedTerms && r.isQuietFor(r.Timing.ElectionMax)
 	return r.NeedsElection() && (r.IsStalled() || manyHaveFailed)
@@ -135,11 +145,13 @@ func (r *Run) NeedsElection() bool {
 	if leader == nil {
 		return true
 	}
+	// A leader that runs needs no replacement. In the other two cases, the view is too uncertain to say more.
 	if !leader.Paused || !known.CoversFaults(r.View) || r.hasLaterVoters(leader) {
 		return false
 	}
 
-	// Some voter must have noticed the pause by now, and none must have taken over.
+	// Some voter must have noticed the pause by now, and none must have taken over. A voter has noticed if it asks for
+	// votes or pre-votes, or if its longest timeout has passed since the last action.
 	hadTime := false
 	for i := range r.Servers {
 		s := &r.Servers[i]

@@ -14,6 +14,10 @@ import (
 // This file finds the reason why a leader does not commit: it is paused, it reaches no majority, the network loses too
 // much, disks are full, or a challenger is about to end its term. ServerView.Quorum means that a server is connected to
 // a majority.
+//
+// Challenger asks whether a timer is certain to run out, so it assumes the best case. HeartbeatsAreInTime asks whether
+// none can, so it assumes the worst case. Neither is the negation of the other. A timer's Left is the time until it
+// fires.
 
 // HasObstacle reports whether a leader cannot be expected to commit.
 func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObstacle(leader).Exists() }
@@ -28,6 +32,7 @@ func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
 	switch {
 	case leader.Paused:
 		o = Obstacle{Kind: PausedLeader, Remedy: Resume}
+	// If every message is lost, the loss is the better explanation, so the next case reports it.
 	case !leader.Quorum && !r.LosesEverything():
 		o = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
 	case loss.Exists():
@@ -55,6 +60,8 @@ func (r *Run) challengerObstacle(leader *cluster.ServerView) Obstacle {
 	latency := r.latency(leader, s)
 	isDistant := latency.Min+latency.Max > r.longestTimeout(s) && latency.Min >= r.shortestTimeout(s)
 	switch {
+	// Uneven means that some links have their own latency. The obstacle then names the server, and has no remedy,
+	// because RepairNetwork is about all links.
 	case isDistant && r.Network.Uneven:
 		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Server: s.ID}
 	case isDistant:
@@ -87,6 +94,7 @@ func (r *Run) Challenger(leader *cluster.ServerView) *cluster.ServerView {
 			}
 		}
 	}
+	// With pre-vote, a late server raises its term only if a majority has missed the heartbeats too.
 	if !rule.IsOff(r.View, rule.PreVote) && !IsMajority(late, len(voters)) {
 		return nil
 	}
@@ -145,6 +153,7 @@ func (r *Run) HeartbeatsAreInTime(leader *cluster.ServerView) bool {
 			next = arrivals[0]
 			latency = max(latency, arrivals[len(arrivals)-1]) // a link can have a queue
 		}
+		// Clock.True converts the heartbeat interval from the leader's drifting clock to the time of the run.
 		missesNext := s.Election.Running && next >= s.Election.Left
 		if missesNext || leader.Clock.True(r.Timing.Heartbeat)+latency >= r.shortestTimeout(s) {
 			return false
@@ -166,7 +175,7 @@ func (r *Run) heartbeatArrivals(leader, follower *cluster.ServerView) (arrivals 
 	return arrivals
 }
 
-// OldLeader returns a leader beside the one of the highest term, or nil.
+// OldLeader returns the first of OldLeaders, or nil.
 func (r *Run) OldLeader() *cluster.ServerView {
 	if old := r.OldLeaders(); len(old) > 0 {
 		return r.Server(old[0])
@@ -174,7 +183,8 @@ func (r *Run) OldLeader() *cluster.ServerView {
 	return nil
 }
 
-// OldLeaders returns all leaders beside the one of the highest term.
+// OldLeaders returns the servers that believe that they lead, except r.Leader(), which has the highest term. A
+// partition typically leaves such a server behind.
 func (r *Run) OldLeaders() (ids []raft.ID) {
 	leader := r.Leader()
 	for i := range r.Servers {

@@ -17,7 +17,7 @@ import (
 // IsMajority reports whether n of some voters are a majority. Exactly half are none.
 func IsMajority(n, voters int) bool { return n >= raft.Quorum(voters) }
 
-// LeadsTerm is [facts.Leads] for one term.
+// LeadsTerm reports whether a server, which may be nil, is up and believes that it is the leader of a term.
 func LeadsTerm(s *cluster.ServerView, term raft.Term) bool {
 	return facts.Leads(s) && s.Raft.Term == term
 }
@@ -30,8 +30,9 @@ func (r *Run) configOf(s *cluster.ServerView) *raft.Config {
 	return &s.Raft.Config
 }
 
-// Voters returns the voters of a server's configuration. Joint consensus needs two majorities, so it
-// returns the old voters if the server lacks theirs.
+// Voters returns the voters of which a server needs a majority. Joint consensus needs two majorities, and Voters
+// returns the half that is in the way: the old voters if the server is connected to no majority of them, and otherwise
+// the new ones. So the result can change when a link is cut.
 func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
 	c := r.configOf(s)
 	connected := facts.Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
@@ -52,7 +53,8 @@ func (r *Run) connectedMajority(s *cluster.ServerView, passes func(*cluster.Serv
 	return IsMajority(n, len(voters))
 }
 
-// compareEndpoints is the order of the links in a view.
+// compareEndpoints is the order in which a view sorts Network.Cuts and Network.Links, by sender and then by receiver.
+// The binary searches of this package depend on it.
 func compareEndpoints(a, b script.Endpoint) int {
 	if a.Client != b.Client {
 		return int(a.Client) - int(b.Client)
@@ -81,7 +83,8 @@ func (r *Run) ClientReaches(c kv.ClientID, to raft.ID) bool {
 	return !r.IsCut(script.Endpoint{Client: c}, script.Endpoint{Server: to})
 }
 
-// Connected reports whether a server exchanges messages with another one, or with itself.
+// Connected reports whether a server exchanges messages with another one, or with itself. other must be running, and
+// may be nil. Connected does not test whether s itself runs.
 func (r *Run) Connected(s, other *cluster.ServerView) bool {
 	return facts.IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
 }
@@ -115,6 +118,8 @@ func (r *Run) Group(voters []raft.ID) Group {
 // Reach counts the running voters to which a server has links, and itself. Only TwoWay counts for a
 // majority, because each request needs its reply.
 type Reach struct {
+	// Outgoing counts the voters to which the server can send, and Incoming those that can send to it. This Outgoing
+	// has nothing to do with Config.Outgoing.
 	Outgoing, Incoming, TwoWay int
 	Voters                     Group // running or not
 }

@@ -15,14 +15,16 @@ import (
 // This file compares times. A server's clock may drift, so s.Clock.True converts a time on that clock, such as a
 // timeout, to the virtual time of the run.
 
-// IsStalled reports whether clients wait, and neither they nor the user have begun anything within stallTime.
+// IsStalled reports whether clients wait, and neither they nor the user have begun anything within stallTime. It
+// measures only the wait. IsBlocked, in contrast, reports a known obstacle, at once and even without clients.
 func (r *Run) IsStalled() bool {
 	long := r.stallTime()
 	isRecent := func(c cluster.ClientView) bool { return c.Busy && r.Now.Sub(c.Since) <= long }
 	return known.CoversFaults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
 }
 
-// stallTime returns the time after which a wait is a stall: three election timeouts, and at least a second.
+// stallTime returns the time after which a wait is a stall: three of the longest election timeouts on the fastest
+// clock, and at least a second.
 func (r *Run) stallTime() time.Duration {
 	fastest := netsim.MinDrift
 	for i := range r.Servers {

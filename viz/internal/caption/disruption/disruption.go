@@ -2,6 +2,9 @@
 //
 // It reads the view and the fields of notes. It reports a problem only if it has seen the whole chain
 // from the cause to the effect, because the interface tells the user this cause.
+//
+// A note is the simulator's record of an event, such as a candidacy or a fault. The three mechanisms above are called
+// the extensions.
 package disruption
 
 import (
@@ -55,6 +58,8 @@ type Watcher struct {
 // each action, and whenever time has passed.
 func (w *Watcher) Look(v *cluster.View, run Narrated) (p Problem, found bool) {
 	notes, next := run.Notes(w.nextNote)
+	// The chain is unbroken if this is not the first call, time has not gone back, and the run still has all notes
+	// since the last call.
 	continuous := w.following && v.Events >= w.events && len(notes) == next-w.nextNote
 	if !continuous || hidesFault(notes, w.events, v.Events) { // a link of the chain may be missing, so start again
 		*w = Watcher{following: true}
@@ -84,7 +89,9 @@ func isCut(v *cluster.View, from, to raft.ID) bool {
 	return v.IsCut(script.Endpoint{Server: from}, script.Endpoint{Server: to})
 }
 
-// Solved reports whether a replay with the extensions has shown that the problem is gone.
+// Solved reports whether a replay with the extensions has shown that the problem is gone. v is the view of that replay.
+// A deaf leader must have been replaced. Any other leader must still lead one heartbeat after the time at which it
+// stepped down before, and no server may have a later term.
 func (p *Problem) Solved(v *cluster.View) bool {
 	old, leader := v.Server(p.Leader), v.Leader()
 	switch {

@@ -22,7 +22,8 @@ type healthyLeader struct {
 
 // follow reads new notes, and returns the problem if a disruptive server has deposed the leader.
 func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem, found bool) {
-	if !hasMajority(v.Server(h.id)) {
+	// Stop following a leader that cannot commit, because it has another reason to step down.
+	if !canCommit(v.Server(h.id)) {
 		*h = healthyLeader{}
 	}
 	for i := 0; i < len(notes) && h.id != raft.None; i++ {
@@ -37,21 +38,22 @@ func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem
 	}
 
 	// Begin to follow a leader if no server has a later term.
-	if l := v.Leader(); h.id == raft.None && hasMajority(l) && highestTerm(v) == l.Raft.Term {
+	if l := v.Leader(); h.id == raft.None && canCommit(l) && highestTerm(v) == l.Raft.Term {
 		*h = healthyLeader{id: l.ID, term: l.Raft.Term}
 	}
 	return p, found
 }
 
-// hasMajority reports whether a server, which may be nil, runs, is connected to a majority, and can write to its disk.
-func hasMajority(s *cluster.ServerView) bool { return facts.IsRunning(s) && s.Quorum && !s.DiskFull }
+// canCommit reports whether a server, which may be nil, runs, is connected to a majority, and can write to its disk.
+func canCommit(s *cluster.ServerView) bool { return facts.IsRunning(s) && s.Quorum && !s.DiskFull }
 
 // recordElection records the election of a server that gets no heartbeats. After any other election,
 // it stops following the leader.
 func (h *healthyLeader) recordElection(v *cluster.View, n *cluster.Note) {
 	s := v.Server(n.Server)
 	timedOut := n.Because == cluster.BecauseNoLeader || n.Because == cluster.BecauseElectionFailed
-	// A server that has just returned may time out once more before the first heartbeat arrives.
+	// A server gets no heartbeats if it was removed (Outside), or if the link from the leader is cut. An earlier
+	// candidacy counts too, because a server that has just returned may time out again before the first heartbeat.
 	unreached := s != nil && (s.Standing == cluster.Outside || isCut(v, h.id, s.ID) || h.candidacies[s.ID] != 0)
 	if !timedOut || !unreached {
 		*h = healthyLeader{}
@@ -79,6 +81,7 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 		if found && kind != p.Kind {
 			return Problem{}, false
 		}
+		// Of several servers with the same problem, blame the one with the highest term.
 		if !found || h.candidacies[s.ID] > h.candidacies[p.Server] {
 			p.Server = s.ID
 		}
@@ -93,6 +96,7 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bool {
 	for i := range v.Servers {
 		o := &v.Servers[i]
+		// A server that has started elections itself is a suspect of its own, and does not count as a relay.
 		canRelay := h.candidacies[o.ID] == 0 && !isCut(v, o.ID, h.id)
 		tellsLeader := o.ID == h.id || canRelay
 		if facts.IsRunning(s) && facts.IsRunning(o) && tellsLeader && !isCut(v, s.ID, o.ID) {

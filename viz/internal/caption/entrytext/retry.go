@@ -53,6 +53,8 @@ type applications struct {
 // view may lack some of them.
 func (d *describer) applications() (a applications) {
 	v, c := d.View, &d.command
+	// An execution is the outcome of an entry on the first server that applied it. A recording may lack some, and the
+	// executions of a foreign service count only while the checkers confirm exactly-once.
 	hasAllExecutions := known.CoversWholeRun(v) && known.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
@@ -68,10 +70,14 @@ func (d *describer) applications() (a applications) {
 			a.copies = append(a.copies, x)
 		}
 	}
+	// The view keeps only the recent executions, so the first copy may be missing. If it was skipped, as after the end
+	// of its session, the write has not taken effect.
 	if a.copies[0].Index != first || a.copies[0].Skipped {
 		return applications{}
 	}
 
+	// x.Skipped is the outcome on the first server only. A faulty server may have applied a copy that the others
+	// skipped.
 	for _, x := range a.copies[1:] {
 		hasApplied := func(s cluster.ServerView) bool { return !s.Outcome(x).Skipped }
 		if !x.Skipped || slices.ContainsFunc(v.Servers, hasApplied) {
@@ -100,6 +106,7 @@ func times(n int) string {
 func (d *describer) duplicate(a applications) (verdict, reason string) {
 	count := times(len(a.copies))
 	last := a.copies[len(a.copies)-1].Index
+	// A later copy that is not applied yet would make the number wrong.
 	if d.someLogHasCopy(func(e *raft.Entry) bool { return e.Index > last }) {
 		count = "more than once"
 	}
@@ -126,6 +133,9 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 // overwrite returns the sentences for an entry that its server has overwritten, and that is not final.
 func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
 	index := d.entry.Index
+	// committed is the entry that the cluster has committed at this index instead, and its Term is 0 if there is none.
+	// replacement is the entry that this server has there now. holders returns a sentence, or "" if no log has the
+	// entry.
 	committed := fate.Position{Index: index, Term: d.View.Ledger.CommittedTerm(index)}
 	replacement := d.server.Raft.Entry(index)
 	isLost := f.IsDoomed() || committed.Term != 0

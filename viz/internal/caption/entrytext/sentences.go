@@ -16,7 +16,8 @@ import (
 // This file words the fate of an entry. Package fate decides that fate and its reason, and this file adds no prediction
 // of its own. The verdict is the bold sentence of the card, such as "F can still be lost", and the reason is the line below it.
 
-// verdict returns the sentence for a fate.
+// verdict returns the sentence for a fate. The order matters: a conflict comes before a commit, because after a
+// violation an entry can have the committed index and term in a log that differs earlier.
 func (d *describer) verdict(f fate.Fate) string {
 	name := d.copyName()
 	switch {
@@ -50,6 +51,7 @@ func (d *describer) despiteMajority() string {
 	copies := len(d.servers(func(s *cluster.ServerView) bool {
 		return slices.Contains(voters, s.ID) && d.View.DurableTerm(s.ID, d.entry.Index) == d.entry.Term
 	}))
+	// Settled is false during a change of membership, when one count of voters may not be a majority.
 	if copies < raft.Quorum(len(voters)) || !d.View.Settled {
 		return ""
 	}
@@ -79,6 +81,9 @@ func (d *describer) reason(f fate.Fate) string {
 	if d.isCommitted() {
 		return d.whoKnowsCommit()
 	}
+	// r.Servers has the servers that the reason is about. OfEarlierTerm means that a later term has had a leader, so
+	// that a majority of copies proves nothing (section 5.4.2). Such a reason makes no sense while a lesson hides the
+	// terms.
 	r := fate.Why(d.View, d.entry, f)
 	if d.HidesTerms && r.OfEarlierTerm {
 		return ""
@@ -149,6 +154,7 @@ func (d *describer) exclusion(rival fate.Position) string {
 	if facts.IsOfClient(&d.command) && hasRequest(e, &d.command) {
 		sentence = "another copy of " + sentence
 	}
+	// A rival at an earlier index excludes this entry by its later term, because the terms in a log never decrease.
 	if rival.Index < d.entry.Index {
 		sentence = strings.TrimSuffix(sentence, ".") + fmt.Sprintf(", and no entry of the earlier term %d may follow it.", d.entry.Term)
 	}
@@ -165,13 +171,16 @@ func (d *describer) find(p fate.Position) *raft.Entry {
 	return &raft.Entry{Index: p.Index, Term: p.Term, Kind: raft.EntryCommand}
 }
 
-// lackingMajority returns the sentence about a majority that lacks the entry.
+// lackingMajority returns the sentence about a majority that lacks the entry: "S3, S4 and S5 lack it, and they could
+// elect a leader without S1 and S2." r.Servers is that majority, and r.Winner is a server that it could elect.
 func (d *describer) lackingMajority(r fate.Reason) string {
 	others := slices.DeleteFunc(slices.Clone(d.View.Config.Voters), func(id raft.ID) bool { return slices.Contains(r.Servers, id) })
 	if len(others) == 0 {
 		return "No " + d.voterNoun() + " has it on disk."
 	}
 
+	// The reason counts only disks. If one of these servers has the entry in memory, its row shows it, so say "on
+	// disk".
 	lack := " lack it"
 	if slices.ContainsFunc(r.Servers, func(id raft.ID) bool { return d.has(d.View.Server(id)) }) {
 		lack += " on disk"

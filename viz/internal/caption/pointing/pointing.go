@@ -3,6 +3,9 @@
 // A note is a text of a lesson, and a stop is the instant at which the lesson shows it. The picture highlights the
 // note's subject: one server, and one index of the logs. An author writes no syntax for this: "S2" names a server, and
 // "entry 3" or "index 3" an index. Each subject comes from the view, so a name that the run lacks highlights nothing.
+//
+// The functions ending in Subject return the zero value if they find nothing, so cmp.Or lists them by priority. A
+// subject has a Term only if the logs have different entries at its index.
 package pointing
 
 import (
@@ -97,6 +100,7 @@ func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
 	}
 	for i := range v.Servers {
 		s := &v.Servers[i]
+		// Of the different entries, point at the old one, which this server has replaced.
 		at := slices.IndexFunc(s.Overwritten, func(e raft.Entry) bool { return e.Index == subject.Index })
 		if at >= 0 && s.LastOverwrite.Event > event {
 			subject.Term = s.Overwritten[at].Term
@@ -175,7 +179,8 @@ func eventOf(stops []cluster.Stop, stop int) netsim.EventID {
 	return stops[stop].Event
 }
 
-// Indexes returns the indexes of the entries that a text names, in its order.
+// Indexes returns the indexes of the entries that a text names, in its order. It skips a number with a separator, so
+// that "entry 1,000" does not name entry 1.
 func Indexes(text string) (list []raft.Index) {
 	for _, match := range entryName.FindAllStringSubmatch(text, -1) {
 		if number, err := strconv.ParseUint(match[1], 10, 64); err == nil {
@@ -234,7 +239,7 @@ func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 			return plain
 		}
 		entry = e
-		if index <= s.Durable {
+		if index <= s.Durable { // Durable is the last index on its disk
 			copies++
 		}
 	}

@@ -19,6 +19,7 @@ type History struct {
 	partitions []script.Partition
 
 	// Summarise reads backwards. These flags tell it whether a heal or a cut is later than the action that it reads.
+	// They are working state, so read healed and firedInCut instead.
 	hasFoundHeal bool
 	hasFoundCut  bool
 }
@@ -29,6 +30,7 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 	read := 0
 	laterActions := 0 // those that were read so far, without the commentary of a lesson
 	for _, step := range actions {
+		// Final removes the conditions of a step ("when ..."), and leaves its action.
 		h.addEarlier(script.Final(step.Action))
 
 		onlyPartitionsFollow := laterActions == len(h.partitions)
@@ -71,6 +73,7 @@ func (h *History) addEarlierFault(traits script.Traits) {
 		h.crashed = true
 	}
 	if traits.Cuts {
+		// The first cut that Summarise meets is the last one of the run, and h.fired so far covers only later actions.
 		if !h.hasFoundCut {
 			h.firedInCut = h.fired
 		}

@@ -26,7 +26,8 @@ func (run *RunState) news(i int, before beforeNote) fact {
 		f = run.action(n)
 	case n.Client != 0:
 		f = run.operationNews(i)
-		// The speed Auto cannot slow down for each of the many operations of a workload or a recording.
+		// The speed Auto slows down for each fact of rankMajor. It cannot do so for the many operations of a workload
+		// or a recording (which accepts no actions). An operation that the user has given to one client keeps its rank.
 		hasManyOperations := run.HasWorkload() || !known.AcceptsActions(run.View)
 		if f.rank == rankMajor && hasManyOperations && !run.isSingleOperation(n.Client, n.Op) {
 			f.rank, f.topic = rankRoutine, topic{kind: topicWorkload}

@@ -53,7 +53,8 @@ func (n noun) capitalized() noun {
 	return n
 }
 
-// longestLetter is the length of the longest value that serves as the name of its Append.
+// longestLetter is the length in bytes of the longest value that serves as the name of its Append. So a "letter" can be
+// a short word.
 const longestLetter = 6
 
 var kindNames = map[kv.Kind]string{
@@ -126,6 +127,7 @@ func valueText(value string) string { return quoted(value, longestValue) }
 // long text, because its end has the newest Appends.
 func quoted(s string, most int) string {
 	fits := func(q string) bool { return utf8.RuneCountInString(q) <= most }
+	// The first test avoids quoting a text that has too many bytes to fit.
 	if len(s) <= utf8.UTFMax*most && fits(names.Quote(s)) {
 		return names.Quote(s)
 	}

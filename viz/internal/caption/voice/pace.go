@@ -19,6 +19,9 @@ import (
 //
 // A rate is virtual time per real time: at 1/25, a real second plays 40 ms. A hop is the way of one message from its
 // sender to its receiver. Speeds of messages are given in hops per real second, so that they look the same at any latency.
+//
+// Major news is a caption about an event with at least rankMajor. v.shown is the caption on the screen, and
+// v.readingLeft is the real time that the user still needs for it. Voice.Play and Voice.Arrive update both.
 
 // The rates that do not depend on the latency.
 const (
@@ -72,7 +75,7 @@ type pace struct {
 func (v *Voice) Pace(run *RunState, real, untilStep, untilNote time.Duration) time.Duration {
 	p := &v.pace
 	p.sinceNews += real
-	if v.shown.rank >= rankMajor && v.shownFor == 0 {
+	if v.shown.rank >= rankMajor && v.shownFor == 0 { // it has appeared since the last tick
 		p.sinceNews = 0
 	}
 
@@ -101,10 +104,12 @@ func (v *Voice) activityRate(run *RunState, hop, untilNext time.Duration) float6
 	traffic := run.traffic()
 	electing := traffic == electionTraffic
 	switch {
+	// No message has been sent yet. A recording does not have that counter.
 	case hasRecentNews && run.Stats.Messages == 0 && known.CoversInternals(run.View):
 		return startRate
 	case hasRecentNews && electing && v.told[splitVoteTopic]: // the user has seen an election fail already
 		return timerRate
+	// Follow the messages one by one. Under a workload they never end, so Auto then follows only elections.
 	case hasRecentNews && traffic != noTraffic && (electing || !run.HasWorkload()):
 		return min(hop.Seconds()*hopsPerSecond[traffic], timerRate)
 	case traffic != noTraffic:
@@ -138,6 +143,7 @@ func (v *Voice) readingRate(run *RunState, hop, untilStep time.Duration) float64
 	showsReason := v.shown.rank >= rankMajor && run.userClient() == nil
 	showsIntroduction := run.Stats.Messages == 0
 	if isReading && (showsReason || showsIntroduction) && !run.CaptionCovered {
+		// Each limit spreads the virtual time until the event over the real time that the reader still needs.
 		lowestRate := holdingRate / 4 // time never stands still
 		if left, ok := run.untilElectionNews(); ok {
 			rate = min(rate, max(left.Seconds()/v.readingLeft.Seconds(), lowestRate))
@@ -235,6 +241,8 @@ func (run *RunState) trafficOf(m *cluster.MessageView) trafficKind {
 	toWorkingLeader := facts.Leads(to) && to.Quorum
 
 	worthFollowing := false
+	// Attempts that repeat without a chance are not worth following: a retry that reaches no working leader, its
+	// refusal, and the election of a minority. Neither are heartbeats, nor the votes that arrive after the win.
 	switch p := m.Payload.(type) {
 	case *kv.Request:
 		isFirstTry := p.Try <= 1

@@ -18,8 +18,9 @@ type phrase struct {
 	marks []Mark
 }
 
-// compose replaces each %v of a format with the next argument. A raft.ID becomes a marked server, a
-// noun may become a marked letter, and a phrase keeps its marks.
+// compose replaces each %v of a format with the next argument. A raft.ID becomes a marked server, a noun may become a
+// marked letter, and a phrase keeps its marks. It knows no other verb than %v, and does not check the number of
+// arguments. The positions of marks are in bytes, whereas length and shortened count characters.
 func compose(format string, args ...any) phrase {
 	text := make([]byte, 0, 2*Longest)
 	var marks []Mark

@@ -15,12 +15,17 @@ import (
 // Fire, Heal, Crash, Restart, LoseReply and Lesson. History tells which of them the user has tried.
 //
 // A fact is a caption with a test of its truth. An obstacle is a reason why a leader cannot commit: see package diagnosis.
+//
+// HasObstacle is about one leader, which the others may still replace. IsBlocked means that an obstacle stops any
+// election too. IsStalled means that clients have waited for long, for whatever reason. run.Active is the number of
+// clients.
 
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. Those from Restart on remove an obstacle, as Heal can too.
+// The steps. Those from Restart on remove an obstacle, as Heal can too. Lesson opens the lessons.
 const (
+	// NoStep means that the caption proposes nothing.
 	NoStep Step = iota
 	Fire        // let several clients append at once
 	Partition
@@ -53,24 +58,27 @@ func (run *RunState) awaitsUser() bool {
 	switch {
 	case run.WaitsAfterPartition || run.IsBlocked() || run.IsStalled():
 		return true
-	case leader == nil:
+	case leader == nil: // an election can still succeed
 		return false
 	case run.HasWorkload() && !run.HasObstacle(leader): // a workload never ends, so its operations do not count
 		return !run.operatorIsBusy(leader)
 	case run.HasWorkload():
 		return !run.isAboutToBeReplaced(leader)
-	case slices.ContainsFunc(run.Clients, run.hasJustBegun):
+	case slices.ContainsFunc(run.Clients, run.hasJustBegun): // the user first sees how far the request gets
 		return false
 	case run.HasObstacle(leader):
 		return !run.isAboutToBeReplaced(leader)
 	}
 	old := run.OldLeader()
+	// The leader works. An old leader that is connected to it is about to hear of the later term.
 	aboutToStepDown := old != nil && run.Connected(leader, old)
 	logsChange := run.isServing() || run.overwriteIsNear() || run.followersCatchUp()
 	return !aboutToStepDown && !logsChange && !run.operatorIsBusy(leader)
 }
 
-// operatorIsBusy reports whether a change of membership or a transfer goes on without the user's help.
+// operatorIsBusy reports whether a change of membership or a transfer of leadership goes on without the user's help.
+// The operator is the simulated administrator who asks the leader for both. A change needs help if the caption about
+// its wait, or about the uncommitted entries of earlier terms, proposes a remedy.
 func (run *RunState) operatorIsBusy(leader *cluster.ServerView) bool {
 	changeProceeds := len(run.Changes) > 0 && run.waitingChange().remedy == NoStep && run.oldEntries().remedy == NoStep
 	return changeProceeds || leader.Raft.Transferee != raft.None
@@ -104,7 +112,9 @@ func (run *RunState) nextStep(f *fact) Step {
 		return Play
 	case !known.AcceptsActions(run.View): // the user cannot act on a recording
 		return NoStep
-	case f.remedy != NoStep && !run.WaitsAfterPartition && !run.IsBlocked(): // the caption gives the reason, so the step need not wait
+	// The caption gives the reason for its remedy, so the step need not wait. The wait after a partition and the
+	// obstacle of a blocked cluster take precedence, and the second switch handles them.
+	case f.remedy != NoStep && !run.WaitsAfterPartition && !run.IsBlocked():
 		return f.remedy
 	case !run.awaitsUser():
 		return NoStep
@@ -122,15 +132,19 @@ func (run *RunState) nextStep(f *fact) Step {
 	return run.nextExperiment(leader)
 }
 
-// nextExperiment is nextStep for a cluster whose leader works. It proposes an action that the user has yet to see.
+// nextExperiment is nextStep for a cluster whose leader works. It proposes an action that the user has yet to see. The
+// cases first finish an experiment that is under way, such as a partition or a crash, and only then begin a new one.
+// Without ProposesSteps, a proposal has no words and only highlights its button, and it is limited to Fire, Partition
+// and Heal.
 func (run *RunState) nextExperiment(leader *cluster.ServerView) Step {
 	tried := &run.History
 	hasCuts := len(run.Network.Cuts) > 0
 	hasClients := run.Active > 0
 	switch {
+	// The user has seen a request meet the partition, or has no client that could send one.
 	case hasCuts && (tried.firedInCut || run.HasBusyClient() || !hasClients):
 		return Heal
-	case run.cutOffCandidate().Text != "":
+	case run.cutOffCandidate().Text != "": // a cut-off voter has raised its term above the leader's
 		return Heal
 	case run.ProposesSteps && !hasCuts && !run.LosesReply && len(run.crashedMembers()) > 0:
 		return Restart
@@ -179,6 +193,7 @@ func (run *RunState) targetOf(step Step) raft.ID {
 			return crashed[0]
 		}
 	case TimeOut:
+		// awaitedTimeout may return nil, so propose TimeOut only in a state in which it has found a server.
 		return run.awaitedTimeout().ID
 	}
 	return raft.None
@@ -263,6 +278,7 @@ func (f *fact) proposingPlay() Sentence {
 	const brief = "Press Play."
 	s, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {
+		// Leave room for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
 		shortest := f.wordings[len(f.wordings)-1].shortened(Longest - len(brief) - 1)
 		s, _ = s.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
 	}

@@ -21,6 +21,8 @@ type hopCounter func(m *cluster.MessageView) (hops int, ok bool)
 // untilRepairNews returns the least virtual time until the next of these events. ok is false if no
 // message in flight leads to one.
 func (v *Voice) untilRepairNews(run *RunState) (left time.Duration, ok bool) {
+	// Under a workload, Auto does not follow single operations. Without a leader, or while clients have waited for long
+	// (IsStalled), no repair is in sight.
 	if run.HasWorkload() || run.Leader() == nil || run.IsStalled() {
 		return 0, false
 	}
@@ -77,8 +79,9 @@ func (run *RunState) hopsToOverwrite(m *cluster.MessageView) (hops int, ok bool)
 	return 0, false
 }
 
-// hopsToRetryResult is the hopCounter for the result of an operation whose first entry has lost against another one.
-// The way has four messages: the request, the AppendEntries, its reply, and the reply to the client.
+// hopsToRetryResult is the hopCounter for the result of an operation whose first entry has lost: another entry is
+// committed at its index (hasLostCopy). The way has four messages: the request, the AppendEntries, its reply, and the
+// reply to the client. The caller has checked that there is a leader.
 func (run *RunState) hopsToRetryResult(m *cluster.MessageView) (hops int, ok bool) {
 	leader := run.Leader()
 	isRetry := func(e raft.Entry) bool { return e.Kind == raft.EntryCommand && run.hasLostCopy(entryNoun(&e)) }
