@@ -11,6 +11,7 @@ import (
 	"raftarium/viz/ui"
 )
 
+// futuresHelp explains the term "future": one branch of a run's history. The user sees one future at a time.
 const futuresHelp = "An action in the past starts a new future and keeps the old one."
 
 // The measures of the list of futures, in points.
@@ -41,6 +42,7 @@ func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	if !current {
 		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
 	}
+	// Closing closes the dialog before its intent takes effect. The Value of a button is only for screen readers.
 	switchTo := widget.Closing{Intent: widget.SwitchFuture{Future: f}}
 	enter := ui.Button{ID: c.On("switch/"+number, switchTo), Label: number + "  " + name, Value: origin, Selected: current}
 	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)

@@ -13,8 +13,8 @@ import (
 // The measures of the list of keys, in points.
 const (
 	keysWidth     = 760
-	rowHeight     = 25
-	leastRow      = 20
+	rowHeight     = 25 // the usual height, before scaling by c.Size
+	leastRow      = 20 // the height of a row in a low window; it is not scaled
 	columnGap     = 32
 	scrollbarRoom = 12
 	rowPadding    = 4
@@ -52,6 +52,7 @@ func DrawKeys(c widget.Surface, d *widget.Dialog, commands []widget.CommandInfo,
 	l.perColumn = l.countRows()
 	l.rowHeight = l.chooseRowHeight(d.Window.H)
 
+	// chooseRowHeight counts the same spare row.
 	height := float32(l.perColumn+1) * l.rowHeight
 	r := c.Dialog(d.Window, "dialog", "All actions and their keys", keysWidth, height+widget.DialogChrome)
 	d.Content(c, r, height, func(top float32) { l.draw(r, top) })
@@ -81,6 +82,7 @@ func (l *keyList) chooseRowHeight(window float32) float32 {
 	return min(max(fit, leastRow), l.c.Size(rowHeight))
 }
 
+// draw draws all rows in the width of r. top is the y of the first row, which scrolling moves above r.
 func (l *keyList) draw(r draw.Rect, top float32) {
 	c := l.c
 	width := (r.W - scrollbarRoom - float32(l.columns-1)*columnGap) / float32(l.columns)

@@ -41,6 +41,7 @@ func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, u
 	if c.Touch {
 		position = aboveKeyboard
 	}
+	// The two controls are the field and the button. DialogChromeWithFoot is the room for the title and the margins.
 	height := helpHeight + feedbackHeight + 2*c.ControlHeight() + widget.DialogChromeWithFoot
 	r := c.DialogAt(d.Window, position, "dialog", p.Title, width, height)
 	c.Paragraph(r, p.Help, draw.Sans, ui.SizeBody, c.Theme.Dim)

@@ -169,21 +169,22 @@ const (
 // RightToLeft reports whether a text runs from right to left. A mark at its start decides, or else
 // the majority of its words. The first letter would mislead: many captions start with a name such as S1.
 func RightToLeft(s string) bool {
+	// With MarkLTR, or without a right-to-left letter, only a mark can make the text run from right to left.
 	if strings.HasPrefix(s, MarkLTR) || !strings.ContainsFunc(s, isRightToLeft) {
 		return strings.HasPrefix(s, MarkRTL)
 	}
 
-	// lead is the number of right-to-left words minus that of the others. Single letters and names with a
+	// balance is the number of right-to-left words minus that of the others. Single letters and names with a
 	// digit, such as x and S1, are the same in every language, and do not count.
-	lead := 0
+	balance := 0
 	for word := range strings.FieldsSeq(s) {
 		if strings.ContainsFunc(word, isRightToLeft) {
-			lead++
+			balance++
 		} else if len(word) > 1 && strings.ContainsFunc(word, unicode.IsLetter) && !strings.ContainsFunc(word, unicode.IsDigit) {
-			lead--
+			balance--
 		}
 	}
-	return lead >= 0 || strings.HasPrefix(s, MarkRTL)
+	return balance >= 0 || strings.HasPrefix(s, MarkRTL) // a tie counts as right to left
 }
 
 // isRightToLeft reports whether r is in a block of Unicode for scripts that run from right to left.

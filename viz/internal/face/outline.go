@@ -28,6 +28,8 @@ func parse(file []byte) (*outlines, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Int26_6 counts in 64ths, but em is deliberately not multiplied by 64. At that size, the raw value of each
+	// result is in the font's own units, so a plain conversion to int32 reads it.
 	o := &outlines{font: f, em: fixed.Int26_6(f.UnitsPerEm()), unitsPerEm: int32(f.UnitsPerEm())}
 	m, err := f.Metrics(nil, o.em, font.HintingNone)
 	if err != nil {

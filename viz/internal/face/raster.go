@@ -139,6 +139,8 @@ func newFitter(m *Face, px float32) fitter {
 
 func (f *fitter) x(p fixed.Point26_6) float32 { return float32(p.X) * f.scale }
 
+// y converts the y of a point from the font's units to pixels. Both count downwards from the baseline. Above the
+// highest knot and below the lowest, the outline is only scaled.
 func (f *fitter) y(p fixed.Point26_6) float32 {
 	y := -float32(p.Y) // the knots count upwards
 	last := f.knots[len(f.knots)-1]

@@ -35,6 +35,7 @@ func (t *CutTable) CutEitherWay(a, b raft.ID) bool { return t[a][b] != 0 || t[b]
 func (t *CutTable) CutBothWays(a, b raft.ID) bool { return t[a][b] != 0 && t[b][a] != 0 }
 
 // Since returns the time of the later cut between two servers, whose link is cut both ways.
+// v must be the view that filled the table. Since panics unless CutBothWays is true.
 func (t *CutTable) Since(v *cluster.View, a, b raft.ID) netsim.Time {
 	return max(v.Network.Cuts[t[a][b]-1].Since, v.Network.Cuts[t[b][a]-1].Since)
 }

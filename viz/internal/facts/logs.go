@@ -10,7 +10,8 @@ import (
 )
 
 // A server's log has the entries from Raft.FirstIndex to Raft.Last, and a snapshot covers those before. The view also
-// keeps the entries that a server has overwritten, and the ledger, which records every entry that the cluster has committed.
+// keeps the entries that a server has overwritten, and the ledger, which records every entry that the cluster has
+// committed. An "execution" is the record of a command that the service has applied, with its index and its result.
 
 // IsCommitted reports whether the cluster has committed the entry that a server has at an index. The
 // server's own commit index is not enough: it rises later, and a crash resets it.
@@ -63,6 +64,7 @@ func CompareLogs(a, b *cluster.ServerView) int {
 // Overwritten returns the entry that a server had at an index and no longer has, or nil.
 func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	k, ok := slices.BinarySearchFunc(s.Overwritten, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
+	// s.Overwritten is sorted by index. An index that the snapshot covers has no entry to show.
 	if !ok || i < s.Raft.FirstIndex() {
 		return nil
 	}
@@ -84,6 +86,8 @@ func LastShownIndex(s *cluster.ServerView) raft.Index {
 // entry at an index, it returns the outcome on that server, which tells whether its session table has skipped the
 // entry. Otherwise it returns nil.
 func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
+	// Repeats has the duplicates of the whole cluster. The last one up to i counts only if it is at i, and if this
+	// server has the same entry there.
 	list := UpTo(v.Service.Repeats, min(i, s.KV.Applied))
 	if len(list) == 0 {
 		return nil

@@ -18,7 +18,7 @@ type OpID struct {
 // if it has had none.
 func OperationOf(c *cluster.ClientView) (OpID, *kv.Op) {
 	switch {
-	case c.Busy || c.GaveUp:
+	case c.Busy || c.GaveUp: // after the client gave up, Last and LastOp describe an earlier operation
 		return OpID{Client: c.ID, Seq: c.Seq}, &c.Op
 	case c.Completed > 0:
 		return OpID{Client: c.ID, Seq: c.Last.Seq}, &c.LastOp

@@ -25,7 +25,7 @@ func Role(s *cluster.ServerView) string {
 	case s.Failed != "":
 		return "stopped"
 	case !s.Up:
-		return cmp.Or(s.Absence, "crashed")
+		return cmp.Or(s.Absence, "crashed") // a recording may have its own word for a server that is down
 	case s.Paused:
 		return "paused"
 	}
@@ -47,7 +47,8 @@ func Transferee(s *cluster.ServerView) raft.ID {
 	return s.Raft.Transferee
 }
 
-// HasVote reports whether a server counts for a majority.
+// HasVote reports whether a server counts for a majority. Standing is its place in the cluster's configuration, and a
+// Leaving server votes only in the old half of a joint one.
 func HasVote(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Voter || s.Standing == cluster.Leaving
 }

@@ -31,10 +31,12 @@ const duplicateShown = time.Second
 // on. A client moves on when its next operation begins or, under a workload, when that operation takes effect.
 func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView {
 	d := &v.Service.Duplicate
+	// d.Of is the execution that the duplicate is about, or nil if the run has had no duplicate.
 	if d.Of == nil || acted > d.At || v.Now.Sub(d.At) > duplicateShown {
 		return nil
 	}
 	s := v.Server(d.Server)
+	// The server may have restarted since, and not have applied the operation again yet.
 	if s == nil || s.KV.Applied < d.Of.Index {
 		return nil
 	}
@@ -44,6 +46,9 @@ func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView 
 	if nextHasBegun && !UnderLoad(v) {
 		return nil
 	}
+	// session.Seq is the highest sequence number that took effect. A client with several outstanding operations has
+	// not moved on while the session keeps the result of this one (Kept). At its own instant, the duplicate shows in
+	// any case.
 	session := SessionAt(s, d.Of.Client)
 	nextTookEffect := session != nil && session.Seq > d.Of.Seq && !slices.Contains(session.Kept, d.Of.Seq)
 	if nextTookEffect && v.Now > d.At {
@@ -52,8 +57,8 @@ func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView 
 	return d
 }
 
-// Request returns an applied operation, or nil if it is forgotten. Its client remembers it longer than
-// the list of executions does, if the client is idle.
+// Request returns the operation with an ID, or nil if it is forgotten. It looks at the client first, because the list
+// of executions keeps only the recent ones, while an idle client keeps its last operation.
 func Request(v *cluster.View, id OpID) *kv.Op {
 	c := v.Client(id.Client)
 	if c != nil && c.Busy && c.Seq == id.Seq {

@@ -25,6 +25,7 @@ func findKey(s *cluster.ServerView, key string) (int, bool) {
 
 // KeyInColumn returns the key and the value in column k of a server's table of values, from 0. The table begins with
 // buttonKey and wraps around, because the keys of a workload would push that key out of view.
+// k must be less than the number of keys.
 func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
 	if first, ok := findKey(s, buttonKey); ok {
 		k = (first + k) % len(s.KV.Keys)
@@ -50,6 +51,7 @@ func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 		}
 	}
 
+	// Under a workload, or without a recent command, use the first column of the most advanced store.
 	if latest := MostApplied(v); len(latest.KV.Keys) > 0 {
 		return KeyInColumn(latest, 0).Key
 	}
@@ -63,6 +65,7 @@ func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 // Otherwise it returns "".
 func retriedKey(v *cluster.View) string {
 	d := &v.Service.Duplicate
+	// d is the latest duplicate of a write. It is the latest operation only if no client has begun another one since.
 	if d.Of == nil || slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Since > d.At }) {
 		return ""
 	}
@@ -93,8 +96,9 @@ func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 		list = UpTo(list, index)
 	}
 	for _, x := range slices.Backward(list) {
-		replaces := x.Op.Kind == kv.Put || x.Swapped
+		replaces := x.Op.Kind == kv.Put || x.Swapped // Swapped is a successful compare-and-swap
 		writes := replaces || x.Op.Kind == kv.Append
+		// A skipped command had no effect: it was a duplicate, or its session had ended.
 		if writes && x.Op.Key == key && !x.Skipped {
 			return replaces && !UnderLoad(v) // the values of a workload differ at the end
 		}

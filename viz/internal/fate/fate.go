@@ -3,6 +3,10 @@
 //
 // A fate that predicts has a proof. The number of copies alone decides nothing: an entry on a majority can still
 // be lost, and one that the leader lacks can come back (Figure 8).
+//
+// An entry is "safe" if no future can lose it, which may be true before it is committed. The "rival" of an entry is a
+// safe entry that no log can have together with it, such as another entry at the same index. A Position is the index
+// and the term of an entry.
 package fate
 
 import (
@@ -61,7 +65,7 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 		return doomedIn(v, s, entry)
 	case isProvedSafe(v, entry):
 		return Safe
-	case electableWithout(v, entry) != nil:
+	case electableWithout(v, entry) != nil: // a server that lacks the entry could win an election
 		return CanBeLost
 	}
 	return Open
@@ -81,6 +85,7 @@ func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) F
 
 // doomedIn returns the fate of a doomed entry on one server.
 func doomedIn(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
+	// No leader repairs the log of a server that is in no configuration (Outside), or whose machine has failed.
 	getsRepairs := s.Standing != cluster.Outside && s.Failed == "" && rule.GuaranteesHold(v)
 	switch {
 	case !Has(s, entry):
@@ -132,6 +137,8 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 		return conflict
 	}
 
+	// An entry can also lose against one that is safe, but not committed yet. If any entry of a log is doomed, its
+	// last one is too, so test that before the search.
 	isDoomed := func(e *raft.Entry) bool { return rivalOf(v, PositionOf(e)) != Position{} }
 	if last := s.Raft.Entry(s.Raft.Last()); last == nil || !isDoomed(last) {
 		return 0
@@ -142,6 +149,7 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 // FirstCommittedConflict returns the first index at which a log has another entry than the committed one, or 0.
 func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, PositionOf(e)) })
+	// A term of 0 means that nothing is committed at that index yet, which is no conflict.
 	if e == nil || facts.CommittedTerm(v, e.Index) == 0 {
 		return 0
 	}
@@ -150,7 +158,8 @@ func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 // rivalOf returns a safe entry that no log can have together with an entry, or the zero value.
 func rivalOf(v *cluster.View, entry Position) Position {
-	// First try the last committed entry at the entry's index or before it.
+	// First try the last committed entry at the entry's index or before it. The search counts from 0 and log indexes
+	// from 1, so its result is the number of committed entries up to there, which is the index of the last one.
 	isAfterCommitted := func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }
 	lastCommitted := raft.Index(sort.Search(int(entry.Index), isAfterCommitted))
 	committed := Position{Index: lastCommitted, Term: facts.CommittedTerm(v, lastCommitted)}
@@ -158,8 +167,9 @@ func rivalOf(v *cluster.View, entry Position) Position {
 		return committed
 	}
 
-	// An uncommitted entry of some log may be safe too.
-	var unsafe Position // the last rival whose proof has failed; most logs have the same one, and the proof is slow
+	// An uncommitted entry of some log may be safe too. One entry "excludes" another if it has the same index and
+	// another term, or a lower index and a higher term. It is enough to test a log's last entry up to the index.
+	var unproved Position // the last rival whose proof has failed; most logs have the same one, and the proof is slow
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if last := s.Raft.Entry(min(s.Raft.Last(), entry.Index)); last == nil || !PositionOf(last).excludes(entry) {
@@ -167,13 +177,13 @@ func rivalOf(v *cluster.View, entry Position) Position {
 		}
 		// A later entry of this log is no safer than the first one that excludes the entry.
 		rival := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Index >= entry.Index || e.Term > entry.Term }))
-		if rival == unsafe {
+		if rival == unproved {
 			continue
 		}
 		if isProvedSafe(v, rival) {
 			return rival
 		}
-		unsafe = rival
+		unproved = rival
 	}
 	return Position{}
 }

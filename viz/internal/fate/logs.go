@@ -60,10 +60,11 @@ func endOfLog(s *cluster.ServerView) Position { return Position{s.Raft.Last(), f
 
 // endOnDisk returns the last entry of the log that a crash would leave.
 func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
-	return Position{s.Durable, v.DurableTerm(s.ID, s.Durable)}
+	return Position{s.Durable, v.DurableTerm(s.ID, s.Durable)} // Durable is the last index on the disk
 }
 
-// firstEntry returns the first entry of a log that meets a condition, or nil. All later ones must meet it too.
+// firstEntry returns the first entry of a log that meets a condition, or nil. It is a binary search, so all later
+// entries must meet the condition too.
 func firstEntry(s *cluster.ServerView, meets func(*raft.Entry) bool) *raft.Entry {
 	first, last := s.Raft.FirstIndex(), s.Raft.Last()
 	if last < first {
@@ -87,12 +88,15 @@ func among(ids []raft.ID, meets func(raft.ID) bool) (found []raft.ID) {
 func membershipIsChanging(v *cluster.View) bool {
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
+		// Look for a configuration among the entries beyond the cluster's commit index.
 		for index := st.Last(); st.Entry(index) != nil && facts.CommittedTerm(v, index) == 0; index-- {
 			if st.Entry(index).Kind == raft.EntryConfig {
 				return true
 			}
 		}
 	}
+	// Settled means that the cluster's configuration is committed and not joint. Outgoing has the old voters of a
+	// joint one.
 	return !v.Settled || len(v.Config.Outgoing) > 0
 }
 

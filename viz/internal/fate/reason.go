@@ -62,8 +62,11 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	return r
 }
 
-// whySafe returns the reason for the fate Safe. The reason holds if each majority has a server with the entry's anchor
-// on its disk, and that server refuses each candidate that lacks the entry.
+// whySafe returns the reason for the fate Safe. The reason holds if each majority has a server with the entry's
+// anchor on its disk, and that server refuses each candidate that lacks the entry.
+//
+// The anchor is the entry whose copies protect it. In Figure 8 (e) of the paper, the entry of term 2 is safe only
+// because the entry of term 4 after it is on a majority, so that one is its anchor.
 func whySafe(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
 	anchor := anchorOf(v, entry)
@@ -75,7 +78,7 @@ func whySafe(v *cluster.View, entry Position) Reason {
 	switch {
 	case len(keepers(entry)) == len(voters):
 		return Reason{Kind: AllHaveIt, Servers: slices.Clone(voters), Entry: entry}
-	case othersAreMajority || someLogOvertakes(v, entry, anchor):
+	case othersAreMajority || someLogOvertakes(v, entry, anchor): // only the full proof shows that it is safe
 		return Reason{}
 	case anchor == entry:
 		return Reason{Kind: VotersRefuse, Servers: keepers(entry), Entry: entry}
@@ -116,7 +119,7 @@ func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
 // whyAtRisk returns the reason for the fate CanBeLost: a server without the entry could win an election.
 func whyAtRisk(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
-	winner := electableWithout(v, entry)
+	winner := electableWithout(v, entry) // not nil, because that is the test for CanBeLost
 	lacking := among(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })
 
 	// The winner must not need the vote of a server with the entry.
@@ -125,6 +128,8 @@ func whyAtRisk(v *cluster.View, entry Position) Reason {
 	switch {
 	case len(itsVoters) >= raft.Quorum(len(voters)):
 		return Reason{Kind: MajorityLacksIt, Servers: lacking, Winner: winner.ID}
+	// The winner needs such a vote, and gets it for the later term of its last entry. The reason names that entry, so
+	// it must be the same on the disk and in memory.
 	case last == endOnDisk(v, winner) && last.Term > entry.Term:
 		return Reason{Kind: LaterLog, Servers: []raft.ID{winner.ID}, Entry: last, Winner: winner.ID}
 	}

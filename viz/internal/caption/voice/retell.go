@@ -27,23 +27,24 @@ func Retell(n *cluster.Note, run diagnosis.Run) string {
 func (run *RunState) retellAction(n *cluster.Note) phrase {
 	servers := n.Named.Servers()
 	clients := n.Named.Clients()
+	// The action "fire" starts concurrent Appends. It keeps its own text, even if it names only one client.
 	isOneOperation := len(clients) == 1 && n.Action != script.Fire{}.Verb()
 	switch {
 	case n.Says == cluster.SaysOperationBegins && isOneOperation:
 		return compose("%v has asked %v.", clients[0], requestClause(operationNoun(clients[0], 0, n.Op), n.Op))
 	case n.Says == cluster.SaysOperationWaits && isOneOperation:
 		return compose("%v was busy, so its new operation had to wait.", clients[0])
-	case len(servers) == 0:
+	case len(servers) == 0: // all further wordings need an action that names servers
 		return phrase{}
 	case n.Action == script.Timeout{}.Verb():
 		return compose("%v timed out.", list(servers))
 	case n.Action == script.Heal{}.Verb():
 		return compose(healSentence)
-	case changeNouns[n.Action] != "":
+	case changeNouns[n.Action] != "": // a membership change
 		return compose("The operator has asked for the %v of %v.", changeNouns[n.Action], list(servers))
 	case n.Says != cluster.SaysRestart:
 		return phrase{}
-	case !run.restoresLogs(n):
+	case !run.restoresLogs(n): // the note does not prove what the disks had
 		return compose("%v restarted.", list(servers))
 	case len(servers) == 1 && hasEmptyDisk(n):
 		return compose("%v restarted with an empty disk.", servers[0])
@@ -65,6 +66,7 @@ func (run *RunState) retellOperation(n *cluster.Note) phrase {
 	case cluster.SaysGivenUp:
 		return givesUp(n, op)
 	case cluster.SaysResult:
+		// The view has only the last result of each client, which may belong to a later operation.
 		if c := run.Client(n.Client); c != nil && c.Last.Seq == n.Seq {
 			return lastReply(c, op)
 		}

@@ -21,7 +21,7 @@ func Text(code *cluster.Code, name string) string {
 	if !ok {
 		return ""
 	}
-	return paragraph(b.Noticed)
+	return paragraph(b.Noticed) // Noticed is the text of the report
 }
 
 // paragraph joins the lines of a text, so that a dialog can wrap it anew.
@@ -47,7 +47,8 @@ type ListIn struct {
 
 // DrawList draws the dialog that lists the seeded bugs with their reports.
 func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
-	const spacing = 22 // the gaps in and below the row of a bug
+	// Each height must match drawBug: the name, the report and the buttons.
+	const spacing = 22 // in points: the 6 that drawBug leaves above the buttons, and 16 below them
 	list := in.ordered()
 	heights := make([]float32, len(list))
 	for i, b := range list {
@@ -106,7 +107,7 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 		answer := ui.Button{ID: c.On("answer/open", OpenAnswer{}), Label: "Answer", Kind: ui.Primary}
 		w := c.ButtonWidth(answer)
 		c.Button(draw.Rect{X: r.X, Y: y, W: w, H: c.ControlHeight()}, answer)
-		r.X += w + 8
+		r.X += w + 8 // the second button follows Answer after a gap
 		button.Label = "From the start"
 		button.Icon = draw.IconRestart
 	}

@@ -84,16 +84,17 @@ func (l *Library) LessonNumber(name string) int {
 	return 1 + slices.IndexFunc(l.Lessons, func(s scenarios.Scenario) bool { return s.Name == name })
 }
 
-// ComputePictures does the work of one tick for the pictures of the last layout, and reports whether
-// one is new.
+// ComputePictures does the work of one tick for the pictures on the tiles of the last layout, and reports whether one
+// is new. The picture of a scenario needs a simulation, which takes several ticks.
 func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
 
-// ComputesPictures reports whether [Library.ComputePictures] has work left.
+// ComputesPictures reports whether [Library.ComputePictures] has work left. It does no work itself.
 func (l *Library) ComputesPictures() bool { return l.pictures.pending() }
 
 // Search returns the scenarios that match a query, as one topic. For an empty query, it returns all
 // scenarios except the lessons and the puzzles, which the page lists separately. Neighbours with the same
 // topic then form a group.
+// The result is cached until the query changes, so the caller must not modify it.
 func (l *Library) Search(query string) []Topic {
 	query = strings.TrimSpace(query)
 	if l.topics != nil && query == l.query {
@@ -127,8 +128,8 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 	if i := slices.IndexFunc(l.All, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
 		return &l.All[i], nil
 	}
-	if own, ok := scenarios.Find(name); ok {
-		return &own, nil
+	if builtIn, ok := scenarios.Find(name); ok {
+		return &builtIn, nil
 	}
 
 	text := "There is no scenario " + names.Quoted(name) + "."

@@ -13,6 +13,9 @@ import (
 // The library fills the window. Below a bar with the search field, one list scrolls. It has the path (the
 // introduction, the puzzles and the course), and then the tiles of all other scenarios. While the search
 // field has a text, the list has only the results.
+//
+// All lengths are in points. widget.CutTop and its siblings remove a strip from a rectangle, and return the strip.
+// c.On binds the effect of a press to the ID of a node, and returns that ID.
 
 // In has all that the page may read beside the library.
 type In struct {
@@ -31,7 +34,7 @@ type In struct {
 // EarlierRun is a run with actions of the user that another run has replaced.
 type EarlierRun struct {
 	widget.Item
-	About string
+	About string // its description for screen readers
 }
 
 // page has the values of one layout.
@@ -62,6 +65,8 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	}
 
 	heights, _ := widget.Heights(rows)
+
+	// Each layout requests the missing pictures anew. d.List draws only the visible rows, so theirs come first.
 	l.pictures.wanted = nil
 	d.List(c, r, "scenarios", "Scenarios", heights, func(i int, r draw.Rect) {
 		r.W = width
@@ -126,6 +131,7 @@ func (p *page) drawTop(r draw.Rect) {
 	c := p.c
 	c.List.Rect(r, 0, c.Theme.Panel)
 	c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
+	// The controls stand in one centred row, with margins of 16 points at the left and 12 at the right.
 	r = draw.Rect{X: r.X + 16, Y: r.Center().Y - c.ControlHeight()/2, W: r.W - 28, H: c.ControlHeight()}
 
 	// The buttons at the right take their room first, but are drawn last, so that they follow the search field
@@ -140,11 +146,11 @@ func (p *page) drawTop(r draw.Rect) {
 	manual := ui.Button{ID: c.On("library/manual", widget.OpenManual{Page: "index.html"}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
 	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
-	r.W = min(r.W-8, 420)
+	r.W = min(r.W-8, 420) // the search field gets the rest, up to this width, with a gap before Manual
 
 	const label = "Search scenarios"
 	if p.Field.ID != "" {
-		c.Focus = cmp.Or(c.Focus, p.Field.ID)
+		c.Focus = cmp.Or(c.Focus, p.Field.ID) // the field takes the focus only if no node has it
 		p.Field.Label = label
 		p.Field.Placeholder = label
 		c.TextField(r, p.Field)

@@ -15,6 +15,10 @@ import (
 // puzzles, then the course of lessons. Each of these parts has a button that opens its next unfinished
 // scenario, and exactly one of these buttons is highlighted. This file decides the texts and the buttons,
 // and pathrows.go draws them.
+//
+// A bookmark is the saved progress in a lesson or a puzzle. Progress.Lessons has both kinds by name, and gives the
+// zero bookmark for a scenario that was never opened. Its Step counts from 1. c.On binds the effect of a press to the
+// ID of a button, and returns that ID. The kind ui.Primary highlights a button, and Value is for screen readers.
 
 // part is one part of the path through the library: the introduction, the puzzles or the course.
 type part struct {
@@ -49,7 +53,7 @@ func (p *page) entryOf(sc *scenarios.Scenario) entry {
 		e.progressText = "done"
 	case inCourse && e.bookmark.Step > 0:
 		e.progressText = fmt.Sprintf("step %d of %d", e.bookmark.Step, e.bookmark.Steps)
-	case !sc.Lesson() && e.bookmark.Moves > 0:
+	case !sc.Lesson() && e.bookmark.Moves > 0: // a solved puzzle, with the fewest moves so far
 		e.progressText = "solved in " + strconv.Itoa(e.bookmark.Moves)
 	}
 
@@ -89,6 +93,8 @@ func (p *page) path() []part {
 
 	intro := p.introPart()
 	puzzles := p.puzzlesPart()
+	// A user who has begun the course continues it. Otherwise the order is introduction, puzzles, course, but a
+	// solved puzzle skips the introduction.
 	solved := p.Progress.done(l.Puzzles)
 	inMiddleOfCourse := p.Progress.begun(l.Lessons) && p.Progress.done(l.Lessons) < len(l.Lessons)
 	switch {
@@ -148,7 +154,7 @@ func (p *page) introPart() part {
 func (p *page) puzzlesPart() part {
 	l := p.library
 	unsolved := slices.IndexFunc(l.Puzzles, func(sc scenarios.Scenario) bool { return !p.Progress.Lessons[sc.Name].Done })
-	due := max(unsolved, 0)
+	due := max(unsolved, 0) // the first puzzle again if all are solved
 	verb := "Continue with"
 	switch {
 	case unsolved < 0:
@@ -172,6 +178,7 @@ func (p *page) coursePart() part {
 		entries: p.entriesOf(l.Lessons),
 	}
 	due := l.NextLesson(p.Progress)
+	// If all lessons are done, or the introduction is next, which has its own button, offer the first lesson.
 	if due == nil || due == l.intro {
 		due = &l.Lessons[0]
 	}

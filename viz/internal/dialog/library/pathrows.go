@@ -12,6 +12,10 @@ import (
 // This file draws the path: the introduction, the puzzles and the course, which path.go describes as parts.
 // A wide window has a card for each part, side by side, with a button (an entry) for each of its scenarios.
 // A narrow window has a short summary card for each part, and the lists of entries further down.
+//
+// A widget.Row has a height and a function that draws it later, so each height must include all that its function
+// draws. All lengths are in points. The y of c.Text is the middle of the line, and a width of 0 means no limit.
+// widget.CutTop and its siblings remove a strip from a rectangle, and return the strip.
 
 // The sizes of the path, in points.
 const (
@@ -29,7 +33,7 @@ const (
 // fit side by side, a summary of each comes first, and their entries follow.
 func (p *page) pathRows(width float32) []widget.Row {
 	parts := p.path()
-	rows := []widget.Row{{Height: tileGap, Draw: func(draw.Rect) {}}}
+	rows := []widget.Row{{Height: tileGap, Draw: func(draw.Rect) {}}} // the top margin
 	if cards, fits := p.cardsRow(parts, width); fits {
 		return slices.Concat(rows, []widget.Row{cards}, p.readingRows(width), p.buttonRows(p.otherButtons(), width))
 	}
@@ -85,6 +89,7 @@ func (p *page) cardsRow(parts []part, width float32) (row widget.Row, fits bool)
 		return row, false
 	}
 
+	// The sum follows drawCard: the padding, the title, the entries and the foot, and then the gap below the cards.
 	row.Height = 2*cardPad + cardHeadroom + float32(lines)*(p.entryHeight()+entryGap) + entryGap + p.c.ControlHeight() + tileGap
 	row.Draw = func(r draw.Rect) {
 		r.H -= tileGap
@@ -132,6 +137,7 @@ func (p *page) drawCard(r draw.Rect, part *part, columns int) {
 func (p *page) drawPartTitle(r draw.Rect, part *part) {
 	c := p.c
 	c.Add(ui.Node{ID: part.next.ID + "/heading", Role: ui.RoleHeading, Label: part.title, Value: part.about, Rect: r})
+	// The two lines must fit both cardHeadroom and the titleHeight of summaryRow.
 	c.Text(draw.Point{X: r.X, Y: r.Y + 11}, part.title, draw.SansBold, ui.SizeTitle+2, draw.Left, r.W, c.Theme.Text)
 	c.Text(draw.Point{X: r.X, Y: r.Y + 35}, part.about, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Dim)
 }
@@ -140,7 +146,7 @@ func (p *page) drawPartTitle(r draw.Rect, part *part) {
 func (p *page) drawIntro(r draw.Rect, part *part) {
 	c := p.c
 	c.Button(r, part.entries[0].Button)
-	question := widget.CutBottom(&r, 44)
+	question := widget.CutBottom(&r, 44) // one line of text below the picture
 	p.drawThumbnail(r, part.intro)
 	c.Text(question.Center(), part.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
 }
@@ -166,6 +172,7 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 
 	r.W -= pad
 	y := r.Center().Y
+	// With a summary, the two lines stand about 10 points above and below the middle. c.Explain sets the tooltip.
 	if r.H >= twoLineHeight && e.summary != "" && c.Width(draw.Sans, ui.SizeSmall, e.summary) <= r.W {
 		c.Text(draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 		y -= 9
@@ -184,6 +191,7 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 	const pad, titleHeight = 12, 44
 	const widestTitle = 320 // the button stands beside the title if it leaves this width
 	c := p.c
+	// Of the part, only the title, about and next are required, so readingRows also uses this for its cards.
 	next := part.next
 	buttonBeside := width-2*pad-c.ButtonWidth(next) >= widestTitle
 	height := float32(2*pad + titleHeight)

@@ -19,11 +19,14 @@ import (
 
 // Progress is the user's way through the lessons. The store has it as JSON.
 type Progress struct {
-	Last    string              `json:"last"` // the name of the last numbered lesson that was open
+	Last string `json:"last"` // the name of the last numbered lesson that was open
+	// Lessons has the bookmarks of lessons and of puzzles, by the name of their scenario. LoadProgress never leaves
+	// it nil.
 	Lessons map[string]Bookmark `json:"lessons"`
 }
 
-// merge adds the bookmarks that another window or tab may have stored. A lesson stays done.
+// merge adds the bookmarks that another window or tab may have stored. The stored place replaces that of p, but the
+// better achievements of the two stay.
 func (p *Progress) merge(stored Progress) {
 	for name, b := range stored.Lessons {
 		p.Lessons[name] = b.withAchievementsOf(p.Lessons[name])
@@ -52,7 +55,8 @@ type Bookmark struct {
 	// Text is the checksum of the step's text. It finds the step after the lesson was edited.
 	Text uint32 `json:"text"`
 	Done bool   `json:"done,omitempty"`
-	// Moves is the fewest moves with which the user has solved its task in turns, or 0.
+	// Moves is the fewest moves with which the user has solved its task in turns, or 0. Such a task is played move by
+	// move, as a puzzle is.
 	Moves int `json:"moves,omitempty"`
 }
 
@@ -148,7 +152,8 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 		return
 	}
 
-	// Another tab may have stored further progress.
+	// Another tab may have stored further progress. Merge it before b goes in, because merge would replace the new
+	// place with the stored one.
 	p.merge(l.LoadProgress(store))
 	b = b.withAchievementsOf(p.Lessons[lesson])
 	p.Last = last

@@ -54,6 +54,8 @@ func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open stri
 		}
 		drawDot(c, at, solved)
 		if dot.Selected {
+			// The arguments are the centre, the radius, the fill, the colour of the rim and its width. 0 is no
+			// colour.
 			c.List.Circle(at, 9, 0, c.Theme.Accent, 2)
 		}
 	}
@@ -68,6 +70,7 @@ func drawDot(c widget.Surface, at draw.Point, solved bool) {
 }
 
 // DrawPuzzleRules draws the dialog after the last puzzle: each rule, with the damage that it prevents.
+// The library must have a lesson, because a button opens the first one.
 func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progress) {
 	const widest = 1060
 	const padding, chrome = 46, 110 // the width and the height that the title and the margins take
@@ -113,6 +116,7 @@ func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progre
 
 	return widget.Row{Height: height + spacing, Draw: func(r draw.Rect) {
 		c.Add(ui.Node{ID: "puzzles/rule/" + strconv.Itoa(number), Role: ui.RoleText, Label: rule, Value: damage, Rect: r})
+		// The dot stands in a column of its own, level with the first line of the rule.
 		drawDot(c, draw.Point{X: widget.CutLeft(&r, dotPitch).X + 7, Y: r.Y + size*0.7}, p.Lessons[puzzle.Name].Done)
 		r.W = width
 		c.Paragraph(r, rule, draw.SansBold, size, c.Theme.Text)

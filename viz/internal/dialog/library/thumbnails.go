@@ -16,8 +16,8 @@ import (
 
 // thumbnails computes the pictures of the library from the runs of its scenarios.
 type thumbnails struct {
-	views  map[string]*cluster.View // by name; nil for a scenario that does not open
-	wanted []*scenarios.Scenario    // missing in the last layout, the visible ones first
+	views  map[string]*cluster.View // by name; nil for a scenario that is in progress or does not open
+	wanted []*scenarios.Scenario    // missing in the last layout, the visible ones first; Library.Draw resets it
 
 	// The scenario in progress.
 	name    string
@@ -42,6 +42,7 @@ func (t *thumbnails) pending() bool { return t.session != nil || len(t.wanted) >
 func (t *thumbnails) work(code cluster.Code) (changed bool) {
 	for left := eventsPerTick; left > 0 && t.pending(); {
 		if t.session == nil {
+			// A layout may request a scenario twice, so it may be done already.
 			if _, known := t.views[t.wanted[0].Name]; !known {
 				t.open(code, t.wanted[0])
 				left -= eventsPerOpen
@@ -53,6 +54,7 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 		s := t.session
 		before := s.Events()
 		arrived := s.AdvanceWithin(t.until, netsim.EventID(left))
+		// Take the picture at its instant, or earlier if the run is too long or has reached its limit of memory.
 		if arrived || s.Events() >= eventsPerPicture || s.Full() != nil {
 			t.views[t.name] = new(cluster.View)
 			t.session = nil
@@ -77,7 +79,7 @@ func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 		return // a click on its card shows the error
 	}
 	t.until = lecture.PictureAt(sc)
-	if at, ok := file.Picture(); ok {
+	if at, ok := file.Picture(); ok { // the file can choose another instant
 		t.until = netsim.Time(at)
 	}
 	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16}) // a picture needs no trace, so keep it small

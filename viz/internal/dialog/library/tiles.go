@@ -27,7 +27,7 @@ const (
 // unique.
 func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	const maxSummaryHeight = 72
-	const titleRoom = 42 // for the title, and the margin below the summary
+	const titleRoom = 42 // the 31 points that drawTile takes for the title, and the margin below the summary
 	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
 	tileWidth := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
@@ -76,13 +76,14 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 
 	r.X += tilePad
 	r.W -= 2 * tilePad
+	// The row of the title has the middle of its text at 17 points. titleRoom in topicRows includes its height.
 	head := widget.CutTop(&r, 31)
 	if e.progressText != "" {
 		at := widget.CutRight(&head, c.Width(draw.Sans, ui.SizeSmall, e.progressText)+widget.Gap)
 		c.Text(draw.Point{X: at.X + at.W, Y: at.Y + 17}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
 	c.Text(draw.Point{X: head.X, Y: head.Y + 17}, e.Label, draw.SansBold, ui.SizeBody+1, draw.Left, head.W, c.Theme.Text)
-	if sc.Summary() != "" && r.Y < p.window.H {
+	if sc.Summary() != "" && r.Y < p.window.H { // a summary below the window needs no drawing
 		old := c.Clip(r)
 		c.Paragraph(r, sc.Summary(), draw.Sans, ui.SizeBody, c.Theme.Dim)
 		c.Unclip(old)

@@ -13,6 +13,9 @@ import (
 
 // From top to bottom, the dialog has the grid of the logs (grid.go), a text that says whether Raft can
 // produce them, a keypad on touch screens, and the buttons.
+//
+// Lengths are in points. c.Size scales one with the text, as for a projector, and the others are fixed. The
+// widget.Cut functions remove a strip from a rectangle and return it, so their order is the order from the edge.
 
 // CursorID is the node of the cursor.
 const CursorID = "editor/cursor"
@@ -34,6 +37,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	button := c.ControlHeight()
 	text, ink := e.status(c)
 
+	// textRoom is the height that is reserved for the status text, which has more lines in a narrow dialog.
 	textRoom := c.Size(56)
 	keyRows := 0
 	if c.Touch {
@@ -45,26 +49,27 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	}
 	keypad := float32(keyRows) * (button + buttonGap)
 	gridRows := max(len(e.Logs), leastServers) + 2 // with the indexes and the row for a new server
+	// The last two terms are the room for the foot, the dialog's title and its margins.
 	height := c.Size(rowHeight)*float32(gridRows) + textRoom + keypad + 2*button + c.Size(58)
 
-	in := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
+	body := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
-	foot := widget.CutBottom(&in, button)
-	keys := widget.CutBottom(&in, keypad+buttonGap)
-	status := widget.CutBottom(&in, c.ParagraphHeight(in.W, text, draw.Sans, ui.SizeBody)+4)
+	foot := widget.CutBottom(&body, button)
+	keys := widget.CutBottom(&body, keypad+buttonGap)
+	status := widget.CutBottom(&body, c.ParagraphHeight(body.W, text, draw.Sans, ui.SizeBody)+4)
 
 	// "Show me" plays a run that leads to these logs. It stands left of Start, or above the foot if that is
 	// full.
 	if e.origin.Possible && len(e.origin.Run) > 0 {
 		at := draw.Rect{X: foot.X + foot.W - 2*c.Size(buttonWidth) - buttonGap, Y: foot.Y}
 		if narrow { // the foot is full
-			at = widget.CutBottom(&in, button+buttonGap)
+			at = widget.CutBottom(&body, button+buttonGap)
 		}
 		show := ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true}
 		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: button}, show)
 	}
 
-	e.drawGrid(c, d, in)
+	e.drawGrid(c, d, body)
 	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
 	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: text, Rect: status})
 	if keyRows > 0 {
@@ -94,6 +99,9 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
 	}
 
+	// Two checks give the answer. origin says whether Raft can get from empty logs to the draft, and may be
+	// undecided. contradiction is set if no run can start from the draft with its current terms. inferred is the
+	// current term that the editor has chosen for the servers without one, or 0 if the default will do.
 	o := &e.origin
 	switch {
 	case e.errorText != "":

@@ -17,6 +17,9 @@ import (
 //   - "c" marks the entries up to the cursor as committed, or removes that mark.
 //
 // The cases of Press may move the cursor out of the grid, because Editor.changed moves it back.
+//
+// The cursor is e.row and e.column, both from 0. The column termColumn (-1) has the current terms. The row
+// len(e.Logs) and the column len(log) are the empty places in which typing adds a server or an entry.
 
 // Edits reports whether a key that types no character has a meaning for [Editor.Press].
 func Edits(name string) bool { return slices.Contains(editingKeys, name) }
@@ -63,6 +66,8 @@ func (e *Editor) Press(k Key) widget.Intent {
 		e.column = length
 	}
 
+	// typeDigit sets inNumber if it accepts the digit, so that the next digit may extend the number. Any other key
+	// ends it.
 	e.inNumber = isDigit && e.inNumber
 	e.changed()
 	return nil
@@ -94,19 +99,20 @@ func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
 	for len(e.Logs) <= row {
 		e.Logs = append(e.Logs, nil)
 	}
+	// The pasted log is that of S1 in g, whichever server gets it.
 	e.Logs[row] = g.Logs[0]
 	if term, stated := g.Terms[1]; stated {
 		e.Terms[server] = term
 	}
 	e.moveCursor(row, len(g.Logs[0]))
-	e.remark = remark
+	e.remark = remark // after moveCursor, which clears it
 }
 
 // PasteLogs replaces all logs. remark appears below them.
 func (e *Editor) PasteLogs(g script.Given, remark string) {
 	e.replace(g, len(g.Logs))
 	e.moveCursor(len(g.Logs), 0)
-	e.remark = remark
+	e.remark = remark // after moveCursor, which clears it
 }
 
 // Empty removes all entries and current terms.
@@ -134,7 +140,7 @@ func (e *Editor) typeDigit(d raft.Term) {
 	case e.column == termColumn:
 		e.Terms[e.server()] = d
 	case e.inNumber && (e.typedSeparator || d == 0):
-		log[e.column-1] = extended(log[e.column-1])
+		log[e.column-1] = extended(log[e.column-1]) // the first digit has moved the cursor past its entry
 	case d == 0 || e.column == script.MaxGivenEntries: // no entry has term 0, and a full log takes no more
 		return
 	default:

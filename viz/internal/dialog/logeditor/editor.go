@@ -35,7 +35,7 @@ type Editor struct {
 	versions []version // for Undo; the last one is the present draft
 
 	checkedText string // the draft that verdict describes, as the lines of a scenario file
-	verdict
+	verdict            // the results of the checks: inferred, contradiction and origin
 }
 
 // termColumn is the column of the current terms.
@@ -51,6 +51,7 @@ func New(g script.Given, servers int) Editor {
 
 // replace begins a new draft with a copy of g. Undo can still return to the earlier ones.
 func (e *Editor) replace(g script.Given, servers int) {
+	// Keep checkedText and its verdict, so that the next call of changed can tell whether the draft differs.
 	*e = Editor{versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
 	e.Given = script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
 	maps.Copy(e.Terms, g.Terms)
@@ -88,7 +89,7 @@ func (e *Editor) changed() {
 	e.errorText = ""
 	e.remark = ""
 
-	lines := e.String()
+	lines := e.String() // Given.String, which does not include the cursor
 	e.record(lines != e.checkedText)
 	if lines != e.checkedText {
 		e.checkedText = lines
@@ -96,10 +97,10 @@ func (e *Editor) changed() {
 	}
 }
 
-// Valid reports whether a run can start from the draft.
+// Valid reports whether a run can start from the draft. It does not prove that Raft can produce the logs.
 func (e *Editor) Valid() bool { return e.contradiction == nil }
 
-// Complete returns the draft with the current terms that the user has left open.
+// Complete returns the draft, with the inferred current term for each server for which the user gave none.
 func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
 
 // Scenario returns a scenario with the complete draft and the default settings.
@@ -109,6 +110,7 @@ func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), l
 func (e *Editor) ShowProblem(text string) { e.errorText = text }
 
 // contradictingCells returns the cells that make the logs impossible.
+// If both checks fail, it returns the cells of origin, because the status text then gives that reason.
 func (e *Editor) contradictingCells() []script.Cell {
 	if e.contradiction != nil && !e.origin.Impossible {
 		return e.contradiction.Cells

@@ -17,6 +17,10 @@ import (
 // Above the rows are the indexes, and a click on one marks the entries up to it as committed. Rows and
 // columns count from 0, so column 0 has the entry with index 1. An empty cell after each log, and an empty
 // row after the last server, let the user add more.
+//
+// c.Size scales a length with the text. c.Text scales its font size itself, but c.List.Text does not. The bare
+// numbers of the boxes are in points: the inset, the radius of the corners, the width of the rim, and the dash
+// pattern.
 
 // Sizes of the editor's grid, in points before scaling.
 const (
@@ -56,13 +60,15 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 	g := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}
 	room := r.W - g.names - g.terms - termsGap
 	g.pitch = float32(int(min(max(room/float32(longest+1), c.Size(leastCellWidth)), c.Size(largestCellWidth))))
-	columns := max(int(room/g.pitch), 3)
+	columns := max(int(room/g.pitch), 3) // at least the cursor and its two neighbours
 
+	// e.first is the horizontal scroll position, in columns. d.Top is the vertical one, in points, which d.List
+	// clamps.
 	if e.revealCursor { // scroll so that the cursor and its neighbours are visible
 		e.first = min(max(e.first, e.column+2-columns), e.column-1)
 		d.Top = min(max(d.Top, float32(e.row+2)*height-r.H), float32(e.row-1)*height)
 	}
-	e.first = max(min(e.first, longest+1-columns), 0)
+	e.first = max(min(e.first, longest+1-columns), 0) // do not scroll past the empty cell of the longest log
 	e.revealCursor = false
 	g.first = e.first
 	g.end = e.first + columns
@@ -77,6 +83,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 // the longest log.
 func (e *Editor) drawIndexes(c widget.Surface, g grid, head draw.Rect, longest int) {
 	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
+	// The committed index may lie beyond all logs after a deletion. It stays visible, so that a click can clear it.
 	for column := g.first; column < min(g.end, max(longest+1, int(e.Committed))); column++ {
 		cell := g.cell(head, column)
 		index := raft.Index(column + 1)

@@ -47,6 +47,7 @@ func checkLogs(g script.Given, n int) verdict {
 	}
 
 	v := verdict{origin: anyTerms}
+	// Origin proposes the same term for all servers here, so that of S1 stands for all.
 	if term := anyTerms.Terms[0]; term > highestTerm(g) {
 		v.inferred = min(term, script.MaxGivenTerm)
 	}
@@ -129,6 +130,7 @@ func WithoutInferredTerms(g script.Given, n int) script.Given {
 	if len(g.Terms) < n { // Complete gives a term to all servers, or to none
 		return g
 	}
+	// Try each distinct term: remove it from all servers that have it, and see whether the editor infers it again.
 	for _, term := range slices.Compact(slices.Sorted(maps.Values(g.Terms))) {
 		open := g
 		open.Terms = maps.Clone(g.Terms)

@@ -21,6 +21,7 @@ func (l *list) drawPresets(r *draw.Rect) {
 	}
 	var row draw.Rect
 	for _, b := range buttons {
+		// Begin a new row if the button has no room. The first button always does, because row starts empty.
 		if c.ButtonWidth(b) > row.W {
 			row = widget.CutTop(r, c.ControlHeight())
 			widget.CutTop(r, widget.Gap)
@@ -40,6 +41,8 @@ func (l *list) drawPresets(r *draw.Rect) {
 // presetButtons returns the buttons of the presets. A Raft need not have switches for all rules, so it
 // omits a preset that would equal another one. It returns nil if all would be equal.
 func (l *list) presetButtons() []ui.Button {
+	// Both are lists of the names of rules. beyondFigure2 has the extensions and the other rules that Figure 2 lacks,
+	// such as the no-op.
 	extensions, beyondFigure2 := rule.Extensions(l.in.Rules), rule.BeyondFigure2(l.in.Rules)
 	if beyondFigure2 == nil {
 		return nil
@@ -55,6 +58,8 @@ func (l *list) presetButtons() []ui.Button {
 // presetButton returns a button that leaves exactly the rules in off switched off. text describes the
 // result.
 func (l *list) presetButton(id, label, text string, off []string) ui.Button {
+	// View.Without has the rules that are off now, and Except(a, b) returns those of a that are not in b. The action
+	// With switches rules on, and Without switches them off. If no action is needed, the run has this preset.
 	var actions []script.Action
 	if on := rule.Except(l.in.View.Without, off); len(on) > 0 {
 		actions = append(actions, script.With{Rules: on})

@@ -12,6 +12,9 @@ import (
 // The left part of the bar has the main actions, such as Fire and Crash. While the user only reads the stops of a
 // lesson, it has Next and Back instead. Each button has a slot of a fixed width, so that no button moves under the
 // pointer when a label changes from "Crash" to "Restart".
+//
+// A "stop" is an instant at which a lesson pauses. Stops.HidesTools means that the lesson hides all controls except
+// those that lead through its stops. The Value of a button is a text for screen readers.
 
 // CounterID is the node with the number of the stop. It has a slot, but is no button.
 const CounterID = "stops/count"
@@ -70,13 +73,15 @@ func (in *In) slots(c widget.Surface, short bool) []slot {
 func (in *In) stopSlots(c widget.Surface) []slot {
 	now := in.Stops.Guide.Caption()
 	buttons := in.Stops.Buttons(c, &now)
+	// Buttons returns another list in an unsolved task or an experiment. The caller has checked OnlyReading, which
+	// excludes a task that is not solved, and an experiment outside a task.
 	next, back := buttons[0], buttons[1]
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	switch {
 	case !in.Stops.HidesTools:
 		return append(slots, slot{headline.LeaveButton(c), leaveWidth})
-	case in.Stops.Chapter.Intent == nil: // the top bar has the link to free play, so Leave is not needed
+	case in.Stops.Chapter.Intent == nil: // no link to the book; the top bar leads to free play, so Leave is not needed
 		return slots
 	}
 
@@ -95,6 +100,7 @@ func (in *In) actionSlots(short bool) []slot {
 	if short {
 		return []slot{fire, {in.cutButton(), shortCutWidth}, {crash, shortCrashWidth}, in.moreSlot()}
 	}
+	// crashButton has put the target into Value. Here it becomes part of the label: "Crash S2".
 	crash.Label += " " + crash.Value
 	crash.Value = ""
 	lose := choices.LoseButton(in.Commands, in.Targets.View)
@@ -114,7 +120,7 @@ func (in *In) endButton(c widget.Surface) ui.Button {
 		return b
 	}
 	b.Label = "Go to the failure"
-	if !in.Alarm {
+	if !in.Alarm { // a violation has not stopped time yet
 		b.Kind = ui.Primary
 	}
 	return b
@@ -122,7 +128,7 @@ func (in *In) endButton(c widget.Surface) ui.Button {
 
 func (in *In) fireButton() ui.Button {
 	b := in.Commands.Button("fire", in.Targets.FireLabel())
-	if in.Targets.View.Active == 0 {
+	if in.Targets.View.Active == 0 { // the number of active clients
 		b.Label = "No clients"
 		b.Value = choices.NoClients
 		b.Disabled = true

@@ -16,19 +16,19 @@ import (
 // Panel describes the bar of the last layout, so that the caption names the buttons as they are shown.
 // The zero value is that of a wide window.
 type Panel struct {
-	short     bool
+	short     bool // see IsShort
 	shortFire bool // the button Fire has no room for its whole label
 }
 
 // In has the contents of the bar.
 type In struct {
 	Commands *widget.Commands
-	Targets  choices.In
+	Targets  choices.In // the view and the selection, which decide on the targets of the actions
 	// Stops is the state of the lesson's stops. It also says whether the screen is a phone or an embed.
 	Stops       *headline.Source
 	Recording   *recording.Recording // nil for a run that takes actions
-	Speed       string
-	Highlighted string // the ID of the button that the caption proposes, or ""
+	Speed       string               // the label of the present speed
+	Highlighted string               // the ID of the button that the caption proposes, or ""
 
 	Playing              bool
 	Computing            bool // the simulation is computing its way to the end of a long jump
@@ -85,7 +85,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (track draw.Rect) {
 	if !in.Stops.HidesTools {
 		track = in.drawTransport(c, transport)
 	}
-	c.Type = 0
+	c.Type = 0 // back to the normal size of text, which drawSlots has scaled
 	return track
 }
 
@@ -115,11 +115,13 @@ func (in *In) divide(r draw.Rect, want float32) (actions, transport draw.Rect) {
 // phoneRow returns the row of buttons within r, as high as a finger needs.
 func phoneRow(r draw.Rect) draw.Rect { return widget.MiddleRow(r, ui.TouchLeast, phoneMargin) }
 
-// drawSlots stretches the slots over a row. It sets the scale of the texts for the whole bar.
+// drawSlots stretches or shrinks the slots so that they fill a row. It sets c.Type, the scale of all text, which also
+// applies to the controls of time. So it must run before drawTransport, and Draw resets the scale afterwards.
 func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In) {
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
 	gaps := widget.Gap * float32(len(slots)-1)
 	stretch := (row.W - gaps) / (widthOf(slots) - gaps)
+	// The text shrinks with the slots, from the scale BarType down to the normal size.
 	c.Type = max(min(widget.BarType, widget.BarType*stretch), 1)
 
 	for _, s := range slots {
@@ -135,13 +137,15 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 
 // drawButton draws the button of a slot. It shortens the label of Fire if that has no room, and records this in p.
 func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
-	b.Key = ""
+	b.Key = "" // no key cap
 	b.Centered = true
 	b.Strong = true
 	if b.ID == in.Commands.Find("fire").Node && c.ButtonWidth(b) > r.W {
 		p.shortFire = true
 		b.Label = p.FireLabel(in.Targets)
 	}
+
+	// Only one button is highlighted at a time. If that is Play or the card's button, this one gets the normal kind.
 	stepIsElsewhere := in.AwaitsPlay || in.CardHasPrimaryButton
 	if b.Kind == ui.Primary && stepIsElsewhere {
 		b.Kind = ui.Button{}.Kind

@@ -13,6 +13,10 @@ import (
 // The bar of a presentation has no actions. It has the buttons that lead through the run at the right, the clock
 // at the left, and a note in between. Each part takes its room from slideBar.rest, so the order of the calls is
 // the priority in a narrow window.
+//
+// A "stop" is an instant at which a lesson pauses. Stops.HidesTools means that the lesson hides all controls except
+// those that lead through its stops, and Stops.Narrow is the layout of a phone. The kind ui.Primary highlights a
+// button.
 
 const (
 	largestType = 0.75 // the font size of the texts, as a share of the row's height
@@ -85,6 +89,7 @@ func (b *slideBar) drawEmbeddedButtons() {
 	play.IconOnly = false
 	play.Key = ""
 	play.Disabled = b.Stops.AtQuestion
+	// Play is the highlighted button, unless a button amid the servers takes the next step.
 	if !b.Stops.ClusterHasPrimaryButton() {
 		play.Kind = ui.Primary
 	}

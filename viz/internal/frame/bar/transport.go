@@ -29,6 +29,8 @@ const (
 func (in *In) drawTransport(c widget.Surface, r draw.Rect) draw.Rect {
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
 	step := in.Commands.IconButton("step", draw.IconStep)
+	// Full means that the run has reached its limit of memory. Each of the three buttons is a square of the row's
+	// height.
 	step.Disabled = in.Full
 	c.Button(widget.CutLeft(&r, r.H), in.Commands.IconButton("stepback", draw.IconStepBack))
 	in.drawPlay(c, widget.CutLeft(&r, r.H))
@@ -55,6 +57,7 @@ func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
 	}
 	c.Button(r, b)
 
+	// The button above has no icon, and only provides the node and the focus ring. The circle is drawn over it.
 	fill, ink := c.Theme.Text, c.Theme.Panel
 	switch {
 	case b.Disabled:
@@ -87,6 +90,7 @@ func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 	}
 
 	at := widget.CutRight(r, width)
+	// drawTransport has added this node for the whole row. Shrink it, so that the two groups do not overlap.
 	c.Tree.Find("transport").Rect.W -= width
 	c.Add(ui.Node{ID: "drawer", Role: ui.RoleGroup, Label: "Details", Rect: at})
 	c.Button(at, b)
@@ -95,7 +99,7 @@ func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 // drawClock draws the clock at the right of r, and removes its room from r. It draws nothing if the track would
 // become too short for a finger.
 func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
-	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding
+	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding // fixed, so that the track does not move
 	if r.W-width < ui.TouchLeast {
 		return
 	}

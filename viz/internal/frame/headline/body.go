@@ -13,6 +13,13 @@ import (
 // This file lays out the texts of a card from the top: the first line (a toast, the lead or the title), the main
 // text, further paragraphs, and the choices of a question. The same functions measure and draw, so that the two
 // cannot disagree. Their argument pass says which of the two they do.
+//
+// A toast is the answer to the user's last command. The lead is a short coloured line, such as the verdict on a
+// prediction. A "plain caption" is a card with only a main text. A tall card may be divided into the parts leadOnly
+// and withoutLead, and the former is laid out like a plain caption.
+//
+// measures gives the sizes in points: big and small are the range of the main text's font size, room is the height
+// that is reserved for that text, and body is the font size of all other texts.
 
 // layoutPass says whether a layout function only measures, or also draws.
 type layoutPass bool
@@ -85,7 +92,8 @@ func (in *In) layOutTexts(c widget.Surface, r draw.Rect, pass layoutPass) float3
 		more()
 	}
 
-	// The main text. Unless its size is fixed, it shrinks until it fits its room.
+	// The main text. Unless fitFontSize or Height has fixed in.fontSize, it shrinks until it fits its room.
+	// chipText does not scale its font size, so it gets the result of c.Size.
 	size := cmp.Or(in.fontSize, k.big)
 	roomTop := r.Y
 	mainText.size = c.Size(size)
@@ -103,6 +111,8 @@ func (in *In) layOutTexts(c widget.Surface, r draw.Rect, pass layoutPass) float3
 	}
 	textTop := r.Y
 	r.Y += r.H
+
+	// The inline link follows the main text if both fit into one line, beside the room of the links and the note.
 	if pass == drawing && in.Inline.ID != "" && !hasToast {
 		textWidth := mainText.width(span{0, len(mainText.text)})
 		linkWidth := c.ButtonWidth(in.Inline)
@@ -120,6 +130,7 @@ func (in *In) layOutTexts(c widget.Surface, r draw.Rect, pass layoutPass) float3
 	}
 	r.Y += in.layOutChoices(c, r, pass)
 	if in.fontSize == 0 {
+		// A short text keeps the whole room, so that the cluster below does not move.
 		r.Y = max(r.Y, roomTop+k.room)
 	}
 	return r.Y - top
@@ -128,9 +139,9 @@ func (in *In) layOutTexts(c widget.Surface, r draw.Rect, pass layoutPass) float3
 // ink returns the colour of the card's text. If there is a lead, that has the colour of the tone.
 func (c *Card) ink(th *ui.Theme) draw.Color {
 	switch {
-	case c.Stale:
+	case c.Stale: // the text describes an earlier instant
 		return th.Dim
-	case c.Lead == "" && c.Tone >= widget.Wrong:
+	case c.Lead == "" && c.Tone >= widget.Wrong: // Wrong or Violated
 		return c.Tone.Color(th)
 	}
 	return th.Text
@@ -155,6 +166,7 @@ func (in *In) layOutChoices(c widget.Surface, r draw.Rect, pass layoutPass) (hei
 	const mostColumns = 4
 	size := in.measures().body
 	columns := min(len(in.Options), mostColumns)
+	// A line is higher than its font size, so two lines stay below 3*size, and three exceed it.
 	hasThreeLines := func(o ui.Button) bool { return in.choiceHeight(c, o, choiceWidth(r, columns)) > 3*size }
 	for columns > 1 && slices.ContainsFunc(in.Options, hasThreeLines) {
 		columns /= 2
@@ -184,6 +196,8 @@ func (in *In) layOutChoiceGrid(c widget.Surface, r draw.Rect, columns int, pass 
 	width := choiceWidth(r, columns)
 	textHeight := func(o ui.Button) float32 { return in.choiceHeight(c, o, width) }
 
+	// A row is as high as its longest text with half a font size of padding, and at least as high as a finger needs.
+	// The number (o.Key) and the wrapped label are drawn over the button.
 	for list := range slices.Chunk(in.Options, max(columns, 1)) {
 		h := float32(ui.TouchLeast) // of the row
 		for _, o := range list {

@@ -10,6 +10,10 @@ import (
 // This file makes the buttons that lead through the stops of a lesson. A stop is an instant at which the run
 // pauses, with a note, a question or a task. The button Next keeps its ID in all states, but changes its label: it
 // is Skip on the way to a stop, and names the next lesson at the end.
+//
+// In an "experiment", the user has left the lesson's script outside a task. A "cue" is a button amid the servers that
+// performs the lesson's next action. c.On binds the effect of a press to an ID, and a later call for the same ID
+// replaces that binding. c.OnFor also ties the button to a command, such as "later".
 
 // TryAgainLabel is the label of the button that returns to the start of a task. Hints name it.
 const TryAgainLabel = "Try again"
@@ -39,6 +43,7 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	g := in.Guide
 	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
 	back := in.backButton(c, now)
+	// A lesson that hides the tools wants the user to watch the run on its way to the stop, so it offers no Skip.
 	runIsSubject := g.PlaysToStop() && in.HidesTools
 	isLastStop := g.Following() == guide.NoStop
 	switch {
@@ -47,21 +52,21 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	case g.PlaysToStop():
 		next.Label = "Skip"
 		return []ui.Button{next, back}
-	case in.inExperiment() && in.ClusterHasPrimaryButton():
+	case in.inExperiment() && in.ClusterHasPrimaryButton(): // only one button is highlighted
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel}}
 	case in.inExperiment():
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel, Kind: ui.Primary}}
-	case in.AtQuestion:
+	case in.AtQuestion: // the user must answer first
 		next.Disabled = true
-	case isLastStop && g.Demo() != nil:
+	case isLastStop && g.Demo() != nil: // the stops demonstrate an answer, and have their own last button
 		next.Label = g.Demo().Last.Label
-	case isLastStop:
+	case isLastStop: // Onward leads past the end, for example to the next lesson
 		next.Label = in.Onward.Label
 		c.On(next.ID, in.Onward.Intent)
 	}
 
-	praise, task := g.Task() // praise is "" until the task is solved
-	if task && !g.At(now.Stop) {
+	praise, task := g.Task()     // praise is "" until the task is solved
+	if task && !g.At(now.Stop) { // the playhead has left the start of the task
 		back.Label = TryAgainLabel
 		c.On(back.ID, GoToStop(now.Stop))
 	}
@@ -74,7 +79,7 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 // backButton returns the button Back. After an answer, it returns to the instant of the question instead.
 func (in *Source) backButton(c widget.Surface, now *guide.Caption) ui.Button {
 	const id = "stops/back"
-	if now.Replies {
+	if now.Replies { // the caption is the reply to an answer, and Asked is the stop of the question
 		return ui.Button{ID: c.On(id, GoToStop(now.Asked)), Label: "Look again"}
 	}
 	atFirst := now.Stop == 0 && in.Guide.At(0)

@@ -49,7 +49,7 @@ const leastChipFontSize = 12
 type chipText struct {
 	text  string
 	chips []Chip  // in the order of the text
-	size  float32 // the font size, in points
+	size  float32 // the font size in points, already scaled by c.Size
 	// bySentence breaks a text of two lines between its sentences, if both lines fit then.
 	bySentence bool
 }
@@ -92,10 +92,11 @@ func (p chipText) wordEnd(from int) int {
 }
 
 // wrap appends the lines at a width. It breaks only at spaces, so a chip keeps its comma. It returns no
-// lines for a text that must be drawn without chips: one with a word that is longer than a line, or with
-// a script that needs shaping.
+// lines if the caller should use the ordinary wrapping, without chips: for a text that needs no special layout, one
+// with a word that is longer than a line, or one with a script that needs shaping. lines must be empty.
 func (p chipText) wrap(lines []span, width float32) []span {
 	isPlain := len(p.chips) == 0 && !p.bySentence
+	// Missing returns the letters that the embedded fonts lack. The system must draw such a line as a whole.
 	if isPlain || len(text.Missing(p.text)) > 0 {
 		return nil
 	}
@@ -169,7 +170,7 @@ func endsSentence(word string) bool {
 // height returns the height of the paragraph at a width.
 func (p chipText) height(width float32) float32 {
 	var spans [8]span
-	var plain [16]string
+	var plain [16]string // both arrays only spare allocations, and are no limit on the number of lines
 	lines := len(p.wrap(spans[:0], width))
 	if lines == 0 {
 		lines = len(text.AppendWrap(plain[:0], draw.SansBold, p.size, p.text, width))

@@ -4,6 +4,9 @@
 // buttons, and the room that it needs. It only reads the guide, so each move through the stops is an
 // intent. A [Panel] draws any card, without access to the run. [DrawWelcome] draws the offer of the
 // introduction.
+//
+// A "stop" is an instant at which a lesson pauses. The "stage" is the picture of the cluster. The foot line is the
+// line below the text. It has up to three things: the Notice at the left, and the Links and the Note at the right.
 package headline
 
 import (
@@ -80,6 +83,9 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		return
 	}
 
+	// The text normally has a font size of at most k.big. With fillsRoom, it instead takes the largest size from
+	// k.least to k.largest that fits r. That applies to a squeezed card, which must fit a given height, and to a card
+	// that has more height than it needs. k.largest is 0 for the layouts that never enlarge.
 	mayEnlarge := k.largest > k.big && !in.Grows
 	fillsRoom := in.part == squeezed
 	if !fillsRoom && mayEnlarge {
@@ -97,21 +103,25 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), leastButtonHeight), 0)
 	}
 
+	// fitFontSize sets in.fontSize, which both passes below read. in is a copy, so the caller does not see that.
 	if fillsRoom {
 		in.fitFontSize(c, text)
 	}
 	height := in.layOutTexts(c, text, measuring)
-	p.overflow = max(height-text.H-1, 0)
+	p.overflow = max(height-text.H-1, 0) // an excess of one point does not scroll
 	p.top = min(max(p.top, 0), p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
 		in.Links = nil // their targets would cover the buttons
 	}
+	// The scrolling area is 2 points higher than the text at both ends, and includes the side margins.
 	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.top, func(top float32) {
 		in.layOutTexts(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, drawing)
 	})
 
 	in.drawButtons(c, buttons)
 	if in.isPlainCaption() {
+		// Each takes its room from the right, so the note comes first, then the links, and the notice gets the rest.
+		// Any other card has its links in its first line.
 		foot.W -= in.drawNote(c, foot)
 		foot.W -= in.layOutLinks(c, foot, drawing)
 	}
@@ -130,7 +140,7 @@ const linksShare = 0.65
 
 // layOutLinks returns the width of the links that have room at the right of a line, and draws them in the pass drawing.
 func (in *In) layOutLinks(c widget.Surface, r draw.Rect, pass layoutPass) (width float32) {
-	r.W += linkPadding
+	r.W += linkPadding // the text of the rightmost link, and not its padding, ends at the margin
 	for _, link := range in.Links {
 		w := c.ButtonWidth(link)
 		if width+w > r.W*linksShare {

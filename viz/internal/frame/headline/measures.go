@@ -8,8 +8,11 @@ import (
 // The sizes of the headline depend on the device, on the kind of card, and on the part of the card that is shown.
 // The method measures is the table of all combinations. The main text starts at the font size big, and shrinks
 // towards small until it fits the height room, so that a long caption does not move the cluster.
+//
+// A tall card is shown in parts: leadOnly is its first line, withoutLead is the rest in a box, and buttonsOnly is its
+// row of buttons. A squeezed card is one whose font size must fit a given height.
 
-// measures returns the sizes for the panel's present contents. The first case that applies decides.
+// measures has the sizes of one layout, in points.
 type measures struct {
 	margin     float32 // left and right of the text
 	gap        float32 // between two paragraphs; the top of the panel has two gaps
@@ -21,9 +24,12 @@ type measures struct {
 	foot           float32 // the height of the foot line
 }
 
+// measures returns the sizes for the panel's present contents. The first case that applies decides. A field that a
+// case omits is 0: without largest, the text is never enlarged, and a squeezed card needs no big and no room, because
+// fitFontSize chooses its size.
 func (in *In) measures() measures {
-	k := in.Scale
-	phone := in.Narrow && k == 1
+	k := in.Scale                // at least 1
+	phone := in.Narrow && k == 1 // a narrow window with enlarged text uses the other cases
 	switch {
 	case in.part == withoutLead && in.Presenting:
 		return measures{margin: 8 * k, gap: 3 * k, big: 16 * k, small: 14 * k, room: 44 * k, body: 13 * k}
@@ -65,7 +71,7 @@ func (in *In) Height(c widget.Surface, width float32) float32 {
 	needed := *in
 	switch in.part {
 	case buttonsOnly:
-		return c.ControlHeight() + 2
+		return c.ControlHeight() + 2 // a margin of one point above and below
 	case squeezed:
 		needed.fontSize = k.least
 		needed.More = nil

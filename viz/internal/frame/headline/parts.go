@@ -11,6 +11,8 @@ import (
 // A card that is taller than the room above the cluster would move the servers. It is divided into two parts
 // instead, each for its own [Panel]: one stays in that room, and the other takes room from the logs. Package
 // window chooses the division, and this file makes the parts.
+//
+// The "lead" is the first line of a card, such as the verdict on a prediction. The title stands in for an empty lead.
 
 // part selects the contents of a card that a panel shows.
 type part uint8
@@ -56,7 +58,7 @@ func (in *In) DivideAtButtons() (text, buttons In) {
 // ButtonsFit reports whether one row at a width has room for all buttons. Links do not count: they
 // are shortcuts, which a narrow card leaves out.
 func (in *In) ButtonsFit(c widget.Surface, width float32) bool {
-	width -= 2*in.measures().margin - widget.Gap
+	width -= 2*in.measures().margin - widget.Gap // the loop subtracts one gap too many
 	for _, b := range in.Buttons {
 		if b.Kind != ui.Link {
 			width -= c.ButtonWidth(b) + widget.Gap
@@ -95,6 +97,8 @@ func (in *In) drawButtons(c widget.Surface, row draw.Rect) draw.Rect {
 
 // fitFontSize sets in.fontSize to the largest size at which the texts fit into r. From measures.small downwards,
 // the further paragraphs need not fit, because they can scroll.
+// It tries the sizes from measures.largest, and ends at measures.least if none fits. One point of excess still fits,
+// as in Panel.Draw.
 func (in *In) fitFontSize(c widget.Surface, r draw.Rect) {
 	k := in.measures()
 	for in.fontSize = k.largest; in.fontSize > k.least; in.fontSize = max(in.fontSize-1, k.least) {
