@@ -4,6 +4,7 @@
 //
 // Several functions have the same body, because they answer different questions. View.Playback is nil in a
 // simulation, and its methods accept nil.
+// Otherwise exactly one of them holds: Real for a recording of real servers, or Lab for that of a lab.
 package known
 
 import (

@@ -7,7 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// Quoted returns a text in quotes for an error message. It shortens a long text.
+// Quoted is like [Quote], but cuts a text after 40 characters. Use it where the text is a part of a message or a
+// label.
 func Quoted(text string) string {
 	const most = 40
 	if utf8.RuneCountInString(text) > most {

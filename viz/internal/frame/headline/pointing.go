@@ -16,28 +16,36 @@ import (
 // become chips, which look like those things in the picture. In the picture, its Subject is marked. The automatic
 // caption comes with the positions of its names. A lesson's text is a teacher's prose, so package pointing
 // searches its words.
+//
+// A "letter" is a client's operation, which the picture shows by a short label. A "stop" is an instant at which a
+// lesson pauses with a note, a question or a task.
 
 // pointByCaption gives a card the chips and the subject of the automatic caption. Only the first mention of a
 // server or a letter is a chip.
 func (in *Source) pointByCaption(card *Card) {
-	now := &in.Sentence
-	of := now.Subject
+	sentence := &in.Sentence
+	of := sentence.Subject
 	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+
+	// If the caption names no term and the logs differ at its index, DisputedTerm chooses which entry is marked.
 	card.Subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(in.View, of.Index, of.Server))
 	if of.Operation.Client != 0 {
 		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
 	}
-	if in.ForDevice(now.Text) != now.Text { // the words for a touch screen have shifted the positions of the marks
+
+	// If the words for a touch screen change the text, the positions of the marks are wrong, so it gets no chips.
+	if in.ForDevice(sentence.Text) != sentence.Text {
 		return
 	}
 
-	for i, mark := range now.Marks {
+	for i, mark := range sentence.Marks {
 		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
-		if slices.ContainsFunc(now.Marks[:i], same) {
+		if slices.ContainsFunc(sentence.Marks[:i], same) {
 			continue
 		}
 		server := in.View.Server(mark.Server)
 		switch {
+		// A mark without a server is that of a letter.
 		case mark.Server == raft.None:
 			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
 		case server != nil:
@@ -46,25 +54,28 @@ func (in *Source) pointByCaption(card *Card) {
 	}
 }
 
-// pointByWords gives the card of a stop the chips and the subject that its words name.
-func (in *Source) pointByWords(card *Card, now *guide.Caption) {
-	switch now.Kind {
+// pointByWords gives the card of a stop the chips and the subject that its words name. An open question gets chips
+// but no subject, and a caption between two stops gets a subject but no chips.
+func (in *Source) pointByWords(card *Card, caption *guide.Caption) {
+	switch caption.Kind {
 	case guide.Other:
 		return
 	case guide.Between:
 		card.Subject = pointing.BetweenStops(in.View)
 		return
 	}
+
+	// A chip has positions in the text, so the text must have its final words first.
 	card.Text = in.ForDevice(card.Text)
 	card.Chips = in.serverChips(card.Text)
 
 	stops := in.World.Stops()
-	switch now.Kind {
+	switch caption.Kind {
 	case guide.Note:
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
 	case guide.Task:
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
-		if !in.Guide.At(now.Stop) { // the mark would jump to a server that the user restarts
+		if !in.Guide.At(caption.Stop) { // the mark would jump to a server that the user restarts
 			card.Subject.Server = raft.None
 		}
 	case guide.Watching:
@@ -89,7 +100,8 @@ func (in *Source) serverChips(text string) (chips []Chip) {
 	return chips
 }
 
-// shapeOf returns the shape that a server has on the stage.
+// shapeOf returns the shape that a server has on the stage. A follower that belongs to no configuration, such as a
+// removed one, looks like a crashed server.
 func shapeOf(s *cluster.ServerView) Shape {
 	isOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
 	switch {

@@ -11,9 +11,13 @@ import (
 
 // In a presentation, the card has no buttons, because the lecturer uses a remote control or the bar. This file has
 // the texts that name the way back after an experiment, and the buttons that the bar of a presentation needs.
+//
+// A "stop" is an instant at which a lesson pauses with a note, a question or a task. An "experiment" is an action of
+// the lecturer outside a task, and an "attempt" is their actions within one. An "embed" is a presentation inside
+// another page.
 
-// SlideCaption returns the caption of a presentation. Where no stop describes the run, the caption
-// does.
+// SlideCaption returns the caption of a presentation: that of the stops, with the way back after an experiment or an
+// attempt. If the scenario has no stops, or the user has left them, it returns the automatic caption.
 func (in *Source) SlideCaption() guide.Caption {
 	if !in.Guide.Active() {
 		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
@@ -56,9 +60,11 @@ func (in *Source) backToAttempt() string {
 // becomes Again, and returns to the first one. The button stays as it is during a task or an experiment.
 func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	g := in.Guide
-	if _, task := g.Task(); task || !g.Active() || g.InUnscriptedFuture() {
+	if _, inTask := g.Task(); inTask || !g.Active() || g.InUnscriptedFuture() {
 		return
 	}
+
+	// An open question at the last stop is not the end yet, so the button stays Play.
 	if g.Following() != guide.NoStop || in.AtQuestion {
 		play.ID = c.On(nextID, Next{})
 		return
@@ -68,8 +74,9 @@ func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	play.Icon = draw.IconRestart
 }
 
-// TryAgainButton returns the button of a presentation that restarts the open task. ok is false if there
-// is no such task.
+// TryAgainButton returns the button of a presentation that restarts the unsolved task. ok is false if there is no
+// such task, or while the run plays on to a stop. The button is disabled while the playhead is at the start of the
+// task.
 func (in *Source) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
 	g := in.Guide
 	if !g.TaskOpen() || g.PlaysToStop() {
@@ -81,7 +88,7 @@ func (in *Source) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
 
 // TaskNote tells the lecturer how to work on an unsolved task. It returns "" if there is none.
 func (in *Source) TaskNote() string {
-	if praise, task := in.Guide.Task(); task && praise == "" {
+	if praise, inTask := in.Guide.Task(); inTask && praise == "" { // only a solved task has praise
 		return in.ForDevice("Click a server for its actions.")
 	}
 	return ""

@@ -14,6 +14,9 @@ import (
 // The height above the cluster must not depend on the present card, because each change of it moves and scales the
 // servers. Free play therefore reserves the height of a plain caption, and a lesson that of its tallest card. This
 // file measures the cards that a lesson can show, before it shows them.
+//
+// A "stop" is an instant at which a lesson pauses. Its card has several "variants", for example one for each answer
+// to its question. All heights are in points.
 
 // Ruler measures cards as if they stood in the place of the one that is shown.
 type Ruler struct {
@@ -46,7 +49,8 @@ type Room struct {
 	height     float32
 }
 
-// roomConditions has all that the height of the stops' cards depends on.
+// roomConditions has all that the height of the stops' cards depends on. If variantHeight comes to depend on another
+// setting, add that here, or Room keeps a stale height.
 type roomConditions struct {
 	first                                               *lecture.Stop // identifies the list of stops
 	window                                              draw.Point
@@ -63,6 +67,7 @@ func (room *Room) Height(r *Ruler) float32 {
 }
 
 // tallestStop returns the height of the tallest card that the stops can show.
+// It needs at least one stop, which ShowsStops ensures.
 func (room *Room) tallestStop(r *Ruler) float32 {
 	stops := r.Guide.Stops()
 	now := roomConditions{
@@ -99,14 +104,15 @@ func (r *Ruler) taskRoom() float32 {
 	}
 
 	stops := r.Guide.Stops()
+	// Current is negative before the first stop. A task with Turns has a screen of its own, and needs no room here.
 	from := max(r.Guide.Current(), 0)
-	later := slices.IndexFunc(stops[from:], func(stop lecture.Stop) bool { return stop.Task && stop.Turns == nil })
-	if later < 0 {
+	stopsToTask := slices.IndexFunc(stops[from:], func(stop lecture.Stop) bool { return stop.Task && stop.Turns == nil })
+	if stopsToTask < 0 {
 		return 0
 	}
 
 	task := guide.Variant{Acts: true}
-	task.Stop = from + later
+	task.Stop = from + stopsToTask
 	task.Text = stops[task.Stop].Text
 	height := r.variantHeight(&task)
 	for _, hint := range r.File.Hints() {
@@ -116,7 +122,8 @@ func (r *Ruler) taskRoom() float32 {
 	return height
 }
 
-// widestButtons stands for the buttons on the card of any stop.
+// widestButtons stands for the buttons on the card of any stop. It is only measured, so it must be at least as wide
+// as the real ones.
 var widestButtons = []ui.Button{widget.CloseButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
 
 // variantHeight returns the height of a stop's card with one of its captions.
@@ -130,6 +137,8 @@ func (r *Ruler) variantHeight(v *guide.Variant) float32 {
 		card.Buttons = widestButtons
 	}
 
+	// While the user can act (v.Acts), the card has one more line: a paragraph in a presentation, and otherwise the
+	// notice in the foot line below the text.
 	var notice ui.Node
 	if v.Acts && r.Presenting {
 		card.More = []string{r.backToLecture()} // or a hint

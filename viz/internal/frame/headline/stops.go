@@ -12,6 +12,9 @@ import (
 // This file makes the card of a stop, which is an instant at which a lesson pauses with a note, a question or a
 // task. While the user only reads, Next and Back are in the bottom bar. While the user acts, in a task or an
 // experiment, the bar needs its room for the actions, so these buttons move onto the card.
+//
+// A "task" asks the user to act. An "experiment" is an action outside a task. The "automatic caption" is the sentence
+// that the program writes about the run, whereas the text of a stop comes from the scenario's author.
 
 // HintID is the ID of the first hint on the card of a task. A phone and a presentation show only one hint at a
 // time.
@@ -27,21 +30,23 @@ func (in *Source) ShowsStops() bool {
 // the bar, far from the choices, so that a second click on Next answers no question.
 func (in *Source) OnlyReading() bool {
 	onlyReads := !in.Guide.InUnscriptedFuture()
-	if praise, task := in.Guide.Task(); task {
-		onlyReads = praise != "" // the task is solved
+	if praise, inTask := in.Guide.Task(); inTask {
+		onlyReads = praise != "" // only a solved task has praise
 	}
 	return onlyReads && in.barLeadsThroughStops()
 }
 
 // barLeadsThroughStops reports whether the bar has the buttons of the stops while the user only follows them.
+// It depends on the scenario and the screen, whereas OnlyReading also depends on what the user is doing. In a wide
+// window with tools, a scenario that is no lesson has these buttons on its card instead.
 func (in *Source) barLeadsThroughStops() bool {
 	return in.Guide.PausesAtStops() && (in.Guide.InLesson() || in.Narrow || in.HidesTools)
 }
 
 // inExperiment reports whether the user has left the script outside a task.
 func (in *Source) inExperiment() bool {
-	_, task := in.Guide.Task()
-	return in.Guide.InUnscriptedFuture() && !task
+	_, inTask := in.Guide.Task()
+	return in.Guide.InUnscriptedFuture() && !inTask
 }
 
 // Count returns the position of a stop: "3 of 8".
@@ -65,6 +70,7 @@ func (in *Source) CurrentCount() string {
 func (in *Source) StopCard(c widget.Surface) Card {
 	now := in.shownCaption()
 	card := Card{ID: "caption", Caption: now.Caption}
+	// Hints appear below the text one by one, and Grows keeps the size of the text constant meanwhile.
 	card.Grows = in.Guide.TaskOpen() && len(in.File.Hints()) > 0
 	if in.inExperiment() { // the text is then the automatic caption
 		in.pointByCaption(&card)
@@ -97,7 +103,7 @@ func (in *Source) shownCaption() (now guide.Caption) {
 	}
 	hasRoomForOneHint := in.Presenting || in.Narrow
 	if in.Guide.TaskOpen() && hasRoomForOneHint {
-		now.More = now.More[max(len(now.More)-1, 0):]
+		now.More = now.More[max(len(now.More)-1, 0):] // More has the hints; keep the latest
 	}
 	return now
 }

@@ -10,7 +10,8 @@ import (
 // starts the introduction, a link to the book, and a button that closes the strip. The buttons have priority, and
 // the sentence is the longest one that fits beside them.
 
-// The heights of the welcome strip, in points. The targets of a lower strip extend above it.
+// The usual and the least height of the welcome strip, in points. The area in which a button takes a press is always
+// WelcomeHeight high, so it extends above a lower strip.
 const (
 	WelcomeHeight      = 44
 	LeastWelcomeHeight = 32
@@ -36,43 +37,46 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
 	start := ui.Button{ID: in.Start, Label: "New to Raft? Start here", Strong: true, Centered: true}
 	book := ui.Button{ID: in.Book, Label: "Read the book", Kind: ui.Link}
-	margin, size := float32(24), float32(15)
+	margin, fontSize := float32(24), float32(15)
 	if in.Narrow {
 		start.Label = "Start here"
 		book.Name = book.Label
 		book.Label = "Book"
-		margin, size = 14, ui.SizeBody
+		margin, fontSize = 14, ui.SizeBody
 	}
 
 	c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	widget.CutLeft(&r, margin)
-	end := widget.CutRight(&r, WelcomeHeight)
-	width := c.ButtonWidth(start) + widget.Gap
+	closeArea := widget.CutRight(&r, WelcomeHeight)
+	startWidth := c.ButtonWidth(start) + widget.Gap
 	var bookWidth float32
 	if in.Book != "" {
 		bookWidth = c.ButtonWidth(book) + widget.Gap
 	}
 
 	for _, sentence := range welcomeTexts {
-		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width-bookWidth {
+		if w := c.Width(draw.Sans, fontSize, sentence) + margin; w <= r.W-startWidth-bookWidth {
 			text := widget.CutLeft(&r, w)
-			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, size, draw.Left, 0, c.Theme.Text)
+			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, fontSize, draw.Left, 0, c.Theme.Text)
 			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
 			break
 		}
 	}
 
-	face := drawWelcomeButton(c, widget.CutLeft(&r, width), start)
+	face := drawWelcomeButton(c, widget.CutLeft(&r, startWidth), start)
 	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
 	if in.Book != "" {
 		place := widget.CutLeft(&r, bookWidth)
 		widget.CutLeft(&place, widget.Gap)
 		drawWelcomeButton(c, place, book)
 	}
-	if !in.Narrow { // a drawer shortens the strip, and must not move the button
-		end.X = r.X
+
+	// In a wide window, the cross follows the other buttons. At the right edge it would move whenever a drawer
+	// shortens the strip.
+	if !in.Narrow {
+		closeArea.X = r.X
 	}
-	drawWelcomeButton(c, end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+	drawWelcomeButton(c, closeArea, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
 }
 
 // drawWelcomeButton draws a button with a target that is high enough for a finger, and returns its visible part.

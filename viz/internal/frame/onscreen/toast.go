@@ -31,8 +31,8 @@ func (s *State) ShowToast(t popup.Toast) {
 // DismissToast removes the toast with its Undo.
 func (s *State) DismissToast() { s.toast = nil }
 
-// LeaveInstant removes the toast after a jump, because it describes another instant. The offer to return to the
-// run before holds at any instant, so it stays.
+// LeaveInstant removes the toast after a jump of the playhead, because it describes another instant. A toast with
+// Restore stays, because its offer to bring back the previous run holds at any instant.
 func (s *State) LeaveInstant() {
 	if s.Toast().Restore == nil {
 		s.toast = nil

@@ -27,7 +27,7 @@ type Menu struct {
 // Entry is an entry of a menu.
 type Entry struct {
 	Label  string
-	Key    string
+	Key    string // its keyboard shortcut, or ""
 	Line   string // its action line, "" if it changes nothing in the cluster
 	Intent widget.Intent
 	Chosen bool // the entry is the present setting, and has a mark
@@ -83,6 +83,7 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 
 // corner returns the preferred position of the menu's top left corner: at the pointer, in the place of the thing's
 // card, beside the thing, or at the button that opened the menu.
+// It looks the thing and the button up in c.Tree, so they must be drawn before the menu.
 func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 	if !m.Centered {
 		return m.At

@@ -9,12 +9,14 @@ import (
 
 // TooltipDelay is the time for which the pointer or the focus rests on a subject before its tooltip
 // appears, in ticks.
+// A second has 60 ticks.
 const TooltipDelay = 24
 
-// Subject is the thing that a tooltip explains: a word, a symbol, or else a node. The zero value is nothing.
+// Subject is the thing that a tooltip explains. It is a word of the glossary in a text, a symbol in a picture, or
+// else a node, which is a control or a thing in the ui.Tree. The zero value is nothing.
 type Subject struct {
-	Node string // with a word, the thing that has the word on it, or ""
-	Word Word   // a symbol has only a definition
+	Node string // the ID of the node; with a word, that of the thing that has the word on it, or ""
+	Word Word   // a symbol uses it too, for its definition, and leaves Word.Rect empty
 	// Symbol is the place of the symbol, or of the thing of which it is a part.
 	Symbol draw.Rect
 }
@@ -22,7 +24,7 @@ type Subject struct {
 // Tooltip explains a control, a word or a symbol.
 type Tooltip struct {
 	Subject    Subject
-	Area       draw.Rect // in the last layout; empty if there is no tooltip
+	Area       draw.Rect // of the tooltip on the screen, or empty; the shell clears it before Draw sets it
 	suppressed bool      // the user has acted since reaching the subject; the tooltip would hide the effect
 	rested     int       // the ticks since reaching the subject, up to TooltipDelay
 }
@@ -56,7 +58,8 @@ func (t *Tooltip) Tick() bool {
 // Waiting reports whether the delay for a subject is running.
 func (t *Tooltip) Waiting() bool { return t.Subject != Subject{} && t.rested < TooltipDelay }
 
-// Due reports whether the user has rested on an unused subject for long enough.
+// Due reports whether the tooltip should show: the user has rested on a subject for long enough, and has not acted
+// since.
 func (t *Tooltip) Due() bool {
 	return t.Subject != Subject{} && !t.suppressed && t.rested == TooltipDelay
 }
@@ -64,6 +67,7 @@ func (t *Tooltip) Due() bool {
 // Draw draws the tooltip within room, unless its text is "". It touches its subject, from below if it has room
 // there, and may cover anything else. A word is underlined.
 func (t *Tooltip) Draw(c widget.Surface, room draw.Rect, text, key string) {
+	// The tooltip touches the node if there is one, or else the word, or else the symbol.
 	word := t.Subject.Word.Rect
 	anchor := cmp.Or(word, t.Subject.Symbol)
 	if n := c.Tree.Find(t.Subject.Node); n != nil {

@@ -21,7 +21,8 @@ type Word struct {
 	Rect       draw.Rect
 }
 
-// Define returns the word with a name or a form, without a place. It is the zero Word if the glossary lacks it.
+// Define looks a word up in the glossary, by the name of its entry or by another form of it. The result has no Rect.
+// It is the zero Word if the glossary lacks it.
 func Define(name string) Word {
 	entry, found := glossary.Find(name)
 	if !found {
@@ -42,6 +43,8 @@ func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 		if clipped := !clip.Empty() && !clip.Contains(p); clipped {
 			continue
 		}
+		// A line of text can have a word within reach only if p is near its height. The test takes the line as two
+		// font sizes high, which is more than the rectangles of placeIn.
 		switch {
 		case covers(cmd, p): // it hides the words that were found so far
 			nearest = Word{}
@@ -64,6 +67,7 @@ func EachVisibleWord(picture []draw.Cmd, visit func(Word)) {
 			continue
 		}
 		eachWord(&picture[i], func(w Word) {
+			// A word is visible if a pointer at its centre would find it.
 			if WordAt(picture, w.Rect.Center(), 0) == w {
 				visit(w)
 			}
@@ -71,7 +75,7 @@ func EachVisibleWord(picture []draw.Cmd, visit func(Word)) {
 	}
 }
 
-// Covered reports whether a part of a picture hides the things below it at p.
+// Covered reports whether one of the commands in above hides the things that were drawn before them at p.
 func Covered(above []draw.Cmd, p draw.Point) bool {
 	var clip draw.Rect
 	for i := range above {
@@ -90,7 +94,7 @@ func Covered(above []draw.Cmd, p draw.Point) bool {
 // covers reports whether a command hides the things below it at p. The backdrop of a dialog counts.
 func covers(cmd *draw.Cmd, p draw.Point) bool {
 	const halfOpaque = 0x80
-	alpha := cmd.Fill & 0xff
+	alpha := cmd.Fill & 0xff // the lowest byte of a colour
 	return cmd.Op == draw.OpRect && alpha >= halfOpaque && cmd.Rect.Contains(p)
 }
 

@@ -26,8 +26,7 @@ type Lesson struct {
 	End      netsim.Time      // the end of the scenario, at which the lesson stops
 }
 
-// leadTime is the virtual time between the start of a lesson and the violation. A progress violation is a
-// long stall, so its lesson starts earlier.
+// leadTime is the virtual time between the start of a lesson and the trouble that it shows.
 const leadTime = 150 * time.Millisecond
 
 // New returns the lesson with the scenario in a text. It runs the scenario to find the violation.
@@ -41,10 +40,11 @@ func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
 	}
 
 	end := netsim.Time(sc.Config.For)
-	trouble := end
+	trouble := end // without a violation, the lesson shows the end of the scenario
 	if broke, found := firstViolation(code, sc); found {
 		trouble = broke.At
 		if broke.Property == check.Progress {
+			// A progress violation is reported only after a stall of ProgressBound. The lesson shows the whole stall.
 			trouble -= netsim.Time(cluster.ProgressBound)
 		}
 	}

@@ -61,9 +61,9 @@ func (code Code) IsCustom() bool { return code.All != "" }
 // The measures of the names, in points.
 const (
 	nameGap     = 10
-	titleGap    = 12 // beside the icon that the title keeps
-	badgeLeast  = 56 // with less room beside the program's name, the badge replaces that
-	badgeMost   = 230
+	titleGap    = 12  // between the badge and the title of the run, which may be only an icon
+	badgeLeast  = 56  // with less room beside the program's name, the badge replaces the name
+	badgeMost   = 230 // the largest width of the badge
 	badgeHeight = 26
 )
 
@@ -71,7 +71,9 @@ const (
 // that they take.
 func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 	x, middle := r.X, r.Y+r.H/2
+	// The name and the badge must end here, so that the title of the run keeps the room of a square button.
 	end := r.X + max(r.W-c.ControlHeight()-titleGap, ui.TouchLeast)
+	// Label is the visible text, and Value describes it further. A shortened badge has the whole text there.
 	badge := ui.Badge{ID: "whose", Label: code.All, Value: "the code that runs", Color: c.Theme.Accent}
 	nameWidth := c.Width(draw.SansBold, ui.SizeTitle, Program)
 	badgeWidth := min(c.BadgeWidth(badge), badgeMost)

@@ -1,5 +1,6 @@
 // Package topbar is the bar at the top of the window: the title, the views, the verdict and the
 // program's menu.
+// The verdict is the result of the checkers, such as a violated property.
 package topbar
 
 import (
@@ -43,7 +44,7 @@ type In struct {
 	TestFailed  bool   // the failure of a test replaces the verdict
 
 	Views   []View
-	Offered int // the number of views that have a tab now
+	Offered int // only Views[:Offered] have a tab now
 	Current int // the index of the open view
 
 	// HidesTools leaves only the title, the menu and the way to free play.
@@ -69,7 +70,8 @@ const (
 	verdictYield = 20  // in a narrow window, the verdict leaves this and 2*titleLeast to the title and the views
 )
 
-// painter draws the bar from the right to the left.
+// painter draws the bar from the right to the left. Each button cuts its room from rest, so the order of the calls is
+// the order on the screen. The title, the views and the verdict share what remains.
 type painter struct {
 	*In
 	c    widget.Surface
@@ -84,7 +86,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	if !in.Narrow {
 		p.rest = widget.MiddleRow(r, c.ControlHeight(), margin)
 		p.rest.W += menuShift
-		c.Type = widget.BarType
+		c.Type = widget.BarType // the scale of the text; all later drawing shares it, so it is reset below
 	}
 
 	p.drawMenuButton()
@@ -99,7 +101,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 
 // drawAtRight draws a button at the right of the free room.
 func (p *painter) drawAtRight(b ui.Button) {
-	b.Key = ""
+	b.Key = "" // leave out the keyboard shortcut
 	p.c.Button(widget.CutRight(&p.rest, p.c.ButtonWidth(b)), b)
 }
 
@@ -148,19 +150,22 @@ func (p *painter) drawButtons() {
 // drawViews fills the free room with the title, the views and the verdict. The verdict changes its width,
 // and the views must not move with it.
 func (p *painter) drawViews(barWidth float32) {
-	r, tabs := p.rest, p.tabsWidth()
-	titleRoom := r.W - tabs - verdictWidth
+	r, tabsWidth := p.rest, p.tabsWidth()
+	titleRoom := r.W - tabsWidth - verdictWidth
 	if p.Narrow || titleRoom < titleLeast {
 		p.drawViewsAsMenu()
 		return
 	}
-	beforeTabs := (barWidth-tabs)/2 + tabsShift - r.X
+
+	// The tabs are centred tabsShift right of the bar's middle, unless the verdict would then lack its full width.
+	beforeTabs := (barWidth-tabsWidth)/2 + tabsShift - r.X
 	p.drawTitle(widget.CutLeft(&r, min(beforeTabs, titleRoom)))
-	p.drawTabs(widget.CutLeft(&r, tabs))
+	p.drawTabs(widget.CutLeft(&r, tabsWidth))
 	p.drawVerdict(r)
 }
 
-// tabsWidth returns a width that has room for all views.
+// tabsWidth returns a width that has room for all views, even for those that have no tab now. So the tabs stay in
+// place when another one is offered.
 func (p *painter) tabsWidth() (width float32) {
 	for _, v := range p.Views {
 		width += p.c.Width(draw.SansBold, ui.SizeBody, v.Label) + tabPadding
@@ -180,6 +185,8 @@ func (p *painter) drawTabs(r draw.Rect) {
 // of the others.
 func (p *painter) drawViewsAsMenu() {
 	c, r := p.c, p.rest
+
+	// The verdict gets the room that the title and the button leave, but always enough for a finger.
 	spare := r.W - 2*titleLeast - verdictYield
 	p.drawVerdict(widget.CutRight(&r, min(max(spare, ui.TouchLeast), verdictWidth)))
 
@@ -197,6 +204,8 @@ func (p *painter) drawVerdict(r draw.Rect) {
 	if p.HideVerdict {
 		return
 	}
+	// The scene draws the verdict as a pill, with the node "verdict". It has a text scale of its own, which the other
+	// panels share, so that scale is reset afterwards.
 	p.c.On("verdict", ShowVerdict{})
 	p.f.Options.Type = p.c.Type
 	if p.TestFailed {
@@ -211,6 +220,8 @@ func (p *painter) drawVerdict(r draw.Rect) {
 // title opens the library.
 func (p *painter) drawTitle(r draw.Rect) {
 	c := p.c
+
+	// The program's name gives way to the title, but the badge of custom code always shows.
 	titleNeedsRoom := r.W <= titleAndName || (p.Narrow && p.HasTurns)
 	if p.Code.IsCustom() || !titleNeedsRoom {
 		widget.CutLeft(&r, p.Code.draw(c, r))

@@ -1,5 +1,12 @@
 // Package window divides the window among the bars and panels. It turns sizes into rectangles, and has
 // no state.
+//
+// The "stage" shows the open view, which is usually the cluster. The "headline" above it has the caption or a card. A
+// "drawer" is a panel that the user opens: More has the settings, and Details has the inspector and the event log.
+// The "offer" is the strip that invites a new visitor to the introduction.
+//
+// A "narrow" window has the layout of a phone. It is "upright" unless it is a phone in landscape orientation. An
+// upright window has its drawer below the stage, and any other has it at the right.
 package window
 
 import (
@@ -23,8 +30,8 @@ type Areas struct {
 	Inspector       draw.Rect // in the drawer Details; an explanation also stands here
 	EventLog        draw.Rect // the event log, in the drawer Details
 	Timeline        draw.Rect // the lanes of the servers, while Details is open
-	Narrow          bool
-	Scale           float32 // of the caption, the cluster and the logs
+	Narrow          bool      // the layout of a phone
+	Scale           float32   // of the caption, the cluster and the logs
 }
 
 // Needs describes the contents that determine the division of a window.
@@ -36,9 +43,9 @@ type Needs struct {
 	Details             bool // the drawer Details is open
 	Presenting          bool
 	Offer               bool         // the window has the strip that offers the introduction
-	HasInspectorSubject bool         // the inspector has a subject of the user's choice
-	ShowsExplanation    bool         // it shows an explanation of that subject
-	LogsFirst           bool         // the logs are the subject
+	HasInspectorSubject bool         // the inspector has a subject of the user's choice, or a recording
+	ShowsExplanation    bool         // an explanation has the place of the inspector
+	LogsFirst           bool         // the scenario is about the logs, so they get most of the room
 	Hidden              script.Parts // the parts that a lesson hides
 	Timeline            float32      // the preferred height of the lanes
 	Card                *headline.In // the contents above the stage
@@ -52,7 +59,7 @@ const TopHeight = 46
 // The sizes of the other fixed parts, in points.
 const (
 	barHeight   = 64
-	barPadding  = 4 // of a phone
+	barPadding  = 4 // added to the rows of a phone's bottom bar
 	drawerWidth = 320
 	leastPart   = 128 // the minimum height of the inspector and of the event log
 	sideMargin  = 8   // left and right of the cluster and its logs
@@ -106,6 +113,8 @@ func begin(n *Needs) division {
 }
 
 // finish places a card of the given height, and the parts below it.
+// The order matters: fillRest needs the drawer, the two steps after it take room from the logs that it has placed,
+// and fillDrawer needs the final drawer.
 func (d *division) finish(cardHeight float32) Areas {
 	d.cutHeadline(cardHeight)
 	if d.upright && !d.listReplacesCluster() {
@@ -124,6 +133,7 @@ func (d *division) finish(cardHeight float32) Areas {
 
 // cutBars places the top bar and the bottom bar. An upright phone needs two rows for the actions and the controls
 // of time.
+// One row suffices if a lesson hides the tools. A presentation has no top bar.
 func (d *division) cutBars() {
 	if d.needs.Presenting {
 		d.Bar = widget.CutBottom(&d.rest, widget.BarRow)
@@ -170,6 +180,7 @@ func (d *division) cutOfferBelowLogs() {
 
 // listReplacesCluster reports whether a phone's Details has an explanation or the event log. Their rows are as
 // high as a finger, so only two or three would fit below the cluster. A tablet has room for the events there.
+// The other views and an exam's answer keep their place.
 func (d *division) listReplacesCluster() bool {
 	n := d.needs
 	listsEvents := !n.HasInspectorSubject && n.Size.Y < tabletHeight
@@ -183,6 +194,7 @@ func (d *division) replaceClusterWithList() {
 	if d.needs.ShowsExplanation {
 		logs = min(d.Logs.H, d.rest.H*logsBelowShare)
 	}
+	// fillRest has not consumed rest, so it is still the whole room of the cluster and the logs.
 	d.drawer = d.rest
 	d.Logs = widget.CutBottom(&d.drawer, logs)
 	d.Stage = draw.Rect{}
@@ -199,12 +211,16 @@ func (d *division) cutDrawerBelow() {
 // enough and has no explanation. Otherwise it shows the inspector if that has a subject, and else the event log.
 func (d *division) fillDrawer() {
 	n, r := d.needs, d.drawer
+
+	// An upright window has its timeline in the drawer. It yields to the inspector's subject, and needs a high
+	// drawer.
 	if d.upright && n.Details && !n.HasInspectorSubject && r.H >= 2*leastPart {
 		d.Timeline = widget.CutBottom(&r, min(n.Timeline, r.H*timelineShare))
 	}
 
 	hasTwoPanels := r.H >= 3*leastPart && !n.ShowsExplanation && !d.listReplacesCluster()
 	switch {
+	// Without an open drawer, r is empty, and so are the areas that these cases set.
 	case n.More:
 		d.More = r
 	case hasTwoPanels:
@@ -248,6 +264,7 @@ func (a *Areas) DrawLines(c widget.Surface) {
 			continue
 		}
 		c.List.Rect(widget.CutTop(&r, 1), 0, c.Theme.Line)
+		// A part that does not begin at the window's left edge, such as a drawer, also gets a line at its left.
 		if r.X > 0 {
 			c.List.Rect(widget.CutLeft(&r, 1), 0, c.Theme.Line)
 		}

@@ -43,7 +43,7 @@ type In struct {
 	Of scene.Thing // a server or a client of the view
 	// Actions are the buttons of a server. One without an intent is disabled.
 	Actions []widget.Item
-	// Question is a further button of a server, unless its Intent is nil.
+	// Question is the button of an exam question about a server. There is none if its Intent is nil.
 	Question widget.Item
 	// OtherActions and Details add the links "Other actions" and "Details".
 	OtherActions, Details bool
@@ -52,7 +52,8 @@ type In struct {
 	Room    Room // the places that the card may take
 }
 
-// The sizes of a card, in points before scaling.
+// The sizes of a card, in points. compactWidth and leastWidth are used as they are. Surface.Size scales the others
+// with the text.
 const (
 	wideWidth    = 300
 	compactWidth = 400 // on a phone, a wider card is lower
@@ -61,7 +62,7 @@ const (
 	lineHeight   = 22
 )
 
-// layout has the values of one layout.
+// layout has the values that the rows of a card share, for one width of the card.
 type layout struct {
 	In
 	c     widget.Surface
@@ -87,6 +88,8 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	}
 
 	c.Popover(card.rect, in.Room.Subject, ID, card.title)
+
+	// The rows append their nodes to the tree, so those from first on are the card's contents.
 	first := len(c.Tree.Nodes)
 	for _, row := range card.rows {
 		row.Draw(widget.CutTop(&card.inner, row.Height))
@@ -103,6 +106,7 @@ type arranged struct {
 }
 
 // arrange lays out the card at a width, and finds its place.
+// It draws nothing, so Draw can try a second width.
 func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32) arranged {
 	margin := c.Size(widget.Gap)
 	if in.Compact {
@@ -186,7 +190,7 @@ func (l *layout) headRow(title string, links []ui.Button) widget.Row {
 	c := l.c
 	return widget.Row{Height: c.ControlHeight(), Draw: func(r draw.Rect) {
 		right := widget.CutRight(&r, l.linksWidth(links))
-		right.W += c.Size(padding - widget.Gap)
+		right.W += c.Size(padding - widget.Gap) // the part of the cross that linksWidth leaves out
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, title, draw.SansBold, titleSize, draw.Left, max(r.W, 1), c.Theme.Text)
 		for _, b := range links {
 			c.Button(widget.CutLeft(&right, c.ButtonWidth(b)), b)

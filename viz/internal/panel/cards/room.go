@@ -27,11 +27,14 @@ func (room Room) Place(width, height float32) draw.Rect {
 	leastCovered := float32(-1) // the area of the subject that best covers; negative while there is no best
 	for _, area := range [...]draw.Rect{room.Stage, room.Widest} {
 		fits := width <= area.W && height <= area.H
+
+		// Skip a stage that is too small. Widest is the last resort, so it is tried in any case.
 		if !fits && area != room.Widest {
 			continue
 		}
 		for _, r := range room.sides(width, height) {
 			r = moveInto(r, area)
+			// moveInto may have pushed the card over the subject. Coming closer than half the gap counts as covering.
 			common := r.Intersect(room.Subject.Inset(-subjectGap / 2))
 			covered := common.W * common.H
 			if leastCovered < 0 || covered < leastCovered {

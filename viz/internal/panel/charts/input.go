@@ -20,6 +20,7 @@ const PlotID = "plot"
 
 // Receiver returns the value that receives the wheel and the drags in a view: a [widget.Scroller],
 // or a [widget.Wheeler] that is also a [widget.Grabber].
+// A view that is neither a plot nor Futures shows a written history.
 func (p *Panel) Receiver(v View) any {
 	switch {
 	case p.HasTimeAxis(v):
@@ -93,8 +94,9 @@ func (p *Panel) bindPlot(c widget.Surface) {
 	}
 }
 
-// Pinch zooms and moves the window with two fingers. Call it in each tick, with the fingers on a
-// view with a time axis. It may return nil.
+// Pinch zooms and moves the window with two fingers. Call it in each tick, with the fingers on a view with a time
+// axis, because it compares them with those of the previous call. It returns nil unless two fingers were down in both
+// ticks, and have moved.
 func (p *Panel) Pinch(fingers []ui.Finger) widget.Intent {
 	var none [2]draw.Point
 	old := p.lastFingers
@@ -148,7 +150,8 @@ func (t timeAxis) Wheel(in widget.Input) widget.Intent {
 	return SetWindow(p.window.Scaled(math.Exp2(float64(in.Wheel.Y)/wheelDoubling), p.plot.TimeAt(in.Pointer.X)))
 }
 
-// Grab moves the window and the lanes with the pointer. On the axis, it moves the playhead.
+// Grab moves the window and the lanes with the pointer. On the axis, it moves the playhead. n is the node under the
+// pointer, and a press on a control starts no drag.
 func (t timeAxis) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	p, last := t.panel, in.Start
 	area := p.plot.Area
@@ -167,6 +170,7 @@ func (t timeAxis) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 }
 
 // scrubbing returns the gesture that keeps the playhead at the pointer.
+// It starts at the press, without waiting for a move (Holds), and the playhead stays within the window.
 func (t timeAxis) scrubbing() widget.Gesture {
 	p, lastX := t.panel, float32(-1)
 	return widget.Gesture{Holds: true, Move: func(in widget.Input) widget.Intent {

@@ -73,6 +73,9 @@ func (p *Panel) FrameViolation() {
 // dragged the window away from the playhead keeps that view during play.
 func (p *Panel) followPlayhead(l *layout) {
 	now, end := l.frame.View.Now, l.Run.End().At
+
+	// A resting playhead must not pull back a window that the user drags. During a long jump (InTransit), the window
+	// waits for the destination.
 	if now == p.lastPlayhead || l.InTransit {
 		return
 	}

@@ -42,7 +42,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 	lines := p.lines(in)
 	if p.skip > 0 {
-		p.skip = min(p.skip, f.NarrationEnd(r, lines))
+		p.skip = min(p.skip, f.NarrationEnd(r, lines)) // do not scroll beyond the oldest line
 	}
 	shown := f.Narration(r, lines, p.skip)
 
@@ -50,7 +50,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	// opens or closes it, and a click on another line goes to its event.
 	p.visits = slices.Grow(p.visits[:0], shown)[:shown]
 	for i, n := range c.Tree.Nodes[len(c.Tree.Nodes)-shown:] {
-		line := &lines[len(lines)-1-p.skip-i]
+		line := &lines[len(lines)-1-p.skip-i] // lines has the oldest first
 		if line.Folds > 0 {
 			key := foldKeyOf(&line.Note)
 			c.On(n.ID, func() { p.toggle(key) })

@@ -38,6 +38,7 @@ func (f *Filter) passes(n *cluster.Note) bool {
 // PassesEvent applies the filter to an event of the space-time view.
 func (f Filter) PassesEvent(e *chart.Event) bool {
 	touches := func(n netsim.NodeID) bool { return e.Node == n || e.Peer == n }
+	// A server's node has the server's number, but a client's node has another number than the client.
 	server := f.server == raft.None || touches(netsim.NodeID(f.server))
 	client := f.client == 0 || touches(chart.ClientNode(f.client))
 	return f.passesKind(topicNotes[e.Topic]) && server && client

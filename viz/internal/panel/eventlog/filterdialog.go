@@ -35,6 +35,8 @@ func (p *Panel) DrawFilter(c widget.Surface, d *widget.Dialog, v *cluster.View) 
 	lastRow := placeChoices(c, choices, d.Width(filterWidth)-filterPadding)
 	rowHeight := c.ControlHeight()
 
+	// lastRow is the top of the last row of choices. Below it, the dialog needs that row and the button Done. The
+	// third rowHeight and filterChrome are for the rest, such as the title and the margins.
 	r := c.Dialog(d.Window, "dialog", "Filter the events", filterWidth, lastRow+3*rowHeight+filterChrome)
 	foot := widget.CutBottom(&r, rowHeight)
 	d.Content(c, r, lastRow+rowHeight, func(top float32) {

@@ -34,6 +34,7 @@ func foldKeyOf(n *cluster.Note) foldKey {
 		if n.Client != 0 && n.Server != raft.None { // the note of the result has no server, and keeps its own line
 			return foldKey{client: n.Client, seq: n.Seq}
 		}
+	// Votes have this kind. Its other notes fold by their text.
 	case cluster.NoteOther:
 		if isVote(n) {
 			return foldKey{seq: uint64(n.Term), votes: true}
@@ -66,7 +67,7 @@ type folding struct {
 	// would be simpler, but hashing those would take a tenth of a busy frame.
 	operations  map[uint64]int // by client and seq; the votes of a term count as an operation of client 0
 	sentences   map[string]int // by text
-	groups      []group        // groups[neverFolded] stays empty
+	groups      []group        // groups[neverFolded] stays empty, so it is too small to fold
 	groupOfNote []int          // for each note, the index of its group
 	lines       []scene.FeedLine
 }
@@ -89,7 +90,8 @@ func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
 		n := &notes[i]
 		k := neverFolded
 		if key := foldKeyOf(n); key.client != 0 || key.votes {
-			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq) // no seq reaches the upper 16 bits
+			// The client goes into the upper 16 bits, which no seq reaches.
+			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq)
 		} else if key.text != "" {
 			k = groupOf(f, f.sentences, key.text)
 		}
@@ -134,6 +136,7 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 				f.addInnerLines(notes, i, only)
 			}
 			f.lines = append(f.lines, g.foldedLine(n, open))
+		// The folded line stands for the later notes of its group, so they get no line, except for the newest of all.
 		case i == len(notes)-1:
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		}
@@ -162,7 +165,7 @@ type group struct {
 // newest try.
 func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.FeedLine {
 	line := scene.FeedLine{Note: *oldest, Folds: g.notes, Until: g.until, Open: open}
-	line.Try = 0
+	line.Try = 0 // the line has a number only if a try of the operation is known
 	if g.newestTry != nil {
 		line.Try = g.newestTry.Try
 		line.Text = g.newestTry.Text
@@ -174,6 +177,7 @@ func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.FeedLine {
 }
 
 // folds reports whether a group gets one line. The notes of an operation fold only after a retry.
+// A first try with its replies keeps its separate lines.
 func (g *group) folds(notes []cluster.Note) bool {
 	if g.notes < minFolded {
 		return false

@@ -38,6 +38,7 @@ func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 		electable := script.Fact{Kind: script.FactElectable, Server: t.Server}
 		return []widget.Item{{Label: "Can it win an election?", Intent: Ask{About: electable}}}
 	case t.Kind == scene.Cell && s.Raft.Entry(t.Index) != nil:
+		// Both questions name their entry by this fact, whose N is the index. Ask.Commit tells them apart.
 		safe := script.Fact{Kind: script.FactSafe, N: int(t.Index), Term: s.Raft.Entry(t.Index).Term}
 		return []widget.Item{
 			{Label: "Can this entry be lost?", Intent: Ask{About: safe}},
@@ -96,6 +97,7 @@ func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs d
 	}
 
 	width := r.W - 2*margin
+	// The panel keeps at least this height, even if the logs then get less than logsHeight.
 	least := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
 	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-least))
 	return draw.Rect{X: r.X + margin, Y: r.Y, W: width, H: min(r.H, needed(width))}, logs
@@ -144,6 +146,7 @@ func (p *AnswerPanel) asksAboutLoss() bool {
 // verdict returns the first sentence of the answer. If an entry can be lost although a majority stores it,
 // the sentence says so, because that is the surprise of Figure 8 in the paper.
 func (p *AnswerPanel) verdict(v *cluster.View) string {
+	// While servers are down, a Yes lets them restart, and the answer keeps its own words.
 	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || len(p.Answer.Down) > 0 {
 		return p.Answer.Verdict()
 	}
@@ -165,7 +168,7 @@ func (p *AnswerPanel) verdict(v *cluster.View) string {
 // Mark makes the logs show the votes of the answer, and the column of its entry.
 func (p *AnswerPanel) Mark(options *scene.Options) {
 	options.Answer = &p.Answer
-	options.Whole = true
+	options.Whole = true // show short logs from index 1
 	options.Subject = scene.Subject{}
 	if p.Asked.About.Kind == script.FactSafe {
 		options.Subject.Index = raft.Index(p.Asked.About.N)

@@ -137,8 +137,9 @@ const (
 	highestRow  = 46
 )
 
-// logsHeight returns the height of the logs of n servers above a card. Both share the height shared, of
-// which the card would like to have needed. The card scrolls before the rows of the logs become illegible.
+// logsHeight returns the height of the logs of n servers above a card, in whole points. shared is the height for
+// both, and needed is the height that the card asks for. The logs get the rest, within the range for a row. So the
+// card scrolls before the rows become illegible, but the logs claim at most 60% of shared for that.
 func logsHeight(n int, shared, needed float32) float32 {
 	least := min(logsHeading+lowestRow*float32(n), shared*0.6)
 	return float32(int(min(max(shared-needed, least), logsHeading+highestRow*float32(n))))

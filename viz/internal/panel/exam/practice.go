@@ -46,8 +46,8 @@ type Practice struct {
 // NewPractice returns a practice that continues after the questions in the store.
 func NewPractice(store widget.Store) Practice { return Practice{store: store} }
 
-// Next moves to the first question that the user has not answered. It needs the code of a
-// complete Raft.
+// Next moves to the first question that the user has not answered. Call it before Draw, Title or Solution, which need
+// a question. It needs the code of a complete Raft.
 func (q *Practice) Next(code cluster.Code) error {
 	last := q.storedNumber(logsKey)
 	if q.Logs != nil {
@@ -89,6 +89,8 @@ func (q *Practice) choose(d cluster.Decision) {
 	if q.History != nil {
 		q.store.Store(historyKey, strconv.FormatUint(q.historyNumber, 10))
 	}
+
+	// Logs is never nil here, because a history always follows a question about logs.
 	q.store.Store(logsKey, strconv.FormatUint(q.Logs.Number, 10))
 }
 

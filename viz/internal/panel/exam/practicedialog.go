@@ -24,7 +24,7 @@ import (
 // Draw draws the dialog with the present question and, once the user has chosen, with its answer. The
 // diagram has its own place, so that it stays in view while the answer scrolls.
 func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
-	const diagramWidthShare = 0.58                       // beside the card
+	const diagramWidthShare = 0.58                       // of the dialog, for a diagram beside the card
 	const diagramHeightShare, cardHeightShare = 0.6, 0.6 // the limit for a history, and the card's request below logs
 	const logsMargin = 10                                // the logs add this margin at each side, although the dialog already has one
 	size := draw.Point{X: 1120, Y: 500}
@@ -56,7 +56,7 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 	}
 
 	if q.History != nil {
-		f.Tree = c.Tree
+		f.Tree = c.Tree // a history has no cells, so its nodes go into the real tree
 		f.Written(diagram, q.historyDiagram())
 	} else {
 		q.drawLogs(c, f, diagram)
@@ -86,7 +86,7 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 
 	q.addAnswer(card)
 	card.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
-	if q.History == nil && q.Logs.Scenario != "" {
+	if q.History == nil && q.Logs.Scenario != "" { // impossible logs have no scenario
 		show := ui.Button{ID: c.On("practice/show", OpenQuestionRun{}), Label: "Show me"}
 		if q.Solution() == cluster.No { // there is no run that shows a yes, but the user can try to find one
 			show.Label = "Try it"
@@ -118,10 +118,14 @@ func (q *Practice) addAnswer(card *card) {
 // answer, or the cells that make the logs impossible.
 func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	question := q.Logs
+	// Any Answer but nil selects the look of an exam question. An empty one has no votes to give away.
 	f.Options.Answer = new(cluster.Answer)
 	if q.chosen != "" {
 		f.Options.Answer = &question.Answer
 	}
+
+	// For possible logs, the first marked cell gives the column that the question is about. For impossible ones, the
+	// marked cells are the answer, so they show only after the choice.
 	impossible := question.Scenario == "" // no run can start from these logs
 	switch {
 	case !impossible && len(question.Marked) > 0:
@@ -148,6 +152,7 @@ func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 // viewOf returns a view of followers with the given terms in their logs. It builds the view by hand,
 // because some questions have logs that no run can produce.
 func viewOf(logs [][]raft.Term) cluster.View {
+	// All entries get the same command. Its client, GivenClient, takes no part in any run.
 	given := kv.Command{Client: cluster.GivenClient, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x"}}
 	data := given.AppendTo(nil)
 	var v cluster.View

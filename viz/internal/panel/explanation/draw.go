@@ -13,6 +13,8 @@ import (
 // From top to bottom, the panel has a title, the lines of the story (its steps), and links to related
 // explanations. A mark between the lines shows the playhead, and a click on a line moves the playhead
 // there.
+// A "story" is the list of the events that explain a subject, such as an entry or a violation. All sizes are in
+// points.
 
 // Draw draws the story in r.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
@@ -36,7 +38,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		return
 	}
 
-	// The story has no lines.
+	// The story has no lines, and no violation is about to happen.
 	text := "It has not happened in this future."
 	if p.job.Searching() {
 		text = "Searching the run…"
@@ -60,19 +62,22 @@ func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 }
 
 // drawLinks draws the links at the bottom of r as far as they have room, and returns the rest of r.
+// From the bottom, they are the exam question about the selected entry, the link to the tries of its operation, and
+// the links to the charts. The second shares the row of the first if it fits. A link gets a row only if r is several
+// rows high, so that the story keeps its room.
 func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
 	about, row := p.job.About, c.ControlHeight()
 	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
-	var rest draw.Rect // the free room beside the question
+	var besideQuestion draw.Rect // empty if there is no question
 	if in.Question.Intent != nil && aboutSelection && r.H > 2*row {
 		question := c.Link("steps/outlook", in.Question)
-		rest = widget.CutBottom(&r, row)
-		c.Button(widget.CutLeft(&rest, min(c.ButtonWidth(question), rest.W)), question)
+		besideQuestion = widget.CutBottom(&r, row)
+		c.Button(widget.CutLeft(&besideQuestion, min(c.ButtonWidth(question), besideQuestion.W)), question)
 	}
 	if p.operation != (story.Subject{}) {
 		tries := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
-		if c.ButtonWidth(tries) <= rest.W {
-			c.Button(rest, tries)
+		if c.ButtonWidth(tries) <= besideQuestion.W {
+			c.Button(besideQuestion, tries)
 		} else if r.H > 4*row {
 			c.Button(widget.CutBottom(&r, row), tries)
 		}
@@ -105,7 +110,7 @@ func (p *Panel) measure(f *scene.Frame, width float32) steps {
 		}
 		s.heights[i] = f.StoryLineHeight(width, &lines[i])
 		s.total += s.heights[i]
-		if lines[i].Event <= f.View.Events {
+		if lines[i].Event <= f.View.Events { // View.Events is the last event before the playhead
 			s.past = i + 1
 			s.playhead += s.heights[i]
 		}
@@ -119,6 +124,8 @@ func (p *Panel) measure(f *scene.Frame, width float32) steps {
 func (p *Panel) followPlayhead(s *steps, height float32) {
 	const topMargin, bottomMargin = 20, 60 // a playhead so near an edge counts as out of view
 	atOtherLine := !p.positioned || p.pastLines != s.past
+	// New lines change s.past too. Work sets linesAdded for a story that is read from its first line, so that this
+	// story does not scroll away while it grows.
 	playheadMoved := atOtherLine && !p.linesAdded
 	outOfView := s.playhead < p.top+topMargin || s.playhead > p.top+height-bottomMargin
 	if !p.positioned && s.subject >= 0 {

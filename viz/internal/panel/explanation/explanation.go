@@ -23,7 +23,7 @@ import (
 // Panel has the open story. The zero value is closed.
 type Panel struct {
 	job explanationjob.Job
-	// operation is the operation in the entry of the story, if that is known.
+	// operation is the client operation that the explained log entry contains, or zero. LinkOperation sets it.
 	operation story.Subject
 	top       float32 // the scroll position
 
@@ -68,18 +68,18 @@ func (p *Panel) Job() *explanationjob.Job { return &p.job }
 // Work continues the computation of the story by at most a number of events, and reports whether the story
 // has changed.
 func (p *Panel) Work(run *travel.Run, events int) bool {
-	r := p.job.Work(run, events)
-	if r.Restarted {
+	result := p.job.Work(run, events)
+	if result.Restarted {
 		p.top = 0
 		p.positioned = false
 	}
-	if r.NewLines && !r.Done && p.job.About.Event != 0 {
+	if result.NewLines && !result.Done && p.job.About.Event != 0 {
 		p.positioned = false // the new lines may have pushed the event of the story out of view
 	}
-	if r.NewLines && p.opensAtStart() {
+	if result.NewLines && p.opensAtStart() {
 		p.linesAdded = true
 	}
-	return r.Restarted || r.NewLines
+	return result.Restarted || result.NewLines
 }
 
 // opensAtStart reports whether the story is read from its first line. That of a violation or an event opens

@@ -43,6 +43,8 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	if l.query != q || l.upTo > v.Events {
 		*l = lastEvent{query: q}
 	}
+
+	// Search only the events since the last call, newest first. If none concerns the thing, l.found still holds.
 	for id := v.Events; id > l.upTo; id-- {
 		r, ok := trace.Trace(id)
 		if !ok {

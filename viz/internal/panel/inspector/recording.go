@@ -36,6 +36,7 @@ type Recording struct {
 func (p *Recording) Scroll(by draw.Point) { p.top += by.Y }
 
 // Draw draws the panel in r. It reports whether it needs another layout, because its height has changed.
+// The height is known only after drawing, so the scroll bar uses that of the previous layout.
 func (p *Recording) Draw(c widget.Surface, r draw.Rect, rec *recording.Recording) (again bool) {
 	before := p.height
 	c.Panel(r, "recording", "Recording")

@@ -49,7 +49,8 @@ func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	p.grid = frame.Logs(r, p.at)
 	p.servers = len(f.View.Servers)
 
-	// The layout has limited the scroll position to the logs.
+	// The layout has limited the scroll position to the logs. First is the position of the left edge, in indices, and
+	// FirstRow is the row at the top. Logs that are scrolled to their end follow again.
 	p.at.First = p.grid.First
 	p.at.FirstRow = min(max(p.at.FirstRow, 0), p.servers-p.grid.Rows)
 	p.at.Follow = p.at.Follow || p.at.First >= p.grid.MaxFirst()
@@ -127,6 +128,7 @@ func (p *Panel) Grab(_ widget.Input, n *ui.Node) widget.Gesture {
 	first, firstRow := p.grid.First, p.at.FirstRow
 	return widget.Gesture{Move: func(in widget.Input) widget.Intent {
 		p.stopAutoScroll()
+		// Pitch is the width of one index, in points.
 		p.at.First = first - (in.Pointer.X-in.Start.X)/max(p.grid.Pitch, 1)
 		p.at.FirstRow = firstRow + int((in.Start.Y-in.Pointer.Y)/widget.ScrollRow)
 		return nil

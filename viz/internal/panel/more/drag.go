@@ -8,6 +8,10 @@ import (
 // A drag of a slider becomes one action, with the value at the release, so that the run does not get an
 // action for each stop on the way. But a user who holds a slider still while time passes wants to see the
 // effect. So after RestTicks, the held value takes effect as an action of its own.
+// A "stop" is one of the values that a drag can select.
+//
+// That is the rule for a slider with the effect atRest. One with atRelease starts a new run, so it waits for the
+// release. One with atOnce adds no action, so it follows each move.
 
 // heldSlider is a held slider whose value has not taken effect.
 type heldSlider struct {
@@ -25,7 +29,7 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	if s == nil || n.Disabled {
 		return widget.Scrolling(p, in.Start)
 	}
-	track := *n
+	track := *n // a copy, because the gesture lasts longer than this layout
 	move := func(in widget.Input) widget.Intent {
 		return p.hold(s, s.nearest(ui.SliderValue(&track, in.Pointer.X)), in.Released)
 	}
@@ -44,8 +48,8 @@ func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
 	case !released:
 		return nil
 	case s.effect == atRelease:
-		// MoveTo would ignore the value that the run has now. Such a change compares the value with the
-		// scenario instead, and so decides itself whether to start a new run.
+		// MoveTo would do nothing for the value that the slider shows. Here the change decides itself whether to
+		// start a new run, because the scenario may have another value than the one shown.
 		return Move(func(r Run) widget.Intent { return s.change(r, value) })
 	}
 	return s.MoveTo(value)
@@ -59,6 +63,7 @@ func (p *Panel) Tick(timePasses bool) widget.Intent {
 		return nil
 	}
 	h.rest++
+	// rest equals RestTicks only once, so a slider that stays in place adds no further action.
 	if h.rest != RestTicks || h.slider.effect != atRest {
 		return nil
 	}

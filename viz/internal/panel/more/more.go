@@ -41,9 +41,9 @@ type In struct {
 	OffersLoseReply bool   // the panel offers the button that loses a reply, because the bar has no room for it
 	Proposed        string // the node of the button that the caption proposes, or ""
 	Highlighted     string // the node of the primary button, or ""
-	Armed           string // the command of the armed tool, or ""
+	Armed           string // the command of the tool that is switched on, such as "lasso", or ""
 	AddLabel        string // of the button that adds a server
-	Key             string // that the operation buttons use
+	Key             string // the key of the key-value service that the operation buttons use
 }
 
 // The margins around the controls, in points.
@@ -67,6 +67,9 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	first, sections := all.rows()
 
 	c.Panel(r, "panel", "More")
+
+	// ScrollContent needs the height before the contents are drawn, so it gets that of the previous layout. The
+	// function below stores the new height, and may scroll. Comparing with before detects both.
 	before := *p
 	maxTop := c.ScrollContent(r, p.height, p.Top, func(top float32) {
 		col := column{c: c, x: r.X + sideMargin, y: top + topMargin, w: r.W - 2*sideMargin}

@@ -17,6 +17,9 @@ import (
 // command of the shell, which they name by its ID, such as "undo". Sliders are named by their ID in
 // sliders.go. If the caption proposes one of the buttons, that button moves from its section to the top of
 // the panel.
+//
+// A slider's ID must exist, because sliderRows does not check it. The command "command" opens the dialog for a typed
+// action, "slice" is the tool that cuts links, and the slider "fire" sets the Appends per click.
 
 // controls makes the rows of one layout.
 type controls struct {
@@ -59,6 +62,8 @@ func (k *controls) sliderRows(ids ...string) []row {
 		if k.held != nil && k.held.slider == s {
 			value = k.held.value
 		}
+
+		// Value is the text beside the slider. Now and Max count stops, and are not in the slider's unit.
 		rows[i].slider = ui.Slider{ID: s.node, Label: s.Label, Value: s.text(value), Max: float64(len(s.stops) - 1), Now: s.position(value)}
 	}
 	return rows
@@ -73,6 +78,8 @@ func (k *controls) loseButtons() []ui.Button {
 }
 
 // proposedRows returns the button that the caption proposes, so that the user finds it at the top.
+// Only two buttons can move there: the one that loses a reply, and the one for a typed action. faultRows must pass
+// the same two to unproposedRow.
 func (k *controls) proposedRows() []row {
 	for _, b := range append(k.loseButtons(), k.button("command", "")) {
 		if b.ID == k.Proposed {
@@ -165,7 +172,7 @@ func (k *controls) clientRows() []row {
 // settingRow returns a label and a button with the value of a setting, which a command changes.
 func (k *controls) settingRow(label, command, value string) row {
 	b := k.button(command, value)
-	b.Value = k.Commands.Find(command).Label
+	b.Value = k.Commands.Find(command).Label // b.Label shows the setting, so this says what the button does
 	b.Icon = draw.IconChevronRight
 	b.IconAfter = true
 	return buttonRow(label, b)

@@ -12,6 +12,9 @@ import (
 // This file has one entry for each slider of the panel More. To add a slider, add an entry here, and name
 // its ID in a section of rows.go. All values are int64: nanoseconds for a duration, a [netsim.Ratio] for a
 // share, and otherwise a count or a number of bytes.
+//
+// The stops are the values that a drag can select, in ascending order. A slider without an effect has atRest: its
+// value takes effect when the pointer rests or is released.
 
 const (
 	us = int64(time.Microsecond)
@@ -129,6 +132,8 @@ var Sliders = []*Slider{
 
 // forHeader completes a slider for a setting in the header of a scenario file. Such a setting holds for a
 // whole run, so a change starts a new one.
+// The slider's ID is the word of the header line, such as "snapshot". A value below the first stop is shown as that
+// stop.
 func forHeader(h setup.Header, s Slider) *Slider {
 	s.ID = h.Word
 	s.value = func(r Run) int64 { return max(int64(h.In(r.World.Config())), s.stops[0]) }

@@ -13,6 +13,9 @@ import (
 // This file turns the result of a gesture into an action on the network. It prefers the action that a
 // person would have typed: one partition instead of many cuts, and a heal instead of a partition with a
 // single side.
+//
+// A "side" is a group of servers and clients that a partition separates from the others. A "cut" breaks one link, and
+// a "heal" removes all cuts.
 
 // isolateAction returns the action that cuts the given servers off from the others, in a cluster of the
 // given size. It returns nil if they are none or all of the servers.
@@ -25,8 +28,9 @@ func isolateAction(ids []raft.ID, servers int) script.Action {
 	return script.Isolate{Servers: script.Target{IDs: ids}}
 }
 
-// sliceIntent returns the intent of a line that crosses the given links. If the network has no cuts yet and
-// the line divides the servers in two, that is a partition. Otherwise it cuts each crossed link.
+// sliceIntent returns the intent of a line that crosses the given links. If the network has no cuts yet and the line
+// divides the servers in two, that is a partition. Otherwise it cuts each crossed link. Each link must occur once,
+// with its ends in the order of v.Servers, as Geometry.CrossedLinks returns them.
 func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	if len(crossed) == 0 {
 		return widget.Say{Text: "The line crosses no link between servers."}
@@ -74,6 +78,9 @@ func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Act
 			continue
 		}
 		sides[i] = slices.Delete(sides[i], k, k+1)
+
+		// Servers come first, so the first member tells whether one is left. A side that becomes nil is removed
+		// below.
 		hasServer := len(sides[i]) > 0 && sides[i][0].Server != raft.None
 		if !hasServer {
 			sides[to] = append(sides[to], sides[i]...)

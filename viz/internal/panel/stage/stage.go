@@ -3,6 +3,9 @@
 // A line from empty ground cuts the links that it crosses, and a lasso isolates the servers in it. A drag
 // moves a server out of the ring, or a server or a client to another side of a partition. A [Tool]
 // offers the same cuts for the keyboard.
+//
+// The "ring" is the circle of the servers, and a "side" is one group of a partition. "Empty ground" has no server,
+// client or message. A tool is "armed" while it is switched on.
 package stage
 
 import (
@@ -57,11 +60,14 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
 	// Live lets the scene offer actions, such as the button Restart on a crashed server.
+	// A lesson forbids them while a question is open, in a task that is played in turns, and while it hides the tools
+	// or the roles.
 	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
 	f.Options.Live = known.AcceptsActions(f.View) && !lessonForbidsActions
 	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
+	// The scene draws the buttons Restart, and this loop gives them their intents.
 	for i := range f.View.Servers {
 		if s := &f.View.Servers[i]; !s.Up {
 			c.On(scene.RestartID(s.ID), script.Restart{Servers: script.Target{IDs: []raft.ID{s.ID}}})
@@ -101,6 +107,7 @@ func (p *Panel) hint(in In) string {
 		return "Drag from empty ground, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
+	// A recording of real servers matches this case, so the next one is left with that of a student's lab.
 	case !known.CoversWholeRun(p.view):
 		return "From the records of the servers"
 	case in.Recorded:

@@ -86,6 +86,7 @@ func (p *Panel) Choose(v *cluster.View, id raft.ID) widget.Intent {
 
 // Finish returns the action of the armed tool on the chosen servers, or nil. A one-way cut stays
 // armed until it has both ends.
+// The other tools disarm even if there is nothing to isolate.
 func (p *Panel) Finish(v *cluster.View) widget.Intent {
 	chosen := p.chosen // disarm clears the field
 	switch {

@@ -20,11 +20,11 @@ const pagesPerRun = 10
 
 // drag is a press that moves the playhead.
 type drag struct {
-	scale     scene.TimeStrip
-	top       float32 // of the pressed node
-	lastX     float32
-	at        float64     // the time that the drag has reached, which may be outside the run
-	lastScrub netsim.Time // the time of the last Scrub, so that a resting pointer repeats none; -1 before the first
+	scale     scene.TimeStrip // maps points to time; a copy, so later layouts do not change it
+	top       float32         // of the pressed node
+	lastX     float32         // of the pointer, at the previous move
+	at        float64         // the time that the drag has reached, which may be outside the run
+	lastScrub netsim.Time     // the time of the last Scrub, so that a resting pointer repeats none; -1 before the first
 }
 
 // Grab implements [widget.Grabber]. The playhead moves to the pointer, and then with it.
@@ -36,6 +36,8 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	if n.ID == scene.TrackID {
 		d.scale = p.track
 	}
+
+	// Snap returns the time at the pointer, or the exact time of a violation whose mark is near.
 	d.at = float64(d.scale.Snap(p.in.Outlines.Timeline(p.in.Run.Current()), d.lastX))
 	return widget.Gesture{Holds: true, First: BeginDrag{}, Move: d.move, Last: EndDrag{}}
 }

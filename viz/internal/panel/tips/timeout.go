@@ -36,6 +36,9 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 			sticky++
 		}
 	}
+
+	// There is no tip if the action names no server by its ID, if no voter is sticky, or if the willing ones are a
+	// majority.
 	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
 		return Tip{}
 	}
@@ -43,6 +46,8 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 	var t Tip
 	t.Verdict = ignoredBy(a) + "."
 	t.Reason = "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2."
+
+	// These are the rules beyond Figure 2 that the code can switch off, and that are still on.
 	on := rule.Switchable(in.Rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum, rule.NoOp)
 	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
 	if len(on) > 0 {

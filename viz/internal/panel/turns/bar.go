@@ -12,6 +12,12 @@ import (
 // and Hint during play, and the next steps after the end. The links at the right (side buttons) are dropped
 // from the last one on if the room runs out. Between them stand the moves that have no place in the
 // cluster.
+//
+// The player solves a task "in turns", one move at a time. A "puzzle" is such a task on a Raft that lacks a rule. In
+// a "replay" (in.Replay), the moves play by themselves: either the author's solution, or moves on "real Raft"
+// (in.Real), which has the rule again. A replay waits at the "moment" in which that rule acts. A "follow-up" has
+// further moves after the end. Over means that a goal is reached or the replay has ended, and BrokeRaft that a puzzle
+// is won.
 
 // The IDs of the buttons that the ordinary stops of a lesson have too.
 const (
@@ -53,13 +59,14 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 	r = widget.MiddleRow(r, max(c.ControlHeight(), ui.TouchLeast), in.margin())
 
 	main, side := in.mainButtons(c), in.sideButtons(c)
+	// After the end, a phone's bar has only the main buttons that fit into one row. The tray above it has the others.
 	if in.Narrow && in.Over() {
 		main, _ = in.fittingButtons(c, r.W)
-		side = nil // the tray has them
+		side = nil
 	}
 	if in.playerChooses() {
 		in.drawInFixedPlaces(c, &r, main)
-		main = nil
+		main = nil // they are drawn, and r no longer has their room
 	}
 
 	for len(side) > 0 && lineWidth(c, slices.Concat(main, moves, side)) > r.W {
@@ -67,7 +74,7 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 	}
 	right := widget.CutRight(&r, lineWidth(c, side))
 	drawLine(c, &r, main)
-	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap))
+	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap)) // a gap, as far as the moves leave room
 	drawLine(c, &r, moves)
 	drawLine(c, &right, side)
 }
@@ -84,6 +91,7 @@ func (in *In) nextWidth(row float32) float32 {
 // drawInFixedPlaces draws Undo, Start again and Hint, and cuts their room from the left of a row. Their
 // widths do not depend on their present labels, so they never move. Undo lies where the button Next was
 // before the task. It is disabled at first, so one click too many on Next does nothing.
+// buttons must be the three of playingButtons, in their order.
 func (in *In) drawInFixedPlaces(c widget.Surface, row *draw.Rect, buttons []ui.Button) {
 	widths := [...]float32{
 		in.nextWidth(row.W) - widget.Gap,
@@ -163,9 +171,11 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	}
 
 	undo := button(c, undoID, "Undo", widget.Command("undo"))
-	if in.DeadEnd != "" {
+	if in.DeadEnd != "" { // the moves have led to a dead end, so Undo is the next step
 		undo.Kind = ui.Primary
 	}
+
+	// Before the first move there is nothing to start again, so the second button returns to the previous stop.
 	if len(in.Moves) == 0 {
 		undo.Disabled = true
 		again = button(c, againID, readAgainLabel, Back{})
@@ -217,6 +227,8 @@ func (in *In) sideButtons(c widget.Surface) (list []ui.Button) {
 }
 
 // NextFocus returns the ID of the control that the keyboard needs after a turn, or "" during one.
+// After the end, its cases must be in the order of mainButtons, so that the highlighted button gets the focus. During
+// play, it is the first move on offer, or Undo at a dead end.
 func (in *In) NextFocus() string {
 	switch {
 	case in.AtMoment:

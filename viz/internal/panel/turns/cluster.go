@@ -32,7 +32,7 @@ func (in *In) DrawCluster(c widget.Surface, f scene.Frame, drawScene func(*scene
 	}
 }
 
-// ringRadius returns the room of a server with its rings.
+// ringRadius returns the radius of a server with the rings that mark it, in points.
 func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2, 5) }
 
 // addDecider tells screen readers which server decides.

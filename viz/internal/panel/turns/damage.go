@@ -14,6 +14,9 @@ import (
 // When the player has won a puzzle, the screen marks the harm that the missing rule has done: a client with
 // a wrong result, two leaders of one term, or log entries that were applied twice, differ between servers,
 // or replaced an entry that had counted as done.
+//
+// A puzzle is a task on a Raft that lacks one rule. A "cell" is an entry in the log of one server.
+// ServerView.Overwritten has the entries that a server has lost to a conflict, the latest one for each index.
 
 // Damage returns the servers, clients and cells that show the damage of a won puzzle.
 func (in *In) Damage() (things []scene.Thing) {
@@ -21,6 +24,8 @@ func (in *In) Damage() (things []scene.Thing) {
 		return nil
 	}
 	v := in.View
+
+	// A goal such as "C1 got this value" names the client whose Get has returned the wrong result.
 	for _, f := range in.Goal.Facts {
 		if f.Kind == script.FactGot && !f.Not {
 			things = append(things, scene.ThingClient(f.Client))
@@ -85,6 +90,7 @@ func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 // replacesConfirmed reports whether an entry has the place of a committed one, or of a write that a client
 // believes to be done.
 func replacesConfirmed(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
+	// The service has executed an entry of another term at this index, so that entry counted as committed.
 	committedOther := func(x *cluster.Execution) bool { return x.Index == e.Index && x.Term != e.Term }
 	return slices.ContainsFunc(v.Service.Executions, committedOther) || clientOfOverwritten(v, s, e.Index) != nil
 }
