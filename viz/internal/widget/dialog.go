@@ -26,13 +26,13 @@ const (
 	tallDialogMargins = 40 // above and below a dialog with a long list
 )
 
-// Width returns the width of a dialog that wants a given one.
+// Width limits the wanted width of a dialog to the window, less its margins.
 func (d *Dialog) Width(want float32) float32 { return min(want, d.Window.W-dialogMargins) }
 
-// ListHeight returns the height of a dialog with a list that wants a given one.
+// ListHeight limits the wanted height of a dialog with a long list to the window, less its margins.
 func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-tallDialogMargins) }
 
-// Scroll implements [Scroller].
+// Scroll implements [Scroller]. Content and List limit the position when they next draw.
 func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
 
 // Content draws content of a height in a scrollable area. body receives the top of the content.

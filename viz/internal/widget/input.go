@@ -93,10 +93,12 @@ func ScrollByKey(panel any, n *ui.Node, k ui.Key) bool {
 	return true
 }
 
-// IsControl reports whether a node is a button or another control. n may be nil.
+// IsControl reports whether a node is a button or another control. Each role but an image and a status counts as one. n
+// may be nil.
 func IsControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
 
 // Distance returns the sum of the horizontal and the vertical distance of two points.
+// For the straight distance, use plane.Distance.
 func Distance(a, b draw.Point) float32 {
 	dx, dy := a.X-b.X, a.Y-b.Y
 	return max(dx, -dx) + max(dy, -dy)

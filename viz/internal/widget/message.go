@@ -44,6 +44,7 @@ func (m *Message) drawButtons(c Surface, foot draw.Rect) {
 		return
 	}
 	c.SubmitButton(foot, m.Remedy.Label)
+	// This replaces the binding that SubmitButton has just made, so it must come after that call.
 	c.On("dialog/ok", Closing{m.Remedy.Intent})
 	cancel := ui.Button{ID: c.On("dialog/cancel", CloseDialog{}), Label: "Close", Kind: ui.Quiet}
 	c.Button(CutLeft(&foot, c.ButtonWidth(cancel)), cancel)

@@ -9,6 +9,9 @@
 //
 // A panel receives the wheel and drags in its area if it is a [Scroller], a [Wheeler] or a [Grabber].
 // It receives the keys of its focused node if it is a [KeyHandler].
+//
+// A node is a rectangle with an ID that a panel adds while it draws, for the pointer, the focus and screen readers. An
+// intent is a value that describes a request of the user. The shell owns the run and the panels, and applies intents.
 package widget
 
 import (
@@ -76,7 +79,7 @@ func CloseButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 }
 
-// Highlight makes a button the primary one if it has the given ID.
+// Highlight makes a button the primary one if it has the given ID. That style marks the recommended next step.
 func Highlight(b *ui.Button, id string) {
 	if b.ID == id {
 		b.Kind = ui.Primary

@@ -19,6 +19,9 @@ import (
 // makes a server refuse a request there. The screen then shows that request and its reply as a short
 // dialogue, such as "S2: Vote for me in term 3?" and "S1: No, your log is behind". In the run without the
 // rule, the reply is "Yes". If the two runs do not prove the reply, there is no dialogue.
+//
+// In a lecture.Moment, With is the run with the rule, which is real Raft, and Without is the run without it. Server is
+// the deciding server: the one on which the rule acts.
 
 // exchange is a request that the deciding server refuses on real Raft, with its reply in the shown run.
 type exchange struct {
@@ -59,8 +62,11 @@ func voteExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) ex
 	switch {
 	case withoutRule && m.Without.View.Server(m.Server).Raft.Vote == x.asker:
 		x.answer = "Yes"
-	case withoutRule || voter.Raft.Term != refusal.Term: // the views do not show the reply, or it is a pre-vote
+	// Without the rule, only a vote for the asker proves a reply. With the rule, a voter in another term, as after a
+	// pre-vote, has no state that explains this refusal.
+	case withoutRule || voter.Raft.Term != refusal.Term:
 		return exchange{}
+	// Refusal has only the requests that the voter has refused because of its log (§5.4.1).
 	case voter.Refusal.From == x.asker:
 		x.answer = "No, your log is behind"
 	case voter.Raft.Vote == voter.ID:
@@ -76,6 +82,8 @@ func voteExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) ex
 // appendExchange is like voteExchange, for an AppendEntries that fails the consistency check (§5.3).
 func appendExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) exchange {
 	refused := m.With.View.Server(m.Server).Refusal
+	// The view keeps only the server's last refusal. That may be of another sender, or of a RequestVote, which has no
+	// PrevIndex.
 	if refused.From != refusal.Server || refused.PrevIndex == 0 {
 		return exchange{}
 	}
@@ -97,6 +105,7 @@ func appendExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) 
 // phone has no room there, so the exchange takes the area of the list of moves. drawExchange reports
 // whether it has taken that area.
 func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) (inList bool) {
+	// The font size, before the scale. c.Width and c.Text scale it themselves, and c.Size scales the other lengths.
 	const size = 12.5
 	x := in.exchange()
 	if x.asker == raft.None || g == nil {
@@ -108,6 +117,7 @@ func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) 
 	line := c.Size(17)
 	box := draw.Point{X: max(c.Width(draw.Sans, size, question), c.Width(draw.SansBold, size, answer)) + c.Size(12), Y: 2*line + c.Size(4)}
 
+	// A phone centres the box in the list. A wider screen puts it in a free place near the middle of the arrow.
 	r := widget.MiddleRow(list, box.Y, (list.W-box.X)/2)
 	ok := list.H >= box.Y
 	if !in.Narrow {

@@ -17,6 +17,8 @@ import (
 //
 // On a phone, the heading does not grow for a longer text, because that would move the servers. Such a text
 // goes to a separate area below the list of moves, the notice.
+//
+// In this file, in.Narrow is the layout of a phone, and "the scale" is the factor that c.Size applies to a length.
 
 // heading is the goal with the flaw, or the result with its explanation.
 type heading struct {
@@ -28,18 +30,21 @@ type heading struct {
 // heading returns the texts for the present state of the attempt. The first case that applies wins.
 func (in *In) heading() heading {
 	switch {
+	// A follow-up is the finished attempt with a few added turns. One that ends a replay has no title of its own.
 	case in.ShowsFollowUp && !in.FollowUp.EndsReplay:
 		return heading{title: in.FollowUp.Title, text: in.FollowUp.Text, good: in.Real}
 	case in.AtMoment && in.ShowsRunWithoutRule:
 		return heading{title: "Here the rule would act. The picture shows your run without it."}
 	case in.AtMoment:
 		return heading{title: "Here the rule acts. The picture shows real Raft."}
+	// Real marks the replay of the winning moves on real Raft. Goal is the goal that the moves have reached, or nil.
 	case in.Real && in.Running():
 		return heading{title: "The same moves on real Raft", text: "The missing rule is back."}
 	case in.Real && in.Goal != nil:
 		return heading{title: "These moves reach the goal on real Raft too.", text: "So they do not depend on the flaw."}
 	case in.Real:
 		return heading{title: "Real Raft holds.", text: in.ruleText(), good: true}
+	// A win. It counts as a success only if the player chose the moves, and did not watch the solution.
 	case in.Goal != nil:
 		return heading{title: in.praise(), text: script.Caption(in.Goal.Text), good: in.Replay == nil}
 	}
@@ -122,7 +127,8 @@ func (in *In) headingHeight(c widget.Surface, width float32) float32 {
 	return max(ofTask, in.neededHeight(c, in.heading(), width), c.Size(twoLines))
 }
 
-// overflows reports whether the text of the heading has no room below its title, and so is in the notice.
+// overflows reports whether the text of the heading has no room below its title, and so is in the notice. width is that
+// of the window.
 func (in *In) overflows(c widget.Surface, width float32) bool {
 	return in.Narrow && in.neededHeight(c, in.heading(), width) > in.headingHeight(c, width)
 }
@@ -176,6 +182,7 @@ func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
 	}
 
 	// Centre the texts vertically.
+	// neededHeight includes the padding, which is free room too.
 	spare := r.H - in.neededHeight(c, h, r.W) + c.Size(headingPadding)
 	r = widget.MiddleRow(r, r.H, in.margin())
 	widget.CutTop(&r, spare/2)
@@ -202,11 +209,13 @@ func (in *In) Status() string {
 		return h.title + " Without it: " + in.Moment.Without.Text + " With it: " + in.Moment.With.Text
 	case in.FreshHint && !in.Over():
 		return "Hint: " + in.Hints[len(in.Hints)-1]
+	// Such a follow-up ends with a client's read, whose result comes first.
 	case in.ShowsFollowUp && in.FollowUp.EndsReplay:
 		read := in.FollowUp.Turns[len(in.FollowUp.Turns)-1]
 		return fmt.Sprintf("%s. %s %s %s", read.Name, read.Effect, h.title, h.text)
 	case len(in.Moves) == 0 || in.ShowsFollowUp:
 		return h.title + " " + h.text
+	// The effect of the move is not known before its turn ends.
 	case in.InTurn:
 		return ""
 	}

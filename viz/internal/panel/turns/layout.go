@@ -10,7 +10,10 @@ import (
 // not fit below the servers.
 //
 // The area of the cluster depends on the task and the window, but not on the played moves, so that the
-// servers keep their places. The other areas give way to each other.
+// servers keep their places. The other areas give way to each other. The area of the cluster is called the stage.
+//
+// Lengths are in points. A length "at scale 1" is multiplied by in.Scale, and the margins are not scaled. Each
+// widget.Cut function removes a strip from its rectangle, so the order of the cuts determines the layout.
 
 // Areas has the parts of the screen.
 type Areas struct {
@@ -29,6 +32,7 @@ func (in *In) Divide(c widget.Surface, r draw.Rect) (a Areas) {
 	a.Bar = widget.CutBottom(&r, in.barHeight(c))
 	a.Heading = widget.CutTop(&r, min(in.headingHeight(c, r.W), r.H/2))
 
+	// A phone gets two columns only if the area is at least half again as wide as it is high.
 	tooNarrowForColumns := in.Narrow && r.W < 1.5*r.H
 	if r.W < r.H || tooNarrowForColumns {
 		in.dividePortrait(c, r, &a)
@@ -61,8 +65,8 @@ func (in *In) dividePortrait(c widget.Surface, r draw.Rect, a *Areas) {
 
 	// The usual heights are those while the player chooses moves. They do not depend on the played moves.
 	width := r.W - 2*in.margin()
-	listLines := float32(3.3)
-	if in.Task.IsPuzzle() { // with the room that the logs can spare, a move and its dead end fit
+	listLines := float32(3.3) // the least usual height of the list, in lines of text
+	if in.Task.IsPuzzle() {   // with the room that the logs can spare, a move and its dead end fit
 		listLines = 5
 	}
 	usualList := max((r.H-in.usualTrayHeight(c, width))*listShare, listLines*lineHeight(c))
@@ -90,12 +94,15 @@ func (in *In) divideLandscape(c widget.Surface, r draw.Rect, a *Areas) {
 	a.ButtonRoom = in.roomBelowServers(c, draw.Point{X: stage, Y: r.H})
 	if a.ButtonRoom == 0 { // the notice and the tray below it take the whole width
 		width := r.W - 2*in.margin()
+		// This strip first holds both the notice and the tray. It keeps at least the usual height of the tray, so that
+		// the servers do not move when the moves disappear.
 		a.notice = widget.CutBottom(&r, max(in.usualTrayHeight(c, width), in.trayHeight(c, width)+in.noticeHeight(c, r.W)))
 		a.notice = widget.MiddleRow(a.notice, a.notice.H, in.margin())
 		a.tray = a.notice
 		widget.CutTop(&a.tray, in.noticeHeight(c, r.W))
 	}
 
+	// The width is in whole points, because an edge between two pixels is blurred.
 	a.Stage = widget.CutLeft(&r, float32(int(stage)))
 	const columnMargin = 8
 	widget.CutLeft(&a.Stage, columnMargin)
@@ -135,6 +142,8 @@ func (in *In) stageWidth(c widget.Surface, r draw.Rect) float32 {
 		usual = r.W / 2
 	}
 
+	// tight is just enough for the clients and the columns of servers. It applies only if the moves still fit below the
+	// servers.
 	tight := in.Scale * (clientsWidth + serverWidth*float32(in.Grid.Columns))
 	if tight < usual && in.roomBelowServers(c, draw.Point{X: tight, Y: r.H}) > 0 {
 		return tight

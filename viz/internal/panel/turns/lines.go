@@ -43,7 +43,8 @@ func wrap(c widget.Surface, list []ui.Button, width float32) (lines [][]ui.Butto
 	return lines
 }
 
-// drawLine cuts buttons from the left of a row. They shrink if the row is too short.
+// drawLine draws a line of buttons at the left of a row, and cuts their room from it. If the row is too short, the
+// buttons and their gaps shrink by the same factor.
 func drawLine(c widget.Surface, row *draw.Rect, line []ui.Button) {
 	share := min(row.W/lineWidth(c, line), 1)
 	for _, b := range line {

@@ -14,6 +14,10 @@ import (
 // warning if the player is at a dead end. It scrolls to each new entry, and then stays where the user
 // scrolls it. On a phone, which has room for about one entry, the newest entry comes last even if it is not
 // a hint.
+//
+// A dead end is a state for which the task's author has written that warning. The moment is the instant at which the
+// missing rule of a puzzle acts. A follow-up is the finished attempt with a few added turns. "The scale" is the factor
+// that c.Size applies to a length.
 
 // entry is a row of the list: a move with its effect, a hint, or a dead end.
 type entry struct {
@@ -45,6 +49,8 @@ func moveEntry(position int, name, text string, color draw.Color) entry {
 }
 
 // moveEntries returns the played moves, and between them those that a replay has skipped.
+// A position counts both kinds, and indexes in.Replay. in.Moves and in.Effects have only the played moves, and
+// in.Effects lacks the last one while its turn runs.
 func (in *In) moveEntries(th *ui.Theme) (list []entry) {
 	played := 0
 	for position := range len(in.Moves) + len(in.Skipped) {
@@ -99,6 +105,7 @@ func (in *In) entries(th *ui.Theme) []entry {
 		return in.followUpEntries(th)
 	}
 	list := in.moveEntries(th)
+	// The player has no move to choose, so hints and warnings are of no use.
 	if in.Over() || in.Replay != nil {
 		return list
 	}
@@ -175,7 +182,7 @@ func (in *In) nameWidth(c widget.Surface, list []entry, width float32) (names fl
 		return 0
 	}
 	if !in.Presenting {
-		names = c.Size(116)
+		names = c.Size(116) // a least width, so that the texts seldom shift when a longer name appears
 	}
 	for _, e := range list {
 		names = max(names, c.Width(draw.SansBold, listType, e.name)+c.Size(10))
@@ -207,6 +214,7 @@ func sum(heights []float32) (total float32) {
 // just asked for, or else the latest move with its dead end. The list must not be empty.
 func (in *In) newestRange(list []entry) (from, end int) {
 	end = len(list)
+	// On a wide screen, the hints stand below the moves. Pass over them if the player has moved since.
 	for !in.FreshHint && end > 1 && list[end-1].isHint {
 		end--
 	}
@@ -220,6 +228,7 @@ func (in *In) newestRange(list []entry) (from, end int) {
 // the height of the last of them.
 func (in *In) newestHeight(c widget.Surface, width float32) (all, last float32) {
 	list := in.entries(c.Theme)
+	// While the replay waits at the moment, a phone needs the room of the list for the two boxes of moment.go.
 	if len(list) == 0 || (in.AtMoment && in.Narrow) {
 		return 0, 0
 	}
@@ -316,6 +325,7 @@ func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 	}
 	y := r.Center().Y
 	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", title, draw.SansBold, listType, draw.Left, c.Theme.Dim, false)
+	// In some tasks, the number of moves would give the answer away before the win.
 	revealsAnswer := in.HidesSolutionLength && in.Goal == nil
 	if in.Replay == nil && !revealsAnswer {
 		fewest := fmt.Sprintf("It can be done in %d", len(in.Task.Solution))

@@ -19,6 +19,8 @@ import (
 // "Cut off". Moves without a place in the cluster go to the bottom bar. Whether there is room depends only
 // on the window and on the moves at the start of the task, so the buttons do not change sides during play.
 // Without room, all moves are in the tray (tray.go).
+//
+// The place of a move is the server or client that it belongs to, or zero. The stage is the area of the cluster.
 
 // MoveID returns the ID of the button for the move with a name: "move/cut-off-s1".
 func MoveID(name string) string { return "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-")) }
@@ -46,12 +48,13 @@ func hasIsolatedServer(v *cluster.View) bool {
 	return len(v.Servers) > 1 && slices.ContainsFunc(v.Servers, isIsolated)
 }
 
-// lastAction returns the action that characterizes a move.
+// lastAction returns the action that characterizes a move. Earlier ones only prepare it: "Cut off S1" records its name,
+// heals the network, and then isolates S1.
 func lastAction(move *lecture.Move) script.Action { return move.Actions[len(move.Actions)-1] }
 
 // suffix returns the words that a button adds to the name of a move, so that it says all that it does.
 func (m offer) suffix(move *lecture.Move) string {
-	cutsOff := script.TraitsOf(lastAction(move)).Divides
+	cutsOff := script.TraitsOf(lastAction(move)).Divides // it splits the servers into sides without a link
 	ofServer := move.Place.Server != raft.None
 	if m.serverIsolated && cutsOff && ofServer {
 		return " instead"
@@ -93,7 +96,7 @@ func (m offer) groups() (list []group) {
 		}
 		list[i].moves = append(list[i].moves, move)
 	}
-	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) }
+	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) } // without a server: last
 	slices.SortStableFunc(list, func(a, b group) int { return cmp.Compare(rank(a), rank(b)) })
 	return list
 }
@@ -141,6 +144,7 @@ func (in *In) roomBelowServers(c widget.Surface, stage draw.Point) float32 {
 		return 0
 	}
 
+	// Measure the first moves with their longest labels, so that the result stays the same during play.
 	first := offer{moves: in.FirstMoves, serverIsolated: true}
 	var inBar float32 // the width of the moves that belong to no server
 	for _, g := range first.groups() {

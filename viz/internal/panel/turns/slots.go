@@ -39,6 +39,7 @@ func statesFor(move *lecture.Move) serverStates {
 		return notLeading | leading | anyLinks
 	case script.Timeout, script.Transfer:
 		return notLeading | anyLinks
+	// A client's request to this server, which is offered only while it leads.
 	case script.Do:
 		return leading | anyLinks
 	case script.Heal: // Reconnect heals the network, and Cut off heals it before it isolates its server
@@ -55,6 +56,7 @@ func statesFor(move *lecture.Move) serverStates {
 func (s slot) admits(move *lecture.Move) bool {
 	return !slices.ContainsFunc(s, func(other *lecture.Move) bool {
 		shared := statesFor(move) & statesFor(other)
+		// Both moves are offered in one state only if they share a role and also a state of the links.
 		return shared&anyRole != 0 && shared&anyLinks != 0
 	})
 }

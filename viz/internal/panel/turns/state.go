@@ -21,6 +21,9 @@ import (
 // The picture of the logs shows neither votes nor the data that a crash erases. So a puzzle about these has
 // a table in place of the logs, with a row for each server. A cell of the table has small boxes, called
 // chips, each with one vote or one log entry.
+//
+// In a ServerView, Raft is the state in memory, Saved has the term and the vote on the disk, and Durable is the last
+// index on the disk. "The scale" is the factor that c.Size applies to a length.
 
 // column is a column of that table.
 type column struct {
@@ -62,6 +65,8 @@ func (in *In) stateColumns() (title string, columns []column) {
 		}
 	}
 
+	// Task.Rules has the rules that the puzzle switches off. A table of votes shows no entries, so it gives way to the
+	// logs as soon as one exists.
 	isOff := func(name string) bool { return in.Task.IsPuzzle() && slices.Contains(in.Task.Rules, name) }
 	switch {
 	case isOff(rule.PersistentLog) && longest <= mostChips:
@@ -100,6 +105,7 @@ func (in *In) votesGiven(s *cluster.ServerView) (chips []chip) {
 		n := &in.Notes[i]
 		isCandidate := n.Says == cluster.SaysCandidacy && n.Server == s.ID
 		votedForWinner := n.Says == cluster.SaysWin && slices.Contains(n.Named.Servers(), s.ID)
+		// In both kinds of notes, n.Server is the server that got the vote.
 		if n.Term == s.Raft.Term && (isCandidate || votedForWinner) && !slices.Contains(candidates, n.Server) {
 			candidates = append(candidates, n.Server)
 		}
@@ -131,6 +137,7 @@ func (in *In) voteInMemory(s *cluster.ServerView) []chip {
 }
 
 func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
+	// A saved vote of another term is no vote in the term that the row shows.
 	if s.Saved.Vote == raft.None || s.Saved.Term != s.Raft.Term {
 		return []chip{{text: "no vote"}}
 	}
@@ -182,6 +189,7 @@ func isWrite(e *raft.Entry) bool {
 }
 
 func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
+	// An index is also a length here, because stateColumns shows no table for a compacted log.
 	for _, e := range s.Raft.Log[:min(s.Durable, s.Raft.Last())] {
 		chips = append(chips, chip{text: entryText(&e), kind: ordinary})
 	}
@@ -192,6 +200,7 @@ func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
 func entryText(e *raft.Entry) string {
 	command, err := kv.DecodeCommand(e.Data)
 	switch {
+	// These entries have no value of a real client. GivenClient marks the logs with which a scenario starts.
 	case e.Kind != raft.EntryCommand || err != nil || command.Client == cluster.GivenClient:
 		return fmt.Sprint("term ", e.Term)
 	case command.Op.Kind == kv.Get:
@@ -219,14 +228,14 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 	defer c.Unclip(c.Clip(r))
 	c.Add(ui.Node{ID: "state", Role: ui.RoleGroup, Label: title, Rect: r})
 	r = widget.MiddleRow(r, r.H-4, 10)
-	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00")
+	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00") // room for two digits in each number
 	write := func(r draw.Rect, text string, font draw.Font, color draw.Color) {
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
 	}
 
 	// Lay out the columns, and draw their titles.
 	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
-	height := min(r.H/float32(len(in.View.Servers)), c.Size(62))
+	height := min(r.H/float32(len(in.View.Servers)), c.Size(62)) // of a server's row
 	write(widget.CutLeft(&heading, nameWidth), title, draw.SansBold, c.Theme.Dim)
 	var filled []filledColumn
 	for _, column := range columns {
@@ -274,6 +283,8 @@ const chipGap = 4
 
 // fill collects the cells of a column, and lays them out for cells of a size.
 func (in *In) fill(c widget.Surface, col column, cell draw.Point) filledColumn {
+	// columnGap is the free room at the right of a cell, in points. largestChip limits a chip's height, before the
+	// scale.
 	const columnGap, largestChip = 8, 52
 	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(largestChip))}
 	var texts []float32 // the width of the widest text at each position
@@ -317,6 +328,7 @@ const highChip = 40
 // chipWidths divides room.X among chips whose texts have the given widths. room.Y is the height of a chip.
 // If the room is too narrow, the chips first lose their padding, and only then are their texts shortened.
 func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []float32) {
+	// Both are before the scale. A high chip is padded to at least highWidth, which leaves room for its second line.
 	const usualPadding, highWidth = 14, 78
 	total := sum(texts)
 
@@ -361,6 +373,7 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 		size = largeType
 	}
 	if high && note != "" && c.Width(draw.Sans, noteType, note) <= room {
+		// The note goes below the middle, and the text moves up to make room.
 		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, th.Warning)
 		at.Y -= c.Size(7)
 	}

@@ -16,6 +16,9 @@ import (
 // servers, as on a phone. Each move of the task has a fixed place in the tray, its slot, which is empty
 // while the move is not offered. So the buttons do not shift after a move, and a finger that is on its way
 // does not hit another one.
+//
+// A slot lists the moves that share its place, such as Crash and Restart of one server: see slots.go. An offer has the
+// moves that the player can choose now. "The scale" is the factor that c.Size applies to a length.
 
 // splitType is the font size of a label in two lines, before the scale.
 const splitType = 12
@@ -78,6 +81,8 @@ func (in *In) trayLines(c widget.Surface, width float32) (lines []trayLine) {
 		return len(lines) > 0 && slices.Concat(lines[len(lines)-1], slots).width(c, slot.leastWidth) <= width
 	}
 	for _, group := range in.slotGroups() {
+		// A new line takes its first slot even if that is too wide. The loop below wraps a group that is longer than a
+		// line.
 		if !fitsIntoLast(group...) {
 			lines = append(lines, trayLine{group[0]})
 			group = group[1:]
@@ -137,6 +142,7 @@ func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 		return row
 	}
 
+	// finalLines is empty until the task is over, so these buttons and the moves never show together.
 	for _, line := range in.finalLines(c, r.W) {
 		row := nextRow()
 		drawLine(c, &row, line)
@@ -158,6 +164,7 @@ func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 // drawSlots draws the offered moves of a line. Its slots grow by the same factor to fill the row.
 func (m offer) drawSlots(c widget.Surface, row draw.Rect, line trayLine) {
 	const largestStretch = 2
+	// If the labels do not fit in one line each, all those of this row split into two lines.
 	ofSlot := slot.fullWidth
 	splits := line.width(c, ofSlot) > row.W
 	if splits {
@@ -191,7 +198,7 @@ func (m offer) drawMove(c widget.Surface, r draw.Rect, move *lecture.Move, split
 	b.Label = ""
 	c.Button(r, b)
 	middle := r.Center()
-	offset := c.Size(splitType) * 0.65
+	offset := c.Size(splitType) * 0.65 // half the distance between the two lines
 	c.Text(draw.Point{X: middle.X, Y: middle.Y - offset}, first, draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
 	c.Text(draw.Point{X: middle.X, Y: middle.Y + offset}, second, draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
 }

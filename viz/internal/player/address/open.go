@@ -48,7 +48,8 @@ func Resolve(l link.Start, library Library) (Target, error) {
 }
 
 // Bare returns the run of an address that names none, for an implementation with these rules. It has the seed 42, so
-// that the address keeps leading to the same events. If it names an instant, all rules are on, as in a file.
+// that the address keeps leading to the same events. If the address names an instant, all rules are on, as in a file.
+// Otherwise the extensions, such as pre-vote, are off, as in free play.
 func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
 	sc := setup.Initial()
 	if l.At == 0 && l.Events == 0 {

@@ -11,6 +11,7 @@ import (
 
 // CardActions returns the buttons of the card that opens when the user selects a server. A running server always has the
 // same four, so that none moves when its role changes. A button that is impossible now has no intent, which disables it.
+// A name such as "crash" is the command whose keyboard shortcut the button has. Restart shares the key of Crash.
 func (in In) CardActions(id raft.ID) []widget.Item {
 	s := in.View.Server(id)
 	if s == nil {

@@ -49,10 +49,12 @@ func (in In) memberItems(s *cluster.ServerView) []widget.Item {
 	name, t := names.Server(s.ID), Only(s.ID)
 	remove := actionItem("Remove "+name+" from the cluster", noKey, script.Remove{Servers: t})
 	switch {
+	// The server exists, but the configuration does not contain it.
 	case s.Standing == cluster.Outside:
 		return []widget.Item{actionItem("Add "+name+" to the cluster", noKey, script.Add{Servers: t})}
 	case s.Standing == cluster.Learner:
 		return []widget.Item{actionItem("Promote "+name+" to a voter", noKey, script.Promote{Servers: t}), remove}
+	// The last voter cannot be removed.
 	case len(in.View.Config.Voters) > 1:
 		return []widget.Item{remove}
 	}

@@ -130,7 +130,8 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 
 func (in In) clientItems(id kv.ClientID) []widget.Item {
 	var items []widget.Item
-	if int(id) <= in.View.Active { // a client that left starts no operation
+	// The active clients have the IDs 1 to Active. A client with a higher ID has left, and starts no operation.
+	if int(id) <= in.View.Active {
 		items = []widget.Item{
 			{Command: "append"}, {Command: "put"}, {Command: "get"},
 			{Command: "reads", Label: "Answer Gets by " + in.NextReads().String()},

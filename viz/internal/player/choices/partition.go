@@ -21,6 +21,7 @@ func (in In) Partition() widget.Intent {
 	}
 
 	client, asked := strandedClient(v, in.Leader())
+	// Without a leader, the server that the client asks is cut off, and without clients the first server.
 	minority := minorityOf(v, cmp.Or(in.Leader(), asked, v.Servers[0].ID), asked)
 	var cutOff, rest []script.Endpoint
 	add := func(e script.Endpoint, isCutOff bool) {
@@ -33,6 +34,7 @@ func (in In) Partition() widget.Intent {
 	for i := range v.Servers {
 		add(script.Endpoint{Server: v.Servers[i].ID}, slices.Contains(minority, v.Servers[i].ID))
 	}
+	// The active clients have the IDs 1 to v.Active.
 	for id := range kv.ClientID(v.Active) {
 		add(script.Endpoint{Client: id + 1}, id+1 == client)
 	}
@@ -89,5 +91,6 @@ func minorityOf(v *cluster.View, first, asked raft.ID) []raft.ID {
 		}
 	}
 	voters := slices.Concat([]raft.ID{first}, stopped, redirects, others)
+	// One or two voters have no minority, so first is cut off alone.
 	return voters[:max((len(voters)-1)/2, 1)]
 }

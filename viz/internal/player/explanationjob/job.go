@@ -14,6 +14,9 @@ import (
 
 // Job computes the story of one subject in the current future. It tells the story again when the run
 // has grown or the future is another one. The zero value has no subject, and does nothing.
+//
+// A future is a branch of the run. The run grows as its events are computed, and shrinks when an open question of a
+// lesson hides them.
 type Job struct {
 	About story.Subject
 	Lines []story.Line // the story so far
@@ -59,6 +62,7 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 		if j.final || j.pause > 0 || j.until == end {
 			return r
 		}
+		// The telling replays a private copy, from a checkpoint before the subject up to the present end.
 		j.teller = story.New(run.Copy(j.About.Before), j.About, end)
 		j.until = end
 	}

@@ -30,6 +30,8 @@ type leftAttempt struct {
 // leaveAttempt jumps to the current stop. In a task of a presentation, a step in the direction wayBack
 // then undoes the jump.
 func (g *Guide) leaveAttempt(wayBack Direction) {
+	// Read the attempt before the jump, and store it afterwards, because JumpTo moves the playhead and clears
+	// g.attempt.
 	left := leftAttempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
 	_, inTask := g.Task()
 	g.JumpTo(max(left.task, 0))
@@ -41,6 +43,8 @@ func (g *Guide) leaveAttempt(wayBack Direction) {
 // WayToAttempt returns the direction of the step that returns to an attempt, or NoDirection.
 func (g *Guide) WayToAttempt() Direction {
 	a := &g.attempt
+	// The way back is open only while the presentation still rests at the start of that task. It closes when the user
+	// deletes the attempt's future, or acts again and so enters a future that no stop describes.
 	exists := slices.Contains(g.player.Travel.Futures(), a.playhead.Future)
 	if !exists || !g.owner.Setting().Presenting || g.InUnscriptedFuture() || !g.At(a.task) {
 		return NoDirection

@@ -10,6 +10,9 @@ import (
 
 // A stop is a note, a question or a task of a lesson. This file words the way from one stop to the next. The text of the last
 // stop may be false by then, so the caption says what to watch, or names the latest action of the scenario.
+//
+// Next plays to a chosen stop, which is what PlaysToStop reports. Play only lets time pass in the current future, or
+// branch, of the run. A cluster.Note is no stop: it is the simulator's record of an event.
 
 // hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
 // now. A question stays until its result shows. A run that plays through its notes keeps each of them,
@@ -42,8 +45,9 @@ func (g *Guide) watchLine(stop int) string {
 	return line
 }
 
-// isWorthWatching reports whether the way from a stop, which takes a virtual time, should play visibly. In a
-// built-in lesson, a short way without a caption only leads to a further remark on the same scene.
+// isWorthWatching reports whether the run should play visibly from a stop to the next one. way is the virtual time
+// between them. The result is false only in a built-in lesson, for a short way that follows a stop without a question
+// and has no caption. Such a way only leads to a further remark on the same scene.
 func (g *Guide) isWorthWatching(stop int, way time.Duration) bool {
 	const shortWay = 20 * time.Millisecond
 	style, isBuiltIn := g.lessonStyle()
@@ -70,6 +74,7 @@ func (g *Guide) latestAction(stop int) string {
 
 // isWorthTelling reports whether a note is that of a fault, a timeout or a request of the script.
 func isWorthTelling(n *cluster.Note) bool {
+	// Named has the targets of the action, so a timeout counts only if it names a server.
 	timesOut := n.Action == script.Timeout{}.Verb() && len(n.Named.Servers()) > 0
 	return n.Kind == cluster.NoteAction && (timesOut || n.Fault || n.Says == cluster.SaysOperationBegins)
 }

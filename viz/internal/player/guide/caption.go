@@ -13,6 +13,10 @@ import (
 // This file writes the caption while the user follows the stops of a scenario: its notes, questions and tasks. A caption
 // has a short lead, such as "Predict", a text, and further lines in More. After a question, the run first plays to the note
 // with its result, and the reply to the user's answer shows together with that note.
+//
+// A future is a branch of the run, and an unscripted one is a branch that the user has started by acting. A scenario
+// may hide parts of the visualizer, such as the terms, until it has explained them. A stale caption describes an
+// earlier instant than the playhead.
 
 // Caption is the text for the playhead, with the stop that it describes.
 type Caption struct {
@@ -49,11 +53,13 @@ func (g *Guide) Caption() Caption {
 	setting := g.owner.Setting()
 	stop := g.Current()
 	praise, inTask := g.Task() // praise is "" until the task is solved
+	// On the way to a stop, the caption belongs to the stop before it in the list, which may be in another future.
 	if g.PlaysToStop() {
 		stop = g.destination - 1
 		inTask = false
 	}
 
+	// The first case that applies wins. Only those after "stop == NoStop" may index g.stops outside a task.
 	c := Caption{Stop: stop}
 	switch {
 	case inTask && praise != "":
@@ -69,6 +75,7 @@ func (g *Guide) Caption() Caption {
 		// The user has acted, so the notes do not describe this future. One of them may have invited the action.
 		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
+	// The run plays towards the next stop, and the lesson has its own line for that way.
 	case g.headsForNext(stop) && g.watchLine(stop) != "":
 		c.Text = g.watchLine(stop)
 		c.Kind = Between
@@ -77,10 +84,12 @@ func (g *Guide) Caption() Caption {
 		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
-	case g.PlaysToStop() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here
+	// The way to the next stop has gone back to a fork before the last note, so that note is false here.
+	case g.PlaysToStop() && g.question(stop) == nil && !g.leadsTo(stop):
 		fork := g.player.Travel.Parting(g.Future(stop), g.player.Travel.Current())
 		c.Lead = "Another future"
 		c.Text = "The run continues from " + names.Clock(fork.At.Duration()) + "."
+	// An expectation of the scenario fails between this stop and the next.
 	case g.stops[stop].Failed != "":
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: g.stops[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
@@ -110,6 +119,7 @@ func (g *Guide) taskLead(task int) (string, widget.Tone) {
 		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= effectsWithin:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
+	// The user has acted while time is paused, and the action has changed something.
 	case g.InUnscriptedFuture() && !p.Playing && !g.owner.Setting().ActedInVain:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
@@ -128,6 +138,7 @@ func (g *Guide) describeStop(c *Caption) {
 	}
 
 	question := g.question(c.Stop)
+	// passed means that the user has answered or skipped the question. After a skip, choice is unanswered.
 	choice, passed := g.answers[c.Stop]
 	switch {
 	case question == nil: // a note, which may have the result of the question before it

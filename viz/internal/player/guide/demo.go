@@ -22,6 +22,7 @@ type Demo struct {
 func (g *Guide) Demo() *Demo { return g.demo }
 
 // ReplaceStops puts stops in the current future in place of the present ones, until EndDemo.
+// The embedded g.tour has the stops, the answers and g.previous itself. So calls may nest, and each EndDemo undoes one.
 func (g *Guide) ReplaceStops(stops []cluster.Stop) {
 	previous := g.tour
 	g.tour = emptyTour()
@@ -34,10 +35,13 @@ func (g *Guide) ReplaceStops(stops []cluster.Stop) {
 }
 
 // PlayDemo presents the stops as a demonstration, and plays to the first one after the playhead.
+// Call ReplaceStops first, unless the scenario's own stops are the demonstration.
 func (g *Guide) PlayDemo(d Demo) {
 	g.demo = &d
 	g.player.Refresh()
 	now := g.player.View.Now
+	// Playing must not pass a question or a task. If one is at or before the playhead, or if no stop is ahead, the
+	// demonstration begins at its first stop.
 	later := slices.IndexFunc(g.stops, func(s lecture.Stop) bool { return s.At > now || s.Ask != nil || s.Task })
 	if later < 0 || g.stops[later].At <= now {
 		g.JumpTo(0)

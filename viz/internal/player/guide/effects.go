@@ -26,6 +26,7 @@ type effects struct {
 
 // Effects returns a description for each finished turn of the attempt at the playhead, in the run that the
 // picture shows. It also returns the moves that the task offers at its start.
+// The playhead must be in a task in turns. The results belong to the cache, so the caller must not change them.
 func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 	a := g.Turns()
 	e := &g.turns.effects
@@ -35,6 +36,8 @@ func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 		finished = finished[:len(finished)-1]
 	}
 
+	// The cache may have more moves than the attempt, as after Undo. It stays valid while one list begins with the
+	// other.
 	shared := min(len(finished), len(e.moves))
 	sameRun := e.task == a.Task && e.real == real && slices.Equal(e.replay, a.Replay)
 	if !sameRun || !slices.Equal(e.moves[:shared], finished[:shared]) {
@@ -70,6 +73,8 @@ func (g *Guide) SkipReasons() []string {
 func (e *effects) addSkips(a *lecture.Attempt) {
 	for len(e.skips) < len(a.Skipped) {
 		position := a.Skipped[len(e.skips)]
+		// A position in the replay counts played and skipped moves. This skip must wait for the moves before it,
+		// because its reason depends on the state of the session.
 		if position > len(e.moves)+len(e.skips) {
 			return
 		}

@@ -14,6 +14,8 @@ import (
 // a task, and course.go has the choices for each built-in lesson.
 //
 // When the user acts on their own, the run enters an unscripted future, which no stop describes. Most details then return.
+//
+// Focus.Unmentioned is the set of details that the picture leaves out, as bits.
 
 // Focus returns the differences between the picture at the playhead and that of free play.
 func (g *Guide) Focus() scene.Focus {
@@ -57,6 +59,7 @@ func (g *Guide) Focus() scene.Focus {
 // of the lesson. That holds from the stop before the next open question on.
 func (g *Guide) PreparesQuestion() bool {
 	style, _ := g.lessonStyle()
+	// g.destination is the stop to which the run plays, or NoStop, so the remarks already vanish on the way there.
 	questionIsNear := max(g.Current(), g.destination) >= g.openQuestion-1
 	return style.asksForMajorities && g.HasOpenQuestion() && questionIsNear && !g.InUnscriptedFuture()
 }

@@ -20,6 +20,7 @@ type foundFollowUp struct {
 func (g *Guide) FollowUp() (run *followup.Run, shown bool) {
 	a := g.Turns()
 	found := &g.turns.followUp
+	// Turns reads a new Attempt whenever the playhead moves, so the pointer identifies the playhead too.
 	if found.attempt == a {
 		return found.run, found.shown
 	}
@@ -29,10 +30,12 @@ func (g *Guide) FollowUp() (run *followup.Run, shown bool) {
 		return nil, false
 	}
 	switch {
+	// Each function of package followup returns nil if its consequence does not apply to this puzzle.
 	case a.BrokeRaft():
 		found.run = followup.TwoLeaders(g.code, a.Task, moveNames(a))
 	case a.Real && a.Over():
 		found.run = followup.OwnTerm(g.code, a.Task, a.Replay, g.Moment())
+		// Read replaces a last move that was impossible on real Raft, so it needs a skipped move.
 		if found.run == nil && len(a.Skipped) > 0 {
 			found.run = followup.Read(g.code, a.Task, a.Replay)
 		}

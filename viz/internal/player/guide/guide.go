@@ -27,7 +27,7 @@ const NoStop = -1
 type Setting struct {
 	File   *scenarios.Scenario // its comments have the summary and the hints; never nil
 	Name   string              // the name of the run
-	Listed bool                // the library has the file
+	Listed bool                // the library of scenarios offers the file, which need not be a built-in one
 	// BuiltIn means that the file is one of raftarium's own, and runs with its own settings.
 	BuiltIn bool
 	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
@@ -64,7 +64,10 @@ type Guide struct {
 	tour
 }
 
-// tour is a sequence of stops with the user's answers. A demonstration replaces the scenario's tour.
+// tour is a sequence of stops with the user's answers. A demonstration, which shows why the answer to an exam question
+// is right, replaces the scenario's tour for a while.
+//
+// The stops are sorted by future, and within a future by time. firstIn relies on that order.
 type tour struct {
 	outline *lecture.Outline // finds the stops by running the scenario; nil if there are none to find
 	stops   []lecture.Stop
@@ -79,11 +82,11 @@ type tour struct {
 	demo     *Demo // nil unless the stops demonstrate an answer
 	previous *tour // the tour that the demonstration has replaced, or nil
 
-	answers       map[int]int // the choice for a question, or unanswered, by stop
+	answers       map[int]int // the choice for a question, or unanswered, by stop; call updateLimit after a change
 	openQuestion  int         // the first question that is not in answers, or NoStop
 	choicesListed bool        // a presentation shows the choices of the open question
 	hints         int         // the number of hints that are shown
-	attempt       leftAttempt // at the current task
+	attempt       leftAttempt // the work on a task that a presenter has left and can return to
 	turns         turnState
 
 	destination int           // the stop to which the run plays, or NoStop
@@ -148,6 +151,7 @@ func (g *Guide) FindingStops() bool { return g.outline != nil && !g.outline.Done
 func (g *Guide) ForgetFuture(f *travel.Future) {
 	for g.EndDemo() { // a demonstration may lead back to the deleted future
 	}
+	// The first future belongs to the scenario even if it has no stop of its own.
 	if g.firstIn(f) != NoStop || slices.Index(g.futures, f) == 0 {
 		g.tour = emptyTour()
 	}
@@ -175,6 +179,7 @@ func (g *Guide) firstIn(f *travel.Future) int {
 }
 
 // Active reports whether the scenario has stops, and the user has not left them.
+// The stops then supply the caption. PausesAtStops and InLesson each imply Active.
 func (g *Guide) Active() bool { return len(g.stops) > 0 && !g.left }
 
 // Left reports whether the scenario has stops, and the user has left them.
@@ -189,7 +194,8 @@ func (g *Guide) PausesAtStops() bool {
 	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.staged || g.hasTurns || g.demo != nil
 }
 
-// InLesson reports whether the scenario is a lesson or a puzzle that the user follows.
+// InLesson reports whether the user follows a lesson of the course, or a scenario with a task in turns. Unlike
+// PausesAtStops, it is false for other files of the library, and during a demonstration.
 func (g *Guide) InLesson() bool {
 	return g.Active() && g.demo == nil && (g.hasTurns || g.owner.Setting().File.Lesson())
 }
@@ -201,6 +207,7 @@ func (g *Guide) InUnscriptedFuture() bool {
 }
 
 // ExplainsViolations reports whether the stops, and not an alarm, report violations.
+// In a task, a violation may be the goal. Elsewhere, the stops can explain one only in a future that they describe.
 func (g *Guide) ExplainsViolations() bool {
 	if _, inTask := g.Task(); inTask {
 		return true

@@ -27,6 +27,7 @@ func (g *Guide) Moment() *lecture.Moment {
 	if a == nil || (!a.Real && !a.BrokeRaft()) {
 		return nil
 	}
+	// Both lists name the winning moves, so the win and its replay share one cached result.
 	moves := a.Replay
 	if !a.Real {
 		moves = moveNames(a)
@@ -52,6 +53,7 @@ func (g *Guide) momentOfTurn() (at netsim.Time, ok bool) {
 		return 0, false
 	}
 	m := g.Moment()
+	// m.Move counts from 0, and the last of a.Moves is the one whose turn runs or has just ended.
 	if m == nil || m.Move != len(a.Moves)-1 || g.player.View.Now > m.At {
 		return 0, false
 	}

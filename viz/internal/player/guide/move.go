@@ -13,6 +13,8 @@ import (
 //
 // An action of the user leads into an unscripted future, which no stop describes. Next and Back then first return to the
 // current stop.
+//
+// A future is a branch of the run. A presentation is the mode in which a lecturer has only the keys Next and Back.
 
 // JumpTo jumps to a stop. A question there is open again.
 func (g *Guide) JumpTo(stop int) {
@@ -37,6 +39,8 @@ const longestWayTicks = 5 * playback.TicksPerSecond
 // PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
 func (g *Guide) PlayTo(stop int) {
 	p := g.player
+	// depart runs once the playhead is in the stop's future, which may be some ticks later. It must follow Halt or the
+	// jump, because both clear g.destination through Interrupt.
 	depart := func() {
 		p.Playing = true
 		p.Alarm = false
@@ -50,6 +54,7 @@ func (g *Guide) PlayTo(stop int) {
 
 	delete(g.answers, stop)
 	g.updateLimit()
+	// Start at the present instant, or at the fork if the two futures have already parted.
 	from := playback.Playhead{Future: g.Future(stop), At: p.Travel.Now()}
 	if from.Future == p.Travel.Current() {
 		p.Halt()
@@ -68,8 +73,8 @@ func (g *Guide) PlaysToStop() bool { return g.destination != NoStop }
 // Interrupt ends the way to a stop, because time has stopped or the user has acted.
 func (g *Guide) Interrupt() { g.destination = NoStop }
 
-// Pass lets the virtual time of one tick pass. It pauses at the next stop, and when a task is
-// solved. If no stop is ahead, it does nothing and returns false.
+// Pass lets the virtual time d of one tick pass. It pauses at the next stop, and when a task is solved. If no stop is
+// ahead, it does nothing and returns false, and the caller must advance the run itself.
 func (g *Guide) Pass(d time.Duration) bool {
 	p, stop := g.player, g.destination
 	switch {
@@ -82,6 +87,8 @@ func (g *Guide) Pass(d time.Duration) bool {
 		return false
 	default:
 		stop = g.Following()
+		// After Play, the run stays in its future. The following stop may be in another one, behind the playhead or on
+		// a branch that this future never reaches.
 		if stop == NoStop || g.stops[stop].Event <= p.View.Events || !g.leadsTo(stop) {
 			return false
 		}
@@ -116,6 +123,7 @@ func (g *Guide) Next() bool {
 	switch {
 	case g.PlaysToStop():
 		g.JumpTo(g.destination)
+	// The presenter has left the work on a task with Back, and Next undoes that.
 	case g.WayToAttempt() == Forward:
 		g.returnToAttempt()
 	case returnsToStop:
@@ -145,6 +153,7 @@ func (g *Guide) Back() bool {
 
 	stop := g.precedingStop()
 	switch {
+	// The user has made a move in a task in turns, which is a task with a list of moves to choose from.
 	case g.Turns() != nil && g.InUnscriptedFuture():
 		g.UndoMove()
 	case g.WayToAttempt() == Backward:
@@ -188,6 +197,8 @@ func (g *Guide) Resume() {
 	}
 	g.left = false
 	current := g.Current()
+	// The run may have played past some questions in the meantime. Close them, because an open question hides all later
+	// events.
 	hasPassedCurrent := !g.At(current)
 	g.skipQuestions(func(stop int) bool { return stop < current || (stop == current && hasPassedCurrent) })
 	g.SkipQuestionsTo(g.player.Travel.Current(), g.player.View.Now, g.player.View.Events)

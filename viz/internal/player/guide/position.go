@@ -22,6 +22,7 @@ func (g *Guide) Current() int {
 func (g *Guide) locate() (stop int, later []cluster.Stop) {
 	passed := g.player.World.Stops()
 	for i, s := range slices.Backward(passed) {
+		// A key has the event, the time and the text of a stop. Several futures may have a stop with the same key.
 		if equal := g.index[lecture.KeyOf(s)]; equal != nil {
 			return g.nearest(equal, g.player.Travel.Current()), passed[i+1:]
 		}
@@ -50,7 +51,8 @@ func (g *Guide) At(stop int) bool {
 func (g *Guide) Following() int {
 	current, f := g.Current(), g.player.Travel.Current()
 	first := g.firstIn(f)
-	// The next stop of the list may be in the parent future, after the fork. This future never reaches it.
+	// If f's own stops are still ahead, the next stop of the list may be in the parent future, after the fork. f never
+	// reaches that stop, so its own first stop follows instead.
 	if first > current && f.Parent() != nil && g.instantOf(current+1).Events > f.Fork().Events {
 		return first
 	}
@@ -60,7 +62,8 @@ func (g *Guide) Following() int {
 	return current + 1
 }
 
-// leadsTo reports whether a stop is in the current future, or in the past that this shares with the stop's own future.
+// leadsTo reports whether the current future passes through a stop, before or after the playhead. That is so if the
+// stop is in this future, or in the past that it shares with the stop's own future.
 func (g *Guide) leadsTo(stop int) bool {
 	f, current := g.Future(stop), g.player.Travel.Current()
 	return f == current || g.stops[stop].Event <= g.player.Travel.Parting(f, current).Events

@@ -11,6 +11,9 @@ import (
 // A question asks the user to predict the run, so the run must not show the answer first. The first question without an
 // answer is the open one. It limits the player: no jump, and no part of the timeline, goes beyond it. Call updateLimit after
 // each change of g.answers. A jump to a later stop passes the questions before it as unanswered.
+//
+// A stop is a note, a question or a task, given by its index in g.stops. A future is a branch of the run. The stops are
+// sorted by future, and firstIn returns the first one that a future has of its own, or NoStop.
 
 // unanswered is the answer to a question that the user has passed without a choice.
 const unanswered = -1
@@ -78,6 +81,9 @@ func (g *Guide) Reveals(f *travel.Future) bool {
 	if !g.HasOpenQuestion() || f == g.Future(open) {
 		return false
 	}
+	// Another future is harmless only if the playhead is not at the question, the future's own stops do not come after
+	// the question, and it parts from the question's future before the question. A later fork would continue the run
+	// that the user must predict.
 	forksEarlier := g.player.Travel.Parting(f, g.Future(open)).Before(g.instantOf(open))
 	return g.player.AtQuestion() || g.firstIn(f) > open || !forksEarlier
 }
@@ -89,7 +95,8 @@ func (g *Guide) ChoicesShown() bool {
 	return !s.Presenting || s.Embedded || g.choicesListed
 }
 
-// skipQuestions closes the open questions that lie before the destination of a jump.
+// skipQuestions closes as unanswered each open question for which before is true. Call it before a jump, which could
+// not pass these questions otherwise.
 func (g *Guide) skipQuestions(before func(stop int) bool) {
 	for stop := range g.stops {
 		if g.awaitsAnswer(stop) && before(stop) {
@@ -125,6 +132,7 @@ func (g *Guide) Answer(choice int) {
 	g.answers[asked] = choice
 	g.owner.Answered()
 	g.updateLimit()
+	// updateLimit has lifted the limit, so the run can now play past the question.
 	if g.hasResultNote(asked) {
 		g.PlayTo(asked + 1)
 	}

@@ -14,6 +14,9 @@ import (
 // A scenario can stage a first lesson with two lines. "hide" hides parts of the visualizer, such as the terms, until the
 // lesson has explained them. "press" hands the next action to the user as a button, which is called a cue. A stop is a
 // note, a question or a task of the scenario.
+//
+// g.staged means that the scenario has one of these lines. An experiment, or unscripted future, is a branch of the run
+// that the user has started by acting.
 
 // dependsOnStaging reports whether a stop depends on a "hide" or a "press".
 func dependsOnStaging(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
@@ -44,6 +47,7 @@ func (g *Guide) Hidden() script.Parts {
 // leastPace returns the least virtual time of a tick on the way to a stop. While parts are hidden, no
 // caption follows the events. So the run hurries through its waits, and leaves time to follow each message
 // that has an effect.
+// g.pace is the usual value, which PlayTo sets. A larger value is faster.
 func (g *Guide) leastPace() time.Duration {
 	const ticksPerHop = playback.TicksPerSecond / 2
 	v := &g.player.View
@@ -61,6 +65,7 @@ func hasEffect(v *cluster.View, m *cluster.MessageView) bool {
 	if slices.ContainsFunc(v.Network.Cuts, func(c cluster.CutView) bool { return c.From == m.From && c.To == m.To }) {
 		return false
 	}
+	// A server's message to a crashed server has no effect. A client's request to one still counts.
 	if to := v.Server(m.To.Server); to != nil && !to.Up && m.From.Client == 0 {
 		return false
 	}
@@ -80,6 +85,7 @@ func (g *Guide) Cue() *lecture.Cue {
 		return nil
 	}
 	current, next := g.Current(), g.Following()
+	// The button shows only while the run rests at a stop. In a task, the user chooses the action.
 	if !g.At(current) || g.stops[current].Task || next == NoStop {
 		return nil
 	}

@@ -32,6 +32,8 @@ func (g *Guide) Task() (praise string, ok bool) {
 		return praise, a != nil
 	}
 
+	// later has the stops that the run has passed since the task. A success does not count if the user has switched a
+	// rule of Raft on the way.
 	i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered })
 	if i < 0 || g.switchedRule(g.stops[stop].Event, later[i].Event) {
 		return "", true
@@ -51,6 +53,7 @@ func (g *Guide) passInTask(to netsim.Time) {
 	known := len(p.World.Stops())
 	p.PassTo(to, p.Budget)
 	if praise, _ := g.Task(); praise != "" {
+		// The tick may have run past the success, so go back to the first stop that it has added.
 		p.JumpToEvent(p.World.Stops()[known].Event, playback.Arrival{Arrived: g.pauseAtStop})
 	}
 }
@@ -72,15 +75,19 @@ func (g *Guide) ShowHint() {
 
 // ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It extends
 // the current future beyond the playhead, because an action before the end of a future always forks.
+// A future is a branch of the run. Call ProtectStops before each action of the user.
 func (g *Guide) ProtectStops() {
 	p := g.player
+	// Only a future with stops of its own needs protection. Waiting has each "when" that an action could still trigger.
 	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.hasTurns) {
 		p.Travel.Extend(p.View.Now + 1)
 	}
 }
 
-// EndsScript reports whether an action ends the script of a lecture. Its later faults would look like
-// effects of the action. A switched rule keeps the script, which shows the purpose of the rule.
+// EndsScript reports whether an action of the user drops the later steps of a lesson or a presentation, because their
+// faults would look like effects of the action. A switched rule keeps the steps, which then show the purpose of the
+// rule. So does commentary, such as a note. Only the first action can drop them: after it, the run is in an unscripted
+// future.
 func (g *Guide) EndsScript(a script.Action) bool {
 	_, inTask := g.Task()
 	presents := g.Active() && (g.owner.Setting().Presenting || g.demo != nil)
@@ -94,6 +101,7 @@ func (g *Guide) EndsScript(a script.Action) bool {
 func (g *Guide) switchedRule(from, to netsim.EventID) bool {
 	for _, st := range g.player.World.Performed() {
 		if st.Event >= from && st.Event < to && switchesRule(st.Action) {
+			// In a future that the stops describe, the switch is the scenario's own.
 			return g.InUnscriptedFuture()
 		}
 	}

@@ -23,6 +23,7 @@ const (
 )
 
 // TickTurn gives one tick to the task in turns at the playhead, and reports whether the picture has changed.
+// The playhead must be in such a task. The attempt, and not the button Play, decides whether time passes.
 func (g *Guide) TickTurn() bool {
 	a, p := g.Turns(), g.player
 	p.Alarm = false
@@ -45,6 +46,7 @@ func (g *Guide) TickTurn() bool {
 // passInTurn lets the time of one tick pass.
 func (g *Guide) passInTurn(a *lecture.Attempt) {
 	p := g.player
+	// limit is the end of a fast tick. Task.Turn is the virtual length of a turn, and a.End is the end of this one.
 	limit := min(p.View.Now.Add(a.Task.Turn/turnQuietTicks), a.End)
 	switch {
 	case g.turns.ticks > turnSlowTicks:
@@ -107,8 +109,9 @@ func (g *Guide) FinishTurn() {
 	if a := g.Turns(); a != nil && a.Next != nil {
 		g.extendAttempt(a.Next.Actions)
 	}
+	// Read the attempt again, because extendAttempt may have begun a turn.
 	if a := g.Turns(); a != nil && a.InTurn {
-		g.turns.ticks = turnSlowTicks
+		g.turns.ticks = turnSlowTicks // if the budget of events ends first, the later ticks are fast
 		g.passTurnTo(a.End)
 	}
 }

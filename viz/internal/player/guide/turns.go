@@ -18,10 +18,10 @@ import (
 
 // turnState has the caches and the pace of a task in turns.
 type turnState struct {
-	at       playback.Playhead // for which attempt was read
+	at       playback.Playhead // the playhead at which Turns has read attempt; zero makes it read again
 	attempt  *lecture.Attempt
 	effects  effects
-	found    foundMoment
+	found    foundMoment // the instant at which the puzzle's rule acts
 	followUp foundFollowUp
 
 	showsFlaw bool // the user has switched to the picture of the run without the rule
@@ -30,7 +30,8 @@ type turnState struct {
 	freshHint bool // no move has followed the last hint
 }
 
-// Turns returns the attempt at the playhead, or nil outside a task in turns. It is read-only.
+// Turns returns the attempt at the playhead, or nil outside a task in turns. It is also nil during a jump, and on the
+// way to a stop. The attempt is read-only.
 func (g *Guide) Turns() *lecture.Attempt {
 	if !g.hasTurns || !g.Active() || g.PlaysToStop() || g.player.Seeking() {
 		return nil
@@ -45,8 +46,8 @@ func (g *Guide) Turns() *lecture.Attempt {
 	return g.turns.attempt
 }
 
-// ComingPuzzle returns the puzzle that the notes at the playhead introduce, or nil. The notes of a lesson have
-// other subjects too.
+// ComingPuzzle returns the puzzle that the notes at the playhead introduce, or nil. It is nil in a lesson of the
+// course, whose notes have other subjects too.
 func (g *Guide) ComingPuzzle() *lecture.Task {
 	if !g.hasTurns || !g.Active() || g.InUnscriptedFuture() || g.owner.Setting().File.Lesson() {
 		return nil
@@ -65,6 +66,7 @@ func (g *Guide) Move(m *lecture.Move) {
 }
 
 // extendAttempt performs actions in the future of the attempt.
+// If the playhead is in the past of that future, the first action forks, and the old future is deleted.
 func (g *Guide) extendAttempt(actions []script.Action) {
 	p := g.player
 	before := p.Travel.Current()
@@ -107,6 +109,8 @@ func (g *Guide) UndoMove() {
 	}
 	before := p.Travel.Current()
 	p.Jump(func() {
+		// A move has several actions, and Undo takes back one. It leads into a future without that action, and keeps
+		// the old one, which dropAttempt then deletes.
 		for range a.Moves[len(a.Moves)-1].Actions {
 			p.Travel.Undo()
 		}
@@ -155,6 +159,7 @@ func (g *Guide) PlayOnRealRaft() {
 }
 
 // nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.
+// The one key leads through the hints, the solution, its follow-up (a few added turns), and the replay on real Raft.
 func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
 	followUp, shown := g.FollowUp()
 	switch {
@@ -196,11 +201,12 @@ func (g *Guide) Solved() (moves int, ok bool) {
 // WithoutAttempts returns the scenario without the futures that the user has added, at its start.
 func (g *Guide) WithoutAttempts() *script.Scenario {
 	sc := *g.player.Base
+	// The stops are sorted by future, so the last stop is in the last future of the scenario itself.
 	sc.Futures = sc.Branches()[:g.stops[len(g.stops)-1].Future+1]
 	sc.Current = 0
 	sc.Steps = sc.Futures[0].Steps
 	if len(sc.Futures) == 1 {
-		sc.Futures = nil
+		sc.Futures = nil // a single future needs only Steps
 	}
 	return &sc
 }

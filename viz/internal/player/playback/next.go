@@ -21,12 +21,14 @@ func (p *Player) ViolationIsNext(number int) bool {
 	}
 	events := p.View.Events
 	isNext := func(v check.Violation) bool { return v.Event == events+1 }
+	// late has the violations that only the verdict at the end of the run finds. Running one event would miss them.
 	if p.final.future == p.Travel.Current() && slices.ContainsFunc(p.final.late, isNext) {
 		return true
 	}
 
 	// Otherwise run the next event on a copy of the run.
 	if here := p.Playhead(); p.next.after != here {
+		// The copy starts at a checkpoint at or before the playhead, and then runs one event past the playhead.
 		s := p.Travel.Copy(func(s *cluster.Session) bool { return s.Events() <= events })
 		for s.Events() <= events && s.Step() {
 		}

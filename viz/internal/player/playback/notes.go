@@ -42,5 +42,6 @@ func (p *Player) Notes() (past, ahead []cluster.Note) {
 	return c.notes[:c.next], c.notes[c.next:]
 }
 
-// NotesPending reports whether the last result of Notes lacks some notes. Survey computes them.
+// NotesPending reports whether the last result of Notes lacks some notes. [Player.Survey] then clears the cache, so
+// that the next call of Notes computes more of them.
 func (r *Run) NotesPending() bool { return r.notes.pending }

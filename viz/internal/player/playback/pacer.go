@@ -39,6 +39,7 @@ func (p *Pacer) Tick() {
 	if !p.inFrame {
 		p.beginFrame()
 	}
+	// A tick that comes early gives credit, but at most jitter.
 	p.lag = max(p.lag-tickTime, -jitter)
 }
 

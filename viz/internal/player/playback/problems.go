@@ -20,8 +20,8 @@ const endedHelp = "Save keeps this run as a file, and New seed (N) starts anothe
 // Ended is the answer to a control that lets time pass after the end of a run.
 const Ended = "The run has ended at its limit of memory. Start a new one."
 
-// Refuses reports whether time cannot pass, because a question is open or the run is full. It then
-// tells the user the reason.
+// Refuses reports whether time cannot pass, because a question is open or the run is full, which means that it has
+// reached its limit of memory. It is no pure query: it tells the user the reason, and halts a full run.
 func (p *Player) Refuses() bool {
 	switch {
 	case p.AtQuestion():
@@ -49,7 +49,8 @@ func (p *Player) checkFull() {
 	p.owner.ShowError("The run has ended", "The run has ended: "+p.World.FullReason()+".\n\n"+endedHelp)
 }
 
-// reportTrouble tells the user of each new problem with the machines, such as a wrong Clone.
+// reportTrouble tells the user of each new problem that time travel has with the code of the servers, such as a wrong
+// Clone method.
 func (p *Player) reportTrouble() {
 	trouble := p.Travel.Trouble()
 	if trouble == p.trouble {
@@ -63,6 +64,7 @@ func (p *Player) reportTrouble() {
 
 // reportSkippedDrops tells the user when the playhead passes a "drop" that has no effect in this run.
 func (p *Player) reportSkippedDrops() {
+	// p.skipped is the count at the last call. After a jump back, it may exceed the present count.
 	all := p.World.Skipped()
 	for _, skipped := range all[min(p.skipped, len(all)):] {
 		if _, ok := skipped.Step.Action.(script.Drop); ok {

@@ -22,7 +22,7 @@ import (
 
 // Run is a run of the cluster with all its futures, and its state at the playhead.
 type Run struct {
-	Travel *travel.Run
+	Travel *travel.Run // owns the futures and the playhead; call Player.Refresh after moving it
 	// World and View show the run at the playhead. Only Travel moves the world. A seek may replace
 	// World, but View keeps its address.
 	World *cluster.Session
@@ -33,7 +33,8 @@ type Run struct {
 	Recording *recording.Recording
 	// Violations is the number of violations up to the playhead.
 	Violations int
-	// NamedViolations has those of the view with their properties, which the view of a seeded bug hides.
+	// NamedViolations has the violations of View with the real names of their properties.
+	// View itself hides these names if the code has a seeded bug, because the user must find them.
 	NamedViolations []check.Violation
 	// AlarmIndex is the index of the violation that stopped the run last.
 	AlarmIndex int
@@ -85,6 +86,7 @@ const longestPreview = 10 * time.Minute
 
 // Preview lets the timeline show a scenario with a length as a whole, before it is played.
 func (r *Run) Preview() {
+	// The header line "for" gives a scenario its length.
 	if r.Base.Set["for"] {
 		r.Travel.Preview(netsim.Time(min(r.Base.Config.For, longestPreview)))
 	}
@@ -94,6 +96,7 @@ func (r *Run) Preview() {
 func (r *Run) Full() bool { return r.World.Full() != nil }
 
 // AtQuestion reports whether the playhead is at an open question, which limits all seeks.
+// The guide of a lesson sets that limit with Travel.Limit, and Horizon returns it.
 func (r *Run) AtQuestion() bool {
 	horizon, limited := r.Travel.Horizon()
 	return limited && r.View.Events >= horizon.Events

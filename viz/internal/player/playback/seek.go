@@ -64,14 +64,14 @@ func (p *Player) Progress() float32 {
 	return float32(permille) / 1000
 }
 
-// Jump pauses the run and moves the playhead to the target that aim sets in Travel. A near target
-// is reached at once.
+// Jump pauses the run and moves the playhead to the target that aim sets in Travel. It replaces a seek in progress,
+// whose callbacks then never run. A near target is reached at once, so end.Arrived may run before Jump returns.
 func (p *Player) Jump(aim func(), end Arrival) {
 	p.Halt()
 	aim()
 	p.seek = &seek{Arrival: end}
 	p.Alarm = false
-	p.jumped = true
+	p.jumped = true // advanceSeek below uses this tick's budget, so the next ContinueSeek does no work
 	p.owner.Jumped()
 	p.advanceSeek()
 }
@@ -148,6 +148,7 @@ func (p *Player) FastForward(at netsim.Time, hold bool) {
 }
 
 // OnArrival calls arrived at the end of the present jump, or at once if there is no seek.
+// It replaces the jump's own Arrived.
 func (p *Player) OnArrival(arrived func()) {
 	if p.seek == nil {
 		arrived()
@@ -192,6 +193,7 @@ func (p *Player) advanceFastForward(s *seek) {
 	switch {
 	case p.PassTo(s.until, hurryFactor*p.Budget):
 		p.seek = nil
+		// PassTo has cleared Playing if it stopped at an alarm, a question or the end of the run. That pause stays.
 		p.Playing = p.Playing && s.Plays
 	case p.World.Events() >= s.lastEvent:
 		p.Halt()
@@ -213,7 +215,8 @@ func (p *Player) advanceJump(s *seek) {
 		return
 	}
 
-	// The playhead has arrived. If a violation is at this very event, it raises the alarm.
+	// The playhead has arrived. If a violation is at this very event, it raises the alarm, unless the user drags the
+	// playhead or reads the explanation of an event. Arrived runs last, because it may start another jump.
 	p.seek = nil
 	p.Playing = s.Plays && !p.Full()
 	p.owner.Settled()

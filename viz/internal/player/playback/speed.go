@@ -61,9 +61,9 @@ func (s Speed) PerTick() time.Duration {
 	return time.Duration(int64(time.Second) * v.virtual / (TicksPerSecond * v.real))
 }
 
-// Lasting converts real time to virtual time at speed s. The result has a lower limit, because
-// single steps take no real time, and an upper limit, because at the highest speeds too many things
-// would be visible at once.
+// Lasting converts real time to virtual time at speed s, for something that should stay visible that long. The result
+// has a lower limit, because single steps take no real time, and an upper limit, because at the highest speeds too many
+// things would be visible at once.
 func (s Speed) Lasting(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
 	if s == Auto {

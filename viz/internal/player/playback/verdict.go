@@ -15,6 +15,8 @@ import (
 // full search for linearizability. Two kinds of runs therefore get a final verdict: one that is expected to fail, and the
 // lesson of a rule, which is the scenario that shows what goes wrong without that rule. The verdict comes from a copy,
 // so that the run itself can continue.
+//
+// The two kinds share no state: r.final serves the first, and r.lesson the second. A future is a branch of the run.
 
 // finalVerdict is the verdict at the end of a failing run.
 type finalVerdict struct {
@@ -37,6 +39,7 @@ func (p *Player) JudgeEnd() bool {
 	f := &p.final
 	end := netsim.Time(p.Base.Config.For)
 	requested := !f.judged && f.future == p.Travel.Current()
+	// A scenario without a length has no end to judge. Travel.End is the newest instant that is computed so far.
 	if !requested || end == 0 || p.Travel.End().At < end {
 		return false
 	}
@@ -57,7 +60,8 @@ func hasViolation(list []check.Violation, v check.Violation) bool {
 	return slices.ContainsFunc(list, func(o check.Violation) bool { return o.Property == v.Property && o.Event == v.Event })
 }
 
-// showLateViolations adds the violations of the final verdict up to the playhead to the view.
+// showLateViolations adds the violations of the final verdict up to the playhead to the view. Refresh calls it for each
+// new view.
 func (r *Run) showLateViolations() {
 	now := &r.View.Verdict
 	f := &r.final
@@ -65,6 +69,7 @@ func (r *Run) showLateViolations() {
 		if f.future != r.Travel.Current() || v.Event > r.View.Events || hasViolation(now.Violations, v) {
 			continue
 		}
+		// Clip makes append copy the list, so that it never writes into the array from which the view has it.
 		now.Violations = append(slices.Clip(now.Violations), v)
 		switch v.Property {
 		case check.Linearizability:
@@ -131,6 +136,7 @@ func (p *Player) ConcludeLesson() {
 	p.lesson.verdict = &verdict
 	p.Playing = false
 	p.seek = nil
+	// Only the final verdict has found a violation, so Refresh has raised no alarm for it.
 	if len(verdict.Violations) > 0 && p.Violations == 0 {
 		p.Alarm = true
 	}

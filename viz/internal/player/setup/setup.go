@@ -50,7 +50,8 @@ func Clone(sc *script.Scenario) *script.Scenario {
 	return &out
 }
 
-// Mark records that the user set a header line.
+// Mark records that the user set a header line of the scenario, as if its file had that line. header is the line's
+// first word, such as "seed".
 func Mark(sc *script.Scenario, header string) {
 	if sc.Set == nil {
 		sc.Set = map[string]bool{}
