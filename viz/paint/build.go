@@ -152,6 +152,7 @@ func (b *builder) boundsFrom(firstVertex int) pixelRect {
 // isInsideClip reports whether the bounds of the current command are inside the clip rectangle. It does
 // not examine vertices.
 func (b *builder) isInsideClip() bool {
+	// commandBounds omits the fringe and the rounding to the pixel grid, so allow this many pixels for them.
 	const fringe = 2
 	r, c := &b.commandBounds, &b.clip
 	return r.x0-fringe >= c.x0 && r.y0-fringe >= c.y0 && r.x1+fringe <= c.x1 && r.y1+fringe <= c.y1
@@ -233,6 +234,7 @@ func (b *builder) drawRect(c *draw.Cmd) {
 	// Every shape is at least one pixel large.
 	d.x1, d.y1 = max(d.x1, d.x0+1), max(d.y1, d.y0+1)
 	radius := min(c.Radius*b.scale, (d.x1-d.x0)/2, (d.y1-d.y0)/2)
+	// A corner of less than half a pixel counts as square, which allows the plain quads below.
 	if radius < 0.5 {
 		radius = 0
 	}
@@ -288,7 +290,11 @@ func (b *builder) drawSprite(key *spriteKey, x, y float32, c color, build func()
 	return s.stored
 }
 
-// drawRectFill fills a rectangle with round corners. For noFringe, see drawFill.
+// drawRectFill fills a rectangle with round corners. noFringe omits the fringe, for a shape whose outline will cover
+// the edge.
+//
+// Like drawRectStroke, drawDisc and drawRing, it tries a sprite first, and otherwise draws the triangles in place. The
+// key must contain every value that build reads, or two different shapes would share a sprite.
 func (b *builder) drawRectFill(d pixelRect, radius float32, c color, noFringe bool) {
 	w, h := d.x1-d.x0, d.y1-d.y0
 	x, fx := splitPixel(d.x0)
@@ -326,6 +332,7 @@ func (st strokeStyle) forSprite() strokeStyle {
 	return st
 }
 
+// drawCircle fills and outlines a circle.
 func (b *builder) drawCircle(c *draw.Cmd) {
 	x, y := b.toPixels(c.Center)
 	r, w := c.Radius*b.scale, c.Width*b.scale
@@ -335,6 +342,7 @@ func (b *builder) drawCircle(c *draw.Cmd) {
 	}
 
 	if c.Fill&0xff != 0 {
+		// An outline of less than one pixel is drawn translucent, so it cannot cover the edge of the filling.
 		b.drawDisc(x, y, r, premultiply(c.Fill), strokeCoversEdge(c) && w >= 1)
 	}
 
@@ -385,6 +393,7 @@ func (b *builder) drawRing(x, y, r float32, st strokeStyle) {
 	}
 }
 
+// drawArc strokes a part of a circle. c.From and c.To are in turns, clockwise from 12 o'clock.
 func (b *builder) drawArc(c *draw.Cmd) {
 	x, y := b.toPixels(c.Center)
 	r, w := c.Radius*b.scale, c.Width*b.scale
@@ -404,6 +413,7 @@ func (b *builder) drawArc(c *draw.Cmd) {
 	b.drawStroke(s)
 }
 
+// drawLine strokes a line through the points.
 func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) {
 	if len(points) < 2 || c.Width <= 0 || c.Stroke&0xff == 0 {
 		return
@@ -422,6 +432,8 @@ func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) {
 		}
 	}
 
+	// A line that returns to its start is a closed outline, such as a triangle of four points. A closed path has each
+	// corner only once, so drop the repeated point.
 	s.closed = len(points) > 3 && points[0] == points[len(points)-1]
 	if s.closed {
 		points = points[:len(points)-1]
@@ -468,12 +480,15 @@ func (b *builder) drawGridLine(p, q draw.Point, s strokeStyle) {
 		b.path = append(b.path, pathPoint{x: x0, y: y0, nx: nx, ny: ny}, pathPoint{x: x1, y: y1, nx: nx, ny: ny})
 		b.drawStroke(s)
 	case x0 == x1:
+		// Here and below, max keeps a very short line at least one pixel long.
 		b.drawQuad(pixelRect{x0 - h, y0, x0 + h, max(y1, y0+1)}, s.color)
 	default:
 		b.drawQuad(pixelRect{x0, y0 - h, max(x1, x0+1), y0 + h}, s.color)
 	}
 }
 
+// drawPolygon fills a polygon. All of its edge must be visible from its middle, because drawFill uses a fan of
+// triangles.
 func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) {
 	if len(points) < 3 || c.Fill&0xff == 0 || !b.polygonPath(points) {
 		return
@@ -489,6 +504,8 @@ func (b *builder) drawText(c *draw.Cmd) {
 		return
 	}
 	x, y := b.toPixels(c.Center)
+	// The width of the text is not known yet, so only its height can cull it. The loop at the end narrows
+	// commandBounds to the real width.
 	if b.cull(pixelRect{everywhere.x0, y - px, everywhere.x1, y + px}) {
 		return
 	}
@@ -517,11 +534,12 @@ func (b *builder) drawText(c *draw.Cmd) {
 
 	b.commandBounds.x0 = x - px // no letter extends further to the left than its size
 	for _, r := range c.Text {
+		// The atlas has each glyph at subpixelSteps offsets within a pixel. Choose the one nearest to x.
 		at := math.Floor(float64(x)*subpixelSteps+0.5) / subpixelSteps
 		pixels := math.Floor(at)
 		e := a.glyph(g, r, int((at-pixels)*subpixelSteps))
 		x += g.face.Advance(r) * px
-		if e.w == 0 {
+		if e.w == 0 { // a space, or a glyph for which the atlas had no room
 			continue
 		}
 		b.drawMask(e, float32(pixels), base, col)

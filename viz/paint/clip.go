@@ -21,6 +21,7 @@ func (b *builder) clipFrom(firstVertex, firstIndex int) {
 		return
 	}
 
+	// Take the triangles out of the frame. clipTriangle appends the visible part of each one again.
 	b.scratchIndices = append(b.scratchIndices[:0], b.indices[firstIndex:]...)
 	b.indices = b.indices[:firstIndex]
 	for k := 0; k < len(b.scratchIndices); k += 3 {

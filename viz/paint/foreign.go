@@ -29,6 +29,8 @@ func (a *atlas) foreignTiles(g *glyphs, text string) []glyph {
 		}
 		tiles = append(tiles, tile)
 	}
+
+	// The text may be a part of a larger string, which the cache would otherwise keep alive.
 	g.lines[strings.Clone(text)] = tiles
 	return tiles
 }

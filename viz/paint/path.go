@@ -48,7 +48,7 @@ var areaCorrection = func() (s [maxQuarterSteps + 1]float32) {
 // no corner is visible.
 var stepsFor = func() (steps [256]int) {
 	for r := range steps {
-		const deviation = 0.08 // pixels
+		const deviation = 0.08 // the distance, in pixels, by which a straight piece may miss the circle
 		n := math.Pi / 4 / math.Acos(1-deviation/math.Max(float64(r), 1))
 		steps[r] = min(max(int(math.Round(n)), 2), maxQuarterSteps)
 	}
@@ -178,6 +178,7 @@ func (b *builder) polygonPath(points []draw.Point) bool {
 		box = box.include(x, y)
 	}
 	n := len(b.path)
+	// The path is closed anyway, so also drop a last point that repeats the first.
 	if n > 1 {
 		if _, _, ok := direction(b.path[n-1].x, b.path[n-1].y, b.path[0].x, b.path[0].y); !ok {
 			n--
@@ -228,6 +229,8 @@ func (b *builder) linePath(points []draw.Point, s strokeStyle) bool {
 		box = box.include(x, y)
 	}
 	n := len(b.scratchPath)
+	// reach is the margin around the points for culling. A corner extends up to lineMiterLimit times half the width,
+	// which is s.width. The margin is at least 8 points.
 	reach := max(8*b.scale, s.width) // a corner extends up to twice half the width
 	if n < 2 || b.cull(pixelRect{box.x0 - reach, box.y0 - reach, box.x1 + reach, box.y1 + reach}) {
 		return false
@@ -251,12 +254,12 @@ func (b *builder) linePath(points []draw.Point, s strokeStyle) bool {
 		switch {
 		case !s.closed && (i == 0 || i == n-1): // an end has no corner
 			b.path = append(b.path, p)
-		case s.round && cos < 0.9:
+		case s.round && cos < 0.9: // a turn of more than about 26 degrees
 			b.addRoundCorner(p, prev.nx, prev.ny)
 		case cos < -0.1: // a turn of clearly more than a right angle is cut off
 			b.path = append(b.path, pathPoint{p.x, p.y, prev.nx, prev.ny}, p)
-		case s.dash > 0 && cos < 0.95:
-			// Dashes on the sides have square ends.
+		case s.dash > 0 && cos < 0.95: // a turn of more than about 18 degrees
+			// The corner appears three times, so that each side keeps its own normal and its dashes have square ends.
 			x, y := miter(prev.nx, prev.ny, p.nx, p.ny, lineMiterLimit)
 			b.path = append(b.path, pathPoint{p.x, p.y, prev.nx, prev.ny}, pathPoint{p.x, p.y, x, y}, p)
 		default:

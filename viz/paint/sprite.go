@@ -39,7 +39,8 @@ type sprite struct {
 	uses int
 }
 
-// spriteBits is a spriteKey as a map key that can be hashed and compared in one piece.
+// spriteBits is a spriteKey as a map key that can be hashed and compared in one piece. A new field of spriteKey must
+// be added here and in bits.
 type spriteBits [9]uint32
 
 func (k *spriteKey) bits() spriteBits {
@@ -85,7 +86,7 @@ func (s *sprite) use(a *atlas) *sprite {
 		return s
 	}
 	s.uses++
-	// The other half of the atlas is for glyphs.
+	// Sprites may take half of the atlas. The other half is for glyphs.
 	if s.uses <= usesBeforeCaching || a.spriteArea > a.size*a.size/2 {
 		return nil
 	}
@@ -101,12 +102,13 @@ func (b *builder) storeSprite(s *sprite, firstVertex, firstIndex int) {
 	w, h := int(math.Ceil(float64(box.x1))-left), int(math.Ceil(float64(box.y1))-top)
 	defer func() { b.vertices, b.indices = b.vertices[:firstVertex], b.indices[:firstIndex] }()
 	isEmpty := len(b.indices) == firstIndex || w <= 0 || h <= 0
+	// The callers compare a rectangle with maxSpriteSide without its outline, so the mask may be larger than that.
 	if isEmpty || max(w, h) > 2*maxSpriteSide {
 		return
 	}
 	at, ok := a.allocate(w, h)
 	if !ok {
-		a.full = true
+		a.full = true // Painter.Paint then builds the frame again with a new atlas
 		return
 	}
 
@@ -115,13 +117,14 @@ func (b *builder) storeSprite(s *sprite, firstVertex, firstIndex int) {
 		b.rasterize(a.mask, w, h, float32(left), float32(top), b.indices[k:k+3])
 	}
 
+	// Convert the opacities to premultiplied white, in which all four channels are equal.
 	a.pix = a.pix[:0]
 	for _, v := range a.mask {
 		c := byte(min(v, 1)*255 + 0.5)
 		a.pix = append(a.pix, c, c, c, c)
 	}
 	a.tex.upload(image.Rect(at.X, at.Y, at.X+w, at.Y+h), a.pix)
-	a.spriteArea += (w + 1) * (h + 1)
+	a.spriteArea += (w + 1) * (h + 1) // allocate leaves a free pixel after each mask
 	s.glyph = glyph{u: float32(at.X), v: float32(at.Y), w: float32(w), h: float32(h), left: float32(left), top: float32(top), stored: true}
 }
 
@@ -155,7 +158,7 @@ func (b *builder) rasterize(mask []float32, w, h int, left, top float32, corners
 			if t := 1 - u - v; u >= 0 && v >= 0 && t >= 0 {
 				alpha := u*p.ColorA + v*q.ColorA + t*r.ColorA
 				m := &mask[y*w+x]
-				*m = alpha + *m*(1-alpha)
+				*m = alpha + *m*(1-alpha) // blend over the earlier triangles
 			}
 		}
 	}

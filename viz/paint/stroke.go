@@ -64,7 +64,7 @@ type strokeStyle struct {
 	dash, gap float32 // the stroke is solid unless both are positive
 	closed    bool    // the end of the path is connected to its start
 	round     bool    // the ends are round
-	snapped   bool    // straight parts along the grid already end between pixels
+	snapped   bool    // the caller has aligned the path with the pixel grid, so straight parts need no fringe
 }
 
 // drawStroke strokes the path.
@@ -104,6 +104,8 @@ func (b *builder) drawDashes(s strokeStyle) {
 		f := total / k / period
 		s.dash, period = s.dash*f, period*f
 	}
+	// drawThinDashes draws only the three-vertex cross-section of a thin stroke, with flat ends. It skips a dash of at
+	// most one pixel, so such short dashes take the general way below.
 	isThinLine := n == 2 && s.width <= 1 && !s.snapped && !s.round
 	if isThinLine && s.dash > 1 {
 		b.drawThinDashes(&path[0], &path[1], total, period, &s)
@@ -118,12 +120,13 @@ func (b *builder) drawDashes(s strokeStyle) {
 	for k := range sides {
 		p, q := path[k], path[(k+1)%n]
 		length := hypot(q.x-p.x, q.y-p.y)
-		if length == 0 {
+		if length == 0 { // a corner that repeats its point with another normal
 			if inDash {
 				b.scratchPath = append(b.scratchPath, q)
 			}
 			continue
 		}
+		// at is the distance along this side. Each round ends one dash or gap, until the side is used up.
 		for at := float32(0); ; {
 			if length-at < remaining {
 				remaining -= length - at
@@ -205,6 +208,7 @@ func (b *builder) drawSegment(from, to draw.Point, s strokeStyle) bool {
 	x0, y0 := b.toPixels(from)
 	x1, y1 := b.toPixels(to)
 	dx, dy, ok := direction(x0, y0, x1, y1)
+	// (dx, dy) is a unit vector along the line, so this product is the length of the line.
 	if !ok || (x1-x0)*dx+(y1-y0)*dy < 1 {
 		return false
 	}
@@ -236,7 +240,7 @@ func (b *builder) drawSegment(from, to draw.Point, s strokeStyle) bool {
 	setVertex(&v[7], x0-ex-ox, y0-ey-oy, 0, 0, 0, 0)
 
 	f := uint32(at)
-	if in > 0 {
+	if in > 0 { // a thin line has no solid part
 		b.indices = append(b.indices, f, f+1, f+2, f, f+2, f+3)
 	}
 	b.indices = append(b.indices,
@@ -353,8 +357,10 @@ func (b *builder) drawStrip(path []pathPoint, s strokeStyle) {
 	b.drawFlatEnd(q, ex, ey, at, &section)
 }
 
-// drawFlatEnd smooths the end of a stroke, up to half a pixel beyond p in the direction (dx, dy). It omits
-// the corners of the fringe. base is the first vertex of the cross-section at this end.
+// drawFlatEnd smooths the end of a stroke, up to half a pixel beyond p in the direction (dx, dy). It omits the corners
+// of the fringe. base is the first vertex of the cross-section at this end.
+//
+// The cross-section has 2 vertices for a stroke with sharp sides, 3 for a thin stroke, and 4 for any other.
 func (b *builder) drawFlatEnd(p *pathPoint, dx, dy float32, base uint32, section *profile) {
 	x, y := p.x+dx/2, p.y+dy/2
 	if section.n == 3 {
@@ -398,6 +404,7 @@ func (b *builder) drawBand(p, q uint32, section *profile) {
 // drawRoundEnd ends a stroke at p with half a disc in the direction (dx, dy).
 func (b *builder) drawRoundEnd(p *pathPoint, dx, dy float32, s strokeStyle) {
 	h, alpha := s.width/2, float32(1)
+	// A stroke of less than one pixel is drawn one pixel wide, and fainter.
 	if h < 0.5 {
 		h, alpha = 0.5, s.width
 	}
@@ -411,6 +418,8 @@ func (b *builder) drawRoundEnd(p *pathPoint, dx, dy float32, s strokeStyle) {
 		at := b.addVertex(p.x+x*(h-0.5), p.y+y*(h-0.5), c)
 		b.addVertex(p.x+x*(h+0.5), p.y+y*(h+0.5), color{})
 		if k > 0 {
+			// at and at+1 are the inner and the outer vertex of this step. at-2 and at-1 are those of the previous
+			// one.
 			b.indices = append(b.indices, center, at-2, at, at-2, at-1, at, at-1, at+1, at)
 		}
 	}

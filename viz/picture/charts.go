@@ -40,9 +40,11 @@ func Chart(v *cluster.View, o scene.Options, paint func(*scene.Frame, draw.Rect,
 
 	plot := drawOnce()
 	if plot.Hidden > 0 { // the height of the contents that had no room
+		// Round up, with a point to spare, and draw again at the new height.
 		p.Height += float32(int(plot.Hidden) + 2)
 		drawOnce()
 	} else if !plot.Area.Empty() {
+		// The contents fit, so cut off the empty room at the bottom. That needs no second drawing.
 		const foot = 64 // the room below the plot, for the values of a key
 		p.Height = min(p.Height, float32(int(plot.Area.Y+plot.Area.H)+foot))
 	}
@@ -65,6 +67,7 @@ func (s *Subject) state() (*cluster.View, scene.Options) {
 
 // timeline replays the run up to its present instant, and returns a summary of its events.
 func (s *Subject) timeline(ctx context.Context) (*scene.Timeline, error) {
+	// s.Run has already played these events without an observer, so a second run replays them.
 	var t scene.Timeline
 	var v cluster.View
 	sc := s.Run.Scenario()
@@ -91,6 +94,8 @@ const noViolation = 0
 func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 	session := s.Run.Session()
 	violation := noViolation
+	// With a named instant, only a violation at exactly that event counts. Without one, Final decides, because it
+	// includes the checks that run only at the end, such as that of linearizability.
 	if s.Timed {
 		happensNow := func(v check.Violation) bool { return v.Event == session.Events() }
 		if i := slices.IndexFunc(session.Judge().Violations(), happensNow); i >= 0 {
@@ -106,7 +111,8 @@ func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 // it, and moves the run to the last of them. For noViolation, it shows the run up to its present instant.
 func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Picture, err error) {
 	end := s.Run.Now()
-	// The window of time has a small margin after the end, and is never empty.
+	// The window of time has a margin of 1/64 of the run after the end, and is never empty. The chain of a violation,
+	// or a named instant, replaces it below.
 	in := &scene.SpaceTime{Window: scene.Window{To: max(end.At+end.At/64, 1)}, Events: chart.Range{End: end}}
 	file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text)
 	in.Title = script.Visible(cmp.Or(file.Heading(), "Space-time"))
@@ -115,6 +121,7 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 		return nil, err
 	}
 
+	// The teller replays a copy of the run to find the chain: the events that led to the violation, one line for each.
 	if violation != noViolation {
 		about := story.Subject{Violation: violation}
 		teller := story.New(s.Run.Copy(about.Before), about, end.Events)
@@ -130,7 +137,7 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 			return nil, err
 		}
 	}
-	v, o := s.state()
+	v, o := s.state() // only now, because the chain has moved the run
 
 	// Before a named instant, show only as much time as keeps single messages apart.
 	if s.Timed && len(in.Chain) == 0 {
@@ -147,8 +154,9 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 		})
 	}
 
-	// The lanes are grouped by the sides of a partition. A violation often shows only after the
-	// partition has healed, and then the latest earlier one counts.
+	// Each server has a lane, its line in the diagram. The lanes are grouped by the sides of a partition, which are
+	// the groups of servers that it separates. The zero Sides means no partition. A violation often shows only after
+	// the partition has healed, and then the latest earlier partition counts.
 	sides := chart.SidesOf(s.Run.Session().World)
 	if len(in.Chain) > 0 && sides == (chart.Sides{}) {
 		sides = latestPartition(in.Events, v.Now)
@@ -178,6 +186,7 @@ func drawHistories(ctx context.Context, s *Subject) (*Picture, error) {
 // drawHistoriesWithAnswer is drawHistories, and also tells whether the history of the drawn key is
 // linearizable.
 func drawHistoriesWithAnswer(ctx context.Context, s *Subject) (*Picture, check.Answer, error) {
+	// The key "" lets Load choose: a key that is not linearizable, or else an undecided one, or else the first.
 	var h chart.Histories
 	if err := repeatUntil(ctx, func() bool { return h.Load(s.Run, s.Run.Now(), "", eventsPerStep) }); err != nil {
 		return nil, check.Unknown, err
@@ -196,6 +205,7 @@ func drawFutures(ctx context.Context, s *Subject) (*Picture, error) {
 		return nil, errors.New("the view futures needs two futures, but this scenario has one: try figure-8, or act in the past of a run and save it")
 	}
 	v, o := s.state()
+	// Survey computes all futures up to their ends. Only then does Load compare the two.
 	if err := repeatUntil(ctx, func() bool { return s.Run.Survey(eventsPerStep) && in.Load(s.Run, v, other, eventsPerStep) }); err != nil {
 		return nil, err
 	}
@@ -214,6 +224,7 @@ func Causes(ctx context.Context, code cluster.Code, sc *script.Scenario, violati
 		return nil, nil, err
 	}
 
+	// Draw the history first. It must reach up to end, and drawViolationOrRun moves the run back to the violation.
 	s := &Subject{Code: code, Scenario: sc, Run: run, Theme: &ui.Light}
 	history, answer, err := drawHistoriesWithAnswer(ctx, s)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 // The column of the current terms, in points.
 const (
 	termsGap      = 24 // after the cells
-	termsFontSize = 22 // of the font
+	termsFontSize = 22 // the largest font size; low cells reduce it
 )
 
 // drawLogs draws the logs as the figure of an exam, without remarks that could answer its question.
@@ -37,7 +37,9 @@ func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
 		return p, grid
 	}
 
-	// Short logs get a narrower picture, which would otherwise be mostly empty.
+	// Short logs get a narrower picture, which would otherwise be mostly empty. The first drawing measures them:
+	// grid.Pitch is the distance from one cell to the next, and grid.Last is the last index of the longest log. A
+	// picture with a caption keeps the full width.
 	p, grid := drawWithin(Width)
 	needed := grid.Cells.X + grid.Pitch*float32(grid.Last+2) + termsWidth // with two cells to spare
 	if s.Caption == "" && needed < Width {

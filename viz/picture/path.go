@@ -55,11 +55,13 @@ func distance(a, b draw.Point) float32 {
 func stroke(p path, c *draw.Cmd) []path {
 	parts := []path{slices.Clone(p)}
 	if c.Dash > 0 && c.Gap > 0 && len(p) > 1 {
+		// The lower limits bound the number of dashes.
 		parts = p.dashes(max(c.Dash, 0.1), max(c.Gap, 0.1))
 	}
 
 	// The polygon of a part runs forwards along its left edge, and back along the other one.
 	for i, part := range parts {
+		// Drop repeated points, because appendEdge divides by the length of each segment.
 		part = slices.CompactFunc(part, func(a, b draw.Point) bool { return distance(a, b) < 0.001 })
 		parts[i] = part.appendEdge(nil, c.Width/2, c.Round)
 		slices.Reverse(part)
@@ -104,7 +106,9 @@ func (p path) appendEdge(dst path, d float32, round bool) path {
 		return dst
 	}
 	closed := last > 2 && p[0] == p[last]
-	normal := func(i int) draw.Point { // of the segment that starts at i
+	// normal returns the unit vector to the left of the segment that starts at i. A closed path wraps around. An open
+	// one repeats its first or last segment, so that its ends are no corners.
+	normal := func(i int) draw.Point {
 		if closed {
 			i = (i + last) % last
 		}

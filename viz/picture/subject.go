@@ -25,6 +25,7 @@ func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, 
 		return nil, err
 	}
 
+	// v.Whole marks a view of the whole run, such as the space-time diagram, which stays at the end.
 	if !timed && !v.Whole {
 		file := scenarios.New(sc.Source.Name, sc.Source.Text)
 		if at, ok := file.Picture(); ok {
@@ -54,5 +55,5 @@ func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, 
 			run.SeekEvent(stop.Event)
 		}
 	}
-	return s, Finish(ctx, run)
+	return s, Finish(ctx, run) // SeekEvent only sets the destination, and Finish plays to it
 }

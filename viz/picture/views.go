@@ -64,6 +64,7 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
+	// The logs show matchIndex, nextIndex and the session tables only if the texts of the scenario mention them.
 	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario)}
 	o.Sessions = scene.AboutSessions(s.Scenario)
 	return Slide(&v, o, s.Caption, Width, Height, slideFontSize), nil
@@ -96,9 +97,9 @@ func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32)
 // captionedPage returns a picture with a caption, a frame that draws into it, and the area below the caption.
 // size is the smallest font size, and all margins are shares of it.
 func captionedPage(v *cluster.View, o scene.Options, caption string, w, h, size float32) (*Picture, *scene.Frame, draw.Rect) {
-	o.Labels = true // nothing moves, so there is time to read the contents of messages
-	o.Whole = true  // a picture cannot scroll, so short logs show from index 1
-	o.Type = size / ui.SizeSmall
+	o.Labels = true              // nothing moves, so there is time to read the contents of messages
+	o.Whole = true               // a picture cannot scroll, so short logs show from index 1
+	o.Type = size / ui.SizeSmall // the scale at which the smallest font has this size
 	p := &Picture{Width: w, Height: h, Background: o.Theme.Background}
 	r := draw.Rect{W: w, H: h}.Inset(size * 0.8)
 

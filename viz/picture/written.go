@@ -24,6 +24,8 @@ func History(a *history.Answer, theme *ui.Theme) *Picture {
 	// r.Y moves down past each part.
 	r := draw.Rect{X: margin, Y: margin, W: Width - 2*margin}
 	r.Y += text.Paragraph(&p.List, r, a.Verdict(), draw.SansBold, size*1.5, diagram.VerdictColor(theme)) + size
+
+	// Written draws the diagram but does not return its height, so WrittenHeight measures it.
 	f.Written(r, diagram)
 	r.Y += f.WrittenHeight(r.W, diagram) + size
 	for _, line := range a.Explanation(maxValues) {

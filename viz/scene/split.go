@@ -6,7 +6,7 @@ import (
 )
 
 // This file divides the main area between the picture of the cluster and the table of the logs. Lengths pass
-// through Pt, which applies the user's text size.
+// through Pt, which applies the user's text size. The shares and the aspect ratio are not scaled.
 
 // Split divides an area between the cluster and the logs of n servers. The logs are at the right,
 // or below the cluster if the area is narrow or upright. With LogsFirst, the cluster keeps only the
@@ -57,13 +57,17 @@ func (o *Options) logsHeight(all float32, n int) float32 {
 		return min(style.Pt(s.heading+s.row*float32(n)), all*s.maxShare)
 	}
 
+	// Each case below can only raise the height. With many servers, a share of 0.33 would make the usual rows lower
+	// than 17, and least then wins.
 	least := table(size{heading: 22, row: 17, maxShare: 0.5}) // legible logs matter more than a large cluster
 	usual := table(size{heading: 24, row: 44, maxShare: 0.33})
 	h := max(least, usual)
 	if o.Narrow && n <= usualServers { // with a line for the legend
 		h = max(h, table(size{heading: 40, row: 17, maxShare: 0.42}))
 	}
-	if o.hidden().Tools() { // a beginner needs the word "term" in each cell
+	// A lesson for beginners hides the tools, which are the controls of free play. Its rows must be high enough for
+	// the word "term" in each cell.
+	if o.hidden().Tools() {
 		h = max(h, table(size{heading: 48, row: 42, maxShare: 0.4}))
 	}
 	if o.LogsFirst {

@@ -25,6 +25,7 @@ func mentions(sc *script.Scenario, phrase string) bool {
 	hasPhrase := func(text string) bool { return strings.Contains(text, phrase) }
 	for _, future := range sc.Branches() {
 		for _, step := range future.Steps {
+			// Final skips the "when" conditions of a line, and returns the action at its end.
 			if slices.ContainsFunc(textsOf(script.Final(step.Action)), hasPhrase) {
 				return true
 			}

@@ -66,6 +66,8 @@ const maxNotes = 1024
 func (c *captioner) caption(s *cluster.Session) string {
 	s.View(&c.view)
 	c.view.Verdict.Violations = nil // the first one would be the caption for the rest of the run
+
+	// readNotes must run while started is still false at the first call. Both ways below then set it.
 	news := c.readNotes(s)
 
 	if c.options.Asking || c.options.Hidden.Has(script.PartTerms) {
@@ -78,11 +80,16 @@ func (c *captioner) caption(s *cluster.Session) string {
 		return c.text
 	}
 
+	// There are three candidates for the caption: a refusal, the sentence of the voice, and majorityText.
+	// oldEntryOnAMajority compares with its previous call, so it must run even if its text is not used.
 	before := c.voice.Sentence().Text
 	c.updateVoice(s, news)
 	refusal := slices.IndexFunc(news, c.isRefusal)
 	majorityText := c.oldEntryOnAMajority()
 	sentence := c.voice.Sentence()
+
+	// The caption quotes a refused vote, but the election has moved on. The sentence of the voice then returns, even
+	// if it has not changed.
 	refusalIsOutdated := c.shownRefusal != nil && !c.isRefusal(*c.shownRefusal)
 
 	switch {
@@ -115,6 +122,9 @@ func (c *captioner) updateVoice(s *cluster.Session, news []cluster.Note) {
 			c.overwriting = n.Server
 		}
 	}
+
+	// isEvent means that the voice may choose a new sentence about the notes. During an overwrite, all notes wait, and
+	// the end of the write is the event. Writing counts the server's writes that are not on disk yet.
 	isEvent := len(news) > 0 || !c.started
 	if c.overwriting != raft.None {
 		server := c.view.Server(c.overwriting)
@@ -145,7 +155,7 @@ func (c *captioner) updateVoice(s *cluster.Session, news []cluster.Note) {
 	if isNew {
 		c.voice = next
 	} else {
-		c.voice.Play(in, 0)
+		c.voice.Play(in, 0) // let it replace a sentence that is no longer true; 0 is the real time that has passed
 	}
 	c.said[c.voice.Sentence().Text] = true
 }
@@ -157,6 +167,7 @@ func (c *captioner) repeatsAPut(news []cluster.Note) bool {
 	if i < 0 {
 		return false
 	}
+	// In such a note, Named has the clients that begin the operation. ID is the number of its event.
 	put := &news[i]
 	return slices.ContainsFunc(c.notes, func(n cluster.Note) bool {
 		return beginsPut(n) && n.ID < put.ID && n.Named == put.Named && n.Op.Key == put.Op.Key
@@ -187,6 +198,7 @@ func (c *captioner) oldEntryOnAMajority() string {
 		c.minorityEntry = last.Index
 		return ""
 	}
+	// The entry is on a majority. That is news only if the previous call found it on a minority.
 	if before != last.Index {
 		return ""
 	}
@@ -214,8 +226,12 @@ func (c *captioner) readNotes(s *cluster.Session) (news []cluster.Note) {
 	return c.notes[known:]
 }
 
-// concernsTheReader reports whether a reader should learn of a note. An author arranges a run by switching rules,
-// by forcing timeouts, and with clients that try only one server. The reader sees the effects of that.
+// concernsTheReader reports whether a reader should learn of a note. An author arranges a run by switching rules (With
+// and Without), by setting the number of clients, by forcing timeouts, and with clients that try only one server and
+// then give up. The reader sees only the effects of that.
+//
+// A note has three classifications. Kind is its broad class, Says is its exact statement, and Action is the verb of
+// the scenario's line if the note is about an action.
 func (c *captioner) concernsTheReader(n *cluster.Note) bool {
 	if !c.started { // the voice recognizes a retry by the earlier tries and their refusals
 		return n.Says == cluster.SaysRequest || n.Says == cluster.SaysRedirect || n.Says == cluster.SaysRequestRefused
@@ -237,6 +253,7 @@ func (c *captioner) concernsTheReader(n *cluster.Note) bool {
 	return n.Kind != cluster.NoteViolation
 }
 
+// commitsANoOp reports whether the entry that a note of a commit names is a no-op.
 func (c *captioner) commitsANoOp(n *cluster.Note) bool {
 	e := facts.EntryAt(&c.view, n.Server, n.Index) // the leader may have committed its own removal
 	return e != nil && e.Kind == raft.EntryNoOp
@@ -257,6 +274,7 @@ func (c *captioner) mayQuote(n *cluster.Note) bool {
 	if n.Kind == cluster.NoteAction || n.Kind == cluster.NoteClient {
 		return n.Says != cluster.SaysRequest || n.Try > 1 // the first try follows its action at once
 	}
+	// While the terms are hidden, only a commit may be quoted, and quote then uses its brief text.
 	if hidden := c.options.Hidden; hidden.Has(script.PartTerms) {
 		return n.Kind == cluster.NoteCommit && !hidden.Has(script.PartLogs)
 	}
@@ -265,6 +283,8 @@ func (c *captioner) mayQuote(n *cluster.Note) bool {
 
 // quote returns a caption that only names the event of a note.
 func (c *captioner) quote(n *cluster.Note) string {
+	// A quotation may be 16 characters longer than the longest sentence of the voice. n.Brief is the text of the note
+	// without its reason or details, or "" if it has no such form.
 	const longest = voice.Longest + 16
 	namesTerms := n.Kind == cluster.NoteCommit && c.options.Hidden.Has(script.PartTerms)
 	if n.Brief != "" && (namesTerms || utf8.RuneCountInString(n.Text) > longest) {

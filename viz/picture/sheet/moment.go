@@ -56,8 +56,9 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		run.Session().View(&view)
 
-		// Asking omits the remarks on quorums and logs. A lesson that still hides some parts of the picture
-		// also gets the wider cells of Lesson.
+		// Asking omits the remarks on quorums and logs. It applies to all stops on the front of a handout: the
+		// questions, the tasks, and the notes before the first question. firstQuestion is -1 if there is no question.
+		// A lesson that still hides some parts of the picture also gets the wider cells of Lesson.
 		options := scene.Options{
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),
@@ -67,7 +68,9 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		precedesQuestion := i+1 < len(stops) && stops[i+1].Ask != nil
 		options.Omit.Remarks = precedesQuestion // "will be overwritten" could answer it
-		if stop.Ask == nil {                    // highlight the servers and entries that the note names
+
+		// Highlight the servers and entries that a note names.
+		if stop.Ask == nil {
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}
 		visit(&Moment{Stop: stop, View: &view, Options: options, service: file.View() == "service"})
@@ -107,7 +110,7 @@ func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Pict
 		return picture.Slide(m.View, options, "", width, height, size)
 	}
 
-	// These are the options that picture.Slide sets.
+	// picture.Slide sets these three options for the cluster, in captionedPage. Keep both places the same.
 	options.Labels = true
 	options.Whole = true
 	options.Type = size / ui.SizeSmall

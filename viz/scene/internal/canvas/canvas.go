@@ -23,9 +23,9 @@ type Canvas struct {
 	List  *draw.List
 	Tree  *ui.Tree
 
-	Texts   words.Builder // builds the texts of a frame
+	Texts   words.Builder // builds the texts of a frame, one at a time: finish a text before the next Begin
 	Entries facts.Entries // decodes log entries
-	Lines   []string      // of the last text that was wrapped
+	Lines   []string      // the rows of the last text that was wrapped; the next one overwrites them
 
 	reserved    []draw.Rect  // the places that later labels must avoid; see room.go
 	highlighted []facts.OpID // see highlight.go
@@ -39,7 +39,7 @@ type Canvas struct {
 
 // Style has the properties of the screen.
 type Style struct {
-	// Type is the scale of all text and of the shapes that depend on it. 0 is 1.
+	// Type is the size of the type: the scale of all text and of the shapes that depend on it. 0 counts as 1.
 	Type float32
 	// Narrow selects the layout of a phone. Touch enlarges hit areas.
 	Narrow, Touch bool
@@ -73,9 +73,9 @@ func (s *Style) MinHitSize() float32 {
 // colours, so that a yellow ring is visible. Filled shapes use the original colour.
 func (cv *Canvas) StrokeColor(c draw.Color) draw.Color {
 	const (
-		lightBackground = 0.5
-		brightColor     = 0.48
-		alpha           = 0xff
+		lightBackground = 0.5  // the luma from which a background counts as light
+		brightColor     = 0.48 // the luma above which a colour is darkened, the more the brighter it is
+		alpha           = 0xff // the mask of the opacity in 0xRRGGBBAA
 	)
 	if luma(cv.Theme.Background) < lightBackground {
 		return c

@@ -13,9 +13,9 @@ import (
 // the user points at one of them, all get an outline, so that the user can follow the operation through the
 // cluster.
 
-// FindHighlighted finds the operations to highlight: those of the thing under the pointer, or else those of the selected
-// thing. The selection does not count while Marked is set, because those things have their own frames. A view that
-// shows operations calls this method before it draws.
+// FindHighlighted finds the operations to highlight: those of the thing under the pointer, or else those of the
+// selected thing. The selection does not count while Marked has things, which an open card or the book has framed. A
+// view that shows operations must call this method before Highlighted, HasHighlighted or DrawHighlight.
 func (cv *Canvas) FindHighlighted(v *cluster.View) {
 	cv.highlighted = cv.appendOperations(cv.highlighted[:0], v, cv.Hover)
 	if len(cv.highlighted) == 0 && !cv.HasMarked() {
@@ -43,8 +43,9 @@ func (cv *Canvas) appendOperations(list []facts.OpID, v *cluster.View, t thing.T
 
 // Highlighted reports whether the user points at an operation.
 func (cv *Canvas) Highlighted(op facts.OpID) bool {
-	// The entries of a log that a scenario gives at its start belong to GivenClient, and are numbered by their
-	// index. Different entries can thus have the same OpID, so they are never highlighted.
+	// Client 0 is no operation, as in a no-op entry. The entries of a log that a scenario gives at its start belong to
+	// GivenClient, and are numbered by their index. Different entries can thus have the same OpID, so they are never
+	// highlighted.
 	return op.Client != 0 && op.Client != cluster.GivenClient && slices.Contains(cv.highlighted, op)
 }
 

@@ -47,7 +47,8 @@ func (cv *Canvas) ForgetNodes() {
 	cv.symbols = cv.symbols[:0]
 }
 
-// AddThing adds the node of a thing to the tree.
+// AddThing adds the node of a thing to the tree. n.Value is the description that a screen reader speaks after the
+// label, and AddThing extends it for a cause of a violation.
 func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
 	if cv.IsCause(t) {
 		n.Value = cv.Texts.Begin().Str(n.Value).Str(", a cause of the violation").End()
@@ -77,6 +78,7 @@ func (cv *Canvas) PartAt(p draw.Point) (of thing.Thing) {
 			continue
 		}
 		distance := plane.Distance(part.rect.Center(), p)
+		// The first hit always counts. At equal distances, the part that was added later wins.
 		if of.Kind == thing.Nothing || distance <= nearest {
 			of = part.of
 			nearest = distance

@@ -43,6 +43,8 @@ func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	end := words.LastBytes(s, keptBytes)
 	room := w - cv.Width(end, font, size) - text.Advance(font, cv.Pt(size), '…')
 	begin, _ := text.Fit(font, cv.Pt(size), s, room)
+	// begin is the number of bytes of the start that fit. Give up if there are none, or if the two ends would meet, so
+	// that the ellipsis would stand for nothing.
 	if begin == 0 || begin+len(end) >= len(s) {
 		return ""
 	}
@@ -54,6 +56,8 @@ func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 	size := cv.Pt(Small)
 	ellipsis := text.Advance(font, size, '…')
+
+	// Measure from the end backwards. The ellipsis needs room only if the whole value turns out not to fit.
 	var used float32
 	kept := len(value) // the start of the longest end that has room beside the ellipsis
 	for from := len(value); from > 0; {

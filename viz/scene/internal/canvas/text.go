@@ -5,7 +5,7 @@ import (
 	"raftarium/viz/text"
 )
 
-// The font sizes at scale 1. No text has less than 12 pixels.
+// The font sizes at scale 1, which means before Pt applies the user's text size. No text has less than 12 pixels.
 const (
 	Body  = 13
 	Small = 12
@@ -29,7 +29,8 @@ func (cv *Canvas) Width(s string, font draw.Font, size float32) float32 {
 	return text.Width(font, cv.Pt(size), s)
 }
 
-// TextRect returns the rectangle of a line of text, anchored as in List.Text.
+// TextRect returns the rectangle of a line of text. p is at half its height, and at its left edge, its middle or its
+// right edge, as align says. w is the width in points, but size is at scale 1.
 func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw.Rect {
 	h := cv.Pt(size) * 1.25
 	switch align {
@@ -69,7 +70,7 @@ func (cv *Canvas) DrawFirstFitting(r draw.Rect, font draw.Font, ink draw.Color, 
 const MeasureOnly draw.Color = 0
 
 // DrawWrapped writes a text at the top of r, in at most maxLines lines, and returns its height. It shortens the last
-// line if the text is longer. c may be MeasureOnly.
+// line if the text is longer. maxLines must be at least 1, and c may be MeasureOnly. It overwrites cv.Lines.
 func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
 	const leading = 1.32 // the distance between two lines, as a multiple of the font size
 	if s == "" {

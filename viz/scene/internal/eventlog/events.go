@@ -14,6 +14,8 @@ import (
 // The event log has a line for each note, which is a notable event of the run, with the newest at the top. Related
 // notes, such as the retries of one request, are folded into one line that the user can open. The line at the
 // playhead is highlighted.
+//
+// The playhead is the instant of the run that the user sees. One line of the log may wrap into several rows of text.
 
 // Line is a line of the event log.
 type Line struct {
@@ -38,6 +40,8 @@ func HeadHeight(style canvas.Style) float32 {
 func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) int {
 	ld := listDrawer{Canvas: cv, View: v}
 	room := area.H - HeadHeight(cv.Style)
+	// Fill the area with the oldest lines. The first i of them fit, and all newer ones can be skipped. At least one
+	// line remains, even if it is too high.
 	for i := range lines {
 		room -= ld.layOut(area, &lines[i]).height
 		if room < 0 {
@@ -71,6 +75,8 @@ func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line
 				break
 			}
 		}
+
+		// The line at the playhead is the newest one that is not ahead of it.
 		isNewestPast := i == len(lines)-1 || lines[i+1].Ahead
 		atPlayhead := isNewestPast && !lines[i].Ahead
 		ld.drawLine(&lines[i], i, &l, draw.Rect{X: area.X, Y: y, W: area.W, H: l.height}, atPlayhead)
@@ -97,7 +103,7 @@ func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 	l.width = area.X + area.W - ld.Pt(sidePadding) - l.left
 	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, l.width)
 	rows := max(len(ld.Lines), 1)
-	if n.Until > n.At {
+	if n.Until > n.At { // a folded line that spans some time has its end in a second row
 		l.until = ld.Texts.Begin().Str("to ").Clock(n.Until).End()
 		rows = max(rows, 2)
 	}
@@ -108,6 +114,7 @@ func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 // shorten drops the last rows of a line, so that it becomes at least excess points lower. It returns false if no
 // row would remain.
 func (ld *listDrawer) shorten(l *lineLayout, excess float32) bool {
+	// Round the number of rows up. The tolerance keeps an excess of exactly one row from costing two.
 	const rounding = 0.01
 	row := ld.Pt(rowHeight)
 	dropped := int((excess + row - rounding) / row)
@@ -115,6 +122,8 @@ func (ld *listDrawer) shorten(l *lineLayout, excess float32) bool {
 	if kept < 1 {
 		return false
 	}
+
+	// The last kept row gets all remaining words, so that Fit ends it with an ellipsis.
 	rest := l.words
 	for _, whole := range ld.Lines[:kept-1] { // each row is a substring of the words
 		rest = strings.TrimLeft(rest[len(whole):], " ")

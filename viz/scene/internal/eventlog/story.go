@@ -36,7 +36,7 @@ type storyLayout struct {
 	clock, words string
 	ahead        string // the distance from the playhead, or "" for the past
 	textRows     int
-	left, height float32
+	left, height float32 // in points; left is the distance of the text from the left edge of the line
 }
 
 // detailRow is the height of a row of small text in a story, at scale 1.
@@ -53,6 +53,7 @@ func (ld *listDrawer) layOutStory(width float32, line *story.Line) storyLayout {
 	if line.Detail != "" {
 		ld.Lines = text.AppendWrap(ld.Lines, draw.Sans, ld.Pt(canvas.Small), line.Detail, room)
 	}
+	// View.Events is the number of the last event before the playhead, so this line is still to come.
 	if line.Event > ld.View.Events {
 		l.ahead = fromNow(line.At.Sub(ld.View.Now))
 		ld.Lines = append(ld.Lines, l.ahead)

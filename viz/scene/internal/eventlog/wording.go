@@ -13,17 +13,17 @@ import (
 func (ld *listDrawer) lineWords(n *Line) string {
 	t := &ld.Texts
 	switch {
-	case n.Folds > 0 && n.Try > 0:
+	case n.Folds > 0 && n.Try > 0: // the retries of one request; Try is the number of the newest
 		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
 		if word := appendedWord(&n.Op); word != "" {
 			return t.Str(" to append ").Str(word).End()
 		}
 		return t.Str(": request number ").Num(n.Seq).End()
-	case n.Title != "":
+	case n.Title != "": // folded notes with different texts, such as the votes of an election
 		return t.Begin().Str(n.Title).Str(" (").Num(uint64(n.Folds)).Str(" events)").End()
-	case n.Folds > 0:
+	case n.Folds > 0: // folded notes with the same text
 		return t.Begin().Str(n.Text).Str(" (").Num(uint64(n.Folds)).Str(" times)").End()
-	case n.Ahead:
+	case n.Ahead: // an event after the playhead
 		return t.Begin().Str("Next: ").Str(n.Text).End()
 	}
 	return ld.withEvent(noteText(&n.Note), n.ID)

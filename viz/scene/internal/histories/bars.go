@@ -18,6 +18,10 @@ import (
 // This file draws each operation as a bar from its invocation to its return. Throughout, i is the index of an
 // operation in Key.Calls. If the history is not linearizable, Key.Proof lists the operations whose results
 // contradict each other. Those are red, and all others are faint.
+//
+// h.calls[i] has the interval and the row of the same operation. An operation without a result ends after the end of
+// any run, so its bar stops at knownUntil, the end of the history. plot.X converts a time to x. plot.Edge does the
+// same but stays near the plot, so it suits the ends of long shapes.
 
 // barRect returns the rectangle of an operation's bar.
 func (h *historyPlot) barRect(i int) draw.Rect {
@@ -28,6 +32,7 @@ func (h *historyPlot) barRect(i int) draw.Rect {
 
 // subjectOf identifies an operation for the explanation that a press on it opens.
 func (h *historyPlot) subjectOf(i int) story.Subject {
+	// Seq is 0 if the client has not sent a request for the operation. Such an operation gets the number 1.
 	return story.Subject{Client: h.Key.Calls[i].Client(), Seq: max(h.Key.Seq(i), 1)}
 }
 
@@ -73,12 +78,15 @@ func (h *historyPlot) drawMergedBars() {
 		maxRectangles = 1500 // in all rows together, which limits the cost of a frame
 	)
 	columns := max(min(int(h.plot.Area.W/minWidth), maxRectangles/len(h.rowClients)), 1)
+	// The columns begin at multiples of their width, so an operation stays in its column while the window moves. The
+	// added nanosecond keeps the width above 0. first is the number of the column in which the window begins.
 	width := h.Window.Length()/netsim.Time(columns) + 1 // of a column, as a length of time
 	first := h.Window.From / width
 	perRow := columns + 1 // the window begins within a column
 
 	counts := make([]int, perRow*len(h.rowClients))
 	for _, i := range h.visible {
+		// An operation that began before the window counts in the first column.
 		column := int(max(h.calls[i].from/width-first, 0))
 		counts[h.calls[i].row*perRow+column]++
 	}
@@ -123,11 +131,13 @@ func (h *historyPlot) drawBar(i int) {
 		b.Fill = th.Background
 	}
 
-	if b.About == h.Hover || b.About == h.Open {
+	if b.About == h.Hover || b.About == h.Open { // the pointer is on it, or its explanation is open
 		b.Line = th.Text
 	}
 
-	const labelRoom = 30 // between two rows
+	// An operation of the proof always has a label. Any other has one if the plot has few operations or its own bar is
+	// wide. A label that is too long may move above its bar, but not that of a faint bar.
+	const labelRoom = 30 // the least gap between the bars of two rows for such a label, at scale 1
 	roomy := h.widthPerOperation >= minWidthForNumbers
 	if inProof || roomy || b.W >= h.Pt(plot.MinLabelledBar) {
 		b.Label = h.label(i)
@@ -146,7 +156,7 @@ func (h *historyPlot) moveLabelAbove(b *plot.Bar) {
 		return
 	}
 	if h.DrawLabel(h.plot, draw.Point{X: visible.Center().X, Y: b.Y - h.Pt(9)}, b.Label, draw.Sans, b.Ink) {
-		b.Label = ""
+		b.Label = "" // so that DrawBar does not write it again
 	}
 }
 

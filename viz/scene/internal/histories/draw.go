@@ -28,7 +28,7 @@ type historyPlot struct {
 	widthPerOperation float32
 
 	// arrangeRows sets these fields.
-	top       float32 // of the first row, after scrolling
+	rowsTop   float32 // the upper edge of the first row, after scrolling by History.Top
 	rowHeight float32
 	barHeight float32
 	values    draw.Rect // the row with the value of the key; empty if there is none
@@ -46,18 +46,22 @@ const tallestRow = 150
 
 // Draw draws the view, and describes its layout in p.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in *History, p *plot.Plot) {
-	const namesWidth, axisAndValues = 50, 64
+	const namesWidth, axisAndValues = 50, 64 // at scale 1: the room to the left of the rows, and above and below them
 	h := historyPlot{Plotter: plot.Plotter{Canvas: cv, Now: v.Now}, History: in, View: v, plot: p}
 	h.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
 	h.List.Clip(area)
 	defer h.List.Clip(draw.Rect{})
 	f := h.finding()
 	h.DrawHeading(&area, "history/finding", f.title, f.detail, f.color)
+	// Key is nil while the checker works. Without operations there is only the heading, so clear the layout of the
+	// last frame.
 	if in.Key == nil || len(in.Key.Calls) == 0 {
 		*p = plot.Plot{Targets: p.Targets[:0]}
 		return
 	}
 
+	// Each step needs the one before it. assignRows fills calls and rowClients, Begin sets p.Area, and findVisible and
+	// arrangeRows measure that area. arrangeRows also takes the row of values out of it.
 	in.assignRows()
 	area.H = min(area.H, h.Pt(tallestRow*float32(len(in.rowClients))+axisAndValues))
 	h.Begin(p, area, in.Window, h.Pt(namesWidth))
@@ -75,6 +79,8 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in *History, p *pl
 	for row := range in.rowClients {
 		h.List.Rect(draw.Rect{X: p.Area.X, Y: h.y(row) - 0.5, W: p.Area.W, H: 1}, 0, h.Theme.Line)
 	}
+
+	// From back to front, so that the bars cover the lines and the points cover the bars.
 	h.DrawPlayhead(p)
 	h.drawLinesToValues()
 	h.drawBars()
@@ -84,6 +90,8 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in *History, p *pl
 
 // findVisible lists the operations in the window, and sets the level of detail.
 func (h *historyPlot) findVisible() {
+	// The calls are in the order of their invocation, so the loop can stop at the first one after the window. visible
+	// is sorted too, and drawBars searches it.
 	h.visible = h.visible[:0]
 	for i := 0; i < len(h.calls) && h.calls[i].from <= h.Window.To; i++ {
 		if h.calls[i].to >= h.Window.From {
@@ -93,7 +101,8 @@ func (h *historyPlot) findVisible() {
 	h.widthPerOperation = h.plot.Area.W / h.Pt(float32(max(len(h.visible), 1)))
 }
 
-// arrangeRows sets the height of the rows, and gives a linearizable history the row of values below them.
+// arrangeRows sets the height of the rows, and gives a linearizable history the row of values below them. Its constant
+// lengths are at scale 1, which means that Pt applies the user's text size.
 func (h *historyPlot) arrangeRows() {
 	const (
 		heightForValues = 100 // a lower plot has no row of values
@@ -104,7 +113,7 @@ func (h *historyPlot) arrangeRows() {
 	)
 	a := &h.plot.Area
 	rows := float32(len(h.rowClients))
-	var foot float32
+	var foot float32 // the room for the row of values and its margin, or 0
 	if h.Key.Linearizable == check.Yes && a.H > h.Pt(heightForValues) {
 		foot = h.Pt(valuesHeight)
 	}
@@ -116,13 +125,15 @@ func (h *historyPlot) arrangeRows() {
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.Pt(10)}
 	}
 
+	// Hidden is the height of the rows that have no room, and so the largest scroll position. An excess of up to half
+	// a point does not count. The caller keeps the corrected Top for the next frame.
 	h.plot.Hidden = max(h.rowHeight*rows-a.H-0.5, 0)
 	h.Top = plane.Clamp(h.Top, 0, h.plot.Hidden)
-	h.top = a.Y - h.Top
+	h.rowsTop = a.Y - h.Top
 }
 
-// y returns the middle of the bars in a row.
-func (h *historyPlot) y(row int) float32 { return h.top + h.rowHeight*(float32(row)+0.52) }
+// y returns the middle of the bars in a row, which is slightly below the middle of the row.
+func (h *historyPlot) y(row int) float32 { return h.rowsTop + h.rowHeight*(float32(row)+0.52) }
 
 // drawClientNames writes the name of each client beside its first row.
 func (h *historyPlot) drawClientNames(left float32) {

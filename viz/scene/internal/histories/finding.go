@@ -32,7 +32,7 @@ func (h *historyPlot) finding() finding {
 	case len(k.Calls) == 0:
 		f := finding{title: "No operations yet", color: th.Dim}
 		f.detail = "Each Put, Append and Get of a key appears here as a bar, from its invocation to its return."
-		if h.View.Active == 0 {
+		if h.View.Active == 0 { // the number of clients
 			f.title = "This run has no clients"
 		}
 		return f
@@ -47,7 +47,7 @@ func (h *historyPlot) finding() finding {
 			t.Str(", after the playhead")
 		}
 		return finding{title: t.End(), detail: k.Reason, color: th.Danger}
-	case k.Linearizable == check.Unknown && k.Reason != "":
+	case k.Linearizable == check.Unknown && k.Reason != "": // a recording told the checker to skip its search
 		t.Str(": ").Str(itsOperations(k)).Str(", without an order")
 		return finding{title: t.End(), detail: k.Reason, color: th.Text}
 	case k.Linearizable == check.Unknown:
@@ -62,6 +62,7 @@ func (h *historyPlot) finding() finding {
 	if len(violations) > 0 {
 		f.color = th.Warning
 	}
+	// A truncated history lacks its later operations, so it cannot show that no client has seen the damage.
 	if slices.ContainsFunc(violations, isDamage) && !k.Truncated {
 		f.detail = f.title + ". " + f.detail
 		f.title = "No client has seen the damage in key " + key + " yet"

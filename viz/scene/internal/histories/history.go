@@ -34,14 +34,15 @@ type History struct {
 
 // callRow is the interval and the row of an operation.
 type callRow struct {
-	from, to netsim.Time
+	from, to netsim.Time // without a result, to is after the end of any run
 	row      int
 }
 
 // maxRowsPerClient is the largest number of rows for one client.
 const maxRowsPerClient = 8
 
-// knownUntil returns the time up to which the checker has kept the operations.
+// knownUntil returns the time up to which the checker has kept the operations. That is End, unless the checker has
+// kept only the first operations (Truncated). Then it is the invocation of the last one that it kept.
 func (h *History) knownUntil() netsim.Time {
 	if !h.Key.Truncated {
 		return h.End
@@ -58,7 +59,8 @@ func (h *History) assignRows() {
 	}
 	h.assignedFor = h.Key
 
-	// Number the rows within each client.
+	// Number the rows within each client. A track is one row, and holds the time at which its last operation ends. Add
+	// returns a track that is free, and appends one if there is none. GivenClient is the highest client ID.
 	var tracks [cluster.GivenClient + 1]plot.Tracks // by client
 	h.calls = h.calls[:0]
 	for i := range h.Key.Calls {
@@ -66,7 +68,7 @@ func (h *History) assignRows() {
 		from, to := c.Interval()
 		t := &tracks[c.Client()]
 		h.calls = append(h.calls, callRow{from: from, to: to, row: min(t.Add(from, to), maxRowsPerClient-1)})
-		*t = (*t)[:min(len(*t), maxRowsPerClient)]
+		*t = (*t)[:min(len(*t), maxRowsPerClient)] // drop a track that Add has appended beyond the limit
 	}
 
 	// Stack the rows of all clients.

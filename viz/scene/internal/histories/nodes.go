@@ -14,10 +14,13 @@ import (
 // This file makes the operations accessible without the drawing: as nodes for screen readers and the keyboard, and
 // as a tooltip. Throughout, i is an index into Key.Calls.
 
-// describe returns the texts about an operation, for its tooltip and for screen readers.
+// describe returns the texts about an operation, for its tooltip and for screen readers. label names the client and
+// the operation. value has the details: its times, and its place in the linearization.
 func (h *historyPlot) describe(i int) (label, value string) {
 	o := h.Key.Operation(i)
 	t := &h.Texts
+
+	// h.label uses the same builder, which holds one text at a time, so it must finish before the next Begin.
 	label = h.label(i)
 	label = t.Begin().Client(o.Client).Str(": ").Str(label).End()
 	t.Begin().Str("invoked at ").Clock(o.Call)
@@ -57,6 +60,7 @@ func (h *historyPlot) addNodes() {
 		return // merged bars have no tooltips
 	}
 	for _, i := range h.visible {
+		// The first comparison only saves time: subjectOf searches for the sequence number.
 		if h.Key.Calls[i].Client() == h.Hover.Client && h.subjectOf(i) == h.Hover {
 			label, value := h.describe(i)
 			h.DrawTip(h.plot, draw.Point{X: h.barRect(i).Center().X, Y: h.point(i).Y}, label, value)

@@ -66,12 +66,13 @@ func (h *historyPlot) drawPoints() {
 // drawNumberedPoint draws the number of an operation in one of the two lines below its row, or a dot if neither has
 // room. ends has the right edge of the last number in each line.
 func (h *historyPlot) drawNumberedPoint(i int, ends *[2]float32) {
-	const roomForSecondLine = 68
+	const roomForSecondLine = 68 // the least gap between the bars of two rows, at scale 1
 	rank := strconv.Itoa(h.Key.Calls[i].Rank)
 	at := h.point(i)
 	at.Y += h.Pt(3)
 	r := h.TextRect(at, h.Width(rank, draw.SansBold, canvas.Small)+h.Pt(9), canvas.Small+1, draw.Center)
 
+	// A number that would overlap the previous one moves to the second line, if the row is high enough.
 	line := 0
 	if r.X < ends[line] && h.rowHeight >= h.barHeight+h.Pt(roomForSecondLine) {
 		line++
@@ -86,7 +87,7 @@ func (h *historyPlot) drawNumberedPoint(i int, ends *[2]float32) {
 	ends[line] = r.X + r.W
 	h.List.Rect(r, r.H/2, h.Theme.Accent)
 	h.Text(at, rank, draw.SansBold, canvas.Small, draw.Center, h.Theme.OnAccent)
-	h.plot.AddLine(h.subjectOf(i), at, at, r.H/2)
+	h.plot.AddLine(h.subjectOf(i), at, at, r.H/2) // a line of length 0 is a round target for the pointer
 }
 
 // drawValueRow draws the value that the key has between the points of the writes.
@@ -97,6 +98,8 @@ func (h *historyPlot) drawValueRow() {
 	}
 
 	order := h.visibleOrder()
+	// Each write ends one box and begins the next. The first box shows the value from before the first operation in
+	// order, and starts at time 0, which drawValue clips to the plot. Rank 0 stands for the initial value.
 	var from netsim.Time
 	rank := 0 // of the operation after which the value holds
 	if len(order) > 0 {

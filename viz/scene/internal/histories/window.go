@@ -23,13 +23,14 @@ func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 		first = min(first, from)
 		last = max(last, min(to, h.knownUntil()))
 	}
+	// Without operations, first is still End and last is 0. The window is then the whole run.
 	return plot.Around(min(first, last), max(first, last))
 }
 
 // callsAround returns the indexes of as many consecutive operations as a width has room for. If possible, two
 // thirds of them begin before now.
 func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
-	const pointsPerCall, fewest = 90, 3
+	const pointsPerCall, fewest = 90, 3 // the width that one operation gets, at scale 1, and their least number
 	calls := h.Key.Calls
 	n := max(int(width/pointsPerCall), fewest)
 	begun := sort.Search(len(calls), func(i int) bool {
@@ -40,6 +41,7 @@ func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
 	for i := first; i < min(first+n, len(calls)); i++ {
 		chosen = append(chosen, i)
 	}
+	// Only a history of more than two such windows is narrowed further.
 	if len(calls) > 2*n {
 		return h.dropFarthest(chosen, now, width)
 	}
@@ -63,6 +65,8 @@ func (h *History) dropFarthest(chosen []int, now netsim.Time, width float32) []i
 		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
 		median := lengths[len(lengths)/2]
 		switch {
+		// The bar of median length would be median/(last-first)*width points wide. This form avoids the division.
+		// first and last are both invocations, and lengths still includes the dropped operations.
 		case float32(median)*width >= float32(last-first)*leastWidth:
 			return chosen
 		case now-first > last-now:

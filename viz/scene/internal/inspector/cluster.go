@@ -26,7 +26,7 @@ func (ins *inspector) describeCluster() {
 		ins.addRow("raft", v.RaftName)
 	}
 
-	if !known.CoversInternals(v) {
+	if !known.CoversInternals(v) { // only a simulation has the counters below
 		return
 	}
 
@@ -48,6 +48,7 @@ func (ins *inspector) addOperationsSection() {
 		ins.addRow("reads", t.Begin().Str("without the log, by ").Str(reads.String()).End())
 	}
 	ins.addNumber("retries", stats.Retries)
+	// A retry is either answered from the session table at once, or gets a second log entry that is then skipped.
 	t.Begin().Num(stats.AnsweredFromSession).Str(" answered · ").Num(stats.DuplicatesSuppressed).Str(" skipped")
 	ins.addRow("duplicates", t.End())
 	if stats.Expired > 0 {

@@ -14,11 +14,11 @@ import (
 // its label at the left and its value at the right, where a long value wraps. A row that the edge of the panel
 // would cut is left out.
 
-// The sizes of the inspector, at scale 1.
+// The sizes of the inspector, at scale 1, which means before Pt applies the user's text size.
 const (
 	sidePadding  = 12
-	endPadding   = 8 // above the first row and below the last
-	lineHeight   = 18
+	endPadding   = 8  // above the first row and below the last
+	lineHeight   = 18 // of a heading
 	wrappedLine  = 17 // the distance between the lines of one value
 	aboveHeading = 9
 	belowHeading = 2
@@ -37,7 +37,7 @@ func (ins *inspector) draw(area draw.Rect) (height float32) {
 	const maxLabelsShare = 0.36
 	pad := ins.Pt(sidePadding)
 	c := columns{x: area.X + pad, w: area.W - 2*pad, labels: min(ins.Pt(labelsWidth), area.W*maxLabelsShare)}
-	height = ins.measure(c)
+	height = ins.measure(c) // also sets the height of each row, which the loop below reads
 	top := plane.Clamp(ins.in.Top, 0, max(height-area.H, 0))
 
 	ins.List.Clip(area)
@@ -70,11 +70,11 @@ func (ins *inspector) measure(c columns) float32 {
 		case !r.isHeading():
 			ins.wrap(r, c)
 			r.height = float32(max(len(ins.Lines), 1))*ins.Pt(wrappedLine) + ins.Pt(belowValue)
-			if r.linked {
+			if r.linked { // a link must be high enough to press
 				r.margin = max(ins.MinHitSize()-r.height, 0) / 2
 				r.height += 2 * r.margin
 			}
-		case i > 0:
+		case i > 0: // a heading; the first needs no gap above it
 			r.height = ins.Pt(aboveHeading) + ins.Pt(lineHeight) + ins.Pt(belowHeading)
 		default:
 			r.height = ins.Pt(lineHeight) + ins.Pt(belowHeading)
@@ -84,7 +84,8 @@ func (ins *inspector) measure(c columns) float32 {
 	return height
 }
 
-// visible reports whether the lines from top to bottom have room in an area.
+// visible reports whether the lines from top to bottom have room in an area. They may begin up to half a line above
+// it, but must not end below it.
 func (ins *inspector) visible(top, bottom float32, area draw.Rect) bool {
 	return top > area.Y-ins.Pt(lineHeight)/2 && bottom <= area.Y+area.H
 }
@@ -93,6 +94,8 @@ func (ins *inspector) visible(top, bottom float32, area draw.Rect) bool {
 func (ins *inspector) drawHeading(i int, c columns, y float32, area draw.Rect) {
 	r := &ins.rows[i]
 	line := ins.Pt(lineHeight)
+	// y moves past the gap above the heading. bottom includes the next row, so that a heading never stands alone at
+	// the end of the panel.
 	bottom := y + r.height
 	y = bottom - line - ins.Pt(belowHeading)
 	if i+1 < len(ins.rows) {
@@ -123,7 +126,7 @@ func (ins *inspector) drawValue(i int, c columns, y float32, area draw.Rect) {
 	if r.linked {
 		color = cmp.Or(r.color, ins.Theme.Accent)
 	}
-	ins.wrap(r, c)
+	ins.wrap(r, c) // again, because ins.Lines holds only the last value that was wrapped
 	for k, line := range ins.Lines {
 		at := draw.Point{X: c.x + c.labels, Y: firstLine + float32(k)*ins.Pt(wrappedLine)}
 		ins.Text(at, line, draw.Sans, canvas.Small, draw.Left, color)

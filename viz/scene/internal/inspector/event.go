@@ -11,8 +11,8 @@ import (
 )
 
 // addEventRow adds the number and a short description of the last event of the selected thing. The
-// number is the one in traces and in `raftarium bug answer`. Without an event the row is empty, so
-// that the other rows do not move.
+// number is the one in traces and in `raftarium bug answer`. Without an event the row shows a dash,
+// so that the other rows do not move.
 func (ins *inspector) addEventRow(label string) {
 	r := &ins.in.Event
 	if r.ID == 0 {
@@ -39,8 +39,11 @@ func (ins *inspector) addEventRow(label string) {
 	ins.linkLastRow(r.ID, r.At)
 }
 
-// writeTimer describes an event in which a timer fired. The simulator knows which timer it was, but a recording of
-// another program may not.
+// writeTimer describes an event in which a timer fired. It continues the text that the caller has begun in t.
+//
+// CoversInternals is true only in a simulation, where r.Key identifies the timer. CoversTimerNames is also true in a
+// recording of real servers. Both are false in the recording of a student's lab, which does not say why a server
+// acted.
 func (ins *inspector) writeTimer(t *words.Builder, r *netsim.Record) {
 	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
 	switch {

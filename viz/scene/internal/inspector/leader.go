@@ -24,6 +24,9 @@ func (ins *inspector) addFollowerRow(s *cluster.ServerView, p *raft.PeerStatus) 
 	t, th := &ins.Texts, ins.Theme
 	name := t.Begin().Server(p.ID).End()
 	follower := ins.View.Server(p.ID)
+
+	// Each case ends this text with the first state that applies. describeServer has filled ins.cuts, the table of the
+	// cut links.
 	t.Begin().Str("matchIndex ").Num(uint64(p.Match)).Str(" · nextIndex ").Num(uint64(p.Next))
 	switch {
 	case follower != nil && !follower.Up:
@@ -50,6 +53,7 @@ func (ins *inspector) addFollowerRow(s *cluster.ServerView, p *raft.PeerStatus) 
 // the limit.
 func (ins *inspector) addUncommittedRow(s *cluster.ServerView) {
 	n, limit := s.Raft.Uncommitted, s.Raft.UncommittedLimit
+	// Both numbers are in bytes. A limit of 0 means that there is none.
 	if limit == 0 || n < limit/8 {
 		return
 	}

@@ -9,15 +9,16 @@ import (
 // at once, even before it is committed (section 6).
 func (ins *inspector) addMemberRows(s *cluster.ServerView) {
 	c, t := &s.Raft.Config, &ins.Texts
-	if len(c.Voters) == 0 {
+	if len(c.Voters) == 0 { // the server has no configuration
 		return
 	}
-	// Standing follows the cluster's configuration. A promoted learner is already a voter by its own log.
+	// Standing is the server's membership in the cluster's configuration, which may lag behind its own log. Promoted
+	// means that it is a learner there, but already a voter by its own log. Such a server gets no warning.
 	if s.Standing != cluster.Voter && !facts.Promoted(s) {
 		ins.addColored("membership", standingWords(s.Standing), ins.Theme.Warning)
 	}
 	ins.addRow("members", t.Begin().Config(c, "S").End())
-	if s.Raft.ConfigIndex > 0 {
+	if s.Raft.ConfigIndex > 0 { // 0 means that no log entry has set the configuration
 		t.Begin().Str("entry ").Num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
 			t.Str(", commit unknown")

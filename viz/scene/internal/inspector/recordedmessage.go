@@ -12,6 +12,10 @@ import (
 // A recording is a run of another program, such as a student's Raft, that raftarium only displays. It has just a
 // part of some messages. The inspector shows only that part, because the zeros in the other fields would look like
 // real values.
+//
+// known.CoversInternals is false in every recording. known.CoversMessageFields is false only in the recording of a
+// lab, which is a student's own program. So every recording has only a part of a client's request, but only a lab also
+// lacks fields of the messages in the switch below.
 
 // describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
 // message, it adds nothing and returns false.

@@ -13,9 +13,9 @@ import (
 // sections about its key-value service.
 func (ins *inspector) describeServer(s *cluster.ServerView) {
 	t := &ins.Texts
-	ins.cuts.Fill(ins.View)
+	ins.cuts.Fill(ins.View) // the table of the cut links, for addQuorumRow and addFollowersSection
 	ins.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
-	if !known.CoversInternals(ins.View) {
+	if !known.CoversInternals(ins.View) { // the run is a recording of another program, and no simulation
 		ins.describeRecordedServer(s)
 		return
 	}
@@ -24,6 +24,7 @@ func (ins *inspector) describeServer(s *cluster.ServerView) {
 	ins.addSnapshotRows(s)
 	ins.addMemberRows(s)
 	ins.addQuorumRow(s)
+	// Durable is the last index on disk, and Writing is the number of writes that are not on disk yet.
 	ins.addRow("disk", t.Begin().Str("synced ").Num(uint64(s.Durable)).Str(" · ").Num(uint64(s.Writing)).Str(" pending").End())
 	ins.addEventRow("last event")
 	ins.addTimerRow("election", s.Election)
@@ -79,6 +80,7 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 		ins.addRow(name, value)
 	}
 
+	// A lab is a student's own program. raftarium infers its state from the names of its fields.
 	if !known.HasExactState(ins.View) {
 		ins.addColored("source", "inferred from your fields", ins.Theme.Dim)
 		ins.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
@@ -86,12 +88,15 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 
 	field("currentTerm", t.Begin().Num(uint64(r.Term)).End())
 	field("votedFor", t.Begin().Server(r.Vote).End())
+
+	// The text for the row "log".
 	t.Begin().Str("last ").Num(uint64(r.Last()))
 	if r.Snapshot.Index > 0 {
 		t.Str(" · snapshot to ").Num(uint64(r.Snapshot.Index))
 	}
-
 	field("log", t.End())
+
+	// A crashed server has lost its commit index. The row is also omitted if the recording lacks the log.
 	if s.Up && known.CoversField(ins.View, "log") {
 		field("commitIndex", t.Begin().Num(uint64(r.Commit)).End())
 	}
@@ -135,6 +140,7 @@ func (ins *inspector) addQuorumRow(s *cluster.ServerView) {
 			continue
 		}
 		voters++
+		// A paused server is up, but not running. The server itself counts even while it is paused.
 		answers := facts.IsRunning(o) && !ins.cuts.CutEitherWay(s.ID, o.ID)
 		if answers || o.ID == s.ID {
 			t.Server(o.ID).Str(" ")
@@ -146,6 +152,7 @@ func (ins *inspector) addQuorumRow(s *cluster.ServerView) {
 		t.Str("nobody ")
 	}
 	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
+	// Quorum follows the server's own configuration, whereas the count above follows that of the cluster.
 	if s.Quorum {
 		ins.addRow("reaches", t.End())
 	} else {

@@ -33,6 +33,7 @@ func (ins *inspector) addReadersSection(s *cluster.ServerView) {
 		r := &list[i]
 		name := t.Begin().Client(r.Client).Str(" #").Num(r.Seq).End()
 		t.Begin().Str("get ").Str(r.Key)
+		// A Get first waits until a majority confirms the leader, and then until the server has applied r.Index.
 		if r.Confirmed {
 			t.Str(", until index ").Num(uint64(r.Index)).Str(" is applied")
 		} else {
@@ -55,7 +56,8 @@ func (ins *inspector) addSessionsSection(s *cluster.ServerView) {
 	}
 	ins.addHeading(t.End())
 
-	// In a full table, the next registration ends the session that was used least recently.
+	// In a full table, the next registration ends the session that was used least recently. SessionLimit is 0 if
+	// clients do not register. That never equals the length here, because the list is not empty.
 	endsNext := -1 // its index in list, or -1 if the table has room
 	if len(list) == s.KV.SessionLimit {
 		endsNext = leastRecentlyUsed(list)
@@ -80,6 +82,8 @@ func leastRecentlyUsed(list []kv.Session) (oldest int) {
 // operation has "done up to #7". One with several can have gaps, as in "done below #5, #6, #8": it has
 // acknowledged all replies below Lowest, and Kept and Seq are the later requests that took effect.
 func (ins *inspector) addSessionRow(s *kv.Session, endsNext bool) {
+	// ID is the index of the log entry that registered the session, and Used that of the last entry that used it. Both
+	// are 0 if clients do not register.
 	t := ins.Texts.Begin().Client(s.Client)
 	if s.ID != 0 {
 		t.Str(" · ").Num(uint64(s.ID))

@@ -14,6 +14,10 @@ import (
 // The logs of an exam question show how each server would vote for a candidate, such as "No: last term 4 > 3".
 // These votes replace all other columns, and stand directly after the longest log. If the table is narrow, the
 // votes get a shorter wording, so that the cells keep their room.
+//
+// The pitch is the distance from one cell to the next. pitchTerm is enough for a cell with only its term, and
+// pitchComfortable for a comfortable one. These and other lengths "at scale 1" pass through Pt, which applies the
+// user's text size.
 
 // voteColumn is the layout of the votes of an exam answer. The column is hidden if w is 0.
 type voteColumn struct {
@@ -80,6 +84,9 @@ func (lt *table) arrangeAnswer(base raft.Index) {
 	gap := plane.Clamp(width*gapShare, lt.Pt(minGap), lt.Pt(maxGap))
 	entries := float32(max(lt.Last-base, 1))
 
+	// The steps depend on each other through lt.Cells.W. chooseWording limits it, arrangeCells and fitCellsToLogs may
+	// reduce it, and the votes get the rest. arrangeCells also sets Columns, the number of cells that fit, and
+	// firstShown.
 	hasVotes := len(lt.votesShown()) > 0
 	lt.Cells.W = width
 	if hasVotes {
@@ -87,6 +94,9 @@ func (lt *table) arrangeAnswer(base raft.Index) {
 	}
 
 	lt.arrangeCells(base, lt.in.Scroll)
+
+	// The subject is the entry that the answer is about. If the logs must scroll, Follow shows their end, which may
+	// hide the subject. Then scroll back until it is the first cell. Scroll.First counts the cells before the view.
 	subject := lt.in.Subject.Index
 	subjectIsBeforeView := subject > base && subject < lt.firstShown
 	switch {
@@ -106,6 +116,9 @@ func (lt *table) placeVotes(x float32) {
 	col := &lt.votes
 	col.x = x
 	col.w = lt.right - x
+
+	// fitting is the font size at which the widest vote fills the column. The font is also at most half as high as a
+	// cell. Dividing by Pt(2) both halves that height and converts it to scale 1.
 	fitting := canvas.Small * (col.w - lt.Pt(voteIndent)) / lt.votesWidth(col.wording)
 	col.fontSize = max(plane.Truncate(min(fitting, lt.cellHeight/lt.Pt(2), largestVote)), canvas.Small)
 }
@@ -123,6 +136,9 @@ func (lt *table) chooseWording(width, entries float32) float32 {
 		col.wording = bareVote
 	}
 
+	// These are the widths that remain for the cells if the votes have the smallest or the largest font. The votes
+	// keep the largest font while the cells are comfortable. Below that, the font shrinks first, down to the smallest.
+	// One narrow cell always remains.
 	withSmallFont := width - lt.votesWidth(col.wording)
 	withLargeFont := width - lt.votesWidth(col.wording)*largestVote/canvas.Small
 	return max(min(max(withLargeFont, entries*lt.Pt(pitchComfortable)), withSmallFont), lt.Pt(pitchTerm))
@@ -130,7 +146,7 @@ func (lt *table) chooseWording(width, entries float32) float32 {
 
 // fitCellsToLogs removes the columns after the longest log, and widens the others.
 func (lt *table) fitCellsToLogs(base raft.Index, entries float32) {
-	const maxAspect = 1.35
+	const maxAspect = 1.35 // the largest ratio of the pitch to the height to which a cell is widened
 	widest := max(lt.Pitch, lt.cellHeight*maxAspect)
 	lt.Pitch = plane.Truncate(min(lt.Cells.W/entries, widest))
 	lt.Columns = entries

@@ -11,6 +11,10 @@ import (
 // Some blocks in a row stand for several entries: the entries that two compared futures have in common, a snapshot,
 // a snapshot that is still arriving, and neighbouring entries whose cells would be too narrow. In each method, y is
 // the upper edge of the server's row.
+//
+// A future is one branch of a run. When two are compared, lt.lastShared is the last index up to which they agree. A
+// snapshot begins no earlier than from, the first visible index after that shared cell. lt.lastShown is the last
+// visible index.
 
 // drawSharedBlock draws the entries that two futures have in common as one cell. The cell is dashed, and reads
 // "behind", unless the server has the last of them in its snapshot or has the committed entry at that index.
@@ -29,7 +33,7 @@ func (lt *table) drawSharedBlock(s *cluster.ServerView, y float32) {
 func (lt *table) drawSnapshot(s *cluster.ServerView, from raft.Index, y float32) {
 	th, t := lt.Theme, &lt.Texts
 	last := s.Raft.FirstIndex() - 1
-	if last < from {
+	if last < from { // there is no snapshot, or it ends before the visible cells
 		return
 	}
 
@@ -58,6 +62,7 @@ func (lt *table) drawIncomingSnapshot(s *cluster.ServerView, from raft.Index, y 
 	th, t := lt.Theme, &lt.Texts
 	incoming := &s.Raft.Incoming
 	from = max(s.Raft.Last()+1, from)
+	// No snapshot is arriving (its index is then 0), or it adds nothing to the visible part of the log.
 	if incoming.Index < from || from > lt.lastShown {
 		return
 	}
@@ -84,6 +89,7 @@ func (lt *table) drawMergedCells(s *cluster.ServerView, from, to, conflict raft.
 			continue
 		}
 
+		// The block ends at i, and from is its start. All its entries look alike, so the last one gives the shape.
 		r := lt.cellsRect(from, i, y)
 		ink := lt.drawCellShape(s, i, conflict > 0 && i >= conflict, r)
 		if !lt.in.Hidden.Terms() {

@@ -18,6 +18,9 @@ import (
 // at its left. A cell without room for its label shows the term alone.
 //
 // This file places those texts. label.go chooses and shortens the label.
+//
+// Font sizes are at scale 1, and the canvas applies the user's text size. Rectangles are already scaled. So a constant
+// length passes through Pt, and a length that becomes a font size is divided by Pt. ink is the colour of the text.
 
 // styledText is a text with its font, and its font size at scale 1.
 type styledText struct {
@@ -47,10 +50,12 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 		return
 	}
 
+	// tall describes r, and hasTallCells describes the whole cells of the table. They differ if r is the lower half of
+	// a tall cell.
 	tall := r.H >= lt.Pt(tallCellHeight)
 	room := lt.textRoom(r)
 	term := lt.termNumber(e.Term)
-	spellsTerm := lt.spellsTerm && label != ""
+	spellsTerm := lt.spellsTerm && label != "" // lt.spellsTerm is the result of termWordFits
 	if spellsTerm {
 		term = lt.termWord(e.Term)
 	}
@@ -60,6 +65,8 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 	if isLowerHalf && e.Kind == raft.EntryNoOp {
 		label = ""
 	}
+
+	// shown.text is "" if the entry has no label, or if no form of the label fits.
 	size := lt.lowLabelSize(r)
 	if tall {
 		size = lt.tallLabelSize(r)
@@ -74,11 +81,11 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 		lt.Text(r.Center(), term, draw.Sans, canvas.Small, draw.Center, ink)
 	case shown.text == "":
 		lt.drawTermAlone(r, e.Term, shown.size, ink)
-	case tall && lt.Width(term, draw.Sans, canvas.Small) > room:
+	case tall && lt.Width(term, draw.Sans, canvas.Small) > room: // the label fits, but the term below it would not
 		lt.drawTermAlone(r, e.Term, shown.size, ink)
 	case tall:
 		lt.drawLabelAboveTerm(r, shown, room, term, ink)
-	case firstOfTerm && !lt.hasTallCells():
+	case firstOfTerm && !lt.hasTallCells(): // the lower half of a tall cell gets no tab
 		lt.drawLabelAfterTab(r, e, label, ink)
 	default:
 		lt.drawLowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
@@ -90,7 +97,7 @@ const labelMargin = 2.5
 
 // termWordFits reports whether every visible cell has room for "term 3" in place of "3".
 func (lt *table) termWordFits() bool {
-	if !lt.hasTallCells() || lt.mergesCells {
+	if !lt.hasTallCells() || lt.mergesCells { // only a tall cell of its own has a line for the term
 		return false
 	}
 
@@ -155,6 +162,7 @@ func (lt *table) drawLabelAlone(r draw.Rect, label string, ink draw.Color) {
 func (lt *table) drawTermAlone(r draw.Rect, term raft.Term, size float32, ink draw.Color) {
 	const largest = 20
 	number := lt.termNumber(term)
+	// The number may reach into the gaps beside its cell, as long as one point stays free between two numbers.
 	if lt.Width(number, draw.Sans, canvas.Small) <= r.W+lt.cellGap-1 {
 		lt.drawNumberAlone(r, number, draw.Sans, min(size, largest), ink)
 	}
@@ -164,6 +172,7 @@ func (lt *table) drawTermAlone(r draw.Rect, term raft.Term, size float32, ink dr
 // filled, a patch of the background hides the outline behind it.
 func (lt *table) drawNumberAlone(r draw.Rect, number string, font draw.Font, size float32, ink draw.Color) {
 	size = lt.ShrunkSize(number, font, size, lt.textRoom(r))
+	// The ink reveals the shape: drawCellShape and drawDuplicateCell use these two colours only on a filled cell.
 	isFilled := ink == lt.Theme.OnTerm || ink == lt.Theme.OnAccent
 	if lt.Width(number, font, size) > lt.textRoom(r) && !isFilled {
 		patch := lt.TextRect(r.Center(), r.W+1, size, draw.Center)
@@ -181,6 +190,9 @@ func (lt *table) textRoom(r draw.Rect) float32 { return r.W - max(lt.Pt(5), 2*lt
 func (lt *table) drawLabelAboveTerm(r draw.Rect, label styledText, room float32, term string, ink draw.Color) {
 	x := r.Center().X
 	size := lt.ShrunkSize(label.text, label.font, label.size, room-lt.Pt(2))
+
+	// The label is about in the middle of the height that a line of 13 for the term leaves. The middle of the term is
+	// 23% of the height above the lower edge, but at least 9, so that it stays inside a small cell.
 	lt.Text(draw.Point{X: x, Y: r.Y + (r.H-lt.Pt(13))*0.48}, label.text, label.font, size, draw.Center, ink)
 	lt.Text(draw.Point{X: x, Y: r.Y + r.H - max(r.H*0.23, lt.Pt(9))}, term, draw.Sans, canvas.Small, draw.Center, ink)
 }

@@ -21,6 +21,10 @@ import (
 //
 // A new column needs a kind, and a case in columnWidth, columnTitle and columnValue. Give it no width if In.Hidden
 // hides the fact that it shows, or if package known says that a recorded run lacks that fact.
+//
+// The pitch is the distance from one cell to the next. pitchTerm is enough for a cell with only its term, and
+// pitchLetter for a letter and a term. These and other lengths "at scale 1" pass through Pt, which applies the user's
+// text size. A tall cell has its term below its command, and a low cell has only one line.
 
 // columnKind identifies a column. The kinds are in order from left to right.
 type columnKind int
@@ -43,13 +47,14 @@ type column struct {
 // wider columns and gaps.
 const roomyColumns = 400
 
-// arrangeColumns places the columns at the right, and gives the remaining width to the cells. entries is the number
-// of indexes that need a cell.
+// arrangeColumns places the columns at the right, and gives the remaining width to the cells. entries is the number of
+// indexes that need a cell. Call it after arrangeRows, which sets the edges of the table and the height of the cells,
+// and before arrangeCells, which divides the width Cells.W.
 func (lt *table) arrangeColumns(entries float32) {
 	total := lt.right - lt.Cells.X
 	numberWidth, gap := lt.columnSizes(total)
 
-	lt.hasVotersColumn = lt.showsVoters()
+	lt.hasVotersColumn = lt.showsVoters() // columnWidth and minCellsWidth read it
 	for kind := range columnCount {
 		lt.columns[kind] = column{w: lt.columnWidth(kind, total, numberWidth, gap), align: draw.Center}
 	}
@@ -62,7 +67,8 @@ func (lt *table) arrangeColumns(entries float32) {
 		clear(lt.columns[:])
 	}
 
-	// The explanations of refusals may replace all columns except the commit index. The cells leave room for them.
+	// A lesson explains beside a log why its server has refused a request. These explanations may replace all columns
+	// except the commit index. The cells leave room for them.
 	besideCommit := total
 	if w := lt.columns[columnCommit].w; w > 0 {
 		besideCommit -= w + gap
@@ -108,13 +114,13 @@ func (lt *table) columnWidth(kind columnKind, total, numberWidth, gap float32) f
 // stateColumnWidth is columnWidth for the column that shows the voters or the value of the key.
 func (lt *table) stateColumnWidth(total, numberWidth float32) (w float32) {
 	const (
-		votersShare = 0.3
-		valueShare  = 0.165
-		minValue    = 46
+		votersShare = 0.3   // the largest share of total for the voters
+		valueShare  = 0.165 // the share of total for the value
+		minValue    = 46    // the limits of the value's width, at scale 1
 		maxValue    = 140
 	)
 	switch {
-	case lt.hasVotersColumn && lt.in.Series != nil:
+	case lt.hasVotersColumn && lt.in.Series != nil: // all frames of a film use the width of the widest
 		w = lt.in.Series.votersWidth
 	case lt.hasVotersColumn:
 		for i := range lt.View.Servers {
@@ -133,6 +139,7 @@ func (lt *table) showsValues() bool {
 	if lt.in.Omit.Values || !lt.in.Focus.Shows(focus.Values) {
 		return false
 	}
+	// Key is "" if there is no key to show. The recording of a student's program has no values.
 	return lt.Key != "" && !lt.in.Pair.Paired && known.CoversService(lt.View)
 }
 
@@ -148,9 +155,9 @@ func (lt *table) widthLeftForCells(total, gap float32) float32 {
 
 // minCellsWidth returns the width that the cells need before columnState gets room.
 func (lt *table) minCellsWidth(entries float32) float32 {
-	const minCells, pitchCommand = 4, pitchLetter + 8
+	const minCells, pitchCommand = 4, pitchLetter + 8 // pitchCommand is the pitch for a short command
 	w := lt.Pt(minCells * pitchLetter)
-	if entries > maxWholeLog {
+	if entries > maxWholeLog { // such logs scroll anyway, so a few cells suffice
 		return w
 	}
 	if lt.in.ShowWholeLogs {
@@ -211,11 +218,12 @@ var noValue = columnValue{text: "–", placeholder: true}
 // downValue is noValue for a fact that a server loses in a crash.
 var downValue = columnValue{text: noValue.text, placeholder: true, symbol: canvas.DownValue}
 
+// commitValue returns a server's commit index.
 func (lt *table) commitValue(s *cluster.ServerView) columnValue {
 	switch {
 	case !s.Up:
 		return downValue
-	case !known.CoversField(lt.View, "commitIndex") || !known.CoversField(lt.View, "log"):
+	case !known.CoversField(lt.View, "commitIndex") || !known.CoversField(lt.View, "log"): // a recording lacks them
 		return columnValue{text: "?", placeholder: true}
 	}
 	number := lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End()
@@ -243,6 +251,7 @@ func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 		v.text = lt.ValueEnd(value, draw.SansBold, w)
 	}
 
+	// A shortened value gets a tooltip. The second test excludes a whole value that itself contains an ellipsis.
 	if strings.Contains(v.text, text.Ellipsis) && v.text != string(value) {
 		v.symbol = canvas.ShortValue
 		v.fullValue = value
@@ -299,7 +308,9 @@ func (lt *table) addValueSymbol(c column, y float32, v columnValue) {
 // valueForTooltip returns a value, or the end of one that is too long even for a tooltip.
 func (lt *table) valueForTooltip(value []byte) string {
 	const maxBytes = 200
-	end := value[max(len(value)-maxBytes-1, 0):] // a whole value can be too long to copy in each frame
+	// A whole value can be too long to copy in each frame. The one extra byte makes Tail see that the value is too
+	// long, so that it adds an ellipsis.
+	end := value[max(len(value)-maxBytes-1, 0):]
 	return words.Tail(lt.Texts.Begin().Bytes(end).End(), maxBytes)
 }
 

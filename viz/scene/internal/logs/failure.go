@@ -23,6 +23,7 @@ func (lt *table) failedCell() thing.Thing {
 // row at y.
 func (lt *table) recordFailedCell(s *cluster.ServerView, y float32) {
 	cell := lt.failedCell()
+	// Without a failed cell, cell.Server is raft.None, which matches no row.
 	if cell.Server == s.ID && cell.Index >= lt.firstShown && cell.Index <= lt.lastShown {
 		lt.failedRect = lt.cellsRect(cell.Index, cell.Index, y)
 	}
@@ -32,7 +33,7 @@ func (lt *table) recordFailedCell(s *cluster.ServerView, y float32) {
 // carets may overlap the next row.
 func (lt *table) drawFailedCellMark() {
 	r := lt.failedRect
-	if r.Empty() {
+	if r.Empty() { // no test has failed, or its cell is out of view
 		return
 	}
 	lt.List.Box(r.Inset(-1.5), lt.cornerRadius()+1.5, 0, lt.Theme.Danger, lt.Pt(3))
@@ -43,7 +44,7 @@ func (lt *table) drawFailedCellMark() {
 	caretArea := draw.Rect{X: r.Center().X - carets*width/2, Y: top, W: carets * width, H: width / 2}
 	lt.List.Rect(caretArea.Inset(-1.5), 2, lt.Theme.Background)
 	for i := range carets {
-		x := r.Center().X + float32(i-carets/2)*width
+		x := r.Center().X + float32(i-carets/2)*width // the integer division gives -1, 0 and 1
 		tip := draw.Point{X: x, Y: top}
 		leftFoot := draw.Point{X: x - width/3, Y: top + width/2}
 		rightFoot := draw.Point{X: x + width/3, Y: top + width/2}
