@@ -37,6 +37,7 @@ func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, c
 	var room [16]string // avoids an allocation
 	lines := AppendWrap(room[:0], f, size, s, r.W)
 	step := LineHeight(size)
+	// slack allows for rounding errors, so that a height of exactly n lines has room for n.
 	maxLines := max(int((r.H+slack)/step), 1)
 	if r.H > 0 && maxLines < len(lines) {
 		lines = lines[:maxLines]
@@ -91,7 +92,8 @@ const joiners = "\u200d\u094d\u09cd\u0a4d\u0acd\u0b4d\u0c4d\u0ccd\u0d4d\u1039\u1
 // maxClusterBytes is the length, in bytes, after which a run of marks is split.
 const maxClusterBytes = 64
 
-// clusterStart returns the last position up to n that separates no letter from its marks.
+// clusterStart returns the last position up to n that separates no letter from its marks. After maxClusterBytes it
+// gives up and takes the start of any rune, so that a long run of marks cannot make it slow.
 func clusterStart(s string, n int) int {
 	earliest := n - maxClusterBytes
 	for ; n > 0 && n < len(s); n-- {
@@ -111,8 +113,8 @@ const (
 	opening = "（［｛「『【《〈“‘("
 )
 
-// lastBreak returns the last position up to n at which a line may end, or 0. Chinese and Japanese
-// have no spaces and break between characters.
+// lastBreak returns the last position up to n at which a line may end, or 0. Chinese and Japanese have no spaces and
+// break between characters. n must be less than len(s).
 func lastBreak(s string, n int) int {
 	for n > 0 && s[n] != ' ' {
 		before, size := utf8.DecodeLastRuneInString(s[:n])

@@ -88,9 +88,9 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 		fill = c.primarySurface(b.ID)
 		line = 0
 		ink = t.OnAccent
-	case fill != 0:
+	case fill != 0: // Surface shades the colour while the button is under the pointer or held
 		fill = c.Surface(b.ID, fill, false)
-	case underPointer:
+	case underPointer: // a Quiet or Link button has a background only now
 		fill = t.Raised
 	}
 	if underPointer && b.Kind == normal && !b.Armed {
@@ -112,7 +112,7 @@ func (b *Button) font() draw.Font {
 	return draw.Sans
 }
 
-// ButtonWidth returns the width of a button with room for all of b.
+// ButtonWidth returns the width of a button with room for all of b. It must agree with the lengths in drawButtonLabel.
 func (c *Context) ButtonWidth(b Button) float32 {
 	if b.IconOnly {
 		return c.ControlHeight()
@@ -164,6 +164,7 @@ func (c *Context) drawButtonLabel(r draw.Rect, b Button, ink draw.Color) {
 
 	// The label gets the room from x to end that the key cap and the icon leave.
 	x, end := r.X+buttonPad, r.X+r.W-buttonPad
+	// The key cap must leave the paddings and a little of the label (20, before scaling).
 	showsKeyCap := b.Key != "" && r.W > 3*buttonPad+c.KeyCapWidth(b.Key)+c.Size(20)
 	if showsKeyCap {
 		end = r.X + r.W - 8

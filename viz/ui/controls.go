@@ -23,6 +23,7 @@ type Slider struct {
 	LabelWidth, ValueWidth float32
 }
 
+// knobRadius is the radius of a slider's knob, in points. It is not scaled.
 const knobRadius = 7
 
 // fraction returns the position of the knob, from 0 to 1.
@@ -129,6 +130,7 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 		end -= c.KeyCap(draw.Point{X: end, Y: y}, s.Key) + iconGap
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, max(end-r.X, 1), ink)
+	// Only a switch that is off and enabled changes its shade under the pointer.
 	c.List.Box(track, h/2, c.Surface(s.ID, fill, s.Disabled || s.On), edge, 1)
 	c.List.Circle(draw.Point{X: knobX, Y: y}, h/2-3.5, knob, 0, 0)
 	c.drawFocusRing(s.ID, track, h/2)

@@ -52,7 +52,8 @@ func NextStop(t *Tree, current string, back bool) string {
 func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
 	s := focusSearch{t: t, modal: modalIndex(t), outline: t.outline()}
 
-	// Find the positions in s.order of the focused node, and of the first and the last focusable one.
+	// s.order has the indexes of the nodes in reading order. Find the positions in it of the focused node, and of the
+	// first and the last focusable one.
 	cur := -1
 	first, last := -1, -1
 	for at, i := range s.order {
@@ -147,11 +148,11 @@ func (s *focusSearch) tabFrom(cur int, dir Dir) (id string, wraps bool) {
 	for at := (cur + step) % n; at != cur; at = (at + step) % n {
 		i := s.order[at]
 		if s.focusable(i) && (s.modal >= 0 || s.panel(s.t, i) != here) {
-			wraps = (at < cur) == (dir == FocusNext)
+			wraps = (at < cur) == (dir == FocusNext) // Tab has reached an earlier position, or Shift+Tab a later one
 			return s.enter(at), wraps
 		}
 	}
-	return s.t.Nodes[s.order[cur]].ID, true
+	return s.t.Nodes[s.order[cur]].ID, true // the search has gone all the way round, so the focus stays
 }
 
 // arrowFrom returns the index of the node to which an arrow key moves from the index cur. That is the
@@ -168,7 +169,7 @@ func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 			continue
 		}
 		along, across := distance(from, s.t.Nodes[i].Rect, dir)
-		if along <= 0 {
+		if along <= 0 { // the node does not lie in that direction
 			continue
 		}
 		// A sideways gap counts three times, so that the focus tends to stay in its row or column.

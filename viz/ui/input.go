@@ -130,6 +130,7 @@ func (t *Tracker) Step(d Devices) Input {
 		return in
 	}
 
+	// A touch also needs the first tick without fingers, in which stepFingers ends its press or stops ignoring fingers.
 	if len(d.Fingers) > 0 || t.finger != noFinger || t.ignoreFingers {
 		t.stepFingers(d.Fingers, &in)
 	} else {
@@ -138,6 +139,7 @@ func (t *Tracker) Step(d Devices) Input {
 	return in
 }
 
+// stepMouse handles a tick without a touch. A press can begin, move and end within that one tick.
 func (t *Tracker) stepMouse(d Devices, in *Input) {
 	in.Menu = d.RightPressed
 	if d.LeftPressed && !t.down {
@@ -152,9 +154,11 @@ func (t *Tracker) stepMouse(d Devices, in *Input) {
 	}
 }
 
+// stepFingers handles a tick of a touch. fs has the fingers that are down or were lifted in this tick.
 func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 	in.Touch = true
 	in.Pointer, in.Over = t.at, t.down
+	// All fingers are gone. If one vanished without End, its press ends here.
 	if len(fs) == 0 {
 		t.ignoreFingers = false
 		if t.down {
@@ -164,6 +168,7 @@ func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 		return
 	}
 
+	// A second finger cancels the press, and no new one begins until all fingers are lifted.
 	if len(fs) > 1 && !t.ignoreFingers {
 		t.ignoreFingers = true
 		t.cancel(in)
@@ -174,7 +179,7 @@ func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 
 	f := fs[0]
 	if !t.down {
-		t.press(f.At, f.ID+1, in)
+		t.press(f.At, f.ID+1, in) // plus 1, because the ID 0 would be noFinger
 	}
 	t.move(f.At, in)
 	in.Over = true

@@ -50,7 +50,7 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 
 		// Adapt the node to the rules of ARIA.
 		switch {
-		case n.Fold:
+		case n.Fold: // the button that folds a section; Selected means that the section is open
 			m.Expanded = strconv.FormatBool(n.Selected)
 		case n.Role == RoleHeading && parent >= 0 && t.Nodes[parent].Role == RoleMenu:
 			m.Role = RoleText // a menu may contain only items

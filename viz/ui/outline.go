@@ -17,9 +17,10 @@ type outline struct {
 	order  []int // the nodes in reading order, each after its parent
 }
 
-// panelOrder is the reading order of the parts of the window, by the IDs that the packages below
-// viz/internal give them. A part that is not listed, such as the card of a lesson, is read at the position
-// of "". Dialogs and menus come last.
+// panelOrder is the reading order of the parts of the window, by the IDs that the packages below viz/internal give
+// them. A part that is not listed, such as the card of a lesson, is read at the position of "". Dialogs and menus come
+// last. These IDs, and those in parentOf and sortKey, are plain strings. Change them here when you rename a node, or it
+// silently loses its place.
 var panelOrder = [...]string{
 	"top", "", "stage", "keys", "tools", "logs",
 	"panel", "inspector", "inspector/outlook", "inspector/story", "story", "recording", "narration",

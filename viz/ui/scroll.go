@@ -75,6 +75,7 @@ func (c *Context) drawScrollEdge(r draw.Rect, y, inwards float32, icon draw.Icon
 		if inwards < 0 {
 			top -= bandHeight
 		}
+		// The bands leave 8 points at the right for the scroll bar.
 		c.List.Rect(draw.Rect{X: r.X, Y: top, W: r.W - 8, H: bandHeight}, 0, c.Theme.Panel.Fade(1-0.24*float32(i)))
 	}
 	icon.Draw(c.List, draw.Point{X: r.X + r.W/2, Y: y + inwards*8}, c.Size(14), c.Theme.Text)
@@ -86,7 +87,7 @@ func (c *Context) drawScrollBar(r draw.Rect, offset, total float32) {
 	if total <= r.H || r.Empty() {
 		return
 	}
-	h := max(r.H*r.H/total, 24)
+	h := max(r.H*r.H/total, 24) // the thumb's share of the height is the visible share of the content
 	y := r.Y + (r.H-h)*offset/(total-r.H)
 	c.List.Rect(draw.Rect{X: r.X + r.W - 6, Y: y + 2, W: 4, H: max(h-4, 4)}, 2, c.Theme.Dim.Fade(0.6))
 }

@@ -35,11 +35,12 @@ func (f *fonts) choose(line string, bold bool) string {
 	}
 	f.pen.Set("font", font)
 	if face.RightToLeft(line) {
-		return "\u202b" + line + "\u202c"
+		return "\u202b" + line + "\u202c" // begin and end of a right-to-left embedding
 	}
 	return line
 }
 
+// Width returns the width of a line at font size 1. It returns false if there is no canvas.
 func (f *fonts) Width(line string, bold bool) (float32, bool) {
 	if !f.open() {
 		return 0, false
@@ -47,6 +48,8 @@ func (f *fonts) Width(line string, bold bool) (float32, bool) {
 	return float32(f.pen.Call("measureText", f.choose(line, bold)).Get("width").Float()) / measureSize, true
 }
 
+// Draw draws a line at px pixels per em, with the left end of its baseline at (0, 0). It does not open the canvas, so a
+// call of Width must have succeeded before.
 func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	w, h := dst.Rect.Dx(), dst.Rect.Dy()
 	f.canvas.Set("width", w) // also clears the canvas and the pen

@@ -124,7 +124,7 @@ func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
 		w += float32(r.Advance) / float32(em)
 		name, _ := f.all.FontMetadata(r.Face.Font)
 		for _, g := range r.Glyphs {
-			if g.GlyphID == 0 {
+			if g.GlyphID == 0 { // the glyph that a font shows for a letter that it lacks
 				missing++
 			} else if name != family {
 				installed++
@@ -150,7 +150,8 @@ func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	z.Draw(dst, dst.Rect, image.Opaque, image.Point{})
 }
 
-// trace adds an outline with its origin at x and y.
+// trace adds an outline with its origin at x and y. scale converts the units of the font to pixels. The y axis of a
+// font points up, and that of the image down.
 func trace(z *vector.Rasterizer, outline font.GlyphOutline, x, y, scale float32) {
 	for _, s := range outline.Segments {
 		p := s.Args

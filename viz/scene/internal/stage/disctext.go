@@ -14,7 +14,8 @@ import (
 // and its term. They are listed in the order of their importance, and a small disc leaves out those without room.
 // The widths in this file are multiples of the radius r, because a line must fit into the circle.
 
-// storedValue returns a running server's value of the key that the logs would show, or "".
+// storedValue returns a running server's value of the key that the logs would show, or "". A long value is shortened to
+// its start.
 func (st *stage) storedValue(s *cluster.ServerView) string {
 	if !s.Up {
 		return ""
@@ -42,6 +43,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	const usualName = 15 // small discs give more of their room to the name, up to this font size
 	hides := st.in.Hidden
 	smallSize := st.discFontSize(r)
+	// Font sizes are at scale 1, but r is scaled, so it is divided by the scale, st.Pt(1).
 	largeSize := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
 
 	name := discLine{text: st.Texts.Begin().Server(s.ID).End(), font: draw.SansBold, size: largeSize, color: ink}
@@ -51,6 +53,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		name.size, name.color = smallSize, dim
 		valueSize = largeSize
 	}
+	// A small disc shows "3" in place of "S3".
 	name.text = st.FirstFitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
 	lines = append(lines, name)
 
@@ -58,6 +61,9 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	if hides.Logs() {
 		value = st.storedValue(s)
 	}
+
+	// hides.Roles is about the whole lesson. HidesRoleOf is also false for a crashed or paused server, because a lesson
+	// never hides a fault. showsRole only checks the room.
 	switch {
 	case !hides.HidesRoleOf(s) && st.showsRole(s, r):
 		role := discLine{text: facts.RoleOrLearner(s), font: draw.Sans, size: smallSize, color: ink}
@@ -74,6 +80,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		lines = append(lines, discLine{text: value, font: draw.SansBold, size: valueSize, color: ink})
 	}
 
+	// A recording of another program may lack the term.
 	if !hides.Terms() && known.CoversField(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
@@ -94,6 +101,7 @@ func (st *stage) drawDiscTexts(s *cluster.ServerView, c draw.Point, r float32, i
 
 	var memory [4]discLine
 	all := st.discLines(memory[:0], s, r, ink, dim)
+	// The name always stays. The other lines are filtered in place, so a low line can follow one that had no room.
 	lines := all[:1]
 	height := st.Pt(all[0].size * leading)
 	for _, line := range all[1:] {

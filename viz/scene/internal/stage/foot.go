@@ -12,8 +12,8 @@ import (
 // roomForFoot is the height, at scale 1, from which the stage has a margin for its foot line.
 const roomForFoot = 160
 
-// footMargin is the room below the ring or the islands, at scale 1. With their padding, it holds the
-// foot line. It is there without one too, so that the line does not move the servers.
+// footMargin is the room that stage.arrange keeps free below the servers, at scale 1. Together with their padding, it
+// holds the foot line. The margin stays when there is no line, so that a new line does not move the servers.
 const footMargin = 16
 
 // drawFoot draws the foot line, if there is one and the stage is high enough.
@@ -30,7 +30,7 @@ func (st *stage) drawFoot(area draw.Rect) {
 		line = st.Texts.Begin().Str("Joint consensus: ").Str(short).End()
 		color = st.Theme.Text
 	}
-	const minLines = 4 // the least height of a stage with a foot line
+	const minLines = 4 // the least height of a stage with a foot line, in heights of that line
 	if line == "" || area.H < minLines*row.H {
 		return
 	}

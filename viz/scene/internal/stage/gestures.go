@@ -28,6 +28,7 @@ func DrawSlice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Poin
 				continue
 			}
 			from, to := g.linkEnds(s.at, other.at)
+			// CrossedLinks also lists each pair in the order of g.servers.
 			if slices.Contains(crossed, [2]raft.ID{s.id, other.id}) {
 				cv.List.Line(cv.Theme.Danger.Fade(0.8), 2, from, to)
 			} else {
@@ -40,8 +41,8 @@ func DrawSlice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Poin
 	cv.List.Clip(draw.Rect{})
 }
 
-// DrawLasso draws the closed line of a drag, which may be empty. It marks the servers inside it and the
-// chosen ones.
+// DrawLasso draws the line of a drag, which may be empty, and closes it with a fainter line from its end to its start.
+// It draws a red ring around each server that is inside the line or in chosen.
 func DrawLasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.ID) {
 	red := cv.Theme.Danger
 	cv.List.Clip(g.Area)

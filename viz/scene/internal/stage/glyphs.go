@@ -12,7 +12,8 @@ import (
 // direction. Replies are hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a
 // pre-vote. A leadership transfer is a star, and a part of a snapshot is a block.
 //
-// All sizes are multiples of unit, which grows with the servers.
+// All sizes are multiples of unit, the result of messageScale, which grows with the servers. A diamond has two sizes:
+// half of its length in the direction of flight (long), and half of its width (wide).
 
 // drawGlyph draws the shape of a message at a point. dir is its direction of flight, with length 1.
 func (st *stage) drawGlyph(m *cluster.MessageView, at, dir draw.Point, unit float32, color draw.Color) {
@@ -57,7 +58,8 @@ func (st *stage) drawDashedDiamond(at, dir draw.Point, long, wide, unit float32,
 	bg := st.Theme.Background
 	side := float32(math.Hypot(float64(long), float64(wide)))
 
-	// The edge is 1.5 units wide, half of it outside the diamond. An edge below one point would blur.
+	// The outline is 1.5 units wide, but at least 1.25 points, because a thinner one would blur. edge is half of that
+	// width, as a share of the distance from the middle of the diamond to a side, which is long*wide/side.
 	edge := max(1.5*unit, 1.25) * side / (2 * long * wide)
 	st.DrawDiamond(at, dir, long*(1+edge), wide*(1+edge), color)
 	st.DrawDiamond(at, dir, long*(1-edge), wide*(1-edge), bg)

@@ -7,19 +7,20 @@ import "raftarium/viz/draw"
 
 // heading is the heading of a side, such as "Minority: 2 of 5".
 type heading struct {
-	lines         [2]string // the second may be ""
-	rect          draw.Rect
-	size          float32    // of the font, at scale 1
-	color, ground draw.Color // of the text, and of the patch behind it
+	lines             [2]string // the second may be ""
+	rect              draw.Rect
+	size              float32    // of the font, at scale 1
+	color, patchColor draw.Color // of the text, and of the patch behind it
 }
 
 const (
 	headingLeading = 1.25 // the distance of the lines, in font sizes
-	headingPadding = 3    // at the left and the right
+	headingPadding = 3    // at the left and the right, in points; it is not scaled
 )
 
-// showsMajorities reports whether sides have headings, and the colours of a majority and a minority. They have
-// neither while the user has a question to answer, or before a lesson has introduced the roles.
+// showsMajorities reports whether the colours, the headings of enclosures and the screen reader reveal which side has a
+// majority. They do not while the user has a question to answer (Asking), or before a lesson has introduced the roles.
+// The visible headings of islands depend only on Asking: see drawIslands.
 func (st *stage) showsMajorities() bool { return !st.in.Asking && !st.in.Hidden.Roles() }
 
 // spokenHeading returns the heading of a side for a screen reader.
@@ -41,16 +42,16 @@ func (st *stage) headingSize(h *heading) (r draw.Rect) {
 	return r
 }
 
-// addHeading takes the room of a heading. [stage.drawHeadings] draws it later.
+// addHeading reserves h.rect, so that later texts avoid it. [stage.drawHeadings] draws the heading later.
 func (st *stage) addHeading(g *Geometry, h heading) {
 	g.headings = append(g.headings, h)
 	st.Reserve(h.rect)
 }
 
-// drawHeadings draws each heading on a patch of its ground, so that messages pass behind it.
+// drawHeadings draws each heading on an opaque patch, so that messages pass behind it.
 func (st *stage) drawHeadings(g *Geometry) {
 	for _, h := range g.headings {
-		st.List.Rect(h.rect, headingPadding, h.ground)
+		st.List.Rect(h.rect, headingPadding, h.patchColor)
 		step := st.Pt(h.size * headingLeading)
 		for i, line := range h.lines {
 			at := draw.Point{X: h.rect.X + headingPadding, Y: h.rect.Y + step*(float32(i)+0.5)}

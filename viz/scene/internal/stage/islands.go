@@ -13,7 +13,7 @@ import (
 // It is green if the side can commit, and otherwise has the colour of a warning. Red dashed lines run between the
 // islands. arrangeislands.go chooses the rectangles, and this file draws them.
 
-// islandColors returns the colours of the heading and of the ground of a side.
+// islandColors returns the colour of a side's heading, and the tint with which its area is filled.
 func (st *stage) islandColors(canCommit bool) (heading, tint draw.Color) {
 	const green, amber = 0x3fb68b, 0xf2b84b
 	th := st.Theme
@@ -27,10 +27,10 @@ func (st *stage) islandColors(canCommit bool) (heading, tint draw.Color) {
 	}
 }
 
-// groundOpacity is the opacity of the tint of a side.
+// groundOpacity is the opacity of the tint that fills an island or an enclosure.
 const groundOpacity = 0.1
 
-// drawIsland draws the ground of a side.
+// drawIsland draws the tinted rectangle of a side, without its heading.
 func (st *stage) drawIsland(island *side, canCommit bool, opacity float32) {
 	_, tint := st.islandColors(canCommit)
 	st.List.Box(island.rect, st.islandRadius(island), tint.Fade(groundOpacity*opacity), tint.Fade(0.45*opacity), 1.25)
@@ -57,7 +57,7 @@ func (st *stage) drawIslands(g *Geometry, opacity float32) {
 		verdict := st.majorityOf(&island, preview)
 		st.drawIsland(&island, verdict.canCommit, opacity)
 		if gl := st.in.Glide; gl != nil && gl.held.Kind != thing.Nothing && island.rect.Contains(gl.heldAt) {
-			st.List.Box(island.rect, radius, 0, st.Theme.Accent, 2)
+			st.List.Box(island.rect, radius, 0, st.Theme.Accent, 2) // the dragged server or client is above this island
 		}
 		if !st.in.Asking {
 			st.addIslandHeading(g, &island, verdict, opacity)
@@ -69,16 +69,18 @@ func (st *stage) drawIslands(g *Geometry, opacity float32) {
 
 // addIslandHeading gives an island its heading, or only its count if that has no room.
 func (st *stage) addIslandHeading(g *Geometry, island *side, verdict majority, opacity float32) {
-	const largest = 14
+	const largest = 14 // the font size, at scale 1
 	st.addSideNode(g, island, st.spokenHeading(verdict), island.rect)
 
 	color, tint := st.islandColors(verdict.canCommit)
-	h := heading{color: color, ground: st.Theme.Background.Mix(tint, groundOpacity*opacity)}
+	h := heading{color: color, patchColor: st.Theme.Background.Mix(tint, groundOpacity*opacity)}
 	h.size = plane.Clamp(island.headingRect.H/st.Pt(1.55), canvas.Small, largest)
 	h.lines[0] = st.FirstFitting(island.headingRect.W, draw.SansBold, h.size, verdict.heading, verdict.count)
 	h.rect = st.headingSize(&h)
 	h.rect.X = island.headingRect.X - headingPadding
 	h.rect.Y = island.headingRect.Center().Y - h.rect.H/2
+	// The heading is left out if not even its count fits, if a moving server or client covers it, or if the servers
+	// have not arrived yet.
 	if h.lines[0] != "" && !g.passesOver(h.rect) && st.hasItsServers(g, island) {
 		st.addHeading(g, h)
 	}
@@ -101,7 +103,9 @@ func (st *stage) drawPartitionLine(opacity float32, points ...draw.Point) {
 	st.List.DashedLine(st.Theme.Danger.Fade(opacity), st.Pt(2), st.Pt(5), st.Pt(6), points...)
 }
 
-// drawPartitionLines draws a line at the left of each island, and one above it, if another island is there.
+// drawPartitionLines draws a line at the left of each island, and one above it, if another island is there. The first
+// island is at the top left, and the others form a grid to its right or below it (arranger.divide). Messages stop at
+// the same lines, so Geometry.linesAround must change with this function.
 func (st *stage) drawPartitionLines(g *Geometry, opacity float32) {
 	const inset = 6 // a line is this much shorter than its island, at each end
 	first, second := g.sides[0].rect, g.sides[1].rect
@@ -135,13 +139,14 @@ func (st *stage) drawDragHint(g *Geometry) {
 	r := st.TextRect(at, st.Width(hint, draw.Sans, canvas.Small), canvas.Small, draw.Right)
 
 	hasRoom := r.W < island.headingRect.W && st.IsFree(r.Inset(-st.Pt(8))) && !g.coversServer(r.Inset(-2), raft.None)
+	// Live means that the user can act on the run, and so can follow the hint.
 	if st.in.Live && hasRoom && !g.moving {
 		st.Text(at, hint, draw.Sans, canvas.Small, draw.Right, st.Theme.Dim)
 		st.Reserve(r)
 	}
 }
 
-// addSideNode adds the node of a side, with a label such as "Side of S4 S5 C1".
+// addSideNode describes a side to a screen reader, with a label such as "Side of S4 S5 C1".
 func (st *stage) addSideNode(g *Geometry, island *side, heading string, r draw.Rect) {
 	t := st.Texts.Begin().Str("Side of")
 	for _, s := range g.servers {
@@ -150,6 +155,7 @@ func (st *stage) addSideNode(g *Geometry, island *side, heading string, r draw.R
 		}
 	}
 	for _, c := range g.clients {
+		// island may be a copy, so its rectangle identifies it. An enclosure has no clients.
 		if c.side != noSide && g.sides[c.side].rect == island.rect {
 			t.Str(" ").Client(c.id)
 		}

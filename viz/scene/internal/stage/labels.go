@@ -18,6 +18,10 @@ import (
 // A label says what a message contains, such as "vote for me?". There is seldom room for all labels. So while the
 // messages are drawn, each only asks for its label, in Memory.labels. When everything else has been drawn,
 // drawLabels places them in the order of their priority, and leaves out those without room.
+//
+// An Append is a client's operation on the key-value service, not an AppendEntries. Its message shows the appended
+// value as a letter in a small circle (messagePlace.hasLetters). A message is marked if a figure of the book or an
+// open info card is about it.
 
 // label is a text that needs a place beside a message.
 type label struct {
@@ -41,6 +45,7 @@ func (st *stage) wantsLabel(g *Geometry, place *messagePlace) bool {
 	if !st.labelsMessages() || behindServer || st.needsNoLabel(place) {
 		return false
 	}
+	// A message also has no label while it passes behind a card, a tag or a heading.
 	return !st.overlapsStationary(plane.Square(place.point, 1))
 }
 
@@ -110,6 +115,7 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 			text = "pre-vote?"
 		}
 	case *raft.AppendEntries:
+		// The usual label stays, unless a lesson hides something or this is a heartbeat that the lesson talks about.
 		if !st.in.isSimplified() && !st.isMentionedHeartbeat(m) {
 			break
 		}
@@ -119,10 +125,12 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 			text = st.Texts.Begin().Str("copy of ").Str(st.Entries.Text(e)).End()
 		case len(payload.Entries) == 0:
 			text, priority = "heartbeat", words.Minor
-		case st.in.Hidden.Logs():
+		case st.in.Hidden.Logs(): // the entries are Raft's own, such as a no-op, and the user has not seen a log yet
 			text = ""
 		}
 	case *raft.AppendEntriesReply:
+		// A successful reply usually has no label. In such a lesson it gets one, unless it tells the leader nothing
+		// new.
 		if st.in.isSimplified() && payload.Success && !st.isRoutine(m) {
 			text, priority = "stored", words.Notable
 		}
@@ -140,7 +148,8 @@ func (st *stage) firstOperation(payload *raft.AppendEntries) *raft.Entry {
 	return nil
 }
 
-// withOperation adds the operation to the label of a reply: "x+=A: ok".
+// withOperation adds the operation to the label of a reply to a client: "x+=A: ok". It returns the label unchanged for
+// any other message, and for a late reply whose client has gone on to another operation.
 func (st *stage) withOperation(m *cluster.MessageView, label string) string {
 	if r, ok := m.Payload.(*kv.Reply); ok && st.View.Client(r.Client) != nil {
 		if id, op := facts.OperationOf(st.View.Client(r.Client)); op != nil && id.Seq == r.Seq {
@@ -154,6 +163,7 @@ func (st *stage) withOperation(m *cluster.MessageView, label string) string {
 // something or touch a line is omitted. On a phone, the equal messages of one sender share a label.
 func (st *stage) drawLabels(g *Geometry) {
 	placed := 0
+	// Urgent has the lowest number, and Minor the highest.
 	for priority := words.Urgent; priority <= words.Minor; priority++ {
 		for i := range st.mem.labels {
 			l := &st.mem.labels[i]
@@ -182,6 +192,8 @@ func (st *stage) drawLabel(g *Geometry, l *label) bool {
 	const slanted = 0.3 // in a direction with a smaller horizontal part than this, the text is centred
 	size := max(st.discFontSize(g.Radius)*0.9, canvas.Small)
 	w := st.Width(l.text, draw.Sans, size)
+	// beside and above are the distances from the middle of the message to the anchor of its label. A centred label
+	// uses above, also when it is below the message.
 	beside := max(11*st.messageScale(g), st.tokenRadius(g)+4)
 	above := beside + st.Pt(size*0.5)
 

@@ -12,6 +12,9 @@ import (
 // The stage does not draw working links, because they would clutter it. It draws a cut link as a red dashed line,
 // unless the link crosses the line of a partition, which already shows the cut. Each link between servers also has
 // an invisible node near its sender, so that the user can select it.
+//
+// A side is a part of a partitioned network, and an island is the rectangle to which the servers of a side move.
+// stage.arrange has filled st.mem.cuts with the cut links of this frame.
 
 // maxMarkedCuts is the number of cut links up to which each has its full opacity and its bar. With more cuts, the
 // lines get fainter and lose their bars.
@@ -27,6 +30,7 @@ func (st *stage) drawLinks(g *Geometry) {
 			}
 			cutThere := st.mem.cuts.Cut(s.id, t.id)
 			cutBack := st.mem.cuts.Cut(t.id, s.id)
+			// The loops visit each pair twice. A link that is cut both ways is drawn once, from the lower ID.
 			drawnFromOtherEnd := cutBack && s.id > t.id
 			if cutThere && s.sharesSide(t) && !drawnFromOtherEnd {
 				st.drawCutLink(g, script.Endpoint{Server: s.id}, script.Endpoint{Server: t.id}, cutBack, opacity)
@@ -35,7 +39,8 @@ func (st *stage) drawLinks(g *Geometry) {
 			st.addLinkNode(g, s, t, cutThere, cutBack)
 		}
 	}
-	for i := range g.clients {
+
+	for i := range g.clients { // in the same order as st.View.Clients
 		st.drawClientLinks(g, &st.View.Clients[i], &g.clients[i])
 	}
 }
@@ -60,7 +65,7 @@ func (st *stage) drawClientLinks(g *Geometry, c *cluster.ClientView, p *clientPl
 	}
 	for _, s := range g.servers {
 		onOtherIsland := p.side != noSide && p.side != s.side
-		inUse := c.Busy && !c.Resting && c.Server == s.id
+		inUse := c.Busy && !c.Resting && c.Server == s.id // a resting client waits before a retry
 		matters := inUse || st.IsSelectedOrHovered(thing.OfClient(c.ID))
 		if onOtherIsland || !matters {
 			continue
@@ -84,7 +89,7 @@ func (st *stage) drawClientLinks(g *Geometry, c *cluster.ClientView, p *clientPl
 func (st *stage) drawCutLink(g *Geometry, from, to script.Endpoint, bothWays bool, opacity float32) {
 	route, _ := g.path(from, to)
 	red := st.Theme.Danger
-	size := max(g.Radius*0.18, 4)
+	size := max(g.Radius*0.18, 4) // half the length of the bar; the dashes and the arrowhead grow with it
 	end := route.length / 2
 	if bothWays {
 		end = route.length
@@ -95,7 +100,7 @@ func (st *stage) drawCutLink(g *Geometry, from, to script.Endpoint, bothWays boo
 		line[i] = route.at(end * float32(i) / float32(len(line)-1))
 	}
 	st.List.DashedLine(red.Fade(max(opacity, 0.25)), max(size/5, 1.25), size*0.6, size*0.6, line[:]...)
-	if opacity < 1 {
+	if opacity < 1 { // there are more than maxMarkedCuts cuts
 		return
 	}
 
@@ -121,6 +126,8 @@ func (st *stage) addLinkNode(g *Geometry, s, t serverPlace, cutThere, cutBack bo
 		value = "cut the other way"
 	}
 
+	// The node lies just outside the disc of s, but before the middle of the link, since the other half has the node of
+	// the opposite direction.
 	at := plane.Toward(s.at, t.at, min(g.Radius*1.42+4, plane.Distance(s.at, t.at)*0.45))
 	st.AddThing(me, ui.Node{
 		ID: st.Texts.Begin().Str("link/s").Num(uint64(s.id)).Str("/s").Num(uint64(t.id)).End(), Role: ui.RoleImage,

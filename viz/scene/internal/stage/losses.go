@@ -16,7 +16,10 @@ import (
 // "down" for a crashed receiver, and "loss" for a random loss.
 //
 // A message is marked if a figure or an info card is about it. The cross of a marked message, or of one that caused a
-// violation, does not fade.
+// violation (IsCause), does not fade.
+//
+// drawMessages draws the lost messages first, from the newest to the oldest. So st.mem.messages has only the crosses
+// of newer losses while the functions of this file run.
 
 // drawLostMessage draws the cross of a lost message, unless the cross of a later loss is already there. The cross is
 // red if a cut link or an action is the reason.
@@ -29,7 +32,8 @@ func (st *stage) drawLostMessage(g *Geometry, m *cluster.MessageView) {
 	me := thing.OfMessage(m.ID)
 	unit := st.messageScale(g)
 
-	// Find the place. A cross at the line of a partition stays on that line if it can. Any other keeps clear of the discs.
+	// Find the place. A blocked path ends at the line of a partition, and its cross stays on that line unless a card,
+	// a tag or a heading is there. Any other cross keeps clear of the discs at both ends.
 	along := route.length * route.travelled(m, st.View.Now)
 	if !route.blocked {
 		along = max(min(along, route.length-clearOfDisc*unit), min(clearOfDisc*unit, route.length/2))
@@ -54,6 +58,7 @@ func (st *stage) drawLostMessage(g *Geometry, m *cluster.MessageView) {
 		size = 4 * unit
 		opacity *= 0.7
 	}
+	// A figure that marks a message draws the path of that message, and fades all others.
 	if st.tracesMessages() && st.IsMarked(me) {
 		st.drawMarkedLine(&route, along) // an arrow that went on past the cross would say that the message arrives
 	} else if st.tracesMessages() {

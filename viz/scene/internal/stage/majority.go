@@ -18,7 +18,7 @@ type majority struct {
 	heading   string // "Minority: 2 of 5"
 	title     string // "Minority:"
 	count     string // "2 of 5"
-	canCommit bool   // the side can commit
+	canCommit bool   // a majority of the voters (of both lists, in joint consensus) run there and are connected
 }
 
 // majorityOf counts the voters on a side. It uses the configuration in the side's most up-to-date log, because the
@@ -26,15 +26,17 @@ type majority struct {
 // drop of the server that the user drags. The view knows nothing about its links then, so only the count decides.
 func (st *stage) majorityOf(part *side, preview bool) majority {
 	config := &st.mostUpToDate(part).Raft.Config
-	if len(config.Voters) == 0 {
+	if len(config.Voters) == 0 { // that server knows no configuration
 		config = &st.View.Config
 	}
 	voters := st.countVoters(part, config.Voters)
 	connected := preview || st.hasQuorum(part)
 	m := majority{canCommit: connected && voters.isMajority()}
 
+	// t collects the count. In joint consensus, the switch writes its first half: "C-old 2 of 3, C-new ". So nothing
+	// may call st.Texts.Begin before the count is complete.
 	t := st.Texts.Begin()
-	m.title = "No majority:"
+	m.title = "No majority:" // it stays if a side has half of the voters, or if too few of them run
 	switch {
 	case len(config.Outgoing) > 0:
 		old := st.countVoters(part, config.Outgoing)
@@ -56,7 +58,8 @@ func (st *stage) majorityOf(part *side, preview bool) majority {
 	return m
 }
 
-// hasQuorum reports whether a server of a side reaches a quorum.
+// hasQuorum reports whether a server of a side is connected in both directions to a majority of its configuration.
+// Counting is not enough, because a chain of links already puts two servers on one side.
 func (st *stage) hasQuorum(part *side) bool {
 	for i := range st.View.Servers {
 		if s := &st.View.Servers[i]; part.set.has(s.ID) && s.Quorum {
@@ -66,7 +69,7 @@ func (st *stage) hasQuorum(part *side) bool {
 	return false
 }
 
-// mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1).
+// mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1). The side must not be empty.
 func (st *stage) mostUpToDate(part *side) (newest *cluster.ServerView) {
 	for i := range st.View.Servers {
 		s := &st.View.Servers[i]
@@ -84,7 +87,7 @@ func (st *stage) mostUpToDate(part *side) (newest *cluster.ServerView) {
 type voterCount struct {
 	all     int
 	onSide  int // those on one side
-	running int // those on that side that run
+	running int // those on that side that are up and not paused
 }
 
 func (count voterCount) isMajority() bool { return count.running >= raft.Quorum(count.all) }

@@ -15,7 +15,7 @@ import (
 // unmarkedOpacity is the opacity of the other messages in a figure that marks a message.
 const unmarkedOpacity = 0.3
 
-// arrowMargin is the gap between the line of a marked message and a server.
+// arrowMargin is the gap between the line of a marked message and a server, in points.
 const arrowMargin = 3
 
 // subjectOperation returns the operation whose letters have a frame, or the zero Thing. If any things are marked,
@@ -56,7 +56,7 @@ func (st *stage) drawMarkedArrow(route *path) {
 	draw.ArrowHead(st.List, route.at(end), plane.Direction(route.at(end-head), route.at(end)), head, st.Theme.Accent)
 }
 
-// drawMarkedLine draws the path of a marked message up to a distance.
+// drawMarkedLine draws the path of a marked message up to a distance. end is measured along the path, from its start.
 func (st *stage) drawMarkedLine(route *path, end float32) {
 	const points = 25
 	var line [points]draw.Point

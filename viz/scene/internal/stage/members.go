@@ -16,7 +16,9 @@ const nonVoterScale = 0.8
 // inJoint reports whether the cluster is in joint consensus.
 func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
 
-// membershipLabel returns the label for a server's membership, or "" for a normal voter.
+// membershipLabel returns the label for a server's membership, or "" for a normal voter. s.Standing follows the
+// cluster's configuration, View.Config, whereas s.Raft.Config is the one in the server's own log. In joint consensus,
+// Outgoing lists the old voters, and Leaving means that a server is only among those.
 func (st *stage) membershipLabel(s *cluster.ServerView) string {
 	switch {
 	case !s.Up:

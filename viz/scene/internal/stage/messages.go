@@ -15,6 +15,10 @@ import (
 // operations or entries is a line of tokens, which are small circles with the letters of Appends. Any other message
 // has a glyph, a shape that shows its type. Heartbeats and their replies are only faint dots, so that they do not
 // distract from the messages that change something.
+//
+// An Append is a client's operation on the key-value service, not an AppendEntries. A message is marked if a figure of
+// the book or an open info card is about it. It is emphasized if it is marked, selected, under the pointer, or a cause
+// of a violation. An operation is highlighted while the user points at it, or at a thing that shows it.
 
 // Above maxWithLabels messages in flight, only a message that is emphasized has a label, for example a selected one.
 // Above maxWithLetters, no message has letters or a trail.
@@ -33,7 +37,9 @@ type messagePlace struct {
 	hasLetters      bool       // its tokens have letters
 }
 
-// drawMessages draws the lost messages, the messages in flight, and above them all tokens with letters.
+// drawMessages draws the lost messages, the messages in flight, and above them all tokens with letters. It refills
+// three lists of st.mem: messages, from which addMessageNodes later makes the nodes; labels, which drawLabels later
+// places; and tokens, which it draws itself at the end.
 func (st *stage) drawMessages(g *Geometry) {
 	v := st.View
 	st.mem.messages = st.mem.messages[:0]
@@ -106,7 +112,8 @@ func (st *stage) isRoutine(m *cluster.MessageView) bool {
 	return false
 }
 
-// messageScale returns the scale of the shapes of messages. It is 1.25 on a laptop.
+// messageScale returns the unit in which the shapes of messages are measured, in points. It grows with the servers, and
+// is 1.25 on a laptop.
 func (st *stage) messageScale(g *Geometry) float32 { return max(g.Radius/44, st.Pt(0.6)) }
 
 // messageColor returns the colour of a message's term.
@@ -155,6 +162,7 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 		r = smallToken * unit
 		tokens = tokens[:min(len(tokens), 1)]
 	}
+	// This also records the message in st.mem.messages, so it can be clicked even if it is only a dot below.
 	st.placeOnPath(g, &route, &place, len(tokens), r)
 
 	me := thing.OfMessage(m.ID)
@@ -184,7 +192,7 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 		st.List.Circle(place.point, simpleHeartbeat*unit, color, 0, 0)
 	case st.isRoutine(m) && !emphasized && !st.showsRoundTrips():
 		st.List.Circle(place.point, routineDot*unit, color.Fade(0.5), 0, 0)
-		return
+		return // a faint dot has neither a ring nor a label
 	default:
 		st.drawTrail(g, &route, place.head, color)
 		st.drawGlyph(m, place.point, place.dir, unit, color)
@@ -200,7 +208,8 @@ func (st *stage) drawMessageInFlight(g *Geometry, m *cluster.MessageView) {
 	}
 }
 
-// placeOnPath computes the place of a message with n tokens of radius r, and adds it to Memory.messages.
+// placeOnPath computes the place of a message with n tokens of radius r, and adds it to Memory.messages. The caller has
+// set place.message and place.hasLetters, and placeOnPath sets the other fields.
 func (st *stage) placeOnPath(g *Geometry, route *path, place *messagePlace, n int, r float32) {
 	m := place.message
 	margin := min(r, route.length/3)
@@ -211,6 +220,7 @@ func (st *stage) placeOnPath(g *Geometry, route *path, place *messagePlace, n in
 	}
 	place.tail = place.head - pitch*float32(max(n-1, 0))
 
+	// head is negative if queueUp has pushed the message back into its sender.
 	place.point = route.at(max(place.head, 0))
 	place.dir = plane.Direction(place.point, route.at(max(place.head, 0)+1))
 	place.toNearestServer = g.distanceToNearestServer(place.point)

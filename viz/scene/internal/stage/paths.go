@@ -16,7 +16,11 @@ import (
 // way, so that a message does not seem to visit them. If a partition separates its ends, it stops at the line of
 // the partition.
 //
-// A place on a path is given as the distance from its start.
+// A place on a path is given as the distance from its start, measured along the straight line, without the bends.
+//
+// A partition divides the servers into sides. Either each side moves to an island, a rectangle of its own, or the
+// servers keep their places and an enclosure, a dashed line, runs around the smaller sides. With enclosures, all
+// servers have the side 0.
 
 // path is the way of the messages from one endpoint to another.
 type path struct {
@@ -57,6 +61,7 @@ func (g *Geometry) port(e script.Endpoint) (p port, ok bool) {
 		return port{}, false
 	}
 
+	// The port of a client is at the edge of its card that faces the servers: below it, at its left, or at its right.
 	p.side = c.side
 	r := c.rect
 	switch {
@@ -72,7 +77,9 @@ func (g *Geometry) port(e script.Endpoint) (p port, ok bool) {
 
 // path returns the path between two endpoints. ok is false if one of them is not on the stage.
 func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
-	const laneOffset, minBlocked = 0.14, 0.2 // in radii of a server
+	// laneOffset is the distance of a path from the straight link, and minBlocked the least length of a path that ends
+	// at the line between two islands. Both are in radii of a server.
+	const laneOffset, minBlocked = 0.14, 0.2
 	sender, hasSender := g.port(from)
 	receiver, hasReceiver := g.port(to)
 	if !hasSender || !hasReceiver {
@@ -84,6 +91,7 @@ func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
 	toRight := min(sender.clearance+receiver.clearance, g.Radius) * laneOffset
 	route.start = plane.Shifted(sender.at, route.dir, sender.clearance, toRight)
 
+	// A client with noSide stands on no island, so no line lies between it and a server.
 	route.blocked = sender.side != receiver.side && sender.side != noSide && receiver.side != noSide
 	if route.blocked {
 		toLine := plane.ExitDistance(route.start, route.dir, g.linesAround(sender.side, receiver.side))
@@ -93,7 +101,8 @@ func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
 		g.addBends(&route, from.Server, to.Server, g.boundsOfPath(sender.side, receiver.side))
 	}
 
-	// If the servers keep their places in a partition, its line is an enclosure around some of them.
+	// If the servers keep their places in a partition, its line is an enclosure around some of them. This step
+	// follows addBends, because the crossing is on the bent path.
 	if toLine, crosses := g.enclosureCrossing(&route, from.Server, to.Server); crosses {
 		route.blocked = true
 		route.length = toLine
@@ -119,8 +128,9 @@ func (g *Geometry) boundsOfPath(from, to int) draw.Rect {
 	return g.Area
 }
 
-// addBends lets a path pass around the servers between its ends.
-func (g *Geometry) addBends(route *path, from, to raft.ID, ground draw.Rect) {
+// addBends lets a path pass around the servers between its ends, within bounds if it can. If more servers are in the
+// way than route.bends has room for, the path runs through the remaining ones.
+func (g *Geometry) addBends(route *path, from, to raft.ID, bounds draw.Rect) {
 	clearance := g.Radius * 1.3 // the distance that the path keeps from the middle of a server
 	n := 0
 	for i := range g.servers {
@@ -134,10 +144,10 @@ func (g *Geometry) addBends(route *path, from, to raft.ID, ground draw.Rect) {
 			continue
 		}
 
-		// The path takes the shorter way around the server, unless only the other one stays on its ground.
+		// The path takes the shorter way around the server, unless only the other one stays within bounds.
 		offset := float32(math.Copysign(float64(clearance), float64(-right)))
-		shorterLeaves := !ground.Inset(g.Radius * 0.2).Contains(plane.Shifted(s.at, route.dir, 0, offset))
-		longerStays := ground.Contains(plane.Shifted(s.at, route.dir, 0, -offset))
+		shorterLeaves := !bounds.Inset(g.Radius * 0.2).Contains(plane.Shifted(s.at, route.dir, 0, offset))
+		longerStays := bounds.Contains(plane.Shifted(s.at, route.dir, 0, -offset))
 		if shorterLeaves && longerStays {
 			offset = -offset
 		}
@@ -176,7 +186,7 @@ func (route *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 	}
 
 	t := float32(float64(now-m.Sent) / float64(m.Due-m.Sent))
-	if route.blocked { // a cut link loses a message after half of its delay
+	if route.blocked { // a cut link loses a message after half of its delay, so it must reach the line by then
 		t *= 2
 	}
 	return min(max(t, 0), 1)

@@ -15,7 +15,8 @@ import (
 //
 // The geometry then has a single side with all servers, and each server's field group has its real side.
 
-// places returns the fixed places of a figure or of a lesson. Without them, servers stand in the order of their IDs.
+// places returns the fixed places of a figure or of a lesson. Without them, servers stand in the order of their IDs. A
+// place is a position on the ring, counted from 0.
 func (in *In) places() map[raft.ID]int {
 	if in.isFigure() {
 		return in.Places
@@ -23,10 +24,12 @@ func (in *In) places() map[raft.ID]int {
 	return in.Focus.Places
 }
 
-// keepsPlaces reports whether a partition moves no server.
+// keepsPlaces reports whether a partition moves no server. That holds with fixed places, in a task that the user solves
+// move by move (InTurns), and when the servers have buttons below them (ButtonRoom).
 func (in *In) keepsPlaces() bool { return len(in.places()) > 0 || in.InTurns || in.ButtonRoom > 0 }
 
-// fixPlaces joins the sides to one ring that has all places. Each server remembers its side as its group.
+// fixPlaces joins the sides to one ring that has all places. Each server remembers its side as its group. stage.arrange
+// calls it after findSides, whose sides it replaces, and before it computes any position.
 func (g *Geometry) fixPlaces(places map[raft.ID]int) {
 	ring := side{servers: len(g.servers)}
 	for i := range g.servers {
@@ -38,6 +41,7 @@ func (g *Geometry) fixPlaces(places map[raft.ID]int) {
 	for i := range g.clients {
 		g.clients[i].side = noSide
 	}
+	// The ring also has room for the places of servers that are not in this picture.
 	for _, place := range places {
 		ring.servers = max(ring.servers, place+1)
 	}
@@ -59,7 +63,8 @@ func (st *stage) findEnclosures(g *Geometry) {
 	radius := st.enclosureRadius(g)
 	for _, first := range g.servers {
 		group := first.group
-		isFirstOfGroup := group.first() == first.id // so that each group is handled once
+		// Each group is handled once, at its lowest ID. Without fixPlaces all groups are empty, and none has a first.
+		isFirstOfGroup := group.first() == first.id
 		if !isFirstOfGroup || 2*group.size() > len(g.servers) {
 			continue
 		}
@@ -78,7 +83,8 @@ func (st *stage) findEnclosures(g *Geometry) {
 	}
 }
 
-// enclosureRadius returns the distance from the middle of a server to its enclosure, with room for the subject's ring.
+// enclosureRadius returns the distance from the middle of a server to its enclosure. It leaves room for the ring that
+// the server gets when the caption is about it.
 func (st *stage) enclosureRadius(g *Geometry) float32 {
 	return g.Radius + st.subjectGap(g.Radius) + max(g.Radius*0.13, 4)
 }
@@ -101,6 +107,8 @@ func (g *Geometry) enclosureCrossing(route *path, from, to raft.ID) (distance fl
 	if a == nil || b == nil || a.group == b.group {
 		return 0, false
 	}
+
+	// e is not nil, because only one of two groups can have more than half of the servers.
 	e := cmp.Or(g.enclosureOf(from), g.enclosureOf(to))
 
 	// Find the crossing by bisection. The path is on the sender's side of the line at before, and past it at after.
@@ -117,7 +125,7 @@ func (g *Geometry) enclosureCrossing(route *path, from, to raft.ID) (distance fl
 	return after, true
 }
 
-// drawEnclosures draws the ground and the line of each enclosure.
+// drawEnclosures fills each enclosure with the tint of its side, and draws its line.
 func (st *stage) drawEnclosures(g *Geometry) {
 	if len(g.enclosures) == 0 {
 		return
@@ -138,6 +146,8 @@ func (st *stage) addEnclosureHeadings(g *Geometry) {
 		e := &g.enclosures[i]
 		part := side{set: e.side}
 		verdict := st.majorityOf(&part, e.preview)
+		// A side may have an enclosure for each server. Only that of its first server adds the node for a screen
+		// reader.
 		if first := g.server(e.side.first()); e.inside.has(first.id) {
 			st.addSideNode(g, &part, st.spokenHeading(verdict), plane.SquareWithin(first.at, 2*st.enclosureRadius(g), g.Area))
 		}
@@ -149,7 +159,7 @@ func (st *stage) addEnclosureHeadings(g *Geometry) {
 
 // addEnclosureHeading writes a heading beside an enclosure: in one line, or else in two, or else only its count.
 func (st *stage) addEnclosureHeading(g *Geometry, e *enclosure, verdict majority) {
-	h := heading{size: st.discFontSize(g.Radius), ground: st.Theme.Background}
+	h := heading{size: st.discFontSize(g.Radius), patchColor: st.Theme.Background}
 	h.color, _ = st.islandColors(verdict.canCommit)
 	for _, lines := range [...][2]string{{verdict.heading}, {verdict.title, verdict.count}, {verdict.count}} {
 		h.lines = lines
@@ -166,6 +176,8 @@ func (st *stage) addEnclosureHeading(g *Geometry, e *enclosure, verdict majority
 func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best draw.Rect) {
 	var bestDistance float32
 	for i, corner := range e.line {
+		// The i-th point of an outline lies in this direction. The rectangle moves outwards by half of its size and 2
+		// points. The factor 3 makes that the full shift on both axes, unless the direction is close to one axis.
 		outwards := plane.Polar(draw.Point{}, 1, float64(i)/outlineCorners)
 		at := draw.Point{
 			X: corner.X + plane.Clamp(3*outwards.X, -1, 1)*(size.W/2+2),
@@ -193,7 +205,7 @@ func (st *stage) hasRoomForHeading(g *Geometry, r draw.Rect) bool {
 	return !onButtons && !onServer && st.IsFree(r.Inset(-headingPadding)) && !g.meetsEnclosure(r)
 }
 
-// meetsEnclosure reports whether the line or the ground of an enclosure has a point in r.
+// meetsEnclosure reports whether the line or the inside of an enclosure has a point in r.
 func (g *Geometry) meetsEnclosure(r draw.Rect) bool {
 	for i := range g.enclosures {
 		line := g.enclosures[i].line[:]

@@ -10,6 +10,9 @@ import (
 // While the user drags ("holds") a server, the stage previews the partition that a drop would make. If the network
 // is whole, a dashed outline around the ring shows how far the server must go to be cut off. If it is partitioned,
 // the headings of the islands count the server on the island below it.
+//
+// A side is a part of a partitioned network. An island is a rectangle to which the servers of a side have moved. An
+// enclosure is a dashed line around the servers of a side, which stay where they are.
 
 // heldServer returns the place of the server that the user drags, or nil.
 func (st *stage) heldServer(g *Geometry) *serverPlace {
@@ -40,7 +43,8 @@ func (st *stage) afterDrop(g *Geometry, i int) (part side, changed bool) {
 }
 
 // enclosePreview encloses the sides that a drop of the held server outside the ring would make. Other cut links may
-// divide the remaining servers further.
+// divide the remaining servers further. It replaces the enclosures that stage.arrange has found, so it must run before
+// any enclosure or path is drawn.
 func (st *stage) enclosePreview(g *Geometry) {
 	held := st.heldServer(g)
 	if held == nil || !g.OutsideRing(st.in.Glide.heldAt) {
@@ -48,7 +52,7 @@ func (st *stage) enclosePreview(g *Geometry) {
 	}
 
 	// Find the sides in a copy of the cut links, in which all links of the held server are cut.
-	isolated := st.mem.cuts
+	isolated := st.mem.cuts // an array, in which any number but 0 means that the link is cut
 	for _, s := range g.servers {
 		isolated[held.id][s.id] = 1
 		isolated[s.id][held.id] = 1
@@ -56,6 +60,8 @@ func (st *stage) enclosePreview(g *Geometry) {
 	var after Geometry
 	after.findSides(st.View, &isolated, nil)
 
+	// findSides has computed no positions, so take the present ones. An outline runs around the resting places (home),
+	// and that of the held server must follow the pointer.
 	after.servers = slices.Clone(g.servers)
 	after.server(held.id).home = held.at
 	g.enclosures = g.enclosures[:0]

@@ -16,14 +16,15 @@ import (
 // server in a pre-vote a thinner one. A crashed server has a grey dashed outline. Further rings outside the disc
 // mark the selection, a violation, and the server that the caption is about (the subject).
 
-// The radii, at scale 1, from which a disc has room for a part.
+// The radii, at scale 1, from which a disc has room for its role, for the dots of its votes, and for its term.
 const (
 	roomForRole  = 37
 	roomForVotes = 26
 	roomForTerm  = 18
 )
 
-// discRadius returns the radius of a server's disc. A server without a vote is smaller, unless it is the leader.
+// discRadius returns the radius of a server's disc. A server without a vote is smaller, unless it is the leader. A
+// promoted learner already votes by its own log, so it has the full size.
 func discRadius(g *Geometry, s *cluster.ServerView) float32 {
 	if !facts.HasVote(s) && !facts.Promoted(s) && s.Raft.Role != raft.Leader {
 		return g.Radius * nonVoterScale
@@ -31,11 +32,11 @@ func discRadius(g *Geometry, s *cluster.ServerView) float32 {
 	return g.Radius
 }
 
-// drawServer draws a server with its middle at c, and adds its node.
+// drawServer draws a server with its middle at center, and adds its node.
 func (st *stage) drawServer(g *Geometry, s *cluster.ServerView, center draw.Point) {
 	r := discRadius(g, s)
-	name, dim := st.drawDisc(s, center, r)
-	st.drawDiscTexts(s, center, r, name, dim)
+	ink, dim := st.drawDisc(s, center, r)
+	st.drawDiscTexts(s, center, r, ink, dim)
 	st.drawRings(g, s, center, r)
 
 	me := thing.OfServer(s.ID)
@@ -62,6 +63,9 @@ func (st *stage) drawRings(g *Geometry, s *cluster.ServerView, center draw.Point
 		st.List.Circle(center, outside, 0, th.Text.Fade(0.35), 2)
 	}
 
+	// The violator is the server of the first violation. A cause is a thing that led to a violation. It gets a red ring
+	// with a badge from DrawCauseRing, and so no subject ring. A server is marked if a figure or an open info card is
+	// about it, and then it has the subject ring even while the roles are hidden.
 	violations := st.View.Verdict.Violations
 	isViolator := len(violations) > 0 && violations[0].Server == s.ID
 	showsRaftMarks := !st.in.Hidden.Roles() && !st.in.InTurns
@@ -79,7 +83,7 @@ func (st *stage) drawRings(g *Geometry, s *cluster.ServerView, center draw.Point
 // drawSubjectRing draws a ring around a server that is marked, or that the caption is about. It does nothing if the
 // server is selected or under the pointer, because it has a ring then.
 func (st *stage) drawSubjectRing(g *Geometry, id raft.ID, center draw.Point, r float32) {
-	isNamed := st.in.Subject.Server == id && !st.HasMarked()
+	isNamed := st.in.Subject.Server == id && !st.HasMarked() // marked things replace the subject of the caption
 	isSubject := isNamed || st.IsMarked(thing.OfServer(id))
 	if !isSubject || st.IsSelectedOrHovered(thing.OfServer(id)) {
 		return
@@ -90,11 +94,13 @@ func (st *stage) drawSubjectRing(g *Geometry, id raft.ID, center draw.Point, r f
 }
 
 // drawDisc draws the shape of a server's role. It returns the colours of its name and of other texts.
-func (st *stage) drawDisc(s *cluster.ServerView, center draw.Point, r float32) (name, dim draw.Color) {
+func (st *stage) drawDisc(s *cluster.ServerView, center draw.Point, r float32) (ink, dim draw.Color) {
 	th := st.Theme
 	color := st.StrokeColor(th.Term(s.Raft.Term))
 	ringWidth := max(r*0.11, 2)
 	inner := r - ringWidth/2
+	// A follower that is no member looks like a crashed server. A removed server that still campaigns or leads keeps
+	// the shape of that role.
 	idleOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
 	switch {
 	case s.Up && st.in.Hidden.Roles():
@@ -106,7 +112,7 @@ func (st *stage) drawDisc(s *cluster.ServerView, center draw.Point, r float32) (
 	case s.Raft.Role == raft.Leader:
 		st.List.Circle(center, r, th.Term(s.Raft.Term), 0, 0)
 		return th.OnTerm, th.OnTerm
-	case facts.InPreVote(s):
+	case facts.InPreVote(s): // before the next case, because a candidate whose election timed out can be in a pre-vote
 		dash := r * 0.09
 		st.List.DashedCircle(center, inner, th.Panel, color.Fade(0.4), ringWidth*0.5, dash, dash)
 		st.drawTimer(s, center, inner, ringWidth*0.5, color, dash, dash)
@@ -162,6 +168,7 @@ func (st *stage) discFontSize(r float32) float32 { return max(r*0.265/st.Pt(1), 
 // the new middle of the name.
 func (st *stage) drawStarBefore(at draw.Point, w, size float32, disc draw.Rect, ink draw.Color) draw.Point {
 	const maxLine = 1.45 // in radii
+	// star is the radius of the star. With its gap, it takes 2.6 radii, so the name moves right by half of that.
 	star := st.Pt(size * 0.36)
 	if w+2.6*star < maxLine*disc.W/2 {
 		st.DrawStar(draw.Point{X: at.X - w/2 - 0.3*star, Y: at.Y}, star, ink, disc)

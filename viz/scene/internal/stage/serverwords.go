@@ -27,7 +27,7 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	switch {
 	case label != "":
 		t.Str(label).Str(", ").Str(facts.Role(s))
-	case s.Up && s.Paused:
+	case s.Up && s.Paused: // facts.Role is only "paused" then, so add the role: "paused leader"
 		t.Str(facts.Role(s)).Str(" ").Str(s.Raft.Role.String())
 	default:
 		t.Str(facts.Role(s))
@@ -48,6 +48,8 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	}
 
 	t.Str(", commitIndex ").Num(uint64(s.Raft.Commit)).Str(", last index ").Num(uint64(s.Raft.Last()))
+	// s.Quorum says whether the server reaches a majority, whereas s.Raft.Quorum above is the size of one. While the
+	// user has a question to answer (Asking), this remark could give the answer away.
 	if s.Up && !s.Quorum && facts.HasVote(s) && !st.in.Asking {
 		t.Str(", without a majority")
 	}

@@ -14,10 +14,11 @@ import (
 // servers are on the same side if a chain of links connects them, each of which works in at least one direction. A
 // client belongs to a side if it reaches only the servers of that side. All other clients are shared.
 
-// side is one part of a partitioned network, or the whole network. In a partition, it is drawn as an island.
+// side is one part of a partitioned network, or the whole network. In a partition, it is drawn as an island: a
+// rectangle with its servers and clients. findSides sets the first group of fields, and the arranger sets the rest.
 type side struct {
 	set     serverSet
-	servers int // the number of its servers
+	servers int // the number of its servers; after fixPlaces, the number of places on the ring
 	clients int // the number of its clients
 	// formerPosition is the mean position in Geometry.sides that its servers had in the last frame. The sides are sorted
 	// by it, so that the islands do not swap places when a server moves from one to another.
@@ -31,8 +32,9 @@ type side struct {
 	mirrored    bool      // its clients are at the right of its servers
 }
 
-// findSides lists the sides, the servers and the clients. The largest side is first, but sides keep
-// their order while a partition lasts. It returns the number of clients that belong to no island.
+// findSides lists the sides, the servers and the clients. The largest side is first, but sides keep their order while a
+// partition lasts. It returns the number of clients that belong to no island. It resets g.sides, g.servers and
+// g.clients, and computes no positions. gl has the sides of the last frame, and may be nil.
 func (g *Geometry) findSides(v *cluster.View, cuts *facts.CutTable, gl *Glide) (shared int) {
 	g.servers = g.servers[:0]
 	for i := range v.Servers {
@@ -40,18 +42,19 @@ func (g *Geometry) findSides(v *cluster.View, cuts *facts.CutTable, gl *Glide) (
 	}
 
 	g.sides = g.sides[:0]
-	var all serverSet
+	var all serverSet // the servers that have a side so far
 	for i := range g.servers {
 		if all.has(g.servers[i].id) {
 			continue
 		}
 		var part side
 		g.addConnected(cuts, &g.servers[i], &part, gl)
-		part.formerPosition /= float32(part.servers)
+		part.formerPosition /= float32(part.servers) // addConnected has left the sum there
 		g.sides = append(g.sides, part)
 		all |= part.set
 	}
 
+	// When a partition begins, all former positions are 0, and so the sizes decide.
 	slices.SortStableFunc(g.sides, func(a, b side) int {
 		return cmp.Or(cmp.Compare(a.formerPosition, b.formerPosition), b.servers-a.servers)
 	})
@@ -96,7 +99,8 @@ func (g *Geometry) findClientCuts(v *cluster.View) {
 			continue
 		}
 
-		// One end is a client, and its Server is raft.None. So one of the two sets gets the bit of no server.
+		// One end is a client, and its Server is raft.None. So one of the two sets gets bit 0, which stands for no
+		// server. The other end has the Client 0, so max selects the client.
 		if c := g.client(max(cut.From.Client, cut.To.Client)); c != nil {
 			c.cutTo |= setOf(cut.To.Server)
 			c.cutFrom |= setOf(cut.From.Server)
@@ -108,7 +112,7 @@ func (g *Geometry) findClientCuts(v *cluster.View) {
 func (g *Geometry) assignClients(all serverSet) (shared int) {
 	for i := range g.clients {
 		c := &g.clients[i]
-		reached := all &^ (c.cutTo & c.cutFrom)
+		reached := all &^ (c.cutTo & c.cutFrom) // a link that works in one direction is enough
 		c.cutOff = reached == 0
 		if !c.cutOff && g.partitioned() {
 			c.side = g.sideOf(reached)

@@ -12,9 +12,10 @@ import (
 // struckThrough reports whether a line or an outline that the stage has drawn so far passes through r: the line of
 // a partition, the edge of an island, a trail, a cross or a ring.
 func (st *stage) struckThrough(r draw.Rect) bool {
-	cmds := st.List.Cmds[st.firstCmd:]
+	cmds := st.List.Cmds[st.firstCmd:] // the earlier commands belong to other parts of the window
 	for i := range cmds {
 		cmd := &cmds[i]
+		// Width is that of the stroke, and 0 for a shape without one. A negative inset makes r larger.
 		if cmd.Width > 0 && st.strokeMeets(cmd, r.Inset(-cmd.Width/2)) {
 			return true
 		}

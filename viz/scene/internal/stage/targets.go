@@ -30,8 +30,8 @@ func (g *Geometry) ThingAt(p draw.Point) thing.Thing {
 	return thing.Thing{}
 }
 
-// OutsideRing reports whether a server that is dropped at a point gets its own island. The point may be
-// outside the stage, because a phone has little room around the ring. A partition has no ring.
+// OutsideRing reports whether a server that is dropped at a point gets its own island. The point may be outside the
+// stage, because a phone has little room around the ring. It is false while the servers are on islands.
 func (g *Geometry) OutsideRing(p draw.Point) bool {
 	if !g.hasRing() {
 		return false
@@ -49,8 +49,9 @@ func (g *Geometry) outlineRadius() float32 { return g.Radius + max(g.Radius*0.16
 // outlineCorners is the number of points of an outline.
 const outlineCorners = 60
 
-// outline returns the line of a rubber band around the resting places of a set of servers, at a distance
-// from their middles.
+// outline returns the line of a rubber band around the resting places of a set of servers, at a distance from their
+// middles. Point i lies at i/outlineCorners of a turn, clockwise from 12 o'clock. The last point does not repeat the
+// first.
 func (g *Geometry) outline(set serverSet, radius float32) (line [outlineCorners]draw.Point) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
@@ -59,6 +60,7 @@ func (g *Geometry) outline(set serverSet, radius float32) (line [outlineCorners]
 		// In each direction, the band touches the server that lies farthest out.
 		farthest := float32(-math.MaxFloat32)
 		for _, s := range g.servers {
+			// along is the dot product: how far the server lies in this direction.
 			if along := s.home.X*outwards.X + s.home.Y*outwards.Y; set.has(s.id) && along > farthest {
 				farthest = along
 				line[i] = plane.Polar(s.home, radius, turn)
@@ -111,7 +113,7 @@ func (g *Geometry) Sides() [][]script.Endpoint {
 	return sides
 }
 
-// SideAt returns the position in Sides of the island at a point, or -1.
+// SideAt returns the position in Sides of the island at a point, or -1 (noSide).
 func (g *Geometry) SideAt(p draw.Point) int {
 	for i := range g.sides {
 		if g.partitioned() && g.sides[i].rect.Contains(p) {

@@ -84,15 +84,15 @@ func (st *stage) drawVoteDots(s *cluster.ServerView, c draw.Point, r, height flo
 	}
 
 	color := st.StrokeColor(st.Theme.Term(s.Raft.Term))
-	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2)
+	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2) // the radius; many dots shrink, so that the row is about r wide
 	step := dot * 2.9
 	at := draw.Point{X: c.X - step*(places-1)/2, Y: c.Y - height}
 	row := draw.Rect{X: at.X - dot, Y: at.Y - dot, W: step*(places-1) + 2*dot, H: 2 * dot}
 
-	for _, b := range all {
-		for i := range b.need {
+	for _, progress := range all {
+		for i := range progress.need {
 			switch {
-			case i >= b.have:
+			case i >= progress.have:
 				st.List.Circle(at, dot, 0, color.Fade(0.8), 1)
 			case facts.InPreVote(s):
 				st.List.Circle(at, dot, 0, color, 1)
@@ -117,6 +117,8 @@ func (st *stage) drawVoteDots(s *cluster.ServerView, c draw.Point, r, height flo
 // the leader, and no other candidate of that term remains. A lesson may end the tag sooner.
 func (st *stage) showsVote(s *cluster.ServerView) bool {
 	candidate := st.View.Server(s.Raft.Vote)
+	// There is no tag without a vote, for a server's vote for itself, or if the candidate has crashed or is in another
+	// term.
 	if candidate == nil || candidate == s || !candidate.Up || candidate.Raft.Term != s.Raft.Term {
 		return false
 	}
@@ -127,6 +129,7 @@ func (st *stage) showsVote(s *cluster.ServerView) bool {
 		return false
 	}
 
+	// A lesson that hides the roles, the terms or the logs does not wait for the first commit.
 	justElected := !commitsInTerm(&candidate.Raft) && !st.in.isSimplified()
 	isRival := func(other cluster.ServerView) bool {
 		return other.Up && other.Raft.Role == raft.Candidate && other.Raft.Term == s.Raft.Term
@@ -136,6 +139,7 @@ func (st *stage) showsVote(s *cluster.ServerView) bool {
 
 // commitsInTerm reports whether a leader has committed an entry of its term, or has none to commit.
 func commitsInTerm(r *raft.Status) bool {
+	// Either no entry follows the commit index, or the snapshot, which is always committed, ends in this term.
 	if r.Entry(r.Commit+1) == nil || r.Snapshot.Term == r.Term {
 		return true
 	}

@@ -52,6 +52,7 @@ func Parse(id string) Thing {
 	}
 
 	switch {
+	// The text comes from outside, so the limits keep n within a server's ID and a client's ID (32 bits).
 	case kind == "server" && !hasSecond && n <= raft.MaxServers:
 		return OfServer(raft.ID(n))
 	case kind == "client" && !hasSecond && n < 1<<32:

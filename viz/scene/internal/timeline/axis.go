@@ -11,6 +11,9 @@ import (
 
 // This file draws the time axis above the lanes, and the playhead. The playhead is a vertical line with a flag at
 // its top, which is a small box with the present time.
+//
+// lc.strip maps a time to x, and its field Strip is the rectangle of the lanes. A tick is a mark on the axis. Lengths
+// are in points, and those that pass through lc.Pt grow with the text.
 
 // steps are the possible distances between ticks.
 var steps = [...]time.Duration{
@@ -45,6 +48,7 @@ func (lc *laneChart) drawTicks(area, flag draw.Rect) {
 	y := max(s.Strip.Y-lc.Pt(13), area.Y+lc.Pt(8))
 	for at := time.Duration(0); at <= s.End.Duration(); at += step {
 		p := draw.Point{X: s.X(netsim.Time(at)), Y: y}
+		// The labels at both ends stay within the width of the lanes.
 		align := draw.Center
 		switch {
 		case at == 0:
@@ -64,7 +68,7 @@ func (lc *laneChart) drawTicks(area, flag draw.Rect) {
 
 // tickStep returns the smallest step that has room.
 func (lc *laneChart) tickStep() time.Duration {
-	const minDistance = 86
+	const minDistance = 86 // between two ticks, at scale 1
 	s := &lc.strip
 	for _, step := range steps {
 		if s.Strip.W*float32(float64(step)/float64(max(s.End, 1))) >= lc.Pt(minDistance) {

@@ -25,9 +25,11 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 	right := s.X(max(run.End(), from))
 	top := area.Y - 2 // of the line to the future above
 	y := area.Y + area.H/2 - 1
-	thick := cv.Pt(8)                                                  // the height of a leader's bar
-	mark := cv.Pt(6)                                                   // the radius of a violation's diamond
-	if above := tc.drawFutureName(area, y, left, right, name); above { // the strip becomes thinner, and moves below its name
+	thick := cv.Pt(8) // the height of a leader's bar
+	mark := cv.Pt(6)  // the radius of a violation's diamond
+
+	// If the name has room only above the strip, the strip becomes thinner and moves down.
+	if above := tc.drawFutureName(area, y, left, right, name); above {
 		thick = cv.Pt(4)
 		mark = cv.Pt(3.5)
 		y = area.Y + area.H - cv.Pt(3)
@@ -41,20 +43,23 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 		cv.List.Rect(r, 1.5, th.Term(l.Term).Mix(th.Panel, 0.2))
 	}
 
-	// With this last position, the spacer rejects the commits before the strip, which both futures share.
+	// A spacer drops each mark that is less than its distance to the right of the last one. Starting it one distance
+	// before the strip also drops the earlier commits, which both futures share.
 	ticks := spacer{distance: cv.Pt(commitDistance), last: left - cv.Pt(commitDistance)}
 	for _, c := range outline.Commits(run) {
 		if x := s.X(c.At); ticks.admit(x) {
 			cv.List.Rect(draw.Rect{X: x - 0.6, Y: y - thick*0.6, W: 1.2, H: thick * 1.2}, 0, th.Text)
 		}
 	}
+
+	// The violations before from are shared too, so they are left out.
 	violations := outline.Violations(run)
 	shared, _ := slices.BinarySearch(violations, from)
 	tc.drawDiamonds(violations[shared:], y, diamondStyle{radius: mark, minDistance: cv.Pt(violationDistance), color: th.Danger})
 }
 
-// drawFutureName writes the name of a strip before it or after it. Without room there, it writes the
-// name at the top of the area and returns true.
+// drawFutureName writes the name of a strip before it or after it. Without room there, it writes the name at the top of
+// the area and returns true. mid is the y of the strip, and left and right are its ends.
 func (tc *timeChart) drawFutureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
 	gap := tc.Pt(10)
 	name = tc.FitEnds(name, draw.Sans, canvas.Small, area.W-2*gap)

@@ -14,14 +14,14 @@ import (
 // spans, during each of which the server's state stays the same. The x axis covers the whole run, and row is the
 // index of a server in laneChart.servers.
 
-// The heights of a lane, in points.
+// The heights of a lane. minLaneHeight is in points. The others are at scale 1, and grow with the text through Pt.
 const (
 	minLaneHeight    = 2
 	minHeightForName = 12 // a lower lane does not show the name of its server
 	maxLaneHeight    = 15
 )
 
-// The room above the lanes, for the times and the flag with the present time, and below them.
+// The room above the lanes, for the times and the flag with the present time, and below them, at scale 1.
 const (
 	aboveLanes = 24
 	belowLanes = 8
@@ -76,7 +76,8 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 	return lc.strip
 }
 
-// arrange lays out the lanes.
+// arrange fills lc.strip, which all drawing methods read: the rectangle of the lanes (Strip), the height of one lane,
+// and the time at the right edge.
 func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
 	const maxAboveShare, maxBelowShare = 0.4, 0.15 // of the height of the area
 	const namesWidth = 24
@@ -149,7 +150,7 @@ func (lc *laneChart) drawRoles(row int) {
 		x := s.X(span.From)
 		w := max(s.X(l.End(i, lc.run.End()))-x, 0.5)
 		ink := th.Line
-		if span.Term > 0 {
+		if span.Term > 0 { // term 0 is before the first election
 			ink = lc.StrokeColor(th.Term(span.Term))
 		}
 		switch span.Role {
@@ -196,6 +197,7 @@ func (lc *laneChart) drawStars(row int) {
 		if span.Role != outline.Leader || span.Term == starred {
 			continue
 		}
+		// The span is too short for the star. A later span of the same term may still get it.
 		if width := s.X(l.End(i, lc.run.End())) - x; width < 2*r {
 			continue
 		}
@@ -205,7 +207,7 @@ func (lc *laneChart) drawStars(row int) {
 	}
 }
 
-// drawVeilOverFuture makes the part after the playhead faint.
+// drawVeilOverFuture makes the part after the playhead faint. That part exists after the user has gone back in time.
 func (lc *laneChart) drawVeilOverFuture() {
 	s := &lc.strip
 	if end := lc.run.End(); end > lc.now {

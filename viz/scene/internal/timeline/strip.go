@@ -8,7 +8,8 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// TimeStrip describes the layout of the timeline.
+// TimeStrip maps virtual times to x coordinates and back. DrawTrack and DrawLanes return it, so that their caller can
+// find the time under the pointer.
 type TimeStrip struct {
 	Strip      draw.Rect   // the area of the lanes
 	End        netsim.Time // the time at the right edge; the left edge is 0
@@ -31,7 +32,7 @@ func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 // Snap returns the time that a press at x selects. Near the diamond of a violation, that is the exact time of the
 // violation, which the user could hardly hit otherwise.
 func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
-	const reach = 6
+	const reach = 6 // in points, to either side of the diamond
 	for _, at := range outline.Violations(t) {
 		if d := s.X(at) - x; max(d, -d) <= reach {
 			return at

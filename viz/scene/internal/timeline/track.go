@@ -7,8 +7,9 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// DrawTrack draws the timeline as one line in the colours of the leaders' terms, with marks for actions
-// and violations. The scale reaches at least to end.
+// DrawTrack draws the timeline as one line in the colours of the leaders' terms, with marks for actions and violations.
+// The scale reaches at least to end. It returns the mapping between times and positions. Its lengths are in points, and
+// do not grow with the text.
 func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
 	const margin, height = 12, 6
 	const knob = 8 // the radius of the playhead

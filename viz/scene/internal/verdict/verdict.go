@@ -38,7 +38,7 @@ func describeVerdict(v *check.Verdict) (words string, status status) {
 		return "not linearizable", failed
 	case v.Progress == check.No:
 		return "safe · no progress", failed
-	case v.Judged != nil: // only these properties are checked, and the contract, which is the 1 below
+	case v.Judged != nil: // only some properties are checked; check.Contract always is, but is not listed, hence the +1
 		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), undecided
 	case v.Linearizable == check.Unknown:
 		return "safe · linearizable?", undecided
@@ -51,6 +51,7 @@ func describeVerdict(v *check.Verdict) (words string, status status) {
 func summary(view *cluster.View) (string, status) {
 	v := &view.Verdict
 	switch {
+	// A simulated run takes the first case, and a recording one of the others.
 	case known.CoversAllProperties(view):
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
@@ -77,7 +78,7 @@ func DrawFailedTest(cv *canvas.Canvas, area draw.Rect) {
 // drawStatus draws a verdict at the right end of an area. It writes short in place of full if the run has passed,
 // or if full has no room.
 func drawStatus(cv *canvas.Canvas, area draw.Rect, full, short string, status status) {
-	const signRoom = 34
+	const signRoom = 34 // the width of the sign and the margins, at scale 1
 	th := cv.Theme
 	color := [...]draw.Color{passed: th.OK, undecided: th.Dim, failed: th.Danger}[status]
 	widthWith := func(s string) float32 { return cv.Width(s, draw.SansBold, canvas.Body) + cv.Pt(signRoom) }

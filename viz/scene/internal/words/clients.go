@@ -8,7 +8,7 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	switch {
 	case c.Busy:
 		writeOutstanding(t, c)
-	case c.GaveUp:
+	case c.GaveUp: // the operation was for one named server ("via"), and ended without a result
 		t.Str("idle, no result for ").Op(&c.Op)
 	default:
 		t.Str("idle, ").Num(uint64(c.Completed)).Str(" done")
@@ -31,9 +31,9 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 func writeOutstanding(t *Builder, c *cluster.ClientView) {
 	t.Op(&c.Op).Str(", number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
 	switch {
-	case c.Registration.Seq != 0 && c.Try == 0:
+	case c.Registration.Seq != 0 && c.Try == 0: // the request for a session is outstanding, the operation not yet sent
 		t.Str(", registers a session first")
-	case c.Resting && c.Refused:
+	case c.Resting && c.Refused: // Resting is the wait after any refusal; Refused means that its status was Busy
 		t.Str(", backs off because the leader is busy")
 	case c.Resting:
 		t.Str(", backs off before its next try")

@@ -14,6 +14,7 @@ type Field struct{ Name, Value string }
 // Message lists the contents of a message in one line, for its card and for a screen reader.
 func Message(t *Builder, m *cluster.MessageView) string {
 	var room [8]Field
+	// AppendFields builds its own texts with t, so it must finish before the Begin below.
 	fields := AppendFields(room[:0], t, m.Payload)
 	separator := ""
 	t.Begin()
@@ -49,6 +50,7 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 	case *raft.RequestVoteReply:
 		add("voteGranted", strconv.FormatBool(q.Granted))
 	case *raft.PreVote:
+		// A pre-vote carries the sender's present term, but asks about the next one.
 		number("asks about term", uint64(q.Term+1))
 		number("lastLogIndex", uint64(q.LastIndex))
 		number("lastLogTerm", uint64(q.LastTerm))
@@ -94,11 +96,11 @@ func outcome(t *Builder, q *kv.Reply) Field {
 	switch {
 	case q.Status == cluster.Uninterpreted: // a recording of another program has the reply only as a text
 		return Field{"says", string(q.Value)}
-	case q.Swapped:
+	case q.Swapped: // a CompareAndSwap that matched; one that did not looks like any other reply here
 		return Field{"comparison", cluster.SwapResult(true)}
 	case q.Duplicate:
 		return Field{"status", "done before, not repeated"}
-	case q.Status == kv.OK && q.By != kv.ReadsByLog:
+	case q.Status == kv.OK && q.By != kv.ReadsByLog: // a Get that was answered without a log entry
 		return Field{"read", Read(t.Begin(), q).End()}
 	case q.Status == kv.OK:
 		return Field{"status", "done"}

@@ -61,7 +61,7 @@ func MessageLabel(t *Builder, entries *facts.Entries, v *cluster.View, payload a
 	case *kv.Reply:
 		return replyLabel(t, v, q)
 	}
-	return "", Urgent
+	return "", Urgent // the priority means nothing without a label
 }
 
 // entriesLabel returns the label of a message with entries: "x+=A x+=B at 3–4", or "entries 3–9".
@@ -84,9 +84,9 @@ func replyLabel(t *Builder, v *cluster.View, q *kv.Reply) (string, Priority) {
 	switch {
 	case q.Status == cluster.Uninterpreted: // a recording of another program has the reply only as a text
 		return "reply", Usual
-	case v.AnswersSwap(q):
+	case v.AnswersSwap(q): // the reply has the result of a CompareAndSwap
 		return cluster.SwapResult(q.Swapped), Urgent
-	case q.Duplicate:
+	case q.Duplicate: // the operation had already taken effect, and was not executed again
 		return "saved ok", Urgent
 	case q.Status == kv.OK:
 		return "ok", Usual
@@ -149,7 +149,7 @@ func LossReason(m *cluster.MessageView) string {
 	return m.Why
 }
 
-// Read describes how a Get without a log entry was answered.
+// Read describes how a Get without a log entry was answered. It continues the text that the caller has begun.
 func Read(t *Builder, r *kv.Reply) *Builder {
 	t.Str("as of index ").Num(uint64(r.Index))
 	if r.By == kv.ReadsByLease {

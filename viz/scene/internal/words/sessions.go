@@ -9,7 +9,8 @@ import (
 // A session table stores the last request of each client with its reply, so that a server can answer a retry
 // without executing it again. This file has the texts about sessions and such duplicates.
 
-// Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".
+// Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3". x is the execution of an entry
+// whose operation was already applied, at the index x.First.
 func (t *Builder) Repeat(x *cluster.Execution) *Builder {
 	if x.Skipped {
 		t.Str("skipped: a duplicate of entry ")
@@ -25,7 +26,7 @@ func Session(t *Builder, v *cluster.View, session *kv.Session) string {
 	switch {
 	case session == nil:
 		return "–"
-	case session.Seq == 0:
+	case session.Seq == 0: // the session has no request yet
 		return "new"
 	}
 	return SavedReply(t, v, facts.OpID{Client: session.Client, Seq: session.Seq})
@@ -44,6 +45,8 @@ func SavedReply(t *Builder, v *cluster.View, id facts.OpID) string {
 	case op.Kind == kv.Get:
 		t.Str(" get")
 	case op.Kind == kv.CompareAndSwap:
+		// ComparesAgain means that the rule which saves this result is switched off, so there is no saved result to
+		// show.
 		if x := v.Service.Find(id.Client, id.Seq); x != nil && !v.ComparesAgain(op) {
 			t.Str(" → ").Str(cluster.SwapResult(x.Swapped))
 		}

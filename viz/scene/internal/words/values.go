@@ -15,7 +15,7 @@ import (
 // MaxHead is the number of bytes that Head keeps. No card or column has room for that many.
 const MaxHead = 64
 
-// Head returns the start of a value.
+// Head returns the start of a value. It quotes a value with invisible characters, such as a line break.
 func Head[V string | []byte](v V) string {
 	if len(v) <= MaxHead {
 		return script.Visible(string(v))
@@ -23,7 +23,8 @@ func Head[V string | []byte](v V) string {
 	return script.Visible(strings.ToValidUTF8(string(v[:MaxHead]), "")) + text.Ellipsis
 }
 
-// ShortValue returns the last n bytes of a value, from the start of a word if possible.
+// ShortValue returns a value of at most n bytes unchanged, or "empty". Of a longer one, it returns an ellipsis and the
+// last n bytes, from the start of a word if possible. Tail is the same for a string, without regard to words.
 func ShortValue(v []byte, n int) string {
 	if len(v) == 0 {
 		return "empty"

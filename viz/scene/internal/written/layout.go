@@ -23,7 +23,7 @@ type writtenPlot struct {
 	*canvas.Canvas
 	WrittenHistory
 	area       draw.Rect
-	times      []history.Time // the starts and the ends, in order
+	times      []history.Time // the distinct starts and ends, in order; history.Never ends an operation without a reply
 	left, slot float32        // the place of the first time, and the distance to the next
 	bars       []writtenBar   // of each operation
 	rowClients []string       // the client of each row
@@ -46,7 +46,7 @@ func (b *writtenBar) overlaps(c *writtenBar) bool {
 // layOut places all bars in an area.
 func layOut(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) *writtenPlot {
 	p := &writtenPlot{Canvas: cv, WrittenHistory: in, area: area, bars: make([]writtenBar, len(in.Ops))}
-	var names float32
+	var names float32 // the width of the column with the clients' names
 	for _, o := range in.Ops {
 		p.times = append(p.times, o.Start, o.End)
 		names = max(names, min(p.Width(o.Client, draw.SansBold, canvas.Body), p.maxNameWidth()))
@@ -61,7 +61,7 @@ func layOut(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) *writtenPlot {
 		p.placeBar(i, right)
 	}
 	for _, client := range in.Clients {
-		p.assignRows(client)
+		p.assignRows(client) // it needs the extents that placeBar has set
 	}
 	return p
 }
@@ -114,7 +114,8 @@ func (p *writtenPlot) x(t history.Time) float32 {
 	return p.left + p.slot*(float32(i)-float32(p.times[i]-t)/float32(p.times[i]-p.times[i-1]))
 }
 
-// y returns the middle of the bars in a row.
+// y returns the middle of the bars in a row. They are 14 above the bottom of the row, at scale 1, which leaves room for
+// their labels above them.
 func (p *writtenPlot) y(row int) float32 {
 	return p.area.Y + p.Pt(axisHeight+rowHeight*float32(row+1)-14)
 }

@@ -29,7 +29,7 @@ func (in WrittenHistory) VerdictColor(th *ui.Theme) draw.Color {
 	switch {
 	case in.Linearizable == check.No:
 		return th.Danger
-	case in.Decided():
+	case in.Decided(): // linearizable, and all results that the history asks for with "?" are known
 		return th.OK
 	}
 	return th.Warning
@@ -96,7 +96,7 @@ func (p *writtenPlot) drawBar(i int) {
 	ink := th.Text
 	words := "from " + o.Start.String() + " to " + o.End.String()
 	switch {
-	case !p.Asking && slices.Contains(p.Proof, i):
+	case !p.Asking && slices.Contains(p.Proof, i): // Proof has the indexes of the operations that no order explains
 		fill = th.Background.Mix(th.Danger, 0.2)
 		line = th.Danger
 		ink = th.Danger
