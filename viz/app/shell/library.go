@@ -135,9 +135,11 @@ func (m *model) startFreePlay() {
 var searchForm = form{
 	mode: "search",
 	submit: func(m *model, text string) string {
-		// For a query that is not empty, Search returns one topic with all matches.
-		found := m.library.Search(text)[0].Scenarios
-		if text == "" || len(found) == 0 {
+		var found []scenarios.Scenario
+		if strings.TrimSpace(text) != "" { // only then does Search return one topic with all matches
+			found = m.library.Search(text)[0].Scenarios
+		}
+		if len(found) == 0 {
 			return "No scenario fits. Type a question, or a word such as vote."
 		}
 		openFromLibrary{Scenario: &found[0]}.apply(m)
