@@ -20,8 +20,9 @@ type noteLines struct {
 // slots is a range of the places for entries in a row. It includes from, and excludes end.
 type slots struct{ from, end raft.Index }
 
-// drawNoteInFreeSlots writes a note into the free slots from an index on, and returns those that it takes. It stands
-// before or after the subject's frame, and is omitted if it has no room on either side.
+// drawNoteInFreeSlots writes a note into the free slots from an index on, in the row whose upper edge is y. It returns
+// the range that it has used, or the zero slots if the note has no room. It first tries the slots before the subject's
+// frame, and then those after it. drawSubjectColumn must have set lt.subjectFrame.
 func (lt *table) drawNoteInFreeSlots(n note, from raft.Index, y float32) slots {
 	free := slots{from: from, end: lt.lastShown + 1}
 	if framed := lt.in.Subject.Index; !lt.subjectFrame.Empty() && framed >= from {
@@ -61,6 +62,7 @@ func (lt *table) drawNote(n note, free slots, y float32) bool {
 		return false
 	}
 
+	// The lines were measured in the smallest font. In a tall cell, the font grows until they fill the room.
 	size := float32(canvas.Small)
 	if lt.cellHeight >= lt.Pt(tallCell) {
 		size = max(min(plane.Truncate(size*room/lines.w), largestFont), size)
@@ -68,7 +70,7 @@ func (lt *table) drawNote(n note, free slots, y float32) bool {
 
 	at := draw.Point{X: r.X + indent, Y: y + lt.cellHeight/2}
 	if lines.second != "" {
-		at.Y -= lt.Pt(size * 0.65)
+		at.Y -= lt.Pt(size * 0.65) // the lines are 1.3 font sizes apart, and centred together
 		lt.Text(draw.Point{X: at.X, Y: at.Y + lt.Pt(size*1.3)}, lines.second, font, size, draw.Left, color)
 	}
 	lt.Text(at, lines.first, font, size, draw.Left, color)

@@ -18,6 +18,12 @@ import (
 // showing them for a while, in red and struck through, so that the user sees what was lost. An overwritten entry
 // shares its cell with its successor, the entry that now has its index. It takes the upper half of a tall cell, or
 // the left half of a low one. Without a successor, it keeps the whole cell.
+//
+// Three functions decide for how long it shows:
+//
+//   - withoutOldOverwrites removes old overwrites from the view of a lesson, before anything else reads the view.
+//   - latestOverwrite finds the overwrite that the table must scroll to. Draw stores its index in lt.keptOverwrite.
+//   - shownOverwritten decides for each cell whether it shows a remaining overwritten entry.
 
 // withoutOldOverwrites returns the view, or a copy without the entries that were overwritten before the previous
 // stop of a lesson. They would make equal logs look different. But if the caption is about such an old overwrite,
@@ -38,6 +44,7 @@ func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
 		}
 	}
 
+	// The caption needs an old overwrite if only the untrimmed view has one at the subject's index.
 	lostSubject := func(s cluster.ServerView) bool { return facts.Overwritten(&s, in.Subject.Index) != nil }
 	if slices.ContainsFunc(v.Servers, lostSubject) && !slices.ContainsFunc(trimmed.Servers, lostSubject) {
 		return v
@@ -45,8 +52,10 @@ func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
 	return &trimmed
 }
 
-// latestOverwrite returns the first index of the overwrite that must stay in view, or 0. While clients start
-// operations by themselves, the table must follow the ends of the logs instead.
+// latestOverwrite returns the first index of the overwrite that must stay in view. That is the latest overwrite on any
+// server since the event In.OverwritesSince. It returns 0 if there is none, and where the table has something else to
+// show: an exam question, the cell that a failed test names, or, while clients start operations by themselves, the ends
+// of the logs.
 func (lt *table) latestOverwrite() (from raft.Index) {
 	since := lt.in.OverwritesSince
 	if since == 0 || lt.in.Answer != nil || lt.in.Subject.Failed || facts.UnderLoad(lt.View) {
@@ -55,7 +64,7 @@ func (lt *table) latestOverwrite() (from raft.Index) {
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
 		if last := s.LastOverwrite; last.Event >= since && facts.Overwritten(s, last.From) != nil {
-			since = last.Event
+			since = last.Event // a further server must have an overwrite that is at least as late
 			from = last.From
 		}
 	}
@@ -104,7 +113,7 @@ func (lt *table) halvesAreStacked() bool { return lt.cellHeight >= lt.Pt(twoLine
 // pitchForHalves returns the least distance between cells at which both halves of a cell have room for a character.
 // It is 0 if the halves are above each other, because they then need no extra width.
 func (lt *table) pitchForHalves() float32 {
-	const sideBySide = 26
+	const sideBySide = 26 // at scale 1
 	if lt.halvesAreStacked() {
 		return 0
 	}
@@ -114,7 +123,7 @@ func (lt *table) pitchForHalves() float32 {
 // splitCell divides a cell between an overwritten entry and its successor. If the cell has room for only one
 // character, the successor gets it, and the overwritten entry is a strip without text.
 func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
-	const gap, letterWidth, stripWidth = 1, 11, 5
+	const gap, letterWidth, stripWidth = 1, 11, 5 // only the gap is not scaled
 	old, successor = cell, cell
 	if lt.halvesAreStacked() {
 		old.H = plane.Truncate((cell.H - gap) / 2)
@@ -138,6 +147,7 @@ func (lt *table) drawOverwrittenHalf(old *raft.Entry, r draw.Rect) {
 	label = lt.fitLabel(old, label, r.W-lt.Pt(1))
 	switch {
 	case lt.Pitch < lt.pitchForHalves():
+		// splitCell has left only a strip, which has no room for text.
 	case label.text != "":
 		lt.drawLowLabel(r.X, r, label, r.W, lt.Theme.Text)
 	case !lt.in.Hidden.Terms():

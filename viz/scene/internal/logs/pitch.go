@@ -17,6 +17,10 @@ import (
 //
 // In this file, base is the number of entries at the start of the logs that need no column, and "under load" means
 // that clients start operations by themselves.
+//
+// A tall cell has its term below its label. A low cell has it on a tab beside the label, and so needs more width.
+// lt.Cells.W is the width for all cells together, and lt.Last the last index of any log. The constants are at scale 1,
+// but variables and results are already scaled by lt.Pt.
 
 // Pitches, at scale 1.
 const (
@@ -30,12 +34,13 @@ const (
 // spaceNeed describes the room that the entries near the end of the logs ask for.
 type spaceNeed struct {
 	columns       int        // the number of columns for all entries, and for the notes and marks after them
-	labelWidth    float32    // the width of the widest label
-	commandWidth  float32    // the width of the widest label of the newest commands
+	labelWidth    float32    // the width of the widest label; the cells have room for it while the logs are short
+	commandWidth  float32    // the same for the newest commands only; the cells narrow as far as this width
 	firstConflict raft.Index // the first index with a conflict, or the one after the last
 }
 
-// arrangeCells chooses the width of the cells and the visible indexes.
+// arrangeCells chooses the width of the cells and the visible indexes. arrangeRows and arrangeColumns must have set the
+// height of a cell and Cells.W. setPitch must precede firstColumn, which reads Columns.
 func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	columns := lt.countColumns(base, scroll)
 	if int(lt.Last-base) > columns {
@@ -50,7 +55,8 @@ func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	lt.lastShown = lt.firstShown + raft.Index(columns) - 1
 }
 
-// countColumns returns the number of visible indexes.
+// countColumns returns the number of visible indexes: as many as stay legible, or more if more are required. It also
+// sets lt.widestLabel.
 func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 	entries := int(lt.Last - base)
 	need := lt.measureNeed(base)
@@ -121,6 +127,7 @@ func (lt *table) measureNeed(base raft.Index) spaceNeed {
 	}
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
+		// The conflict of a server that is no member does not claim room.
 		if c := lt.committedConflict(s); c > 0 && s.Standing != cluster.Outside {
 			need.firstConflict = min(need.firstConflict, c)
 			need.columns = max(need.columns, int(s.Raft.Last()-base)+noteColumns)
@@ -182,16 +189,17 @@ func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 	return w
 }
 
-// requiredColumns returns the number of columns that must show, even at the expense of the labels, or 0. Under
-// load, they reach back to the end of a follower's log. Otherwise they hold a whole short log if the caller asks
-// for that, or else all entries from the first conflict on.
+// requiredColumns returns the number of columns that must show, even at the expense of the labels, or 0. Under load,
+// they reach back to the end of a follower's log. Otherwise they hold a whole short log if the caller asks for that, or
+// else all entries from the first conflict on, if each keeps room for its term. conflict is the index of that conflict,
+// or lt.Last+1 if there is none.
 func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll) int {
 	sinceConflict := int(lt.Last + 1 - conflict)
 	switch {
 	case lt.failedCell().Index > 0: // the cell that a failed test names must stay legible
 		return 0
 	case facts.UnderLoad(lt.View):
-		lag := lt.View.Active * 5 / 4 // a follower lacks up to one entry of each client
+		lag := lt.View.Active * 5 / 4 // a follower lacks up to one entry of each active client; add a quarter
 		losesLetters := float32(lag)*lt.Pt(pitchLetter) > lt.Cells.W
 		if losesLetters && !scroll.Follow { // a user who scrolls wants to see single cells
 			return 0
@@ -224,10 +232,12 @@ func (lt *table) legibleColumns(entries int, need spaceNeed) int {
 
 	if missing := need.columns - columns; missing > 0 {
 		step := 1 + columns/3 // add several columns at once, so that most new entries move nothing
+		// Add missing, rounded up to a multiple of step.
 		inSteps := columns + (missing+step-1)/step*step
-		most := fitting(max(lt.Pt(pitchLetter), need.commandWidth+lt.labelPadding()))
-		columns = max(min(inSteps, most), columns)
+		maxLegible := fitting(max(lt.Pt(pitchLetter), need.commandWidth+lt.labelPadding()))
+		columns = max(min(inSteps, maxLegible), columns)
 	}
+	// A lesson shows short logs in fewer, wider cells.
 	if lt.in.Lesson && lt.in.Answer == nil && !facts.UnderLoad(lt.View) {
 		columns = min(columns, lt.lessonColumns(max(entries, need.columns-1)))
 	}
@@ -247,11 +257,11 @@ func (lt *table) lessonColumns(entries int) int {
 	return columns
 }
 
-// setPitch divides the width of the cells among a number of columns.
+// setPitch divides the width of the cells among a number of columns. It sets Columns, Pitch, cellGap and mergesCells.
 func (lt *table) setPitch(columns int) {
 	const (
 		gapShare, minGap, maxGap = 0.11, 3, 7
-		rounding                 = 0.01
+		rounding                 = 0.01 // a pitch of exactly pitchTerm must not merge because of a rounding error
 	)
 	pitch := lt.Cells.W / float32(columns)
 	lt.Columns = float32(columns)
@@ -281,9 +291,13 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 		first = min(first, float32(lt.keptOverwrite-1))
 	}
 
+	// Skip the entries up to base. A user can scroll back to those in snapshots, but not to those that two futures
+	// share (lastShared).
 	if scroll.Follow || lt.lastShared > 0 {
 		first = max(first, float32(base))
 	}
+
+	// A cell that must stay in view, such as the selected one, overrides all of the above.
 	if i := float32(lt.cellKeptInView().Index); i > 0 {
 		first = plane.Clamp(first, i-lt.Columns, i-1)
 	}
@@ -299,5 +313,6 @@ func (lt *table) keepsSubjectInView() bool {
 		return true
 	}
 	s := lt.View.Server(subject.Server)
-	return s != nil && subject.Voters == 0 && facts.Overwritten(s, subject.Index) != nil
+	countsCopies := subject.Voters != 0 // the column has a badge such as "on 3 of 5"
+	return s != nil && !countsCopies && facts.Overwritten(s, subject.Index) != nil
 }

@@ -13,6 +13,9 @@ import (
 // A lesson keeps the room for this column free from the start, because a refusal often lasts for one round trip
 // only, and the cells must not jump. While no server refuses, the usual columns use that room. A tall row has a
 // reason's title above its wording, a low row has a single line, and a phone has a single word.
+//
+// arrangeColumns first subtracts refusalsWidth from the width of the cells. placeRefusalColumn then decides whether
+// this frame shows the reasons, and drawReason draws each one. lt.Narrow means a phone, and In.Series an animation.
 
 // The widths of the reasons, at scale 1.
 const (
@@ -42,6 +45,7 @@ func (lt *table) refusalsWidth(total, entries float32) float32 {
 	if s := lt.in.Series; s != nil {
 		return lt.seriesRefusalsWidth(total, entries)
 	}
+	// Only a lesson keeps the room, and not in a puzzle or beside a second future.
 	if !lt.in.Lesson || lt.in.inPuzzle() || lt.in.Pair.Paired {
 		return 0
 	}
@@ -53,6 +57,7 @@ func (lt *table) refusalsWidth(total, entries float32) float32 {
 	if lt.Key == "" { // the cells have only their terms
 		pitch = lt.Pt(pitchTerm + 8)
 	}
+	// The cells come first. They keep room for a short log and one further entry.
 	spare := total - (min(entries, maxWholeLog)+1)*pitch
 	switch {
 	case spare >= lt.Pt(refusalsWide) && lt.in.LogsFirst:
@@ -97,6 +102,8 @@ func (lt *table) placeRefusalColumn() {
 	}
 	x := left + lt.Pt(6)
 
+	// The limits for a phone and an animation are those of refusalsWidth, so they measure from left, without the gap.
+	// The 0.5 allows for rounding.
 	fits := lt.right-x >= lt.Pt(refusalsLeast)
 	if lt.hasOneWordReasons() {
 		fits = lt.right-left >= lt.Pt(refusalsOneWord)-0.5
@@ -109,7 +116,7 @@ func (lt *table) placeRefusalColumn() {
 		return
 	}
 
-	clear(lt.columns[columnCommit+1:])
+	clear(lt.columns[columnCommit+1:]) // a column of width 0 is hidden
 	c := &lt.refusals
 	c.x = x
 	c.w = lt.right - x
@@ -142,7 +149,8 @@ func (lt *table) wordingIndent() float32 {
 	return lt.Pt(reasonIndent)
 }
 
-// fitReason returns the lines of the longest wording that has room, and their largest font size.
+// fitReason returns the lines of the longest wording that has room, and their largest font size. The lines share the
+// buffer lt.Lines, so they are valid only until the next text is wrapped.
 func (lt *table) fitReason(r reason) (lines []string, size float32) {
 	w, h, titled := lt.reasonRoom()
 	wordings := [...]string{r.full, r.brief}
@@ -170,7 +178,7 @@ func (lt *table) drawReason(r reason, y float32) {
 		return
 	}
 	if lt.hasOneWordReasons() {
-		if r.refuses {
+		if r.refuses { // a row that only gives context has no word
 			lt.Text(draw.Point{X: c.x, Y: y + lt.cellHeight/2}, r.word, draw.SansBold, canvas.Small, draw.Left, lt.Theme.Warning)
 		}
 		return

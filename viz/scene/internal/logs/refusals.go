@@ -12,6 +12,10 @@ import (
 // In a lesson, a row says why its server has refused a RequestVote or an AppendEntries: "No vote for S3", or
 // "Refused: It has no entry 4". Other rows may add the context, such as the numbers that the leader sent. Each of
 // these texts is a reason. This file chooses their wording, and refusalcolumn.go has their layout.
+//
+// The facts come from ServerView.Refusal, the last request that the server has refused because of its log. Its From is
+// the sender, or raft.None if there is no refusal. Its PrevIndex is 0 for a RequestVote. In.Series is set in an
+// animation, and lt.Narrow on a phone.
 
 const (
 	refusedTitle = "Refused"
@@ -27,8 +31,9 @@ type reason struct {
 	word        string // replaces the other texts of a refusal on a phone
 }
 
-// showsRefusals reports whether the logs explain refusals. They do not while the user has a question to answer,
-// because the explanation could give the answer away.
+// showsRefusals reports whether the logs explain refusals. Only a lesson does, once it has introduced the roles. It
+// does not while the user has a question to answer, because the explanation could give the answer away. An exam
+// question (In.Answer) shows its votes instead.
 func (lt *table) showsRefusals() bool {
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
@@ -62,8 +67,9 @@ func (lt *table) reasonOf(s *cluster.ServerView) reason {
 // refusedVote explains why a server has refused its vote.
 func (lt *table) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, &lt.Texts
+	// The candidate has won anyway, and the caption is now about an entry, whose column has a frame.
 	if lt.in.Subject.Index > 0 && facts.Leads(lt.View.Server(r.From)) {
-		return reason{} // the election is over, and the cross would seem to be about the framed entry
+		return reason{} // the refusal's cross would seem to be about that entry
 	}
 	title := t.Begin().Str("No vote for ").Server(r.From).End()
 	if lt.Narrow {
@@ -87,7 +93,7 @@ func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 	t := &lt.Texts
 	why := reason{title: refusedTitle, refuses: true, word: refusesWord}
 	switch {
-	case r.OwnTerm == 0:
+	case r.OwnTerm == 0: // the log ends before prevLogIndex
 		why.brief = t.Begin().Str("no entry ").Num(uint64(r.PrevIndex)).End()
 		why.full = t.Begin().Str("It has ").Str(why.brief).End()
 	case lt.in.Hidden.Terms():

@@ -45,13 +45,14 @@ type Series struct {
 	marks         marks      // the marks of all frames, for the legend
 }
 
-// Add adds the room that a frame needs. It draws the frame on cv to find that out.
+// Add adds the room that a frame needs. To find that out, it draws the frame on cv as a single picture, and reads the
+// fields that the drawing has set.
 func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) {
 	in.Series = nil
 	lt := table{Canvas: cv, View: v, in: in}
 	lt.draw(area)
 
-	if len(s.servers) == 0 {
+	if len(s.servers) == 0 { // the first frame starts the minimum
 		s.foldedEntries = lt.foldedEntries()
 	}
 	s.foldedEntries = min(s.foldedEntries, lt.foldedEntries())
@@ -67,7 +68,8 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 		s.votersWidth = max(s.votersWidth, lt.stateColumnWidth(lt.right-lt.Cells.X, usual))
 	}
 
-	// A frame of a series has other reasons than a single picture, so ask as such a frame.
+	// In a series, a row that only gives the context of a refusal, such as "Voted for S3", also needs the column of
+	// reasons. hasReasons counts such rows only if in.Series is set.
 	lt.in.Series = s
 	s.hasReasons = s.hasReasons || lt.hasReasons()
 
@@ -113,6 +115,7 @@ func (lt *table) seriesRowY(id raft.ID) float32 {
 // seriesColumns returns the number of columns for a number of entries. Short logs get more columns than entries, so
 // that their cells do not become wider than their labels need.
 func (lt *table) seriesColumns(entries int) int {
+	// A cell may be maxAspect times as wide as high, or wider if that would give more than usualColumns columns.
 	const maxAspect, usualColumns = 1.6, 7
 	if lt.progressHeight > 0 { // nextIndex is often the one after the leader's log
 		entries++

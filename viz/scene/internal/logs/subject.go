@@ -20,7 +20,9 @@ import (
 // Two other kinds of frames replace that of the subject. A lesson can name ranges of cells (In.Focus.Cells). And a
 // card or a step of the book can mark things on the canvas, which takes precedence over both.
 
-// showsSubject reports whether the subject's index has a column of its own in the view, and gets a frame.
+// showsSubject reports whether the subject gets a frame. Its index needs a column of its own in the view, outside the
+// block that two futures share and outside merged cells. Things that are marked on the canvas (HasMarked) take
+// precedence, and the cell of a failed test has a red mark instead.
 func (lt *table) showsSubject() bool {
 	i := lt.in.Subject.Index
 	hasColumn := i >= lt.firstShown && i <= lt.lastShown && i > lt.lastShared && !lt.mergesCells
@@ -87,8 +89,8 @@ func (lt *table) drawFrameAround(from, to raft.Index, y float32) {
 	lt.List.Box(frame, lt.cornerRadius()+distance, 0, lt.Theme.Accent, lt.Pt(2.5))
 }
 
-// drawSubjectColumn draws the frame of the subject's column, and its badge. Call it before the heading and
-// the rows, which lie above the frame.
+// drawSubjectColumn draws the frame of the subject's column, and its badge. It sets lt.subjectFrame and lt.copiesBadge.
+// Call it before the heading, the rows and the legend, which lie above the frame or keep clear of these rectangles.
 func (lt *table) drawSubjectColumn(area draw.Rect) {
 	if !lt.showsSubject() || lt.conflictsWithSubject() {
 		return
@@ -98,6 +100,7 @@ func (lt *table) drawSubjectColumn(area draw.Rect) {
 	stroke := min(lt.Pt(2), max(lt.cellGap/2, 1.5))
 	rowGap := lt.rowPitch - lt.cellHeight - lt.progressHeight
 	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap // with the marks below the last row
+	// The frame runs through the gaps beside the column, from the top of the heading to just below the last row.
 	frame := draw.Rect{X: lt.cellX(i) - lt.cellGap/2, Y: area.Y + stroke/2, W: lt.cellX(i+1) - lt.cellX(i)}
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
 
@@ -125,6 +128,7 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) 
 	subject := &lt.in.Subject
 	top := cellsEnd + min(lt.Pt(7), max(lt.rowPitch-lt.cellHeight-lt.progressHeight, lt.Pt(4))/2)
 	bottom := area.Y + area.H
+	// Voters is 0 if the caption counts no copies.
 	hasCount := subject.Voters != 0 && !lt.otherEntryIsCommitted()
 	hasRoom := bottom-top >= lt.Pt(minHeight) && !lt.namesViolation()
 	if !hasCount || !hasRoom {
@@ -148,6 +152,7 @@ func (lt *table) moveBadgeOffLegend() {
 	toRight := lt.left + itemWidth - lt.copiesBadge.X                    // the move that makes room at the badge's left
 	toLeft := lt.copiesBadge.X + lt.copiesBadge.W + itemWidth - lt.right // the move that makes room at the badge's right
 	distance := min(toRight, toLeft)
+	// One side has room already, or the badge would no longer be below the middle of its column.
 	if distance <= 0 || distance >= lt.copiesBadge.W/2 {
 		return
 	}

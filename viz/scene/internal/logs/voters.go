@@ -29,19 +29,21 @@ func (lt *table) showsVoters() bool {
 // votersDiffer reports whether a member uses a joint configuration, or whether two members have different voters. A
 // server that has left the cluster for good does not count.
 func votersDiffer(v *cluster.View) bool {
-	var first []raft.ID
+	var previous []raft.ID
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		c := &s.Raft.Config
+		// A removed server may keep an old configuration forever. It stops counting once the cluster's configuration is
+		// committed and not joint (Settled).
 		hasLeft := s.Standing == cluster.Outside && len(v.Config.Voters) > 0 && v.Settled
 		if len(c.Voters) == 0 || hasLeft {
 			continue
 		}
-		differs := first != nil && !slices.Equal(first, c.Voters)
+		differs := previous != nil && !slices.Equal(previous, c.Voters)
 		if differs || len(c.Outgoing) > 0 {
 			return true
 		}
-		first = c.Voters
+		previous = c.Voters
 	}
 	return false
 }

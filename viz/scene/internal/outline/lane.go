@@ -12,7 +12,7 @@ import (
 // Lane is the history of one server.
 type Lane struct {
 	Spans []Span
-	wonAt netsim.Time // time of its last election as leader
+	wonAt netsim.Time // time of its last won election; Timeline.Add sets it
 }
 
 // Span is the time during which the state of a server did not change. It ends where the next begins.
@@ -20,13 +20,13 @@ type Span struct {
 	From netsim.Time
 	Term raft.Term
 	Role Role
-	Cut  bool // no group with a majority reaches the server
+	Cut  bool // a link is cut, and the server is outside the group that can elect and commit
 }
 
 // Role is the state of a server in a span.
 type Role uint8
 
-// The roles. Those of a running server come first.
+// The roles. Those of a running server must come before Paused, because Runs compares with it.
 const (
 	Follower Role = iota
 	Candidate
@@ -39,7 +39,7 @@ const (
 // Runs reports whether a server with this role takes steps.
 func (r Role) Runs() bool { return r < Paused }
 
-// RoleOf returns the role of a server.
+// RoleOf returns the role of a server. A Glance is the small part of its state that is cheap to read after every event.
 func RoleOf(g *cluster.Glance) Role {
 	switch {
 	case g.Away:

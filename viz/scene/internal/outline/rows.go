@@ -10,6 +10,8 @@ import (
 
 // This file orders the lanes of the space-time view, in which each server and each client has a horizontal lane.
 // During a partition, the lanes of one side are neighbours, so that one red band can separate the sides.
+//
+// A node is a server or a client. A side is a group of nodes that a partition separates from the others.
 
 // Rows has the places of the lanes, in units of the distance between two servers.
 type Rows struct {
@@ -28,14 +30,17 @@ const (
 func (t *Timeline) Nodes() int {
 	n := t.traffic.clients
 	for i := range t.lanes {
-		n += min(len(t.lanes[i].Spans), 1)
+		n += min(len(t.lanes[i].Spans), 1) // a server without spans has never been in the run
 	}
 	return n
 }
 
-// Rows orders the lanes by a partition. sides has the number of each node's side, which is 0 for a node on no
-// side. The clients of the first side are above its servers, and those of the other sides are below theirs.
-// Clients on no side come first.
+// Rows orders the lanes by a partition. sides has the side of each node, by its ID. A side's number is the lowest ID of
+// its servers. The number is 0 for a client that reaches several sides or none, and for all nodes if there is no
+// partition.
+//
+// Clients on no side come first. The clients of the first side are above its servers, and those of the other sides are
+// below theirs.
 func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 	add := func(n netsim.NodeID, height float32) {
 		r.Nodes = append(r.Nodes, n)
@@ -53,6 +58,7 @@ func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 	}
 
 	addClients(0)
+	// The servers have the node IDs from 1 to len(t.lanes), so t.lanes[k] belongs to node k+1.
 	sidesWithServers := slices.Compact(slices.Sorted(slices.Values(sides[1 : len(t.lanes)+1])))
 	for i, side := range sidesWithServers {
 		if i == 0 {
@@ -65,7 +71,7 @@ func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 				add(netsim.NodeID(k+1), 1)
 			}
 		}
-		addClients(side)
+		addClients(side) // adds nothing for the first side
 	}
 	return r
 }

@@ -14,7 +14,8 @@ import (
 // This file chooses the range of time, the window, that the space-time view shows by itself. A good window has
 // enough events to be interesting, and few enough that the user can tell single messages apart.
 
-// Replayable reports whether a window has so few events that the space-time view shows single ones.
+// Replayable reports whether a window has so few events that the space-time view can replay them, and show single ones.
+// A replay holds at most chart.MostEvents. The limit here is a third lower, and EventsIn is only an estimate.
 func (t *Timeline) Replayable(w plot.Window) bool { return EventsIn(t, w) <= chart.MostEvents*2/3 }
 
 // Legible returns a window around the present of a view in which single messages can be told apart.
@@ -56,6 +57,7 @@ func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32)
 		length *= 2
 	}
 
+	// Narrow by a quarter in each round. Three fifths of the window lie before at.
 	for {
 		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.lastViewAt)
 		length = length * 3 / 4
@@ -73,6 +75,7 @@ func (t *Timeline) ChainWindow(lines []story.Line) plot.Window {
 	end := lines[len(lines)-1].At
 	w := plot.Around(end, end)
 	for i, l := range slices.Backward(lines) {
+		// The first event of the run never counts as one of the last causes.
 		isLastCause := i >= len(lines)-lastCauses && l.Event > 1
 		matters := isLastCause || l.Kind == story.Departed || l.Contradicted
 		if wider := plot.Around(l.At, end); matters && t.Replayable(wider) {

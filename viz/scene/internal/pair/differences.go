@@ -12,14 +12,17 @@ import (
 
 // The table of differences has a row for each fact in which the two futures differ, such as the leader or the
 // value of a key. Its three columns are the name of the fact, its value in future A (side 0), and its value in
-// future B (side 1).
+// future B (side 1). A future is one branch of a run.
+//
+// Lengths pass through Pt, which applies the user's text size, except for the small paddings.
 
 // namesWidth is the width of the column with the names of the facts, at scale 1.
 const namesWidth = 70
 
-// drawDifferences draws the table of the facts that differ now, and moves r below it.
+// drawDifferences draws the table of the facts that differ now. r is a cursor: each row sets r.H to its own height, and
+// then moves r.Y below itself.
 func (d *pairPlot) drawDifferences(r *draw.Rect) {
-	if d.in.Compared.Events == 0 {
+	if d.in.Compared.Events == 0 { // the first comparison is not finished
 		d.drawSentence(r, "pair/now", "Comparing…", draw.SansBold, d.Theme.Dim)
 		return
 	}
@@ -30,6 +33,8 @@ func (d *pairPlot) drawDifferences(r *draw.Rect) {
 		return
 	}
 
+	// The height of the rows is not known yet, so the table's node is as high as the view and the scrolled part
+	// together.
 	d.addVisible("pair/table", ui.RoleTable, title, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: d.clip.H + d.in.Top})
 	r.H = d.Pt(22)
 	d.addVisible("pair/head", ui.RoleRow, "Futures", *r)
@@ -81,9 +86,9 @@ func (d *pairPlot) drawDifference(diff *chart.Difference, row draw.Rect) (height
 	for side, v := range diff.Values {
 		color := th.Text
 		switch {
-		case v.About.Violation != 0:
+		case v.About.Violation != 0: // the value names a violation
 			color = th.Danger
-		case v.Term != 0:
+		case v.Term != 0: // the value belongs to a term, and has its colour
 			color = th.Readable(th.Term(v.Term), th.Panel)
 		}
 		height = max(height, d.DrawWrapped(d.valueCell(row, side), v.Text, draw.Sans, canvas.Small, valueLines, color))

@@ -20,24 +20,25 @@ import (
 // packages stage and logs would give their nodes the same IDs on both sides. So they add their nodes to a separate
 // tree, d.in.tree, from which drawSide copies them with a prefix.
 
-// drawSide draws the name, the cluster and the logs of one future.
-func (d *pairPlot) drawSide(i int, r draw.Rect) {
+// drawSide draws the name, the cluster and the logs of one future. side is 0 for future A, and 1 for future B.
+func (d *pairPlot) drawSide(side int, r draw.Rect) {
 	clip := r.Intersect(d.clip)
 	if clip.Empty() {
 		return
 	}
 	d.List.Clip(clip)
 	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.Theme.Line)
-	dividerWidth := float32(i) // only the second side has a line at its left
+	dividerWidth := float32(side) // only the second side has a line at its left
 	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: dividerWidth, H: r.H}, 0, d.Theme.Line)
-	d.Tree.Add(ui.Node{ID: "pair/" + pairLetters[i], Role: ui.RoleGroup, Label: "Future " + pairLetters[i], Rect: clip})
+	letter := pairLetters[side]
+	d.Tree.Add(ui.Node{ID: "pair/" + letter, Role: ui.RoleGroup, Label: "Future " + letter, Rect: clip})
 
-	head := d.drawName(i, r)
+	head := d.drawName(side, r)
 	r.Y += head
 	r.H = r.H - head - 6
 
-	v := d.in.Views[i]
-	if v == nil || len(v.Servers) == 0 {
+	v := d.in.Views[side]
+	if v == nil || len(v.Servers) == 0 { // the view of the other future is nil until it is computed
 		return
 	}
 
@@ -50,43 +51,46 @@ func (d *pairPlot) drawSide(i int, r draw.Rect) {
 		}
 	}
 
+	// Copy only the nodes that open an explanation. This must happen now, because the other side reuses the tree.
 	for _, n := range d.in.tree.Nodes {
 		if about := explanationOf(v, d.in.canvas.ThingOf(n.ID)); about != (story.Subject{}) {
-			d.addNode(i, about, n)
+			d.addNode(side, about, n)
 		}
 	}
 }
 
 // drawName writes the letter and the name of a future at the top of r, and returns their height.
-func (d *pairPlot) drawName(i int, r draw.Rect) (height float32) {
+func (d *pairPlot) drawName(side int, r draw.Rect) (height float32) {
 	const wideSide = 330 // a narrower side has a small name
 	const large, maxLines = 15, 2
-	first, n := utf8.DecodeRuneInString(d.in.Names[i])
-	name := string(unicode.ToUpper(first)) + d.in.Names[i][n:]
+	first, n := utf8.DecodeRuneInString(d.in.Names[side])
+	name := string(unicode.ToUpper(first)) + d.in.Names[side][n:]
 	size := float32(large)
 	if r.W < d.Pt(wideSide) {
 		size = canvas.Small
 	}
-	d.drawBadge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
+	d.drawBadge(side, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
 	afterBadge := draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: r.W - 18 - d.Pt(badgeRoom)}
 	d.DrawWrapped(afterBadge, name, draw.SansBold, size, maxLines, d.Theme.Text)
 
 	r.H = d.Pt(36) + 10
-	d.addNode(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: r})
+	d.addNode(side, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: side == d.in.Current, Rect: r})
 	return r.H
 }
 
 // badgeRoom is the indent of a text after a badge, at scale 1.
 const badgeRoom = 24
 
-// drawStageAndLogs draws the logs of a view into r, below its stage if that has room. Their nodes go to d.in.tree.
+// drawStageAndLogs draws the logs of a view into r, below its stage if that has room. v is a copy, so that the method
+// can remove the clients. It draws through a second canvas, which shares the frame's list of shapes, but has its own
+// style and sends its nodes to d.in.tree.
 func (d *pairPlot) drawStageAndLogs(v cluster.View, r draw.Rect) {
 	const (
 		narrowSide = 300  // a narrower side has the layout of a phone
 		minStage   = 110  // the least height of the stage, at scale 1
 		logsShare  = 0.55 // of the height of r
 	)
-	v.Clients = nil // the table has their operations
+	v.Clients = nil // the table of differences has their operations
 	d.in.tree.Reset()
 	cv := &d.in.canvas
 	cv.ForgetNodes()
@@ -102,7 +106,7 @@ func (d *pairPlot) drawStageAndLogs(v cluster.View, r draw.Rect) {
 	logsArea := r
 	preferred := min(r.H*logsShare, r.H-d.Pt(minStage+1))
 	logsArea.H = min(max(preferred, least), most, r.H)
-	r.H -= logsArea.H
+	r.H -= logsArea.H // from here on, r is the room of the stage
 	if r.H >= d.Pt(minStage) {
 		stage.Draw(cv, &v, r, stage.In{Fade: d.fade}, &d.in.stage)
 		logsArea.Y += r.H
@@ -125,7 +129,7 @@ func (d *pairPlot) lastIndex() (last raft.Index) {
 // explanationOf names the explanation that a press on a thing opens: the election of a server's term, the entry in
 // a log cell, or the event that sent a message. It returns the zero Subject for other things.
 func explanationOf(v *cluster.View, t thing.Thing) story.Subject {
-	s := v.Server(t.Server)
+	s := v.Server(t.Server) // nil for a message
 	switch t.Kind {
 	case thing.Server:
 		return story.Subject{Elected: s.Raft.Term}

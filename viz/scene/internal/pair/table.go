@@ -11,6 +11,9 @@ import (
 // This file draws the panel beside or below the two futures. Its first part names the first event that differs in
 // each future, and its second part is the table of differences.go. The methods that take a pointer to a rectangle
 // draw at its top, and then move it down, like a cursor.
+//
+// A future is one branch of a run, and a side is 0 for future A or 1 for future B. d.in.First has the first event that
+// differs, for each side. Its Event is 0 if that future has none.
 
 // drawTable draws the first event that differs and the differences into r. It returns the bottom of its content.
 func (d *pairPlot) drawTable(r draw.Rect) (bottom float32) {
@@ -20,8 +23,8 @@ func (d *pairPlot) drawTable(r draw.Rect) (bottom float32) {
 		wideTable  = 640 // its two parts have room side by side
 		firstShare = 0.3 // of the width, for the first part
 	)
-	ground := draw.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: max(d.clip.Y+d.clip.H-r.Y, 0) + 1}
-	d.List.Box(ground, 0, d.Theme.Panel, d.Theme.Line, 1)
+	background := draw.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: max(d.clip.Y+d.clip.H-r.Y, 0) + 1}
+	d.List.Box(background, 0, d.Theme.Panel, d.Theme.Line, 1)
 	r.X += padding
 	r.Y += 12
 	r.W -= 2 * padding
@@ -71,7 +74,8 @@ func (d *pairPlot) drawFirstEvents(r *draw.Rect) {
 	r.Y += 10
 }
 
-// isLater reports whether the first event of a side follows that of the other. At one instant, an action is first.
+// isLater reports whether the first event of a side follows that of the other. At one instant, an action of the user or
+// the scenario precedes any other event.
 func (d *pairPlot) isLater(side int) bool {
 	own, other := d.in.First[side], d.in.First[1-side]
 	switch {

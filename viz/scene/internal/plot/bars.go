@@ -41,14 +41,16 @@ type Bar struct {
 	Fill, Line, Ink draw.Color // of the inside, the outline and the label
 }
 
-// MinLabelledBar is the width of a bar with a label, at scale 1.
+// MinLabelledBar is the least width of a bar with a label, at scale 1. DrawBar accepts 2 less, because it has
+// narrowed the bar for a gap.
 const MinLabelledBar = 40
 
-// DrawBar draws the bar of an operation, with its label if that has room.
+// DrawBar draws the bar of an operation, with its label if that has room. It also adds the bar to p, so that the user
+// can select it. Its small sizes and paddings are not scaled.
 func (pl *Plotter) DrawBar(p *Plot, b *Bar) {
 	const minOutlinedWidth, minOutlinedHeight = 9, 6
 	r := b.Rect
-	r.W = max(r.W-1.5, 1)
+	r.W = max(r.W-1.5, 1) // leave a gap before the next bar
 	switch {
 	case r.W < minOutlinedWidth || r.H < minOutlinedHeight:
 		pl.List.Rect(r, 0, b.Line.Mix(b.Fill, 0.3))

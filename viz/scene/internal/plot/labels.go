@@ -9,6 +9,9 @@ import (
 
 // This file draws the texts of a plot: the heading above it, short labels within it, and the tooltip. Labels never
 // overlap. Each one reserves its rectangle on the canvas, and a later label that needs the same place is left out.
+//
+// Lengths that pass through Pt grow with the user's text size. All other numbers are fixed margins and radii, in
+// points, or font sizes. Theme.Down, the grey of a crashed server, also serves as the outline of a tooltip.
 
 // DrawHeading writes a title in the colour c at the top of an area, with a bar of that colour at its left. The
 // detail follows if the area is high enough. It removes the heading's room from the area. id is that of its node.
@@ -17,7 +20,7 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 		detailShare = 0.22 // of the height of the area
 		detailLine  = 17
 	)
-	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40}
+	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40} // the texts begin to the right of the bar
 	inner.Y += pl.DrawWrapped(inner, title, draw.SansBold, 14, 2, c)
 	if lines := int(area.H * detailShare / pl.Pt(detailLine)); lines > 1 {
 		inner.Y += pl.DrawWrapped(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
@@ -60,6 +63,7 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	pad := pl.Pt(tipPadding)
 	textWidth := max(pl.Width(title, draw.SansBold, canvas.Small), pl.Width(detail, draw.Sans, canvas.Small)) + 2
 	inner := draw.Rect{W: min(textWidth, pl.Pt(maxWidth), p.Area.W-2*pad-2)}
+	// With MeasureOnly in place of a colour, DrawWrapped draws nothing, and only returns the height.
 	titleHeight := pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly)
 	detailHeight := pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, canvas.MeasureOnly)
 
@@ -78,7 +82,8 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, th.Dim)
 }
 
-// drawPhoneTip draws the tooltip on a phone. It covers the time axis instead of the lanes, and has only the title.
+// drawPhoneTip draws the tooltip on a phone. It covers the time axis instead of the lanes, and has only the title. The
+// axis is outside p.Area, so the method changes the clip, and afterwards sets it to p.Area.
 func (pl *Plotter) drawPhoneTip(p *Plot, title string) {
 	const maxLines = 2
 	pad := pl.Pt(tipPadding)

@@ -24,7 +24,8 @@ type Plot struct {
 	Area draw.Rect // the window reaches from its left edge to its right edge
 	// Hidden is the height of the contents that have no room, in points. So it is the largest scroll position.
 	Hidden float32
-	// Coarse reports that the window is too long to show each message.
+	// Coarse reports that the window is too long to show each message. The view sets it and Hidden after Plotter.Begin,
+	// which resets both.
 	Coarse  bool
 	Targets []Target
 }
@@ -64,7 +65,7 @@ func (p *Plot) TimeAt(x float32) netsim.Time {
 // Pick returns the About of the element nearest to a point, if that is closer than reach. Otherwise it returns the
 // zero Subject.
 func (p *Plot) Pick(at draw.Point, reach float32) (about story.Subject) {
-	const maxReach = 48 // it saves the computation of most distances
+	const maxReach = 48 // Pick skips an element that is further to the left or right, whatever reach is
 	for i := range p.Targets {
 		t := &p.Targets[i]
 		farAway := at.X < t.a.X-maxReach || at.X > t.b.X+maxReach

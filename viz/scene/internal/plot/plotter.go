@@ -15,6 +15,9 @@ import (
 // The space-time view and the histories view have the same frame: a time axis at the top, a column of names at the
 // left, a scroll bar at the right, and the playhead as a vertical line. This file draws that frame. A lane is the
 // row of one server or client. Sizes "at scale 1" pass through Pt, which applies the user's text size.
+//
+// The playhead is the instant of the run that the user is looking at. A view calls Begin first, because the other
+// methods read the Plot that it fills.
 
 // Plotter draws the axes, headings and labels of the views of a whole run.
 type Plotter struct {
@@ -59,7 +62,7 @@ func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 
 // drawTicks draws a line for each round time, with a label at y unless the flag is there.
 func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
-	const minDistance = 76
+	const minDistance = 76 // between two ticks, at scale 1
 	step, digits := tickStep(float64(p.Length()) * float64(pl.Pt(minDistance)/p.Area.W))
 	firstTick := (p.From + step - 1) / step * step // p.From, rounded up
 	for at := firstTick; at <= p.To; at += step {
@@ -77,8 +80,8 @@ func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect)
 // tickStep returns the distance between ticks: the first of 0.1 ms, 0.2 ms, 0.5 ms, 1 ms and so on that is at
 // least least nanoseconds long. digits is the number of decimals that a label in seconds needs.
 func tickStep(least float64) (step netsim.Time, digits int) {
-	const shortest, longest = 1e5, 1e17
-	digits = 4 // of the shortest
+	const shortest, longest = 1e5, 1e17 // in nanoseconds
+	digits = 4                          // of the shortest
 	for step = shortest; step < longest; step *= 10 {
 		for _, k := range [...]netsim.Time{1, 2, 5} {
 			if float64(k*step) >= least {
@@ -125,7 +128,7 @@ func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Th
 
 	if state != "" && laneHeight >= pl.Pt(minHeightForState) && pl.Width(state, draw.Sans, canvas.Small) <= r.W-5 {
 		pl.Text(draw.Point{X: r.X + 6, Y: y + pl.Pt(9)}, state, draw.Sans, canvas.Small, draw.Left, th.Dim)
-		y -= pl.Pt(7)
+		y -= pl.Pt(7) // the name moves up, above the state
 	}
 	pl.Text(draw.Point{X: r.X + 6, Y: y}, name, draw.SansBold, canvas.Body, draw.Left, th.Text)
 
@@ -135,11 +138,12 @@ func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Th
 	})
 }
 
-// DrawScrollbar draws a scroll bar if not all lanes have room. top is the scroll position.
+// DrawScrollbar draws a scroll bar to the right of p.Area if not all lanes have room. The caller must have set
+// p.Hidden, the height that has no room. top is the scroll position.
 func (pl *Plotter) DrawScrollbar(p *Plot, top float32) {
 	if a := p.Area; p.Hidden > 0 {
-		k := a.H / (a.H + p.Hidden)
-		pl.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*k, W: 4, H: a.H * k}, 2, pl.Theme.Down)
+		share := a.H / (a.H + p.Hidden) // of the contents that is visible
+		pl.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*share, W: 4, H: a.H * share}, 2, pl.Theme.Down)
 	}
 }
 

@@ -29,14 +29,14 @@ func (sv *service) drawBand(i int, latest *cluster.ServerView, r draw.Rect, name
 	// Without keys, a short title of the sessions stands above the names. With keys, a longer one is above the clients.
 	title := "Sessions"
 	titleAt := draw.Point{X: r.X, Y: r.Y - sv.Pt(titleHeight/2)}
-	plane.CutLeft(&r, namesWidth)
+	plane.CutLeft(&r, namesWidth) // each CutLeft takes a column from the left of r, and returns it
 	sessionWidth := sv.sessionWidth(b, r.W)
 	if b.keys > 0 {
 		sv.Text(draw.Point{X: r.X - sv.Pt(10), Y: titleAt.Y}, "applied", draw.Sans, canvas.Small, draw.Right, sv.Theme.Dim)
 		w := (r.W - sessionWidth*float32(b.clients)) / float32(b.keys)
 		for k := range b.keys {
 			column := plane.CutLeft(&r, w)
-			column.W = max(column.W-sv.Pt(10), 0)
+			column.W = max(column.W-sv.Pt(10), 0) // leave a gap before the next column
 			sv.drawKeyColumn(latest, b.firstKey+k, column)
 		}
 		title = "Session table"
@@ -78,7 +78,7 @@ func (sv *service) drawServer(s, latest *cluster.ServerView, r draw.Rect, band i
 		draw.Star(sv.List, draw.Point{X: x + sv.Pt(5), Y: y}, sv.Pt(5), sv.StrokeColor(th.Term(s.Raft.Term)))
 	}
 
-	x += sv.Pt(13)
+	x += sv.Pt(13) // the room of the star, even without one
 	right := r.X + r.W - sv.Pt(4)
 	state := sv.serverState(s)
 	stateFits := x+sv.Width(state, draw.Sans, canvas.Small)+sv.Width(applied, draw.Sans, canvas.Small)+sv.Pt(4) < right
@@ -87,6 +87,7 @@ func (sv *service) drawServer(s, latest *cluster.ServerView, r draw.Rect, band i
 	}
 	sv.Text(draw.Point{X: right, Y: y}, applied, draw.Sans, canvas.Small, draw.Right, appliedInk)
 
+	// The ID must be the first field below: its End finishes this text before the other fields begin theirs.
 	t.Begin().Str("server/").Num(uint64(s.ID))
 	if band > 0 { // a server has a node in each band, and their IDs must differ
 		t.Str("/").Num(uint64(band))
@@ -99,14 +100,15 @@ func (sv *service) drawServer(s, latest *cluster.ServerView, r draw.Rect, band i
 	})
 }
 
-// serverState returns the reason why a running server may lag, or "".
+// serverState returns the reason why a running server may lag, or "". It omits "no majority" while the user has a
+// question to answer, because that could give the answer away.
 func (sv *service) serverState(s *cluster.ServerView) string {
 	if !s.Up {
 		return ""
 	}
 	switch {
 	case s.Paused:
-		return facts.Role(s)
+		return facts.Role(s) // "paused"
 	case !s.Quorum && !sv.in.Asking:
 		return "no majority"
 	}

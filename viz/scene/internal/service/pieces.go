@@ -47,36 +47,39 @@ func (sv *service) collectWrites(key string) []*cluster.Execution {
 	return sv.mem.writes
 }
 
-// drawValue draws a server's value as pieces, and after them the pieces up to index latest that the server lacks. If
-// not all have room, it draws the last ones. It returns the number of pieces.
-func (sv *service) drawValue(s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
+// drawValue draws a server's value as pieces, and after them the pieces that the server lacks, up to the index
+// latestApplied. If not all have room, it draws the last ones. It returns the number of pieces.
+//
+// Call collectWrites for the value's key first.
+func (sv *service) drawValue(s *cluster.ServerView, value []byte, latestApplied raft.Index, r draw.Rect) int {
 	space := sv.Pt(pieceGap)
-	l := valueSplit{value: value, applied: s.KV.Applied, stacked: r.H >= sv.Pt(stackedHeight)}
+	vs := valueSplit{value: value, applied: s.KV.Applied, stacked: r.H >= sv.Pt(stackedHeight)}
 	height := min(r.H, sv.Pt(flatHeight))
-	if l.stacked {
+	if vs.stacked {
 		height = min(r.H, sv.Pt(highestPiece))
 	}
-	l.maxLines = max(int((r.H+space)/(height+space)), 1)
-	l.writes = facts.UpTo(sv.mem.writes, max(latest, l.applied))
-	sv.summarizeMissing(&l, &r)
+	vs.maxLines = max(int((r.H+space)/(height+space)), 1)
+	vs.writes = facts.UpTo(sv.mem.writes, max(latestApplied, vs.applied))
+	sv.summarizeMissing(&vs, &r) // it may shorten vs.writes and narrow r
 
-	// The start of the value has no pieces if its writes are unknown or have no room. It is plain text.
-	start := sv.splitBesideText(&l, r.W)
-	if start != "" || len(l.rest) > 0 {
-		y := r.Center().Y - float32(l.lines-1)*(height+space)/2
+	// splitBesideText fills sv.mem.pieces, newest first, and sets vs.rest and vs.lines. The start of the value has no
+	// pieces if its writes are unknown or have no room. It is plain text.
+	start := sv.splitBesideText(&vs, r.W)
+	if start != "" || len(vs.rest) > 0 {
+		y := r.Center().Y - float32(vs.lines-1)*(height+space)/2
 		sv.Text(draw.Point{X: r.X, Y: y}, start, draw.Sans, canvas.Body, draw.Left, sv.Theme.Text)
 		plane.CutLeft(&r, sv.Width(start, draw.Sans, canvas.Body)+space)
 	}
 
 	// Draw the pieces from the oldest to the newest, and wrap them like words.
-	at := draw.Rect{X: r.X, Y: r.Center().Y - (float32(l.lines)*(height+space)-space)/2, H: height}
+	at := draw.Rect{X: r.X, Y: r.Center().Y - (float32(vs.lines)*(height+space)-space)/2, H: height}
 	for _, p := range slices.Backward(sv.mem.pieces) {
 		at.W = p.width
 		if at.X+at.W > r.X+r.W+0.5 {
 			at.X = r.X
 			at.Y = at.Y + height + space
 		}
-		sv.drawPiece(s, &p, at, l.stacked)
+		sv.drawPiece(s, &p, at, vs.stacked)
 		at.X += at.W + space
 	}
 	return len(sv.mem.pieces)
@@ -84,20 +87,22 @@ func (sv *service) drawValue(s *cluster.ServerView, value []byte, latest raft.In
 
 // summarizeMissing replaces the missing pieces with their number at the right of r, if they are so many that they
 // would hide the value.
-func (sv *service) summarizeMissing(l *valueSplit, r *draw.Rect) {
-	const usualWidth = 56
-	own := facts.UpTo(l.writes, l.applied)
-	missing := len(l.writes) - len(own)
-	if float32(missing)*sv.Pt(usualWidth) <= r.W*float32(l.maxLines) {
+func (sv *service) summarizeMissing(vs *valueSplit, r *draw.Rect) {
+	const usualWidth = 56 // of a piece, at scale 1
+	own := facts.UpTo(vs.writes, vs.applied)
+	missing := len(vs.writes) - len(own)
+	if float32(missing)*sv.Pt(usualWidth) <= r.W*float32(vs.maxLines) {
 		return
 	}
 	t := sv.Texts.Begin().Str("lacks ").Num(uint64(missing))
-	if len(facts.UpTo(sv.View.Service.Executions, l.applied+1)) == 0 { // older writes may be forgotten
+	// The view keeps only recent executions. If they all follow the next entry that this server must apply, it may lack
+	// more writes than the view knows.
+	if len(facts.UpTo(sv.View.Service.Executions, vs.applied+1)) == 0 {
 		t.Str("+")
 	}
 	lacks := t.End()
 	sv.Text(draw.Point{X: r.X + r.W, Y: r.Center().Y}, lacks, draw.Sans, canvas.Small, draw.Right, sv.Theme.Warning)
-	l.writes = own
+	vs.writes = own
 	r.W = r.W - sv.Width(lacks, draw.Sans, canvas.Small) - 2*sv.Pt(pieceGap)
 }
 
@@ -107,12 +112,13 @@ func (sv *service) drawPiece(s *cluster.ServerView, p *piece, r draw.Rect, stack
 	t := &sv.Texts
 	radius := sv.Pt(4)
 	ink, faint := th.Dim, th.Dim
+	// Begin the description for a screen reader. The cases below continue it.
 	t.Begin().ShortOp(&p.Op).Str(" of ").Client(p.Client).Str(" #").Num(p.Seq).Str(", entry ").Num(uint64(p.Index))
 	switch {
 	case p.missing:
 		sv.List.DashedBox(r, radius, 0, th.Warning, 1, 3, 3)
 		t.Str(", not applied yet")
-	case p.Doubled():
+	case p.Doubled(): // a duplicate that took effect again
 		ink, faint = th.OnAccent, th.OnAccent
 		sv.List.Rect(r, radius, th.Danger)
 		t.Str(", ").Repeat(p.Execution)

@@ -29,77 +29,80 @@ type valueSplit struct {
 
 	// The results of split.
 	rest  []byte // the start of the value, which has no pieces
-	lines int
-	full  bool // the lines have no room for a further piece
+	lines int    // the number of lines that the pieces take
+	full  bool   // there are pieces, and the lines have no room for a further one
 }
 
 // splitBesideText splits a value in lines of width w. It returns the text for the start of the value, whose
 // writes are unknown or have no room. That text takes room from the pieces, which may leave more text.
-func (sv *service) splitBesideText(l *valueSplit, w float32) (start string) {
+func (sv *service) splitBesideText(vs *valueSplit, w float32) (start string) {
 	const rounds = 2 // of measuring the text and splitting again
-	sv.split(l, w)
-	if len(l.rest) == 0 {
+	sv.split(vs, w)
+	if len(vs.rest) == 0 {
 		return ""
 	}
+	// Beside pieces, the text gets at most a third of the width. If the pieces fill the lines, it is only an ellipsis.
 	room := w
 	if len(sv.mem.pieces) > 0 {
 		room /= 3
 	}
 	for range rounds {
 		start = text.Ellipsis
-		if !l.full {
-			start = sv.ValueEnd(l.rest, draw.Sans, room*canvas.Small/canvas.Body) // ValueEnd measures in the small font
+		if !vs.full {
+			start = sv.ValueEnd(vs.rest, draw.Sans, room*canvas.Small/canvas.Body) // ValueEnd measures in the small font
 		}
-		sv.split(l, w-sv.Width(start, draw.Sans, canvas.Body)-sv.Pt(pieceGap))
+		sv.split(vs, w-sv.Width(start, draw.Sans, canvas.Body)-sv.Pt(pieceGap))
 	}
 	return start
 }
 
 // split fills sv.mem.pieces with the last writes that fit into lines of width w, the latest first. It
 // stops at a write that is not in the value, so that a faulty server shows its true value.
-func (sv *service) split(l *valueSplit, w float32) {
+func (sv *service) split(vs *valueSplit, w float32) {
 	const minShortened = 80 // a long piece is shortened to the rest of the last line, if that is at least so wide
 	sv.mem.pieces = sv.mem.pieces[:0]
-	l.rest = l.value
-	l.lines = 1
-	l.full = false
-	room := w
-	for _, x := range slices.Backward(l.writes) {
-		missing := x.Index > l.applied
-		start := len(l.rest) - len(x.Op.Value)
-		endsWithWrite := start >= 0 && string(l.rest[start:]) == x.Op.Value
+	vs.rest = vs.value
+	vs.lines = 1
+	vs.full = false
+	room := w // the free width of the current line
+	for _, x := range slices.Backward(vs.writes) {
+		missing := x.Index > vs.applied
+		start := len(vs.rest) - len(x.Op.Value)
+		endsWithWrite := start >= 0 && string(vs.rest[start:]) == x.Op.Value
 		if !missing && !endsWithWrite {
 			return
 		}
 
-		p := sv.measurePiece(x, missing, w, l.stacked)
-		lastLine := l.lines == l.maxLines
+		p := sv.measurePiece(x, missing, w, vs.stacked)
+		lastLine := vs.lines == vs.maxLines
 		if p.width > room && lastLine && room >= sv.Pt(minShortened) {
-			p = sv.measurePiece(x, missing, room, l.stacked)
+			p = sv.measurePiece(x, missing, room, vs.stacked)
 		}
 		if p.width > room {
 			if lastLine || p.width > w {
-				l.full = len(sv.mem.pieces) > 0
+				vs.full = len(sv.mem.pieces) > 0
 				return
 			}
-			l.lines++
+			vs.lines++
 			room = w
 		}
 
 		sv.mem.pieces = append(sv.mem.pieces, p)
 		room = room - p.width - sv.Pt(pieceGap)
 
+		// A write that the server has not applied gets a piece, but is not part of its value.
 		if missing {
 			continue
 		}
-		l.rest = l.rest[:start]
-		if x.Op.Kind != kv.Append {
+		vs.rest = vs.rest[:start]
+		if x.Op.Kind != kv.Append { // this write has replaced the value, so earlier writes have left no trace
 			return
 		}
 	}
 }
 
-// measurePiece returns the piece of a write. It shortens a token that is wider than w.
+// measurePiece returns the piece of a write. Its token is the written text, shortened if the piece would be wider than
+// w.
 func (sv *service) measurePiece(x *cluster.Execution, missing bool, w float32, stacked bool) piece {
 	const longest = 400 // bytes; no line has room for more
 	p := piece{Execution: x, client: sv.clientLabel(x, missing), missing: missing}

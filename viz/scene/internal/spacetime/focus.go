@@ -15,7 +15,7 @@ import (
 // that happened before or after it, in Lamport's sense. The chain of a violation is the list of the events that
 // led to it. If the view has both, the cone decides which events are faint.
 
-// hasHighlight reports whether some events are highlighted.
+// hasHighlight reports whether some events are highlighted. Cone.Of is the event whose cone shows, or 0.
 func (d *diagram) hasHighlight() bool { return d.Cone.Of != 0 || len(d.Chain) > 0 }
 
 // emphasis is the strength with which an element is drawn.
@@ -31,7 +31,7 @@ const (
 // messages that it sent are bold, and concurrent events are faint. With only a chain, the chain is bold and the
 // rest is faint.
 func (d *diagram) emphasis(id netsim.EventID) emphasis {
-	relation := d.Cone.Relation(id)
+	relation := d.Cone.Relation(id) // Concurrent also for an event that the cone does not cover
 	switch {
 	case relation == chart.Direct:
 		return boldly
@@ -90,8 +90,9 @@ func (d *diagram) drawConeEvent() {
 	}
 }
 
-// drawChainMarks marks three kinds of events in the chain: the violation, the earlier event that it contradicts,
-// and each event that a disabled rule of Raft would have changed.
+// drawChainMarks marks three kinds of events in the chain: the violation (Violated), the earlier event that it
+// contradicts (Contradicted), and each event that a disabled rule of Raft would have changed (Departed). It goes
+// backwards, so that the violation gets the room for its label first.
 func (d *diagram) drawChainMarks() {
 	for _, l := range slices.Backward(d.Chain) {
 		e := d.Events.Event(l.Event)

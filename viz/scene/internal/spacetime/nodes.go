@@ -17,6 +17,8 @@ import (
 
 // This file draws nothing. It adds events as nodes to the tree of controls (ui.Tree), so that a screen reader can
 // read them and the keyboard can select them. The list has at most plot.MaxListed events.
+//
+// "Node" has two meanings here: a ui.Node is an element of that tree, and a netsim.NodeID names a server or a client.
 
 // addEventNodes adds the events around the playhead to the tree, of which up to two thirds precede the playhead.
 // If the window is too long for single events, it adds the leaders instead.
@@ -30,7 +32,7 @@ func (d *diagram) addEventNodes() {
 
 	// Go back from the playhead until maxPast listed events are passed, and list the events from there.
 	first, last := d.Events.Bounds()
-	from := min(max(d.View.Events, first), last)
+	from := min(max(d.View.Events, first), last) // the event at the playhead, or the nearest known one
 	for n := 0; from > first && n < maxPast; from-- {
 		if d.isListed(d.Events.Event(from)) {
 			n++
@@ -47,12 +49,14 @@ func (d *diagram) addEventNodes() {
 // isListed reports whether an event gets a node. While the view shows the causes of a violation, only those do.
 // Otherwise an event needs a note, or a message other than a heartbeat, and must pass the user's filter.
 func (d *diagram) isListed(e *chart.Event) bool {
+	// Commentary, such as a lesson's note, has no effect on the cluster, and may contain the answer to a question.
 	if !d.Window.Contains(e.At) || story.Commentary(&e.Record) {
 		return false
 	}
 	if len(d.Chain) > 0 {
 		return slices.ContainsFunc(d.Chain, func(l story.Line) bool { return l.Event == e.ID })
 	}
+	// The topics up to Heartbeat are NoMessage and Heartbeat. A note is the event's sentence in the narration.
 	notable := e.Note != "" || e.Topic > chart.Heartbeat
 	return notable && (d.Passes == nil || d.Passes(e))
 }

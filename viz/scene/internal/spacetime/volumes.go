@@ -42,10 +42,12 @@ func (d *diagram) volumeColumns() volumeColumns {
 		minWidth      = 6    // of a column, in points
 		maxRectangles = 1500 // in all rows together, which limits the cost of a frame
 	)
+	// first and last are positions in all: the samples just before and just after the window, where those exist.
 	all := outline.SamplesUntil(d.Outline, d.Events.End.At)
 	first := max(len(outline.SamplesUntil(d.Outline, d.Window.From))-1, 0)
 	last := min(len(outline.SamplesUntil(d.Outline, d.end)), len(all)-1)
 
+	// A column covers stride intervals between samples. Double it until the columns are few enough.
 	rows := outline.Clients(d.Outline) + 2 // with the messages and the losses
 	maxColumns := min(d.plot.Area.W/minWidth, maxRectangles/float32(rows))
 	stride := 1

@@ -7,11 +7,21 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// The clients that belong to no side of a partition get their room first: a column at the left, or a row at the top
-// of a narrow stage. The servers get the rest. They stand on a ring, or on one island (a rectangle) for each side
-// of a partition, or in two rows if they need buttons below them.
+// This file places the servers and the clients on the stage, the picture of the cluster. It uses these terms:
 //
-// A close-up is the larger picture of a lesson that hides the logs or the tools.
+//   - A side is a group of servers that a partition separates from the others, with the clients that reach only that
+//     group. Without a partition, Geometry.sides has a single side with all servers.
+//   - An island is the rectangle to which the servers of one side move during a partition.
+//   - An enclosure is a dashed line around a side. It replaces the islands where the servers must keep their places
+//     (In.keepsPlaces), as in a figure. Geometry.sides then has a single side, and partitioned reports false even
+//     during a partition.
+//   - A shared client belongs to no island. Its side is noSide.
+//   - A close-up is the larger picture of a lesson that hides the logs or the tools.
+//
+// The shared clients get their room first: a column at the left, or a row at the top of a narrow stage. The servers
+// get the rest. They stand on a ring, or on the islands, or in two rows if they need buttons below them.
+//
+// Fixed lengths are at scale 1, and Pt applies the user's text size to them. A share is a fraction of another length.
 
 // arranger computes a Geometry. It draws nothing.
 type arranger struct {
@@ -20,7 +30,9 @@ type arranger struct {
 	in *In
 }
 
-// arrange places the servers and clients in an area.
+// arrange places the servers and clients in an area. The steps fill g in this order: the sides, the grids of the
+// clients' cards together with the servers' places, each client's own card, and last the enclosures, which run around
+// the placed servers.
 func (st *stage) arrange(g *Geometry, area draw.Rect) {
 	st.mem.cuts.Fill(st.View)
 	g.Area = area
@@ -32,6 +44,7 @@ func (st *stage) arrange(g *Geometry, area draw.Rect) {
 
 	a := arranger{Geometry: g, Style: st.Style, in: &st.in}
 	box := area
+	// Keep room for the line of text at the foot of the stage.
 	if box.H >= a.Pt(roomForFoot) {
 		box.H -= a.Pt(footMargin)
 	}
@@ -51,6 +64,7 @@ func (a *arranger) arrangeSharedClients(box draw.Rect, n int) draw.Rect {
 	const widthForColumn = 420 // a narrower stage has its clients in a row
 
 	a.sharedCards = cardGrid{}
+	// The caller can ask to keep the room while there are no clients, so that the first one does not move the ring.
 	keepsRoom := !a.partitioned() && a.in.Glide != nil && a.in.Glide.KeepClientRoom
 	phoneWithLogs := a.Narrow && !a.in.Hidden.Logs()
 	switch {
@@ -73,7 +87,7 @@ func (a *arranger) arrangeClientRow(box draw.Rect, n int) draw.Rect {
 		a.sharedCards.rect.X = min(a.sharedCards.rect.X, row.X+a.Pt(6))
 	}
 
-	reserved := min(row.H, a.Pt(cardSizes[0].most.Y))
+	reserved := min(row.H, a.Pt(cardSizes[0].most.Y)) // cardSizes[0] is the largest size
 	taken := max(a.sharedCards.rect.H, reserved) + a.Pt(8)
 	if a.in.isFigure() { // a figure must show the messages between a client and the server below it
 		taken += a.Pt(messageRoom)
@@ -85,6 +99,7 @@ func (a *arranger) arrangeClientRow(box draw.Rect, n int) draw.Rect {
 
 // arrangeClientColumn places n cards in a column at the left of box, and returns the rest.
 func (a *arranger) arrangeClientColumn(box draw.Rect, n int) draw.Rect {
+	// drawClientHeading writes into headingHeight, so that must be at least its constant aboveCards.
 	const widthShare, headingHeight = 0.3, 54
 	var heading float32
 	if !a.in.isCloseUp() {
@@ -101,10 +116,10 @@ func (a *arranger) arrangeClientColumn(box draw.Rect, n int) draw.Rect {
 	return box
 }
 
-// arrangeServers places the servers in box, on a ring or on islands.
+// arrangeServers places the servers in box, on a ring or on islands, and sets their Radius.
 func (a *arranger) arrangeServers(box draw.Rect) {
 	const radiusShare, usualRadius = 0.115, 46
-	a.logsHidden = a.in.Hidden.Logs()
+	a.logsHidden = a.in.Hidden.Logs() // closeUpRadius reads it
 	maxRadius := max(radiusShare*min(a.Area.H, a.Area.W*0.75), a.Pt(usualRadius))
 	if a.in.isCloseUp() {
 		maxRadius = max(maxRadius, a.closeUpRadius())
@@ -117,6 +132,7 @@ func (a *arranger) arrangeServers(box draw.Rect) {
 		a.sides[0].rect = box
 		a.Radius = a.arrangeWithinSides(maxRadius)
 	}
+	// These two need the radius. faceEachOther moves an island's serverArea, so it must precede placeServers.
 	if a.in.isCloseUp() {
 		a.moveClientsToServers()
 		a.faceEachOther()
@@ -127,13 +143,13 @@ func (a *arranger) arrangeServers(box draw.Rect) {
 // placeServers gives each server its place in the formation of its side.
 func (a *arranger) placeServers() {
 	for i := range a.sides {
-		part := &a.sides[i]
-		span := spanOf(part.servers, part.serverArea, a.Radius)
+		s := &a.sides[i]
+		span := spanOf(s.servers, s.serverArea, a.Radius)
 		places := a.placesOn(i)
 		for k := range a.servers {
 			if p := &a.servers[k]; p.side == i {
-				p.at = draw.Point{X: part.serverArea.Center().X + places[k].X*span.X, Y: part.serverArea.Center().Y + places[k].Y*span.Y}
-				p.home = p.at
+				p.at = draw.Point{X: s.serverArea.Center().X + places[k].X*span.X, Y: s.serverArea.Center().Y + places[k].Y*span.Y}
+				p.home = p.at // a drag or a transition later changes at, but not home
 			}
 		}
 	}
@@ -149,6 +165,7 @@ func (a *arranger) placesOn(side int) (places [raft.MaxServers]draw.Point) {
 	part := &a.sides[side]
 	next := 0
 	for i := range a.servers {
+		// A figure or a lesson may fix a server's position on the ring. Any other server follows its predecessor.
 		if place, fixed := a.in.places()[a.servers[i].id]; fixed {
 			next = place
 		}

@@ -15,13 +15,13 @@ type cardGrid struct {
 	shown        int        // the number of clients that have a card
 	columns      int
 	aboveServers bool    // the grid is above the servers, and not beside them
-	score        float32 // the score of the size of its cards
+	score        float32 // cardSize.score of its cards, or overflowScore
 	buttonRoom   float32 // the free height below each card
 }
 
 // cardSize is a range of sizes of cards, at scale 1.
 type cardSize struct {
-	least, most draw.Point
+	least, most draw.Point // X is the width, and Y the height
 	gap         float32
 	score       float32 // up to 1 for the largest cards; the layout of the islands prefers high scores
 }
@@ -47,30 +47,32 @@ const (
 
 // arrangeCards arranges n cards of the largest possible size in box.
 func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) cardGrid {
+	// A card takes at most maxWidthShare of the width of box. The space between two cards of a column may grow to
+	// maxRowGaps usual gaps.
 	const maxWidthShare, maxRowGaps = 0.74, 3
 	if n == 0 {
 		return cardGrid{}
 	}
 
 	horizontal := direction == inRows
-	form, columns, rows := a.largestCardSize(n, box)
-	grid := cardGrid{clients: n, shown: n, aboveServers: horizontal, score: form.score}
+	size, columns, rows := a.largestCardSize(n, box)
+	grid := cardGrid{clients: n, shown: n, aboveServers: horizontal, score: size.score}
 	switch {
 	case columns*rows < n:
 		grid.shown = columns*rows - 1 // the last place has the number of the remaining clients
 		grid.score = overflowScore
-	case horizontal:
+	case horizontal: // take as few rows as possible, and fill them evenly
 		rows = (n + columns - 1) / columns
 		columns = (n + rows - 1) / rows
-	default:
+	default: // the same for the columns
 		columns = (n + rows - 1) / rows
 		rows = (n + columns - 1) / columns
 	}
 	grid.columns = columns
 
-	gap := a.Pt(form.gap)
-	grid.size.X = max(min(a.Pt(form.most.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), a.Pt(form.least.X))
-	grid.size.Y = max(min(a.Pt(form.most.Y), (box.H+gap)/float32(rows)-gap), a.Pt(form.least.Y))
+	gap := a.Pt(size.gap)
+	grid.size.X = max(min(a.Pt(size.most.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), a.Pt(size.least.X))
+	grid.size.Y = max(min(a.Pt(size.most.Y), (box.H+gap)/float32(rows)-gap), a.Pt(size.least.Y))
 	grid.step = draw.Point{X: grid.size.X + gap, Y: grid.size.Y + gap}
 	if !horizontal && rows > 1 { // a column spreads over its box
 		grid.step.Y = max(min((box.H-grid.size.Y)/float32(rows-1), grid.size.Y+maxRowGaps*gap), grid.step.Y)
@@ -85,19 +87,19 @@ func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) c
 	return grid
 }
 
-// largestCardSize returns the first form of which n cards fit into box, or else the last. It also returns the numbers
-// of columns and rows that have room, at least one each.
-func (a *arranger) largestCardSize(n int, box draw.Rect) (form *cardSize, columns, rows int) {
+// largestCardSize returns the first of cardSizes at which n cards fit into box, or else the last. It also returns the
+// numbers of columns and rows that have room, at least one each.
+func (a *arranger) largestCardSize(n int, box draw.Rect) (size *cardSize, columns, rows int) {
 	for i := range cardSizes {
-		form = &cardSizes[i]
-		gap := a.Pt(form.gap)
-		columns = int((box.W + gap) / (a.Pt(form.least.X) + gap))
-		rows = int((box.H + gap) / (a.Pt(form.least.Y) + gap))
+		size = &cardSizes[i]
+		gap := a.Pt(size.gap)
+		columns = int((box.W + gap) / (a.Pt(size.least.X) + gap))
+		rows = int((box.H + gap) / (a.Pt(size.least.Y) + gap))
 		if columns*rows >= n {
 			break
 		}
 	}
-	return form, max(columns, 1), max(rows, 1)
+	return size, max(columns, 1), max(rows, 1)
 }
 
 // card returns the rectangle of the i-th client. If the client has no card of its own, overflows is true, and r is

@@ -4,6 +4,9 @@ import "raftarium/viz/draw"
 
 // While a lesson hides the logs or the tools, the cluster has more room. This close-up has larger servers and
 // texts, and keeps the clients near the servers, so that a beginner sees a request and its server at a glance.
+//
+// The tools are the controls of free play. During a partition, each side has an island, which is a rectangle with its
+// servers and clients. sharedCards has the cards of the clients that are on no island.
 
 // isCloseUp reports whether the stage is a close-up.
 func (in *In) isCloseUp() bool { return in.Hidden.Logs() || in.Hidden.Tools() }
@@ -14,8 +17,8 @@ func (st *stage) closeUpScale(area draw.Rect) float32 {
 	return st.Pt(max(min(area.W/st.Pt(usualWidth), area.H/st.Pt(usualHeight), maxScale), 1))
 }
 
-// closeUpRadius returns the largest radius of the servers in a close-up. A ring leaves room for a
-// button in its middle.
+// closeUpRadius returns the largest radius of the servers in a close-up. A ring leaves room for a button in its middle.
+// The caller must have set g.logsHidden.
 func (g *Geometry) closeUpRadius() float32 {
 	const besideLogs, withoutRing, onRing = 0.125, 0.225, 0.165 // shares of the size of the stage
 	size := min(g.Area.H, g.Area.W*0.8)
@@ -40,12 +43,13 @@ func (g *Geometry) centreRing(box draw.Rect) draw.Rect {
 
 // moveClientsToServers moves the column of clients next to the servers, and centres it vertically on them.
 func (g *Geometry) moveClientsToServers() {
+	// The clients form a row at the top, or there is no single ring to move them to.
 	if g.sharedCards.aboveServers || g.partitioned() {
 		return
 	}
 
 	ring, clients := g.sides[0].serverArea, &g.sharedCards.rect
-	left := ring.Center().X - g.Radius
+	left := ring.Center().X - g.Radius // becomes the left edge of the leftmost server
 	if len(g.servers) > 1 {
 		left -= spanOf(len(g.servers), ring, g.Radius).X / 2
 	}

@@ -9,6 +9,9 @@ import (
 // A formation is the pattern in which the servers of one side of the network stand: a ring, or two staggered rows.
 // It gives their places in a unit square, which is then stretched over the available box. The servers are as large
 // as they can be while messages still have room between them.
+//
+// A side is one group of a partition, or the whole cluster if there is none. The span is the size to which the unit
+// square is stretched, so it is measured between the middles of the outermost servers.
 
 // The kinds of formations. In both, the places run clockwise.
 const (
@@ -38,6 +41,7 @@ func ring(n int) []draw.Point {
 		bottom = max(bottom, points[i].Y)
 	}
 	for i, p := range points {
+		// The first point is at the top, where y is -1. Map the extremes to -0.5 and 0.5.
 		points[i] = draw.Point{X: p.X / right / 2, Y: (p.Y+1)/(bottom+1) - 0.5}
 	}
 	return points
@@ -60,7 +64,7 @@ func staggeredRows(n int) []draw.Point {
 // spanOf returns the width and the height over which the middles of n servers of radius r spread. In a large
 // box, they stay near each other.
 func spanOf(n int, box draw.Rect, r float32) draw.Point {
-	const maxAspect = 0.85
+	const maxAspect = 0.85                     // the height is at most this share of the largest width
 	const baseWidth, widthPerServer = 1.4, 1.7 // in radii
 	widest := r * (baseWidth + widthPerServer*float32(n))
 	return draw.Point{X: plane.Clamp(box.W-2*r, 0, widest), Y: plane.Clamp(box.H-2*r, 0, widest*maxAspect)}
@@ -93,6 +97,8 @@ func (a *arranger) largestRadius(formation []draw.Point, box draw.Rect, maxRadiu
 // are closer together, so that their names stay legible.
 func (a *arranger) minDistance(r float32) float32 {
 	const touching, maxGap = 2.1, 1.1 // in radii; discs at a distance of 2 would touch
+	// The gap is maxGap for up to five servers, and shrinks with more. A figure may have places for absent servers,
+	// which count too. sizeFactor shrinks it further for a radius below about 45 at scale 1.
 	gapInRadii := min(5.5/float32(max(len(a.servers), len(a.in.Places))), maxGap)
 	sizeFactor := min(0.3+r/a.Pt(64), 1)
 	return r * (touching + gapInRadii*sizeFactor)

@@ -8,6 +8,9 @@ import (
 // In a partition, each side of the network gets an island: a rectangle with a heading, its clients' cards at the
 // left, and its servers. No formula gives the best rectangles for every window and every partition. So this file
 // tries many ways to divide the stage, scores each by the size of its servers and cards, and takes the best.
+//
+// A side is a group of servers that the partition separates from the others. Without islands, a.sides has one side with
+// all servers, and a.partitioned reports false. arrangeWithinSides and the methods after it serve that case too.
 
 // division is a way to divide a box among the sides. The first island takes a share of the top or the left, and
 // the others share the rest in a grid.
@@ -25,6 +28,8 @@ func (a *arranger) arrangeIslands(box draw.Rect, maxRadius float32) {
 		wideBox                       = 1.5 // the ratio of width to height from which two equal islands are side by side
 	)
 
+	// divide writes its result into a.sides and a.Radius, where score reads it. So each try overwrites the last one,
+	// and the best division must be applied again at the end. best.columns is 0 only before the first try.
 	var best division
 	var bestScore float32
 	for _, left := range [...]bool{false, true} {
@@ -85,8 +90,9 @@ func (a *arranger) divide(box draw.Rect, d division, maxRadius float32) {
 	a.Radius = a.arrangeWithinSides(maxRadius)
 }
 
-// score rates the result of a division by the size of its servers and cards. Higher is better. Among similar
-// results, it prefers the one in which the first island's share is closest to its share of the servers.
+// score rates the result of a division by the size of its servers and cards. Call divide with d first. Higher is
+// better. Among similar results, it prefers the one in which the first island's share is closest to its share of the
+// servers.
 func (a *arranger) score(d division) float32 {
 	const (
 		sideBySide     = 0.85 // islands above each other are preferred
@@ -118,6 +124,8 @@ func (a *arranger) arrangeWithinSides(maxRadius float32) float32 {
 		indent = min(indent, a.padding(&a.sides[i]))
 	}
 
+	// placeHeading resets a side's serverArea, placeCards narrows it, and chooseFormation fits the servers into the
+	// rest. All sides use the smallest radius.
 	radius := maxRadius
 	for i := range a.sides {
 		s := &a.sides[i]
@@ -163,7 +171,7 @@ func (a *arranger) placeHeading(s *side, indent float32) {
 // placeCards takes the room for the cards of a side's clients from the left of its servers.
 func (a *arranger) placeCards(s *side) {
 	const share, gapShare = 0.32, 0.08
-	s.cards = cardGrid{score: 1}
+	s.cards = cardGrid{score: 1} // a side without clients does not lower the score
 	if s.clients == 0 {
 		return
 	}
@@ -181,6 +189,7 @@ func (a *arranger) chooseFormation(s *side, maxRadius float32) float32 {
 	const minGain = 1.1 // two rows replace the ring only if their servers are larger by this factor
 	s.formation = asRing
 	onRing := a.largestRadius(formations[s.servers][asRing], s.serverArea, maxRadius)
+	// Two servers always try both formations, which are a row and a column for them.
 	if !a.partitioned() && s.servers != 2 && onRing >= a.Pt(legibleRadius) {
 		return onRing
 	}

@@ -9,9 +9,9 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// When a partition begins, the servers move from the ring to the islands of their sides. They should move as little
-// as possible, and not cross each other, so that the eye can follow them. This file chooses their places on an
-// island. All coordinates are those of a formation, which fills a unit square.
+// When a partition begins, the servers of each side move from the ring to a rectangle of their own, called an island.
+// They should move as little as possible, and not cross each other, so that the eye can follow them. This file chooses
+// their places on an island. All coordinates are those of a formation, a pattern of places that fills a unit square.
 
 // tolerance is the difference below which two coordinates or distances count as equal, so that all processors choose
 // the same places.
@@ -21,12 +21,12 @@ const tolerance = 1e-4
 // turns the island's formation upside down if the servers then have less far to move.
 func (g *Geometry) placesOnIsland(side int) [raft.MaxServers]draw.Point {
 	const keepY, flipY = 1, -1
-	upright, uprightTravel := g.placesInOrder(side, keepY)
+	unflipped, unflippedTravel := g.placesInOrder(side, keepY)
 	flipped, flippedTravel := g.placesInOrder(side, flipY)
-	if flippedTravel < uprightTravel-tolerance {
+	if flippedTravel < unflippedTravel-tolerance {
 		return flipped
 	}
-	return upright
+	return unflipped
 }
 
 // placesInOrder gives the servers of a side the order from left to right that they have on the ring. The
@@ -45,6 +45,7 @@ func (g *Geometry) placesInOrder(side int, flip float32) (places [raft.MaxServer
 	for _, p := range formations[own.servers][own.formation] {
 		island = append(island, draw.Point{X: p.X, Y: p.Y * flip})
 	}
+	// After both sorts, servers[i] gets the place island[i].
 	slices.SortFunc(servers, func(a, b int) int { return fromLeft(ring[a], ring[b]) })
 	slices.SortFunc(island, fromLeft)
 

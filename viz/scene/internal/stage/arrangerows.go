@@ -30,7 +30,8 @@ func (r rowGrid) row(i int) draw.Rect {
 	return draw.Rect{X: r.box.X, Y: r.box.Y + float32(i)*(r.height+r.gap), W: r.box.W, H: r.height}
 }
 
-// arrangeRows places the servers in box, and the clients at their left.
+// arrangeRows places the servers in box, and then spreads the column of clients at their left. From the top, a server's
+// part of a row has aboveDisc, its disc, belowDisc, and In.ButtonRoom for the buttons.
 func (a *arranger) arrangeRows(box draw.Rect) {
 	const radiusShare = 0.3 // of a server's part of its row
 	rows := rowGrid{box: box, gap: a.Pt(rowGap)}
@@ -38,7 +39,7 @@ func (a *arranger) arrangeRows(box draw.Rect) {
 
 	a.logsHidden = false
 	a.sides[0].rect = box
-	a.divideTwoRows(rows)
+	a.divideTwoRows(rows) // until the last loop, a server's buttons is its whole part of the row
 
 	above := a.Pt(aboveDisc)
 	below := a.Pt(belowDisc)
@@ -98,7 +99,7 @@ func (g *Geometry) ButtonArea(e script.Endpoint) draw.Rect {
 	if s := g.server(e.Server); s != nil {
 		return s.buttons
 	}
-	if c := g.client(e.Client); c != nil && c.side == noSide {
+	if c := g.client(e.Client); c != nil && c.side == noSide { // a client on an island has no buttons
 		return draw.Rect{X: c.rect.X, Y: c.rect.Y + c.rect.H + 6, W: c.rect.W, H: g.sharedCards.buttonRoom}
 	}
 	return draw.Rect{}

@@ -38,7 +38,7 @@ func (st *stage) drawCard(c *cluster.ClientView, p *clientPlace) {
 		stroke = th.Warning
 	case st.Hover == me:
 		stroke = th.Dim
-	case st.isSubject(op):
+	case st.isSubject(op): // the caption is about its operation
 		stroke, width = th.Accent, 2
 	}
 
@@ -59,7 +59,7 @@ func (st *stage) drawCardContents(c *cluster.ClientView, p *clientPlace) {
 	wide := r.W >= st.Pt(wideCardWidth)
 	pad := st.Pt(4)
 	if tall && wide {
-		pad = r.W * 0.07
+		pad = r.W * 0.07 // valueRead assumes this share
 	}
 	r.X += pad
 	r.W = r.W - pad - st.Pt(4)
@@ -73,7 +73,8 @@ func (st *stage) drawCardContents(c *cluster.ClientView, p *clientPlace) {
 	}
 
 	state := st.clientState(c, p)
-	// A task in turns and a figure mark no other clients, so the cause of a violation can have a red state there.
+	// In a task that the user solves move by move, and in a figure, a client that is a cause of a violation has its
+	// state in red.
 	coloursCause := st.in.InTurns || st.in.isFigure()
 	if coloursCause && st.IsCause(thing.OfClient(c.ID)) {
 		state.color = st.Theme.Danger
@@ -111,7 +112,7 @@ func (st *stage) drawCardLetter(c *cluster.ClientView, r draw.Rect) (radius floa
 // result, and gets a tick. The tick is after the name, or at the corner of r if it has no room there.
 func (st *stage) drawNarrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color) {
 	const tickRadius, tickGap = 5, 2
-	if c.Busy && color == st.Theme.Dim {
+	if c.Busy && color == st.Theme.Dim { // the name of a waiting client stands out from that of an idle one
 		color = st.Theme.Text
 	}
 	name := st.FirstFitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
@@ -151,6 +152,8 @@ func (st *stage) drawFlatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, sta
 	st.drawCardName(c, &r, y, canvas.Small)
 	line := st.cardOperation(op, 0, r.W)
 	color := st.Theme.Text
+	// A client is Busy while it has an outstanding operation. After a timeout, the state "retries" replaces the
+	// operation.
 	if line == "" || !c.Busy || c.TimedOut {
 		line = st.FirstFitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
 		color = state.color

@@ -8,12 +8,14 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// The clients that belong to no side of a partition stand in a column at the left, below the heading "Clients". A
-// second line of the heading states a fact about all of them, so that their cards need not repeat it.
+// During a partition, a client that reaches only one side stands on that side's island, a rectangle with its servers.
+// All other clients are called shared, and their side is noSide. They stand in a column at the left, below the heading
+// "Clients". A second line of the heading states a fact about all of them, so that their cards need not repeat it.
 
 // drawClientHeading draws the heading of that column, with the note "reach all sides" or "append to x" if one is true.
 func (st *stage) drawClientHeading(g *Geometry) {
 	cards := &g.sharedCards
+	// A row of cards and the close-up of a lesson have no room for the heading. A task in turns omits it too.
 	if cards.clients == 0 || cards.aboveServers || st.in.isCloseUp() || st.in.InTurns {
 		return
 	}
@@ -34,6 +36,7 @@ func (st *stage) drawClientHeading(g *Geometry) {
 
 // sharedClientsReachAll reports whether no client outside the islands has a cut link.
 func (g *Geometry) sharedClientsReachAll() bool {
+	// cutTo and cutFrom are bit sets of the servers to and from which its links are cut.
 	isSharedAndCut := func(c clientPlace) bool { return c.side == noSide && c.cutTo|c.cutFrom != 0 }
 	return !slices.ContainsFunc(g.clients, isSharedAndCut)
 }
@@ -67,7 +70,7 @@ func (st *stage) drawClients(g *Geometry) {
 		}
 	}
 
-	for i := noSide; i < len(g.sides); i++ {
+	for i := noSide; i < len(g.sides); i++ { // noSide is -1, so the shared grid comes first
 		if cards := g.cardsOf(i); cards.shown < cards.clients {
 			r, _ := cards.card(cards.shown)
 			more := st.Texts.Begin().Str("+").Num(uint64(cards.clients - cards.shown)).End()

@@ -15,7 +15,8 @@ import (
 const crossSize = 5.5
 
 // overlapsStationary reports whether r overlaps a thing that stands still: a server's tag, a client's card, a heading
-// or a lesson's button.
+// or a lesson's button. These reserve their rectangles first, and drawLayers then stores their number in
+// stationaryCount, before it draws the messages.
 func (st *stage) overlapsStationary(r draw.Rect) bool {
 	return slices.ContainsFunc(st.Reserved()[:st.stationaryCount], func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
 }
@@ -27,8 +28,8 @@ func (st *stage) hasRoomForCross(g *Geometry, p draw.Point) bool {
 	return !g.coversServer(r, raft.None) && !st.overlapsStationary(r)
 }
 
-// freePlaceOn returns the last distance along a path, up to wanted, that has room for a cross. It returns wanted if
-// there is none within two radii of a server.
+// freePlaceOn returns the last distance along a path, up to wanted, that has room for a cross. It goes back by less
+// than the diameter of a server, and returns wanted if it finds no room there.
 func (st *stage) freePlaceOn(g *Geometry, route *path, wanted float32) float32 {
 	const stepSize = 3 // in multiples of messageScale
 	for earlier := wanted; earlier > max(wanted-2*g.Radius, 0); earlier -= stepSize * st.messageScale(g) {

@@ -26,7 +26,7 @@ type Cue struct {
 const (
 	cueHeight  = 2.6
 	cuePadding = 1.1
-	cueTip     = 0.5
+	cueTip     = 0.5 // the gap that the tip bridges
 )
 
 // cuePlace is the place of a cue.
@@ -43,8 +43,11 @@ var (
 	amidServers = []draw.Point{{}, {Y: 1}, {Y: -1}, {X: 1}, {X: -1}}
 )
 
-// placeCue finds the place of the cue, and reserves it. It takes the first place that covers nothing, or else the
-// one that covers the least. It ignores messages, so that the button stands still.
+// placeCue finds the place of the cue, and reserves it. It takes the first place that covers nothing, or else the one
+// that covers the least. It avoids the servers, and the rectangles that are reserved so far. So call it after the cards
+// and texts have reserved theirs, and before the messages do, because the button must stand still.
+//
+// tags has the tag of each server, which is a remark at its disc or its button Restart.
 func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 	const large = 16 // the font size that it tries first
 	cue := &st.in.Cue
@@ -154,6 +157,7 @@ func (st *stage) drawCue(p cuePlace) {
 	if p.towards != (draw.Point{}) {
 		tip := st.Pt(cueTip * p.size)
 		at := plane.Shifted(r.Center(), p.towards, r.W/2, 0)
+		// A tip at the top or the bottom slides towards the target, but stays off the round ends of the button.
 		if p.towards.Y != 0 {
 			at = plane.Shifted(r.Center(), p.towards, r.H/2, 0)
 			at.X = min(max(p.target.X, r.X+r.H/2), r.X+r.W-r.H/2)
