@@ -14,6 +14,7 @@ import (
 type hastyRaft struct {
 	raft.Machine
 	voters int
+	lied   *bool // set at such an answer
 }
 
 func (n hastyRaft) Step(ev raft.Event, out *raft.Effects) {
@@ -25,6 +26,7 @@ func (n hastyRaft) Step(ev raft.Event, out *raft.Effects) {
 	for i := range out.Answers {
 		if a := &out.Answers[i]; a.Handle == change.Handle && a.Outcome == raft.Accepted {
 			a.Outcome = raft.Done
+			*n.lied = true
 		}
 	}
 }
@@ -32,7 +34,9 @@ func (n hastyRaft) Step(ev raft.Event, out *raft.Effects) {
 // A promotion after a demotion asks for a configuration that was committed before. That must not excuse an early Done,
 // whether the old configuration is in the log or in a snapshot.
 func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
-	for seed := range uint64(slow.Count(12, 60)) {
+	runs := slow.Count(12, 60)
+	lies := 0
+	for seed := range uint64(runs) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		servers := pick(random, 3, 4, 5)
 		text := fmt.Sprintf("servers %d\nclients 2\nseed %d\nfor 3s\n%sat 0s timeout s1\nat 0.3s demote s3\n%sat 2.001s promote s3 force\n",
@@ -44,10 +48,18 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 			t.Errorf("got %+v, want no violation of the reference in\n%s", v.Violations[0], text)
 		}
 
-		hasty := wrapNode(func(m raft.Machine) raft.Machine { return hastyRaft{m, servers} })(correct)
+		lied := false
+		hasty := wrapNode(func(m raft.Machine) raft.Machine { return hastyRaft{m, servers, &lied} })(correct)
 		got := play(t, hasty, parse(t, text)).Final().Violations
+		if !lied { // the isolated leader refuses the promotion if the learner happens to be behind
+			continue
+		}
+		lies++
 		if len(got) == 0 || !strings.Contains(got[0].Text, "says that a change of membership is done") {
 			t.Errorf("got %+v, want a false Done in\n%s", got, text)
 		}
+	}
+	if lies < runs*3/4 {
+		t.Errorf("got a false Done in %d of %d runs, want it in at least three quarters", lies, runs)
 	}
 }
