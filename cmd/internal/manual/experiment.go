@@ -49,7 +49,8 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 		return errors.New("an experiment needs at least two choices")
 	}
 
-	kind, instant, loop, prompt := match[1], match[2], match[3], match[4]
+	kind, instant := match[1], match[2]
+	loop, prompt := match[3], match[4]
 	e := &experiment{prompt: prompt, isPrediction: kind == "prediction"}
 	if loop != "" {
 		if e.loop, err = parseTime(loop); err != nil {
