@@ -53,6 +53,6 @@
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
 //   - the view: view.go, fillview.go, refresh.go, viewlog.go, lookup.go, glance.go
 //   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go, examplesearch.go
-//   - rules that are switched off: bug.go, comparison.go, explain.go, swap.go
+//   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go, swap.go
 //   - recordings: playback.go, playback_clients.go
 package cluster
