@@ -9,38 +9,53 @@ import (
 
 // Messages and timers always take time, but a disk may take none. If a node then requests another Save at each
 // Saved, the virtual time stands still, and the run never ends.
+//
+// A correct node can have a long chain of Saves too, because it may write or apply a backlog entry by entry. The
+// contents of the Saves do not tell the two apart. But a backlog exists before the chain begins, so the limit of
+// a chain follows from the logs at that moment. If the longest log has 3,000 entries, it is 31,000 Saves.
+const (
+	maxSavesWithoutEntries = 1000
+	maxSavesPerEntry       = 10
+)
 
-// maxLoopRounds is the limit of the rounds of such a loop. A Save that extends the log does not count, because a
-// node may write a long backlog entry by entry.
-const maxLoopRounds = 200
-
-// saveLoop is a chain of Saves at one instant, each of which a node has requested when the one before became
-// durable. Many Saves in reply to as many earlier ones are only one round.
+// saveLoop is the chain of Saves that a node has requested in reply to Saved, all at one instant.
 type saveLoop struct {
-	at          netsim.Time
-	first, last raft.SaveSeq
-	rounds      int
+	saves uint64 // if it is 0, there is no chain, and the other fields mean nothing
+	limit uint64
+
+	at        netsim.Time
+	lastIndex raft.Index // of the node's log when the chain began
 }
 
-// limitSaveLoop counts a Save that a node has requested in reply to Saved. It stops a node that exceeds
-// maxLoopRounds.
-func (w *World) limitSaveLoop(s *server) {
+// limitSaveLoop counts the Saves that a node has requested in reply to one Saved. It stops a node that exceeds
+// the limit.
+func (w *World) limitSaveLoop(s *server, saves uint64) {
 	loop := &s.saveLoop
-	if now := w.sim.Now(); loop.rounds == 0 || loop.at != now {
-		*loop = saveLoop{at: now, first: s.lastSave}
+	if now := w.sim.Now(); loop.saves == 0 || loop.at != now {
+		limit := maxSavesWithoutEntries + maxSavesPerEntry*uint64(w.largestBacklog())
+		*loop = saveLoop{limit: limit, at: now, lastIndex: s.lastLog}
 	}
-	if s.reportedSave >= loop.last {
-		loop.last = s.lastSave
-		loop.rounds++
-	}
-	if loop.rounds <= maxLoopRounds || len(s.saves) == 0 {
+	loop.saves += saves
+	if loop.saves <= loop.limit || len(s.saves) == 0 {
 		return
 	}
 
+	s.loopedEntries += s.lastLog - min(loop.lastIndex, s.lastLog)
 	last := &s.saves[len(s.saves)-1]
-	w.fail(s, "saves without end at one instant: it gets Saved and requests Save %d, gets Saved and requests the next one, "+
-		"and so on up to Save %d, which has %s. A Saved that changes nothing needs no further Save",
-		loop.first, last.Seq, saveContents(last))
+	w.fail(s, "saves without end at one instant: it has answered Saved with a further Save %d times, and no time has passed. "+
+		"The last Save has %s", loop.saves, saveContents(last))
+}
+
+// largestBacklog returns the length of the longest log. The entries of stopped chains do not count, or each such
+// chain would multiply the limit of the next one.
+func (w *World) largestBacklog() raft.Index {
+	var longest, looped raft.Index
+	for i := range w.servers {
+		s := &w.servers[i]
+		longest = max(longest, s.lastLog, s.status.Last())
+		looped += s.loopedEntries
+	}
+	return longest - min(looped, longest)
 }
 
 // saveContents returns "term 2, a vote for S1 and no entries".

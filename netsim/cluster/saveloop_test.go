@@ -15,33 +15,39 @@ import (
 func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 	const maxSaves = 3000
 	noEntry := func(raft.SaveSeq) raft.Index { return 0 }
+	firstEntry := func(raft.SaveSeq) raft.Index { return 1 }
+	nextEntry := func(seq raft.SaveSeq) raft.Index { return raft.Index(seq) }
 	for _, c := range []struct {
 		name             string
 		disk             time.Duration
-		atStart, atSaved int                           // the number of Saves
+		backlog          int                           // the length of the log of S2
+		atStart, atSaved int                           // the number of Saves of S1
 		index            func(raft.SaveSeq) raft.Index // of the entry in a Save, or 0 for none
 		stopped          bool
 	}{
-		{"the same state", 0, 1, 1, noEntry, true},
-		{"two for each", 0, 1, 2, noEntry, true},
-		{"the same entry", 0, 1, 1, func(raft.SaveSeq) raft.Index { return 1 }, true},
-		{"a backlog", 0, 1, 1, func(seq raft.SaveSeq) raft.Index { return raft.Index(seq) }, false},
-		{"a burst", 0, maxSaves - 1, 1, noEntry, false},
-		{"time passes", time.Microsecond, 1, 1, noEntry, false},
+		{"the same state", 0, 0, 1, 1, noEntry, true},
+		{"two for each", 0, 0, 1, 2, noEntry, true},
+		{"the same entry", 0, 0, 1, 1, firstEntry, true},
+		{"a new entry for each", 0, 0, 1, 1, nextEntry, true},
+		{"more than the backlog explains", 0, 100, 1, 1, nextEntry, true},
+		{"writes a backlog", 0, maxSaves, 1, 1, nextEntry, false},
+		{"applies a backlog", 0, maxSaves, 1, 1, noEntry, false},
+		{"three Saves for each entry", 0, maxSaves / 3, 1, 1, noEntry, false},
+		{"a burst", 0, 0, maxSaves - 1, 1, noEntry, false},
+		{"time passes", time.Microsecond, 0, 1, 1, noEntry, false},
 	} {
 		var seq raft.SaveSeq
 		code := puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 			count := c.atSaved
 			if _, isStart := ev.(*raft.Start); isStart {
 				count = c.atStart
+				for i := 1; id == 2 && i <= c.backlog; i++ {
+					out.Saves = append(out.Saves, saveOfNoOp(raft.SaveSeq(i), raft.Index(i)))
+				}
 			}
 			for ; id == 1 && count > 0 && seq < maxSaves; count-- {
 				seq++
-				save := raft.Save{Seq: seq, State: raft.HardState{Term: 1}, From: c.index(seq)}
-				if save.From != 0 {
-					save.Entries = []raft.Entry{{Term: 1, Index: save.From, Kind: raft.EntryNoOp}}
-				}
-				out.Saves = append(out.Saves, save)
+				out.Saves = append(out.Saves, saveOfNoOp(seq, c.index(seq)))
 			}
 		})
 		s := openCode(t, code, config(func(cfg *script.Config) { cfg.Disk = c.disk }), cluster.Options{Trace: -1})
@@ -56,4 +62,35 @@ func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 			t.Errorf("%s: got %d Saves and the violations %+v; want stopped = %t", c.name, seq, s.Judge().Violations(), c.stopped)
 		}
 	}
+}
+
+func TestAStoppedChainOfSavesDoesNotRaiseTheLimit(t *testing.T) {
+	saves := map[raft.ID]raft.SaveSeq{}
+	code := puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
+		if _, isStart := ev.(*raft.Start); isStart {
+			wait := time.Duration(id) * time.Millisecond
+			out.SetTimer(0, wait, wait)
+		} else if saves[id] < 5000 {
+			saves[id]++
+			out.Saves = append(out.Saves, saveOfNoOp(saves[id], raft.Index(saves[id])))
+		}
+	})
+	s := openCode(t, code, config(func(cfg *script.Config) { cfg.Disk = 0 }), cluster.Options{Trace: -1})
+	for !s.AdvanceTo(netsim.Time(10 * time.Millisecond)) {
+	}
+
+	for id := raft.ID(1); id <= 3; id++ {
+		if got := saves[id]; got < 1000 || got > 1100 {
+			t.Errorf("S%d was stopped after %d Saves, want about 1000", id, got)
+		}
+	}
+}
+
+// saveOfNoOp returns a Save in term 1. It has no entry if the index is 0.
+func saveOfNoOp(seq raft.SaveSeq, index raft.Index) raft.Save {
+	save := raft.Save{Seq: seq, State: raft.HardState{Term: 1}, From: index}
+	if index != 0 {
+		save.Entries = []raft.Entry{{Term: 1, Index: index, Kind: raft.EntryNoOp}}
+	}
+	return save
 }

@@ -121,11 +121,10 @@ func (w *World) reportSaved(s *server) {
 	}
 
 	earlierSave := s.lastSave
-	earlierLog := s.lastLog
 	w.evSaved.Seq = s.reportedSave
 	w.driveRaft(s, &w.evSaved)
-	if s.lastSave > earlierSave && s.lastLog <= earlierLog && s.up {
-		w.limitSaveLoop(s)
+	if s.lastSave > earlierSave && s.up {
+		w.limitSaveLoop(s, uint64(s.lastSave-earlierSave))
 	}
 }
 
