@@ -22,7 +22,7 @@ import (
 type studentReader func(file []byte) []string
 
 // replaceResults writes a file with the results of a class. If an earlier file of that name may have students that
-// the new one lacks, it keeps that file under another name.
+// the new one lacks, it keeps a copy of that file under another name.
 func replaceResults(name string, write func(io.Writer) error, students studentReader, diag io.Writer) error {
 	var results bytes.Buffer
 	if err := write(&results); err != nil {
@@ -30,19 +30,18 @@ func replaceResults(name string, write func(io.Writer) error, students studentRe
 	}
 
 	if why := whyKeep(name, students(results.Bytes()), students); why != "" {
-		kept, err := renameEarlier(name)
+		kept, err := copyEarlier(name)
 		if err != nil {
 			return err
 		}
-		say(diag, "renamed the earlier %s to %s, because %s", name, kept, why)
+		say(diag, "copied the earlier %s to %s, because %s", name, kept, why)
 	}
 	return os.WriteFile(name, results.Bytes(), 0o666)
 }
 
 // whyKeep returns the reason why a file with the present students must not replace the named one, or "".
 func whyKeep(name string, present []string, students studentReader) string {
-	info, err := os.Stat(name)
-	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+	if !hasEarlierResults(name) {
 		return ""
 	}
 
@@ -58,15 +57,40 @@ func whyKeep(name string, present []string, students studentReader) string {
 	return ""
 }
 
-// renameEarlier gives a file a free name, such as grades-old-1.csv, and returns that name.
-func renameEarlier(name string) (string, error) {
+// copyEarlier copies a regular file to a free name, such as grades-old-1.csv, and returns that name. The file itself
+// stays in its place, because it may be a link. The copy gets the same permissions, because grades are private.
+func copyEarlier(name string) (string, error) {
+	info, err := os.Stat(name)
+	if err != nil {
+		return "", err
+	}
+	contents, err := os.ReadFile(name)
+	if err != nil {
+		return "", err
+	}
+
 	extension := filepath.Ext(name)
 	for number := 1; ; number++ {
 		kept := fmt.Sprintf("%s-old-%d%s", strings.TrimSuffix(name, extension), number, extension)
 		if _, err := os.Lstat(kept); err != nil {
-			return kept, os.Rename(name, kept)
+			return kept, os.WriteFile(kept, contents, info.Mode().Perm())
 		}
 	}
+}
+
+// hasEarlierResults reports whether a name leads to a regular file with contents. The output of this process has
+// none, although /dev/stdout leads to a regular file if the shell has redirected it.
+func hasEarlierResults(name string) bool {
+	info, err := os.Stat(name)
+	if err != nil {
+		return false
+	}
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if output, err := stream.Stat(); err == nil && os.SameFile(info, output) {
+			return false
+		}
+	}
+	return info.Mode().IsRegular() && info.Size() > 0
 }
 
 // studentsInCSV reads a file of [WriteCSV]. It prefers a student's name and number to the name of the submission,

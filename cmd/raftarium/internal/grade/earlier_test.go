@@ -61,7 +61,7 @@ func TestALatecomerDoesNotReplaceTheClass(t *testing.T) {
 		wantsKept := slices.ContainsFunc(first, func(name string) bool { return !slices.Contains(second, name) })
 		text, err := os.ReadFile(kept)
 		isKept := err == nil && bytes.Equal(text, earlier)
-		saysSo := strings.HasPrefix(diag.String(), "renamed the earlier")
+		saysSo := strings.HasPrefix(diag.String(), "copied the earlier")
 		if isKept != wantsKept || saysSo != wantsKept {
 			t.Errorf("kept the earlier file: %t, and said so: %t, want %t for both", isKept, saysSo, wantsKept)
 		}
@@ -93,5 +93,39 @@ func TestWhichEarlierTablesAreKept(t *testing.T) {
 		if got := whyKeep(name, present, studentsInCSV) != ""; got != c.want {
 			t.Errorf("keeps a table with %s: %t, want %t", c.what, got, c.want)
 		}
+	}
+}
+
+func TestResultsAreWrittenThroughALink(t *testing.T) {
+	for kind, link := range map[string]func(target, name string) error{"symbolic": os.Symlink, "hard": os.Link} {
+		t.Run(kind, func(t *testing.T) {
+			dir := t.TempDir()
+			target := filepath.Join(dir, "shared.csv")
+			name := filepath.Join(dir, "grades.csv")
+			if err := os.WriteFile(target, []byte("submission\nann\n"), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			err := link(target, name)
+			if _, missing := os.Lstat(name); missing != nil {
+				t.Skipf("this user cannot create such a link: %v", err)
+			}
+
+			write := func(w io.Writer) error { return WriteCSV(w, []Submission{{Name: "bo"}}) }
+			if err := replaceResults(name, write, studentsInCSV, io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			for file, want := range map[string]string{"shared.csv": "bo", "grades.csv": "bo", "grades-old-1.csv": "ann"} {
+				text, err := os.ReadFile(filepath.Join(dir, file))
+				if got := studentsInCSV(text); !slices.Equal(got, []string{want}) {
+					t.Errorf("%s has the students %q (%v), want only %s", file, got, err, want)
+				}
+			}
+		})
+	}
+}
+
+func TestADeviceHasNoEarlierResults(t *testing.T) {
+	if hasEarlierResults(os.DevNull) {
+		t.Errorf("%s would be copied, want no copy of a device", os.DevNull)
 	}
 }
