@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+)
+
+func TestANoteSaysWhyFaultsAreMissing(t *testing.T) {
+	for settings, want := range map[string]string{
+		"for 1s":                                     "^$",
+		"loss 50%\nfor 5s":                           "^$",
+		"servers 1\nfaults crash\nfor 10s":           "^$",
+		"loss 50%\nfor 2s":                           "too short for the loss of messages, .* last 2s .* --for 10s$",
+		"loss 50%\nfor 2010ms":                       "too short for the loss of messages",
+		"loss 50%\nfaults crash\nfor 1s":             "too short for random faults and the loss of messages",
+		"servers 1\nfaults partition\nfor 60s":       "only one server; try --servers 3$",
+		"servers 1\nfaults partition,crash\nfor 60s": "only one server; try --servers 3$",
+		"servers 1\nfaults partition,crash\nfor 1s":  "only one server.*\n.*too short for random faults,",
+	} {
+		sc, err := script.Parse(strings.NewReader(settings), "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := strings.Join(missingFaultNotes(sc.Config), "\n")
+		if !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("%q: got the notes %q, want %q", settings, got, want)
+		}
+	}
+}
