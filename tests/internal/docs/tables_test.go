@@ -183,10 +183,6 @@ var (
 // commands returns the table of the commands and flags, from the help of each command.
 func commands(t *testing.T) string {
 	t.Helper()
-	set := map[string]bool{} // the settings, which are also flags of run
-	for _, h := range script.Headers() {
-		set[h.Name] = true
-	}
 	var list, flags strings.Builder
 	list.WriteString("| command | purpose |\n|---|---|\n")
 	var walk func(words []string, about string)
@@ -215,12 +211,12 @@ func commands(t *testing.T) string {
 		rest, _, _ = strings.Cut(rest, "\nExamples:\n")
 		rows := ""
 		for _, f := range flagIn.FindAllStringSubmatch(rest, -1) {
-			if len(words) == 1 && words[0] == "run" && set[f[2]] {
-				continue
-			}
 			// The folder for temporary files and the user differ between machines.
 			meaning := temporaryIn.ReplaceAllString(f[4], `TMPDIR/${1}UID`)
 			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
+		}
+		if name == "raftarium run" {
+			rows += "\nA flag with the name of a [setting](scenarios.md#settings), such as `--seed`, overrides that line of the scenario.\n"
 		}
 		if rows != "" {
 			fmt.Fprintf(&flags, "\n## %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
