@@ -9,17 +9,28 @@ import (
 
 // The methods in this file do not change the monitor, so a run can go on after a verdict.
 
-// Ending describes the network and the clients at the end of a run. check.Ending documents the fields.
+// Ending describes the network and the clients at the end of a run. It must have the same fields as check.Ending.
 type Ending struct {
-	Majority, Healed bool
-	HealedAt         netsim.Time
-	Slow             string
-	Delay            time.Duration
-	Bound            time.Duration
-	Served           netsim.Time
-	Waited           time.Duration
-	ChangeWaited     time.Duration
-	ChangeObstacle   string
+	Majority       bool // a majority is up and connected
+	Healed         bool // in addition, nothing has disturbed it since HealedAt
+	HealedAt       netsim.Time
+	Slow           string        // why the network is too slow for the timeouts (§5.6), or ""
+	Delay          time.Duration // the longest time for one message and one durable write
+	Bound          time.Duration // the bound that the election timeouts need
+	Served         netsim.Time   // the last commit or read without the log, or 0
+	Waited         time.Duration // the age of the oldest outstanding operation, or 0
+	ChangeWaited   time.Duration // the age of the oldest open change of membership, or 0
+	ChangeObstacle string        // the reason for its wait
+}
+
+// stallBound returns the time for which the cluster may have served nobody at the end of the run.
+func (e *Ending) stallBound(usual time.Duration) time.Duration {
+	if e.Served == 0 {
+		return max(usual, e.Bound)
+	}
+	// A cluster that has served before may only have become slow.
+	const messagesPerOperation = 4 // a request, an AppendEntries, and their replies
+	return max(usual+messagesPerOperation*e.Delay, e.Bound)
 }
 
 // Proven reports whether the run so far earns the verdict Yes, unless it has a violation. That needs some progress
@@ -29,13 +40,13 @@ func (m *Monitor) Proven() bool {
 		return false
 	}
 	lateClient := m.longestWait.length > 0 || m.clientStalls()
-	lateMajority := m.currentDelay.exists() || m.overdue.exists()
+	lateMajority := m.delays.current.exists() || m.delays.overdue.exists()
 	return !lateClient && !lateMajority && !m.lateElection().exists()
 }
 
 // DescribeDelay describes the delay that rules out the verdict Yes, or returns "".
 func (m *Monitor) DescribeDelay() string {
-	return cmp.Or(m.describeLongestWait(), m.overdue.String(), m.currentDelay.String(), m.lateElection().String())
+	return cmp.Or(m.describeLongestWait(), m.delays.overdue.String(), m.delays.current.String(), m.lateElection().String())
 }
 
 // DescribeOpenChange describes a change of membership that has waited too long at the end of a run, or returns "".
@@ -49,7 +60,7 @@ func (m *Monitor) DescribeOpenChange(e *Ending) string {
 // ExpiringBound returns the violation of a bound that expires exactly now. At reports it only at a later time,
 // which a run that ends now never has.
 func (m *Monitor) ExpiringBound() (stall Stall, ok bool) {
-	if m.now < min(m.commitDeadline, m.jointDeadline) {
+	if m.now < min(m.commit.deadline, m.joint.deadline) {
 		return Stall{}, false
 	}
 	return m.expiredBound(m.now), true
@@ -65,18 +76,16 @@ func (m *Monitor) StallAtEnd(e *Ending) (stall Stall, ok bool) {
 		return Stall{}, false
 	}
 
-	bound := m.bound
-	if e.Served > 0 {
-		bound += 4 * e.Delay // a cluster that served before may only have become slow
-	}
-	bound = max(bound, e.Bound)
-	idle := m.now.Sub(max(e.HealedAt, e.Served, m.repairStepAt))
-	start := m.now.Add(-min(idle, e.Waited))
-	if m.now < m.deadlineWithPauses(start, bound) {
+	// The bound runs while the cluster is idle and a client waits. If the network healed at 5 s, the last commit
+	// was at 6 s and the oldest operation began at 7 s, it starts at 7 s.
+	idleSince := max(e.HealedAt, e.Served, m.repair.stepAt)
+	waitsSince := m.now.Add(-e.Waited)
+	start := max(idleSince, waitsSince)
+	if m.now < m.deadlineWithPauses(start, e.stallBound(m.bound)) {
 		return Stall{}, false
 	}
 
-	text := "nothing was committed for " + idle.String() + " though a majority is up and connected and clients wait"
+	text := "nothing was committed for " + m.now.Sub(idleSince).String() + " though a majority is up and connected and clients wait"
 	text += m.describeLongestPause(start, m.now)
 	if e.Slow != "" {
 		text += "; " + e.Slow
