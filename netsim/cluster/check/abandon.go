@@ -38,7 +38,7 @@ func (svc *service) skipIfObsolete(e *raft.Entry) bool {
 
 	c := &svc.clients[cmd.Client-1]
 	c.lowestAwaited = max(c.lowestAwaited, cmp.Or(cmd.Lowest, cmd.Seq))
-	obsolete := cmd.Seq < c.lowestAwaited && slices.Contains(c.abandoned, c.numberOf(cmd.Seq))
+	obsolete := cmd.Seq < c.lowestAwaited && slices.Contains(c.abandoned, c.seqs.numberOf(cmd.Seq))
 	if !obsolete {
 		return false
 	}

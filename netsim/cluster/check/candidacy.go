@@ -74,25 +74,28 @@ func (c *candidacy) setConfigs(configs []configuration) {
 	c.previous = configs[max(n-1, 0)]
 }
 
-// electionConfig returns the configuration by which the votes for a leader count.
-func (rec *record) electionConfig(r *leadership, votes uint32) configuration {
-	s := &rec.servers[r.leader-1]
-	c := rec.recordCandidacy(r.leader, s, r.term)
-	if !rec.configOnApply {
+// electionConfig returns the configuration by which the votes for a candidacy count. applied is the candidate's applied
+// index now, and committedBefore the length of the committed log when its leadership began.
+//
+// In the paper, that is always the latest configuration in its log. In etcd's variant (onapply.go), the candidate uses
+// the previous one until it has applied the latest.
+func (rec *record) electionConfig(c *candidacy, applied raft.Index, committedBefore int, votes uint32) configuration {
+	switch {
+	case !rec.configOnApply:
 		return c.config
+	case c.config.index > committedBefore:
+		// It cannot have applied the entry before its win. Its applied index does not show this, because a sole
+		// voter can win, commit and apply before it sends any message.
+		return c.previous
+	case c.config.index <= clampIndex(c.applied): // it had applied the entry when it became a candidate
+		return c.config
+	case c.config.index > clampIndex(applied): // it has still not applied the entry
+		return c.previous
 	}
 
-	// By the rule of onapply.go, a configuration counts only once the candidate has applied it. The applied index
-	// alone does not show this, because a sole voter can win, commit and apply before it sends any message. So
-	// the entry must also have been committed before this leadership began.
-	includesConfig := func(applied raft.Index) bool {
-		return c.config.index <= min(clampIndex(applied), r.committedBefore)
+	// It has applied the entry in between, either before or after its win. So either majority is enough.
+	if c.previous.isQuorum(votes) {
+		return c.previous
 	}
-	switch {
-	case includesConfig(c.applied):
-		return c.config
-	case includesConfig(s.applied) && !c.previous.isQuorum(votes): // it may have applied the entry before its win
-		return c.config
-	}
-	return c.previous
+	return c.config
 }

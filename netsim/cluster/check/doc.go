@@ -9,7 +9,7 @@
 // those of the extended Raft paper, and "dissertation" is Ongaro's "Consensus: Bridging Theory and
 // Practice".
 //
-//	election.go      Election Safety, Figure 3
+//	election.go      Election Safety, Figure 3; votes.go allows one vote in a term
 //	appendonly.go    Leader Append-Only, Figure 3
 //	matching.go      Log Matching, Figure 3
 //	completeness.go  Leader Completeness, Figure 3
@@ -21,10 +21,13 @@
 //	members.go       majorities while the membership changes, section 6; onapply.go has etcd's variant
 //	transfer.go      leadership transfers
 //	exactlyonce.go   each write takes effect once, section 8; sessions.go has the sessions
+//	requests.go      a sequence number stands for one operation
+//	stores.go        the store of a server equals the model
+//	lostwrites.go    an acknowledged write is committed
 //	witness.go       linearizability, by the order of the log; linear.go tries all other orders
 //	progress.go      the cluster does not stall; the rules are in internal/progress
 //
-// The judge (judge.go, operations.go, verdict.go) has four parts, each with its own state and its own clone:
+// The judge (judge.go, restart.go, saving.go, operations.go, verdict.go) has four parts, each with its own state and its own clone:
 //
 //	record.go          the logs, terms and votes of the servers, the committed log, and the leaders
 //	service.go         the operations of the clients, and a model of the store; it reads the record

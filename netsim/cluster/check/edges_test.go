@@ -53,11 +53,11 @@ func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
 	}
 	c := &p.j.service.clients[0]
 	for k, seq := range []uint64{900, 3, 1 << 60, 0, 40} {
-		if got := c.numberOf(seq); got != uint32(k+1) {
+		if got := c.seqs.numberOf(seq); got != uint32(k+1) {
 			t.Errorf("sequence number %d belongs to operation %d, want %d", seq, got, k+1)
 		}
 	}
-	if got := c.numberOf(41); got != 0 {
+	if got := c.seqs.numberOf(41); got != 0 {
 		t.Errorf("an unknown sequence number belongs to operation %d", got)
 	}
 	wantOnly(t, p.j)

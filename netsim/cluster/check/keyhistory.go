@@ -1,15 +1,23 @@
 package check
 
 import (
-	"cmp"
 	"slices"
 
 	"raftarium/kv"
-	"raftarium/netsim"
 )
 
-// The visualizer shows why the history of a key is linearizable or not. This file, ordering.go, proof.go
-// and reduction.go compute that explanation. The verdict of a run does not depend on them.
+// The visualizer shows why the history of a key is linearizable or not. It computes that explanation in small
+// steps, so that it stays responsive. The verdict of a run does not depend on it.
+
+// phase is the part of the work that a KeyHistory does next. The phases follow each other in this order, and each
+// can end the work by setting Linearizable.
+type phase uint8
+
+const (
+	collecting phase = iota // copies the operations of the key from the judge
+	searching               // looks for an order, or for a simple proof that there is none
+	reducing                // there is neither, so it looks for a small set of operations without an order
+)
 
 // KeyHistory has the operations on one key with the order that explains their results, or with the
 // reason why there is none. Its fields are valid once Work has returned true.
@@ -30,34 +38,15 @@ type KeyHistory struct {
 	// Adopted means that the proof is the failure at the end of a recording.
 	Adopted bool
 
-	service     *service
-	key         int
-	recordsRead int // number of the judge's records that were looked at
-	search      *ordering
-	reduction   *reduction
+	service *service
+	key     int // position in the model's keys
+
+	phase       phase
+	recordsRead int        // number of the judge's records that collecting has looked at
+	search      *ordering  // set when searching begins
+	earlyProofs int        // number of attempts to end the search with a proof
+	reduction   *reduction // set when reducing begins
 }
-
-// Call is an operation in a KeyHistory.
-type Call struct {
-	// Rank is its place in the linearization, counted from 1, or 0 if it has none. Point is the instant at
-	// which it takes effect there. If possible, this is the instant of its first application.
-	Rank  int
-	Point netsim.Time
-	r     *historyOp
-}
-
-// Client returns the client of the operation.
-func (c *Call) Client() kv.ClientID { return c.r.client }
-
-// Interval returns the times of the invocation and the return. Without a result, the latter is after
-// the end of any run.
-func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
-
-// Writes reports whether the operation can change the value. A Get and a failed CompareAndSwap cannot.
-func (c *Call) Writes() bool { return !c.r.reads() }
-
-// Precedes reports whether the operation returned before another was invoked, also within one instant.
-func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 
 // keys implements [Judge.Keys].
 func (svc *service) keys() (all, suspect []string) {
@@ -80,24 +69,25 @@ func (svc *service) keyHistory(key string) *KeyHistory {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
 	state := &svc.model.keys[k]
-	return &KeyHistory{Key: key, Truncated: state.fullAtTick > 0, Calls: make([]Call, 0, state.records+len(svc.clients)), service: svc, key: k}
+	calls := make([]Call, 0, state.records+len(svc.clients))
+	return &KeyHistory{Key: key, Truncated: state.isFull(), Calls: calls, service: svc, key: k}
 }
 
 // Work continues the computation for about the given number of steps, and reports whether the history is
 // complete.
 func (h *KeyHistory) Work(steps int) (done bool) {
 	for steps > 0 && h.Linearizable == "" {
-		switch {
-		case h.search == nil:
+		switch h.phase {
+		case collecting:
 			steps -= h.collect()
-		case h.reduction != nil:
-			steps -= h.reduce()
-		default:
+		case searching:
 			steps -= h.advance()
+		case reducing:
+			steps -= h.reduce()
 		}
 	}
 	if h.Linearizable != "" {
-		h.search, h.reduction = nil, nil
+		h.search, h.reduction = nil, nil // frees their memory
 	}
 	return h.Linearizable != ""
 }
@@ -106,117 +96,96 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 func (h *KeyHistory) collect() int {
 	svc := h.service
 	if h.recordsRead < svc.history.n {
-		if r := tableRef(&svc.history, h.recordsRead); int(r.key) == h.key && !svc.recordedVerdict.hides(r) {
+		r := tableRef(&svc.history, h.recordsRead)
+		h.recordsRead++
+		if int(r.key) == h.key && !svc.recordedVerdict.hides(r) {
 			h.insert(r)
 		}
-		h.recordsRead++
 		return 1
 	}
-	for k := range svc.clients {
-		for i := range svc.clients[k].ops {
-			if o := &svc.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.callTick < svc.model.keys[h.key].fullAtTick) {
-				r := pendingRecord(kv.ClientID(k+1), o)
-				h.insert(&r)
-			}
+
+	for _, r := range svc.outstandingRecords() {
+		if int(r.key) == h.key && h.keyState().keptCall(r.call) {
+			h.insert(r)
 		}
 	}
+	h.phase = searching
 	h.search = newOrdering(h.Calls)
 	h.useRecordedVerdict()
 	return len(h.Calls)
 }
 
-// lateWrite is the first application of a write whose client no longer waited for it.
-type lateWrite struct {
-	client kv.ClientID
-	number uint32
-	tick   uint64
-	at     netsim.Time
-}
+func (h *KeyHistory) keyState() *keyState { return &h.service.model.keys[h.key] }
 
-// maxLateWrites is the number of such writes that a key keeps.
-const maxLateWrites = 256
-
-// recordLateWrite records that the model executes a write whose client no longer waits for it.
-func (svc *service) recordLateWrite(k *keyState, c *client, number uint32) {
-	for i := range svc.clients {
-		if &svc.clients[i] == c && svc.keepsHistory && len(k.lateWrites) < maxLateWrites {
-			k.lateWrites = append(slices.Clip(k.lateWrites), lateWrite{kv.ClientID(i + 1), number, svc.tick, svc.now.At})
-		}
-	}
-}
-
-// insert adds a record at its place, which is near the end.
+// insert adds a record to Calls. Records arrive in the order of their returns, so its place is near the end.
 func (h *KeyHistory) insert(r *historyOp) {
-	// A write without a result may have been applied after its record was stored.
-	if late := h.service.model.keys[h.key].lateWrites; r.pending() {
-		if i := slices.IndexFunc(late, func(b lateWrite) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
-			r = new(*r)
-			r.appliedTick, r.appliedAt = late[i].tick, late[i].at
-			r.swapped = r.kind == kv.CompareAndSwap
-		}
-	}
-	if full := h.service.model.keys[h.key].fullAtTick; h.Truncated && r.ret > full {
-		withoutResult := *r // its result may depend on operations that were not kept
-		withoutResult.ret, withoutResult.retAt = noReturn, never
-		r = &withoutResult
-	}
 	i := len(h.Calls)
 	for i > 0 && h.Calls[i-1].r.call > r.call {
 		i--
 	}
-	h.Calls = slices.Insert(h.Calls, i, Call{r: r})
+	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().corrected(r)})
 }
+
+// maxEarlyProofs limits the attempts to end a search with a proof, because each reads all calls.
+const maxEarlyProofs = 8
 
 // advance makes one step of the search, and returns its cost.
 func (h *KeyHistory) advance() int {
-	s := h.search
-	blocked := s.blocked
-	answer, cost := s.step()
-	if s.blocked != blocked && s.proofs < maxProofs {
-		s.proofs++
+	blockedBefore := h.search.blocked
+	answer, cost := h.search.step()
+	blocked := h.search.blocked
+
+	// If the search fails at a new operation, a proof about that one saves trying all other orders.
+	triesEarly := blocked != blockedBefore && h.earlyProofs < maxEarlyProofs
+	if triesEarly {
+		h.earlyProofs++
 		cost += len(h.Calls)
-		if h.prove(s.blocked) {
-			answer = No
+	}
+	if triesEarly || answer == No {
+		if p := h.prove(blocked); p != nil {
+			h.refute(p)
+			return cost
 		}
 	}
-	h.Linearizable = answer
-	switch {
-	case answer == Yes:
-		h.setOrder(s.path)
-	case answer == No && h.Proof == nil && !h.prove(s.blocked):
-		h.Linearizable = "" // the reduction still has work
-		h.reduction = h.newReduction(s.blocked)
+
+	switch answer {
+	case Yes:
+		h.accept(h.search.path)
+	case Unknown:
+		h.Linearizable = Unknown
+	case No:
+		h.phase = reducing
+		h.reduction = h.newReduction(blocked)
 		cost += len(h.Calls)
 	}
 	return cost
 }
 
-// setOrder stores the order that the search has found, and gives each operation its Point. The points
-// must not decrease along the order. So a backward pass moves each point before those of the later
-// writes, and a forward pass moves it after those of all earlier operations.
-func (h *KeyHistory) setOrder(path []move) {
+// reduce makes one step of the reduction, and returns its cost.
+func (h *KeyHistory) reduce() int {
+	done, cost := h.reduction.step()
+	if done {
+		h.refute(h.proofOf(h.reduction))
+	}
+	return cost
+}
+
+// refute ends the work with the answer No.
+func (h *KeyHistory) refute(p *proof) {
+	h.Linearizable = No
+	h.Proof = p.calls
+	h.Reason = p.reason
+}
+
+// accept ends the work with the order that the search has found.
+func (h *KeyHistory) accept(path []move) {
+	h.Linearizable = Yes
 	h.Order = make([]int, len(path))
-	at := never
-	for k, m := range slices.Backward(path) {
-		c := &h.Calls[m.call]
-		middle := c.r.callAt
-		if !c.r.pending() {
-			middle += (c.r.retAt - c.r.callAt) / 2
-		}
-		at = min(at, c.r.retAt)
+	for k, m := range path {
 		h.Order[k] = m.call
-		c.Rank = k + 1
-		c.Point = min(at, cmp.Or(c.r.appliedAt, middle))
-		if !c.r.reads() { // a read must not move the write before it: the forward pass moves the read instead
-			at = c.Point
-		}
+		h.Calls[m.call].Rank = k + 1
 	}
-	at = 0
-	for _, i := range h.Order {
-		c := &h.Calls[i]
-		at = max(at, c.Point, c.r.callAt)
-		c.Point = at
-	}
+	placePoints(h.Calls, h.Order)
 }
 
 // Operation returns the operation of Calls[i].
@@ -234,23 +203,13 @@ func (h *KeyHistory) Seq(i int) uint64 {
 	if r.client == h.service.givenClient {
 		return uint64(r.number)
 	}
-	seqs := &h.service.clients[r.client-1].seqs
-	earlier := max(int(r.number)-1-h.service.window, 0)
-	k := min(earlier, seqs.n)
-	for k > 0 && int(tableRef(seqs, k-1).number) > earlier { // an operation without a request has no entry
-		k--
-	}
-	for ; k < seqs.n; k++ {
-		if s := tableRef(seqs, k); s.number == r.number {
-			return s.seq
-		}
-	}
-	return 0
+	return h.service.clients[r.client-1].seqs.firstOf(r.number, h.service.window)
 }
 
 // ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
 // returns the last 24 bytes.
 func (h *KeyHistory) ValueAfter(rank int) (end string) {
+	// Go back through the Appends, to an operation that shows or replaces the whole value.
 	for _, i := range slices.Backward(h.Order[:rank]) {
 		r := h.Calls[i].r
 		if r.kind == kv.Get {
@@ -259,7 +218,8 @@ func (h *KeyHistory) ValueAfter(rank int) (end string) {
 		if r.reads() {
 			continue
 		}
-		if end = tailOf(r.value) + end; r.replaces() || len(end) >= len(r.tail) {
+		end = tailOf(r.value) + end
+		if r.replaces() || len(end) >= len(r.tail) {
 			break
 		}
 	}

@@ -106,7 +106,7 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 // answers them may have applied fewer or more entries than others.
 func (j *Judge) ReadsWithoutLog() {
 	j.service.model.readsWithoutLog = true
-	j.service.model.keepVersions()
+	j.service.model.versions.enable()
 }
 
 // ReusesSessions declares that a repeated registration gets the session of the first one, and opens no

@@ -15,15 +15,25 @@ import (
 // Removing a return only adds possible orders: a Get without a return has no result to explain, and a
 // write without one may take effect late or never. So if no order explains the remaining operations,
 // none explains the real history.
+//
+// Example: the candidates are 3, 4 and 5, and the calls 3 and 5 contradict each other.
+//
+//	trial   has an order   then kept   needed
+//	3 4 5   no             3 4 5       0
+//	4 5     yes            3 4 5       1
+//	3 5     no             3 5         1
+//	3       yes            3 5         2, which ends the reduction
 type reduction struct {
-	get            int
-	results        map[int]string  // of the Gets among the candidates
-	resultPrefixes map[digest]bool // the prefixes of these results; nil if the key has a CompareAndSwap
-	pool           []int           // the candidates, and the writes that one of these results may contain
-	kept           []int           // the smallest proof so far, or nil
-	needed         int             // the first so many operations of kept have proved necessary
-	trial          []int           // the operations that have a return in search
-	search         *ordering
+	// These do not change. Each operation is named by its index in calls.
+	calls          []Call
+	last           int             // the operation at whose return the history has no order
+	pool           []int           // the candidates, and the writes that may explain their results
+	resultPrefixes map[digest]bool // see ordering; nil if the key has a CompareAndSwap
+
+	kept   []int // the smallest proof so far; nil until a trial has had no order
+	needed int   // kept[:needed] have proved necessary
+	trial  []int // the operations that have a return in search
+	search *ordering
 }
 
 // The limits of a reduction: the operations that may be in its proof, the bytes of their results, and
@@ -34,104 +44,145 @@ const (
 	trialSteps    = 1 << 17
 )
 
-// newReduction starts a reduction. No order explains the history up to the return of Calls[get], so the
-// candidates for the proof are the last operations up to there.
-func (h *KeyHistory) newReduction(get int) *reduction {
-	// A CompareAndSwap that is still outstanding at that return could have written the missing value. Only
-	// its own result shows that it has not, so the candidates must reach up to its return.
-	blocked := h.Calls[get].r.ret
+// newReduction starts a reduction. No order explains the history up to the return of Calls[blocked].
+func (h *KeyHistory) newReduction(blocked int) *reduction {
+	last := lastRelevant(h.Calls, blocked)
+	candidates, results := h.candidatesUpTo(last)
+	red := &reduction{calls: h.Calls, last: last}
+
+	// A write matters only if a result contains it. But a comparison can depend on a write that no Get sees.
+	allWritesMatter := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	if !allWritesMatter {
+		red.resultPrefixes = prefixesOf(results)
+	}
 	for i, c := range h.Calls {
-		if r := c.r; r.kind == kv.CompareAndSwap && r.call < blocked && !r.pending() && r.ret > h.Calls[get].r.ret {
-			get = i
+		if c.r.call >= h.Calls[last].r.ret {
+			break
+		}
+		mattersTo := func(candidate int) bool { return allWritesMatter || strings.Contains(results[candidate], c.r.value) }
+		isRelevantWrite := c.r.kind != kv.Get && slices.ContainsFunc(candidates, mattersTo)
+		if isRelevantWrite || slices.Contains(candidates, i) {
+			red.pool = append(red.pool, i)
 		}
 	}
-	red := &reduction{get: get, results: map[int]string{}, resultPrefixes: map[digest]bool{}}
-	lastReturn := h.Calls[get].r.ret
-	var candidates []int
+
+	red.startTrial(candidates)
+	return red
+}
+
+// lastRelevant returns the operation up to whose return a proof must reach. That is usually the blocked one. But a
+// CompareAndSwap that is still outstanding then could have written the missing value, and only its own result shows
+// that it has not.
+func lastRelevant(calls []Call, blocked int) int {
+	last := blocked
+	for i, c := range calls {
+		isFinishedSwap := c.r.kind == kv.CompareAndSwap && !c.r.pending()
+		if isFinishedSwap && c.r.call < calls[blocked].r.ret && c.r.ret > calls[last].r.ret {
+			last = i
+		}
+	}
+	return last
+}
+
+// candidatesUpTo returns the latest operations that return no later than last, in increasing order, and the results
+// of the Gets among them. It omits a Get whose result is too long or not known in full.
+func (h *KeyHistory) candidatesUpTo(last int) (candidates []int, results map[int]string) {
+	results = map[int]string{}
 	for i, c := range slices.Backward(h.Calls) {
-		hasRoom := len(candidates) < maxCandidates || i == get
-		if c.r.ret > lastReturn || !hasRoom {
+		hasRoom := len(candidates) < maxCandidates || i == last
+		if c.r.ret > h.Calls[last].r.ret || !hasRoom {
 			continue
 		}
-		if result, known := h.wholeResult(i); known && len(result) <= longestResult {
-			red.addResult(i, result)
-		} else if c.r.kind == kv.Get {
-			continue
+		if c.r.kind == kv.Get {
+			result, known := h.wholeResult(i)
+			if !known || len(result) > longestResult {
+				continue
+			}
+			results[i] = result
 		}
 		candidates = append(candidates, i)
 	}
 	slices.Reverse(candidates)
-	// A comparison can depend on a write that no Get sees.
-	hasCAS := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
-	if hasCAS {
-		red.resultPrefixes = nil
-	}
-	for i, c := range h.Calls {
-		mayMatterTo := func(k int) bool {
-			if k == i {
-				return true
-			}
-			return c.r.kind != kv.Get && (hasCAS || strings.Contains(red.results[k], c.r.value))
-		}
-		if c.r.call < lastReturn && slices.ContainsFunc(candidates, mayMatterTo) {
-			red.pool = append(red.pool, i)
-		}
-	}
-	red.try(h.Calls, candidates)
-	return red
+	return candidates, results
 }
 
-// addResult records the result of a Get, and the hash of each of its prefixes.
-func (d *reduction) addResult(get int, result string) {
-	var v valueHash
-	d.results[get], d.resultPrefixes[v.digest()] = result, true
-	for k := range len(result) {
-		v.writeString(result[k : k+1])
-		d.resultPrefixes[v.digest()] = true
+// prefixesOf returns the digests of all prefixes of the results, including the empty one.
+func prefixesOf(results map[int]string) map[digest]bool {
+	prefixes := map[digest]bool{}
+	for _, result := range results {
+		var prefix valueHash
+		prefixes[prefix.digest()] = true
+		for k := range len(result) {
+			prefix.writeString(result[k : k+1])
+			prefixes[prefix.digest()] = true
+		}
 	}
+	return prefixes
 }
 
-// try starts a search in which only some operations have a return.
-func (d *reduction) try(all []Call, returned []int) {
-	calls := make([]Call, len(d.pool))
-	for k, i := range d.pool {
-		r := *all[i].r
-		if !slices.Contains(returned, i) {
-			r.ret, r.appliedTick = noReturn, 0
+// startTrial starts a search of the pool in which only the given operations have a return.
+func (red *reduction) startTrial(trial []int) {
+	calls := make([]Call, len(red.pool))
+	for k, i := range red.pool {
+		r := *red.calls[i].r
+		if !slices.Contains(trial, i) {
+			r.ret = noReturn
+			r.appliedTick = 0
 		}
 		calls[k].r = &r
 	}
-	d.trial, d.search = returned, newOrdering(calls)
-	d.search.resultPrefixes = d.resultPrefixes
+	red.trial = trial
+	red.search = newOrdering(calls)
+	red.search.resultPrefixes = red.resultPrefixes
 }
 
-// reduce makes one step of the reduction, and returns its cost.
-func (h *KeyHistory) reduce() int {
-	red := h.reduction
+// step continues the present trial. If that ends, it starts the next one.
+func (red *reduction) step() (done bool, cost int) {
 	answer, cost := red.search.step()
-	switch {
-	case answer == "" && red.search.steps < trialSteps:
-		return cost
-	case answer == No:
+	if answer == "" && red.search.steps < trialSteps {
+		return false, cost
+	}
+
+	if answer == No {
 		red.kept = red.trial // still no order, so the proof needs only these operations
-	default:
+	} else {
 		red.needed++ // an order may exist without this return, so the operation stays
 	}
-	if red.needed < len(red.kept) {
-		red.try(h.Calls, slices.Concat(red.kept[:red.needed], red.kept[red.needed+1:]))
-		return cost + len(red.pool)
+	if red.needed >= len(red.kept) {
+		return true, cost
 	}
-	h.Linearizable = No
-	if red.kept == nil {
-		h.describeNeighbors(red.get)
-		return cost
+
+	withoutNext := slices.Concat(red.kept[:red.needed], red.kept[red.needed+1:])
+	red.startTrial(withoutNext)
+	return false, cost + len(red.pool)
+}
+
+// proofOf returns the result of a reduction that is done.
+func (h *KeyHistory) proofOf(red *reduction) *proof {
+	if red.kept == nil { // even all candidates together may have an order
+		return h.describeNeighbors(red.last)
 	}
-	const format = "%s %s. No order explains %s, even if each unmarked write may take effect late or never."
 	what := "this together with the other marked operations"
 	if len(red.kept) == 1 {
 		what = "this"
 	}
 	last := slices.MaxFunc(red.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
-	h.setProof(red.kept, format, h.name(last), h.Calls[last].r.result(), what)
-	return cost
+	return newProof(red.kept, "%s. No order explains %s, even if each unmarked write may take effect late or never.", h.outcome(last), what)
+}
+
+// describeNeighbors describes a failed search without a small proof: the first operation that no order
+// explains, and the nearest ones before its return.
+func (h *KeyHistory) describeNeighbors(failed int) *proof {
+	const maxNeighbors = 6
+	end := h.Calls[failed].r.ret
+	var neighbors []int
+	for i, c := range slices.Backward(h.Calls) {
+		isUnfinishedGet := c.r.kind == kv.Get && c.r.ret >= end
+		isNeighbor := i != failed && c.r.call < end && !isUnfinishedGet
+		if isNeighbor && len(neighbors) < maxNeighbors {
+			neighbors = append(neighbors, i)
+		}
+	}
+	return newProof(append(neighbors, failed),
+		"%s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.", h.outcome(failed))
 }

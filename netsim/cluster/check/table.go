@@ -17,15 +17,28 @@ const (
 //
 // It has functions in place of methods. Go compiles the methods of a generic type again in every
 // package that can reach the type, and nearly all packages reach a [Judge].
+//
+// Example: a table has five full chunks. A star marks those in chunks that are shared.
+//
+//	                        frozen   chunks
+//	at first                         A B C D E
+//	after tableClone        A B      C* D* E*       the same in both tables
+//	after a write to D      A B      C* D' E*       D' is a copy; the other table does not change
+//	after a write to B      A        B' C* D' E*
 type table[T any] struct {
-	// old has the first chunks, which are shared. Clones share this list too, and only append to
-	// it. So the cost of a clone does not depend on the length of the table.
-	old    []*[chunkLen]T
-	chunks []tableChunk[T] // after old
-	n      int
-	last   []T           // the chunk that tableNext may continue until it is full, or nil
-	ahead  [][chunkLen]T // memory for the next chunks; no other table uses it
-	spare  []T           // a free chunk, used before those in ahead
+	n int // number of elements; after a truncation, there may be chunks beyond them
+
+	// Element i is in chunk number i/chunkLen. The chunks are those of frozen, followed by those of chunks.
+	frozen []*[chunkLen]T  // all are shared, and so is this list: never overwrite one of its elements
+	chunks []tableChunk[T] // this list belongs to one table
+
+	// last saves tableNext a lookup. It means nothing if it is nil or n is a multiple of chunkLen. Otherwise it is
+	// the chunk for element n, and that chunk is not shared.
+	last []T
+
+	// Free memory, which belongs to this table alone: see allocateChunk.
+	spare []T           // a chunk that share has released, or nil
+	ahead [][chunkLen]T // the rest of the last allocation
 }
 
 type tableChunk[T any] struct {
@@ -40,13 +53,13 @@ func tableGet[T any](t *table[T], i int) T { return *tableRef(t, i) }
 // tableRef returns a pointer to an element, only for reading, because clones may share its memory.
 func tableRef[T any](t *table[T], i int) *T {
 	k := i >> chunkBits
-	if k < len(t.old) {
-		return &t.old[k][i&(chunkLen-1)]
+	if k < len(t.frozen) {
+		return &t.frozen[k][i&(chunkLen-1)]
 	}
-	return &t.chunks[k-len(t.old)].at[i&(chunkLen-1)]
+	return &t.chunks[k-len(t.frozen)].at[i&(chunkLen-1)]
 }
 
-func tableSet[T any](t *table[T], i int, x T) { *writableRef(t, i) = x }
+func tableSet[T any](t *table[T], i int, x T) { writableChunk(t, i>>chunkBits)[i&(chunkLen-1)] = x }
 
 func tableAdd[T any](t *table[T], x T) { *tableNext(t) = x }
 
@@ -61,43 +74,57 @@ func tableNext[T any](t *table[T]) *T {
 	return &t.last[i]
 }
 
-// ensureRoom ensures that the next element has memory that no other table uses.
+// ensureRoom sets t.last to the chunk for the next element.
 func ensureRoom[T any](t *table[T]) {
-	full := t.n>>chunkBits == len(t.old)+len(t.chunks)
-	if full && t.spare != nil {
-		t.chunks = append(t.chunks, tableChunk[T]{at: t.spare})
+	k := t.n >> chunkBits
+	if k == len(t.frozen)+len(t.chunks) {
+		t.chunks = append(t.chunks, tableChunk[T]{at: allocateChunk(t)})
+	}
+	t.last = writableChunk(t, k)
+}
+
+// allocateChunk returns the memory for a new chunk. A long table allocates several at once.
+func allocateChunk[T any](t *table[T]) []T {
+	if chunk := t.spare; chunk != nil {
 		t.spare = nil
-	} else if full {
-		if len(t.ahead) == 0 {
-			t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
-		}
-		t.chunks = append(t.chunks, tableChunk[T]{at: t.ahead[0][:]})
-		t.ahead = t.ahead[1:]
+		return chunk
 	}
-	writableRef(t, t.n)
-	t.last = t.chunks[t.n>>chunkBits-len(t.old)].at
+	if len(t.ahead) == 0 {
+		t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
+	}
+	chunk := t.ahead[0][:]
+	t.ahead = t.ahead[1:]
+	return chunk
 }
 
-// writableRef returns a pointer to an element for writing. It copies the chunk if another table
-// uses it.
-func writableRef[T any](t *table[T], i int) *T {
-	if i>>chunkBits < len(t.old) {
-		reopenChunks(t, i>>chunkBits)
+// writableChunk returns chunk k for writing. It first copies a shared chunk.
+func writableChunk[T any](t *table[T], k int) []T {
+	if k < len(t.frozen) {
+		thawFrom(t, k)
 	}
-	c := &t.chunks[i>>chunkBits-len(t.old)]
+	c := &t.chunks[k-len(t.frozen)]
 	if c.shared {
-		c.at, c.shared = slices.Clone(c.at), false
+		*c = tableChunk[T]{at: slices.Clone(c.at)}
 	}
-	return &c.at[i&(chunkLen-1)]
+	return c.at
 }
 
-// reopenChunks moves the old chunks from k on back among those that can be replaced.
-func reopenChunks[T any](t *table[T], k int) {
-	chunks := make([]tableChunk[T], 0, len(t.old)-k+len(t.chunks))
-	for _, at := range t.old[k:] {
-		chunks = append(chunks, tableChunk[T]{at[:], true})
+// thawFrom moves the frozen chunks from k on to t.chunks, where they can be replaced.
+func thawFrom[T any](t *table[T], k int) {
+	thawed := make([]tableChunk[T], 0, len(t.frozen)-k+len(t.chunks))
+	for _, at := range t.frozen[k:] {
+		thawed = append(thawed, tableChunk[T]{at: at[:], shared: true})
 	}
-	t.old, t.chunks = t.old[:k:k], append(chunks, t.chunks...)
+	t.chunks = append(thawed, t.chunks...)
+	t.frozen = slices.Clip(t.frozen[:k]) // the next append must not overwrite the list of a clone
+}
+
+// fullChunk returns chunk k if it is full and not frozen, and otherwise nil.
+func fullChunk[T any](t *table[T], k int) *tableChunk[T] {
+	if k < len(t.frozen) || (k+1)*chunkLen > t.n {
+		return nil
+	}
+	return &t.chunks[k-len(t.frozen)]
 }
 
 func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.at) }
@@ -105,34 +132,40 @@ func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.
 // share lets chunk k of a table use the memory of chunk ofK of another one, if both are
 // full and equal. It keeps the freed memory for a later chunk.
 func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
-	if (k+1)*chunkLen > t.n || (ofK+1)*chunkLen > of.n || k < len(t.old) || ofK < len(of.old) {
+	own, kept := fullChunk(t, k), fullChunk(of, ofK)
+	if own == nil || kept == nil || own.shared {
 		return
 	}
-	c, kept := &t.chunks[k-len(t.old)], &of.chunks[ofK-len(of.old)]
-	if c.shared || chunkArray(c) == chunkArray(kept) || *chunkArray(c) != *chunkArray(kept) {
-		return
+	isEqualCopy := chunkArray(own) != chunkArray(kept) && *chunkArray(own) == *chunkArray(kept)
+	if isEqualCopy {
+		t.spare = own.at
+		kept.shared = true
+		*own = *kept
 	}
-	t.spare = c.at
-	kept.shared = true
-	*c = *kept
 }
 
 // tableTruncate truncates the table to n elements.
 func tableTruncate[T any](t *table[T], n int) {
 	if n < t.n {
-		t.n, t.last = n, nil
+		t.n = n
+		t.last = nil
 	}
 }
 
-// tableClone returns a copy. It marks all chunks as shared in both tables.
+// tableClone returns a copy. It also changes t, because all chunks become shared in both tables.
 func tableClone[T any](t *table[T]) table[T] {
-	used := max((t.n+chunkLen-1)>>chunkBits-len(t.old), 0)
-	for ; used > recentChunks; used-- {
-		t.old, t.chunks = append(t.old, chunkArray(&t.chunks[0])), t.chunks[1:]
+	// Freeze all but the last chunks, so that the cost of a clone does not grow with the table.
+	used := (t.n + chunkLen - 1) / chunkLen
+	for len(t.frozen) < used-recentChunks {
+		t.frozen = append(t.frozen, chunkArray(&t.chunks[0]))
+		t.chunks = t.chunks[1:]
 	}
+
 	for i := range t.chunks {
 		t.chunks[i].shared = true
 	}
 	t.last = nil
-	return table[T]{n: t.n, old: slices.Clip(t.old), chunks: slices.Clone(t.chunks[:used])}
+
+	recent := t.chunks[:max(used-len(t.frozen), 0)]
+	return table[T]{n: t.n, frozen: slices.Clip(t.frozen), chunks: slices.Clone(recent)}
 }

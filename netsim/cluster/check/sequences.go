@@ -1,0 +1,93 @@
+package check
+
+import (
+	"cmp"
+	"sort"
+)
+
+// sequences maps the sequence numbers of a client's requests to the judge's numbers for its operations.
+//
+// The two are often equal, but a registration takes a sequence number too, and a faulty retry may take a new one.
+// Example: a client registers with 1, sends its first operation with 2, retries it with 3, and sends its second
+// operation with 4. The list is then {2 1} {3 1} {4 2}.
+type sequences struct {
+	list table[sequence] // by increasing seq
+	// The sequence numbers from 1 to identityUpTo equal the numbers of their operations. This only saves lookups.
+	identityUpTo uint64
+}
+
+type sequence struct {
+	seq    uint64
+	number uint32
+}
+
+func (s *sequences) at(k int) *sequence { return tableRef(&s.list, k) }
+
+// allBelow reports whether seq is higher than all known sequence numbers.
+func (s *sequences) allBelow(seq uint64) bool { return s.list.n == 0 || s.at(s.list.n-1).seq < seq }
+
+// addHighest adds a sequence number for which allBelow holds.
+func (s *sequences) addHighest(seq uint64, number uint32) {
+	tableAdd(&s.list, sequence{seq, number})
+	if seq == s.identityUpTo+1 && seq == uint64(number) {
+		s.identityUpTo++
+	}
+}
+
+// insert adds any new sequence number.
+func (s *sequences) insert(seq uint64, number uint32) {
+	added := sequence{seq, number}
+	tableAdd(&s.list, added)
+	for k := s.list.n - 1; k > 0 && s.at(k-1).seq > seq; k-- {
+		tableSet(&s.list, k, *s.at(k - 1))
+		tableSet(&s.list, k-1, added)
+	}
+}
+
+// numberOf returns the number of the operation with a sequence number, or 0.
+func (s *sequences) numberOf(seq uint64) uint32 {
+	if seq-1 < s.identityUpTo { // 0 wraps around
+		return uint32(seq)
+	}
+	return s.lookUp(seq)
+}
+
+// lookUp implements numberOf with the list.
+func (s *sequences) lookUp(seq uint64) uint32 {
+	last := s.list.n - 1
+	if last < 0 || s.at(last).seq < seq {
+		return 0
+	}
+
+	// Sequence numbers usually increase by one, so the distance from the highest one gives the position.
+	if distance := s.at(last).seq - seq; distance <= uint64(last) {
+		if guess := s.at(last - int(distance)); guess.seq == seq {
+			return guess.number
+		}
+	}
+
+	k, found := sort.Find(s.list.n, func(k int) int { return cmp.Compare(seq, s.at(k).seq) })
+	if !found {
+		return 0
+	}
+	return s.at(k).number
+}
+
+// firstOf returns the first sequence number of an operation, or 0. window is the number of operations that the client
+// may have outstanding.
+func (s *sequences) firstOf(number uint32, window int) uint64 {
+	// To save time, skip the operations that are more than a window older. Each usually has one element. But one
+	// without a request has none, so go back if that skips too much.
+	older := max(int(number)-1-window, 0)
+	start := min(older, s.list.n)
+	for start > 0 && int(s.at(start-1).number) > older {
+		start--
+	}
+
+	for k := start; k < s.list.n; k++ {
+		if s.at(k).number == number {
+			return s.at(k).seq
+		}
+	}
+	return 0
+}

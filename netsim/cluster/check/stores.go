@@ -1,0 +1,71 @@
+package check
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// A server may report that it has skipped a duplicate, and execute it all the same. So the judge also compares the
+// server's keys and values with the model. A key with an empty value counts as absent.
+
+// checkStore implements [Judge.Store].
+func (svc *service) checkStore(id raft.ID, st *kv.ServerStatus) {
+	upToDate := st.Applied == raft.Index(svc.record.committed.lastIndex())
+	if !upToDate || svc.model.unknownEffect || svc.model.storesMayDiffer {
+		return
+	}
+
+	missingKeys := 0 // those of the model, less those of the server
+	for k := range svc.model.keys {
+		if svc.model.keys[k].val.n > 0 {
+			missingKeys++
+		}
+	}
+	for k := range st.Keys {
+		if stored := &st.Keys[k]; len(stored.Value) > 0 {
+			missingKeys--
+			svc.checkValue(id, st.Applied, stored)
+		}
+	}
+	if missingKeys > 0 {
+		svc.findings.fail(ExactlyOnce, id, "%v lacks %s at index %d that the committed operations wrote", id, words.Count(missingKeys, "key"), st.Applied)
+	}
+}
+
+// checkValue compares one key of a server with the model.
+func (svc *service) checkValue(id raft.ID, applied raft.Index, stored *kv.KeyValue) {
+	position, known := svc.model.names[stored.Key]
+	if !known {
+		svc.findings.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d, which nobody wrote",
+			id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, applied)
+		return
+	}
+	key := &svc.model.keys[position]
+	got, want := key.hasher.digest(stored.Value), key.val.digest()
+	if got == want {
+		return
+	}
+
+	gotText, wantText := valueText(stored.Value, got.n), valueText([]byte(key.last), want.n)
+	if gotText == wantText {
+		wantText = "another value of this length and end"
+	}
+	svc.findings.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d; performing each operation of the log once gives %s",
+		id, gotText, stored.Key, applied, wantText)
+}
+
+// valueText describes a value by its size and its last bytes.
+func valueText(end []byte, size uint64) string {
+	const most = 40
+	end = end[max(len(end)-most, 0):]
+	switch {
+	case uint64(len(end)) == size:
+		return fmt.Sprintf("%q", end)
+	case len(end) == 0:
+		return "a value of " + words.Count(size, "byte")
+	}
+	return fmt.Sprintf("a value of %s that ends in %q", words.Count(size, "byte"), end)
+}
