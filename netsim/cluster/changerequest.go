@@ -2,14 +2,28 @@ package cluster
 
 import (
 	"encoding/binary"
+	"fmt"
 	"slices"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
 // changeRequest is a change of membership that an action has asked for, with the state of the operator's attempts.
+//
+// A request that succeeds goes through these states:
+//
+//	state       handle   flags       it ends with
+//	waiting     0                    an attempt that finds a leader
+//	asked       set                  the answer Accepted
+//	appended    set      appended    the answer Done
+//	succeeded   0        succeeded   finishChanges, at the end of that event
+//	closed      0        closed
+//
+// A refusal, the answer Lost or a new leader takes it back to waiting. It is closed early if it is impossible,
+// cancelled or out of attempts.
 type changeRequest struct {
 	// The change.
 	*changeKind
@@ -35,6 +49,24 @@ type changeRequest struct {
 	succeeded     bool   // the leader reported success: see finishChanges
 	closed        bool   // the next retry deletes it, unless it timed out
 	timeoutReason string // a request that timed out stays, for Unfinished
+}
+
+// isUnresolved reports whether the request has neither succeeded nor been closed.
+func (r *changeRequest) isUnresolved() bool { return !r.closed && !r.succeeded }
+
+// awaitsAnswerOf reports whether a leader has received the request in its present term, and owes its last answer.
+func (r *changeRequest) awaitsAnswerOf(leader *server) bool {
+	return r.handle != 0 && r.leader == leader.id && r.term == leader.status.Term
+}
+
+// yieldTo gives up the servers for which a newer request asks the contrary, unless the change is in the log already.
+// For example, "remove s4" turns a waiting "add s4 s5" into "add s5".
+func (r *changeRequest) yieldTo(newer *changeRequest) {
+	contrary := slices.Contains(newer.cancels, r.action.Verb())
+	if contrary && !r.appended && !r.closed {
+		r.ids = except(r.ids, newer.ids...)
+		r.closed = len(r.ids) == 0
+	}
 }
 
 // endAttempt stops waiting for an answer, so that the next retry makes a new attempt.
@@ -77,4 +109,128 @@ func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	slices.Sort(next.Voters)
 	slices.Sort(next.Learners)
 	return next, require(next.Check() == nil, "no voter would remain")
+}
+
+// attempt asks the leader for a change if that is possible and still necessary. Each call counts as a try.
+func (o *operator) attempt(r *changeRequest) {
+	w := o.world
+	leader := w.leader()
+	r.tries++
+	if r.tries > operatorTries {
+		o.giveUp(r, leader)
+		return
+	}
+	if leader == nil || w.sim.Paused(leader.node) {
+		w.obs.changeStage(r, nil, narration.AwaitsLeader)
+		return
+	}
+	if r.awaitsAnswerOf(leader) {
+		return
+	}
+	r.endAttempt()
+
+	present := w.config()
+	next, whyNot := r.apply(present)
+	isBeingAdded := func(id raft.ID) bool { return o.hasPending("add", id) }
+	switch {
+	case whyNot != "" && slices.ContainsFunc(r.ids, isBeingAdded):
+		w.obs.changeStage(r, leader, narration.AwaitsJoin)
+	case whyNot != "":
+		o.close(r, leader, narration.Impossible)
+	case hasSameVotersAndLearners(&next, present):
+		// The change is in the log already. It ends when it is committed.
+		if !hasUncommittedConfig(&leader.status) && len(present.Outgoing) == 0 {
+			o.close(r, leader, narration.Completed)
+		}
+	default:
+		r.want = next
+		o.request(r, leader)
+	}
+}
+
+// hasSameVotersAndLearners reports whether two configurations have the same voters and learners.
+func hasSameVotersAndLearners(a, b *raft.Config) bool {
+	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Learners, b.Learners)
+}
+
+// request asks the leader for the configuration r.want, unless it would leave no quorum.
+func (o *operator) request(r *changeRequest, leader *server) {
+	if len(o.stoppedVoters(r)) > 0 {
+		o.world.obs.changeStage(r, leader, narration.Blocked)
+		return
+	}
+	r.handle = o.newHandle(changeHandle)
+	r.leader = leader.id
+	r.term = leader.status.Term
+	r.since = max(leader.status.Commit, o.world.committed)
+
+	// The node may answer during this call, so handleChangeAnswer must already find the handle.
+	o.world.runRaft(leader, &raft.ChangeMembership{
+		Handle:   r.handle,
+		Voters:   slices.Clone(r.want.Voters),
+		Learners: slices.Clone(r.want.Learners),
+		Joint:    r.joint,
+		Force:    r.force,
+	})
+}
+
+// stoppedVoters returns the crashed and paused voters, if a change that removes voters would leave no
+// quorum. The leader detects a silent server only after an election timeout; the operator sees
+// it at once. It returns nil for a forced change.
+func (o *operator) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
+	if !r.removesVoters || r.force {
+		return nil
+	}
+	for _, id := range r.want.Voters {
+		if s := &o.world.servers[id-1]; !s.up || o.world.sim.Paused(s.node) {
+			stopped = append(stopped, id)
+		}
+	}
+	if len(r.want.Voters)-len(stopped) >= raft.Quorum(len(r.want.Voters)) {
+		return nil
+	}
+	return stopped
+}
+
+// handleChangeAnswer handles a node's answer to a change of membership.
+func (o *operator) handleChangeAnswer(s *server, a *raft.Answer) {
+	i := slices.IndexFunc(o.changes, func(r changeRequest) bool { return r.handle == a.Handle })
+	if i < 0 {
+		return // a later attempt replaced this one, or the request is closed
+	}
+	r := &o.changes[i]
+	obs := &o.world.obs
+	switch a.Outcome {
+	case raft.Accepted:
+		r.appended = true
+		r.index = a.Index
+		obs.changeStage(r, s, narration.Appended)
+	case raft.Done:
+		r.endAttempt()
+		r.succeeded = true // finishChanges closes it, so that the narration has the commit first
+	case raft.Lost:
+		r.endAttempt()
+		obs.changeStage(r, s, narration.Uncertain)
+	case raft.Invalid:
+		o.close(r, s, narration.Rejected)
+	default:
+		r.handle = 0
+		r.refusal = a.Outcome
+		obs.changeStage(r, s, narration.Blocked)
+	}
+}
+
+// giveUp closes a request that has used all its attempts. leader may be nil.
+func (o *operator) giveUp(r *changeRequest, leader *server) {
+	why := o.changeObstacle(leader, r)
+	r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, why)
+	o.world.judge.ChangeGivenUp(r.at, why)
+	o.close(r, nil, narration.TimedOut)
+}
+
+// close reports the last stage of a request and closes it.
+func (o *operator) close(r *changeRequest, leader *server, last narration.Stage) {
+	o.world.obs.changeStage(r, leader, last)
+	r.endAttempt()
+	r.closed = true
 }

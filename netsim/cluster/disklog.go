@@ -18,6 +18,9 @@ const chunkLength = 128
 // The logs of a cluster are mostly equal, so they share their chunks. The first disk that stores an entry
 // writes it into a chunk, and the others find it there and only increase their length. A written entry never
 // changes. A log that needs another entry in its place continues in a copy of the chunk: see fork.
+//
+// The methods count the entries of a log from 0. Example: after a snapshot of index 200, entry 0 has the index 201. It
+// is at place 72 of the chunk with the number 1, which is chunks[0]. Entry 56 is at place 0 of chunks[1].
 type diskLog struct {
 	base   raft.Index   // of the snapshot before it
 	n      int          // number of entries
@@ -31,6 +34,11 @@ type diskChunk struct {
 	number  raft.Index
 	from, n int // entries[from:n] are written
 	entries []raft.Entry
+}
+
+func (c *diskChunk) add(e *raft.Entry) {
+	c.entries[c.n] = *e
+	c.n++
 }
 
 // chunkPool holds the newest chunks of a world, so that its disks can share them.
@@ -76,31 +84,27 @@ func (pool *chunkPool) fork(c *diskChunk, start, end int) *diskChunk {
 
 func (l *diskLog) len() int { return l.n }
 
-// append adds copies of the entries at the end, which the pool keeps.
+// append adds copies of the entries at the end. pool is that of the log's world.
 func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	for i := range entries {
-		e := &entries[i]
-		last := l.base + raft.Index(l.n) // the index before e
-		place := int(last % chunkLength)
+		place := l.place(l.n)
 		if place == 0 || l.n == 0 {
-			l.chunks = append(l.chunks, pool.chunk(last/chunkLength, place))
+			l.chunks = append(l.chunks, pool.chunk(l.chunkNumber(l.n), place))
 		}
 
-		// Only the world that owns a chunk may write to it, and only at its first free place.
+		e := &entries[i]
 		c := l.chunks[len(l.chunks)-1]
-		if c.pool != pool || place != c.n {
-			storedByOtherDisk := c.pool == pool && place < c.n && sameEntry(&c.entries[place], e)
-			if storedByOtherDisk {
-				l.n++
-				continue
-			}
-			firstPlace := int(max(last-raft.Index(place), l.base) % chunkLength) // of this log in the chunk
-			c = pool.fork(c, firstPlace, place)
-			l.chunks[len(l.chunks)-1] = c
+		switch {
+		case c.pool == pool && place == c.n: // the place is free
+			c.add(e)
+		case c.pool == pool && place < c.n && sameEntry(&c.entries[place], e):
+			// Another disk has stored this entry already.
+		default: // the place has another entry, or the chunk belongs to another world
+			firstPlace := max(place-l.n, 0) // of this log in the chunk
+			own := pool.fork(c, firstPlace, place)
+			own.add(e)
+			l.chunks[len(l.chunks)-1] = own
 		}
-
-		c.entries[place] = *e
-		c.n++
 		l.n++
 	}
 }
@@ -116,16 +120,21 @@ func (l *diskLog) truncate(n int) {
 		return
 	}
 	l.n = n
-	l.chunks = l.chunks[:l.chunkIndex(n+chunkLength-1)]
 	if n == 0 {
 		l.chunks = nil
+	} else {
+		l.chunks = l.chunks[:l.chunkIndex(n-1)+1]
 	}
 }
 
-// chunkIndex returns the position in l.chunks of entry n, counted from 0.
-func (l *diskLog) chunkIndex(n int) int {
-	return int((l.base+raft.Index(n))/chunkLength - l.base/chunkLength)
-}
+// chunkNumber returns the number of the chunk for entry n.
+func (l *diskLog) chunkNumber(n int) raft.Index { return (l.base + raft.Index(n)) / chunkLength }
+
+// chunkIndex returns the position of that chunk in l.chunks.
+func (l *diskLog) chunkIndex(n int) int { return int(l.chunkNumber(n) - l.chunkNumber(0)) }
+
+// place returns the position of entry n in its chunk.
+func (l *diskLog) place(n int) int { return int((l.base + raft.Index(n)) % chunkLength) }
 
 // from returns the log without its first n entries. It releases only whole chunks.
 func (l *diskLog) from(n int) diskLog {
@@ -140,7 +149,7 @@ func (l *diskLog) clone() diskLog { return diskLog{l.base, l.n, slices.Clone(l.c
 
 // at returns entry n, counted from 0.
 func (l *diskLog) at(n int) *raft.Entry {
-	return &l.chunks[l.chunkIndex(n)].entries[(l.base+raft.Index(n))%chunkLength]
+	return &l.chunks[l.chunkIndex(n)].entries[l.place(n)]
 }
 
 // each yields the entries in order.
@@ -164,4 +173,15 @@ func (l *diskLog) all() []raft.Entry {
 		all = append(all, *e)
 	}
 	return all
+}
+
+// AppendLog implements piecewiseLog, with one piece for each chunk.
+func (l *diskLog) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
+	for n := 0; n < l.n; {
+		restOfChunk := l.chunks[l.chunkIndex(n)].entries[l.place(n):]
+		length := min(len(restOfChunk), l.n-n)
+		pieces = append(pieces, restOfChunk[:length])
+		n += length
+	}
+	return pieces
 }

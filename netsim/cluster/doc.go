@@ -35,24 +35,25 @@
 //
 // # Files
 //
-// Start at world.go, events.go and session.go. The other files, by subject:
+// Start at world.go, events.go, dispatch.go and session.go. The other files, by subject:
 //
 //   - the implementations: code.go
-//   - servers: server.go, effects.go, service.go, status.go, and state.go for the clone and the encoding
+//   - servers: server.go, effects.go, service.go, servicesnapshots.go, status.go, and state.go for the clone and the encoding
 //   - clients: client.go, operations.go, workload.go, pauses.go
 //   - disks: disk.go, disklog.go, saving.go, tornwrite.go, given.go
-//   - quick restarts: sharedlog.go, checkpoint.go
+//   - quick restarts: sharedlog.go, sharedstart.go, checkpoint.go
 //   - messages: digest.go, bandwidth.go, flood.go, via.go
 //   - actions: actions.go, and actions_SUBJECT.go for each subject, such as actions_links.go
 //   - random faults: schedule.go, plan.go
-//   - membership: membership.go, operator.go, changerequest.go, changewait.go, lastconfig.go
-//   - facts for conditions and tasks: facts.go, goalfacts.go
+//   - membership: membership.go, operator.go, changekinds.go, changerequest.go, changewait.go, lastconfig.go
+//   - facts for conditions and tasks: facts.go, facttext.go, committedstore.go, goalfacts.go
 //   - the verdict: progress.go, final.go, culprit.go; limit.go ends a run that needs too much memory
 //   - the observer and its records: observer.go, output.go, records.go, ledger.go, executions.go,
 //     overwritten.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
 //   - the view: view.go, fillview.go, refresh.go, viewlog.go, lookup.go, glance.go
-//   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go, examplesearch.go
+//   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go
+//   - the examples for their answers: example.go, examplesearch.go, exampleelection.go, demorun.go
 //   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go, swap.go
-//   - recordings: playback.go, playback_clients.go
+//   - recordings: playback.go, playback_servers.go, playback_clients.go
 package cluster

@@ -3,16 +3,20 @@ package cluster
 import (
 	"fmt"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/mark"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
 // This file is the main loop of a world. It takes the next event from the network, and passes it to the
-// server or the client at which it happens.
+// server or the client at which it happens. There are three ways to drive it, and all end in executeCurrent:
+//
+//	Step   the next event by time, or an action that a "when" has triggered
+//	Take   an event of the caller's choice, for a search of all orders
+//	run    many events by time, as fast as possible
+//
+// A machine under test may panic. That ends the event and stops this machine, but the world goes on.
 
 // Kinds of events beside those of netsim.
 const (
@@ -92,6 +96,9 @@ func (w *World) executeCurrent() {
 	if receiverIsDown {
 		ev.Lose(netsim.LostDown, w.sim.Now())
 	}
+
+	// A clone keeps chunks of the trace alive, and with them each allocation that holds one of their messages. So the
+	// messages of a new chunk get new allocations.
 	beginsTraceChunk := w.event%recordsInChunk == 0 && w.opt.Trace >= 0
 	if beginsTraceChunk && w.cloned {
 		w.renewEffects()
@@ -105,7 +112,8 @@ func (w *World) executeCurrent() {
 	}
 	w.dispatch(ev)
 
-	if len(w.operator.changes) > 0 || w.hasUnseenConfig() || w.obs.violations < len(w.judge.Violations()) {
+	hasNewViolation := w.obs.violations < len(w.judge.Violations())
+	if hasNewViolation || len(w.operator.changes) > 0 || w.hasUnseenConfig() { // most events can skip the call
 		w.concludeEvent()
 	}
 }
@@ -139,108 +147,6 @@ func (w *World) recoverEvent() {
 		w.failClient(w.client(n), "%s", panicText(r))
 	}
 	w.concludeEvent()
-}
-
-// isServerNode reports whether a node of the network belongs to a server. The nodes of the clients and
-// of the operator follow those of the servers.
-func isServerNode(n netsim.NodeID) bool { return n <= script.MaxServers }
-
-// dispatch passes an event to its machine.
-func (w *World) dispatch(ev *netsim.Event) {
-	switch ev.Kind {
-	case netsim.Delivery:
-		if isServerNode(ev.Node) {
-			w.deliverToServer(ev)
-		} else {
-			w.deliverToClient(ev)
-		}
-	case netsim.Lost:
-		w.obs.messageLost(ev)
-	case netsim.Timer:
-		w.fireTimer(ev)
-	case netsim.Written:
-		if w.liveness.Written(ev.Node) {
-			w.updateLiveness()
-		}
-		w.makeDurable(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
-	}
-}
-
-// fireTimer passes a timeout to the owner of the timer.
-func (w *World) fireTimer(ev *netsim.Event) {
-	switch {
-	case isServerNode(ev.Node):
-		s := &w.servers[ev.Node-1]
-		s.lastTimeout = ev.Waited
-		w.evTimer.Key = raft.TimerKey(ev.Key)
-		w.evTimer.DiskFull = w.sim.Full(s.node)
-		w.driveRaft(s, &w.evTimer)
-	case ev.Node == operatorNode:
-		w.operator.retry()
-	default:
-		w.evClientTimer.Key = int(ev.Key)
-		w.driveClient(w.client(ev.Node), &w.evClientTimer)
-	}
-}
-
-// deliverToClient passes a server's reply to a client.
-func (w *World) deliverToClient(ev *netsim.Event) {
-	reply, ok := ev.Payload.(*kv.Reply)
-	if !ok {
-		return
-	}
-	c := w.client(ev.Node)
-	if reply.Status != kv.OK && w.refusedVia(c, reply) {
-		return
-	}
-
-	from := raft.ID(ev.Peer)
-	w.evReply.From = from
-	w.evReply.Reply = reply
-	w.obs.replied(c, from, reply)
-	w.driveClient(c, &w.evReply)
-}
-
-// deliverToServer passes a client's request to the service, or a message of Raft to the node.
-func (w *World) deliverToServer(ev *netsim.Event) {
-	s := &w.servers[ev.Node-1]
-	from := raft.ID(ev.Peer)
-
-	// The first two cases cover most messages. Testing for a concrete type is much faster than
-	// testing for an interface.
-	switch m := ev.Payload.(type) {
-	case *raft.AppendEntries:
-		w.deliverRaft(s, from, m)
-	case *raft.AppendEntriesReply:
-		w.deliverRaft(s, from, m)
-	case *kv.Request:
-		if w.code.Playback != nil {
-			// In a recording, the node's player has all steps of the server, and any event makes it play the next.
-			w.driveRaft(s, &w.evTimer)
-			return
-		}
-		w.evRequest.Req = m
-		w.driveService(s, &w.evRequest)
-	case raft.Message:
-		w.deliverRaft(s, from, m)
-	}
-}
-
-// deliverRaft delivers a Raft message to a node.
-func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
-	ev := &w.evDeliver
-	ev.From = from
-	ev.Msg = m
-	ev.DiskFull = w.sim.Full(s.node)
-	ev.DiskSlow = w.sim.WriteLasts(s.node, w.cfg.Timing.Heartbeat)
-
-	w.obs.delivering(s, from, m)
-	if w.cfg.Bandwidth != 0 {
-		w.receiveLimited(s)
-	} else {
-		w.driveRaft(s, ev)
-	}
-	w.obs.delivered(s, from, m)
 }
 
 // verifyMessage reports a violation if a message was modified after it was sent.

@@ -13,8 +13,13 @@ import (
 const notesKept = 4096
 
 // notebook keeps the newest sentences of the narration. It implements narration.Notebook.
+//
+// Notes are numbered from 0, and keep their numbers when older ones are dropped: list[i] has the number dropped+i.
+//
+// A world is cloned only between two events, so a clone shares only the notes of past events. These never change.
+// PrecedeEffects, DropLast and Replace write in place, and so must be used only for notes of the current event.
 type notebook struct {
-	// list is shared with clones: each world appends behind its own end only.
+	// A clone's list has no spare capacity, so only the original appends in the shared memory.
 	list    []Note
 	shared  bool // another world reads list: do not move its elements
 	dropped int  // notes that are no longer kept
@@ -35,10 +40,7 @@ func (n *notebook) clone() notebook {
 func (n *notebook) Keep(from netsim.EventID) {
 	i, _ := slices.BinarySearchFunc(n.list, from, func(one Note, id netsim.EventID) int { return cmp.Compare(one.ID, id) })
 	if i > 0 {
-		n.list = slices.Clone(n.list[i:])
-		n.shared = false
-		n.dropped += i
-		n.copied += len(n.list)
+		n.dropInto(make([]Note, 0, len(n.list)-i), i)
 	}
 }
 
@@ -56,14 +58,19 @@ func (n *notebook) Write(note *narration.Note) {
 
 // dropOldest drops a quarter of the notes.
 func (n *notebook) dropOldest() {
-	kept := n.list[notesKept/4:]
-	n.dropped += notesKept / 4
-	n.copied += len(kept)
+	memory := n.list[:0]
 	if n.shared {
-		n.list = make([]Note, 0, notesKept)
-		n.shared = false
+		memory = make([]Note, 0, notesKept)
 	}
-	n.list = append(n.list[:0], kept...)
+	n.dropInto(memory, notesKept/4)
+}
+
+// dropInto drops the oldest count notes, and moves the others into an empty list that no other world reads.
+func (n *notebook) dropInto(memory []Note, count int) {
+	n.list = append(memory, n.list[count:]...)
+	n.shared = false
+	n.dropped += count
+	n.copied += len(n.list)
 }
 
 // Next returns the number of the next note.
@@ -90,10 +97,10 @@ func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 	}
 }
 
-// DropLast removes the newest note.
+// DropLast removes the newest note, which must be of the current event.
 func (n *notebook) DropLast() { n.list = n.list[:len(n.list)-1] }
 
-// Replace replaces the note with a number, if it is kept.
+// Replace replaces a note of the current event, if it is kept.
 func (n *notebook) Replace(number int, note *narration.Note) {
 	if i := number - n.dropped; i >= 0 {
 		n.list[i] = publicNote(note)

@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/mark"
-	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/raft"
 )
 
@@ -21,8 +20,8 @@ type Playback struct {
 	Start func(raft.ID, netsim.Time) Player
 	// Unread has the names of the fields that the recording lacks, as in Figure 2.
 	Unread []string
-	// Texts has the recorded program's own fields of a *kv.Request, and its own command of an
-	// entry, by the address of the entry's data.
+	// Texts has requests and commands as the recorded program wrote them. The key is the *kv.Request for a request,
+	// and &entry.Data[0] for an entry. All copies of an entry share its Data, so they find the same text.
 	Texts map[any]string
 	// Contradiction has the operations that prove the failure, if it is a wrong result.
 	Contradiction []kv.Command
@@ -128,56 +127,4 @@ func Label(data []byte) (text string, ok bool) {
 		return string(rest), true
 	}
 	return "", false
-}
-
-// stepPlayer is the step of a node in a recording.
-func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
-	switch ev.(type) {
-	case *raft.Saved: // the end of a pause reports even quiet saves
-		return
-	case *raft.Start:
-		s.raft = w.code.Playback.Start(s.id, w.sim.Now())
-	}
-	player := s.raft.(Player)
-	player.Step(ev, out)
-	remarks := player.Remarks()
-
-	// The messages have their recorded fates, so they bypass carryOut.
-	for i, snd := range out.Sends {
-		send := (*netsim.Sim).SendRecorded
-		if len(remarks.Copies) > 0 && remarks.Copies[0] == i {
-			send = (*netsim.Sim).SendRecordedCopy
-			remarks.Copies = remarks.Copies[1:]
-		}
-		latency, lostAfter := player.Flight(snd.Msg)
-		send(w.sim, s.node, serverNode(snd.To), snd.Msg, uint64(snd.Msg.MessageTerm()), w.event, latency, lostAfter)
-	}
-	out.Sends = out.Sends[:0]
-
-	if remarks.Synced > s.durable {
-		// The write may include the saves of this step, so they cannot wait for carryOut.
-		if !w.saveAndSetTimers(s, out) {
-			return
-		}
-		out.Saves = out.Saves[:0]
-		out.Timers = out.Timers[:0]
-		w.makeDurable(s, remarks.Synced)
-	}
-	for _, t := range remarks.Replies {
-		w.sendRecordedReply(s, t)
-	}
-
-	for _, text := range remarks.Evidence {
-		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
-		w.evidence = append(slices.Clip(w.evidence), publicNote(&note))
-	}
-	if n := w.obs.narrator; n != nil {
-		for _, text := range slices.Concat(remarks.Notes, remarks.Evidence) {
-			n.Remark(s.id, text)
-		}
-	}
-	if remarks.Failure != nil {
-		w.judge.Adopt(*remarks.Failure)
-		w.judge.AdoptProof(w.code.Playback.Contradiction, remarks.Failure.Text+".")
-	}
 }

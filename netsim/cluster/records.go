@@ -1,6 +1,10 @@
 package cluster
 
-import "raftarium/netsim"
+import (
+	"slices"
+
+	"raftarium/netsim"
+)
 
 // recordsInChunk is the number of records in a chunk.
 const recordsInChunk = 256
@@ -8,19 +12,23 @@ const recordsInChunk = 256
 // maxRecords limits the records of a run.
 const maxRecords = 1 << 24
 
-// records is the trace: a ring buffer with the records of the newest events. The record of event 1 is at
-// place 0 of chunk 0. A world shares the chunks with its clones, so a clone is cheap: it copies the pointers
-// to the chunks, and later the records of the one chunk that it continues.
+// records is the trace: a ring buffer with the records of the newest events. Chunk 0 has the events 1 to 256, chunk 1
+// the next 256, and so on. A world shares the chunks with its clones, so a clone is cheap.
+//
+// Example: a world is cloned after event 300. Both read the chunks 0 and 1, so neither may reuse their memory. The
+// original goes on writing in chunk 1, because the clone reads only its first 44 records. The clone has only borrowed
+// that chunk, and copies these 44 records before it writes its own event 301.
 type records struct {
-	ring  []recordChunk  // chunk k is at place k modulo chunks; the ring grows to that length
+	ring  []recordChunk  // see slot; it grows as needed
 	limit int            // number of records that are kept, a power of two
 	last  netsim.EventID // of the newest record
 	from  netsim.EventID // earlier records were dropped
-	// current is the chunk of the last record. With currentIsShared, another world writes the next
-	// records in it.
-	current         *[recordsInChunk]netsim.Record
-	currentIsShared bool
-	copied          int // records that this world copied from others; only tests read it
+
+	// current is the chunk for the next record. Both fields mean nothing if that record begins a new chunk.
+	current  *[recordsInChunk]netsim.Record
+	borrowed bool // another world writes its next records in current
+
+	copied int // records that this world copied from others; only tests read it
 }
 
 // recordChunk is a place in the ring.
@@ -39,37 +47,41 @@ func newRecords(limit int) records {
 	return records{limit: size}
 }
 
-// chunks is the number of chunks that hold limit records, at whatever place the last one is.
-func (r *records) chunks() int { return (r.limit+recordsInChunk-1)/recordsInChunk + 1 }
+// slot returns the position of a chunk in the ring. The ring has one chunk more than limit records fill, because the
+// newest chunk may be almost empty.
+func (r *records) slot(chunk netsim.EventID) int {
+	slots := (r.limit+recordsInChunk-1)/recordsInChunk + 1
+	return int(chunk) % slots
+}
 
 // next returns the place of the next record. The caller writes all of its fields: it may hold
 // an old record. The pointer is valid until the next call.
 func (r *records) next() *netsim.Record {
 	i := r.last % recordsInChunk
-	if i == 0 || r.currentIsShared {
-		r.nextChunk(int(i))
+	if i == 0 || r.borrowed {
+		r.ownChunk()
 	}
 	r.last++
 	return &r.current[i]
 }
 
-// nextChunk provides a chunk in which this world may write from place i on.
-func (r *records) nextChunk(i int) {
-	k := int(r.last/recordsInChunk) % r.chunks()
+// ownChunk sets current to a chunk in which this world may write its next record.
+func (r *records) ownChunk() {
+	k := r.slot(r.last / recordsInChunk)
 	if k >= len(r.ring) {
 		r.ring = append(r.ring, make([]recordChunk, k+1-len(r.ring))...)
 	}
-	c := &r.ring[k]
 
-	// A start in the middle continues the chunk of another world, so it needs a copy of the records before i.
-	if i > 0 || c.at == nil || c.shared {
-		*c = recordChunk{at: new([recordsInChunk]netsim.Record)}
+	// Reuse the memory of the oldest records if nobody else reads them. A borrowed chunk is always shared.
+	chunk := &r.ring[k]
+	if chunk.at == nil || chunk.shared {
+		*chunk = recordChunk{at: new([recordsInChunk]netsim.Record)}
 	}
-	if i > 0 {
-		r.copied += copy(c.at[:i], r.current[:i])
+	if written := r.last % recordsInChunk; written > 0 && r.borrowed {
+		r.copied += copy(chunk.at[:written], r.current[:written])
 	}
-	r.current = c.at
-	r.currentIsShared = false
+	r.current = chunk.at
+	r.borrowed = false
 }
 
 // get returns the record of an event, if it is kept. The pointer is valid until the next call
@@ -78,7 +90,7 @@ func (r *records) get(id netsim.EventID) (*netsim.Record, bool) {
 	if id == 0 || id > r.last || id < r.from || r.last-id >= netsim.EventID(r.limit) {
 		return nil, false
 	}
-	c := r.ring[int((id-1)/recordsInChunk)%r.chunks()].at
+	c := r.ring[r.slot((id-1)/recordsInChunk)].at
 	return &c[(id-1)%recordsInChunk], true
 }
 
@@ -90,7 +102,7 @@ func (r *records) keep(n int) {
 	r.from = max(r.from, r.last+1-netsim.EventID(n))
 	ring := make([]recordChunk, len(r.ring))
 	for k := (r.from - 1) / recordsInChunk; k*recordsInChunk < r.last; k++ {
-		i := int(k) % r.chunks()
+		i := r.slot(k)
 		ring[i] = r.ring[i]
 	}
 	r.ring = ring
@@ -98,12 +110,11 @@ func (r *records) keep(n int) {
 
 // emptied returns a list that continues the numbers of r, without its records and its memory.
 func (r *records) emptied() records {
-	c := records{limit: r.limit, last: r.last, from: r.last + 1, currentIsShared: true}
-	if r.last%recordsInChunk != 0 {
-		c.current = new([recordsInChunk]netsim.Record)
-		c.nextChunk(int(r.last % recordsInChunk))
+	empty := records{limit: r.limit, last: r.last, from: r.last + 1}
+	if withinChunk := r.last%recordsInChunk != 0; withinChunk {
+		empty.ownChunk()
 	}
-	return c
+	return empty
 }
 
 // clone returns a list of the same records for another world.
@@ -112,8 +123,8 @@ func (r *records) clone() records {
 		r.ring[i].shared = true
 	}
 	c := *r
-	c.ring = append([]recordChunk(nil), r.ring...)
-	c.currentIsShared = true
+	c.ring = slices.Clone(r.ring)
+	c.borrowed = true
 	c.copied = 0
 	return c
 }

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 
 	"raftarium/raft"
@@ -13,20 +15,10 @@ import (
 
 // save starts a durable write. If the save is invalid, it stops the server and returns false.
 func (w *World) save(s *server, sv *raft.Save) bool {
-	base, last := s.lastBase, s.lastLog
-	onlyWritesEntries := sv.Seq == s.lastSave+1 && sv.Snapshot == nil && sv.From > base && sv.From <= last+1
-	if !onlyWritesEntries {
-		var ok bool
-		base, last, ok = w.checkSave(s, sv)
-		if !ok {
-			return false
-		}
-	}
-	for i := range sv.Entries {
-		if want := sv.From + raft.Index(i); sv.Entries[i].Index != want {
-			w.fail(s, "saves an entry of index %d in place %d", sv.Entries[i].Index, want)
-			return false
-		}
+	base, last := s.logAfterSnapshot(sv.Snapshot)
+	if err := w.checkSave(s, sv, base, last); err != nil {
+		w.fail(s, "%v", err)
+		return false
 	}
 
 	w.obs.saving(s, sv)
@@ -40,51 +32,53 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 
 	s.saves = extendByOne(s.saves)
 	s.saves[len(s.saves)-1] = *sv
-	if !w.code.Playback.Real() { // see Remarks.Synced
+	if !w.code.Playback.Real() { // a recording of real servers says itself when the write ends
 		w.sim.Write(s.node, uint64(sv.Seq), w.event)
 	}
 	return true
 }
 
-// checkSave validates a save that is not a plain write of entries. It returns the new snapshot
-// index, and the last log index before sv.Entries are added. If the save is invalid, it stops
-// the server and returns false.
-func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok bool) {
+// logAfterSnapshot returns the snapshot index and the last index of a server's log once it has saved a snapshot, which
+// may be nil. Example: the log has a snapshot of index 5, and entries up to 9.
+//
+//	new snapshot   base   last
+//	7              7      9      the later entries stay
+//	12             12     12
+//	3              3      3      an older snapshot replaces the whole log
+func (s *server) logAfterSnapshot(snapshot *raft.Snapshot) (base, last raft.Index) {
+	switch {
+	case snapshot == nil:
+		return s.lastBase, s.lastLog
+	case snapshot.Index < s.lastBase:
+		return snapshot.Index, snapshot.Index
+	}
+	return snapshot.Index, max(s.lastLog, snapshot.Index)
+}
+
+// checkSave returns an error if a save breaks the contract. Its text follows the name of the server. base and last are
+// the results of logAfterSnapshot.
+func (w *World) checkSave(s *server, sv *raft.Save, base, last raft.Index) error {
 	switch {
 	case sv.Seq != s.lastSave+1:
-		w.fail(s, "numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
-		return 0, 0, false
+		return fmt.Errorf("numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
 	case sv.From == 0 && len(sv.Entries) > 0:
-		w.fail(s, "saves entries without saying from where (Save.From is 0)")
-		return 0, 0, false
-	case sv.Snapshot != nil && sv.Snapshot.Index == 0 && w.code.Playback == nil: // a recorded server can lose its snapshot
-		w.fail(s, "saves a snapshot of index 0, but a snapshot covers at least entry 1")
-		return 0, 0, false
-	}
-
-	base, last = s.lastBase, s.lastLog
-	if sv.Snapshot != nil {
-		i := sv.Snapshot.Index
-		if i < base && sv.From != i+1 {
-			w.fail(s, "saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", i, base)
-			return 0, 0, false
-		}
-		base = i
-		last = max(last, i)
-		if i < s.lastBase { // an older snapshot replaces the whole log
-			last = i
-		}
-	}
-
-	switch {
+		return errors.New("saves entries without saying from where (Save.From is 0)")
+	case sv.Snapshot != nil && base == 0 && w.code.Playback == nil: // a recorded server can lose its snapshot
+		return errors.New("saves a snapshot of index 0, but a snapshot covers at least entry 1")
+	case base < s.lastBase && sv.From != base+1:
+		return fmt.Errorf("saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", base, s.lastBase)
 	case sv.From > last+1:
-		w.fail(s, "saves entries from %d, but its log ends at %d", sv.From, last)
-		return 0, 0, false
+		return fmt.Errorf("saves entries from %d, but its log ends at %d", sv.From, last)
 	case sv.From > 0 && sv.From <= base:
-		w.fail(s, "saves entries from %d, but its snapshot covers the log up to %d", sv.From, base)
-		return 0, 0, false
+		return fmt.Errorf("saves entries from %d, but its snapshot covers the log up to %d", sv.From, base)
 	}
-	return base, last, true
+
+	for i := range sv.Entries {
+		if want := sv.From + raft.Index(i); sv.Entries[i].Index != want {
+			return fmt.Errorf("saves an entry of index %d in place %d", sv.Entries[i].Index, want)
+		}
+	}
+	return nil
 }
 
 // makeDurable makes saves durable, up to seq.
@@ -131,33 +125,46 @@ func (w *World) reportSaved(s *server) {
 
 // releaseEffects carries out the effects whose saves are durable. If one of them stops the server, the
 // rest is lost.
+//
+// A stop empties the three lists of held effects, so each loop must expect that. Nothing is added to them meanwhile,
+// because the node makes no step before passToNode.
 func (w *World) releaseEffects(s *server) {
 	if len(s.heldApplies) > 0 {
-		n := 0
-		for ; s.up && n < len(s.heldApplies) && s.heldApplies[n].after <= s.durable; n++ {
-			w.apply(s, s.heldApplies[n].snapshot, s.heldApplies[n].entries)
-		}
-		if s.up {
-			s.heldApplies = dropFirst(s.heldApplies, n)
-		}
+		w.releaseApplies(s)
 	}
 	if len(s.heldAnswers) > 0 {
 		w.releaseAnswers(s)
 	}
 
-	n := 0 // number of messages that still wait
+	waiting := 0 // these messages move to the front of the list
 	for i := 0; s.up && i < len(s.heldSends); i++ {
-		if h := &s.heldSends[i]; h.After <= s.durable {
-			w.send(s, h.To, h.Msg, h.cause)
+		if held := &s.heldSends[i]; held.After <= s.durable {
+			w.send(s, held.To, held.Msg, held.cause)
 		} else {
-			s.heldSends[n] = *h
-			n++
+			s.heldSends[waiting] = *held
+			waiting++
 		}
 	}
 	if s.up {
-		s.heldSends = s.heldSends[:n]
+		s.heldSends = s.heldSends[:waiting]
 	}
 	w.passToNode(s)
+}
+
+// releaseApplies applies held entries in their order, up to the first ones that must still wait.
+func (w *World) releaseApplies(s *server) {
+	released := 0
+	for _, held := range s.heldApplies {
+		if held.after > s.durable {
+			break
+		}
+		w.apply(s, held.snapshot, held.entries)
+		if !s.up {
+			return
+		}
+		released++
+	}
+	s.heldApplies = dropFirst(s.heldApplies, released)
 }
 
 // releaseAnswers passes on the answers whose saves are durable. It removes each one first, because passing

@@ -2,6 +2,12 @@ package cluster
 
 import "raftarium/raft"
 
+// The world reads a node's status after each of its steps, and keeps it in server.status. It asks for the status
+// without the log, which can be costly to assemble. So status.Log is valid only while status.NoLog is false:
+//
+//	after inspect or statusFromDisk   NoLog is true
+//	after statusWithLog               NoLog is false, until the next step
+
 // inspect reads a node's status and reports it to the judge and the observer.
 func (w *World) inspect(s *server) {
 	st := &s.status
@@ -10,8 +16,9 @@ func (w *World) inspect(s *server) {
 	oldConfigIndex := st.ConfigIndex
 	hadUncommittedConfig := hasUncommittedConfig(st)
 
+	// Inspect overwrites the status, so the observer must see the old one first.
 	w.obs.inspecting(st)
-	st.NoLog = true // see statusWithLog
+	st.NoLog = true
 	s.raft.Inspect(st)
 	w.judge.Status(s.id, st)
 
@@ -19,15 +26,21 @@ func (w *World) inspect(s *server) {
 		w.checkLastConfig(s)
 	}
 	if st.Role != oldRole || st.Term != oldTerm {
-		w.obs.roleChanged(st, oldRole, oldTerm)
-		if oldRole == raft.Leader || st.Role == raft.Leader {
-			w.updateLiveness()
-		}
+		w.handleNewRole(st, oldRole, oldTerm)
 	}
-	if hadUncommittedConfig && !hasUncommittedConfig(st) && w.wasVoter(s) {
-		w.updateLiveness() // it can no longer disturb the majority
+	learnedOfCommit := hadUncommittedConfig && !hasUncommittedConfig(st)
+	if learnedOfCommit && w.wasVoter(s) {
+		w.updateLiveness() // a former voter now starts no more elections
 	}
 	w.obs.status(s)
+}
+
+// handleNewRole handles a change of a server's role or term. The required progress depends on who leads.
+func (w *World) handleNewRole(st *raft.Status, oldRole raft.Role, oldTerm raft.Term) {
+	w.obs.roleChanged(st, oldRole, oldTerm)
+	if oldRole == raft.Leader || st.Role == raft.Leader {
+		w.updateLiveness()
+	}
 }
 
 // readStatus returns the status of a running server, including its log. It ignores a panic, which the

@@ -15,6 +15,13 @@ import (
 // that result, so the operation stays open in the history.
 
 // route is the state of an operation with "via". It is zero for other operations.
+//
+// Example: for "put c1 x A via s2", the machine sends its request to S1, times out, and retries with S3.
+//
+//	                  chosen   givenUp   the world
+//	at first          None     false
+//	request to S1     S1       false     sends it to S2
+//	retry to S3       S3       true      sends nothing, and makes up a reply from S3
 type route struct {
 	via     raft.ID // the receiver of the request
 	chosen  raft.ID // the receiver that the machine chose last; None before the request
@@ -23,49 +30,56 @@ type route struct {
 }
 
 // redirect applies the route to a request, and reports whether the request is sent.
-func (r *route) redirect(snd *kv.ClientSend) bool {
-	isRetry := r.chosen != raft.None
-	r.givenUp = isRetry
-	if !isRetry {
-		r.sent = snd.Req.Seq
-	}
-	r.chosen = snd.To
-	snd.To = r.via
-	return !isRetry
+func (r *route) hasSent() bool { return r.chosen != raft.None }
+
+// recordSent records the operation's only request, with the receiver that the machine has chosen.
+func (r *route) recordSent(chosen raft.ID, seq uint64) {
+	r.chosen = chosen
+	r.sent = seq
+}
+
+// recordWithheld records a retry, which the world does not send. The caller must then call giveUp.
+func (r *route) recordWithheld(chosen raft.ID) {
+	r.chosen = chosen
+	r.givenUp = true
 }
 
 // routed returns the outstanding operation with "via" that has a sequence number, or nil.
 func (c *client) routed(seq uint64) *operation {
 	for i := range c.outstanding {
-		if o := &c.outstanding[i]; o.seq == seq && o.chosen != raft.None {
+		if o := &c.outstanding[i]; o.seq == seq && o.hasSent() {
 			return o
 		}
 	}
 	return nil
 }
 
-// refusedVia ends an operation with "via" if a reply refuses it, and reports whether it did.
-func (w *World) refusedVia(c *client, r *kv.Reply) bool {
-	o := c.routed(r.Seq)
-	if o == nil || r.Status == kv.Expired || c.failed != "" {
-		return false
-	}
-	o.givenUp = true
-	w.giveUp(c, r)
+// isRefusalOfRouted reports whether a reply refuses an operation with "via". An expired session does not count, because
+// the machine must learn of it.
+func (c *client) isRefusalOfRouted(r *kv.Reply) bool {
+	refuses := r.Status != kv.OK && r.Status != kv.Expired
+	return refuses && c.failed == "" && c.routed(r.Seq) != nil
+}
+
+// endRefused ends the operation of such a refusal. The machine does not get the reply, because it would retry.
+func (w *World) endRefused(c *client, refusal *kv.Reply) {
+	c.routed(refusal.Seq).givenUp = true
+	w.giveUp(c, refusal)
 	w.startOperations(c)
-	return true
 }
 
 // giveUp ends the operations that a client must not retry. refusal is nil after a timeout.
 func (w *World) giveUp(c *client, refusal *kv.Reply) {
-	if c.givingUp { // a faulty machine may answer the reply with another retry
+	// A faulty machine may answer the made-up reply with another retry, for which stepClient calls giveUp again.
+	if c.givingUp {
 		return
 	}
 	c.givingUp = true
-	for _, o := range slices.Clone(c.outstanding) {
+	for _, o := range slices.Clone(c.outstanding) { // each step removes its operation from the list
 		if o.givenUp && c.failed == "" {
 			w.obs.gaveUp(c, &o, refusal)
-			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}})
+			madeUp := &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}
+			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: madeUp})
 		}
 	}
 	c.givingUp = false

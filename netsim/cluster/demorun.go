@@ -1,0 +1,150 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// demoRun steers a session with ordinary actions, such as "timeout s2", and records them as the steps of a Demo. Notes
+// between the actions explain them:
+//
+//	run.do("heal")
+//	run.addToNote("The network heals.")
+//	run.note("S2 times out.") // shows both sentences in one caption
+type demoRun struct {
+	session  *Session
+	budget   *int // number of events left; several runs may share it
+	steps    []script.Step
+	nextNote []string // sentences for the next note
+
+	// failed is set for good when an action is refused, or a required condition does not come true. No further time
+	// passes then, so a caller can go on, and check it once at the end.
+	failed bool
+}
+
+// act performs an action, and adds it to the steps.
+func (run *demoRun) act(a script.Action) {
+	run.steps = append(run.steps, script.Step{At: run.session.Now(), Event: run.session.Events(), Action: a})
+	if _, err := run.session.Act(a); err != nil {
+		run.failed = true
+	}
+}
+
+// do is act for the line of an action.
+func (run *demoRun) do(format string, args ...any) {
+	a, err := script.ParseAction(fmt.Sprintf(format, args...))
+	if err != nil {
+		run.failed = true
+		return
+	}
+	run.act(a)
+}
+
+func (run *demoRun) addToNote(format string, args ...any) {
+	run.nextNote = append(run.nextNote, fmt.Sprintf(format, args...))
+}
+
+// note adds a caption, which begins with the sentences of addToNote since the last one.
+func (run *demoRun) note(format string, args ...any) {
+	run.addToNote(format, args...)
+	run.act(script.Note{Text: strings.Join(run.nextNote, " ")})
+	run.nextNote = nil
+}
+
+// runUntil runs until a condition holds, for a limited time, and reports whether it holds.
+func (run *demoRun) runUntil(limit time.Duration, holds func() bool) bool {
+	end := run.session.Now().Add(limit)
+	for !holds() {
+		if run.failed || *run.budget <= 0 {
+			return false
+		}
+		if !run.session.step(end) {
+			run.session.Wait(end)
+			return false
+		}
+		*run.budget--
+	}
+	return true
+}
+
+// must is runUntil for a condition without which the demonstration fails.
+func (run *demoRun) must(limit time.Duration, holds func() bool) {
+	if !run.runUntil(limit, holds) {
+		run.failed = true
+	}
+}
+
+func (run *demoRun) wait(length time.Duration) {
+	run.runUntil(length, func() bool { return false })
+}
+
+// roundTrip is the longest time for a request and its reply.
+func (run *demoRun) roundTrip() time.Duration {
+	return 2 * (run.session.sim.MaxLatency() + run.session.sim.MaxDisk())
+}
+
+func (run *demoRun) serversThat(meets func(*server) bool) []raft.ID {
+	return slices.DeleteFunc(run.session.serverIDs(), func(id raft.ID) bool { return !meets(run.session.serverByID(id)) })
+}
+
+// joinIDs returns servers as the arguments of an action.
+func joinIDs(ids []raft.ID, separator string) string {
+	words := make([]string, len(ids))
+	for i, id := range ids {
+		words[i] = id.String()
+	}
+	return strings.Join(words, separator)
+}
+
+// applyVerb applies a verb to the servers that meet a condition. one and many are formats for their names.
+func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
+	if ids := run.serversThat(meets); len(ids) > 0 {
+		run.do("%s %s", verb, joinIDs(ids, " "))
+		run.addToNote(byCount(len(ids), one, many), names(ids))
+	}
+}
+
+func (run *demoRun) healLinks() {
+	if len(run.session.Cuts()) > 0 {
+		run.do("heal")
+		run.addToNote("The network heals.")
+	}
+}
+
+// cutLinks separates all servers, which also drops the messages in flight.
+func (run *demoRun) cutLinks() {
+	if len(run.session.serverIDs()) > 1 {
+		run.do("partition %s", joinIDs(run.session.serverIDs(), " | "))
+		run.addToNote("The links between the servers fail.")
+	}
+}
+
+// connectOnly connects the servers of a group, and isolates each of the others.
+func (run *demoRun) connectOnly(group []raft.ID) {
+	var parts []string
+	if len(group) > 0 {
+		parts = append(parts, joinIDs(group, " "))
+	}
+	for _, id := range run.serversThat(func(s *server) bool { return !slices.Contains(group, s.id) }) {
+		parts = append(parts, id.String())
+	}
+	if len(parts) > 1 {
+		run.do("partition %s", strings.Join(parts, " | "))
+	} else if len(run.session.Cuts()) > 0 {
+		run.do("heal")
+	}
+}
+
+// replays reports whether the steps, as the plan of a scenario, give the same run.
+func (run *demoRun) replays(from *Session, faults []script.Step) bool {
+	s := from.Checkpoint()
+	s.plan.ahead, _ = Plan(run.steps, faults)
+	for s.Events() < run.session.Events() && s.Step() {
+	}
+	return s.Digest() == run.session.Digest()
+}

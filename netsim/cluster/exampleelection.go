@@ -1,0 +1,147 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/proof"
+	"raftarium/raft"
+)
+
+// Most examples need a certain server to win an election. This file removes the obstacles, and lets that server time
+// out first. Each function with a boolean result reports whether it has succeeded.
+
+// elect makes a server win an election with its present log.
+func (search *exampleSearch) elect(id raft.ID) bool {
+	s := search.session.serverByID(id)
+	end := search.session.currentLog(s).End()
+	ballot := search.ballot(id)
+	if len(search.stayDown) > 0 && !ballot.Wins {
+		return false
+	}
+	search.candidate = id
+	search.votes = votesIn(&ballot)
+	search.noteBallot(id, end, ballot.Granted)
+
+	ready := search.prepare(s)
+	if !ready || s.leading() {
+		return false
+	}
+	search.connectVoters(ballot.Granted)
+
+	others := search.serversThat(func(o *server) bool { return o != s })
+	slowsClocks := search.tactics.slowClocks && len(others) > 0
+	if slowsClocks {
+		search.do("clock %s %v", joinIDs(others, " "), netsim.MinDrift)
+		search.addToNote("The other timers are slow.")
+	}
+
+	search.note("%s times out and asks for votes.", name(id))
+	if won := search.campaign(s, end); !won {
+		return false
+	}
+	if slowsClocks {
+		search.do("clock %s 0%%", joinIDs(others, " "))
+	}
+	search.note("%s has won the election, and leads term %d.", name(id), s.status.Term)
+	return true
+}
+
+// noteBallot explains which votes a candidate can get with a log that has the given end.
+func (search *exampleSearch) noteBallot(id raft.ID, end proof.Position, voters []raft.ID) {
+	if end.Index == 0 {
+		search.addToNote("%s has an empty log.", name(id))
+	} else {
+		search.addToNote("The log of %s ends with %v.", name(id), end)
+	}
+	search.note("It can get the %s of %s.", byCount(len(voters), "vote", "votes"), names(voters))
+}
+
+// connectVoters restores the links for an election. voters includes the candidate.
+func (search *exampleSearch) connectVoters(voters []raft.ID) {
+	voters = slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return !search.session.hasServer(id) })
+	nonCandidates := except(search.session.serverIDs(), search.candidate)
+	omitsSomeServer := len(voters) <= len(nonCandidates)
+	if search.tactics.votersOnly && omitsSomeServer {
+		search.do("partition %s", joinIDs(voters, " "))
+		search.addToNote("The links between %s work again.", names(voters))
+	} else {
+		search.healLinks()
+	}
+}
+
+// prepare brings the cluster to a state in which all servers are up and answer vote requests.
+func (search *exampleSearch) prepare(candidate *server) bool {
+	session := search.session
+	timing := session.cfg.Timing
+	search.endFaults()
+	if !search.tactics.gentle {
+		search.cutLinks()
+	}
+
+	// A crash and a restart turn leaders and paused servers into running followers. The candidate must
+	// save its log first.
+	mustCrash := func(s *server) bool { return s.leading() || session.sim.Paused(s.node) }
+	end := session.currentLog(candidate).End()
+	if mustCrash(candidate) {
+		search.runUntil(timing.Heartbeat+search.roundTrip(), func() bool { return session.durableLog(candidate).Has(end) })
+	}
+	search.applyVerb("crash", "%s crashes.", "%s crash.", mustCrash)
+	search.restartDown()
+
+	ignoresVoteRequests := func(s *server) bool { return s.up && s.status.Sticky }
+	ready := func() bool { return len(search.serversThat(ignoresVoteRequests)) == 0 }
+	if !ready() {
+		search.addToNote("After the minimum election timeout, the servers answer vote requests.")
+	}
+	ok := search.runUntil(2*timing.ElectionMin, ready)
+
+	search.wait(time.Duration(search.tactics.delay) * search.roundTrip())
+	return ok
+}
+
+// endFaults ends the faults of the network, the clocks and the disks that could spoil an election. A
+// gentle attempt leaves their speeds alone.
+func (search *exampleSearch) endFaults() {
+	session := search.session
+	if n := session.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
+		search.do("loss 0%%")
+		search.do("reorder 0%%")
+		search.addToNote("Random loss and delay end.")
+	}
+
+	if !search.tactics.gentle {
+		fast := session.cfg.Timing.ElectionMin / 20
+		if search.roundTrip() > 10*fast { // about half of the minimum election timeout
+			search.do("latency %v", fast)
+			search.do("disk %v", fast/10)
+			search.addToNote("Links and disks become fast.")
+		}
+		hasDrift := func(s server) bool { return !s.offNetwork && session.sim.Clock(s.node) != 0 }
+		if slices.ContainsFunc(session.servers, hasDrift) {
+			search.do("clock all 0%%")
+			search.addToNote("All clocks run at normal speed.")
+		}
+	}
+
+	hasFullDisk := func(s *server) bool { return session.sim.Full(s.node) }
+	search.applyVerb("free", "The disk of %s has room again.", "The disks of %s have room again.", hasFullDisk)
+}
+
+// campaign lets a server time out until it leads. It fails if the end of its log changes before.
+func (search *exampleSearch) campaign(s *server, end proof.Position) bool {
+	logUnchanged := search.session.currentLog(s).End() == end
+	const maxTimeouts = 3 // the first one may only teach it the term of the others
+	for try := 0; try < maxTimeouts && logUnchanged && search.session.leader() == nil; try++ {
+		if try == 1 {
+			search.addToNote("One timeout was not enough.")
+		}
+		search.do("timeout %v", s.id)
+		search.runUntil(2*search.roundTrip(), func() bool {
+			logUnchanged = logUnchanged && (s.leading() || search.session.currentLog(s).End() == end)
+			return search.session.leader() != nil
+		})
+	}
+	return logUnchanged && s.leading()
+}

@@ -1,0 +1,114 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/proof"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// These texts say how things really are, for example after "expect s1 leads" has failed: "S1 is a follower in term 3".
+
+// maxShownInFact limits the terms of a log and the characters of a value in a description.
+const maxShownInFact = 60
+
+// stateText describes the part of the state that a fact is about.
+func (w *World) stateText(f *script.Fact) string {
+	switch f.Kind {
+	case script.FactLeaders, script.FactLeadersInTerm:
+		return w.leadersText()
+	case script.FactDone, script.FactGot, script.FactUnanswered:
+		return w.resultText(w.clientOfFact(f))
+	case script.FactCommitted:
+		if term := w.judge.CommittedTerm(raft.Index(f.N)); term != 0 {
+			return fmt.Sprintf("the committed entry %d is from term %d", f.N, term)
+		}
+		return fmt.Sprintf("no entry %d is committed", f.N)
+	case script.FactCopies, script.FactTwice:
+		logs, repeating := w.writesOf(f.Value)
+		return fmt.Sprintf("the write is in %d of the logs, and more than once in %d", logs, repeating)
+	case script.FactApplied:
+		return actionText("%s has that value", "%s have that value", w.serversWithValue(f.Key, f.Value), "no running server has that value")
+	case script.FactElectable:
+		return w.proofCluster().Ballot(f.Server).Text
+	case script.FactSafe:
+		proved, text := w.proofCluster().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
+		if !proved {
+			return "safety is not proved: " + text
+		}
+		return text
+	case script.FactLog, script.FactStores:
+		return w.logText(w.serverOfFact(f))
+	case script.FactWaits:
+		if w.Busy(f.Client) {
+			return fmt.Sprintf("C%d waits for a reply", f.Client)
+		}
+		return fmt.Sprintf("C%d is idle", f.Client)
+	case script.FactValue:
+		value := w.committedValue(f.Key)
+		if len(value) > maxShownInFact {
+			return fmt.Sprintf("%s has %d bytes and begins with %.*q", script.Visible(f.Key), len(value), maxShownInFact, value)
+		}
+		return fmt.Sprintf("%s is %q", script.Visible(f.Key), value)
+	}
+
+	// The remaining facts are about the state of one server.
+	switch s := w.serverOfFact(f); {
+	case s.offNetwork:
+		return name(s.id) + " is not in the cluster"
+	case !s.up:
+		return name(s.id) + " is down"
+	case f.Kind == script.FactCommits:
+		return fmt.Sprintf("%s has commit index %d", name(s.id), s.status.Commit)
+	case s.leading():
+		return fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term)
+	default:
+		return fmt.Sprintf("%s is a %v in term %d", name(s.id), s.status.Role, s.status.Term)
+	}
+}
+
+func (w *World) leadersText() string {
+	var parts []string
+	for i := range w.servers {
+		if s := &w.servers[i]; s.leading() {
+			parts = append(parts, fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term))
+		}
+	}
+	if parts == nil {
+		return "no server leads"
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (w *World) logText(s *server) string {
+	last, termAt := w.logOf(s)
+	if last == 0 {
+		return name(s.id) + " has an empty log"
+	}
+	text := name(s.id) + " has the log"
+	for i := range min(last, maxShownInFact) {
+		text += " " + strconv.FormatUint(uint64(termAt(i+1)), 10)
+	}
+	if last > maxShownInFact {
+		text += fmt.Sprintf(" ... (%d entries)", last)
+	}
+	return text
+}
+
+func violationsText(list []check.Violation) string {
+	var violated []check.Property
+	for i := range list {
+		if p := list[i].Property; !slices.Contains(violated, p) {
+			violated = append(violated, p)
+		}
+	}
+	if violated == nil {
+		return "no property is violated"
+	}
+	return "the run violates " + check.List(violated)
+}

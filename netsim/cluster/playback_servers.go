@@ -1,0 +1,74 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/raft"
+)
+
+// stepPlayer is the step of a node in a recording. As after any step, the caller then carries out the effects in out.
+// But the recording, and not the simulation, decides when a message arrives and when a write ends. So stepPlayer
+// carries out these effects itself, and removes them from out.
+func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
+	switch ev.(type) {
+	case *raft.Saved: // the end of a pause reports even quiet saves, and the recording has no step for that
+		return
+	case *raft.Start:
+		s.raft = w.code.Playback.Start(s.id, w.sim.Now())
+	}
+	player := s.raft.(Player)
+	player.Step(ev, out)
+	remarks := player.Remarks()
+
+	w.sendRecorded(s, player, out.Sends, remarks.Copies)
+	out.Sends = out.Sends[:0]
+
+	if remarks.Synced > s.durable {
+		// The write that ends now may include the saves of this step, so they must be requested first.
+		if valid := w.saveAndSetTimers(s, out); !valid {
+			return
+		}
+		out.Saves = out.Saves[:0]
+		out.Timers = out.Timers[:0]
+		w.makeDurable(s, remarks.Synced)
+	}
+
+	for _, t := range remarks.Replies {
+		w.sendRecordedReply(s, t)
+	}
+	w.reportRemarks(s, &remarks)
+}
+
+// sendRecorded puts messages on the network with their recorded latencies and losses. copies has the positions of
+// those that the network has duplicated, in increasing order.
+func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies []int) {
+	for i, snd := range sends {
+		send := (*netsim.Sim).SendRecorded
+		if len(copies) > 0 && copies[0] == i {
+			send = (*netsim.Sim).SendRecordedCopy
+			copies = copies[1:]
+		}
+		latency, lostAfter := player.Flight(snd.Msg)
+		digest := uint64(snd.Msg.MessageTerm())
+		send(w.sim, s.node, serverNode(snd.To), snd.Msg, digest, w.event, latency, lostAfter)
+	}
+}
+
+// reportRemarks passes the texts of a recorded step to the narration, and its failure to the judge.
+func (w *World) reportRemarks(s *server, remarks *Remarks) {
+	for _, text := range remarks.Evidence {
+		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
+		w.evidence = append(slices.Clip(w.evidence), publicNote(&note)) // clones share the list
+	}
+	if n := w.obs.narrator; n != nil {
+		for _, text := range slices.Concat(remarks.Notes, remarks.Evidence) {
+			n.Remark(s.id, text)
+		}
+	}
+	if remarks.Failure != nil {
+		w.judge.Adopt(*remarks.Failure)
+		w.judge.AdoptProof(w.code.Playback.Contradiction, remarks.Failure.Text+".")
+	}
+}
