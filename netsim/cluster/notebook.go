@@ -40,7 +40,7 @@ func (n *notebook) clone() notebook {
 func (n *notebook) Keep(from netsim.EventID) {
 	i, _ := slices.BinarySearchFunc(n.list, from, func(one Note, id netsim.EventID) int { return cmp.Compare(one.ID, id) })
 	if i > 0 {
-		n.dropInto(make([]Note, 0, len(n.list)-i), i)
+		n.dropInto([]Note{}, i)
 	}
 }
 

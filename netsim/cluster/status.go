@@ -5,7 +5,7 @@ import "raftarium/raft"
 // The world reads a node's status after each of its steps, and keeps it in server.status. It asks for the status
 // without the log, which can be costly to assemble. So status.Log is valid only while status.NoLog is false:
 //
-//	after inspect or statusFromDisk   NoLog is true
+//	after inspect or statusFromDisk   NoLog is true, unless the node has supplied its log anyway
 //	after statusWithLog               NoLog is false, until the next step
 
 // inspect reads a node's status and reports it to the judge and the observer.

@@ -29,7 +29,6 @@ type route struct {
 	sent    uint64 // sequence number of the request; a faulty retry has another
 }
 
-// redirect applies the route to a request, and reports whether the request is sent.
 func (r *route) hasSent() bool { return r.chosen != raft.None }
 
 // recordSent records the operation's only request, with the receiver that the machine has chosen.

@@ -25,7 +25,7 @@ type Ending struct {
 
 // stallBound returns the time for which the cluster may have served nobody at the end of the run.
 func (e *Ending) stallBound(usual time.Duration) time.Duration {
-	if e.Served == 0 {
+	if e.Served <= 0 {
 		return max(usual, e.Bound)
 	}
 	// A cluster that has served before may only have become slow.
