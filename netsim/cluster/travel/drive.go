@@ -2,6 +2,13 @@ package travel
 
 import "time"
 
+// This file has the loop that moves a cursor, which is a running simulation, forward to a target. Each
+// event either performs a step of the cursor's plan, or is the world's own, such as a delivery or a timer.
+//
+// A cursor cannot go back, and sometimes learns only by passing its target that the target does not exist.
+// For example, the target is {40 events, 2s}, but a step at 1.5s becomes event 41. The last instant with 40
+// events is then {40, 1.5s}. drive corrects the target to that, and asks its caller for a new cursor.
+
 // The longest intervals between calls of Options.Observe.
 const (
 	observeEvents = 1024
@@ -12,8 +19,8 @@ const (
 type trip struct {
 	run    *Run
 	cursor *cursor
-	target *target
-	budget *int // events that the caller may still spend
+	target *target // belongs to the caller; after the start, only overshoot changes it
+	budget *int    // events that the caller may still spend
 
 	// future receives the new events. It is an ancestor of the cursor's future until their fork is found.
 	future *Future
@@ -27,9 +34,8 @@ type trip struct {
 // and checks known ones. If the target does not exist, it changes t to the nearest instant.
 func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 	t.At = min(t.At, lastTime)
-	if end := r.opt.Recording; end != (Moment{}) {
-		t.Events = min(t.Events, end.Events)
-		t.At = min(t.At, end.At)
+	if r.Recorded() {
+		t.Moment = t.atMost(r.opt.Recording)
 	}
 
 	p := trip{run: r, cursor: c, target: t, budget: budget, violations: len(c.session.Judge().Violations())}
@@ -48,7 +54,6 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 	return needsNewCursor
 }
 
-// findFuture sets the fields future and unforked.
 func (p *trip) findFuture() {
 	p.future = p.cursor.future.nearestForked()
 	p.unforked = p.run.unforkedFutures(p.future)
@@ -68,38 +73,69 @@ func (p *trip) advance() outcome {
 	}
 
 	ahead := s.Ahead()
-	// Move the clock first, because a step or a fork may be due before the next event.
+	// Move the clock first, because a step or a fork may be due before the next event. Wait passes no event.
 	if hasAllEvents || len(ahead) > 0 || len(p.unforked) > 0 {
 		s.Wait(min(t.At, nextForkTime(c, p.unforked)))
-		if p.findsFork() {
+		if due := p.dueForks(); len(due) > 0 {
+			p.run.forkAtCursor(c, due)
 			p.findFuture()
 			return onTheWay
 		}
 	}
 
-	// The next event is the next step of the plan if that is due, and otherwise the world's own.
-	transitions := s.Transitions()
-	triggered := s.Triggering()
-	actionIsDue := len(ahead) > 0 && s.Due(&ahead[0])
+	stepIsDue := len(ahead) > 0 && s.Due(&ahead[0])
 	switch {
-	case hasAllEvents && (!actionIsDue || s.Now() == t.At):
+	case hasAllEvents && s.Now() == t.At:
 		return arrived
-	case actionIsDue:
-		if !s.Perform() {
-			*p.budget-- // a skipped action makes no event, but takes time too
-			return onTheWay
-		}
-		if hasAllEvents {
-			// The target's moment ends at this action, and this cursor has now passed it.
-			t.At = s.Now()
-			c.overshot = true
-		}
-	case !s.World.Step(t.At):
-		return c.idle(t)
+	case stepIsDue: // even with all events, because the session may skip the step, and the clock then goes on
+		return p.performStep()
+	case hasAllEvents:
+		return arrived
+	}
+	return p.stepWorld()
+}
+
+// performStep performs the next step of the plan. The session skips a step that does not fit, such as the
+// crash of a server that is down. That makes no event, but counts against the budget.
+func (p *trip) performStep() outcome {
+	s := p.cursor.session
+	passesTarget := s.Events() >= p.target.Events
+	*p.budget--
+	if performed := s.Perform(); !performed {
+		return onTheWay
+	}
+	if passesTarget {
+		corrected := *p.target
+		corrected.At = s.Now()
+		p.overshoot(corrected)
+	}
+	const significant = true // like every action
+	return p.afterEvent(significant)
+}
+
+// stepWorld computes the world's next event, if there is one up to the time of the target.
+func (p *trip) stepWorld() outcome {
+	s := p.cursor.session
+	transitions := s.Transitions()
+	isAction := s.Triggering() // of a "when" whose fact holds
+	if stepped := s.World.Step(p.target.At); stepped {
+		*p.budget--
+		return p.afterEvent(isAction || s.Transitions() != transitions)
 	}
 
-	*p.budget--
-	return p.afterEvent(actionIsDue || triggered || s.Transitions() != transitions)
+	if p.target.atEvent {
+		// That event never comes. The search for it has consumed the timers of paused servers ahead of the clock.
+		p.overshoot(target{Moment: p.cursor.moment()})
+		return needsNewCursor
+	}
+	s.Wait(p.target.At)
+	return arrived
+}
+
+// overshoot gives up a cursor that has gone too far, and sets the target for the cursor that replaces it.
+func (p *trip) overshoot(corrected target) {
+	*p.target = corrected
+	p.cursor.overshot = true
 }
 
 // mustStop reports whether the cursor is at its target, or cannot get any nearer.
@@ -110,25 +146,28 @@ func (p *trip) mustStop(hasAllEvents bool) bool {
 	return atLastEvent || atFork || s.Now() > t.At || s.Full() != nil
 }
 
-// findsFork reports whether an unforked future forks at the cursor. Forks lie only beyond the known part.
-func (p *trip) findsFork() bool {
-	if len(p.unforked) == 0 || p.cursor.moment().Before(p.future.end) {
-		return false
+// dueForks returns the futures that fork at the cursor.
+func (p *trip) dueForks() (due []*Future) {
+	for _, f := range p.unforked {
+		isReplaying := p.cursor.moment().Before(p.future.end) // all forks in that part are known
+		if !isReplaying && f.pending.isDue(p.cursor) {
+			due = append(due, f)
+		}
 	}
-	return p.run.findForks(p.cursor, p.unforked)
+	return due
 }
 
-// afterEvent records the cursor's last event, and decides whether to stop there. changed says that the
-// event was an action, or changed a role or a term.
-func (p *trip) afterEvent(changed bool) outcome {
+// afterEvent records the cursor's last event, and decides whether to stop there. An event is significant
+// if it is an action, or changes a role or a term.
+func (p *trip) afterEvent(significant bool) outcome {
 	r, c := p.run, p.cursor
 	m := r.record(c, p.future)
-	if p.shouldObserve(changed) {
+	if p.shouldObserve(significant) {
 		r.observe(c, p.future)
 	}
 	if p.shouldKeepCheckpoint() {
 		r.takeCheckpoint(c, p.target)
-		if c.session.Events() == keepEvery+nearEvery { // the first checkpoint now has events to compare with
+		if c.session.Events() == cloneTestEvent {
 			r.observe(c, p.future)
 			r.testClone(p.future)
 		}
@@ -138,7 +177,7 @@ func (p *trip) afterEvent(changed bool) outcome {
 	switch {
 	case !r.usable(c):
 		return needsNewCursor
-	case t.notable != 0 && c.session.Events() >= t.notable && m&markNotable != 0:
+	case t.stopsIfNotable(c.session.Events()) && m&markNotable != 0:
 		return arrived
 	case t.stopAtViolation && len(c.session.Judge().Violations()) > p.violations:
 		return paused
@@ -147,12 +186,12 @@ func (p *trip) afterEvent(changed bool) outcome {
 }
 
 // shouldObserve reports whether the cursor has new events that Options.Observe must see now.
-func (p *trip) shouldObserve(changed bool) bool {
+func (p *trip) shouldObserve(significant bool) bool {
 	s, known := p.cursor.session, p.future.end
 	if s.Events() <= known.Events {
 		return false
 	}
-	return changed || s.Events() >= known.Events+observeEvents || s.Now().Sub(known.At) >= observeTime
+	return significant || s.Events() >= known.Events+observeEvents || s.Now().Sub(known.At) >= observeTime
 }
 
 // shouldKeepCheckpoint reports whether a checkpoint is due. They are denser just before the target of a
@@ -163,16 +202,4 @@ func (p *trip) shouldKeepCheckpoint() bool {
 		return true
 	}
 	return events%stepEvery == 0 && p.run.seek != nil && p.target.Events-events < nearEvery
-}
-
-// idle ends a move that has no further event before its target.
-func (c *cursor) idle(t *target) outcome {
-	if !t.atEvent {
-		c.session.Wait(t.At)
-		return arrived
-	}
-	// The search for an event has consumed the timers of paused servers ahead of the clock.
-	*t = target{Moment: c.moment()}
-	c.overshot = true
-	return needsNewCursor
 }

@@ -20,12 +20,14 @@ const (
 // feed supplies the event log of the interface. The session of the playhead has only its recent notes
 // and records. A second cursor recomputes the others of the current future, and the feed caches them.
 type feed struct {
-	reader   *cursor
-	worked   int              // events of the last call of Work, which count towards the next call of Notes
-	cutShort bool             // see NotesPending
-	lists    [][]cluster.Note // reused by Notes
-	notes    map[netsim.EventID][]cluster.Note
-	records  map[netsim.EventID]netsim.Record
+	reader *cursor // nil until it is needed
+
+	// Each cache has only complete entries, and may be emptied at any time.
+	notes   map[netsim.EventID][]cluster.Note
+	records map[netsim.EventID]netsim.Record
+
+	seekEvents int  // computed by the last call of Work, if no call of Notes has followed
+	cutShort   bool // see NotesPending
 }
 
 // Notes returns the notes around the playhead. before and after are the numbers of narrated events up to
@@ -40,48 +42,54 @@ func (r *Run) NotesInto(old []cluster.Note, before, after int) (notes []cluster.
 	if r.notes == nil || len(r.notes)-feedKept > before+after {
 		r.notes = map[netsim.EventID][]cluster.Note{}
 	}
-	budget := feedEvents - r.worked
+
+	// A frame of the interface calls Work and then Notes, so the two share a budget of events.
+	budget := feedEvents - r.seekEvents
 	if r.seek != nil {
 		budget = 0
 	}
-	r.cutShort = false
-	r.worked = 0
+	r.seekEvents = 0
 
-	lists := r.lists[:0] // the notes of each event
-	add := func(event netsim.EventID) bool {
-		list, ok := r.notesOf(event, &budget)
-		lists = append(lists, list)
-		r.cutShort = r.cutShort || !ok
-		return ok
-	}
-	f, now := r.Current(), r.head.session.Events()
-	for e := f.previous(now, markNoted); e != 0 && before > 0; e = f.previous(e-1, markNoted) {
-		if !add(e) {
-			break
-		}
-		before--
-		next += len(lists[len(lists)-1])
-	}
-	slices.Reverse(lists)
-	for e := f.following(now, markNoted); e != 0 && after > 0; e = f.following(e, markNoted) {
-		if !add(e) {
-			break
-		}
-		after--
-	}
-
-	total := 0
-	for _, list := range lists {
-		total += len(list)
-	}
-	notes = slices.Grow(old[:0], total)
-	for _, list := range lists {
-		notes = append(notes, list...)
-	}
-	clear(lists)
-	r.lists = lists
-	return notes, next
+	past, hasAllPast := r.pastNotes(old, before, &budget)
+	notes, hasAllLater := r.appendLaterNotes(past, after, &budget)
+	r.cutShort = !hasAllPast || !hasAllLater
+	return notes, len(past)
 }
+
+// pastNotes overwrites buffer with the notes of the last n narrated events up to the playhead. It works
+// backwards, so that a small budget goes to the nearest events.
+func (r *Run) pastNotes(buffer []cluster.Note, n int, budget *int) (notes []cluster.Note, complete bool) {
+	notes, complete = buffer[:0], true
+	f := r.Current()
+	event := f.previous(r.head.session.Events(), markNoted)
+	for ; n > 0 && event != 0 && complete; n-- {
+		var list []cluster.Note
+		list, complete = r.notesOf(event, budget)
+		for i := range slices.Backward(list) {
+			notes = append(notes, list[i])
+		}
+		event = f.previous(event-1, markNoted)
+	}
+	slices.Reverse(notes)
+	return notes, complete
+}
+
+// appendLaterNotes appends the notes of the first n narrated events after the playhead.
+func (r *Run) appendLaterNotes(notes []cluster.Note, n int, budget *int) (_ []cluster.Note, complete bool) {
+	f := r.Current()
+	event := f.following(r.head.session.Events(), markNoted)
+	for ; n > 0 && event != 0; n-- {
+		list, ok := r.notesOf(event, budget)
+		if !ok {
+			return notes, false
+		}
+		notes = append(notes, list...)
+		event = f.following(event, markNoted)
+	}
+	return notes, true
+}
+
+func (r *Run) hasReader() bool { return r.reader != nil && r.usable(r.reader) }
 
 // NotesPending reports whether the last call of Notes was cut short. Further calls complete the list.
 func (r *Run) NotesPending() bool { return r.cutShort }
@@ -92,7 +100,7 @@ func (r *Run) notesOf(event netsim.EventID, budget *int) ([]cluster.Note, bool) 
 		return list, true
 	}
 	list := r.head.notesOf(event)
-	if list == nil && r.reader != nil && r.usable(r.reader) {
+	if list == nil && r.hasReader() {
 		list = r.reader.notesOf(event)
 	}
 	if list == nil {
@@ -111,8 +119,12 @@ func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
 	all, _ := c.session.Notes(0)
 	from := sort.Search(len(all), func(i int) bool { return all[i].ID >= event })
 	to := sort.Search(len(all), func(i int) bool { return all[i].ID > event })
-	// A session drops its oldest notes, perhaps in the middle of an event.
-	mayBeIncomplete := from == 0 && event != c.session.Events() && c.nextNote-len(all) > c.firstNote
+
+	// A session drops its oldest notes, perhaps in the middle of an event. If it has kept notes of the events
+	// 7, 8, 8 and 9, then event 7 may have had more. The notes of its last event are always complete.
+	oldestKept := c.nextNote - len(all)
+	hasDroppedNotes := oldestKept > c.firstNote
+	mayBeIncomplete := hasDroppedNotes && from == 0 && event != c.session.Events()
 	if from == to || mayBeIncomplete {
 		return nil
 	}
@@ -140,7 +152,7 @@ func (r *Run) Record(event netsim.EventID) (netsim.Record, bool) {
 	}
 
 	var rec *netsim.Record
-	if r.reader != nil && r.usable(r.reader) {
+	if r.hasReader() {
 		rec, _ = r.reader.session.Trace(event)
 	}
 	budget := unlimited

@@ -16,6 +16,8 @@ const (
 	// compareUntil is the last event at which the whole state of a clone is compared with its
 	// original. The cost grows with the logs; later clones are checked by their events only.
 	compareUntil = 4 * keepEvery
+	// cloneTestEvent is the event after which testClone runs. The first checkpoint is then nearEvery events old.
+	cloneTestEvent = keepEvery + nearEvery
 
 	// A Clone works by replay if slowClones checkpoints in a row each take more than slowClone,
 	// plus slowPerEvent for each event of the run. A copy of all logs is several times faster.
@@ -47,7 +49,7 @@ func (r *Run) Trouble() string {
 	return ""
 }
 
-// giveUpCheckpoints gives up all checkpoints.
+// giveUpCheckpoints also drops the cached notes, because a wrong clone may have computed them.
 func (r *Run) giveUpCheckpoints(reason string) {
 	r.badClone = reason
 	r.nearby = nil
@@ -61,22 +63,38 @@ func (r *Run) wrongClone(event netsim.EventID) {
 	r.giveUpCheckpoints(fmt.Sprintf("A machine's Clone returns a wrong copy: it differs from the original at event %d", event))
 }
 
-// mismatch handles an event that differs from its mark in f. It reports whether the event
-// replaces the mark. Only two runs without clones prove that a machine is not deterministic.
-func (r *Run) mismatch(c *cursor, f *Future) bool {
+// handleMismatch finds the defect behind a replayed event that differs from its first computation. The
+// cursor c has just replayed the event, and f has its first mark.
+//
+// If a clone took part in either computation, Clone gets the blame, and the run replays from the start.
+// Only if neither had a clone is the machine proved not to be deterministic.
+func (r *Run) handleMismatch(c *cursor, f *Future, replayed mark) {
 	event := c.session.Events()
-	replayWithoutClones := !c.isClone && !c.hasClones
-	markWithoutClones := f.firstEventByClone == 0 || event < f.firstEventByClone
+	cloneTookPart := c.touchedByClone() || f.dependsOnClone(event)
+	isEarliest := r.diverged == 0 || event < r.diverged
 	switch {
-	case replayWithoutClones && markWithoutClones:
-		if r.diverged == 0 || event < r.diverged {
-			r.diverged = event
-			r.wrongClone(event) // the checkpoints belong to another run
-		}
-	case !r.journalOnly():
+	case cloneTookPart && !r.journalOnly():
 		r.wrongClone(event)
+	case !cloneTookPart && isEarliest:
+		r.diverged = event
+		r.wrongClone(event) // the checkpoints belong to another run; Trouble reports only the divergence
 	}
-	return replayWithoutClones
+
+	if !c.touchedByClone() {
+		*f.markOf(event) = replayed // this cursor continues, so its events count from now on
+	}
+}
+
+// dependsOnClone reports whether a clone was the first to compute this event of f, or an earlier one.
+func (f *Future) dependsOnClone(event netsim.EventID) bool {
+	return f.firstEventByClone != 0 && f.firstEventByClone <= event
+}
+
+// inheritCloneHistory makes dependsOnClone true for a new future if it is true for its parent at the fork.
+func (f *Future) inheritCloneHistory(parent *Future) {
+	if parent.firstEventByClone <= f.fork.Events {
+		f.firstEventByClone = parent.firstEventByClone
+	}
 }
 
 // fingerprint returns a hash that is equal for a session and a correct clone.
@@ -98,11 +116,14 @@ func (r *Run) testClone(f *Future) {
 		return
 	}
 	r.cloneTested = true
-	if c := r.restore(f, first); c.isClone {
-		t := eventTarget(min(first.session.Events()+nearEvery, f.End().Events))
-		budget := unlimited
-		r.drive(c, &t, &budget)
+
+	c := r.restore(f, first)
+	if !c.isClone {
+		return // restore has found a wrong fingerprint, and has called wrongClone
 	}
+	t := eventTarget(min(first.event()+nearEvery, f.End().Events))
+	budget := unlimited
+	r.drive(c, &t, &budget) // calls handleMismatch for an event that differs
 }
 
 // timedClone clones a session, and falls back to the journal if clones are as slow as a replay.

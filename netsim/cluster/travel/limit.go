@@ -17,7 +17,7 @@ func (r *Run) Horizon() (m Moment, ok bool) { return r.limit.Moment, r.limit.fut
 // clampToLimit returns m, or the limit of the current future if that is earlier.
 func (r *Run) clampToLimit(m Moment) Moment {
 	if l, ok := r.Horizon(); ok {
-		return Moment{min(m.Events, l.Events), min(m.At, l.At)}
+		return m.atMost(l)
 	}
 	return m
 }

@@ -12,14 +12,24 @@ const (
 	markFlags   = markNoted | markNotable
 )
 
+// A future stores the marks of the events after its fork. With the fork at event 100 and three marks,
+// firstMarked is 101, lastMarked is 103, and markOf(101) is marks[0]. An ancestor has the earlier marks.
+
+func (f *Future) firstMarked() netsim.EventID { return f.fork.Events + 1 }
+
+func (f *Future) lastMarked() netsim.EventID { return f.fork.Events + netsim.EventID(len(f.marks)) }
+
+func (f *Future) markOf(event netsim.EventID) *mark { return &f.marks[event-f.firstMarked()] }
+
 // record handles the event that a cursor has just computed. It adds the mark of a new event to
 // f, and compares that of a known one.
 func (r *Run) record(c *cursor, f *Future) mark {
-	digest := c.session.Digest()
-	m := mark(digest^digest>>48) &^ markFlags
 	notes, next := c.session.Notes(c.nextNote)
 	c.nextNote = next
 	c.eventAt = c.session.Now()
+
+	digest := c.session.Digest()
+	m := mark(digest^digest>>48) &^ markFlags
 	for i := range notes {
 		m |= markNoted
 		if notes[i].Notable() {
@@ -28,17 +38,17 @@ func (r *Run) record(c *cursor, f *Future) mark {
 	}
 
 	event := c.session.Events()
-	f = f.owner(event)
-	if i := int(event - f.fork.Events - 1); i < len(f.marks) { // the event is known
-		if f.marks[i] != m && r.mismatch(c, f) {
-			f.marks[i] = m
+	owner := f.owner(event)
+	if isReplay := event <= owner.lastMarked(); isReplay {
+		if *owner.markOf(event) != m {
+			r.handleMismatch(c, owner, m)
 		}
 		return m
 	}
 
-	f.marks = append(f.marks, m)
-	if c.isClone && f.firstEventByClone == 0 {
-		f.firstEventByClone = event
+	owner.marks = append(owner.marks, m)
+	if c.isClone && owner.firstEventByClone == 0 {
+		owner.firstEventByClone = event
 	}
 	if len(notes) > 0 {
 		r.unobservedNotes = append(r.unobservedNotes, notes...)
@@ -46,31 +56,33 @@ func (r *Run) record(c *cursor, f *Future) mark {
 	return m
 }
 
-// previous returns the last event up to from that has a flag, or 0.
-func (f *Future) previous(from netsim.EventID, flag mark) netsim.EventID {
-	for from > 0 {
-		f = f.owner(from)
-		for i := min(int(from-f.fork.Events), len(f.marks)); i > 0; i-- {
-			if f.marks[i-1]&flag != 0 {
-				return f.fork.Events + netsim.EventID(i)
+// previous returns the last event up to and including last that has a flag, or 0.
+func (f *Future) previous(last netsim.EventID, flag mark) netsim.EventID {
+	for last > 0 {
+		owner := f.owner(last)
+		for event := min(last, owner.lastMarked()); event >= owner.firstMarked(); event-- {
+			if *owner.markOf(event)&flag != 0 {
+				return event
 			}
 		}
-		from = f.fork.Events
+		last = owner.fork.Events
 	}
 	return 0
 }
 
 // following returns the first computed event after the given one that has a flag, or 0.
 func (f *Future) following(after netsim.EventID, flag mark) (found netsim.EventID) {
-	f = f.nearestForked()
-	// Each ancestor has earlier events, so its result replaces that of its child.
-	for last := f.end.Events; last > after; f, last = f.parent, f.fork.Events {
-		for e := max(after, f.fork.Events); e < last; e++ {
-			if f.marks[e-f.fork.Events]&flag != 0 {
-				found = e + 1
+	// Each ancestor has earlier events, so its result replaces that of its child. The loop ends at the
+	// root at the latest, whose fork is 0.
+	last := f.End().Events // the last event of f that owner stores
+	for owner := f.nearestForked(); last > after; owner = owner.parent {
+		for event := max(after+1, owner.firstMarked()); event <= last; event++ {
+			if *owner.markOf(event)&flag != 0 {
+				found = event
 				break
 			}
 		}
+		last = owner.fork.Events
 	}
 	return found
 }

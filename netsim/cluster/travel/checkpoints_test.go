@@ -1,0 +1,21 @@
+package travel
+
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/netsim"
+)
+
+func TestCheckpointsAreDenserBeforeTheTargetOfASeek(t *testing.T) {
+	r := open(t, "for 0")
+	r.AdvanceTo(Moment{8000, lastTime}, unlimited)
+	r.SeekEvent(7000)
+	r.finishSeek()
+
+	var events []netsim.EventID
+	for _, c := range r.nearby {
+		events = append(events, c.event())
+	}
+	equal(t, "nearby checkpoints", fmt.Sprint(events), "[5120 6144 6400 6656 6912]")
+}
