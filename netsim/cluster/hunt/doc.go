@@ -12,7 +12,7 @@
 // in its [Options] keeps its runs when a later version adds others.
 //
 // So there are two ways to make a run, each with its own files:
-//   - A long run is drawn in full before it starts, by a schedule (scenario.go). It consists of single
+//   - A long run is drawn in full before it starts, by a schedule (schedule.go). It consists of single
 //     faults (faults.go) or planned sequences of them (sequences.go, members.go), and a recovery
 //     (ending.go). Some seeds have a special long run instead (lasting.go, disks.go, bandwidth.go).
 //   - A short run is made while it runs, by a driver (driver.go). Its subject (subjects.go) selects the

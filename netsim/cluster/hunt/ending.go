@@ -13,94 +13,117 @@ import (
 // This file draws the recovery at the end of a long run, in which a healthy majority must make progress.
 // The recovery of short runs is in recovery.go.
 
-// oldLeaderLatency is the latency of the old leader's messages: see delayLeader.
-const oldLeaderLatency = 3 * time.Second
+// ending is a difficulty during the recovery, which a correct Raft overcomes.
+type ending int
 
-// delayLeader ends the faults early, elects a leader, and delays its messages by 3 s. The other
-// servers elect a new leader, and still receive the old messages during the recovery.
-func (s *schedule) delayLeader() {
-	for _, repair := range []script.Action{
-		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
-		// This differs from the recovery's latency, because only a change resets single links.
-		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
-		script.Resume{Servers: all}, script.Restart{Servers: all},
-	} {
-		s.addAtAnyTime(s.end, repair)
-	}
+const (
+	noDifficulty ending = iota
+	onePossibleLeader
+	abortedTransfer
+	idleLeaderCrash
+	splitVotes
+	promotion // the ending of each run that has changed the membership
+)
 
-	at := s.end
-	s.end += oldLeaderLatency
-	oldLeader := s.server()
-	s.add(at+10*time.Millisecond, script.Timeout{Servers: only(oldLeader)})
-	for id := range raft.ID(s.cfg.Servers) {
-		if id+1 != oldLeader {
-			s.add(at+60*time.Millisecond, script.Latency{From: endpoint(oldLeader), To: endpoint(id + 1), Range: netsim.Exactly(oldLeaderLatency)})
-		}
-	}
+// endings lists each random ending as often as its share of the runs. Exams rely on the order.
+var endings = []ending{
+	onePossibleLeader, onePossibleLeader, onePossibleLeader,
+	abortedTransfer, abortedTransfer,
+	idleLeaderCrash, idleLeaderCrash,
+	splitVotes, splitVotes, splitVotes,
+	noDifficulty, noDifficulty,
 }
 
-// recovery heals a random majority, and crashes, pauses or cuts off the other servers. Most runs then add
-// one more difficulty that a correct Raft overcomes. leaderIsDelayed says that delayLeader has run.
-func (s *schedule) recovery(leaderIsDelayed bool) {
-	n := s.cfg.Servers
+// needsAllServers reports whether the ending chooses its own faulty servers, or cannot know which servers
+// are a majority.
+func (e ending) needsAllServers() bool {
+	return e == onePossibleLeader || e == abortedTransfer || e == promotion
+}
+
+// recovery heals a random majority at s.end, and crashes, pauses or cuts off the other servers. It then adds
+// an ending.
+func (s *schedule) recovery() {
 	order := s.shuffledServers()
-	ending := s.below(12)    // selects the difficulty: see the switch at the end
-	if s.changesMembership { // the configuration is unknown, so heal all servers
-		ending = 0
+	end := pick(s.dice, endings...)
+	if s.changesMembership {
+		end = promotion
 	}
-	minority := order[:s.below(n-raft.Quorum(n)+1)]
-	if s.oneIn(3) || ending < 5 { // these endings choose their own faulty servers
+	minority := order[:s.below(s.largestMinority()+1)]
+	if s.oneIn(3) || end.needsAllServers() {
 		minority = nil
 	}
 	slices.Sort(minority)
 
-	actions := []script.Action{
+	s.repairEverything()
+	if len(minority) > 0 {
+		t := only(minority...)
+		s.addToRecovery(0, pick[script.Action](s.dice, script.Crash{Servers: t}, s.cutOff(minority), script.Pause{Servers: t}))
+	}
+
+	switch end {
+	case onePossibleLeader:
+		s.leaveOnePossibleLeader()
+	case abortedTransfer:
+		if s.cfg.Servers > 1 {
+			s.abortedTransfer(order[0])
+		}
+	case idleLeaderCrash:
+		s.crashIdleLeader(minority)
+	case splitVotes:
+		s.splitVotes(minority)
+	case promotion:
+		s.promoteDuringRecovery()
+	}
+}
+
+// repairEverything ends all faults at the start of the recovery, and switches the optimisations on again.
+func (s *schedule) repairEverything() {
+	s.addToRecovery(0,
 		script.Heal{}, script.Loss{}, script.Duplicate{}, script.Reorder{},
 		// Progress needs election timeouts well above the latency (§5.6).
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 5 * time.Millisecond}},
 		script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
-	}
+	)
 	if len(s.disabledRules) > 0 {
-		actions = append(actions, script.With{Rules: s.disabledRules})
+		s.addToRecovery(0, script.With{Rules: s.disabledRules})
 	}
-	if leaderIsDelayed && n > 1 {
-		// Crash the leader, so that only the old leader's heartbeats arrive.
-		minority = nil
-		actions = append(actions, script.Crash{Servers: currentLeader})
-	}
-	if len(minority) > 0 {
-		t := only(minority...)
-		actions = append(actions, pick[script.Action](s.dice, script.Crash{Servers: t}, s.cutOff(minority), script.Pause{Servers: t}))
-	}
-	for _, a := range actions {
-		s.addAtAnyTime(s.end, a)
-	}
+}
 
-	if leaderIsDelayed {
-		if s.changesMembership {
-			// Without this leader, a majority may need the server with the slow links. That
-			// server receives delayed heartbeats for 3 s and rejects candidates until then.
-			s.addToRecovery(500*time.Millisecond, script.Restart{Servers: all})
-		}
-		return
+const oldLeaderLatency = 3 * time.Second
+
+// faultsAndDelayedLeader draws the faults of a run, and a recovery during which the messages of a deposed
+// leader still arrive. If the recovery begins at 7s:
+//
+//	4s      the faults end early
+//	4.01s   a server times out, and becomes the old leader
+//	4.06s   its messages begin to take 3s, so the others soon elect a new leader
+//	7s      the new leader crashes, and only the old leader's heartbeats arrive
+func (s *schedule) faultsAndDelayedLeader(o *Options) {
+	recoveryStart := s.end
+	faultsEnd := recoveryStart - oldLeaderLatency
+	s.end = faultsEnd
+	s.faults(o)
+	s.addToRecovery(0,
+		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
+		// This differs from the recovery's latency, because only a change resets single links.
+		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
+		script.Resume{Servers: all}, script.Restart{Servers: all},
+	)
+
+	s.end = recoveryStart
+	oldLeader := s.server()
+	s.add(faultsEnd+10*time.Millisecond, script.Timeout{Servers: only(oldLeader)})
+	s.setLatency(faultsEnd+60*time.Millisecond, oldLeader, netsim.Exactly(oldLeaderLatency))
+
+	s.repairEverything()
+	if s.cfg.Servers > 1 {
+		s.addToRecovery(0, script.Crash{Servers: currentLeader})
 	}
 	if s.changesMembership {
-		s.promoteDuringRecovery()
-		return
-	}
-
-	switch ending {
-	case 0, 1, 2:
-		s.leaveOnePossibleLeader()
-	case 3, 4:
-		if n > 1 {
-			s.abortedTransfer(order[0])
-		}
-	case 5, 6:
-		s.crashIdleLeader(minority)
-	case 7, 8, 9:
-		s.splitVotes(minority)
+		// Without this leader, a majority may need the server with the slow links. That
+		// server receives delayed heartbeats for 3 s and rejects candidates until then.
+		s.addToRecovery(500*time.Millisecond, script.Restart{Servers: all})
 	}
 }
 
@@ -113,12 +136,7 @@ func (s *schedule) abortedTransfer(to raft.ID) {
 
 // splitVotes lets all servers of the majority time out together.
 func (s *schedule) splitVotes(minority []raft.ID) {
-	var majority script.Target
-	for id := range raft.ID(s.cfg.Servers) {
-		if !slices.Contains(minority, id+1) {
-			majority.IDs = append(majority.IDs, id+1)
-		}
-	}
+	majority := only(s.serversExcept(minority...)...)
 	if s.oneIn(2) { // restart them first, because a leader has no election timer
 		s.addToRecovery(0, script.Crash{Servers: majority})
 		s.addToRecovery(0, script.Restart{Servers: majority})
@@ -126,20 +144,21 @@ func (s *schedule) splitVotes(minority []raft.ID) {
 	s.addToRecovery(time.Microsecond, script.Timeout{Servers: majority})
 }
 
-// addToRecovery adds an action to the recovery.
-func (s *schedule) addToRecovery(after time.Duration, a script.Action) {
-	s.addAtAnyTime(s.end+after, a)
+// addToRecovery adds actions at a time that counts from s.end.
+func (s *schedule) addToRecovery(after time.Duration, actions ...script.Action) {
+	for _, a := range actions {
+		s.addAtAnyTime(s.end+after, a)
+	}
 }
 
 // leaveOnePossibleLeader leaves a majority in which only one server has the newest entries and can win. Its
 // clock is slow. The failing elections of the others must not keep resetting its timer.
 func (s *schedule) leaveOnePossibleLeader() {
-	n := s.cfg.Servers
-	if n < 3 || s.readsByLease() {
+	if s.cfg.Servers < 3 || s.readsByLease() {
 		return
 	}
 	oldLeader := s.server()
-	upToDate := oldLeader%raft.ID(n) + 1
+	upToDate := s.serverAfter(oldLeader)
 
 	// A leader is elected, and then replicates entries to only one follower.
 	at := 10 * time.Millisecond
@@ -150,8 +169,8 @@ func (s *schedule) leaveOnePossibleLeader() {
 	// The leader and further servers crash, so that a bare majority remains.
 	at += s.between(10*time.Millisecond, 50*time.Millisecond)
 	crashed := only(oldLeader)
-	for id := upToDate; len(crashed.IDs) < n-raft.Quorum(n); {
-		id = id%raft.ID(n) + 1
+	for id := upToDate; len(crashed.IDs) < s.largestMinority(); {
+		id = s.serverAfter(id)
 		crashed.IDs = append(crashed.IDs, id)
 	}
 	s.addToRecovery(at, script.Crash{Servers: crashed})
@@ -166,7 +185,7 @@ func (s *schedule) crashIdleLeader(minority []raft.ID) {
 	s.addToRecovery(at, script.Load{Workload: script.NoWorkload})
 	at += s.between(0, s.cfg.Timing.Heartbeat)
 	s.addToRecovery(at, script.Crash{Servers: currentLeader})
-	if len(minority)+1 > s.cfg.Servers-raft.Quorum(s.cfg.Servers) {
+	if len(minority)+1 > s.largestMinority() {
 		// No majority would remain.
 		at += time.Millisecond
 		s.addToRecovery(at, script.Restart{Servers: all})

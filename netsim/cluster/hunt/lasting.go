@@ -13,6 +13,9 @@ import (
 
 // A run with lasting faults keeps one majority healthy and connected, and never repairs the other
 // servers or their links. A repair would hide a stall that only the repair ends.
+//
+// The lasting faults are in place at s.end, and each client must be served in the rest of the run. The odds
+// only mix the variants, but exams rely on the run of each seed. So keep the draws and their order.
 
 // lastingEvery selects the runs with lasting faults: their seeds are its multiples. It is a prime,
 // so that the usual numbers of shards get equal shares.
@@ -26,67 +29,87 @@ func drawsLasting(o *Options, seed uint64) bool {
 // lastingFaults draws the settings and the steps of a run with lasting faults.
 func (s *schedule) lastingFaults(o *Options) {
 	s.lastingSettings(o)
-	timeout := s.cfg.Timing.ElectionMax
-	// The rest of the run must exceed the judge's bound for a client.
-	forServers := time.Duration(o.Servers) * 500 * time.Millisecond
-	forOperations := time.Duration(o.Clients*s.cfg.Window) * timeout / 4
-	rest := 16*timeout + forServers + forOperations + time.Second
-	badDisks := drawsBadDisks(o, s.seed)
-	if badDisks {
-		rest += badDiskTimeouts * timeout
-	}
-	s.end = max(s.between(4*timeout, 8*timeout), (o.For-rest)/2)
+	rest := s.timeToServeClients(o)
+	s.end = max(s.between(s.electionTimeouts(4), s.electionTimeouts(8)), (o.For-rest)/2)
 	s.cfg.For = max(o.For, (s.end + rest).Truncate(time.Second))
 
+	minority, majority := s.splitServers()
+	firstLeader := slices.Concat(minority, majority)[0]
+	s.add(0, script.Timeout{Servers: only(firstLeader)})
+
+	switch {
+	case len(minority) == 0: // a cluster of one or two servers can spare none
+		s.unrepairedFaults(majority)
+	case drawsBadDisks(o, s.seed) && o.hasElectionExtensions():
+		s.badDisks(minority, majority)
+	default:
+		if s.oneIn(3) {
+			s.unrepairedFaults(majority)
+		}
+		s.cutMinority(o, minority, majority)
+		s.damageMinority(minority)
+	}
+}
+
+// timeToServeClients returns the time that the run needs after s.end. It must exceed the checkers' bound
+// for a client, or a stall would go unnoticed.
+func (s *schedule) timeToServeClients(o *Options) time.Duration {
+	forServers := time.Duration(o.Servers) * 500 * time.Millisecond
+	forOperations := s.electionTimeouts(o.Clients*s.cfg.Window) / 4
+	total := s.electionTimeouts(16) + forServers + forOperations + time.Second
+	if drawsBadDisks(o, s.seed) {
+		total += s.electionTimeouts(badDiskTimeouts)
+	}
+	return total
+}
+
+// splitServers draws the faulty and the healthy servers. Usually the healthy ones are a bare majority.
+func (s *schedule) splitServers() (minority, majority []raft.ID) {
 	ids := s.shuffledServers()
 	if s.oneIn(2) { // neighbours fail together, because clients try the servers in this order
 		for i := 1; i < len(ids); i++ {
-			ids[i] = ids[i-1]%raft.ID(len(ids)) + 1
+			ids[i] = s.serverAfter(ids[i-1])
 		}
 	}
-	faulty := len(ids) - raft.Quorum(len(ids))
+	faulty := s.largestMinority()
 	if faulty > 1 && s.oneIn(4) {
 		faulty = 1 + s.below(faulty)
 	}
-	minority, majority := ids[:faulty], ids[faulty:]
-	s.add(0, script.Timeout{Servers: sortedTarget(ids[0])}) // the first leader is outside the majority
+	return ids[:faulty], ids[faulty:]
+}
 
-	// Without the extensions of elections, a faulty server can hold up the majority for ever. So only a
-	// majority that is cut off from the others must then serve.
-	hasExtensions := !slices.ContainsFunc(electionExtensions, func(rule string) bool {
-		return !slices.Contains(o.Spared, rule) || slices.Contains(o.Without, rule)
-	})
-	if badDisks && len(minority) > 0 && hasExtensions {
-		s.badDisks(minority, majority)
-		return
-	}
-	if len(minority) == 0 || s.oneIn(3) {
-		s.unrepairedFaults(majority)
-	}
-	if len(minority) == 0 {
-		return
+// cutMinority cuts links between servers for the rest of the run. Each has at least one end in the minority.
+func (s *schedule) cutMinority(o *Options, minority, majority []raft.ID) {
+	const isolation, randomCuts, leaderNeedsMinority = 0, 1, 2
+	variant := pick(s.dice, isolation, isolation, randomCuts, leaderNeedsMinority, leaderNeedsMinority, leaderNeedsMinority)
+	if !o.hasElectionExtensions() {
+		// A faulty server that reaches the majority could hold it up for ever, even with correct code.
+		variant = isolation
 	}
 
-	switch variant := s.below(6); {
-	case variant < 2 || !hasExtensions:
-		if hasExtensions && s.oneIn(2) { // the old leader never steps down
+	switch variant {
+	case isolation:
+		if o.hasElectionExtensions() && s.oneIn(2) { // the old leader never steps down
 			s.add(0, script.Without{Rules: []string{rulename.CheckQuorum}})
 		}
 		s.addAtAnyTime(s.end, script.Isolate{Servers: sortedTarget(minority...)})
-	case variant == 2:
-		for range 1 + s.below(2*len(ids)) {
+	case randomCuts:
+		for range 1 + s.below(2*s.cfg.Servers) {
 			s.lastingCut(endpoint(pick(s.dice, minority...)), endpoint(s.server()))
 		}
-	default:
-		s.bareQuorum(ids)
+	case leaderNeedsMinority:
+		s.bareQuorum(slices.Concat(minority, majority))
 	}
+}
 
+// damageMinority gives some of the servers a fault of their own, and cuts some off from a client.
+func (s *schedule) damageMinority(minority []raft.ID) {
 	for _, id := range minority {
 		if s.oneIn(2) {
 			s.lastingFault(id)
 		}
-		if o.Clients > 0 && s.oneIn(3) {
-			s.lastingCut(endpoint(id), script.Endpoint{Client: kv.ClientID(1 + s.below(o.Clients))})
+		if s.cfg.Clients > 0 && s.oneIn(3) {
+			s.lastingCut(endpoint(id), script.Endpoint{Client: kv.ClientID(1 + s.below(s.cfg.Clients))})
 		}
 	}
 }
@@ -101,18 +124,21 @@ func (s *schedule) lastingSettings(o *Options) {
 	t.Heartbeat *= scale
 	t.ElectionMin *= scale
 	t.ElectionMax *= scale
+
 	// Slower links would split votes too often, even more so in a large cluster.
 	divisor := pick(s.dice, 2, 2, 5, 20)
 	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections
 		divisor = 10
 	}
-	cfg.Latency.Max = (t.ElectionMin / time.Duration(divisor*max(raft.Quorum(o.Servers), 3))).Truncate(100 * time.Microsecond)
+	messagesPerTimeout := divisor * max(raft.Quorum(o.Servers), 3)
+	cfg.Latency.Max = (t.ElectionMin / time.Duration(messagesPerTimeout)).Truncate(100 * time.Microsecond)
 	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4)
 	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, 1, 4)
 	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
+
 	cfg.Uncommitted = 0
 	cfg.Sessions = 0
-	if slices.Contains(o.Features, raft.NeedsSessions) && s.oneIn(2) {
+	if o.supports(raft.NeedsSessions) && s.oneIn(2) {
 		cfg.Sessions = o.Clients
 	}
 }
@@ -143,7 +169,8 @@ func (s *schedule) unrepairedFaults(majority []raft.ID) {
 }
 
 // bareQuorum cuts links of the first server, so that it has a quorum only with the next ones in the
-// list, which include all faulty servers.
+// list, which include all faulty servers. With the list 4 5 1 2 3, S4 loses its links to S2 and S3, so it
+// needs both S5 and S1.
 func (s *schedule) bareQuorum(ids []raft.ID) {
 	for _, id := range ids[raft.Quorum(len(ids)):] {
 		s.lastingCut(endpoint(ids[0]), endpoint(id))
@@ -163,8 +190,7 @@ func (s *schedule) lastingCut(a, b script.Endpoint) {
 // lastingFault gives a server a fault, shortly before the links are cut.
 func (s *schedule) lastingFault(id raft.ID) {
 	t := only(id)
-	timeout := s.cfg.Timing.ElectionMax
-	at := s.end - s.between(0, timeout)
+	at := s.end - s.upToTimeouts(1)
 	switch s.below(6) {
 	case 0:
 		s.addAtAnyTime(at, pick[script.Action](s.dice, script.Crash{Servers: t}, script.Pause{Servers: t}))
@@ -173,7 +199,7 @@ func (s *schedule) lastingFault(id raft.ID) {
 	case 2, 3:
 		s.addAtAnyTime(at, script.Fill{Servers: t})
 	default: // it returns far behind, and cannot store the missing entries or the snapshot
-		s.addAtAnyTime(s.between(0, timeout), script.Crash{Servers: t})
+		s.addAtAnyTime(s.upToTimeouts(1), script.Crash{Servers: t})
 		s.addAtAnyTime(at, script.Fill{Servers: t})
 		s.addAtAnyTime(at, script.Restart{Servers: t})
 	}

@@ -39,38 +39,45 @@ type Minimal struct {
 //
 // An error means that the run as it is given does not violate the property first.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
-	var stalls *stallFilter // made from the first run, which is the given one
-	givenBreaksLeases := breaksLeases(code, sc)
-	fails := func(sc *script.Scenario) (check.Violation, uint64, bool) {
-		s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
-		if err != nil {
-			return check.Violation{}, 0, false // a simplification went too far
-		}
-		first, ok := firstViolation(s)
-		events := uint64(s.Events())
-		if !ok || first.Property != property {
-			return first, events, false
-		}
-		if !givenBreaksLeases && breaksLeases(code, sc) {
-			return first, events, false
-		}
-
-		if !isStall(property) {
-			return first, events, true
-		}
-		if stalls == nil {
-			stalls = newStallFilter(code, sc, s)
-			return first, events, true
-		}
-		ok, controlEvents := stalls.accepts(sc, s)
-		return first, events + controlEvents, ok
-	}
-
-	m, ok := minimize(sc, fails, effort, tell)
+	test := failureTest{code: code, property: property, givenBreaksLeases: breaksLeases(code, sc)}
+	m, ok := minimize(sc, test.run, effort, tell)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not violate %s first", sc.Config.Seed, property)
 	}
 	return m, nil
+}
+
+// failureTest decides whether a scenario fails in the same way as the one that was given to Minimize.
+type failureTest struct {
+	code              cluster.Code
+	property          check.Property
+	givenBreaksLeases bool
+	// stalls compares a stall with that of the given scenario. minimize runs that scenario first, and stalls
+	// is nil until then. It stays nil if the property is not about progress.
+	stalls *stallFilter
+}
+
+func (t *failureTest) run(sc *script.Scenario) (first check.Violation, events uint64, fails bool) {
+	s, err := cluster.Open(t.code, sc, cluster.Options{Trace: -1})
+	if err != nil {
+		return check.Violation{}, 0, false // a simplification went too far
+	}
+	first, violated := firstViolation(s)
+	events = uint64(s.Events())
+
+	switch {
+	case !violated || first.Property != t.property:
+		return first, events, false
+	case !t.givenBreaksLeases && breaksLeases(t.code, sc): // correct code could fail too
+		return first, events, false
+	case !isStall(t.property):
+		return first, events, true
+	case t.stalls == nil:
+		t.stalls = newStallFilter(t.code, sc, s)
+		return first, events, true
+	}
+	fails, controlEvents := t.stalls.accepts(sc, s)
+	return first, events + controlEvents, fails
 }
 
 // Judge runs a scenario and reports whether it still fails, with the time of the failure and the
@@ -123,10 +130,12 @@ func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation
 type minimizer struct {
 	// fails runs a scenario up to its failure, and also returns the number of events.
 	fails      func(*script.Scenario) (check.Violation, uint64, bool)
-	effortLeft int64 // remaining effort
+	effortLeft int64 // in events; the search ends when it is 0 or less
 	best       Minimal
 	tell       func(Minimal) bool // reports progress: see Minimize
 }
+
+func (m *minimizer) steps() []script.Step { return m.best.Scenario.Steps }
 
 // clone copies a scenario so that its steps and configuration can be changed.
 func clone(sc *script.Scenario) *script.Scenario {
@@ -203,227 +212,4 @@ func (m *minimizer) changeWithSeeds(f func(*script.Scenario)) bool {
 		}
 	}
 	return false
-}
-
-// keepLastSteps tries to keep only the last few steps and to move them earlier, because most early faults
-// do not contribute to the failure. It keeps the steps at time 0, which set up the run.
-func (m *minimizer) keepLastSteps() {
-	setup := 0 // the number of steps at time 0
-	for _, st := range m.best.Scenario.Steps {
-		if st.At > 0 {
-			break
-		}
-		setup++
-	}
-
-	for _, keep := range []int{0, 1, 2, 4, 8, 12, 16, 24, 32, 48} {
-		if setup+keep >= len(m.best.Scenario.Steps) {
-			return
-		}
-		if m.changeWithSeeds(func(sc *script.Scenario) { dropMiddleSteps(sc, setup, keep) }) {
-			m.shorten()
-			return
-		}
-	}
-}
-
-// dropMiddleSteps keeps only so many steps at the start and at the end, and moves the latter earlier.
-func dropMiddleSteps(sc *script.Scenario, atStart, atEnd int) {
-	sc.Steps = append(sc.Steps[:atStart], sc.Steps[len(sc.Steps)-atEnd:]...)
-	if atEnd == 0 {
-		return
-	}
-
-	// Leave time for the first election.
-	last := sc.Steps[atStart:]
-	shift := max(last[0].At-netsim.Time(2*sc.Config.Timing.ElectionMax), 0)
-	for i := range last {
-		last[i].At -= shift
-	}
-	sc.Config.For -= shift.Duration()
-}
-
-// shorten ends the run soon after the violation.
-func (m *minimizer) shorten() {
-	at := m.best.First.At.Duration()
-	for _, unit := range []time.Duration{time.Second, 100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond} {
-		end := at.Truncate(unit) + unit
-		if end >= m.best.Scenario.Config.For {
-			continue
-		}
-		m.change(func(sc *script.Scenario) {
-			sc.Config.For = end
-			sc.Steps = slices.DeleteFunc(sc.Steps, func(st script.Step) bool { return st.At.Duration() >= end })
-		})
-	}
-}
-
-// fewSteps is the number of steps up to which dropSteps also tries other seeds.
-const fewSteps = 50
-
-// dropSteps is delta debugging over the steps: it leaves out ever smaller parts of
-// them, until no single one can be left out.
-func (m *minimizer) dropSteps() {
-	for size := (len(m.best.Scenario.Steps) + 1) / 2; size > 0; {
-		dropped := false
-		// Start at the end, because later steps affect fewer events.
-		for end := len(m.best.Scenario.Steps); end > 0 && m.effortLeft > 0; {
-			from := max(end-size, 0)
-			try := m.change
-			if len(m.best.Scenario.Steps) <= fewSteps {
-				try = m.changeWithSeeds
-			}
-			if try(func(sc *script.Scenario) { sc.Steps = slices.Delete(sc.Steps, from, end) }) {
-				dropped = true
-				m.shorten()
-			}
-			end = min(from, len(m.best.Scenario.Steps))
-		}
-
-		size = min(size, len(m.best.Scenario.Steps))
-		if size == 1 && dropped {
-			continue // a step that was needed before may now be superfluous
-		}
-		size /= 2
-	}
-}
-
-// pairSteps is the number of steps up to which dropPair tries all pairs.
-const pairSteps = 20
-
-// dropPair leaves out two steps that cancel each other, such as a crash and its restart, or a transfer
-// of leadership and the one back. Neither can go alone.
-func (m *minimizer) dropPair() {
-	n := len(m.best.Scenario.Steps)
-	if n > pairSteps {
-		return
-	}
-	for second := range n {
-		for first := range second {
-			dropBoth := func(sc *script.Scenario) {
-				sc.Steps = slices.Delete(sc.Steps, second, second+1)
-				sc.Steps = slices.Delete(sc.Steps, first, first+1)
-			}
-			if m.change(dropBoth) {
-				return
-			}
-		}
-	}
-}
-
-func (m *minimizer) fewerClients() {
-	for n := range m.best.Scenario.Config.Clients {
-		if m.changeWithSeeds(func(sc *script.Scenario) { withClients(sc, n) }) {
-			m.shorten()
-			return
-		}
-	}
-}
-
-func (m *minimizer) fewerServers() {
-	for n := 2; n < m.best.Scenario.Config.Servers; n++ {
-		if m.changeWithSeeds(func(sc *script.Scenario) { withServers(sc, n) }) {
-			m.shorten()
-			return
-		}
-	}
-}
-
-// simplerNetwork tries the default or the simplest value for each setting.
-func (m *minimizer) simplerNetwork() {
-	defaults := script.DefaultConfig()
-	simplerSettings := []struct{ name, value string }{
-		{"loss", "0%"}, {"duplicate", "0%"}, {"reorder", "0%"}, {"latency", "1ms"}, {"latency", defaults.Value("latency")}, {"disk", defaults.Value("disk")},
-		// Config.Value returns "" for these defaults.
-		{"bandwidth", "unlimited"}, {"snapshot", "none"}, {"sessions", "implicit"}, {"window", "1"}, {"uncommitted", "default"}, {"reads", "log"},
-		{"keys", "1"}, {"workload", string(script.Appends)}, {"heartbeat", defaults.Value("heartbeat")}, {"election", defaults.Value("election")},
-	}
-
-	for _, simpler := range simplerSettings {
-		next := m.best.Scenario.Config
-		current := next.Value(simpler.name)
-		if simpler.name == "latency" && current == "1ms" { // that is simpler than the default
-			continue
-		}
-		// Skip invalid values, and values that change nothing.
-		if next.Set(simpler.name, simpler.value) != nil || next.Value(simpler.name) == current {
-			continue
-		}
-		if m.changeWithSeeds(func(sc *script.Scenario) { _ = sc.Config.Set(simpler.name, simpler.value) }) {
-			m.shorten()
-		}
-	}
-}
-
-// fewerNames removes servers and clients from the arguments of steps.
-func (m *minimizer) fewerNames() {
-	for i := 0; i < len(m.best.Scenario.Steps); i++ {
-		for _, a := range script.Smaller(m.best.Scenario.Steps[i].Action) {
-			if m.change(func(sc *script.Scenario) { sc.Steps[i].Action = a }) {
-				i-- // try this step again
-				break
-			}
-		}
-	}
-}
-
-// shortenGaps shortens the gaps between steps.
-func (m *minimizer) shortenGaps() {
-	for i := 0; i < len(m.best.Scenario.Steps); i++ {
-		steps := m.best.Scenario.Steps
-		gap := steps[i].At
-		if i > 0 {
-			gap -= steps[i-1].At
-		}
-		if gap < netsim.Time(100*time.Millisecond) {
-			continue
-		}
-		for _, by := range []netsim.Time{gap, gap * 9 / 10, gap / 2} {
-			moveEarlier := func(sc *script.Scenario) {
-				for k := i; k < len(sc.Steps); k++ {
-					sc.Steps[k].At -= by
-				}
-			}
-			if m.changeWithSeeds(moveEarlier) {
-				m.shorten()
-				break
-			}
-		}
-	}
-}
-
-// roundTimes moves steps to rounder times: all together if the run then still fails, and otherwise one by one.
-func (m *minimizer) roundTimes() {
-	for _, duration := range []time.Duration{100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond, 100 * time.Microsecond} {
-		unit := netsim.Time(duration)
-		unrounded := func(st script.Step) bool { return st.At%unit != 0 }
-		if !slices.ContainsFunc(m.best.Scenario.Steps, unrounded) {
-			return
-		}
-
-		n := len(m.best.Scenario.Steps)
-		if m.changeWithSeeds(func(sc *script.Scenario) { roundSteps(sc, 0, n, unit) }) {
-			m.shorten()
-			return
-		}
-		for i := range n {
-			if i < len(m.best.Scenario.Steps) && unrounded(m.best.Scenario.Steps[i]) {
-				m.change(func(sc *script.Scenario) { roundSteps(sc, i, i+1, unit) })
-			}
-		}
-	}
-}
-
-// roundSteps rounds the times of sc.Steps[from:to] to a unit. No step passes its neighbours.
-func roundSteps(sc *script.Scenario, from, to int, unit netsim.Time) {
-	for i := from; i < to; i++ {
-		at := (sc.Steps[i].At + unit/2) / unit * unit
-		if i > 0 {
-			at = max(at, sc.Steps[i-1].At)
-		}
-		if i+1 < len(sc.Steps) {
-			at = min(at, sc.Steps[i+1].At)
-		}
-		sc.Steps[i].At = at
-	}
 }

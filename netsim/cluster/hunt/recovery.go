@@ -7,13 +7,12 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// A short run judges progress by waiting. The driver accuses nobody: it only makes a majority healthy
-// and lets time pass, and the checkers apply the same bounds as in any other run.
+// A short run judges progress by waiting. The driver only makes a majority healthy, starts a write and lets
+// time pass. If the cluster is stuck, the checkers report that by the same bounds as in any other run.
 
 // The limits of the wait for a recovery. The time covers the client bound of package liveness, which
 // is the longest one. The number of events bounds the cost of code that sends many messages.
@@ -42,35 +41,24 @@ func recoverMajority(d *driver, id raft.ID) {
 	d.requireService()
 }
 
-// restartDuringSnapshot restarts a follower that has just received a chunk, and ends all other faults. The
-// follower has lost its part of the snapshot, so the same leader must notice that and begin again.
-func restartDuringSnapshot(d *driver, id raft.ID) {
-	if d.violated() {
-		return
-	}
-	d.endAllFaults()
-	restartAtOnce(d, id)
-	d.requireService()
-}
-
-// restartAtChunks makes [restartDuringSnapshot] a reaction to some chunks.
-func restartAtChunks(d *driver) {
-	m := gotKind(raft.KindInstallSnapshot)
-	d.reactions[m] = append(d.reactions[m], reaction{restartDuringSnapshot, 20})
-}
-
 // requireService starts an operation and waits for the recovery. The servers that are down return afterwards.
 func (d *driver) requireService() {
 	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: d.newValue()}, raft.None)
 
-	reactionsLeft := d.reactionsLeft
-	d.awaitRecovery()
-	d.plannedMoves = nil // the driver does not react while it waits
-	d.reactionsLeft = reactionsLeft
+	d.withoutReactions(d.awaitRecovery)
 
 	d.repairedAt = d.session.Now()
 	d.after(0, func(d *driver, _ raft.ID) { d.act(script.Restart{Servers: all}) }, raft.None)
 	d.scheduleNextMove()
+}
+
+// withoutReactions calls wait, and cancels all planned moves. The events during the wait plan reactions as
+// usual. These are never made, so they do not count against the limit of the run.
+func (d *driver) withoutReactions(wait func()) {
+	reactionsLeft := d.reactionsLeft
+	wait()
+	d.plannedMoves = nil
+	d.reactionsLeft = reactionsLeft
 }
 
 // endAllFaults restores the servers, the rules and the network, and drops all planned moves.
@@ -83,15 +71,8 @@ func (d *driver) endAllFaults() {
 			d.act(repair)
 		}
 	}
-	// Only a change of the latency resets single links, so it differs from the last one.
-	d.recoveries++
-	d.cfg.Latency = netsim.Exactly(time.Millisecond + time.Duration(d.recoveries%2)*tick.Duration())
-	d.act(script.Latency{Range: d.cfg.Latency})
-	d.act(script.Disk{Write: d.cfg.Disk})
-	if d.cfg.Reorder != 0 {
-		d.act(script.Reorder{})
-		d.cfg.Reorder = 0
-	}
+	d.resetDelays()
+
 	if len(d.disabledRules) > 0 {
 		slices.Sort(d.disabledRules)
 		d.act(script.With{Rules: slices.Compact(d.disabledRules)})
@@ -99,16 +80,22 @@ func (d *driver) endAllFaults() {
 	}
 }
 
-// newestContender returns the leader or candidate with the highest term, or None.
-func (d *driver) newestContender() raft.ID {
-	newest := raft.None
-	for i, g := range d.glances {
-		contends := g.Up && g.Role != raft.Follower
-		if contends && (newest == raft.None || g.Term > d.glances[newest-1].Term) {
-			newest = raft.ID(i + 1)
-		}
+// resetDelays makes all links and disks fast again. It updates d.cfg, from which later moves take their times.
+func (d *driver) resetDelays() {
+	// Only a change of the latency resets single links, so the recoveries alternate between 1.1ms and 1ms.
+	d.recoveries++
+	latency := time.Millisecond
+	if d.recoveries%2 == 1 {
+		latency += tick.Duration()
 	}
-	return newest
+	d.cfg.Latency = netsim.Exactly(latency)
+	d.act(script.Latency{Range: d.cfg.Latency})
+
+	d.act(script.Disk{Write: d.cfg.Disk})
+	if d.cfg.Reorder != 0 {
+		d.act(script.Reorder{})
+		d.cfg.Reorder = 0
+	}
 }
 
 // awaitRecovery lets time pass until the cluster has recovered, a property is violated, or the checkers
@@ -118,9 +105,12 @@ func (d *driver) awaitRecovery() {
 	usualEnd := d.session.Now().Add(maxRecoveryTime)
 	end := usualEnd
 	lastEvent := d.session.Events() + maxRecoveryEvents
+	pollInterval := ticks(d.cfg.Timing.Heartbeat / 2)
+
 	for d.session.Now() < end && d.session.Events() < lastEvent {
-		d.passTime(d.nextTick() + ticks(d.cfg.Timing.Heartbeat/2))
-		if d.violated() || d.hasRecovered() || !d.session.Judge().IsCalm() {
+		d.passTime(d.nextTick() + pollInterval)
+		progressIsRequired := d.session.Judge().IsCalm()
+		if d.violated() || d.hasRecovered() || !progressIsRequired {
 			return
 		}
 		if d.session.Now() >= usualEnd && d.session.Judge().AwaitsRetry(usualEnd) {
@@ -138,10 +128,12 @@ func (d *driver) hasRecovered() bool {
 			return false
 		}
 	}
+
 	newest := d.newestContender()
 	if newest == raft.None || d.glances[newest-1].Role != raft.Leader {
 		return false
 	}
+
 	members := d.session.Judge().Members()
 	for i, g := range d.glances {
 		isMember := members&serverBit(raft.ID(i+1)) != 0
@@ -150,81 +142,4 @@ func (d *driver) hasRecovered() bool {
 		}
 	}
 	return true
-}
-
-// slowElectionTime is the further time in which a cluster may end a stall by an election.
-const slowElectionTime = 20 * time.Second
-
-// isSlowElection reports whether a finished short run has the one stall that a correct Raft can have: it
-// lacks pre-vote, the membership has changed, nobody leads, and it commits again if it goes on. Example: S3
-// has missed the promotion of S2, so it raises its term again and again without asking S2. S2 needs the vote
-// of S3, and gets it only if it times out twice while S3 does not. With pre-vote, S3 would keep its term.
-func isSlowElection(code cluster.Code, s *cluster.Session) bool {
-	stalledAt, hasLeader := highestCommit(s)
-	membershipChanged := s.Judge().Reconfigured() > 0
-	if hasLeader || !membershipChanged || s.Final().Violations[0].Property != check.Progress {
-		return false
-	}
-
-	usesPreVote := false
-	observe := func(rec *netsim.Record) {
-		if _, ok := rec.Payload.(*raft.PreVote); ok {
-			usesPreVote = true
-		}
-	}
-	replay, err := cluster.Open(code, scenarioOf(s), cluster.Options{Trace: -1, NoProgress: true, Observe: observe})
-	if err != nil {
-		return false
-	}
-	replay.AdvanceWithin(s.Now().Add(slowElectionTime), s.Events()+maxRecoveryEvents)
-	commit, _ := highestCommit(replay)
-	return commit > stalledAt && !usesPreVote
-}
-
-// highestCommit returns the highest commit index of the running servers, and whether one of them leads.
-func highestCommit(s *cluster.Session) (commit raft.Index, hasLeader bool) {
-	for id := range raft.ID(script.MaxServers) {
-		if g := s.Glance(id + 1); g.Up {
-			commit = max(commit, g.Commit)
-			hasLeader = hasLeader || g.Role == raft.Leader
-		}
-	}
-	return commit, hasLeader
-}
-
-// interruptElections leaves the leader with an entry that nobody else has. Another server starts a few
-// elections, each before the last has ended, and the recovery interrupts them. The longest log and the
-// highest term are then often on different servers.
-func interruptElections(d *driver, _ raft.ID) {
-	leader := d.newestLeader()
-	d.act(script.Isolate{Servers: only(leader)})
-	write(d, leader)
-
-	// The followers refuse a candidate until they have missed their leader for the minimum timeout.
-	candidate := d.otherServer(leader)
-	hop := d.cfg.Latency.Max + d.cfg.Disk
-	elapsed := max(d.session.EarliestTimeout(candidate).Sub(d.session.Now()), 0) + hop
-	for range 1 + d.below(3) {
-		d.after(elapsed, timeOut, candidate)
-		elapsed += d.cfg.Latency.Max + d.between(hop, 2*hop)
-	}
-	d.after(elapsed, recoverMajority, candidate)
-	d.quietUntil = d.nextTick() + ticks(elapsed)
-}
-
-// interruptChange adds a learner, changes the membership again while some servers are cut off, and
-// recovers at some point of that change. The servers then often disagree on the configuration.
-func interruptChange(d *driver, _ raft.ID) {
-	if !d.options.supports(raft.NeedsMembership) || d.readsByLease() {
-		return
-	}
-	newcomer := raft.ID(d.cfg.Servers + 1 + d.below(extraServers))
-	d.act(script.Add{Servers: only(newcomer)})
-
-	hop := d.cfg.Latency.Max + d.cfg.Disk
-	change := 8 * hop // the learner has usually caught up by then
-	interruption := change + d.between(0, 6*hop)
-	d.after(change, changeWithoutMinority, newcomer)
-	d.after(interruption, recoverMajority, d.newestLeader())
-	d.quietUntil = d.nextTick() + ticks(interruption)
 }

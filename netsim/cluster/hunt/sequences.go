@@ -11,7 +11,23 @@ import (
 )
 
 // A single random fault rarely reaches the state in which a certain rule of Raft matters. The sequences
-// in this file aim at such states with several faults, timed in hops: see hopTime.
+// in this file aim at such states with several faults, timed in hops. A hop is one message and one
+// durable write. Counted from the timeout of a candidate, the usual course is:
+//
+//	2 hops   it has the votes, and leads
+//	3 hops   its first entry is on the followers
+//	4 hops   it has their replies, and commits
+//
+// The steps are drawn before the run, so they cannot wait for these events. A wait is therefore a random
+// range around the expected time, and some repetitions hit the right instant. Exams rely on the run of each
+// seed, so keep the draws and their order.
+
+// The waits after a forced timeout, in hops.
+const (
+	hopsToWin    = 2
+	hopsToCommit = 4
+	hopsToSettle = 6 // with one more round trip, for a follower whose log differs
+)
 
 // batchingRules lists the rules that combine entries into fewer messages. They make reordering
 // unlikely.
@@ -48,17 +64,6 @@ func (s *schedule) hopTime() time.Duration {
 	return (s.cfg.Latency.Min+s.cfg.Latency.Max)/2 + s.cfg.Disk
 }
 
-// shuffledServers returns the servers in random order.
-func (s *schedule) shuffledServers() []raft.ID {
-	ids := make([]raft.ID, s.cfg.Servers)
-	for i := range ids {
-		ids[i] = raft.ID(i + 1)
-		j := s.below(i + 1)
-		ids[i], ids[j] = ids[j], ids[i]
-	}
-	return ids
-}
-
 // healAll heals the network and starts all servers. It returns the time at which a sequence can
 // begin.
 func (s *schedule) healAll(at time.Duration) time.Duration {
@@ -86,7 +91,7 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 
 	// (a) S1 leads, and replicates entries to S2 only.
 	s.add(at, script.Timeout{Servers: s1})
-	at += 4*hop + s.between(0, 4*hop)
+	at += hopsToCommit*hop + s.between(0, 4*hop)
 	s.add(at, script.Isolate{Servers: s1AndS2})
 	at += s.between(hop, 8*hop)
 
@@ -95,7 +100,7 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Heal{})
 	at += hop
 	s.add(at, script.Timeout{Servers: s5})
-	at += s.between(2*hop, 3*hop) // S5 has won, but its entries have not arrived
+	at += hopsToWin*hop + s.between(0, hop) // S5 has won, but its entries have not arrived
 	s.add(at, script.Isolate{Servers: s5})
 	at += s.cfg.Disk + s.between(0, hop)
 
@@ -115,7 +120,7 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Restart{Servers: s5})
 	at += s.between(0, hop)
 	s.campaign(at, s5)
-	at += 6 * hop
+	at += hopsToSettle * hop
 	s.add(at, script.Heal{})
 	s.add(at, script.Restart{Servers: all})
 	return at
@@ -151,13 +156,15 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	at = s.healAll(at)
 	s.add(at, script.Load{Workload: script.NoWorkload}) // few entries, so that C has fewer
 	s.campaign(at, only(a))
-	at += 6*hop + s.between(0, 4*hop)
+	at += hopsToSettle*hop + s.between(0, 4*hop)
 	s.add(at, script.Isolate{Servers: only(a, b)})
+
+	// B's disk holds its replies back until the link is slow. So the entries travel fast, but the replies do not.
 	writeTime := s.between(4*hop, 10*hop)
 	s.add(at, script.SlowDisk{Servers: only(b), Write: writeTime})
 	s.add(at, script.Fire{N: s.cfg.Clients, Key: "x"})
-	at += 4 * hop // B writes now
-	slow := s.between(20*hop, 60*hop)
+	at += 4 * hop                     // B writes now
+	slow := s.between(20*hop, 60*hop) // usually enough for the two elections below
 	s.add(at, script.Latency{From: endpoint(a), To: endpoint(b), Range: netsim.Exactly(slow)})
 	repliesArrive := at + slow
 
@@ -165,13 +172,16 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	at += writeTime
 	reconnect(at, b)
 	s.campaign(at, only(c))
-	at += 6*hop + writeTime
+	at += hopsToSettle*hop + writeTime
 	reconnect(at, a) // A becomes a follower of C
 
 	// A starts its election shortly before B's replies arrive.
-	at += max(10*hop, repliesArrive-at-s.between(2*hop, 12*hop))
+	hasCaughtUp := at + 10*hop
+	headStart := s.between(hopsToWin*hop, 12*hop)
+	at = max(hasCaughtUp, repliesArrive-headStart)
 	s.campaign(at, only(a))
 
+	// Restore the settings for the next repetition.
 	at += 10 * hop
 	s.add(at, script.Latency{From: endpoint(a), To: endpoint(b), Range: s.cfg.Latency})
 	s.add(at, script.Disk{Write: s.cfg.Disk})
@@ -183,27 +193,23 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 // lateVotes delays the votes for a candidate. It then starts another election against a rival,
 // so that votes arrive in a later term.
 func (s *schedule) lateVotes(at time.Duration) {
-	n := raft.ID(s.cfg.Servers)
 	candidate := s.server()
-	rival := candidate%n + 1
+	rival := s.serverAfter(candidate)
 	slow := s.between(2*s.cfg.Latency.Max, 4*s.cfg.Latency.Max+s.cfg.Timing.ElectionMin)
-	setLatency := func(at time.Duration, r netsim.Range) {
-		for id := range n {
-			if id+1 != candidate {
-				s.add(at, script.Latency{From: endpoint(candidate), To: endpoint(id + 1), Range: r})
-			}
-		}
-	}
+
+	// The links become slow while the requests for votes are in flight.
 	s.add(at, script.Timeout{Servers: only(candidate)})
 	at += s.between(0, s.cfg.Latency.Max)
-	setLatency(at, netsim.Range{Min: s.cfg.Latency.Max, Max: slow})
+	s.setLatency(at, candidate, netsim.Range{Min: s.cfg.Latency.Max, Max: slow})
+
+	// Once the voters have replied, the next terms begin.
 	at += s.cfg.Latency.Max + s.cfg.Disk
 	for range 1 + s.below(2) {
 		s.add(at, script.Timeout{Servers: only(candidate)})
 		s.add(at, script.Timeout{Servers: only(rival)})
 		at += s.between(s.cfg.Latency.Max, 2*slow)
 	}
-	setLatency(at, s.cfg.Latency)
+	s.setLatency(at, candidate, s.cfg.Latency)
 }
 
 // shortTerms isolates, crashes and restarts several leaders soon after their elections.
@@ -214,15 +220,21 @@ func (s *schedule) shortTerms(at time.Duration) {
 	hop := s.cfg.Latency.Max + s.cfg.Disk
 	for range 2 + s.below(3) {
 		a, b := s.server(), s.server()
+
+		// The leader replicates entries to A only.
 		isolated := script.Target{Leader: true, IDs: []raft.ID{a}}
 		s.add(at, script.Isolate{Servers: isolated})
 		at += s.between(hop, 8*hop)
 		if s.oneIn(2) {
 			s.add(at, script.Crash{Servers: currentLeader})
 		}
+
+		// B starts an election. The wait ends before its win, or up to a few round trips after it.
 		s.add(at, script.Heal{})
 		s.add(at+time.Microsecond, script.Timeout{Servers: only(b)})
 		at += s.between(hop, 8*hop)
+
+		// The leader crashes, and A starts an election with its older entries.
 		s.add(at, script.Crash{Servers: currentLeader})
 		s.add(at+time.Microsecond, script.Restart{Servers: all})
 		s.add(at+2*time.Microsecond, script.Timeout{Servers: only(a)})

@@ -41,47 +41,71 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	}
 	t := Trial{Result: result, Scenario: long, AllEvents: result.Events}
 
-	for runs := o.shortRuns(); t.ShortRuns < runs && !t.Failed(); t.ShortRuns++ {
-		runSeed := shortSeed(seed, t.ShortRuns)
-		s, err := driveShortRun(code, &o, runSeed)
+	if t.Failed() {
+		return t, nil
+	}
+
+	for run := range o.shortRuns() {
+		s, err := driveShortRun(code, &o, shortSeed(seed, run))
 		if err != nil {
 			return t, err
 		}
 		t.AllEvents += uint64(s.Events())
-		if !hasFinding(s) || isSlowElection(code, s) {
-			continue
-		}
-
-		s, err = shortestVariant(code, &o, s)
+		found, err := confirmFinding(code, &o, s, seed, run)
 		if err != nil {
 			return t, err
 		}
-		found := scenarioOf(s)
-		// The verdict comes from a replay, so that it is the one that the file gives.
-		replay, err := Run(code, found)
-		if err != nil {
-			return t, err
-		}
-		first, failed := replay.First()
-		if !failed {
-			return t, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
-		}
-		if isStall(first.Property) && !subjectOf(&o, runSeed).recovers { // the file would not show the finding first
-			continue
-		}
+		t.ShortRuns++
 
-		t.Result = replay
-		t.Seed = seed
-		t.Scenario = found
-		t.Short = true
+		if found != nil {
+			t.Result = found.result
+			t.Seed = seed
+			t.Scenario = found.scenario
+			t.Short = true
+			return t, nil
+		}
 	}
 	return t, nil
+}
+
+// finding is a failing scenario with the result of its replay.
+type finding struct {
+	scenario *script.Scenario
+	result   Result
+}
+
+// confirmFinding turns a finished short run into a scenario that fails when it is replayed from a file. It
+// returns nil if the run shows no fault of the code.
+func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint64, run int) (*finding, error) {
+	if !hasFinding(s) || isSlowElection(code, s) {
+		return nil, nil
+	}
+
+	shortest, err := shortestVariant(code, o, s)
+	if err != nil {
+		return nil, err
+	}
+	sc := scenarioOf(shortest)
+	replay, err := Run(code, sc)
+	if err != nil {
+		return nil, err
+	}
+
+	first, failed := replay.First()
+	if !failed {
+		return nil, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
+	}
+	// A replay always judges progress. If the short run did not, a stall may come first and hide the finding.
+	if isStall(first.Property) && !subjectOf(o, shortSeed(seed, run)).recovers {
+		return nil, nil
+	}
+	return &finding{sc, replay}, nil
 }
 
 // maxShortRuns is the number of seeds that each seed reserves for its short runs.
 const maxShortRuns = 100
 
-// shortSeed returns the seed of a short run. It is small, to be readable in a file.
+// shortSeed returns the seed of a short run. It is readable in a file: run 7 of seed 42 has the seed 4207.
 func shortSeed(seed uint64, run int) uint64 { return seed*maxShortRuns + uint64(run) }
 
 // hasFinding reports whether a finished short run violates a property. That can be progress only if

@@ -1,0 +1,132 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Options has the settings that all runs of a hunt share.
+type Options struct {
+	Servers, Clients int           // as in script.Config
+	For              time.Duration // length of a run; one with lasting faults may need longer
+	Without          []string      // rules that are switched off
+	// Spared lists optimisations, such as batching, that some runs switch off until the recovery. They
+	// are rules of kind Cost, so safety must not depend on them.
+	Spared []string
+	// Features lists the supported features beyond elections and replication. Runs use no
+	// others.
+	Features []raft.Feature
+	// Leaseless disables reads by lease. Runs with leases have milder faults, so they are wasted
+	// on code without leases.
+	Leaseless bool
+	// Upright keeps all servers up: no run has a crash. It is for machines without persistence.
+	Upright bool
+	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have one to
+	// five, and at most Servers.
+	ExactServers bool
+	// MaxEvents ends the long run of [Try] after this many events. 0 means no limit.
+	MaxEvents uint64
+	// RetriedWrites makes clients retry every write until it has a result. Otherwise they give some up.
+	RetriedWrites bool
+	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/hunting.md.
+	// nil means all, including those of later versions. A hunt that names both keeps its runs when a
+	// kind or a subject is added. Each long run draws its network and its recovery in any case. [Try]
+	// refuses an unknown name.
+	Kinds, Subjects []string
+}
+
+func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }
+
+func (o *Options) hasLeases() bool { return o.supports(raft.NeedsReads) && !o.Leaseless }
+
+// restrict resets the settings that the code does not support.
+func (o *Options) restrict(cfg *script.Config) {
+	if !o.supports(raft.NeedsSnapshots) {
+		cfg.Snapshot = 0
+	}
+	if !o.supports(raft.NeedsSessions) {
+		cfg.Window = 1
+		cfg.Sessions = 0
+	}
+	if !o.supports(raft.NeedsLimits) {
+		cfg.Uncommitted = 0
+	}
+	if !o.supports(raft.NeedsReads) {
+		cfg.Reads = kv.ReadsByLog
+	}
+	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
+		cfg.Reads = kv.ReadsByIndex
+	}
+}
+
+// Default returns the default options for an implementation.
+func Default(code cluster.Code) Options {
+	defaults := script.DefaultConfig()
+	// A Raft's rules of reads include those of leases.
+	isReadRule := func(r raft.Rule) bool { return r.Needs == raft.NeedsReads && isRaftRule(code, r) }
+	return Options{
+		Servers: defaults.Servers, Clients: defaults.Clients, For: 10 * time.Second,
+		Features:  featuresOf(code),
+		Spared:    optimisationsOf(code),
+		Leaseless: !slices.ContainsFunc(code.Rules(), isReadRule),
+		Upright:   code.Judged != nil && !slices.Contains(code.Judged, check.AckDurable),
+	}
+}
+
+// featuresOf returns the features that an implementation declares, and those for which it has a rule.
+func featuresOf(code cluster.Code) []raft.Feature {
+	features := slices.Clone(code.Features)
+	for _, r := range code.Rules() {
+		// Only sessions are the service's own feature. For example, its rule for snapshots does not show
+		// that the Raft below it has them.
+		provesFeature := r.Needs != "" && (isRaftRule(code, r) || r.Needs == raft.NeedsSessions)
+		if provesFeature && !slices.Contains(features, r.Needs) {
+			features = append(features, r.Needs)
+		}
+	}
+	if !slices.Contains(features, raft.NeedsCompareAndSwap) && code.CheckCompareAndSwap() == nil {
+		features = append(features, raft.NeedsCompareAndSwap)
+	}
+	return features
+}
+
+// isRaftRule reports whether a rule belongs to the Raft, and not to the key-value service.
+func isRaftRule(code cluster.Code, r raft.Rule) bool {
+	return slices.ContainsFunc(code.Raft.Rules, func(own raft.Rule) bool { return own.Name == r.Name })
+}
+
+// optimisationsOf returns the rules for Options.Spared. Those for membership and for size limits stay on.
+func optimisationsOf(code cluster.Code) (names []string) {
+	for _, r := range code.Rules() {
+		if r.Kind == raft.Cost && r.Needs != raft.NeedsMembership && r.Needs != raft.NeedsLimits {
+			names = append(names, r.Name)
+		}
+	}
+	return names
+}
+
+// optionalRules returns a new list of the optimisations that are on, and that a run may switch off.
+func (o *Options) optionalRules() []string {
+	return slices.DeleteFunc(slices.Clone(o.Spared), func(rule string) bool { return slices.Contains(o.Without, rule) })
+}
+
+// electionExtensions lists the election rules that extend Figure 2 of the paper.
+var electionExtensions = []string{rulename.LeaderStickiness, rulename.CheckQuorum, rulename.PreVote}
+
+// hasElectionExtensions reports whether the code has all of these rules, and they are on.
+func (o *Options) hasElectionExtensions() bool {
+	on := o.optionalRules()
+	for _, rule := range electionExtensions {
+		if !slices.Contains(on, rule) {
+			return false
+		}
+	}
+	return true
+}
