@@ -24,6 +24,7 @@ func (s *Scenario) Check(known *Known) error {
 	for _, err := range configErrors {
 		errs.add(err)
 	}
+
 	s.checkSteps(s.Steps, known, &errs)
 	if err := s.checkTree(); err != nil {
 		errs.add(err)
@@ -72,64 +73,86 @@ func (s *Scenario) checkStep(step Step, run *limits, errs *Errors) {
 	}
 }
 
-// lineAsParsed returns a line of a file in the form in which it was read, and a function that
-// turns the columns of that form into those of the file.
-func lineAsParsed(line string) (string, func(int) int) {
-	line = strings.TrimRight(line, "\n")
-	f := file{Scenario: Scenario{Config: DefaultConfig()}}
-	if f.parse(&reading{parser: parser{lexer: lexer{line: line}, noErrorText: true}}) != nil {
-		if row, _ := logLine(line); row != "" {
-			return row, func(col int) int { return min(col, 1) }
-		}
-		if form, _ := standard(line, inFile); form.changed() {
-			return string(form.text), func(col int) int {
-				if col == 0 {
-					return 0
-				}
-				return form.column(col)
-			}
+// sourceLine is a line of a valid file, in the form in which the parser has accepted it. An error names its
+// word in that form. For "at 1s crash server 7", text is "at 1s crash s7", and the word "s7" has column 13.
+type sourceLine struct {
+	text  string
+	form  *form // if the line was rewritten, this maps the columns of text to the typed ones
+	isRow bool  // text stands for a row such as "S1: 1 2"; all its errors have column 1
+}
+
+// newSourceLine tries the same readings as file.readLine.
+func newSourceLine(typed string) sourceLine {
+	typed = strings.TrimRight(typed, "\n")
+	if new(parsedLine).isValid(typed, startOfFile) {
+		return sourceLine{text: typed}
+	}
+	if row, isRow, err := parseRow(typed); isRow && err == nil {
+		return sourceLine{text: logHeader(row), isRow: true}
+	}
+	if form, _ := standard(typed, inFile); form.changed() {
+		return sourceLine{text: string(form.text), form: form}
+	}
+	return sourceLine{text: typed}
+}
+
+// columnOf returns the typed column of the word that an error names, or 0. It searches text from a byte offset on.
+func (l sourceLine) columnOf(err *Error, from int) int {
+	col := locate(l.text, from, err.word, err.nth)
+	switch {
+	case col != 0 && l.isRow:
+		return 1
+	case col != 0 && l.form != nil:
+		return l.form.column(col)
+	}
+	return col
+}
+
+// numberedLines yields each line with its number, from 1.
+func (s Source) numberedLines(yield func(int, string) bool) {
+	n := 0
+	for line := range strings.Lines(s.Text) {
+		n++
+		if !yield(n, line) {
+			return
 		}
 	}
-	return line, func(col int) int { return col }
 }
 
 // place finds the position in the file of an error about a step.
 func (s *Scenario) place(err *Error, step Step) {
 	err.File, err.Line = s.Source.Name, step.Line
-	n := 0
-	for line := range strings.Lines(s.Source.Text) {
-		if n++; n == step.Line {
-			line, column := lineAsParsed(line)
-			p := parser{lexer: lexer{line: line}}
-			if _, bad := p.prefix(); bad == nil {
-				err.Column = column(locate(line, p.pos, err.word, err.nth))
-			}
-			return
+	for n, typed := range s.Source.numberedLines {
+		if n != step.Line {
+			continue
 		}
+		// Skip the time and the event number, which may equal an argument of the action.
+		line := newSourceLine(typed)
+		p := parser{lexer: lexer{line: line.text}}
+		if _, bad := p.prefix(); bad == nil {
+			err.Column = line.columnOf(err, p.pos)
+		}
+		return
 	}
 }
 
-// placeHeader finds the position in the file of an error about the configuration. A value from a
-// flag has no position.
+// placeHeader finds the position in the file of an error about the configuration: the last header line that
+// has the name and the word of the error. A value from a flag has no such line, and gets no position.
 func (s *Scenario) placeHeader(err *Error) {
-	if lookup(givenHeaders, err.header) != nil { // a picture of logs has no header lines
+	if lookup(givenHeaders, err.header) != nil { // logs always come from the file, even if it has only rows
 		err.File = s.Source.Name
 	}
-	n := 0
-	for line := range strings.Lines(s.Source.Text) {
-		n++
-		line, column := lineAsParsed(line)
-		l := lexer{line: line}
-		first := l.next()
-		if first.lower() == "at" {
+	for n, typed := range s.Source.numberedLines {
+		line := newSourceLine(typed)
+		l := lexer{line: line.text}
+		switch l.next().lower() {
+		case "at": // the header lines have ended
 			return
-		}
-		if first.lower() != err.header {
-			continue
-		}
-		if col := locate(line, l.pos, err.word, err.nth); col != 0 {
-			err.File = s.Source.Name
-			err.Line, err.Column = n, column(col)
+		case err.header:
+			if col := line.columnOf(err, l.pos); col != 0 {
+				err.File = s.Source.Name
+				err.Line, err.Column = n, col
+			}
 		}
 	}
 }

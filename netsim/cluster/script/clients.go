@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/words"
@@ -14,8 +11,8 @@ import (
 )
 
 // This file has the actions of clients, such as "put c1 x 1" and "fire 5", and those that change the
-// clients and their workload. Each action has a type, a method of parser that reads its line, and
-// sometimes a method of standardizer that accepts other spellings (see standard.go).
+// clients and their workload. Each action has a type and an entry in clientVerbs. The entry's read parses the
+// standard form of the arguments, and its optional standard rewrites other spellings into that form.
 
 // clientVerbs are the operations of clients and the actions on clients.
 var clientVerbs = []VerbInfo{
@@ -219,40 +216,46 @@ func (a Fire) only(takesPart func(Endpoint) bool) Action {
 
 // fire reads "5 x" or "5 x from A".
 func (p *parser) fire() (action, *Error) {
-	f := Fire{Key: "x"}
-	var err *Error
-	if f.N, err = p.number(1, MaxClients); err == nil {
-		if t := p.next(); t.kind != tokEnd {
-			f.Key, err = p.key(t)
-		}
+	n, err := p.number(1, MaxClients)
+	if err != nil {
+		return nil, err
 	}
-	if _, ok := p.optional(tokWord, "from"); ok && err == nil {
+
+	f := Fire{N: n, Key: "x"}
+	switch t := p.next(); t.kind {
+	case tokBar, tokArrow:
+		return nil, p.fail(t, "a key with `|` or `->` in it is written in quotes, like \"a|b\"")
+	case tokWord, tokQuoted:
+		f.Key = t.text
+	}
+
+	if _, ok := p.optional(tokWord, "from"); ok {
 		t := p.next()
-		if f.From = t.text; tokenNumber(f.From) == 0 {
-			err = p.fail(t, wantToken)
+		if tokenNumber(t.text) == 0 {
+			return nil, p.fail(t, wantToken)
 		}
+		f.From = t.text
 	}
-	return f, err
+	return f, nil
 }
 
 // fire rewrites the number of clients, and copies the key as it was typed.
 func (s *standardizer) fire() *Error {
-	if len(s.list) == 0 || s.list[0].kind != pieceNumber {
+	if !isNumberAt(s.list, 0) {
 		return s.words()
 	}
-	n := s.list[0]
-	rest := s.from(n.end)
-	if len(rest) == 1 && strings.ContainsRune(".x×", rest[0].r) {
+
+	count := s.list[0]
+	rest := s.from(count.end) // the typed characters after the number
+	switch {
+	case len(rest) == 1 && startsWithAny(rest, ".x×"): // "fire 5." and "fire 5x" have no key
 		rest = nil
-	}
-	if len(rest) > 0 && !isGap(rest[0].r) && !strings.ContainsRune(",;", rest[0].r) {
-		s.copy(s.from(n.at)) // "3-5" is not a number and a key
-		return nil
-	}
-	s.word(n.text, n.at)
-	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
+	case startsWithAny(rest, ",;"): // "fire 5, y"
 		rest = rest[1:]
+	case len(rest) > 0 && !isGap(rest[0].r): // "fire 3-5" is not a number and a key
+		return s.leaveToParser()
 	}
+	s.word(count.text, count.at)
 	return s.texts(rest, 1)
 }
 
@@ -286,16 +289,12 @@ func (a Load) check(limits) *Error {
 
 // load reads "mixed 16".
 func (p *parser) load() (action, *Error) {
-	var l Load
-	var err *Error
-	if l.Workload, err = p.workload(); err == nil {
-		before := p.pos
-		if p.next().kind != tokEnd {
-			p.pos = before
-			l.Keys, err = p.number(1, MaxKeys)
-		}
+	workload, err := p.workload()
+	if ahead := p.lexer; err != nil || ahead.next().kind == tokEnd {
+		return Load{Workload: workload}, err
 	}
-	return l, err
+	keys, err := p.number(1, MaxKeys)
+	return Load{workload, keys}, err
 }
 
 // Clients sets the number of clients: "clients 7".
@@ -339,145 +338,4 @@ func (p *parser) expire() (action, *Error) {
 		p.place(err, p.start)
 	}
 	return Expire{e.Client}, err
-}
-
-func (s *standardizer) get() *Error { return s.operation(1) }
-
-func (s *standardizer) update() *Error { return s.operation(2) }
-
-func (s *standardizer) swap() *Error { return s.operation(3) }
-
-// operation reads a client and n texts: a key and up to two values.
-func (s *standardizer) operation(n int) *Error {
-	if len(s.list) == 0 {
-		return nil
-	}
-	client := s.list[0]
-	end := client.end
-	if s.name(0) == 2 { // the name has two pieces, as in "client 1"
-		end = s.list[1].end
-	}
-	rest := s.from(end)
-	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
-		rest = separatorsToBlanks(rest[1:], rest[0].r, n)
-	}
-	return s.texts(rest, n)
-}
-
-// operation returns the function that reads an operation of a kind.
-func operation(kind kv.Kind) func(*parser) (action, *Error) {
-	return func(p *parser) (action, *Error) { return p.operation(kind) }
-}
-
-// operation reads a client, a key and the values of the kind.
-func (p *parser) operation(kind kv.Kind) (action, *Error) {
-	d := Do{Op: kv.Op{Kind: kind}}
-	what := "a client, a key and a value"
-	switch kind {
-	case kv.Get:
-		what = "a client and a key"
-	case kv.CompareAndSwap:
-		what = "a client, a key, the old value and the new value"
-	}
-	t := p.next()
-	e, err := p.endpoint(t, what)
-	if err != nil {
-		return nil, err
-	}
-	if e.Client == 0 {
-		return nil, p.fail(t, "only clients do operations, "+p.verb.likeExamples())
-	}
-	d.Client = e.Client
-	if d.Op.Key, err = p.text(what); err != nil {
-		return nil, err
-	}
-	if kind == kv.Get {
-		d.Via, err = p.via()
-		return d, err
-	}
-	if kind == kv.CompareAndSwap {
-		if d.Op.Old, err = p.text(what); err != nil {
-			return nil, err
-		}
-	}
-	p.skipBlanks()
-	valueAt := p.pos
-	if d.Op.Value, err = p.text(what); err != nil {
-		return nil, err
-	}
-	if d.Via, err = p.via(); err != nil || d.Via != raft.None {
-		return d, err
-	}
-	if t := p.next(); t.kind != tokEnd {
-		if strings.EqualFold(d.Op.Value, "via") && isName(t.lower()) {
-			if kind == kv.CompareAndSwap {
-				return nil, p.fail(t, "a key and two values belong before `via`, like `cas c1 x a b via s1`")
-			}
-			return nil, p.fail(t, "a key and a value belong before `via`, like `"+p.verb.Name+" c1 x a via s1`")
-		}
-		l := lexer{line: p.line, pos: valueAt}
-		return nil, p.fail(t, "a value that is more than one word is written in quotes: `"+
-			shorten(p.line[p.start:valueAt])+" "+shorten(strconv.Quote(strings.Trim(l.tail(), "\"'“”„‟«»‘’‚")))+"`")
-	}
-	return d, nil
-}
-
-// via reads "via s7", if the line continues with that word.
-func (p *parser) via() (raft.ID, *Error) {
-	if _, ok := p.optional(tokWord, "via"); !ok {
-		return raft.None, nil
-	}
-	t := p.next()
-	if p.inMove && t.lower() == "leader" {
-		p.viaLeader = true
-		return raft.None, p.finish()
-	}
-	if name := t.lower(); !isName(name) || name[0] != 's' {
-		if p.inMove {
-			return raft.None, p.fail(t, "`via` takes `leader` or one server, like "+moveExample)
-		}
-		return raft.None, p.fail(t, "`via` takes one server, like `via s1`")
-	}
-	e, err := p.endpoint(t, "a server")
-	return e.Server, err
-}
-
-// separatorsToBlanks replaces the first n-1 separators, which stand between n texts, with blanks.
-func separatorsToBlanks(chars []char, sep rune, n int) []char {
-	chars = slices.Clone(chars)
-	for i := range chars {
-		if n > 1 && chars[i].r == sep {
-			chars[i].r = ' '
-			n--
-		}
-	}
-	return chars
-}
-
-// text reads a key or a value.
-func (p *parser) text(what string) (string, *Error) {
-	if p.skipBlanks(); p.hashStartsWord() {
-		start := p.pos
-		for p.pos++; p.pos < len(p.line); p.pos++ {
-			if r, _ := utf8.DecodeRuneInString(p.line[p.pos:]); unicode.IsSpace(r) {
-				break
-			}
-		}
-		return p.line[start:p.pos], nil
-	}
-	t := p.next()
-	switch t.kind {
-	case tokEnd:
-		return "", p.needs(t, what)
-	case tokBar, tokArrow:
-		return "", p.fail(t, "keys and values with `|` or `->` in them are written in quotes, like \"a|b\"")
-	}
-	return t.text, nil
-}
-
-func (p *parser) key(t token) (string, *Error) {
-	if t.kind == tokBar || t.kind == tokArrow {
-		return "", p.fail(t, "a key with `|` or `->` in it is written in quotes, like \"a|b\"")
-	}
-	return t.text, nil
 }

@@ -21,7 +21,7 @@ func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) 
 		strings.Repeat("at 2s get c9 x;", 12) + "#": false,
 	} {
 		text, known := head+strings.ReplaceAll(steps, ";", "\n"), &Known{Rules: []string{"pre-vote"}}
-		whole, want := Source{Name: "f", Text: text}.read(true, nil)
+		whole, want := Source{Name: "f", Text: text}.read(nil)
 		if want == nil {
 			whole.Config.Servers = 4
 			want = whole.Check(known)

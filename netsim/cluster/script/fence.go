@@ -15,47 +15,59 @@ func isFence(line string) bool {
 // chat. It leaves the text as it is if a line of the prose could be one of the scenario.
 // The lines keep their numbers.
 func keepCodeBlocks(text string) string {
-	if !strings.Contains(text, "```") && !strings.Contains(text, "~~~") {
+	if fences := countFences(text); fences == 0 || fences%2 == 1 {
 		return text
 	}
-	fences := 0
-	for line := range strings.Lines(text) {
-		if isFence(line) {
-			fences++
-		}
-	}
-	if fences == 0 || fences%2 == 1 {
-		return text
-	}
+
 	var b strings.Builder
 	b.Grow(len(text))
-	inside, f := false, file{Scenario: Scenario{Config: DefaultConfig()}}
+	var detector proseDetector
+	inBlock := false
 	for line := range strings.Lines(text) {
 		switch {
 		case isFence(line):
-			inside = !inside
-		case inside:
+			inBlock = !inBlock
+			b.WriteByte('\n')
+		case inBlock:
 			b.WriteString(line)
-			continue
-		case f.statement(line):
+		case detector.isProse(strings.TrimRight(line, "\n")):
+			b.WriteByte('\n')
+		default:
 			return text
 		}
-		b.WriteByte('\n')
 	}
 	return b.String()
 }
 
-// statement reports whether a line is a header line or a step, in any accepted form.
-func (f *file) statement(line string) bool {
-	line = strings.TrimRight(line, "\n")
-	err := f.parseLine(line, true)
-	if f.reading.timed && strings.HasPrefix(line, "at ") {
-		return true // a step with a mistake is no prose
+func countFences(text string) (n int) {
+	if !strings.Contains(text, "```") && !strings.Contains(text, "~~~") { // much faster than the loop
+		return 0
 	}
-	if err != nil && len(line) <= maxLine {
-		if form, _ := f.form.rewrite(line, inFile); form.changed() {
-			err = f.parseLine(string(form.text), true)
+	for line := range strings.Lines(text) {
+		if isFence(line) {
+			n++
 		}
 	}
-	return err == nil && f.reading.first.kind != tokEnd
+	return n
+}
+
+// proseDetector only holds memory for reuse. Its answers do not depend on earlier lines.
+type proseDetector struct {
+	parsed   parsedLine
+	rewriter standardizer
+}
+
+// isProse reports whether a line can be removed, because it is neither a header line nor a step in any
+// accepted form. "Try this:" and a blank line are prose, but "Servers: 3" and "at 1s crsh s1" are not.
+func (d *proseDetector) isProse(line string) bool {
+	valid := d.parsed.isValid(line, startOfFile)
+	if d.parsed.hasTime && strings.HasPrefix(line, "at ") {
+		return false // a step, even if its action has a mistake
+	}
+	if !valid && len(line) <= maxLine {
+		form, _ := d.rewriter.rewrite(line, inFile)
+		valid = form.changed() && d.parsed.isValid(string(form.text), startOfFile)
+	}
+	isBlank := d.parsed.first.kind == tokEnd
+	return !valid || isBlank
 }

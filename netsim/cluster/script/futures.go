@@ -11,8 +11,7 @@ import (
 	"raftarium/netsim"
 )
 
-// A user can go back in a run and act differently. Each such branch is called a future, and together they
-// form a tree. This file checks that tree and writes it to a file; readfutures.go reads it.
+// This file checks the tree of a scenario's futures, and writes it to a file.
 
 // Limits of a run with futures.
 const (

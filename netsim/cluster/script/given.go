@@ -12,7 +12,7 @@ import (
 )
 
 // A run usually starts with empty disks. Header lines such as "log s1 1 1 2", "term s1 5" and "committed
-// 2" give it other ones, so that a scenario can begin at a figure of the paper. This file reads, checks
+// 2" give it other ones, so that a scenario can begin at a figure of the paper. This file reads
 // and prints these lines.
 
 // Given describes the disks at the start of a run. The zero value means empty disks. Copies of a
@@ -54,9 +54,20 @@ func (g Given) Log(id raft.ID) []raft.Term {
 
 // Term returns the current term of a server.
 func (g Given) Term(id raft.ID) raft.Term {
-	term, set := g.Terms[id]
+	if g.statesTerm(id) {
+		return g.Terms[id]
+	}
+	return g.highestEntryTerm()
+}
+
+func (g Given) statesTerm(id raft.ID) bool {
+	_, stated := g.Terms[id]
+	return stated
+}
+
+func (g Given) highestEntryTerm() (term raft.Term) {
 	for _, log := range g.Logs {
-		if !set && len(log) > 0 {
+		if len(log) > 0 {
 			term = max(term, slices.Max(log))
 		}
 	}
@@ -67,18 +78,16 @@ func (g Given) Term(id raft.ID) raft.Term {
 // server with a lower term could otherwise win a term that has had its leader. Then the possible
 // voters have voted for the server with the most entries of that term.
 func (g Given) Vote(id raft.ID, n int) raft.ID {
-	p, term := newPicture(g, n), g.Term(id)
-	first, hasEntries := p.first[term]
-	if !hasEntries || len(p.reached(term)) == n || !p.couldVote(id, first) {
-		return raft.None
+	// For example, only S1 has an entry of term 2. S1 and S2 are in term 2, and S3 is in term 1. If S2 had
+	// no vote, S3 could time out and become a second leader of term 2. So S1 and S2 have voted for S1.
+	p := newPicture(g, n)
+	term := g.Term(id)
+	firstEntry, hadLeader := p.first[term]
+	someoneIsBehind := len(p.reached(term)) != n
+	if hadLeader && someoneIsBehind && p.couldVote(id, firstEntry) {
+		return p.likelyLeader(term)
 	}
-	leader := first.Server
-	for _, s := range p.servers {
-		if p.moreUpToDate(p.lastBefore(s, term+1), p.lastBefore(leader, term+1)) {
-			leader = s
-		}
-	}
-	return leader
+	return raft.None
 }
 
 // CommittedLog returns the terms of the committed entries.
@@ -113,6 +122,7 @@ func (p *parser) given(g *Given) *Error {
 		g.Committed = raft.Index(n)
 		return err
 	}
+
 	t := p.next()
 	t.text = strings.TrimSuffix(t.text, ":")
 	e, err := p.endpoint(t, "a server first")
@@ -123,6 +133,8 @@ func (p *parser) given(g *Given) *Error {
 	if e.Server == raft.None {
 		return p.needs(t, "a server first")
 	}
+
+	// Other copies of g share its map and its slice, so both are replaced.
 	if p.verb.Name == "term" {
 		n, err := p.number(0, MaxGivenTerm)
 		terms := map[raft.ID]raft.Term{}
@@ -153,83 +165,4 @@ func (p *parser) givenLog() (log []raft.Term, err *Error) {
 		}
 	}
 	return log, nil
-}
-
-// checkLimits returns the first error for a cluster of n servers, and the name of its header line.
-func (g Given) checkLimits(n int) (header string, err *Error) {
-	if g.IsZero() || n < 1 || n > MaxServers {
-		return "", nil
-	}
-	absent := func(id raft.ID) *Error {
-		return errorAt(id.String(), 1, "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
-	}
-	if len(g.Logs) > n {
-		return "log", absent(raft.ID(len(g.Logs)))
-	}
-	for i, log := range g.Logs {
-		badTerm := len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm)
-		if len(log) > MaxGivenEntries || badTerm {
-			return "log", errorAt(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
-		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
-		if id < 1 || int(id) > n {
-			return "term", absent(id)
-		}
-		if g.Terms[id] > MaxGivenTerm {
-			return "term", errorAt(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
-		}
-	}
-	return "", nil
-}
-
-// check is checkLimits, and also refuses a contradiction.
-func (g Given) check(n int) (header string, err *Error) {
-	if header, err := g.checkLimits(n); err != nil || g.IsZero() || n < 1 || n > MaxServers {
-		return header, err
-	}
-	c := g.contradiction(n)
-	if c == nil {
-		return "", nil
-	}
-	err = &Error{Want: "these logs are impossible. " + c.String() + g.table(n, c.Cells), nth: 1}
-	if hint := g.digitsHint(); hint != "" {
-		err.Want += "\n  " + hint
-	} else if term := g.betterTerm(n, c); term != 0 {
-		err.Want += "\n  " + termAdvice(term)
-	}
-	if c.Rule == ruleCompleteness {
-		err.word = fmt.Sprint(g.Committed)
-		return "committed", err
-	}
-	err.word = c.Cells[0].Server.String()
-	return "log", err
-}
-
-// table returns the logs as rows of text, with the marked cells in brackets. Each row follows a
-// line break.
-func (g Given) table(n int, marked []Cell) string {
-	longest, highest := 0, 0
-	for _, log := range g.Logs {
-		for i, term := range log {
-			longest = max(longest, i+1)
-			highest = max(highest, i+1, int(term))
-		}
-	}
-	width := len(strconv.Itoa(highest))
-	text := "\n  index"
-	for i := range longest {
-		text += fmt.Sprintf(" %*d ", width, i+1)
-	}
-	for _, id := range FirstServers(n) {
-		text = strings.TrimRight(text, " ") + fmt.Sprintf("\n  S%-4d", id)
-		for i, term := range g.Log(id) {
-			format := " %*d "
-			if slices.Contains(marked, Cell{id, raft.Index(i + 1)}) {
-				format = "[%*d]"
-			}
-			text += fmt.Sprintf(format, width, term)
-		}
-	}
-	return strings.TrimRight(text, " ")
 }

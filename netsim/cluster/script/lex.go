@@ -51,9 +51,9 @@ func (t token) found() string {
 // lexer splits a line into tokens. After a mistake, it sets err and yields only tokEnd.
 type lexer struct {
 	line    string
-	pos     int
+	pos     int // the byte offset of the next character
 	err     *Error
-	comment int // 1 + the byte offset of the comment, or 0 if none was found
+	comment string // the end of the line from its #, once the lexer has skipped it
 }
 
 func (l *lexer) fail(off int, found, want string) token {
@@ -62,31 +62,7 @@ func (l *lexer) fail(off int, found, want string) token {
 	return token{off: off}
 }
 
-// skip skips blanks and a comment.
-func (l *lexer) skip() {
-	for l.pos < len(l.line) {
-		r, n := rune(l.line[l.pos]), 1
-		if r >= utf8.RuneSelf {
-			r, n = utf8.DecodeRuneInString(l.line[l.pos:])
-		}
-		if r == '#' && l.commentAt(l.pos) {
-			l.comment, l.pos = l.pos+1, len(l.line)
-			return
-		}
-		if !unicode.IsSpace(r) {
-			return
-		}
-		l.pos += n
-	}
-}
-
-// commentAt says whether the # at an offset starts a comment.
-func (l *lexer) commentAt(off int) bool {
-	r, _ := utf8.DecodeLastRuneInString(l.line[:off])
-	return off == 0 || unicode.IsSpace(r)
-}
-
-// next reads the next token.
+// next reads the next token. It gives the same tokens as nextAny, which has the rules.
 func (l *lexer) next() token {
 	// This is a fast path for the usual word, which has only ASCII characters from '.' to 'z', between
 	// single blanks. That range excludes quotes, "#", "|" and the "-" of an arrow.
@@ -125,15 +101,18 @@ func (l *lexer) nextAny() token {
 	case rest[0] == '"':
 		return l.quoted()
 	}
-	if text, n, ok := quotation(l.line[start:]); ok {
+	if text, n, ok := quotation(l.line[start:]); ok { // typographic quotes
 		l.pos += n
 		return token{kind: tokQuoted, text: text, off: start}
 	}
+	return l.bareWord()
+}
+
+// bareWord reads up to a blank, a bar or an arrow.
+func (l *lexer) bareWord() token {
+	start := l.pos
 	for l.pos < len(l.line) {
-		r, n := rune(l.line[l.pos]), 1
-		if r >= utf8.RuneSelf {
-			r, n = utf8.DecodeRuneInString(l.line[l.pos:])
-		}
+		r, n := utf8.DecodeRuneInString(l.line[l.pos:])
 		arrow := r == '-' && strings.HasPrefix(l.line[l.pos:], "->")
 		if r == '|' || unicode.IsSpace(r) || arrow {
 			break
@@ -169,11 +148,10 @@ func (l *lexer) quoted() token {
 	}
 	text, _ := strconv.Unquote(raw) // QuotedPrefix has validated it
 	l.pos += len(raw)
-	if rest := l.line[l.pos:]; rest != "" && rest[0] != '|' && !strings.HasPrefix(rest, "->") {
-		if r, _ := utf8.DecodeRuneInString(rest); !unicode.IsSpace(r) {
-			return l.fail(l.pos, quoteShort(string(r))+" right after a quote",
-				`a blank belongs between two words, and a quote inside a word is written \"`)
-		}
+	if rest := l.line[l.pos:]; !canEndWord(rest) {
+		r, _ := utf8.DecodeRuneInString(rest)
+		return l.fail(l.pos, quoteShort(string(r))+" right after a quote",
+			`a blank belongs between two words, and a quote inside a word is written \"`)
 	}
 	return token{kind: tokQuoted, text: text, off: start}
 }
@@ -191,63 +169,6 @@ func (l *lexer) badQuote() token {
 		rest = tail
 	}
 	return l.fail(l.pos, "a quote that is never closed", `a quoted word ends with a quote, like "two words"`)
-}
-
-// skipBlanks skips blanks, but not a comment.
-func (l *lexer) skipBlanks() {
-	rest := l.line[l.pos:]
-	l.pos += len(rest) - len(strings.TrimLeftFunc(rest, unicode.IsSpace))
-}
-
-// hashStartsWord reports whether a # at pos begins a word rather than a comment, in a place where
-// a word is needed.
-func (l *lexer) hashStartsWord() bool {
-	rest, ok := strings.CutPrefix(l.line[l.pos:], "#")
-	r, _ := utf8.DecodeRuneInString(rest)
-	return ok && rest != "" && r != '#' && !unicode.IsSpace(r)
-}
-
-// commentIn finds the comment after a text that needs no quotes, from an offset on: a #
-// behind a blank, unless it belongs to a number such as #17. It returns the length of the
-// line if there is none.
-func commentIn(line string, from int) int {
-	for i := from; i < len(line); i++ {
-		if line[i] != '#' {
-			continue
-		}
-		if i+1 < len(line) && isDigit(rune(line[i+1])) {
-			continue
-		}
-		if r, _ := utf8.DecodeLastRuneInString(line[:i]); i > from && unicode.IsSpace(r) {
-			return i
-		}
-	}
-	return len(line)
-}
-
-// tail reads the rest of the line as text that needs no quotes: trimmed and without a
-// comment.
-func (l *lexer) tail() string {
-	l.skipBlanks()
-	start := l.pos
-	if strings.HasPrefix(l.line[start:], "#") && !l.hashStartsWord() {
-		l.skip()
-		return ""
-	}
-	end := commentIn(l.line, start)
-	if end < len(l.line) {
-		l.comment = end + 1
-	}
-	text := strings.TrimSpace(l.line[start:end])
-	for i, r := range text {
-		if !unicode.IsPrint(r) && !unicode.IsSpace(r) {
-			l.pos = start + i
-			l.unprintable(r)
-			return ""
-		}
-	}
-	l.pos = len(l.line)
-	return text
 }
 
 // wantUTF8 is the error text for an invalid encoding.
@@ -280,18 +201,18 @@ func locate(line string, from int, word string, nth int) int {
 	}
 	l := lexer{line: line, pos: from}
 	for t := l.next(); t.kind != tokEnd; t = l.next() {
-		if strings.EqualFold(t.text, word) {
-			if nth--; nth <= 0 {
-				return column(line, t.off)
-			}
-			continue
+		parts := splitList(t)
+		if strings.EqualFold(t.text, word) { // the word itself may have commas
+			parts = []token{t}
 		}
-		for _, part := range splitList(t) {
-			if strings.EqualFold(part.text, word) {
-				if nth--; nth <= 0 {
-					return column(line, part.off)
-				}
+		for _, part := range parts {
+			if !strings.EqualFold(part.text, word) {
+				continue
 			}
+			if nth <= 1 {
+				return column(line, part.off)
+			}
+			nth--
 		}
 	}
 	return 0

@@ -63,7 +63,9 @@ func (a Move) check(run limits) *Error {
 	if !isMove(a.Action.Verb()) {
 		return errorAt(a.Action.Verb(), 1, noMove)
 	}
-	if do, isOperation := a.Action.(Do); a.ViaLeader && (!isOperation || do.Via != raft.None) {
+	do, isOperation := a.Action.(Do)
+	canGoViaLeader := isOperation && do.Via == raft.None
+	if a.ViaLeader && !canGoViaLeader {
 		return &Error{Want: "`via leader` belongs to an operation, like " + moveExample}
 	}
 	return check(a.Action, run)
@@ -132,34 +134,42 @@ func (p *parser) move() (action, *Error) {
 	return a, nil
 }
 
+// labelledMove reads the action after a label.
 func (p *parser) labelledMove(label string) (action, *Error) {
-	ahead := p.lexer
+	ahead := p.lexer // a copy, so the verb stays unread
 	if verb := ahead.next(); !isMove(verb.lower()) {
 		return nil, p.fail(verb, noMove)
 	}
 
-	start := p.start
-	p.inMove = true
-	inner, err := p.action()
-	p.start = start
-	return Move{Label: label, Action: inner, ViaLeader: p.viaLeader}, err
+	// Only within a move does an operation accept "via leader". It then sets move.ViaLeader.
+	move := Move{Label: label}
+	p.inMove = &move
+	inner, err := p.innerAction()
+	move.Action = inner
+	return move, err
 }
 
-// move copies the label of a move, and rewrites its action.
+// move rewrites the arguments of a move for the parser. s.list has their words and signs in lower case, so
+// the label is copied from the typed characters.
+//
+//	typed:     move "Stop it": Crash server 1
+//	standard:  move "Stop it" crash s1
 func (s *standardizer) move() *Error {
 	if len(s.list) == 0 {
 		return nil
 	}
-	rest := s.from(s.list[0].at)
-	if closingQuotes[rest[0].r] == "" {
+	typed := s.from(s.list[0].at)
+	if hasLabel := quoted(s.string(typed[:1])); !hasLabel {
 		return s.words()
 	}
-	end := s.sentenceEnd(rest)
-	s.oneText(rest[:end])
-	s.list = s.appendPieces(nil, rest[end:])
+
+	labelEnd := s.sentenceEnd(typed)
+	s.oneText(typed[:labelEnd])
+
+	s.list = s.appendPieces(nil, typed[labelEnd:])
 	s.skipAny(":", "=", ",", ";")
 	if len(s.list) > 0 && !isMove(s.list[0].text) {
-		return s.statement(nil) // the parser refuses it
+		return s.leaveToParser()
 	}
 	return s.statement(verbs)
 }

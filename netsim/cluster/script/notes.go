@@ -45,28 +45,33 @@ func (a Note) String() string {
 
 func (Note) check(limits) *Error { return nil }
 
-// note copies the text of a note, with quotes around it if it has invisible characters.
+// note rewrites the text after a verb such as "note" for the parser. It copies the text as it was typed, but
+// adds quotes if it has invisible characters, as many emoji do. The parser accepts those only in quotes.
 func (s *standardizer) note() *Error {
-	// A separator touches the verb or stands alone. In "note :)" it is text.
-	rest := trimmed(s.rest)
-	if len(rest) > 0 && strings.ContainsRune(":=,;", rest[0].r) {
-		touchesVerb := rest[0] == s.rest[0]
-		standsAlone := len(rest) == 1 || isGap(rest[1].r)
-		if touchesVerb || standsAlone {
-			rest = trimmed(rest[1:])
-		}
-	}
-	if len(rest) == 0 {
-		return nil
-	}
-	text := s.string(rest)
+	chars := withoutSeparator(s.typedArguments())
+	text := s.string(chars)
 	text = text[:commentIn(text, 0)]
 	if strings.ContainsFunc(text, invisible) && text[0] != '"' {
-		s.word(strconv.Quote(strings.TrimFunc(text, isGap)), rest[0].at)
-		return nil
+		s.word(strconv.Quote(strings.TrimFunc(text, isGap)), chars[0].at)
+	} else {
+		s.copy(chars)
 	}
-	s.copy(trimmed(rest))
 	return nil
+}
+
+// withoutSeparator trims the characters after a verb, and drops a separator that touches the verb or stands
+// alone. So "note:Hi" and "note = Hi" have the text "Hi", but "note :)" keeps its colon.
+func withoutSeparator(afterVerb []char) []char {
+	text := trimmed(afterVerb)
+	if !startsWithAny(text, ":=,;") {
+		return text
+	}
+	touchesVerb := !isGap(afterVerb[0].r)
+	standsAlone := len(text) == 1 || isGap(text[1].r)
+	if touchesVerb || standsAlone {
+		return trimmed(text[1:])
+	}
+	return text
 }
 
 func (p *parser) note() (action, *Error) {
@@ -74,27 +79,28 @@ func (p *parser) note() (action, *Error) {
 	return Note{text}, err
 }
 
-// freeText reads the rest of the line, or a quoted text. A text that only begins with a quoted
-// word keeps its quotes.
+// freeText reads the rest of the line as one text. what describes it for an error.
+//
+//	note S1 wins          S1 wins
+//	note "S1 wins"        S1 wins
+//	note "S1" wins        "S1" wins
 func (p *parser) freeText(what string) (string, *Error) {
 	p.skipBlanks()
-	at := p.pos
-	if quoted(p.line[at:]) {
-		t := p.next()
-		if t.kind == tokEnd {
-			return "", p.fail(t, "")
+	start := p.lexer // a copy, to go back to
+	if quoted(p.line[p.pos:]) {
+		first := p.next()
+		if first.kind == tokEnd { // the quotes are invalid, and fail returns the lexer's error
+			return "", p.fail(first, "")
 		}
-		if p.next().kind == tokEnd {
-			return t.text, nil
+		if second := p.next(); second.kind == tokEnd {
+			return first.text, nil
 		}
-		// More follows the quoted word, so go back and read the whole line as plain text.
-		p.pos = at
-		p.err = nil
-		p.comment = 0
+		p.lexer = start
 	}
+
 	text := p.tail()
 	if text == "" {
-		return "", p.needs(token{off: at}, what)
+		return "", p.needs(token{kind: tokEnd, off: start.pos}, what)
 	}
 	return text, nil
 }

@@ -45,6 +45,7 @@ func parseTolerantly[T any](line string, where place, read func(*parser) (T, *Er
 	if err == nil {
 		return result, nil
 	}
+
 	form, ambiguous := standard(p.line, where)
 	switch {
 	case ambiguous != nil:
@@ -91,13 +92,11 @@ type parser struct {
 	verb        *VerbInfo // the current verb or header, for errors
 	whens       int       // number of "when" so far
 
-	inMove    bool // the action is that of a [Move]
-	viaLeader bool // it ends with "via leader"
+	inMove  *Move   // the move whose action is being read, or nil
+	subject raft.ID // the server of a line "log" or "term", even if the rest is invalid
 
-	subject raft.ID // of a header line that each server can have
-
-	timeAt, eventAt token // of a step
-	valueAt         token // the last duration or range
+	// lastDuration is the last duration or range among the arguments, or the zero token. Only place reads it.
+	lastDuration token
 }
 
 // fail returns an error at a token. An error of the lexer takes precedence.
@@ -119,13 +118,16 @@ func (p *parser) needs(t token, what string) *Error {
 	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.likeExamples())
 }
 
-// place sets the column of an error that was found after parsing. It searches from a byte
-// offset.
+// place sets the column of an error that a check has found after parsing. It searches the line for the word
+// of the error, from a byte offset on.
+//
+// A duration may be spelled differently there: the check of "turn 60s" complains of "1m". If the word is
+// missing, the error therefore points to the last duration.
 func (p *parser) place(err *Error, from int) {
 	err.Column = locate(p.line, from, err.word, err.nth)
-	if err.Column == 0 && p.valueAt.kind != tokEnd {
-		// Durations can be written in many ways: show the one that was found.
-		err.Column, err.Found = column(p.line, p.valueAt.off), p.valueAt.found()
+	if err.Column == 0 && p.lastDuration.kind != tokEnd {
+		err.Column = column(p.line, p.lastDuration.off)
+		err.Found = p.lastDuration.found()
 	}
 }
 
@@ -141,48 +143,52 @@ func (p *parser) finish() *Error {
 	return p.fail(t, "nothing more fits after `"+shorten(p.line[p.start:t.off])+"`")
 }
 
-// prefix reads the time and the optional event number of a step.
-func (p *parser) prefix() (s Step, err *Error) {
+// stepTime is the prefix of a step, such as "at 1.5s event 80", with the tokens of its two values.
+type stepTime struct {
+	at    netsim.Time
+	event netsim.EventID // 0 if the step has none
+
+	atToken, eventToken token
+}
+
+func (p *parser) prefix() (stepTime, *Error) {
 	if t := p.next(); t.lower() != "at" {
-		return s, p.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
+		return stepTime{}, p.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
 	}
 	return p.timing()
 }
 
 // timing reads the part of the prefix after "at".
-func (p *parser) timing() (s Step, err *Error) {
-	t := p.next()
-	if t.kind == tokEnd {
-		return s, p.fail(t, "a time and an action belong after `at`, like `at 1.5s crash s1`")
+func (p *parser) timing() (s stepTime, err *Error) {
+	s.atToken = p.next()
+	if s.atToken.kind == tokEnd {
+		return s, p.fail(s.atToken, "a time and an action belong after `at`, like `at 1.5s crash s1`")
 	}
-	d, err := p.duration(t)
+	d, err := p.parseDuration(s.atToken)
 	if err != nil {
 		return s, err
 	}
-	p.timeAt, p.valueAt = t, token{}
-	s.At = netsim.Time(d)
+	s.at = netsim.Time(d)
+
 	before := p.pos
 	if p.next().lower() != "event" {
 		p.pos = before
 		return s, nil
 	}
 	p.skip()
-	at := p.pos
-	if s.Event, err = p.eventID(); err == nil {
-		p.eventAt = token{kind: tokWord, text: strconv.FormatUint(uint64(s.Event), 10), off: at}
-	}
+	off := p.pos
+	s.event, err = p.eventID()
+	s.eventToken = token{kind: tokWord, text: strconv.FormatUint(uint64(s.event), 10), off: off}
 	return s, err
 }
 
 func (p *parser) step() (Step, *Error) {
-	s, err := p.prefix()
+	prefix, err := p.prefix()
 	if err != nil {
 		return Step{}, err
 	}
-	if s.Action, err = p.action(); err != nil {
-		return Step{}, err
-	}
-	return s, nil
+	a, err := p.action()
+	return Step{At: prefix.at, Event: prefix.event, Action: a}, err
 }
 
 // action reads an action up to the end of the line.
@@ -192,25 +198,34 @@ func (p *parser) action() (Action, *Error) {
 		return nil, p.fail(t, "an action belongs here, like `crash s1` or `heal`")
 	}
 	p.start = t.off
-	if p.verb = lookup(verbs, t.lower()); p.verb == nil {
+	p.verb = lookup(verbs, t.lower())
+	if p.verb == nil {
 		if p.noErrorText {
 			return nil, new(Error)
 		}
 		return nil, p.fail(t, unknownVerb(t.lower()))
 	}
+
 	a, err := p.verb.read(p)
-	if err == nil {
-		err = p.finish()
-	}
-	if err == nil {
-		if err = a.check(anyRun); err != nil {
-			p.place(err, p.start)
-		}
-	}
 	if err != nil {
 		return nil, err
 	}
+	if err := p.finish(); err != nil {
+		return nil, err
+	}
+	if err := a.check(anyRun); err != nil {
+		p.place(err, p.start)
+		return nil, err
+	}
 	return a, nil
+}
+
+// innerAction reads the action at the end of a "when" or a "move". Later errors are about the outer action again.
+func (p *parser) innerAction() (Action, *Error) {
+	outerStart := p.start
+	a, err := p.action()
+	p.start = outerStart
+	return a, err
 }
 
 // digits reports whether s has at least one character, and only digits.
@@ -221,4 +236,15 @@ func digits(s string) bool {
 		}
 	}
 	return s != ""
+}
+
+// optional reads the next token if it has this kind and, for a bare word, this text.
+func (p *parser) optional(kind tokenKind, word string) (token, bool) {
+	before := p.lexer
+	t := p.next()
+	if t.kind != kind || t.lower() != word {
+		p.lexer = before
+		return t, false
+	}
+	return t, true
 }

@@ -27,34 +27,56 @@ func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
 		return readPastedPicture(text)
 	}
+	return readPastedScenario(text)
+}
+
+func readPastedScenario(text string) (PastedLogs, error) {
 	sc, err := Parse(strings.NewReader(text), "")
 	if first, ok := errors.AsType[*Error](err); ok {
-		return PastedLogs{}, fmt.Errorf("line %w", first)
-	} else if err != nil || len(sc.Config.Given.Logs) == 0 {
+		return PastedLogs{}, fmt.Errorf("line %w", first) // the error begins with the line number
+	}
+	if err != nil || len(sc.Config.Given.Logs) == 0 {
 		return PastedLogs{}, logrows.ErrNoRows
 	}
-	n := 0
-	for line := range strings.Lines(text) {
-		n++
-		_, err := logrows.Line(line)
-		if errors.Is(err, logrows.ErrHole) && !strings.Contains(line, "\t\t") {
-			return PastedLogs{}, &logrows.Error{Line: n, Err: err}
+	if err := refuseHoles(Source{Text: text}); err != nil {
+		return PastedLogs{}, err
+	}
+
+	// The result has no number of servers, so each server without a line gets an empty log.
+	given := sc.Config.Given
+	for sc.Set["servers"] && len(given.Logs) < sc.Config.Servers {
+		given.Logs = append(given.Logs, nil)
+	}
+	return PastedLogs{Given: given, Remarks: pastedRemarks(sc, given)}, nil
+}
+
+// refuseHoles returns an error for the first log with a missing entry, such as "log s1 1,,2". Parse accepts
+// that line, and closes the hole.
+func refuseHoles(source Source) error {
+	for n, line := range source.numberedLines {
+		mayBeAlignment := strings.Contains(line, "\t\t")
+		if _, err := logrows.Line(line); errors.Is(err, logrows.ErrHole) && !mayBeAlignment {
+			return &logrows.Error{Line: n, Err: err}
 		}
 	}
-	p := PastedLogs{Given: sc.Config.Given}
-	hole, remarks := sc.rowRemarks()
+	return nil
+}
+
+// pastedRemarks says how the disks that were taken from a scenario differ from its text. Warnings come first.
+func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
+	hole, onReading := sc.rowRemarks()
 	if hole != "" {
-		p.Remarks = []string{hole + " The hole is closed."}
-	}
-	for sc.Set["servers"] && len(p.Given.Logs) < sc.Config.Servers {
-		p.Given.Logs = append(p.Given.Logs, nil)
+		remarks = append(remarks, hole+" The hole is closed.")
 	}
 	facts := sc.Source.readRows()
-	p.Remarks = slices.Concat(p.Remarks, conflictWarnings(facts.conflict), p.Given.leaderWarnings(len(p.Given.Logs), facts.leaders), remarks)
+	remarks = append(remarks, conflictWarnings(facts.conflict)...)
+	remarks = append(remarks, taken.leaderWarnings(len(taken.Logs), facts.leaders)...)
+	remarks = append(remarks, onReading...)
+
 	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
-		p.Remarks = append(p.Remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")
+		remarks = append(remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")
 	}
-	return p, nil
+	return remarks
 }
 
 // readPastedPicture reads rows of terms. A [Given] has no roles and no crashes, so such labels become remarks.
@@ -75,15 +97,23 @@ func readPastedPicture(text string) (PastedLogs, error) {
 func hasHeaders(text string) bool {
 	for line := range strings.Lines(strings.ToLower(text)) {
 		words := strings.Fields(line)
-		if len(words) < 2 {
-			continue
-		}
-		name, value := words[0], words[1]
-		hasCount := (name == "servers" || name == "committed") && len(value) < 4 && value[0] <= '9'
-		hasServer := (name == "log" || name == "term") && value[0] == 's'
-		if hasCount || hasServer {
+		if len(words) >= 2 && resemblesHeader(words[0], words[1]) {
 			return true
 		}
+	}
+	return false
+}
+
+// resemblesHeader judges a line by its first two words. Tables have the same first words in their headings,
+// such as "log index 1 2 3" and "term 1 1 2", so the second word decides. The test is loose, so that a
+// mistake such as "servers -1" gets the parser's error.
+func resemblesHeader(name, value string) bool {
+	switch name {
+	case "servers", "committed":
+		startsLikeNumber := value[0] <= '9' // digits and signs come before all letters
+		return startsLikeNumber && len(value) <= len("999")
+	case "log", "term":
+		return strings.HasPrefix(value, "s") // as in "s1" or "server 1"
 	}
 	return false
 }

@@ -4,6 +4,9 @@
 // A scenario file has header lines ([Config]), followed by actions with their times. Parsing
 // never panics. Each [Error] names the line, the column, the input found and the valid input.
 //
+// A user can go back in a run and act differently. Each such branch is called a future, and together they
+// form a tree.
+//
 // The copies of a "resend" arrive within the link's latency. Loss, bandwidth and a present cut do not
 // affect them, but a new cut drops them.
 //

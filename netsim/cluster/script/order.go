@@ -1,0 +1,44 @@
+package script
+
+import "raftarium/netsim"
+
+// stepOrder checks that the times and event numbers of the steps in a file never decrease.
+//
+// It compares each step only with the one before, even if that was refused. So the times 1s, 20s, 3s, 4s
+// give one error, at 3s, and not a second one at 4s.
+type stepOrder struct {
+	previous Step
+	numbered Step        // the last step with a valid time and an event number
+	now      netsim.Time // the last valid time
+}
+
+// orderAfter returns the state at the line that begins a future, which inherits the steps before a time.
+func orderAfter(inherited []Step, from netsim.Time, line int) stepOrder {
+	o := stepOrder{previous: Step{At: from, Line: line}, now: from}
+	for _, st := range inherited {
+		if st.Event != 0 {
+			o.numbered = st
+		}
+	}
+	return o
+}
+
+// add records the step of the line l, and returns an error if it comes too early.
+func (o *stepOrder) add(s Step, l *parsedLine) *Error {
+	before := o.previous
+	o.previous = s
+	if s.At < before.At {
+		return l.errorAt(l.time.atToken, "line %d is at %s already, and times never go back", before.Line, durationString(before.At.Duration()))
+	}
+	o.now = s.At
+	if s.Event == 0 {
+		return nil
+	}
+
+	before = o.numbered
+	o.numbered = s
+	if s.At == before.At && s.Event < before.Event {
+		return l.errorAt(l.time.eventToken, "line %d is at event %d already, and events never go back", before.Line, before.Event)
+	}
+	return nil
+}
