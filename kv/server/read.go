@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"encoding/binary"
 	"slices"
 
@@ -22,13 +21,15 @@ type pendingReads struct {
 
 // reader is a Get that waits for the node's answer, and then for its index.
 type reader struct {
-	handle    raft.Handle
-	client    kv.ClientID
-	seq       uint64
-	key       string
-	confirmed bool // the node has answered
-	lease     bool // a lease justified the answer
-	index     raft.Index
+	handle raft.Handle
+	client kv.ClientID
+	seq    uint64
+	key    string
+
+	// The last two fields are valid only if the node has confirmed the read.
+	confirmed bool
+	lease     bool       // a lease justified the answer
+	index     raft.Index // the server must apply it before it replies
 }
 
 // read requests an index for a Get from the node.
@@ -58,22 +59,30 @@ func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
 	})
 }
 
-// admit does the same as machine.admit for pending Gets. A repeated Get that
-// already has an index starts again: if that leader was deposed, its log may never reach
-// the index.
+// admit compares a request with the pending Gets of its client. It returns false if the server should ignore
+// the request. Otherwise it drops the Gets that the request replaces. If Get 5 of a client without a window is pending:
+//
+//	request 4   is an old copy, and is ignored
+//	request 5   is a retry: it is ignored until the Get is confirmed, and replaces it after that
+//	request 6   replaces the Get, for which the client no longer waits
+//
+// A confirmed Get starts again because its leader may be deposed, and its log may never reach the index.
 func (r *pendingReads) admit(req *kv.Request) bool {
-	if slices.ContainsFunc(r.list, func(q reader) bool {
-		inProgress := q.seq == req.Seq && !q.confirmed
-		outdated := q.seq > req.Seq && req.Lowest == 0 // without a window, a newer Get replaces this one
-		return q.client == req.Client && (inProgress || outdated)
-	}) {
+	if slices.ContainsFunc(r.list, func(q reader) bool { return q.makesRedundant(req) }) {
 		return false
 	}
-	below := cmp.Or(req.Lowest, req.Seq)
-	r.list = slices.DeleteFunc(r.list, func(q reader) bool {
-		return q.client == req.Client && (q.seq < below || q.seq == req.Seq)
-	})
+	r.list = slices.DeleteFunc(r.list, func(q reader) bool { return q.isReplacedBy(req) })
 	return true
+}
+
+func (q *reader) makesRedundant(req *kv.Request) bool {
+	inProgress := q.seq == req.Seq && !q.confirmed
+	oldCopy := req.Seq < q.seq && req.Lowest == 0 // a client with a window may still wait for an earlier operation
+	return q.client == req.Client && (inProgress || oldCopy)
+}
+
+func (q *reader) isReplacedBy(req *kv.Request) bool {
+	return q.client == req.Client && (q.seq == req.Seq || q.seq < lowestAwaited(req.Lowest, req.Seq))
 }
 
 // readAnswered handles the node's answer to a read. It returns false if no Get waits for

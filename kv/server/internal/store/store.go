@@ -19,7 +19,7 @@ import (
 // others are in a tree that clones share. So a real server can clone a million keys for a
 // snapshot without missing a heartbeat.
 type Store struct {
-	size   int
+	size   int               // the sum of entrySize over all keys
 	recent []*entry          // by increasing key; at most maxRecent
 	byKey  map[string]*entry // the same entries
 	tree   tree              // a recent key overrides its entry here
@@ -33,16 +33,29 @@ const maxRecent = 1024
 const minGrowth = 32
 
 // entry is a recently written key with its value.
+//
+// Others may hold the bytes of value, so these never change. Only the spare capacity belongs to the entry, and
+// set and view cut it off from each slice that enters or leaves. If Get has returned "ab", an Append
+// may write "c" right behind these bytes, but the caller's slice can neither see nor overwrite it.
 type entry struct {
-	key    string
-	value  []byte
-	shared *sharedValue // see Share; usually nil
+	key   string
+	value []byte
+	// shared is usually nil. Otherwise value is a prefix of a buffer that the stores of several servers
+	// extend together, and only appendShared may append to it. See Share.
+	shared *sharedValue
+}
+
+func (e *entry) view() []byte { return slices.Clip(e.value) }
+
+func (e *entry) set(value []byte) {
+	e.value = slices.Clip(value)
+	e.shared = nil
 }
 
 // Get returns the value of key.
 func (s *Store) Get(key []byte) []byte {
 	if e := s.byKey[string(key)]; e != nil {
-		return slices.Clip(e.value)
+		return e.view()
 	}
 	return s.tree.get(string(key))
 }
@@ -54,10 +67,9 @@ func (s *Store) Equals(key, value []byte) bool { return bytes.Equal(s.Get(key), 
 func (s *Store) Put(key, value []byte) {
 	e := s.forWriting(key)
 	s.size += entrySize(key, value) - entrySize(key, e.value)
-	e.value = slices.Clip(value)
-	e.shared = nil
+	e.set(value)
 	if len(value) == 0 {
-		e.value = nil // even an empty slice keeps its log entry in memory
+		e.set(nil) // even an empty slice keeps its log entry in memory
 		s.tree.delete(e.key)
 	}
 }
@@ -67,7 +79,7 @@ func (s *Store) Put(key, value []byte) {
 func (s *Store) Append(key, value []byte) {
 	e := s.forWriting(key)
 	if len(e.value) == 0 {
-		e.value = slices.Clip(value)
+		e.set(value)
 		s.size += entrySize(key, value)
 		return
 	}
@@ -92,7 +104,7 @@ func (s *Store) Clone() Store {
 	c.byKey = make(map[string]*entry, len(s.recent))
 	for i, e := range s.recent {
 		// Without spare capacity, the clone copies a value when it first appends to it.
-		c.insert(i, &entry{key: e.key, value: slices.Clip(e.value)})
+		c.insert(i, &entry{key: e.key, value: e.view()})
 	}
 	return c
 }
@@ -141,6 +153,7 @@ func (s *Store) flush() {
 // each visits the entries of the tree and the recent ones, in increasing order of keys. It
 // skips empty values: whether such a key is still in memory depends on the flushes and
 // restores of this server, and equal states must have equal encodings.
+// It has two callbacks, because a conversion between the two types of keys would allocate.
 func (s *Store) each(visitTree func(key, value []byte), visitRecent func(*entry)) {
 	recent := s.recent
 	nextRecent := func() {
@@ -174,6 +187,6 @@ func (s *Store) Inspect(to []kv.KeyValue) []kv.KeyValue {
 		if last.Key != string(key) {
 			last.Key = string(key)
 		}
-	}, func(c *entry) { to = append(to, kv.KeyValue{Key: c.key, Value: slices.Clip(c.value)}) })
+	}, func(c *entry) { to = append(to, kv.KeyValue{Key: c.key, Value: c.view()}) })
 	return to
 }

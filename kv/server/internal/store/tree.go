@@ -25,7 +25,7 @@ func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(value))), value...)
 }
 
-// firstEntry splits off the first entry of a block.
+// firstEntry splits off the first entry of a block. For an empty block, all results are empty.
 func firstEntry(block []byte) (key, value, rest []byte) {
 	if len(block) > 0 && block[0] < 0x80 { // fast path for lengths of one byte
 		if at := 1 + int(block[0]); block[at] < 0x80 {
@@ -73,28 +73,37 @@ func (t *tree) get(key string) []byte {
 
 // merge copies entries into the tree. They must be in increasing order of keys.
 func (t *tree) merge(recent []*entry) {
-	var merged []byte
+	var merged []byte // add copies it, so all rounds use the same memory
 	for len(recent) > 0 {
-		c := recent[0]
-		first, block := t.floor(c.key)
-		if len(block) > blockSize && first != c.key {
+		key := recent[0].key
+		first, block := t.floor(key)
+		if len(block) > blockSize && first != key {
 			block = nil // a large entry is not copied for its neighbor
 		}
-		// The keys up to the block's last key share one copy of it.
-		for merged = merged[:0]; len(recent) > 0; recent = recent[1:] {
-			c = recent[0]
-			before, rest := seek(block, c.key)
-			if len(rest) == 0 && len(merged) > 0 {
-				break
-			}
-			merged, block = appendEntry(append(merged, before...), c.key, c.value), rest
-			if key, _, next := firstEntry(rest); string(key) == c.key {
-				block = next
-			}
-		}
-		merged = append(merged, block...)
+		merged, recent = mergeBlock(merged[:0], block, recent)
 		t.add(merged)
 	}
+}
+
+// mergeBlock appends a copy of a block to merged, in which some of the recent entries are added or replaced. It takes
+// the first one, and those up to the block's last key. It returns the others, because they may belong to a later block.
+//
+// The block b d f and the recent keys c D g, where D has a new value for d, give b c D f, and leave g.
+func mergeBlock(merged, block []byte, recent []*entry) (result []byte, left []*entry) {
+	for i, e := range recent {
+		before, rest := seek(block, e.key)
+		if beyondBlock := len(rest) == 0; beyondBlock && i > 0 {
+			return append(merged, block...), recent[i:]
+		}
+		merged = append(merged, before...)
+		merged = appendEntry(merged, e.key, e.value)
+
+		block = rest
+		if key, _, afterOld := firstEntry(rest); string(key) == e.key {
+			block = afterOld
+		}
+	}
+	return append(merged, block...), nil
 }
 
 // delete removes a key, if the tree has it.
@@ -112,22 +121,32 @@ func (t *tree) add(entries []byte) {
 	if t.blocks == nil {
 		t.blocks = new(btree.Map[string, []byte])
 	}
-	goal := len(entries) / (len(entries)/(blockSize+1) + 1)
+	// 1,100 bytes become two blocks of about 550. A full block would split again at its next write.
+	blocks := len(entries)/(blockSize+1) + 1
+	goal := len(entries) / blocks
 	for len(entries) > 0 {
-		first, _, rest := firstEntry(entries)
-		if len(entries) <= blockSize {
-			rest = nil
-		}
-		for len(rest) > 0 && len(entries)-len(rest) < goal {
-			_, _, next := firstEntry(rest)
-			if len(entries)-len(next) > blockSize {
-				break
-			}
-			rest = next
-		}
-		t.blocks.Set(string(first), slices.Clone(entries[:len(entries)-len(rest)]))
-		entries = rest
+		first, _, _ := firstEntry(entries)
+		size := nextBlockSize(entries, goal)
+		t.blocks.Set(string(first), slices.Clone(entries[:size]))
+		entries = entries[size:]
 	}
+}
+
+// nextBlockSize returns the bytes of the entries that form the next block. If not all fit, it takes the first
+// entry, and further ones until the block reaches the goal or would exceed blockSize.
+func nextBlockSize(entries []byte, goal int) (size int) {
+	if len(entries) <= blockSize {
+		return len(entries)
+	}
+	for size < goal {
+		_, _, rest := firstEntry(entries[size:])
+		withNext := len(entries) - len(rest)
+		if size > 0 && withNext > blockSize {
+			break
+		}
+		size = withNext
+	}
+	return size
 }
 
 // each calls visit for each key with its value, in increasing order of keys.
