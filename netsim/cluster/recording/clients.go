@@ -1,10 +1,8 @@
 package recording
 
 import (
-	"encoding/binary"
 	"fmt"
 	"slices"
-	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -13,6 +11,15 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
+
+// This file turns the events of operations into steps of clients. A step has one cause, which is a timer or
+// a reply, and at most one reaction, which is a request or a result. A redirected Put has three steps:
+//
+//	1 ms   Call, Request           a timer causes it, and it sends try 1
+//	3 ms   ReplyArrives, Request   the refusal causes it, and it sends try 2
+//	6 ms   ReplyArrives, Return    the reply causes it, and it has the result
+//
+// A reaction in a later instant than its cause gets a step of its own, with a timer.
 
 // clientStep is a step of a client, with the state after it.
 type clientStep struct {
@@ -23,52 +30,6 @@ type clientStep struct {
 	latest    *operation       // the last one that the client has begun, or nil
 }
 
-// clientPlayer repeats the steps of a client.
-type clientPlayer struct {
-	all   [][]*clientStep // by ID-1
-	id    kv.ClientID
-	steps []*clientStep // from the current one on
-}
-
-func (p *clientPlayer) Step(ev kv.ClientEvent, _ *kv.ClientEffects) {
-	if start, ok := ev.(*kv.ClientStart); ok {
-		p.id, p.steps = start.ID, p.all[start.ID-1]
-		return
-	}
-	p.steps = p.steps[1:]
-}
-
-func (p *clientPlayer) Played() *cluster.ClientStep { return &p.steps[0].ClientStep }
-func (p *clientPlayer) Clone() kv.Client            { return new(*p) }
-func (p *clientPlayer) AppendState(b []byte) []byte {
-	return binary.AppendVarint(b, int64(len(p.steps)))
-}
-
-func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
-	s := p.steps[0]
-	*st = kv.ClientStatus{ID: p.id, Window: max(len(s.open), 1), Outstanding: st.Outstanding[:0]}
-	if o := s.latest; o != nil {
-		st.Op = o.Op
-		st.Seq = o.Seq
-		st.Session = o.Session
-	}
-	for _, o := range s.open {
-		if o.Op.Kind == kv.Register {
-			st.Registration = o
-		} else {
-			st.Outstanding = append(st.Outstanding, o)
-			if !st.Busy {
-				st.Busy = true
-				st.Op = o.Op
-				st.Seq = o.Seq
-				st.Try = o.Try
-				st.Server = o.Server
-				st.Resting = o.Resting
-			}
-		}
-	}
-}
-
 // operation is a call of a client.
 type operation struct {
 	kv.Command
@@ -76,6 +37,7 @@ type operation struct {
 	outcome string // see cluster.Playback.Outcome
 }
 
+// operationID has the numbers of the tape, where clients count from 0.
 type operationID struct{ client, seq int }
 
 // messageID identifies the request or the reply of a try.
@@ -92,10 +54,10 @@ type inTransit struct {
 
 // clients is the builder's state of the clients.
 type clients struct {
-	clientSteps [][]*clientStep // by ID-1
-	operations  map[operationID]*operation
-	flying      map[messageID]inTransit
-	window      int // the most outstanding operations of one client
+	clientSteps [][]*clientStep            // by ID-1; each list begins with an empty step for the start
+	operations  map[operationID]*operation // all that have begun
+	flying      map[messageID]inTransit    // sent, and not arrived so far
+	window      int                        // the most outstanding operations of one client
 }
 
 var (
@@ -119,34 +81,31 @@ func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwa
 
 // addClient handles an event of an operation. It ignores one whose earlier events are missing.
 func (b *builder) addClient(e *tape.Event) {
-	b.workLeft -= 4 + (len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))/textPerEntry
+	b.spend(operationWork, len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))
 	id := operationID{e.Op.Client, e.Op.Seq}
-	requestID := messageID{operationID: id, try: e.Op.Try}
-	replyID := messageID{operationID: id, try: e.Op.Try, reply: true}
-
-	switch op := b.operations[id]; {
-	case op == nil:
+	op := b.operations[id]
+	if op == nil {
 		if e.Kind == tape.Call {
 			b.call(id, e.Op)
 		}
-	case e.Kind == tape.Request:
+		return
+	}
+
+	requestID := messageID{operationID: id, try: e.Op.Try}
+	replyID := messageID{operationID: id, try: e.Op.Try, reply: true}
+	switch e.Kind {
+	case tape.Request:
 		b.request(op, requestID, e)
-	case e.Kind == tape.ReplyArrives:
-		b.receive(op, replyID)
-	case e.Kind == tape.Return:
-		b.result(op, e)
-	case e.Kind == tape.Contradicts:
-		b.playback.Contradiction = append(b.playback.Contradiction, op.Command)
-	case e.Server == tape.None || b.servers[e.Server].down: // the remaining kinds need a running server
-	case e.Kind == tape.Reply:
+	case tape.RequestArrives:
+		b.receiveRequest(&b.servers[e.Server], requestID)
+	case tape.Reply:
 		b.reply(op, replyID, e)
-	case e.Kind == tape.RequestArrives:
-		s := &b.servers[e.Server]
-		if request := b.flying[requestID]; request.Transit != nil && request.Server == s.id {
-			b.currentServer = raft.None
-			b.step(s).delivered = true
-			b.arrive(requestID)
-		}
+	case tape.ReplyArrives:
+		b.receiveReply(op, replyID)
+	case tape.Return:
+		b.result(op, e)
+	case tape.Contradicts:
+		b.playback.Contradiction = append(b.playback.Contradiction, op.Command)
 	}
 }
 
@@ -155,20 +114,27 @@ func (b *builder) lastStep(c kv.ClientID) *clientStep {
 	return steps[len(steps)-1]
 }
 
-// newStep adds a step of a client. Unless a reply causes it (delivered), the step before it waits for a timer.
-func (b *builder) newStep(c kv.ClientID, delivered bool) *clientStep {
-	old := b.lastStep(c)
-	s := &clientStep{at: b.nextTime(), delivered: delivered, open: old.open, latest: old.latest}
-	if !delivered {
-		old.Wait = s.at.Sub(old.at)
-	}
+// addClientStep adds a step with the state of the previous one. The caller sets its cause.
+func (b *builder) addClientStep(c kv.ClientID) *clientStep {
+	previous := b.lastStep(c)
+	s := &clientStep{at: b.nextTime(), open: previous.open, latest: previous.latest}
 	b.clientSteps[c-1] = append(b.clientSteps[c-1], s)
 	return s
 }
 
-// awaitsReaction reports whether a step is the newest of this instant, and has no reaction yet.
+// addTimerStep adds a step, and lets the previous one set the timer for it.
+func (b *builder) addTimerStep(c kv.ClientID) *clientStep {
+	previous := b.lastStep(c)
+	s := b.addClientStep(c)
+	previous.Wait = s.at.Sub(previous.at)
+	return s
+}
+
+// awaitsReaction reports whether the current event can become the reaction of a step.
 func (b *builder) awaitsReaction(s *clientStep) bool {
-	return s.at == b.now && b.now >= netsim.Time(b.at) && s.Request == nil && s.Result == nil
+	isNewest := s.at == b.now                // of all servers and clients
+	sameInstant := s.at >= netsim.Time(b.at) // b.at is the time of the event
+	return isNewest && sameInstant && s.Request == nil && s.Result == nil
 }
 
 // edit returns the state of an operation for changes. Those to a finished one have no effect.
@@ -198,7 +164,8 @@ func (b *builder) call(id operationID, o *tape.Operation) {
 	if o.Method == tape.PutIf && b.playback.Unordered == "" {
 		b.playback.Unordered = "This view does not order Puts with versions. The verdict covers them."
 	}
-	s := b.newStep(op.Client, false)
+
+	s := b.addTimerStep(op.Client)
 	if op.Op.Kind != kv.Register {
 		s.Call = &op.Command
 	}
@@ -210,7 +177,7 @@ func (b *builder) call(id operationID, o *tape.Operation) {
 
 // depart returns a message of the current step. It is lost unless it arrives.
 func (b *builder) depart(m messageID, server int, payload any) *cluster.Transit {
-	t := &cluster.Transit{Payload: payload, Server: raft.ID(server + 1), Latency: time.Millisecond, LostAfter: time.Millisecond / 2}
+	t := &cluster.Transit{Payload: payload, Server: serverID(server), Latency: lostLatency, LostAfter: lostLatency / 2}
 	b.flying[m] = inTransit{t, b.now}
 	return t
 }
@@ -223,21 +190,36 @@ func (b *builder) arrive(m messageID) {
 	delete(b.flying, m)
 }
 
+// request lets a client send the next try of an operation.
 func (b *builder) request(op *operation, m messageID, e *tape.Event) {
 	s := b.lastStep(op.Client)
 	if !b.awaitsReaction(s) {
-		s = b.newStep(op.Client, false)
+		s = b.addTimerStep(op.Client)
 	}
+
 	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
 	s.Request = b.depart(m, e.Server, r)
 	b.playback.Texts[r] = b.visible(e.Text)
+
 	o := s.edit(op)
 	o.Try = r.Try
 	o.Server = s.Request.Server
 	o.Resting = false
 }
 
+func (b *builder) receiveRequest(s *server, m messageID) {
+	if request, sent := b.flying[m]; sent && request.Server == s.id && !s.down {
+		b.beginStep(s).delivered = true
+		b.arrive(m)
+	}
+}
+
+// reply lets a server answer a try. raft.Effects has no replies, so it becomes a remark of the server's step.
 func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
+	if b.servers[e.Server].down {
+		return
+	}
+
 	o := e.Op
 	status, known := statuses[o.Status]
 	r := &kv.Reply{Client: op.Client, Seq: op.Seq, Status: status, Value: []byte(o.Value), Index: toIndex(o.Index), Leader: raft.ID(o.Leader), Duplicate: o.Duplicate}
@@ -248,15 +230,17 @@ func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
 	} else if o.ReadIndex {
 		r.By = kv.ReadsByIndex
 	}
-	b.step(&b.servers[e.Server])
+	b.ensureStep(&b.servers[e.Server])
 	*b.remarks.add() = remark{kind: tape.Reply, reply: b.depart(m, e.Server, r)}
 }
 
-func (b *builder) receive(op *operation, m messageID) {
-	if b.flying[m].Transit == nil {
+func (b *builder) receiveReply(op *operation, m messageID) {
+	if _, sent := b.flying[m]; !sent {
 		return
 	}
-	o := b.newStep(op.Client, true).edit(op)
+	s := b.addClientStep(op.Client)
+	s.delivered = true
+	o := s.edit(op)
 	if int(o.Try) == m.try { // the client no longer waits for its newest try
 		o.Resting = true
 	}
@@ -271,63 +255,29 @@ func (b *builder) result(op *operation, e *tape.Event) {
 		return
 	}
 	if !s.delivered || !b.awaitsReaction(s) {
-		s = b.newStep(op.Client, false)
+		s = b.addTimerStep(op.Client)
 	}
 
-	switch name := b.visible(e.Text); {
-	case op.call.Method == tape.PutIf:
-		op.outcome = fmt.Sprintf("if version %d: %s", op.call.Version, name)
-	case name != "" && e.Op.Status == tape.OK:
-		op.outcome = fmt.Sprintf("version %d", e.Op.Version)
-	default:
-		op.outcome = name
-	}
+	op.outcome = describeOutcome(op.call, e.Op, b.visible(e.Text))
 	if op.Op.Kind != kv.Register {
 		wasExecuted := e.Op.Status == tape.OK || e.Op.Status == tape.Mismatch
 		s.Result = &kv.Result{
 			Seq: op.Seq, Value: []byte(e.Op.Value), Index: toIndex(e.Op.Index), Tries: s.open[i].Try,
-			Expired: !wasExecuted && op.outcome == "",
+			Expired: !wasExecuted && op.outcome == "", // the client has given up, and no text says why
 			Swapped: swapped(op.Op.Kind, e.Op.Status),
 		}
 	}
 	s.open = slices.Concat(s.open[:i], s.open[i+1:])
 }
 
-// proposal identifies the entry of a try. The index 0 stands for any, because a Raft that hides
-// its no-ops has other indexes than its service.
-type proposal struct {
-	tape.Entry
-	index int
-}
-
-// findProposals gives the entries of known operations the data of these operations, so that stories and
-// highlights find them. It is a pass of its own, because a Propose follows its entry on the tape.
-func (b *builder) findProposals(data []byte) error {
-	calls := map[operationID]*tape.Operation{}
-	return tape.Scan(data, func(e *tape.Event) error {
-		if e.Kind == tape.Call && e.Op.Client < script.MaxClients {
-			calls[operationID{e.Op.Client, e.Op.Seq}] = e.Op
-		}
-		if e.Kind != tape.Propose {
-			return nil
-		}
-
-		var command []byte
-		if call := calls[operationID{e.Op.Client, e.Op.Seq}]; call != nil {
-			command = new(commandOf(call)).AppendTo(nil)
-			b.playback.Texts[&command[0]] = b.visible(e.Text)
-			b.labelOf[&command[0]] = b.label(e.Text)
-		}
-		if !b.spend(1 + (len(command)+len(e.Text))/textPerEntry) {
-			return errTooLarge
-		}
-
-		entry := tape.Entry{Term: e.Op.Term, Command: e.Text}
-		b.proposed[proposal{entry, e.Op.Index}] = command
-		if other, seen := b.proposed[proposal{entry, 0}]; seen && !slices.Equal(other, command) {
-			command = nil // several operations have this command
-		}
-		b.proposed[proposal{entry, 0}] = command
-		return nil
-	})
+// describeOutcome returns a text such as "if version 3: ErrVersion" or "version 4". status is the
+// service's own name for the result. A service without versions has none, and gets no text.
+func describeOutcome(call, result *tape.Operation, status string) string {
+	switch {
+	case call.Method == tape.PutIf:
+		return fmt.Sprintf("if version %d: %s", call.Version, status)
+	case status != "" && result.Status == tape.OK:
+		return fmt.Sprintf("version %d", result.Version)
+	}
+	return status
 }

@@ -4,11 +4,28 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // The tape says, for each server, which others it cannot reach. The scenario needs actions instead, and
-// one "partition" is easier to read than a dozen cuts. The sets in this file have bit i for b.servers[i].
+// one "partition" is easier to read than a dozen cuts.
+
+// serverSet has bit i for the server with the number i on the tape, which is builder.servers[i].
+type serverSet uint32
+
+func only(i int) serverSet                            { return 1 << i }
+func (s serverSet) has(i int) bool                    { return s&only(i) != 0 }
+func (s serverSet) without(other serverSet) serverSet { return s &^ other }
+
+func (b *builder) allServers() serverSet { return 1<<len(b.servers) - 1 }
+
+func (b *builder) stoppedServers() (down serverSet) {
+	for i := range b.servers {
+		if b.servers[i].down {
+			down |= only(i)
+		}
+	}
+	return down
+}
 
 // relink adds the actions for the changed links. If the links between running servers form
 // groups, that is one action.
@@ -26,9 +43,9 @@ func (b *builder) relink() {
 	groups := make([][]script.Endpoint, len(sets))
 	changed := false
 	for g, set := range sets {
-		unreachable := b.allServers() &^ set
+		unreachable := b.allServers().without(set)
 		for i := range b.servers {
-			if s := &b.servers[i]; hasServer(set, i) {
+			if s := &b.servers[i]; set.has(i) {
 				groups[g] = append(groups[g], script.Endpoint{Server: s.id})
 				changed = changed || s.scenarioCuts != unreachable
 				s.scenarioCuts = unreachable
@@ -47,47 +64,41 @@ func (b *builder) relink() {
 
 // connectedGroups divides the servers into the sets that the running servers reach, and one set for the
 // rest. ok is false if two of these sets overlap in a running server, as with a bridge.
-func (b *builder) connectedGroups() (sets []int, ok bool) {
-	running := 0
+//
+// For example, if S1 and S2 reach each other, and S3 reaches nobody, the sets are {S1, S2} and {S3}.
+// If S2 and S3 reach each other too, S2 is a bridge. A server that is down joins the first set that reaches it.
+func (b *builder) connectedGroups() (sets []serverSet, ok bool) {
+	down := b.stoppedServers()
+	var assigned serverSet // the union of sets
 	for i := range b.servers {
-		if !b.servers[i].down {
-			running |= 1 << i
-		}
-	}
-
-	assigned := 0
-	for i := range b.servers {
-		reached := b.allServers() &^ b.servers[i].cuts
-		isSameGroup := func(set int) bool { return set&running == reached&running }
-		if !hasServer(running, i) || slices.ContainsFunc(sets, isSameGroup) {
+		reached := b.allServers().without(b.servers[i].cuts)
+		reachedRunning := reached.without(down)
+		isSameGroup := func(set serverSet) bool { return set.without(down) == reachedRunning }
+		if down.has(i) || slices.ContainsFunc(sets, isSameGroup) {
 			continue
 		}
-		if reached&assigned&running != 0 {
+		if overlaps := reachedRunning&assigned != 0; overlaps {
 			return nil, false
 		}
-		sets = append(sets, reached&^assigned)
+		sets = append(sets, reached.without(assigned))
 		assigned |= reached
 	}
 
-	if rest := b.allServers() &^ assigned; rest != 0 {
+	if rest := b.allServers().without(assigned); rest != 0 {
 		sets = append(sets, rest)
 	}
 	return sets, true
 }
-
-func (b *builder) allServers() int { return 1<<len(b.servers) - 1 }
-
-func hasServer(set, i int) bool { return set>>i&1 == 1 }
 
 // relinkEach adds one action for each direction of a link that has changed.
 func (b *builder) relinkEach() {
 	for i := range b.servers {
 		s := &b.servers[i]
 		for k := range b.servers {
-			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: raft.ID(k + 1)}
+			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: serverID(k)}
 			switch {
-			case hasServer(s.cuts, k) == hasServer(s.scenarioCuts, k):
-			case hasServer(s.cuts, k):
+			case s.cuts.has(k) == s.scenarioCuts.has(k):
+			case s.cuts.has(k):
 				b.act(script.Cut{From: from, To: to, OneWay: true})
 			default:
 				b.act(script.Mend{From: from, To: to, OneWay: true})

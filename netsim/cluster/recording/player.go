@@ -16,8 +16,8 @@ import (
 type player struct {
 	*track    // nil before the start
 	id        raft.ID
-	servers   int
-	current   row           // of its last step
+	servers   int           // size of the cluster
+	current   row           // in track.steps: the step that it has taken last
 	saved     raft.SaveSeq  // number of its last save
 	sent      []sentMessage // in the current step
 	lastFound int           // position in sent of the last message that Flight found
@@ -35,44 +35,52 @@ func (p *player) Step(ev raft.Event, out *raft.Effects) {
 		p.current = p.steps.at(p.current).next
 	}
 
-	s, end := p.steps.at(p.current), p.steps.at(p.current+1)
-	for i := s.saves; i < end.saves; i++ {
+	first, end := p.effectsOf(p.current)
+	for i := first.saves; i < end.saves; i++ {
 		p.saved++
 		save := *p.saves.at(i)
 		save.Seq = p.saved
 		save.Quiet = true
 		out.Saves = append(out.Saves, save)
 	}
-	for i := s.applies; i < end.applies; i++ {
+	for i := first.applies; i < end.applies; i++ {
 		out.Applies = append(out.Applies, *p.applies.at(i))
 	}
 
 	p.sent = p.sent[:0]
 	p.lastFound = 0
-	for i := s.flights; i < end.flights; i++ {
-		if f := p.flights.at(i); !f.is(tape.Other) {
+	for i := first.flights; i < end.flights; i++ {
+		if f := p.flights.at(i); !f.is(tape.Other) { // the visualizer cannot show other RPCs
 			m := p.message(f)
 			p.sent = append(p.sent, sentMessage{m, f})
 			out.Send(raft.ID(f.to), 0, m)
 		}
 	}
 
-	// If no message causes the next step, a timer must.
-	if next := p.steps.at(s.next); s.next != 0 && !next.delivered {
+	p.scheduleNext(out)
+}
+
+// scheduleNext sets a timer for the server's next step, unless a message causes that step.
+func (p *player) scheduleNext(out *raft.Effects) {
+	s := p.steps.at(p.current)
+	if s.next == noStep {
+		return
+	}
+	if next := p.steps.at(s.next); !next.delivered {
 		d := next.at.Sub(s.at)
 		out.Timers = append(out.Timers, raft.Timer{Key: next.timer, Min: d, Max: d})
 	}
 }
 
-// message makes the Raft message of a flight.
+// message makes the Raft message of a flight. cluster.Recorded marks a field that a lab's reply does not have.
 func (p *player) message(f *flight) raft.Message {
 	switch i := raft.Index(f.index); {
 	case f.rpc == exactRPC:
-		return *p.messages.at(f.batch)
+		return p.messageOf(f)
 	case f.is(tape.AppendEntries) && f.reply:
 		return &raft.AppendEntriesReply{Term: f.term, Success: f.ok, Index: i, Round: cluster.Recorded}
 	case f.is(tape.AppendEntries):
-		return &raft.AppendEntries{Term: f.term, PrevIndex: i, PrevTerm: f.indexTerm, Commit: raft.Index(f.commit), Entries: *p.batches.at(f.batch)}
+		return &raft.AppendEntries{Term: f.term, PrevIndex: i, PrevTerm: f.indexTerm, Commit: raft.Index(f.commit), Entries: p.entriesOf(f)}
 	case f.is(tape.RequestVote) && f.reply:
 		return &raft.RequestVoteReply{Term: f.term, Granted: f.ok}
 	case f.is(tape.RequestVote):
@@ -84,25 +92,37 @@ func (p *player) message(f *flight) raft.Message {
 	}
 }
 
+// lostLatency is the latency of a lost message for which the tape has none. It vanishes halfway.
+const lostLatency = time.Millisecond
+
 // Flight returns the recorded latency of a message of the current step. lostAfter is 0 if it arrives.
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
-	// The world asks in the order of sending, so the search is short even in a flood of messages.
-	for n := len(p.sent); n > 0 && p.sent[p.lastFound].message != m; n-- {
-		p.lastFound = (p.lastFound + 1) % len(p.sent)
-	}
+	p.lastFound = p.findSent(m, p.lastFound)
 	switch f := p.sent[p.lastFound]; {
 	case f.arrives:
 		return f.latency, 0
-	case f.latency > 0:
+	case f.latency > 0: // it travels its planned time, but is never delivered
 		return f.latency, f.latency
+	default: // the network has dropped it at once
+		return lostLatency, lostLatency / 2
 	}
-	return time.Millisecond, time.Millisecond / 2
 }
 
-// Remarks returns the remarks of the current step.
+// findSent returns the position of m in p.sent. It searches from a position on, and wraps around. The world
+// asks in the order of sending, so the search is short even in a flood of messages.
+func (p *player) findSent(m raft.Message, from int) int {
+	for distance := range p.sent {
+		if i := (from + distance) % len(p.sent); p.sent[i].message == m {
+			return i
+		}
+	}
+	return from
+}
+
+// Remarks returns the effects of the current step that raft.Effects cannot express.
 func (p *player) Remarks() (all cluster.Remarks) {
-	s, end := p.steps.at(p.current), p.steps.at(p.current+1)
-	for i := s.remarks; i < end.remarks; i++ {
+	first, end := p.effectsOf(p.current)
+	for i := first.remarks; i < end.remarks; i++ {
 		switch r := p.remarks.at(i); {
 		case r.kind == tape.Found:
 			all.Failure = r.failure
@@ -167,10 +187,11 @@ func (p *player) Inspect(st *raft.Status) {
 		st.PreVotes = append(st.PreVotes, d.preVotes...)
 	}
 	for i := range p.servers {
-		id := raft.ID(i + 1)
-		if s.role == raft.Candidate && (id == p.id || s.votes>>id&1 == 1) {
+		id := serverID(i)
+		if s.role == raft.Candidate && (id == p.id || s.votes.has(i)) {
 			st.Votes = append(st.Votes, id)
 		}
+		// A lab's lists may be unreadable. A real leader, which has a detail, lists 0 for a server that is no member.
 		hasIndexes := i < min(len(s.next), len(s.match)) && (s.detail == nil || s.next[i] > 0)
 		if s.role == raft.Leader && id != p.id && hasIndexes {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: toIndex(s.next[i]), Match: toIndex(s.match[i]), Active: true, State: raft.PeerReplicate})

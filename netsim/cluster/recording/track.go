@@ -37,30 +37,52 @@ type start struct {
 // except for the first starts.
 type step struct {
 	at    netsim.Time
-	state row
-	next  row // the next step of this server; 0 before a crash and at the end
-	// The effects begin at these rows, and end where those of the step in the next row begin.
-	flights, saves, applies, remarks row
+	state row        // in states: the server's state after the step
+	next  row        // in steps: the next step of this server, or noStep
+	first effectRows // see track.effectsOf
 
 	timer     raft.TimerKey // its cause, unless it is delivered
 	delivered bool          // a message causes it, and not a timer
 	edited    bool          // it does not share its state with the step before
 }
 
+// noStep follows a server's last step before a crash or the end. Row 0 is a start, so it follows no step.
+const noStep row = 0
+
+// effectRows has a row in each table of effects.
+type effectRows struct{ flights, saves, applies, remarks row }
+
+// effectsOf returns the rows of a step's effects, from first to before end. They end where those of the
+// step in the next row begin, whichever server takes it. If the steps 7, 8 and 9 have the first saves
+// 3, 5 and 5, then step 7 has the saves 3 and 4, and step 8 has none.
+func (t *track) effectsOf(step row) (first, end effectRows) {
+	return t.steps.at(step).first, t.steps.at(step + 1).first
+}
+
 // state is the part of a raft.Status that a recording has.
 type state struct {
 	role            raft.Role
 	vote, leader    raft.ID
-	votes           uint32 // a set, by ID
+	votes           serverSet // those that a candidate has received
 	term            raft.Term
 	commit, applied raft.Index
 	snapshot        *raft.Snapshot // never nil
-	log             []raft.Entry
-	next, match     []int   // nextIndex and matchIndex of a leader, by ID-1
-	detail          *detail // nil in a lab
+	log             []raft.Entry   // the entries after the snapshot; states share its array
+	next, match     []int          // nextIndex and matchIndex of a leader, by ID-1
+	detail          *detail        // nil in a lab
 }
 
 func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
+
+func (s *state) hardState() raft.HardState { return raft.HardState{Term: s.term, Vote: s.vote} }
+
+// entryAt needs an index after the snapshot, and up to last.
+func (s *state) entryAt(i raft.Index) *raft.Entry { return &s.log[i-s.snapshot.Index-1] }
+
+// entriesBetween returns the entries with after < Index <= upTo, without a copy.
+func (s *state) entriesBetween(after, upTo raft.Index) []raft.Entry {
+	return s.log[after-s.snapshot.Index : upTo-s.snapshot.Index]
+}
 
 // lastAppliedOrCompacted returns the last index that is applied or compacted.
 func (s *state) lastAppliedOrCompacted() raft.Index { return max(s.applied, s.snapshot.Index) }
@@ -71,8 +93,8 @@ type flight struct {
 	// latency is the planned one if the message does not arrive, and 0 if it is dropped at once.
 	latency       time.Duration
 	index, commit uint32
-	batch         row   // its entries; row 0 is empty
-	step          row   // of the sender
+	payload       row   // use it only through entriesOf, messageOf and their setters
+	step          row   // in steps: the one that sends it
 	rpc           uint8 // a tape.RPC; Other if the stage cannot show the message
 	from, to      uint8 // each a raft.ID
 	reply, ok     bool
@@ -80,9 +102,23 @@ type flight struct {
 	copy          bool // the network has duplicated an earlier message: see tape.Copy
 }
 
-// exactRPC is the rpc of a message of a real process (tape.Transmit). The batch of such a flight is a row
-// of track.messages, which has the whole message.
+// exactRPC is the rpc of a message of a real process (tape.Transmit). The payload of such a flight is the
+// whole message. That of a lab's flight is its entries, and row 0 of batches stands for none.
 const exactRPC = 0xff
+
+func (t *track) entriesOf(f *flight) []raft.Entry { return *t.batches.at(f.payload) }
+func (t *track) messageOf(f *flight) raft.Message { return *t.messages.at(f.payload) }
+
+func (t *track) setEntries(f *flight, entries []raft.Entry) {
+	f.payload = t.batches.rows
+	*t.batches.add() = entries
+}
+
+func (t *track) setMessage(f *flight, m raft.Message) {
+	f.rpc = exactRPC
+	f.payload = t.messages.rows
+	*t.messages.add() = m
+}
 
 func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 
@@ -90,11 +126,11 @@ func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 // Gap, Reply or Synced.
 type remark struct {
 	kind    tape.Kind
-	server  raft.ID // None for the test
-	text    string  // not yet escaped
-	failure *check.Violation
-	reply   *cluster.Transit
-	synced  raft.SaveSeq
+	server  raft.ID          // None for the test
+	text    string           // not yet escaped
+	failure *check.Violation // only in a Found
+	reply   *cluster.Transit // only in a Reply
+	synced  raft.SaveSeq     // only in a Synced: the last durable save
 }
 
 // row is a position in a table.
@@ -124,9 +160,6 @@ func (t *track) addStep(at netsim.Time) *step {
 	s := t.steps.add()
 	s.timer = cluster.TimerPlayback
 	s.at = at
-	s.flights = t.flights.rows
-	s.saves = t.saves.rows
-	s.applies = t.applies.rows
-	s.remarks = t.remarks.rows
+	s.first = effectRows{flights: t.flights.rows, saves: t.saves.rows, applies: t.applies.rows, remarks: t.remarks.rows}
 	return s
 }

@@ -6,7 +6,7 @@ package tape
 // Method is the type of a client's operation.
 type Method int
 
-// The methods of a key-value service.
+// The methods of a key-value service. Files store their numbers, so add a new one just before methodCount.
 const (
 	Get Method = iota
 	Put
@@ -15,12 +15,14 @@ const (
 	Register       // opens a session
 	Expire         // ends a session; only in an Execute
 	CompareAndSwap // a Put that takes effect only if the key has the value Old
+	methodCount
 )
 
 // Status is the meaning of a result or of a reply.
 type Status int
 
-// The statuses. With Uninterpreted, only the Text of the event is known.
+// The statuses. With Uninterpreted, only the Text of the event is known. Files store their numbers,
+// so add a new one just before statusCount.
 const (
 	Uninterpreted Status = iota
 	OK
@@ -31,6 +33,7 @@ const (
 	Expired // the session has ended
 	Busy
 	Mismatch // a CompareAndSwap had no effect; OK means that it swapped
+	statusCount
 )
 
 // Operation has the data of an event about a client's operation. Each such event names its
@@ -57,6 +60,12 @@ type Operation struct {
 	ReadIndex bool // the Get has no entry
 }
 
+// The methods of codec serve both directions: c.text(&o.Key) writes the key when encoding, and sets it
+// when decoding. The order of these calls is the format of the file.
+
+func (c *codec) method(m *Method) { *m = Method(c.within(int(*m), 0, int(methodCount)-1)) }
+func (c *codec) status(s *Status) { *s = Status(c.within(int(*s), 0, int(statusCount)-1)) }
+
 // arguments codes the key and the values of an operation.
 func (c *codec) arguments(o *Operation) {
 	c.text(&o.Key)
@@ -72,34 +81,38 @@ func (c *codec) operation(e *Event) {
 	if e.Op == nil {
 		e.Op = new(Operation)
 	}
-	o, lowestClient := e.Op, 0
-	if e.Kind == Propose || e.Kind >= Execute {
+	o := e.Op
+	onlyAtClient := e.Kind == Call || e.Kind == Return || e.Kind == Contradicts
+	hasNoServer := e.Server == None
+	c.require(hasNoServer == onlyAtClient)
+
+	lowestClient := 0
+	if e.Kind == Propose || e.Kind == Execute || e.Kind == Holds {
 		lowestClient = None
 	}
-	hasNoServer := e.Kind == Call || e.Kind == Return || e.Kind == Contradicts
-	c.damaged = c.damaged || (e.Server == None) != hasNoServer
 	o.Client = c.within(o.Client, lowestClient, MaxEvents)
 	o.Seq = c.within(o.Seq, 0, maxInt)
 	o.Try = c.within(o.Try, 0, maxInt)
 	c.text(&e.Text)
 	c.text(&e.Site)
+
 	switch e.Kind {
 	case Call:
-		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
-		c.damaged = c.damaged || o.Method == Expire
+		c.method(&o.Method)
+		c.require(o.Method != Expire)
 		c.arguments(o)
 		c.number(&o.Version)
 		c.number(&o.Session)
 	case Execute, Holds:
-		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
-		o.Status = Status(c.within(int(o.Status), 0, int(Mismatch)))
+		c.method(&o.Method)
+		c.status(&o.Status)
 		c.arguments(o)
 		c.logIndex(&o.Index)
 		c.number(&o.Session)
 		c.number(&o.Ended)
 		c.flag(&o.Duplicate)
 	case Reply, Return:
-		o.Status = Status(c.within(int(o.Status), 0, int(Mismatch)))
+		c.status(&o.Status)
 		c.text(&o.Value)
 		c.number(&o.Version)
 		c.number(&o.Index)

@@ -24,7 +24,8 @@ var ErrDamaged = errors.New("its data is damaged or incomplete")
 // Encoder encodes a sequence of events. The zero value is ready for use.
 type Encoder struct{ c codec }
 
-// Append appends the next event to b.
+// Append appends the next event to b. It changes ev as decoding would: At is rounded down to
+// microseconds and raised to the time of the previous event, and a missing part that its kind needs is added.
 func (e *Encoder) Append(b []byte, ev *Event) []byte {
 	if e.c.textNumbers == nil {
 		e.c.textNumbers = map[string]int{"": 0}
@@ -57,7 +58,8 @@ func Scan(b []byte, visit func(*Event) error) error {
 	var e Event
 	for n := 0; c.left() > 0; n++ {
 		e = Event{}
-		if c.event(&e); c.damaged || n == MaxEvents {
+		c.event(&e)
+		if c.damaged || n == MaxEvents {
 			return ErrDamaged
 		}
 		if err := visit(&e); err != nil {
@@ -89,6 +91,13 @@ type codec struct {
 
 func (c *codec) left() int { return len(c.b) - c.read }
 
+// require marks the data as damaged unless a condition holds. Coding goes on to the end of the event.
+func (c *codec) require(valid bool) {
+	if !valid {
+		c.damaged = true
+	}
+}
+
 // varint codes a number without limits. When decoding, it ignores v and returns the number that it has
 // read.
 func (c *codec) varint(v int64) int64 {
@@ -105,7 +114,7 @@ func (c *codec) varint(v int64) int64 {
 	return v
 }
 
-// within codes a number that must be from low to high.
+// within is varint for a number that must be from low to high. Only decoding checks the range, and returns low for damage.
 func (c *codec) within(v, low, high int) int {
 	if !c.decoding {
 		return int(c.varint(int64(v)))
@@ -126,7 +135,8 @@ func (c *codec) within(v, low, high int) int {
 
 func (c *codec) number(v *int) { *v = c.within(*v, -maxInt-1, maxInt) }
 
-// logIndex codes a log index as its difference from the previous one.
+// logIndex codes a log index as its difference from the previous one, in whichever field or event that was.
+// The first indexes 500, 501, 499 of a tape become 500, 1, -2.
 func (c *codec) logIndex(v *int) {
 	c.index += c.within(*v-c.index, -maxInt-1, maxInt)
 	*v = c.index
@@ -141,6 +151,7 @@ func (c *codec) flag(v *bool) {
 }
 
 // text codes a known text as its number, and a new one as its negative length, followed by its bytes.
+// The first texts "ab", "", "ab" of a tape become -2 a b, 0, 1, because the empty text has the number 0.
 func (c *codec) text(s *string) {
 	if !c.decoding {
 		n, known := c.textNumbers[*s]
@@ -176,43 +187,48 @@ func list[T any](c *codec, l *[]T, each func(*codec, *T)) {
 	}
 }
 
-// made returns *p. If that is nil, it first sets it to the cleared spare.
-func made[T any](p **T, spare *T) *T {
+// orSpare returns *p. If that is nil, it first sets it to the cleared spare.
+func orSpare[T any](p **T, spare *T) *T {
 	if *p == nil {
 		var zero T
-		*spare, *p = zero, spare
+		*spare = zero
+		*p = spare
 	}
 	return *p
 }
 
+// timestamp codes a time as the microseconds since the previous event.
+func (c *codec) timestamp(at *time.Duration) {
+	elapsed := c.varint(max(*at-c.at, 0).Microseconds())
+	c.require(elapsed >= 0 && elapsed <= (maxTime-c.at).Microseconds())
+	c.at += time.Duration(elapsed) * time.Microsecond
+	*at = c.at
+}
+
+// event codes the kind, the server and the time, and then the fields of that kind.
 func (c *codec) event(e *Event) {
 	e.Kind = Kind(c.within(int(e.Kind), 0, int(kinds)-1))
-	lowestServer := 0
-	if e.Kind >= Print && e.Kind < Transmit && e.Kind != Founders {
-		lowestServer = None
+	lowestServer := None
+	if e.Kind.needsServer() {
+		lowestServer = 0
 	}
 	e.Server = c.within(e.Server, lowestServer, MaxServers-1)
-	elapsed := c.varint(max(e.At-c.at, 0).Microseconds())
-	c.damaged = c.damaged || elapsed < 0 || elapsed > (maxTime-c.at).Microseconds()
-	c.at += time.Duration(elapsed) * time.Microsecond
-	e.At = c.at
+	c.timestamp(&e.At)
+
 	switch e.Kind {
 	case Send:
-		c.message(made(&e.Message, &c.spareMessage))
+		c.message(orSpare(&e.Message, &c.spareMessage))
 		c.text(&e.Site)
 	case Transmit:
-		c.message(made(&e.Message, &c.spareMessage))
+		c.message(orSpare(&e.Message, &c.spareMessage))
 		c.text(&e.Text)
 	case Details:
-		d := made(&e.Detail, new(Detail))
-		d.Leader = c.within(d.Leader, None, MaxServers-1)
-		for _, n := range []*int{&d.Votes, &d.PreVotes, &d.Voters, &d.Outgoing, &d.Learners, &d.ConfigIndex, &d.Base, &d.BaseTerm} {
-			c.number(n)
-		}
+		c.detail(orSpare(&e.Detail, new(Detail)))
 	case Deliver:
-		e.N = c.messages - c.within(c.messages-e.N, 1, c.messages)
+		messagesAgo := c.within(c.messages-e.N, 1, c.messages)
+		e.N = c.messages - messagesAgo
 	case Change:
-		c.state(made(&e.State, &c.spareState))
+		c.state(orSpare(&e.State, &c.spareState))
 	case Apply, Restore, Stall:
 		c.logIndex(&e.N)
 		c.text(&e.Site)
@@ -220,17 +236,27 @@ func (c *codec) event(e *Event) {
 	case Call, Request, RequestArrives, Propose, Reply, ReplyArrives, Return, Contradicts, Execute, Holds:
 		c.operation(e)
 	case Found:
-		f := made(&e.Finding, new(Finding))
 		c.text(&e.Text)
-		c.text(&f.Rule)
-		c.text(&f.Section)
-		c.text(&f.Text)
-		c.flag(&f.Warning)
-		list(c, &f.Lines, (*codec).text)
+		c.finding(orSpare(&e.Finding, new(Finding)))
 	default:
 		c.number(&e.N)
 		c.text(&e.Text)
 	}
+}
+
+func (c *codec) detail(d *Detail) {
+	d.Leader = c.within(d.Leader, None, MaxServers-1)
+	for _, n := range []*int{&d.Votes, &d.PreVotes, &d.Voters, &d.Outgoing, &d.Learners, &d.ConfigIndex, &d.Base, &d.BaseTerm} {
+		c.number(n)
+	}
+}
+
+func (c *codec) finding(f *Finding) {
+	c.text(&f.Rule)
+	c.text(&f.Section)
+	c.text(&f.Text)
+	c.flag(&f.Warning)
+	list(c, &f.Lines, (*codec).text)
 }
 
 func (c *codec) message(m *Message) {
@@ -245,6 +271,7 @@ func (c *codec) message(m *Message) {
 	sinceRequest = c.within(sinceRequest, 0, c.messages)
 	m.Request = c.messages - sinceRequest
 	c.messages++
+
 	c.number(&m.Term)
 	c.flag(&m.Fresh)
 	m.Latency = c.within(m.Latency, 0, 1<<30)
@@ -252,14 +279,15 @@ func (c *codec) message(m *Message) {
 		c.flag(&m.OK)
 		return
 	}
+
 	m.Request = None
 	c.number(&m.IndexTerm)
 	c.logIndex(&m.Index)
 	c.logIndex(&m.Commit)
 	list(c, &m.Terms, (*codec).number)
-	c.damaged = c.damaged || len(m.Terms)%2 != 0
+	c.require(len(m.Terms)%2 == 0) // pairs of a term and a number of entries
 	for i := 1; i < len(m.Terms); i += 2 {
-		c.damaged = c.damaged || m.Terms[i] < 1 || m.Terms[i] > MaxEvents
+		c.require(m.Terms[i] >= 1 && m.Terms[i] <= MaxEvents)
 	}
 	c.text(&m.Last)
 }
@@ -272,9 +300,10 @@ func (c *codec) state(s *State) {
 	c.text(&s.RoleSite)
 	c.text(&s.LogSite)
 	c.text(&s.CommitSite)
+
 	s.Base = c.within(s.Base, Unknown, MaxEvents)
 	c.logIndex(&s.Keep)
-	c.damaged = c.damaged || s.Keep < 0 || s.Keep > MaxEvents
+	c.require(s.Keep >= 0 && s.Keep <= MaxEvents)
 	c.logIndex(&s.Commit)
 	list(c, &s.Next, (*codec).logIndex)
 	list(c, &s.Match, (*codec).logIndex)

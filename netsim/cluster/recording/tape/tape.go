@@ -22,7 +22,8 @@ const Copy = "duplicate"
 // Kind is the type of an event.
 type Kind uint8
 
-// The kinds of events, with the fields that they use besides At and Server.
+// The kinds of events, with the fields that they use besides At and Server. Files store their numbers,
+// so add a new one just before kinds. It may use N and Text; other fields need a case in codec.event.
 const (
 	Boot     Kind = iota // N is the size of the cluster
 	Crash                // N is the reason, for a real process
@@ -72,6 +73,16 @@ const (
 	kinds
 )
 
+// needsServer reports whether Server must not be None. codec.operation has the rule for the events of clients.
+func (k Kind) needsServer() bool {
+	switch k {
+	case Boot, Crash, Pause, Links, Send, Deliver, Change, Apply, Restore,
+		Founders, Transmit, Timeout, Synced, Details, Execute, Holds:
+		return true
+	}
+	return false
+}
+
 // The values of N in the Crash of a real process.
 const (
 	Killed = iota
@@ -88,18 +99,24 @@ type Detail struct {
 	Base, BaseTerm             int // the last entry of the snapshot
 }
 
-// Event is one observation.
+// Event is one observation. Its Kind states which fields it uses, and the others are zero. For example:
+//
+//	Event{Kind: Apply, Server: 0, N: 7, Text: "x"}   server 0 applies the command x at index 7
+//	Event{Kind: Links, Server: 0, N: 0b110}          server 0 cannot reach the servers 1 and 2
 type Event struct {
-	Kind       Kind
-	At         time.Duration // virtual time, in whole microseconds
-	Server     int           // None if the event belongs to no server
-	N          int
-	Text, Site string
-	Message    *Message
-	State      *State
-	Finding    *Finding
-	Op         *Operation
-	Detail     *Detail
+	Kind   Kind
+	At     time.Duration // virtual time, in whole microseconds
+	Server int           // None if the event belongs to no server
+
+	N    int
+	Text string
+	Site string // a location in the observed source code, or Copy
+
+	Message *Message   // of a Send or a Transmit
+	State   *State     // of a Change
+	Finding *Finding   // of a Found
+	Op      *Operation // of the kinds from Call to Contradicts, of an Execute or a Holds
+	Detail  *Detail    // of a Details
 }
 
 // RPC is the meaning of a message.
@@ -185,14 +202,23 @@ func (l *Log) At(i int) (Entry, bool) {
 }
 
 // Follow applies a State. Earlier copies of l stay valid.
+//
+// If l has a, b, c after Base 0, then a State with Base 1, Keep 1 and the entry x leaves b, x.
 func (l *Log) Follow(s *State) {
-	var kept []Entry
-	if from := s.Base - l.Base; s.Keep > 0 && from >= 0 && from+s.Keep <= len(l.Entries) {
-		if kept = l.Entries[from:]; s.Keep < len(kept) {
-			kept = kept[:s.Keep:s.Keep]
-		}
+	l.Entries = append(l.entriesAfter(s.Base, s.Keep), s.Entries...)
+	l.Base = s.Base
+}
+
+// entriesAfter returns the n entries after an index, or nil unless the log has them all.
+func (l *Log) entriesAfter(index, n int) []Entry {
+	if n <= 0 || index < l.Base || index+n > l.Last() {
+		return nil
 	}
-	l.Base, l.Entries = s.Base, append(kept, s.Entries...)
+	entries := l.Entries[index-l.Base:]
+	if n < len(entries) {
+		return entries[:n:n] // an append must not overwrite the later entries, which copies of l still have
+	}
+	return entries
 }
 
 // Finding is a failure, or a warning that does not fail a test.

@@ -1,0 +1,119 @@
+package recording
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/raft"
+)
+
+// executed identifies an entry that a server has applied, or a snapshot that it has restored.
+type executed struct {
+	server   raft.ID
+	index    raft.Index
+	snapshot bool
+}
+
+// service shows the values and sessions that result from the recorded executions of a server. It
+// decides nothing itself. A lab has no executions, and its service stays empty.
+type service struct {
+	executions map[executed][]*tape.Operation
+	id         raft.ID
+	applied    raft.Index
+	keys       []kv.KeyValue // by increasing key
+	sessions   []kv.Session  // by increasing ID
+	limit      int           // of the sessions; it is only displayed
+}
+
+func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
+	switch ev := ev.(type) {
+	case *kv.ServerStart:
+		s.id = ev.ID
+	case *kv.Restored:
+		s.applied = ev.Index
+		s.keys = nil
+		s.sessions = nil
+		for _, o := range s.executions[executed{server: s.id, index: ev.Index, snapshot: true}] {
+			s.execute(o)
+		}
+	case *kv.Applied:
+		for i := range ev.Entries {
+			s.applied = ev.Entries[i].Index
+			for _, o := range s.executions[executed{server: s.id, index: s.applied}] {
+				out.Performed = append(out.Performed, s.execute(o))
+			}
+		}
+	}
+}
+
+// findSession returns the position of a session, or the one at which it belongs, and whether it exists.
+func (s *service) findSession(id raft.Index) (int, bool) {
+	return slices.BinarySearchFunc(s.sessions, id, func(s kv.Session, id raft.Index) int { return cmp.Compare(s.ID, id) })
+}
+
+// execute applies the recorded outcome of an operation to the values and the sessions.
+func (s *service) execute(o *tape.Operation) kv.Performed {
+	c := commandOf(o)
+	p := kv.Performed{Index: toIndex(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
+	p.Swapped = swapped(p.Kind, o.Status)
+
+	if i, ok := s.findSession(toIndex(o.Ended)); ok {
+		p.Ended, p.EndedOf = s.sessions[i].ID, s.sessions[i].Client
+		s.sessions = slices.Delete(s.sessions, i, i+1)
+	}
+	i, known := s.findSession(c.Session)
+	if known {
+		s.sessions[i].Used = p.Index
+	}
+	if p.Duplicate || p.Expired {
+		return p
+	}
+
+	hasClient := c.Client != 0 // its request is recorded
+	switch {
+	case p.Kind == kv.Register && !known && hasClient:
+		s.sessions = slices.Insert(s.sessions, i, kv.Session{Client: c.Client, Seq: c.Seq, ID: c.Session, Used: p.Index})
+	case p.Kind.Writes():
+		if o.Status != tape.Mismatch {
+			s.write(c.Op)
+		}
+		if known && hasClient {
+			s.sessions[i].Client, s.sessions[i].Seq = c.Client, c.Seq
+		}
+	}
+	return p
+}
+
+func (s *service) write(op kv.Op) {
+	i, known := slices.BinarySearchFunc(s.keys, op.Key, func(k kv.KeyValue, key string) int { return cmp.Compare(k.Key, key) })
+	if !known {
+		s.keys = slices.Insert(s.keys, i, kv.KeyValue{Key: op.Key})
+	}
+	if op.Kind != kv.Append {
+		s.keys[i].Value = nil
+	}
+	s.keys[i].Value = append(s.keys[i].Value, op.Value...)
+}
+
+func (s *service) Clone() kv.Server {
+	c := *s
+	c.keys, c.sessions = slices.Clone(s.keys), slices.Clone(s.sessions)
+	for i := range c.keys {
+		// An Append in the clone must not write into the spare capacity of the original.
+		c.keys[i].Value = slices.Clip(c.keys[i].Value)
+	}
+	return &c
+}
+
+func (s *service) AppendState(b []byte) []byte { return binary.AppendUvarint(b, uint64(s.applied)) }
+
+func (s *service) Inspect(st *kv.ServerStatus) {
+	st.Reset()
+	st.Applied = s.applied
+	st.SessionLimit = s.limit
+	st.Keys = append(st.Keys, s.keys...)
+	st.Sessions = append(st.Sessions, s.sessions...)
+}
