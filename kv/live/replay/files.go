@@ -19,11 +19,16 @@ import (
 type file struct {
 	path string
 	size int64 // later bytes are ignored
+
+	// readStart sets these fields.
 	record.Header
-	begins, ends int64 // on its own clock
-	offset       int64 // from its own clock to that of the run
-	founders     []raft.ID
-	sessions     int
+	begins   int64     // time of the first step, in nanoseconds on the clock of the process
+	founders []raft.ID // the first members of the cluster; not empty
+	sessions int       // size limit of the session table
+
+	// alignClocks sets these fields.
+	ends   int64 // time of the last step, like begins
+	offset int64 // a time of the process plus offset is a time of the run
 }
 
 // process plays a file on its own machines.
@@ -54,22 +59,31 @@ func (f *file) readStart() error {
 		return err
 	}
 	defer p.Close()
-	service, errService := p.Next()
-	node, errNode := p.Next()
-	if err := cmp.Or(errService, errNode); err == io.EOF {
-		return fmt.Errorf("it ends before the start of %s", name(p.Server))
-	} else if err != nil {
-		return err
+
+	// The Reader guarantees that the first step starts the service, and the second one the node.
+	var starts [2]record.Step
+	for i := range starts {
+		starts[i], err = p.Next()
+		if err == io.EOF {
+			return fmt.Errorf("it ends before the start of %s", name(p.Server))
+		}
+		if err != nil {
+			return err
+		}
 	}
-	f.Header, f.begins = p.Header, service.Time
-	f.sessions, f.founders = service.ServerEvent.(*kv.ServerStart).Sessions, node.Event.(*raft.Start).Servers
-	if !valid(f.Server) || len(f.founders) == 0 || !valid(slices.Min(f.founders)) || !valid(slices.Max(f.founders)) {
+	f.Header = p.Header
+	f.begins = starts[0].Time
+	f.sessions = starts[0].ServerEvent.(*kv.ServerStart).Sessions
+	f.founders = starts[1].Event.(*raft.Start).Servers
+
+	validFounders := len(f.founders) > 0 && validID(slices.Min(f.founders)) && validID(slices.Max(f.founders))
+	if !validID(f.Server) || !validFounders {
 		return fmt.Errorf("the IDs of servers must be 1 to %d", raft.MaxServers)
 	}
 	return nil
 }
 
-func valid(id raft.ID) bool { return id >= 1 && id <= raft.MaxServers }
+func validID(id raft.ID) bool { return id >= 1 && id <= raft.MaxServers }
 
 // list returns the records in data folders, and in the folders directly below them.
 func list(folders []string) (files []file, err error) {
@@ -110,6 +124,7 @@ func listAtOneInstant(folders []string) (files []file, err error) {
 }
 
 // readStarts returns the readable files by server and number, and an error for each other one.
+// Unless it fails, it returns at least one file.
 func readStarts(all []file) (files []file, unreadable []error, err error) {
 	for _, f := range all {
 		if err := f.readStart(); err != nil {
@@ -119,18 +134,32 @@ func readStarts(all []file) (files []file, unreadable []error, err error) {
 		}
 	}
 	if len(files) == 0 {
-		return nil, nil, cmp.Or(append(unreadable, os.ErrNotExist)...)
+		if len(unreadable) > 0 {
+			return nil, nil, unreadable[0]
+		}
+		return nil, nil, os.ErrNotExist
 	}
-	order := func(a, b file) int { return cmp.Or(cmp.Compare(a.Server, b.Server), cmp.Compare(a.Number, b.Number)) }
-	slices.SortStableFunc(files, order)
-	for i, f := range files[1:] {
-		if before := files[i]; before.Cluster != f.Cluster {
-			return nil, nil, fmt.Errorf("%q and %q belong to different clusters: name the folders of one", before.path, f.path)
-		} else if order(before, f) == 0 {
-			return nil, nil, fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", before.path, f.path, f.Number, name(f.Server))
+
+	slices.SortStableFunc(files, compareFiles)
+	return files, unreadable, checkOneRun(files)
+}
+
+func compareFiles(a, b file) int {
+	return cmp.Or(cmp.Compare(a.Server, b.Server), cmp.Compare(a.Number, b.Number))
+}
+
+// checkOneRun returns an error if sorted files belong to several clusters, or contain a record twice.
+func checkOneRun(files []file) error {
+	for i := 1; i < len(files); i++ {
+		a, b := files[i-1], files[i]
+		if a.Cluster != b.Cluster {
+			return fmt.Errorf("%q and %q belong to different clusters: name the folders of one", a.path, b.path)
+		}
+		if compareFiles(a, b) == 0 {
+			return fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", a.path, b.path, b.Number, name(b.Server))
 		}
 	}
-	return files, unreadable, nil
+	return nil
 }
 
 // shortPath names a record without the folders above its data folder, because a recording is shared.

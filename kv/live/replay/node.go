@@ -12,45 +12,68 @@ import (
 
 // server has the records of a server, and its state after the steps so far.
 type server struct {
-	id      raft.ID
-	files   []file // not yet begun
-	number  int    // of the last one that was
-	process *process
-	offset  int64       // of that process; see file
-	next    record.Step // its machines have taken this step already
-	awaited messageID   // of next, if that is a Deliver
-	up      bool
-	inGap   bool // the gap since its last record is stated
+	id raft.ID
+	cursor
+	up    bool // a process has started, and its record has not ended
+	inGap bool // the gap since its last record has been reported
 
-	status raft.Status
-	// disks has the contents of the disk after the last durable save, and after each later one.
-	disks     []diskState
-	held      []heldSend
-	snapshots []*raft.Snapshot    // that the service has yet to restore
-	waiting   map[kv.ClientID]try // by the ID in the request
-
-	// Its state on the tape.
-	state   tape.State
-	detail  tape.Detail
-	last    raft.Index // of its log
-	changes int
-	ending  *tape.Event   // the Crash after its last record
-	unheard []*tape.Event // the messages to it whose fate is open
+	status    raft.Status // after the node's last step, without the log
+	disk      diskHistory
+	held      []heldSend          // in the order of sending
+	snapshots []*raft.Snapshot    // that the service has yet to restore, oldest first
+	waiting   map[kv.ClientID]try // requests without a reply, by their real ClientID
+	tape      tapedServer
 }
 
+// diskState summarizes the contents of a disk after a save.
 type diskState struct {
 	raft.HardState
-	base, last raft.Index
+	base, last raft.Index // the last indexes of the snapshot and of the log
 	save       raft.SaveSeq
-	changes    int
+	change     int // the number of the tape.Change that shows the save, from 1 at each start
+}
+
+// after returns the state that results from a save. The caller sets its field change.
+func (d diskState) after(save *raft.Save) diskState {
+	d.HardState = save.State
+	d.save = save.Seq
+	if save.Snapshot != nil {
+		d.base = save.Snapshot.Index
+		d.last = max(d.last, d.base)
+	}
+	if save.From > 0 {
+		d.last = save.From - 1 + raft.Index(len(save.Entries))
+	}
+	return d
+}
+
+// diskHistory has the states in which a crash may leave a disk, and is never empty. If the node has
+// requested the saves 1 to 5 and knows that 3 is durable, it has the states after 3, 4 and 5.
+type diskHistory []diskState
+
+func (h diskHistory) durable() diskState { return h[0] }
+func (h diskHistory) newest() diskState  { return h[len(h)-1] }
+
+// since drops the states before a save that has become durable.
+func (h diskHistory) since(saved raft.SaveSeq) diskHistory {
+	for len(h) > 1 && h[1].save <= saved {
+		h = h[1:]
+	}
+	return h
+}
+
+// explains reports whether a restart can find this term, vote and end of the log.
+func (h diskHistory) explains(found diskState) bool {
+	return slices.ContainsFunc(h, func(d diskState) bool { return d.HardState == found.HardState && d.last == found.last })
 }
 
 // heldSend is a message that waits for a save.
 type heldSend struct {
 	raft.Send
-	time int64
+	time int64 // of the step that sent it, on the sender's clock
 }
 
+// messageID is equal in the records of a message's sender and of its receiver.
 type messageID struct {
 	from, to raft.ID
 	sent     int64
@@ -61,49 +84,36 @@ func identify(from, to raft.ID, sent int64, m raft.Message) messageID {
 	return messageID{from, to, sent, crc32.ChecksumIEEE(m.AppendTo(nil))}
 }
 
-// sentMessage has the numbers on the tape of equal messages of one step.
-type sentMessage []int
+// inFlight has the numbers on the tape of the messages that are sent and not delivered. An ID has several
+// numbers if one step sends equal messages.
+type inFlight map[messageID][]int
 
-func (s *server) due() int64 {
-	if s.process == nil {
-		return s.files[0].begins + s.files[0].offset
+func (f inFlight) has(id messageID) bool { return len(f[id]) > 0 }
+
+// take removes and returns the first number of an ID that f has.
+func (f inFlight) take(id messageID) int {
+	number := f[id][0]
+	f[id] = f[id][1:]
+	if !f.has(id) {
+		delete(f, id)
 	}
-	return s.next.Time + s.offset
+	return number
 }
 
-func (s *server) advance() (err error) {
-	s.next, err = s.process.Next()
-	if d, ok := s.next.Event.(*raft.Deliver); ok {
-		s.awaited = identify(d.From, s.id, s.next.Sent, d.Msg)
-	}
-	return err
-}
-
+// stepNode shows a step of a server's node to the judge and the tape. The state precedes the messages,
+// because a reader of the tape takes the entries of a message from the sender's log.
 func (m *merger) stepNode(s *server, step *record.Step) {
 	s.status.NoLog = true
 	s.process.node.Inspect(&s.status)
-	switch ev := step.Event.(type) {
-	case *raft.Start:
-		m.start(s, ev)
-	case *raft.Deliver:
-		m.deliver(s, ev.From)
-	case *raft.TimerFired:
-		m.emit(s, tape.Event{Kind: tape.Timeout, N: int(ev.Key)})
-	case *raft.Saved:
-		for len(s.disks) > 1 && s.disks[1].save <= ev.Seq {
-			s.disks = s.disks[1:]
-		}
-		m.judge.Saved(s.id, ev.Seq)
-		m.emit(s, tape.Event{Kind: tape.Synced, N: s.disks[0].changes})
-	case *raft.Compact:
-		m.judge.CompactedEarlier(s.id, ev.Index, ev.State)
-	}
+	m.showEvent(s, step.Event)
+
 	for _, save := range step.Effects.Saves {
 		save.Entries = m.translate(save.Entries)
 		m.judge.Saving(s.id, &save)
 		m.save(s, &save)
 	}
-	m.writeState(s, nil)
+	m.writeState(s)
+
 	for _, a := range step.Effects.Applies {
 		if a.Snapshot != nil {
 			s.snapshots = append(s.snapshots, a.Snapshot)
@@ -112,76 +122,82 @@ func (m *merger) stepNode(s *server, step *record.Step) {
 	for _, send := range step.Effects.Sends {
 		s.held = append(s.held, heldSend{send, step.Time})
 	}
-	s.held = slices.DeleteFunc(s.held, func(h heldSend) bool {
-		durable := h.After <= s.disks[0].save
-		if durable && valid(h.To) && h.To != s.id {
-			id := identify(s.id, h.To, h.time, h.Msg)
-			m.judge.Sent(s.id, h.To, h.Msg)
-			m.flying[id] = append(m.flying[id], m.writeMessage(s, h.To, h.Msg))
-		}
-		return durable
-	})
+	m.sendDurable(s)
 	m.judge.Status(s.id, &s.status)
 }
 
-func (m *merger) start(s *server, ev *raft.Start) {
-	var base raft.Index
-	if ev.Snapshot != nil {
-		base = ev.Snapshot.Index
+// showEvent shows the cause of a step.
+func (m *merger) showEvent(s *server, event raft.Event) {
+	switch ev := event.(type) {
+	case *raft.Start:
+		m.start(s, ev)
+	case *raft.Deliver:
+		m.deliver(s, ev.From)
+	case *raft.TimerFired:
+		m.emit(s, tape.Event{Kind: tape.Timeout, N: int(ev.Key)})
+	case *raft.Saved:
+		s.disk = s.disk.since(ev.Seq)
+		m.judge.Saved(s.id, ev.Seq)
+		m.emit(s, tape.Event{Kind: tape.Synced, N: s.disk.durable().change})
+	case *raft.Compact:
+		m.judge.CompactedEarlier(s.id, ev.Index, ev.State)
 	}
-	if !slices.ContainsFunc(s.disks, func(d diskState) bool { return d.HardState == ev.State && d.last == base+raft.Index(len(ev.Log)) }) {
+}
+
+// sendDurable sends the held messages whose saves are durable, as the real driver does.
+func (m *merger) sendDurable(s *server) {
+	isDurable := func(h heldSend) bool { return h.After <= s.disk.durable().save }
+	for _, h := range s.held {
+		if isDurable(h) && validID(h.To) && h.To != s.id {
+			m.judge.Sent(s.id, h.To, h.Msg)
+			number := m.writeMessage(s, h.To, h.Msg)
+			id := identify(s.id, h.To, h.time, h.Msg)
+			m.flying[id] = append(m.flying[id], number)
+		}
+	}
+	s.held = slices.DeleteFunc(s.held, isDurable)
+}
+
+// start begins a process. The contents of its disk appear as one save, which is durable at once.
+func (m *merger) start(s *server, ev *raft.Start) {
+	stored := &raft.Save{State: ev.State, Snapshot: ev.Snapshot, From: 1, Entries: ev.Log}
+	if ev.Snapshot != nil {
+		stored.From = ev.Snapshot.Index + 1
+	}
+	if !s.disk.explains(diskState{}.after(stored)) {
 		m.unrecorded(s, "%s starts with a term or a log that its records do not explain", name(s.id))
 	}
 	if s.inGap {
-		s.omitUnheard()
+		s.tape.omitUndelivered()
 	}
+
 	s.up = true
 	s.inGap = false
-	s.ending = nil
-	s.unheard = nil
 	s.waiting = map[kv.ClientID]try{}
-	s.disks = []diskState{{}}
-	s.detail = tape.Detail{}
-	s.changes = 0
+	s.disk = diskHistory{{}}
 	s.snapshots = nil
+	s.tape = tapedServer{}
 
-	log := m.translate(ev.Log)
-	m.judge.StartedFrom(s.id, ev.State, ev.Snapshot, log)
+	stored.Entries = m.translate(ev.Log)
+	m.judge.StartedFrom(s.id, ev.State, ev.Snapshot, stored.Entries)
 	m.emit(s, tape.Event{Kind: tape.Boot})
-	m.save(s, &raft.Save{State: ev.State, Snapshot: ev.Snapshot, From: base + 1, Entries: log})
-	s.disks = s.disks[1:]
+	m.save(s, stored)
+	s.disk = s.disk.since(stored.Seq)
 }
 
+// save adds a save with translated entries to the disk and the tape.
 func (m *merger) save(s *server, save *raft.Save) {
-	d := s.disks[len(s.disks)-1]
-	if save.Snapshot != nil {
-		d.base, d.last = save.Snapshot.Index, max(d.last, save.Snapshot.Index)
-	}
-	if save.From > 0 {
-		d.last = save.From - 1 + raft.Index(len(save.Entries))
-	}
-	d.HardState = save.State
-	d.save = save.Seq
-	d.changes = s.changes + 1
-	s.disks = append(s.disks, d)
-	m.writeState(s, save)
+	d := s.disk.newest().after(save)
+	d.change = s.tape.changes + 1 // writeSave writes the next Change
+	s.disk = append(s.disk, d)
+	m.writeSave(s, save)
 }
 
+// deliver shows the arrival of the message s.awaited. If nobody has sent it, the sender's records have a gap.
 func (m *merger) deliver(s *server, from raft.ID) {
-	numbers := m.flying[s.awaited]
-	if len(numbers) == 0 {
-		if valid(from) {
-			m.unrecorded(&m.servers[from-1], "%s gets a message of %s that no record of the sender has", name(s.id), name(from))
-		}
-		return
-	}
-	m.flying[s.awaited] = numbers[1:]
-	if len(numbers) == 1 {
-		delete(m.flying, s.awaited)
-	}
-	m.emit(s, tape.Event{Kind: tape.Deliver, N: numbers[0]})
-	if !m.full {
-		// The messages of one link arrive in order, so the earlier ones are lost.
-		s.unheard = slices.DeleteFunc(s.unheard, func(e *tape.Event) bool { return e.Server == int(from-1) && e.N <= numbers[0] })
+	if m.flying.has(s.awaited) {
+		m.writeDelivery(s, from, m.flying.take(s.awaited))
+	} else if validID(from) {
+		m.unrecorded(&m.servers[from-1], "%s gets a message of %s that no record of the sender has", name(s.id), name(from))
 	}
 }

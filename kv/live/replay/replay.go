@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"time"
 
@@ -67,52 +68,50 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 
 // merger orders the steps of all servers, and shows each to the judge and to the tape.
 type merger struct {
-	*Run
+	*Run // the result so far; its Length is the time of the current input
 	writer
 	clients
-	servers []server // by ID-1
-	flying  map[messageID]sentMessage
-	judge   *check.Judge
-	judged  bool // the verdict is final
-	event   netsim.EventID
-	clock   int64 // of the run, at Length
+	servers []server // by ID-1, for all possible IDs
+	flying  inFlight
+
+	judge       *check.Judge
+	checksEnded bool           // Verdict and Checked are final, but the recording may go on
+	event       netsim.EventID // the number of the current input
+
+	// clock is the time of the current input on the aligned clocks, in nanoseconds since 1970. It never goes
+	// back. Length advances with it, except during long silences.
+	clock int64
 }
 
 func name(id raft.ID) string { return fmt.Sprintf("S%d", id) }
 
+// newMerger needs at least one file. The files are aligned, and sorted by server and number.
 func newMerger(files []file) *merger {
 	founders, sessions := files[0].founders, files[0].sessions
 	judged := slices.DeleteFunc(check.Properties(), func(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds })
 	m := &merger{
-		Run: &Run{Processes: len(files)}, clients: newClients(), flying: map[messageID]sentMessage{},
-		servers: make([]server, raft.MaxServers), clock: files[0].begins + files[0].offset, writer: writer{values: map[string]bool{}},
-		judge: check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged}),
+		Run:     &Run{Processes: len(files)},
+		writer:  writer{texts: map[string]bool{}},
+		clients: newClients(),
+		servers: make([]server, raft.MaxServers),
+		flying:  inFlight{},
+		clock:   math.MaxInt64, // lowered below, to the first start
+		judge:   check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged}),
 	}
 	m.judge.ReadsWithoutLog()
-	m.emit(nil, tape.Event{Kind: tape.Founders, N: set(founders)})
+	m.emit(nil, tape.Event{Kind: tape.Founders, N: serverSet(founders)})
 	m.emit(nil, tape.Event{Kind: tape.Sessions, N: sessions})
+
 	for _, f := range files {
 		s := &m.servers[f.Server-1]
-		s.files, m.clock = append(s.files, f), min(m.clock, f.begins+f.offset)
+		s.files = append(s.files, f)
+		m.clock = min(m.clock, f.begins+f.offset)
 	}
 	for i := range m.servers {
 		s := &m.servers[i]
-		s.id, s.disks = raft.ID(i+1), []diskState{{}}
-		founder := slices.Contains(founders, s.id)
-		switch {
-		case len(s.files) > 0:
-			if m.Servers++; s.files[0].Number != 1 {
-				m.unrecorded(s, "%s lacks a record before number %d", name(s.id), s.files[0].Number)
-			}
-		case founder:
-			m.unrecorded(s, "%s has no record", name(s.id))
-		default:
-			continue
-		}
-		m.highest = s.id
-		if !founder {
-			m.judge.Joined(s.id)
-		}
+		s.id = raft.ID(i + 1)
+		s.disk = diskHistory{{}}
+		m.introduce(s, founders)
 	}
 	if int(slices.Max(founders)) != len(founders) {
 		m.gap("the checkers need first members with the IDs 1 to %d", len(founders))
@@ -120,85 +119,84 @@ func newMerger(files []file) *merger {
 	return m
 }
 
+// introduce adds a server to the run if it is a founder or has records, and reports missing first records.
+func (m *merger) introduce(s *server, founders []raft.ID) {
+	isFounder := slices.Contains(founders, s.id)
+	switch {
+	case len(s.files) > 0:
+		m.Servers++
+		if first := s.files[0].Number; first != 1 {
+			m.unrecorded(s, "%s lacks a record before number %d", name(s.id), first)
+		}
+	case isFounder:
+		m.unrecorded(s, "%s has no record", name(s.id))
+	default:
+		return
+	}
+
+	m.highest = s.id
+	if !isFounder {
+		m.judge.Joined(s.id)
+	}
+}
+
 func (m *merger) close() {
 	for i := range m.servers {
-		if p := m.servers[i].process; p != nil {
-			p.Close()
-		}
+		m.servers[i].closeRecord()
 	}
-}
-
-// earliest returns the server with the next step, or nil at the end. Times alone do not decide: a
-// message that waits for the disk leaves after its timestamp, and a restart can set a clock back.
-func (m *merger) earliest() (next *server) {
-	for i := range m.servers[:m.highest] {
-		switch s := &m.servers[i]; {
-		case s.process == nil && len(s.files) == 0:
-		case next == nil, m.awaitsSender(next) && !m.awaitsSender(s):
-			next = s
-		case s.due() < next.due() && m.awaitsSender(s) == m.awaitsSender(next):
-			next = s
-		}
-	}
-	return next
-}
-
-// awaitsSender reports whether a server's next step receives a message that its sender may yet send.
-func (m *merger) awaitsSender(s *server) bool {
-	d, ok := s.next.Event.(*raft.Deliver)
-	if !ok || !valid(d.From) {
-		return false
-	}
-	if _, left := m.flying[s.awaited]; left {
-		return false
-	}
-	from, sent := &m.servers[d.From-1], s.next.Sent
-	senderIsBehind := from.process != nil && from.next.Time <= sent
-	if senderIsBehind {
-		return true
-	}
-	return slices.ContainsFunc(from.held, func(h heldSend) bool { return h.time == sent }) ||
-		slices.ContainsFunc(from.files, func(f file) bool { return f.begins <= sent })
 }
 
 // longestSilence is the time without any step above which the run omits the rest. A cluster may be
 // started again days later.
 const longestSilence = time.Minute
 
-// play handles a server's next input, and the steps between its two machines that follow from it.
+// play handles a server's next input. An input is an event from outside, with the steps that follow from it.
+// For example, a message commits an entry in a step of the node, and the service applies it in a second step.
 func (m *merger) play(s *server) {
-	passed := time.Duration(max(s.due()-m.clock, 0))
-	m.clock += int64(passed)
-	if passed > longestSilence {
-		m.note("At %s, %v without any step are shortened to 1 s.", seconds(m.Length), passed.Round(time.Second))
-		passed = time.Second
-	}
-	m.Length += passed
+	m.advanceClock(s.due())
 	m.event++
 	m.judge.At(netsim.Time(m.Length), m.event)
-	m.complete = len(m.events)
-	var err error
-	if s.process == nil {
-		err = m.begin(s)
-	}
-	if err == nil {
-		// A step that had to wait for its sender shows that this clock is slow, or has stopped.
-		s.offset += max(m.clock-s.due(), 0)
-	}
-	for first := true; err == nil && (first || !isInput(&s.next)); first = false {
-		if s.next.Event != nil {
-			m.stepNode(s, &s.next)
-		} else {
-			m.stepService(s, &s.next)
-		}
-		err = s.advance()
-	}
+	m.beginInput()
+
+	err := m.playSteps(s)
 	m.settle()
 	if len(m.judge.Violations()) > 0 {
 		m.endChecks()
 	}
 	if err != nil {
 		m.end(s, err)
+	}
+}
+
+func (m *merger) advanceClock(to int64) {
+	passed := time.Duration(max(to-m.clock, 0))
+	m.clock += int64(passed)
+	if passed > longestSilence {
+		m.note("At %s, %v without any step are shortened to 1 s.", seconds(m.Length), passed.Round(time.Second))
+		passed = time.Second
+	}
+	m.Length += passed
+}
+
+// playSteps plays the steps of one input. An error, including io.EOF, means that the record has ended.
+func (m *merger) playSteps(s *server) error {
+	if s.process == nil {
+		if err := s.openRecord(); err != nil {
+			return err
+		}
+	}
+	// A step that had to wait for its sender shows that this clock is slow, or has stopped.
+	s.offset += max(m.clock-s.due(), 0)
+
+	for {
+		if s.next.Event != nil {
+			m.stepNode(s, &s.next)
+		} else {
+			m.stepService(s, &s.next)
+		}
+		if err := s.advance(); err != nil || isInput(&s.next) {
+			return err
+		}
 	}
 }
 
@@ -211,19 +209,7 @@ func isInput(s *record.Step) bool {
 	return request
 }
 
-// begin opens a server's next record.
-func (m *merger) begin(s *server) (err error) {
-	f := s.files[0]
-	s.files = s.files[1:]
-	s.number = f.Number
-	s.offset = f.offset
-	if s.process, err = f.open(); err != nil {
-		return err
-	}
-	return s.advance()
-}
-
-// end handles the end of a record.
+// end handles the end of a record. The process counts as killed, unless the records show another reason.
 func (m *merger) end(s *server, err error) {
 	p := s.process
 	if p != nil && err == io.EOF {
@@ -233,7 +219,7 @@ func (m *merger) end(s *server, err error) {
 	}
 	if s.up {
 		m.judge.Crashed(s.id)
-		s.ending = m.emit(s, tape.Event{Kind: tape.Crash, N: tape.Killed})
+		s.tape.crash = m.emit(s, tape.Event{Kind: tape.Crash, N: tape.Killed})
 	}
 	switch {
 	case err != io.EOF:
@@ -243,22 +229,19 @@ func (m *merger) end(s *server, err error) {
 	case len(s.files) > 0 && s.files[0].Number != s.number+1:
 		m.unrecorded(s, "record %d of %s is missing", s.number+1, name(s.id))
 	case p.End == record.Stopped:
-		s.ending.N = tape.Stopped
+		s.tape.crash.N = tape.Stopped
 	}
+
 	m.disconnect(s)
-	s.process = nil
 	s.up = false
-	s.next = record.Step{}
 	s.held = nil
-	if p != nil {
-		p.Close()
-	}
+	s.closeRecord()
 }
 
 // unrecorded states that a server has run without a record since the end of its last one.
 func (m *merger) unrecorded(s *server, format string, args ...any) {
-	if s.ending != nil {
-		s.ending.N = tape.Unrecorded
+	if s.tape.crash != nil {
+		s.tape.crash.N = tape.Unrecorded
 	}
 	if !s.inGap {
 		s.inGap = true
@@ -266,20 +249,22 @@ func (m *merger) unrecorded(s *server, format string, args ...any) {
 	}
 }
 
+// gap reports a missing part of the run. The checks end at the first one.
 func (m *merger) gap(format string, args ...any) {
 	m.endChecks()
 	text := script.Visible(fmt.Sprintf(format, args...))
-	if m.Gaps = append(m.Gaps, "At "+seconds(m.Length)+", "+text+"."); len(m.Gaps) <= gapsInFeed {
+	m.Gaps = append(m.Gaps, "At "+seconds(m.Length)+", "+text+".")
+	if len(m.Gaps) <= gapsInFeed {
 		m.emit(nil, tape.Event{Kind: tape.Gap, Text: "Gap: " + text})
 	}
 }
 
 // endChecks takes the verdict. The judge's later findings do not count.
 func (m *merger) endChecks() {
-	if m.judged {
+	if m.checksEnded {
 		return
 	}
-	m.judged = true
+	m.checksEnded = true
 	m.Verdict = m.judge.Final()
 	m.Checked = m.Length
 	m.judge.Defer()

@@ -164,7 +164,7 @@ func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
 }
 
 func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
-	m := merger{Run: new(Run), clients: newClients(), judged: true}
+	m := merger{Run: new(Run), clients: newClients(), checksEnded: true}
 	translate := func(value string) string {
 		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
 		return string(m.entry(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
