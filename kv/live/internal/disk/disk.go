@@ -11,15 +11,11 @@
 package disk
 
 import (
-	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -91,22 +87,22 @@ type Disk struct {
 	prepared atomic.Pointer[preparedSnapshot]
 	removing sync.WaitGroup
 
-	mu       sync.Mutex
+	mu       sync.Mutex // guards the fields below; update holds it for a whole transaction
 	db       *bbolt.DB
 	file     *os.File    // of db
 	opened   fs.FileInfo // of file, once it has its final name
 	reserved int64       // end of the zeros in file
-	head     head
-	sums     []uint32   // the terms of head.LogSum
-	trimmed  raft.Index // the database has no entry up to this index
-	failed   error
-	// bbolt needs the values of a transaction until its end. free is the unused part of buffer.
-	buffer, free []byte
+	failed   error       // of the first failed transaction, after which the fields below mean nothing
+
+	head    head       // as the last transaction wrote it
+	sums    []uint32   // the checksum of each entry after the snapshot; they add up to head.LogSum
+	trimmed raft.Index // the database has no entry up to this index; at most head.Snapshot.Index
+	arena   arena
 }
 
 // Open locks a data folder and verifies all its contents. It creates a missing folder.
 func Open(dir string) (*Disk, *Contents, error) {
-	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), buffer: make([]byte, 0, bufferSize)}
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), arena: arena{buffer: make([]byte, bufferSize)}}
 	if err := d.claim(); err != nil {
 		return nil, nil, err
 	}
@@ -171,27 +167,39 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 	if err := os.RemoveAll(temp); err != nil {
 		return err
 	}
-	options := &bbolt.Options{PageSize: pageSize, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoStatistics: true}
-	options.OpenFile = func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
-		d.file, err = os.OpenFile(name, flag, mode)
-		return d.file, err
-	}
-	if d.db, err = bbolt.Open(temp, 0o600, options); err != nil {
+	if err := d.openDatabase(temp); err != nil {
 		return d.writeError(err)
 	}
-	d.trimmed, d.head.LogSum = d.head.Snapshot.Index, 0
+
+	// d.head comes from the old database. The new one has no compacted entries, and putEntries sums up the others again.
+	d.trimmed = d.head.Snapshot.Index
+	d.head.LogSum = 0
 	err = d.update(func(log *bbolt.Bucket) error {
 		return errors.Join(d.putMeta(log.Tx(), c.Identity), d.putEntries(log, c.Log))
 	})
 	if err := errors.Join(err, d.db.Close()); err != nil {
 		return err
 	}
+
+	// A crash before the rename leaves the old database as it was.
 	if err := errors.Join(os.Rename(temp, path), syncDir(d.dir)); err != nil {
 		return d.writeError(err)
 	}
-	if d.db, err = bbolt.Open(path, 0o600, options); err == nil {
-		d.opened, err = d.file.Stat()
+	if err := d.openDatabase(path); err != nil {
+		return err
 	}
+	d.opened, err = d.file.Stat()
+	return err
+}
+
+// openDatabase sets d.db and d.file.
+func (d *Disk) openDatabase(path string) (err error) {
+	options := &bbolt.Options{PageSize: pageSize, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoStatistics: true}
+	options.OpenFile = func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
+		d.file, err = os.OpenFile(name, flag, mode)
+		return d.file, err
+	}
+	d.db, err = bbolt.Open(path, 0o600, options)
 	return err
 }
 
@@ -209,96 +217,6 @@ func (d *Disk) SetIdentity(id *identity.Identity) error {
 	return d.update(func(log *bbolt.Bucket) error { return d.putMeta(log.Tx(), id) })
 }
 
-// Write stores the saves in one transaction.
-func (d *Disk) Write(saves []raft.Save) error {
-	var replaced []string // files of older snapshots, which are needed until the transaction commits
-	err := d.update(func(log *bbolt.Bucket) error {
-		added := 0
-		for i := range saves {
-			s := &saves[i]
-			if old := d.head.Snapshot.Name; s.Snapshot != nil && old != "" {
-				replaced = append(replaced, old)
-			}
-			if err := d.putSave(log, s); err != nil {
-				return err
-			}
-			if s.From != 0 {
-				added += len(s.Entries)
-			}
-		}
-		return d.trim(log, trimBatch+added)
-	})
-	if err != nil {
-		return err
-	}
-
-	for _, name := range replaced {
-		d.remove(name)
-	}
-	return nil
-}
-
-// putSave adds one save to a transaction.
-func (d *Disk) putSave(log *bbolt.Bucket, s *raft.Save) error {
-	h := &d.head
-	h.Term = s.State.Term
-	h.Vote = s.State.Vote
-	if s.Snapshot != nil {
-		if err := d.replaceSnapshot(s.Snapshot); err != nil {
-			return err
-		}
-	}
-	if s.From == 0 {
-		return nil
-	}
-
-	d.forget(s.From-1-h.Snapshot.Index, h.Last-h.Snapshot.Index)
-	for ; h.Last >= s.From; h.Last-- {
-		if err := log.Delete(indexKey(h.Last)); err != nil {
-			return err
-		}
-	}
-	if err := d.putEntries(log, s.Entries); err != nil {
-		return err
-	}
-	h.Last += raft.Index(len(s.Entries))
-	return nil
-}
-
-// replaceSnapshot stores a snapshot in a file, and makes the head refer to it.
-func (d *Disk) replaceSnapshot(s *raft.Snapshot) (err error) {
-	h := &d.head
-	if s.Index < h.Snapshot.Index {
-		return fmt.Errorf("snapshot %d is older than the stored one", s.Index)
-	}
-	d.forget(0, min(h.Last, s.Index)-h.Snapshot.Index)
-	h.Snapshot, err = d.storeSnapshot(s)
-	if err != nil {
-		return err
-	}
-	h.Last = max(h.Last, s.Index)
-	return nil
-}
-
-// trim deletes up to limit entries that the snapshot covers.
-func (d *Disk) trim(log *bbolt.Bucket, limit int) error {
-	for ; limit > 0 && d.trimmed < d.head.Snapshot.Index; limit-- {
-		d.trimmed++
-		if err := log.Delete(indexKey(d.trimmed)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// forget removes a range of d.sums.
-func (d *Disk) forget(from, to raft.Index) {
-	for _, sum := range d.sums[from:to] {
-		d.head.LogSum -= sum
-	}
-	d.sums = slices.Delete(d.sums, int(from), int(to))
-}
-
 // update runs a transaction, and adds the head to it.
 func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	d.mu.Lock()
@@ -308,7 +226,7 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	}
 	err := guard(func() error {
 		return d.db.Update(func(tx *bbolt.Tx) error {
-			d.free = d.buffer
+			d.arena.reset()
 			if err := d.reserve(tx.Size()); err != nil {
 				return err
 			}
@@ -353,7 +271,9 @@ func (d *Disk) checkFiles() error {
 // a sync takes about 1.7 times as long if the file system must allocate blocks for it.
 func (d *Disk) reserve(used int64) error {
 	ahead := min(used, maxReserve)
-	if used < 16*pageSize || d.reserved >= used+ahead/2 {
+	isSmall := used < 16*pageSize
+	halfLeft := d.reserved >= used+ahead/2
+	if isSmall || halfLeft {
 		return nil
 	}
 	zeros := make([]byte, pageSize)
@@ -363,6 +283,18 @@ func (d *Disk) reserve(used int64) error {
 		}
 	}
 	return d.file.Sync()
+}
+
+func (d *Disk) putMeta(tx *bbolt.Tx, id *identity.Identity) error {
+	meta, err := tx.CreateBucketIfNotExists(metaBucket)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(put(meta, formatKey, []byte(format)), putJSON(meta, identityKey, id)); err != nil {
+		return err
+	}
+	d.head.IdentitySum = storedChecksum(meta.Get(identityKey))
+	return nil
 }
 
 func (d *Disk) writeError(err error) error {
@@ -390,58 +322,3 @@ func cannotSync(err error) bool {
 func lacksResources(err error) bool {
 	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) || errors.Is(err, syscall.ENOMEM)
 }
-
-func (d *Disk) putMeta(tx *bbolt.Tx, id *identity.Identity) error {
-	meta, err := tx.CreateBucketIfNotExists(metaBucket)
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(put(meta, formatKey, []byte(format)), putJSON(meta, identityKey, id)); err != nil {
-		return err
-	}
-	d.head.IdentitySum = storedChecksum(meta.Get(identityKey))
-	return nil
-}
-
-func (d *Disk) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
-	for i := range entries {
-		e := &entries[i]
-		if need := 8 + e.Size() + crc32.Size; cap(d.free) < need {
-			d.free = make([]byte, 0, need)
-		}
-		key := binary.BigEndian.AppendUint64(d.free, uint64(e.Index))
-		value := seal(key, e.AppendTo(key[len(key):]))
-		d.free = value[len(value):]
-		if err := log.Put(key, value); err != nil {
-			return err
-		}
-		d.sums = append(d.sums, storedChecksum(value))
-		d.head.LogSum += storedChecksum(value)
-	}
-	return nil
-}
-
-func putJSON(b *bbolt.Bucket, key []byte, v any) error {
-	value, err := json.Marshal(v)
-	if err != nil {
-		return err
-	}
-	return put(b, key, value)
-}
-
-func put(b *bbolt.Bucket, key, value []byte) error { return b.Put(key, seal(key, value)) }
-
-// seal appends the checksum to a value.
-func seal(key, value []byte) []byte {
-	return binary.BigEndian.AppendUint32(value, checksum(key, value))
-}
-
-func storedChecksum(sealed []byte) uint32 {
-	return binary.BigEndian.Uint32(sealed[len(sealed)-crc32.Size:])
-}
-
-func checksum(key, value []byte) uint32 {
-	return crc32.Update(crc32.ChecksumIEEE(key), crc32.IEEETable, value)
-}
-
-func indexKey(i raft.Index) []byte { return binary.BigEndian.AppendUint64(nil, uint64(i)) }

@@ -31,14 +31,17 @@ type snapshotFile struct {
 	Config   []byte     `json:"config"`
 }
 
-// preparedSnapshot is a durable file that no head names yet.
+// preparedSnapshot is a durable file that no head names yet. Disk.prepared holds at most one. The goroutine
+// that takes it out owns the file: Write puts it into the head, and a later Prepare deletes it.
 type preparedSnapshot struct {
-	data *byte // identifies the immutable data
-	file snapshotFile
+	firstByte *byte // of the data, which is immutable and too large to compare
+	file      snapshotFile
 }
 
+func (p *preparedSnapshot) holds(data []byte) bool { return len(data) > 0 && p.firstByte == &data[0] }
+
 // Prepare writes the data of the next snapshot without blocking Write. A Save with the
-// same slice then only refers to the file.
+// same slice then only refers to the file. data must not be empty.
 func (d *Disk) Prepare(data []byte) error {
 	file, err := d.writeSnapshot(data)
 	if err != nil {
@@ -50,10 +53,20 @@ func (d *Disk) Prepare(data []byte) error {
 	return nil
 }
 
+// takePrepared returns the file that Prepare has written for this slice, if it is still there.
+func (d *Disk) takePrepared(data []byte) (file snapshotFile, ok bool) {
+	p := d.prepared.Load()
+	if p == nil || !p.holds(data) {
+		return snapshotFile{}, false
+	}
+	return p.file, d.prepared.CompareAndSwap(p, nil) // it fails if a concurrent Prepare has taken p
+}
+
+// storeSnapshot returns a durable file with a snapshot. The server's own snapshots are usually prepared,
+// but one from the leader is written here.
 func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
-	if p := d.prepared.Load(); p != nil && len(s.Data) > 0 && p.data == &s.Data[0] && d.prepared.CompareAndSwap(p, nil) {
-		file = p.file
-	} else {
+	file, prepared := d.takePrepared(s.Data)
+	if !prepared {
 		file, err = d.writeSnapshot(s.Data)
 	}
 	file.Index = s.Index
@@ -61,6 +74,8 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 	file.Config = s.Config.AppendTo(nil)
 	return file, err
 }
+
+// writeSnapshot writes a new file durably, and returns its Name and Checksum.
 
 func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
 	f, err := observe(os.CreateTemp(d.dir, snapshotPrefix))

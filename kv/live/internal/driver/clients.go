@@ -3,89 +3,72 @@
 package driver
 
 import (
-	"context"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/binary"
-	"fmt"
-	"maps"
-	"net/http"
-	"sort"
 	"strconv"
-	"time"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/wire"
-	kvserver "raftarium/kv/server"
 	"raftarium/raft"
 )
+
+// The loop handles the requests of clients here. A request takes this way:
+//
+//	request   checks it, and chooses its ClientID
+//	forward   makes it pending, and steps the service
+//	route     finds it again when the service replies, usually in a later round
+//	respond   queues the response, which leaves at the end of that round
 
 // The service trusts the ClientID and the session of a request, so clients choose neither.
 // A session's ClientID follows from the index of its registration, and the session is
 // valid only with its signature. A Get has no session and borrows a ClientID.
-const (
-	firstReader    kv.ClientID = 1 << 31
-	firstOwnHandle raft.Handle = 1 << 63
-)
+const firstReader kv.ClientID = 1 << 31
 
+// clientOf returns the ClientID of a session. It equals the index, but wraps around to 1 at firstReader.
 func clientOf(session raft.Index) kv.ClientID {
 	return kv.ClientID((session-1)%raft.Index(firstReader-1) + 1)
-}
-
-// request is a request with its connection.
-type request struct {
-	wire.Request
-	conn   *wire.Conn
-	export *export // of the connection, if the request is an Export
-}
-
-type response struct {
-	*wire.Response
-	conn *wire.Conn
-}
-
-func (r *request) response(status kv.Status, reason string) response {
-	return response{&wire.Response{Tag: r.Tag, Status: status, Value: []byte(reason)}, r.conn}
-}
-
-// send disconnects a client that does not read its responses.
-func (r response) send() {
-	if !r.conn.Send(r.Response) {
-		r.conn.Close()
-	}
 }
 
 // clients is the loop's state of requests.
 type clients struct {
 	signer    cipher.Block
-	token     wire.Session // result of sign
-	pending   map[kv.ClientID]request
-	responses []response
-
-	readers     kv.ClientID // number of IDs for Gets
-	idleReaders []kv.ClientID
-	readSeq     uint64
-
-	reads     []raft.Read
-	proposals []raft.Proposal
-	proposed  int // bytes of the values in proposals
-	examined  int // see maxExamined
-
-	// The driver's last own request to the node, and its answer.
-	ownHandle  raft.Handle
-	ownOutcome raft.Outcome
+	token     wire.Session            // memory for the result of sign
+	pending   map[kv.ClientID]request // forwarded, and without a response; they keep no key or value
+	responses []response              // of this round
+	readers   readerPool
+	readSeq   uint64 // of the last Get; it only grows, so that the service takes no Get for a retry
 }
 
-func newClients(secret string) clients {
+// readerPool lends a ClientID to each pending Get. Each server has its own range of maxRequests IDs.
+type readerPool struct {
+	unused kv.ClientID // the lowest ID that was never lent
+	idle   []kv.ClientID
+}
+
+func (p *readerPool) borrow() kv.ClientID {
+	if len(p.idle) == 0 {
+		p.unused++
+		return p.unused - 1
+	}
+	id := p.idle[len(p.idle)-1]
+	p.idle = p.idle[:len(p.idle)-1]
+	return id
+}
+
+func (p *readerPool) giveBack(id kv.ClientID) { p.idle = append(p.idle, id) }
+
+func newClients(id raft.ID, secret string) clients {
 	key := sha256.Sum256([]byte(secret))
 	signer, _ := aes.NewCipher(key[:]) // the size of the key is valid
-	return clients{signer: signer, pending: map[kv.ClientID]request{}, ownHandle: firstOwnHandle}
+	readers := readerPool{unused: firstReader + kv.ClientID(id)*maxRequests}
+	return clients{signer: signer, pending: map[kv.ClientID]request{}, readers: readers}
 }
 
-// sign returns the token of a session, valid until the next call. For a message of one
-// block, a block cipher is a MAC.
+// sign returns the token of a session, valid until the next call: its index, and then the second half of
+// the encrypted index. For a message of one block, a block cipher is a MAC.
 func (c *clients) sign(session raft.Index) []byte {
 	t := c.token[:]
 	clear(t)
@@ -95,95 +78,11 @@ func (c *clients) sign(session raft.Index) []byte {
 	return t
 }
 
-const overloaded = "the server has too many requests"
-
-func (s *server) acceptClient(w http.ResponseWriter, r *http.Request) {
-	defer s.metrics.clients.Add(-1)
-	if limit := s.connections / 2; s.metrics.clients.Add(1) > int64(limit) {
-		http.Error(w, fmt.Sprintf("the server has reached its limit of %d clients", limit), http.StatusServiceUnavailable)
-		return
-	}
-	status := *s.status.Load()
-	status.Problem = s.problem()
-	if conn := wire.Accept(w, r, &status); conn != nil {
-		conn.OnProgress(reportArrival(conn))
-		s.serveClient(conn, &status)
-	}
+func (c *clients) isAuthentic(token *wire.Session) bool {
+	return subtle.ConstantTimeCompare(c.sign(token.Index()), token[:]) == 1
 }
 
-// arrivalInterval is the least time between two reports to a client. It is well below the
-// client's timeout.
-const arrivalInterval = 100 * time.Millisecond
-
-// reportArrival returns the function for Conn.OnProgress. Its reports keep a client from sending
-// copies of requests that only wait for a slow link.
-func reportArrival(conn *wire.Conn) func(int) {
-	last := time.Now()
-	return func(int) {
-		if time.Since(last) >= arrivalInterval {
-			last = time.Now()
-			conn.Send(wire.Arrival(conn.Received()))
-		}
-	}
-}
-
-// connectLocally connects the gateway to its own server. The server's address may not work
-// here: a name can mean another interface, or differ from that of the certificate.
-func (s *server) connectLocally() (*wire.Conn, wire.Status) {
-	near, far := wire.Pipe()
-	status := s.status.Load()
-	s.running.Go(func() { s.serveClient(far, status) })
-	return near, *status
-}
-
-// serveClient queues the requests of a client that has received a status.
-func (s *server) serveClient(conn *wire.Conn, told *wire.Status) {
-	defer conn.Close()
-	defer context.AfterFunc(s.ctx, conn.Close)()
-	s.clientConns.Store(conn, nil)
-	defer s.clientConns.Delete(conn)
-	if !maps.Equal(told.Members, s.status.Load().Members) {
-		conn.Send(s.news())
-	}
-	e := export{clones: make(chan kv.Server, 1)}
-	for {
-		r := request{conn: conn}
-		b, err := conn.Receive(wire.MaxClientFrame)
-		if err == nil {
-			r.Request, err = wire.DecodeRequest(b)
-		}
-		if err != nil {
-			return
-		}
-		s.metrics.requests.Add(1)
-		if r.Kind == wire.Export { // any Get proves that the state is current
-			r.Op, r.export = kv.Op{Kind: kv.Get, Key: "export"}, &e
-		}
-		if s.ctx.Err() != nil { // the server has stopped, and the connection is about to close
-			return
-		}
-		if err := r.Check(); err != nil {
-			r.response(wire.Invalid, err.Error()).send()
-		} else if r.Kind == wire.NextPage {
-			e.nextPage(&r).send()
-		} else if !s.enqueue(r) {
-			r.response(kv.Busy, overloaded).send()
-		}
-	}
-}
-
-func (s *server) enqueue(r request) bool {
-	if s.queued.Add(int64(r.Size())) <= maxQueued {
-		select {
-		case s.requests <- r:
-			return true
-		default:
-		}
-	}
-	s.queued.Add(-int64(r.Size()))
-	return false
-}
-
+// respond queues a response. The caller may set further fields of the result.
 func (l *loop) respond(r *request, status kv.Status, reason string) *wire.Response {
 	response := r.response(status, reason)
 	l.responses = append(l.responses, response)
@@ -194,16 +93,17 @@ func (l *loop) redirect(r *request, leader raft.ID) {
 	l.respond(r, kv.NotLeader, l.address(leader)).Leader = leader
 }
 
+// request handles a request from the queue. Gets and plain writes go to the service even on a follower.
 func (l *loop) request(r *request) {
 	l.queued.Add(-int64(r.Size()))
 	write := r.Kind.Writes()
-	session := r.Session.Index()
+	needsSession := write || r.Kind == kv.Expire
 	switch {
 	case len(l.pending)+len(l.changes.unconfirmed) >= maxRequests:
 		l.respond(r, kv.Busy, overloaded)
 	case r.Kind == kv.Get:
 		l.get(r)
-	case (write || r.Kind == kv.Expire) && subtle.ConstantTimeCompare(l.sign(session), r.Session[:]) != 1:
+	case needsSession && !l.isAuthentic(&r.Session):
 		l.respond(r, wire.Invalid, "this cluster did not issue the session token")
 	case write && r.Seq == 0:
 		l.respond(r, wire.Invalid, "sequence numbers begin at 1")
@@ -216,13 +116,7 @@ func (l *loop) request(r *request) {
 	case r.Kind == kv.Register:
 		l.register(r)
 	case r.Kind == kv.Expire:
-		// The client does not wait for the commit: a session that stays does no harm.
-		end := kv.Command{Client: clientOf(session), Session: session, Op: kv.Op{Kind: kv.Expire}}
-		if l.propose(end.AppendTo(nil)) == raft.Accepted {
-			l.respond(r, kv.OK, "")
-		} else {
-			l.respond(r, kv.Busy, overloaded)
-		}
+		l.expire(r)
 	case r.Kind == wire.AddMember || r.Kind == wire.RemoveMember:
 		l.requestChange(r)
 	default:
@@ -230,44 +124,43 @@ func (l *loop) request(r *request) {
 	}
 }
 
-// propose appends an entry of the driver.
-func (l *loop) propose(data []byte) raft.Outcome {
-	l.ownHandle++
-	l.proposals = append(l.proposals, raft.Proposal{Handle: l.ownHandle, Data: data})
-	l.submit()
-	return l.ownOutcome
+// expire proposes the end of a session. The client does not wait for the commit: a session that stays does no harm.
+func (l *loop) expire(r *request) {
+	session := r.Session.Index()
+	end := kv.Command{Client: clientOf(session), Session: session, Op: kv.Op{Kind: kv.Expire}}
+	if l.propose(end.AppendTo(nil)) == raft.Accepted {
+		l.respond(r, kv.OK, "")
+	} else {
+		l.respond(r, kv.Busy, overloaded)
+	}
 }
 
-// forward hands a request to the service.
-func (l *loop) forward(client kv.ClientID, r *request) {
+// forward makes a request pending, and hands it to the service. It returns the effects of that step, which are already routed.
+func (l *loop) forward(client kv.ClientID, r *request) *kv.ServerEffects {
 	waiting := *r
-	waiting.Op, waiting.Condition = kv.Op{Kind: r.Kind}, ""
+	waiting.Op = kv.Op{Kind: r.Kind}
+	waiting.Condition = ""
 	l.pending[client] = waiting
-	l.stepService(&kv.ServerDeliver{Req: &kv.Request{
-		Command: kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()}, Try: 1,
-	}})
+
+	command := kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()}
+	return l.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: 1}})
 }
 
 func (l *loop) get(r *request) {
-	if len(l.idleReaders) == 0 {
-		l.idleReaders = append(l.idleReaders, firstReader+kv.ClientID(l.ID)*maxRequests+l.readers)
-		l.readers++
-	}
-	last := len(l.idleReaders) - 1
-	client := l.idleReaders[last]
-	l.idleReaders = l.idleReaders[:last]
-	l.readSeq++
-	name := "" // the service ignores it, but a replay recognizes the tries of one Get
+	// The Session of a Get is a name that its tries share. A replay finds it in the Value, which the service ignores.
+	r.Value = ""
 	if l.Record && r.Session != (wire.Session{}) {
-		name = string(r.Session[:])
+		r.Value = string(r.Session[:])
 	}
 	r.Session = wire.Session{}
+
+	l.readSeq++
 	r.Seq = l.readSeq
-	r.Value = name
-	l.forward(client, r)
+	l.forward(l.readers.borrow(), r)
 }
 
 // register proposes a registration under the ClientID of the index that it will get.
+// It submits the earlier proposals first, so that this index is the next one of the log.
 func (l *loop) register(r *request) {
 	l.submit()
 	index := l.state.FirstIndex()
@@ -284,106 +177,6 @@ func (l *loop) register(r *request) {
 	r.Value = strconv.FormatUint(uint64(index), 10) // a nonce, because ClientIDs repeat after 2^31 entries
 	l.forward(clientOf(index), r)
 	l.submit()
-}
-
-const superseded = "the session has already used a higher sequence number"
-
-// update handles a write.
-func (l *loop) update(r *request) {
-	client := clientOf(r.Session.Index())
-	status, reason := l.admit(r)
-	old, waits := l.pending[client]
-	switch {
-	case !waits:
-	case old.Session != r.Session:
-		l.respond(r, kv.Busy, overloaded)
-		return
-	case old.Seq > r.Seq:
-		l.respond(r, wire.Superseded, superseded)
-		return
-	case old.conn != r.conn || old.Tag != r.Tag:
-		l.respond(&old, kv.Lost, "") // r takes its place
-	}
-	l.forward(client, r)
-	switch out := &l.serviceOut; {
-	case len(out.Replies) > 0: // a duplicate needs no room
-	case len(out.Proposals) == 0:
-		// The service ignores a request that is in progress, and a stale one.
-		if !waits || old.Seq != r.Seq {
-			delete(l.pending, client)
-			l.respond(r, wire.Superseded, superseded)
-		}
-	case status != kv.OK:
-		delete(l.pending, client)
-		l.respond(r, status, reason)
-		l.proposals = l.proposals[:len(l.proposals)-1]
-		l.stepService(&kv.Answered{Answer: raft.Answer{Handle: out.Proposals[0].Handle, Outcome: raft.Busy}})
-	default:
-		l.proposed += len(r.Value)
-	}
-}
-
-// admit checks the limits of values and of the store. A leader knows all entries before
-// the new one, so the limit of a value holds on all servers. The store can exceed its limit
-// by the writes in progress.
-func (l *loop) admit(r *request) (status kv.Status, reason string) {
-	free := max(l.maxStore-kvserver.StoreSize(l.service), 0)
-	replaces := r.Kind != kv.Append
-	if len(r.Value) > wire.MaxValue { // a conditional Append
-		return wire.TooLarge, valueTooLarge(len(r.Value))
-	}
-	surelyFits := replaces && len(r.Key)+len(r.Value) <= free
-	if l.state.Role != raft.Leader || r.Value == "" || surelyFits {
-		return kv.OK, ""
-	}
-	size := kvserver.ValueSize(l.service, r.Key)
-	room := wire.MaxValue - size - len(r.Value)
-	growth := len(r.Value)
-	if size == 0 {
-		growth += len(r.Key)
-	} else if replaces {
-		growth -= size
-	}
-	switch {
-	case growth > free && l.appliedTerm != l.state.Term:
-		return kv.Busy, "the new leader does not know the size of the store yet"
-	case growth > free:
-		return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", l.maxStore)
-	case replaces || l.state.Uncommitted+l.proposed <= room:
-		return kv.OK, ""
-	}
-	_, writes := l.unapplied(r.Key)
-	for _, w := range writes {
-		room -= len(w.Op.Value)
-	}
-	switch {
-	case room >= 0:
-		return kv.OK, ""
-	case len(writes) > 0:
-		return kv.Busy, "the value is near its limit, and other writes to it are in progress"
-	}
-	return wire.TooLarge, valueTooLarge(size + len(r.Value))
-}
-
-func valueTooLarge(size int) string {
-	return fmt.Sprintf("the value would have %d bytes; the limit is %d", size, wire.MaxValue)
-}
-
-// unapplied returns the entries of the log that are not applied, and their writes to a key. It
-// first submits the round's proposals, which the node may refuse. So the next proposal gets the
-// index right after these entries, or none.
-func (l *loop) unapplied(key string) (entries []raft.Entry, writes []kv.Command) {
-	l.submit()
-	for _, piece := range l.node.AppendLog(nil) {
-		first := sort.Search(len(piece), func(i int) bool { return piece[i].Index > l.applied })
-		entries = append(entries, piece[first:]...)
-	}
-	for i := range entries {
-		if c, err := kv.DecodeCommand(entries[i].Data); err == nil && c.Op.Key == key {
-			writes = append(writes, c)
-		}
-	}
-	return entries, writes
 }
 
 // route turns the service's replies into responses.
@@ -421,6 +214,7 @@ func (l *loop) route(out *kv.ServerEffects) {
 	}
 }
 
+// finish removes and returns the pending request of a client, if it has this sequence number.
 func (l *loop) finish(client kv.ClientID, seq uint64) (request, bool) {
 	r, ok := l.pending[client]
 	if !ok || r.Seq != seq {
@@ -428,7 +222,7 @@ func (l *loop) finish(client kv.ClientID, seq uint64) (request, bool) {
 	}
 	delete(l.pending, client)
 	if client >= firstReader {
-		l.idleReaders = append(l.idleReaders, client)
+		l.readers.giveBack(client)
 	}
 	return r, true
 }

@@ -50,7 +50,8 @@ func parseTags(h http.Header, name string) (tags []string, err error) {
 		if found == nil {
 			return nil, refusal(wire.Invalid, `the header %s has %.80q, but needs * or ETags with their quotes, such as "2d71"`, name, text)
 		}
-		tags, rest = append(tags, found[1]), rest[len(found[0]):]
+		tags = append(tags, found[1])
+		rest = rest[len(found[0]):]
 	}
 	return tags, nil
 }
@@ -90,23 +91,53 @@ func (c condition) present() bool { return len(c.Match)+len(c.NoneMatch) > 0 }
 
 // evaluate reports whether a value satisfies each header. Only If-None-Match accepts weak tags.
 func (c condition) evaluate(value []byte) (match, noneMatch bool) {
-	var tag string
-	names := func(tags []string, weak bool) bool {
-		if len(tags) == 0 {
-			return false
-		} else if tags[0] == "*" {
-			return len(value) > 0
-		} else if tag == "" {
-			tag = etag(value)
-		}
-		matchesWeakly := weak && slices.Contains(tags, "W/"+tag)
-		return matchesWeakly || slices.Contains(tags, tag)
+	var tag string // hashing a large value takes time, so only a list of tags causes it
+	if listsTags(c.Match) || listsTags(c.NoneMatch) {
+		tag = etag(value)
 	}
-	return len(c.Match) == 0 || names(c.Match, false), !names(c.NoneMatch, true)
+	exists := len(value) > 0
+
+	match, noneMatch = true, true
+	if listsTags(c.Match) {
+		match = slices.Contains(c.Match, tag)
+	} else if isWildcard(c.Match) {
+		match = exists
+	}
+	if listsTags(c.NoneMatch) {
+		noneMatch = !slices.Contains(c.NoneMatch, tag) && !slices.Contains(c.NoneMatch, "W/"+tag)
+	} else if isWildcard(c.NoneMatch) {
+		noneMatch = !exists
+	}
+	return match, noneMatch
 }
 
-// falseCondition is the old value of a compare-and-swap that must fail.
+func isWildcard(list []string) bool { return len(list) > 0 && list[0] == "*" }
+func listsTags(list []string) bool  { return len(list) > 0 && list[0] != "*" }
+
+// asSwap returns the compare-and-swap that has the effect of a conditional write on a value. For the value "a":
+//
+//	Append "b" with If-Match: *        swaps "a" for "ab"
+//	Append "b" with If-None-Match: *   compares with "(false condition)", and so fails
+func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
+	if match, noneMatch := c.evaluate(value); !match || !noneMatch {
+		return kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: differentFrom(value)}
+	}
+	swap := kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: string(value), Value: write.Value}
+	if write.Kind == kv.Append {
+		swap.Value = swap.Old + write.Value
+	}
+	return swap
+}
+
+// falseCondition tells the reader of a log why a comparison fails.
 const falseCondition = "(false condition)"
+
+func differentFrom(value []byte) string {
+	if string(value) == falseCondition {
+		return ""
+	}
+	return falseCondition
+}
 
 // conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
 //
@@ -116,42 +147,40 @@ const falseCondition = "(false condition)"
 // and must return the first one if this request is a retry.
 func (l *loop) conditionalUpdate(r *request) {
 	var c condition
-	if err := json.Unmarshal([]byte(r.Condition), &c); err != nil || r.Kind == kv.CompareAndSwap {
+	err := json.Unmarshal([]byte(r.Condition), &c)
+	switch {
+	case err != nil || r.Kind == kv.CompareAndSwap:
 		l.respond(r, wire.Invalid, "the request has an invalid condition")
-		return
-	} else if l.state.Role != raft.Leader {
+	case l.state.Role != raft.Leader:
 		l.redirect(r, l.state.Leader)
-		return
-	} else if l.examined > maxExamined {
+	case l.examined > maxExamined:
 		l.respond(r, kv.Busy, overloaded)
-		return
-	}
-	entries, writes := l.unapplied(r.Key)
-	l.examined += size(entries)
-	// An earlier try keeps its decision, so that a replay finds one operation for one number.
-	if i := slices.IndexFunc(writes, func(w kv.Command) bool { return w.Session == r.Session.Index() && w.Seq == r.Seq }); i >= 0 {
-		r.Op = writes[i].Op
+	default:
+		l.submit() // now the next proposal gets the index right after the log, or none
+		swap, cost := l.decideSwap(r, c)
+		l.examined += cost
+		r.Op = swap
 		l.update(r)
-		return
 	}
-	future := l.service
-	if len(writes) > 0 { // only the service knows which of them take effect
-		future = future.Clone()
-		future.Step(&kv.Applied{Entries: entries}, new(kv.ServerEffects))
-		l.examined += cloneCost
-	}
-	value := kvserver.Value(future, r.Key)
-	l.examined += len(value)
-	swap := kv.Op{Kind: kv.CompareAndSwap, Key: r.Key, Old: falseCondition}
-	if match, noneMatch := c.evaluate(value); match && noneMatch {
-		swap.Old = string(value)
-		swap.Value = r.Value
-		if r.Kind == kv.Append {
-			swap.Value = swap.Old + r.Value
+}
+
+// decideSwap evaluates a condition on the value after the whole log. cost counts toward maxExamined.
+func (l *loop) decideSwap(r *request, c condition) (swap kv.Op, cost int) {
+	entries, writes := l.unapplied(r.Key)
+	cost = size(entries)
+	for _, w := range writes {
+		// An earlier try keeps its decision, so that a replay finds one operation for one number.
+		if w.Session == r.Session.Index() && w.Seq == r.Seq {
+			return w.Op, cost
 		}
-	} else if string(value) == falseCondition {
-		swap.Old = ""
 	}
-	r.Op = swap
-	l.update(r)
+
+	service := l.service
+	if len(writes) > 0 { // only the service knows which of them take effect
+		service = service.Clone()
+		service.Step(&kv.Applied{Entries: entries}, new(kv.ServerEffects))
+		cost += cloneCost
+	}
+	value := kvserver.Value(service, r.Key)
+	return c.asSwap(r.Op, value), cost + len(value)
 }

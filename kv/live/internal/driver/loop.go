@@ -18,79 +18,83 @@ import (
 	"raftarium/raft/core"
 )
 
-// maxHeld limits the messages that wait for the disk. Further ones are lost.
-const maxHeld = 4096
-
-// snapshotPerStall is the number of bytes for which a snapshot may take one more stallLimit.
-const snapshotPerStall = 32 << 20
-
-// loop owns the machines. It works in rounds: it steps them with all waiting events, and
-// then releases their effects together.
+// loop owns the machines, and only its goroutine uses its fields. It works in rounds: it steps the machines
+// with all waiting events, and then releases their effects together. A follower stores an entry in two rounds:
+//
+//	round 1   The AppendEntries arrives. release starts the write, and holds the reply back.
+//	round 2   The write has ended. The node gets Saved, and release sends the reply.
 type loop struct {
 	*server
-	node       core.Node
-	out        raft.Effects
-	state      raft.Status
-	service    kv.Server
-	serviceOut kv.ServerEffects
-	record     *record.Writer
+
+	// The machines, with the effects of their last steps.
+	node        core.Node
+	out         raft.Effects
+	state       raft.Status // of the node at its last Inspect; a step does not update it
+	service     kv.Server
+	serviceOut  kv.ServerEffects
+	applied     raft.Index // by the service, which may lag behind the node
+	appliedTerm raft.Term
+	record      *record.Writer // nil without Config.Record
 
 	begun  time.Time
 	now    time.Time // start of the round
 	clock  int64     // time of the last step; see package record
-	timers map[raft.TimerKey]time.Time
+	timers timers
 
-	saves      []raft.Save // they share the next transaction (group commit)
-	unsaved    int         // bytes in saves
-	writing    bool
-	writeBegan time.Time
-	writes     chan []raft.Save
-	written    chan raft.SaveSeq
-	durable    raft.SaveSeq
+	// The effects that wait.
+	saves      saveQueue
+	sends      []send   // for the end of the round, and for their saves
+	results    []result // for their saves
+	batch               // for submit
+	compaction compaction
 
-	results  []result
-	sends    []send
+	// The requests in progress.
+	clients
+	own      ownRequests
+	changes  memberChanges
+	examined int // bytes in this round; see maxExamined
+
+	// The links, and the identity and the members for which they were opened.
 	links    map[raft.ID]*link
-	greeting *identity.Identity // of the links
-	config   raft.Config        // of the links
+	greeting *identity.Identity
+	config   raft.Config
 
+	// Measurements of this server and of the others.
 	leaderCommit raft.Index // the highest in a message
 	reached      position   // at the end of the last round
-	applied      raft.Index // by the service, which may lag behind the node
-	appliedTerm  raft.Term
 	lags         []wire.Lag // buffer for publish
 	lag          lagTrend
 	leaderRate   leaderRate
-
-	logBytes   int // applied since the last snapshot, plus a head start
-	compacting bool
-	compacted  chan raft.Compact
-
-	changes memberChanges
-	clients
 }
 
-// result is an Apply, or an Answer if that has a Handle.
-type result struct {
-	apply  raft.Apply
-	answer raft.Answer
-}
+// timers has the deadline of each running timer of the node.
+type timers map[raft.TimerKey]time.Time
 
-type send struct {
-	raft.Send
-	time int64
+// earliest returns the timer that expires first. ok is false if none runs.
+func (t timers) earliest() (key raft.TimerKey, ok bool) {
+	var first time.Time
+	for k, at := range t {
+		if first.IsZero() || at.Before(first) {
+			key, first = k, at
+		}
+	}
+	return key, len(t) > 0
 }
 
 func newLoop(s *server) *loop {
 	return &loop{
 		server: s, begun: time.Now(), service: kvserver.New(), state: raft.Status{NoLog: true},
-		timers: map[raft.TimerKey]time.Time{}, links: map[raft.ID]*link{},
-		writes: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1), compacted: make(chan raft.Compact, 1),
-		changes: memberChanges{unconfirmed: map[raft.Handle]request{}},
-		clients: newClients(s.identity.Load().Secret),
+		timers:     timers{},
+		links:      map[raft.ID]*link{},
+		saves:      saveQueue{batches: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1)},
+		compaction: compaction{done: make(chan raft.Compact, 1)},
+		clients:    newClients(s.ID, s.identity.Load().Secret),
+		own:        ownRequests{newest: firstOwnHandle},
+		changes:    memberChanges{unconfirmed: map[raft.Handle]request{}},
 	}
 }
 
+// run starts the machines from the contents of the disk, and runs rounds until the server stops.
 func (l *loop) run(c *disk.Contents) (err error) {
 	me := l.identity.Load()
 	if l.Record {
@@ -100,17 +104,20 @@ func (l *loop) run(c *disk.Contents) (err error) {
 		defer l.record.Close() // a record without its last mark is readable too
 	}
 	l.running.Go(l.write)
-	defer close(l.writes)
+	defer close(l.saves.batches)
+
 	l.readClock()
 	// Reads by index need no assumption about clocks, which may stop while a laptop sleeps.
 	l.stepService(&kv.ServerStart{ID: l.ID, Reads: kv.ReadsByIndex, Sessions: me.Settings.Sessions})
 	l.step(&raft.Start{ID: l.ID, Servers: me.Founders, Timing: l.Timing, State: c.State, Log: c.Log, Snapshot: c.Snapshot})
+
 	alarm := time.NewTimer(0)
 	defer alarm.Stop()
 	for l.ctx.Err() == nil {
 		l.release()
-		alarm.Reset(time.Until(l.timers[l.nextTimer()]))
-		if len(l.timers) == 0 {
+		if key, ok := l.timers.earliest(); ok {
+			alarm.Reset(time.Until(l.timers[key]))
+		} else {
 			alarm.Stop()
 		}
 		l.round(alarm.C)
@@ -121,6 +128,7 @@ func (l *loop) run(c *disk.Contents) (err error) {
 // round waits for an event, and then handles all events in the order that package raft
 // requires: messages and saves, timers, requests.
 func (l *loop) round(alarm <-chan time.Time) {
+	// The event that ends the wait sets at most one of these. It still waits for its turn below.
 	var (
 		m       message
 		r       request
@@ -131,20 +139,38 @@ func (l *loop) round(alarm <-chan time.Time) {
 	select {
 	case m = <-l.messages:
 	case r = <-l.requests:
-	case saved = <-l.written:
-	case compact = <-l.compacted:
+	case saved = <-l.saves.written:
+	case compact = <-l.compaction.done:
 	case <-alarm:
 	case <-l.ctx.Done():
 		return
 	}
 	l.readClock()
-	if len(l.written) > 0 {
-		saved = <-l.written
+
+	l.handleSaved(saved)
+	l.handleMessages(m)
+	l.fireTimers()
+	if compact.State != nil {
+		l.compaction.running = false
+		l.step(&raft.Compact{Index: compact.Index, State: compact.State})
+	}
+	l.handleRequests(r)
+	l.compact()
+}
+
+// handleSaved tells the node about a finished write. saved is 0 unless the round has received one already.
+func (l *loop) handleSaved(saved raft.SaveSeq) {
+	if len(l.saves.written) > 0 {
+		saved = <-l.saves.written
 	}
 	if saved != 0 {
-		l.writing, l.durable = false, saved
+		l.saves.endWrite(saved)
 		l.step(&raft.Saved{Seq: saved})
 	}
+}
+
+// handleMessages delivers m, unless it is empty, and then the messages that are in the queue now.
+func (l *loop) handleMessages(m message) {
 	if m.Msg != nil {
 		l.deliver(&m)
 	}
@@ -152,10 +178,14 @@ func (l *loop) round(alarm <-chan time.Time) {
 		m = <-l.messages
 		l.deliver(&m)
 	}
-	for len(l.timers) > 0 {
-		key := l.nextTimer()
-		if l.timers[key].After(l.now) {
-			break
+}
+
+// fireTimers fires or postpones each timer that had expired at the start of the round.
+func (l *loop) fireTimers() {
+	for {
+		key, ok := l.timers.earliest()
+		if !ok || l.timers[key].After(l.now) {
+			return
 		}
 		if l.awaitsTransfer(key) {
 			// The random part keeps followers from starting their elections together.
@@ -165,10 +195,10 @@ func (l *loop) round(alarm <-chan time.Time) {
 		delete(l.timers, key)
 		l.step(&raft.TimerFired{Key: key})
 	}
-	if compact.State != nil {
-		l.compacting = false
-		l.step(&raft.Compact{Index: compact.Index, State: compact.State})
-	}
+}
+
+// handleRequests handles r, unless it is empty, and then a part of the queue. A flood of requests must not delay heartbeats.
+func (l *loop) handleRequests(r request) {
 	l.node.Inspect(&l.state)
 	l.examined = 0
 	if r.conn != nil {
@@ -180,7 +210,6 @@ func (l *loop) round(alarm <-chan time.Time) {
 	}
 	l.changeMembers()
 	l.submit()
-	l.compact()
 }
 
 // readClock begins a round.
@@ -195,24 +224,15 @@ func (l *loop) setClock(now time.Time) {
 	l.clock = max(l.clock, l.begun.UnixNano()+int64(now.Sub(l.begun)))
 }
 
-// nextTimer returns the key of the earliest timer, if there is one.
-func (l *loop) nextTimer() (next raft.TimerKey) {
-	var first time.Time
-	for key, at := range l.timers {
-		if first.IsZero() || at.Before(first) {
-			next, first = key, at
-		}
-	}
-	return next
-}
-
+// deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
 func (l *loop) deliver(m *message) {
 	if l.Record {
 		l.setClock(time.Now()) // the message may be younger than the round
 	}
-	acknowledged := l.acknowledged.Load()
-	slow := l.writing && l.now.Sub(l.writeBegan) >= l.Timing.Heartbeat
+	acknowledged := l.acknowledged.Load() // only a notice from before the step proves a loss
+	slow := l.saves.writing && l.now.Sub(l.saves.writeBegan) >= l.Timing.Heartbeat
 	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
+
 	switch msg := m.Msg.(type) {
 	case *raft.AppendEntriesReply:
 		l.remind(m, msg)
@@ -226,151 +246,31 @@ func (l *loop) deliver(m *message) {
 	}
 }
 
-func (l *loop) step(ev raft.Event) { l.stepAfter(0, ev) }
-
-// stepAfter steps the node with an event that another server sent at a time.
-func (l *loop) stepAfter(sent int64, ev raft.Event) {
-	out := &l.out
-	out.Reset()
-	l.node.Step(ev, out)
-	l.clock++
-	l.record.Add(record.Step{Time: l.clock, Sent: sent, Event: ev, Effects: out})
-	if l.changeEffects != nil {
-		l.changeEffects(out)
-	}
-	for _, s := range out.Saves {
-		l.saves = append(l.saves, s)
-		l.unsaved += size(s.Entries)
-	}
-	for _, t := range out.Timers {
-		if t.Cancel {
-			delete(l.timers, t.Key)
-		} else {
-			l.timers[t.Key] = time.Now().Add(t.Min + rand.N(t.Max-t.Min+1))
-		}
-	}
-	for _, a := range out.Applies {
-		l.results = append(l.results, result{apply: a})
-	}
-	for _, a := range out.Answers {
-		l.results = append(l.results, result{answer: a})
-	}
-	for _, s := range out.Sends {
-		if s.After <= l.durable || len(l.sends) < maxHeld {
-			l.sends = append(l.sends, send{s, l.clock})
-		}
-	}
-	l.handOver()
-}
-
-// handOver gives the node's results to the service, in order, once their saves are durable.
-func (l *loop) handOver() {
-	done := 0
-	for ; done < len(l.results); done++ {
-		r := &l.results[done]
-		if max(r.apply.After, r.answer.After) > l.durable {
-			break
-		}
-		if s := r.apply.Snapshot; s != nil {
-			l.logBytes, l.applied = 0, s.Index
-			l.stepService(&kv.Restored{Index: s.Index, State: s.Data})
-			l.Log.Info("restored a snapshot", "index", s.Index, "bytes", len(s.Data))
-		}
-		if entries := r.apply.Entries; len(entries) > 0 {
-			last := &entries[len(entries)-1]
-			l.logBytes += size(entries)
-			l.applied = last.Index
-			l.appliedTerm = last.Term
-			l.applyBindings(entries)
-			l.stepService(&kv.Applied{Entries: entries})
-		}
-		if h := r.answer.Handle; h >= firstOwnHandle {
-			l.handleOwnAnswer(r.answer)
-		} else if h != 0 {
-			l.stepService(&kv.Answered{Answer: r.answer})
-		}
-	}
-	l.results = slices.Delete(l.results, 0, done)
-}
-
-// handleOwnAnswer handles the node's answer to a request of the driver.
-func (l *loop) handleOwnAnswer(answer raft.Answer) {
-	if answer.Handle == l.ownHandle {
-		l.ownOutcome = answer.Outcome
-	}
-	l.changes.noteAnswer(answer)
-}
-
-func size(entries []raft.Entry) (bytes int) {
-	for i := range entries {
-		bytes += entries[i].Size()
-	}
-	return bytes
-}
-
-// stepService steps the service. Its proposals and reads wait for submit.
-func (l *loop) stepService(ev kv.ServerEvent) {
-	out := &l.serviceOut
-	out.Reset()
-	l.service.Step(ev, out)
-	l.clock++
-	l.record.Add(record.Step{Time: l.clock, ServerEvent: ev, ServerEffects: out})
-	if out.Refused != "" {
-		l.stop(fmt.Errorf("the service cannot restore its state: %s", out.Refused))
-	}
-	l.proposals = append(l.proposals, out.Proposals...)
-	l.reads = append(l.reads, out.Reads...)
-	l.route(out)
-}
-
-// submit hands the service's reads and proposals to the node.
-func (l *loop) submit() {
-	for i := range l.reads {
-		l.step(&l.reads[i])
-	}
-	if len(l.proposals) > 0 {
-		l.step(&raft.Propose{Proposals: l.proposals})
-	}
-	clear(l.proposals)
-	l.proposals = l.proposals[:0]
-	l.proposed = 0
-	l.reads = l.reads[:0]
-	l.node.Inspect(&l.state)
-}
-
 // release lets the effects of a round leave the process.
 func (l *loop) release() {
-	write := len(l.saves) > 0 && !l.writing
-	if write || len(l.sends)+len(l.responses) > 0 {
+	// The record comes first, so that it explains all effects even if the process is killed.
+	if l.saves.canWrite() || len(l.sends)+len(l.responses) > 0 {
 		if err := l.record.Flush(); err != nil {
 			l.Log.Warn("the record ends here; the server continues", "reason", err)
 		}
 	}
-	if write {
-		l.writes <- l.saves
-		l.saves = nil
-		l.unsaved = 0
-		l.writing = true
-		l.writeBegan = l.now
-	} else if l.unsaved > maxUnsaved {
-		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.unsaved>>20))
+	if l.saves.canWrite() {
+		l.saves.beginWrite(l.now)
+	} else if l.saves.waitingBytes > maxUnsaved {
+		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.saves.waitingBytes>>20))
 	}
-	l.publish()
+
+	l.publish() // it may replace links, so it precedes the messages
 	l.watchFollower()
-	l.sends = slices.DeleteFunc(l.sends, func(s send) bool {
-		if s.After > l.durable {
-			return false
+
+	isDurable := func(s send) bool { return s.After <= l.saves.durable }
+	for _, s := range l.sends {
+		if isDurable(s) {
+			l.transmit(s)
 		}
-		if conn := l.link(s.To).conn.Load(); conn == nil || !conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg}) {
-			l.metrics.dropped.Add(1)
-			if s.To == l.state.Leader {
-				l.health.reply.begin(l.now, l.stallLimit)
-			}
-		} else if s.To == l.state.Leader {
-			l.health.reply.end()
-		}
-		return true
-	})
+	}
+	l.sends = slices.DeleteFunc(l.sends, isDurable)
+
 	for _, r := range l.responses {
 		r.send()
 	}
@@ -378,59 +278,28 @@ func (l *loop) release() {
 	l.responses = l.responses[:0]
 }
 
+// transmit sends a message, or drops it if its link is down or full.
+func (l *loop) transmit(s send) {
+	conn := l.link(s.To).conn.Load()
+	sent := conn != nil && conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg})
+	if !sent {
+		l.metrics.dropped.Add(1)
+	}
+
+	if s.To != l.state.Leader {
+		return
+	}
+	if sent {
+		l.health.reply.end()
+	} else {
+		l.health.reply.begin(l.now, l.stallLimit)
+	}
+}
+
+// link returns the link to a server, and opens it at its first use.
 func (l *loop) link(to raft.ID) *link {
 	if l.links[to] == nil {
 		l.links[to] = l.openLink(to)
 	}
 	return l.links[to]
-}
-
-// write stores batches of saves. It runs on its own goroutine.
-func (l *loop) write() {
-	for saves := range l.writes {
-		var err error
-		begun := time.Now()
-		l.health.write.begin(begun, l.stallLimit)
-		if l.beforeWrite != nil {
-			err = l.beforeWrite()
-		}
-		if err == nil {
-			err = l.disk.Write(saves)
-		}
-		if err != nil {
-			l.stop(err)
-			return
-		}
-		l.health.write.end()
-		l.metrics.writes.Add(1)
-		l.metrics.writeTime.Add(int64(time.Since(begun)))
-		l.written <- saves[len(saves)-1].Seq
-	}
-}
-
-// compact encodes and stores a snapshot in the background, if the log is long enough. The
-// limit grows with the store, so that the cost for each entry stays constant. A store
-// that has shrunk to less than half also gets a snapshot, which frees the old one.
-func (l *loop) compact() {
-	last := l.state.Snapshot
-	limit := max(l.minLog, last.Size/8)
-	shrunk := (last.Size-l.minLog)/2 > kvserver.StoreSize(l.service) && l.state.Applied > last.Index
-	worthwhile := l.logBytes >= limit || shrunk
-	if l.compacting || !worthwhile {
-		return
-	}
-	// A random head start keeps the servers from writing their snapshots at the same time.
-	l.compacting, l.logBytes = true, rand.N(min(limit, max(l.minLog, kvserver.StoreSize(l.service)/8))/4+1)
-	clone := l.service.Clone()
-	l.running.Go(func() {
-		c := kvserver.Snapshot(clone)
-		l.health.snapshot.begin(time.Now(), l.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
-		defer l.health.snapshot.end()
-		if err := l.disk.Prepare(c.State); err != nil {
-			l.stop(err)
-			return
-		}
-		l.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
-		l.compacted <- c
-	})
 }

@@ -19,6 +19,7 @@ import (
 // entry, because no command has the kind 0.
 const bindingPrefix = "\x00\x00\x00"
 
+// applyBindings stores the bindings among committed entries. A binding ties a server's ID to one data folder.
 func (l *loop) applyBindings(entries []raft.Entry) {
 	for i := range entries {
 		if text, ok := bytes.CutPrefix(entries[i].Data, []byte(bindingPrefix)); ok {
@@ -56,9 +57,9 @@ func (c *memberChanges) noteAnswer(answer raft.Answer) {
 
 // requestChange starts the read of a request to add or remove a server.
 func (l *loop) requestChange(r *request) {
-	l.ownHandle++
-	l.changes.unconfirmed[l.ownHandle] = *r
-	l.step(&raft.Read{Handle: l.ownHandle})
+	handle := l.own.nextHandle()
+	l.changes.unconfirmed[handle] = *r
+	l.step(&raft.Read{Handle: handle})
 }
 
 // changeMembers responds to the requests whose reads have an answer.
@@ -94,23 +95,33 @@ func (l *loop) changeMember(r *request) (kv.Status, string) {
 	if r.Kind == wire.AddMember {
 		return l.addMember(m, r.Key)
 	}
-	c := l.state.Config
-	if _, known := l.identity.Load().Members[m.ID]; !known {
-		return wire.Invalid, fmt.Sprintf("%v was never a member; the cluster has %v", m.ID, &c)
-	}
-	if slices.Equal(c.Voters, []raft.ID{m.ID}) {
-		return wire.Invalid, fmt.Sprintf("%v is the last voter", m.ID)
-	}
-	return l.reconfigure(without(c.Voters, m.ID), without(c.Learners, m.ID), "the leader cannot change the membership yet")
+	return l.removeMember(m.ID)
 }
 
-// addMember binds the server's ID to its data folder, then adds it as a learner, and then
-// promotes it.
+func (l *loop) removeMember(id raft.ID) (kv.Status, string) {
+	c := l.state.Config
+	if _, known := l.identity.Load().Members[id]; !known {
+		return wire.Invalid, fmt.Sprintf("%v was never a member; the cluster has %v", id, &c)
+	}
+	if slices.Equal(c.Voters, []raft.ID{id}) {
+		return wire.Invalid, fmt.Sprintf("%v is the last voter", id)
+	}
+	return l.reconfigure(without(c.Voters, id), without(c.Learners, id), "the leader cannot change the membership yet")
+}
+
+// addMember takes one step toward a new voter. cluster is the one to which that server belongs, or "".
+// It keeps no state between the tries of a request, because the committed state shows the next step:
+//
+//	the ID is unknown    propose its binding                     Busy
+//	it is bound          add it as a learner                     Busy
+//	it is a learner      promote it if it has caught up          Busy
+//	it is a voter        nothing is left to do                   OK
 func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) {
 	me, c := l.identity.Load(), l.state.Config
 	if err := l.Security.Check(m.Address); err != nil {
 		return wire.Invalid, err.Error()
 	}
+
 	behind := fmt.Sprintf("%v has not caught up yet; repeat the command to continue", m.ID)
 	switch bound, known := me.Members[m.ID]; {
 	case cluster != "" && cluster != me.Cluster:
@@ -136,6 +147,8 @@ func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 	} else if known == m.Address {
 		return kv.Busy, fmt.Sprintf("the leader cannot reach %v: %v", m.ID, *err)
 	}
+
+	// The server has moved. Tell the user the new list of addresses.
 	var cluster []string
 	for _, id := range l.state.Config.Members() {
 		address := l.address(id)
@@ -148,19 +161,18 @@ func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 }
 
 // reconfigure requests a configuration, and returns OK if it is already committed.
+// busy is the reason that the client gets until then.
 func (l *loop) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, string) {
 	next := raft.Config{Voters: voters, Learners: learners}
 	if err := next.Check(); err != nil {
 		return wire.Unfinished, err.Error()
 	}
 	unchanged := next.Equal(&l.state.Config)
-	l.ownHandle++
-	l.step(&raft.ChangeMembership{Handle: l.ownHandle, Voters: voters, Learners: learners})
-	l.node.Inspect(&l.state)
+	outcome := l.proposeConfig(next)
 	switch {
-	case l.ownOutcome == raft.Done && unchanged:
+	case outcome == raft.Done && unchanged:
 		return kv.OK, ""
-	case l.ownOutcome == raft.NoQuorum:
+	case outcome == raft.NoQuorum:
 		return kv.Busy, fmt.Sprintf("no majority of %v replies, so the change would stop the cluster", voters)
 	}
 	return kv.Busy, busy
@@ -188,7 +200,9 @@ func (l *loop) relink(me *identity.Identity) map[raft.ID]string {
 	if l.greeting != nil && !l.config.Equal(&l.state.Config) {
 		l.Log.Info("membership changed", "members", l.state.Config.String())
 	}
-	l.greeting, l.config = me, l.state.Config
+	l.greeting = me
+	l.config = l.state.Config
+
 	addresses := map[raft.ID]string{}
 	for _, id := range members {
 		addresses[id] = l.address(id)

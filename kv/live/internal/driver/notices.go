@@ -12,27 +12,33 @@ import (
 )
 
 // notice is a fact for the driver of another server. It travels against the direction of the
-// messages on their connection. An empty notice means that a message is still arriving.
+// messages on their connection. There are three kinds, which differ in the fields that they have:
+//
+//	{}                        progress: your large message is still arriving
+//	{"term":5,"commit":12}    announcement: I lead term 5, and have committed index 12
+//	{"term":5,"match":10}     reminder: I lead term 5, and you have acknowledged the entries up to 10
 type notice struct {
-	// The receiver has acknowledged the entries up to Match to the leader of Term.
-	Term  raft.Term  `json:"term,omitempty"`
-	Match raft.Index `json:"match,omitempty"`
-	// Commit is the commit index of the leader of Term. Such a notice has no Match.
+	Term   raft.Term  `json:"term,omitempty"`
+	Match  raft.Index `json:"match,omitempty"`
 	Commit raft.Index `json:"commit,omitempty"`
 }
 
-// readNotices returns when the connection ends.
+func (n *notice) isProgress() bool     { return n.Term == 0 }
+func (n *notice) isAnnouncement() bool { return n.Commit != 0 }
+
+// readNotices stores the notices of a peer for the loop, until the connection ends.
 func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 	for {
 		var n notice
-		switch {
-		case conn.ReceiveJSON(&n) != nil:
+		if err := conn.ReceiveJSON(&n); err != nil {
 			return
-		case n.Term == 0:
+		}
+		switch {
+		case n.isProgress():
 			s.transfers.advanced(peer, traffic{})
-		case n.Commit != 0:
+		case n.isAnnouncement():
 			s.announced.Store(&n)
-		default:
+		default: // a reminder
 			s.acknowledged.Store(&n)
 		}
 	}
@@ -66,12 +72,17 @@ func (l *loop) remind(m *message, reply *raft.AppendEntriesReply) {
 	}
 }
 
-// provesLoss reports whether a request and its reply show that the follower lacks an entry which
-// it has acknowledged. Within a term, a log never loses an entry that matches the leader's. The
-// notice must have arrived before the request was handled.
+// provesLoss reports whether a reminder, a later request and its reply show that this follower lacks an
+// entry which it has acknowledged. Within a term, a log never loses an entry that matches the leader's.
+//
+// For example, the reminder has Match 10, and the follower then refuses a request with PrevIndex 8, because
+// its folder was restored from a backup. The order matters: a refusal from before the reminder may
+// also be from before the follower got entry 8.
 func (n *notice) provesLoss(request *raft.AppendEntries, reply *raft.AppendEntriesReply) bool {
-	return request.Term == n.Term && reply.Term == n.Term && request.PrevIndex <= n.Match &&
-		!reply.Success && reply.ConflictTerm != request.PrevTerm
+	sameTerm := request.Term == n.Term && reply.Term == n.Term
+	acknowledged := request.PrevIndex <= n.Match
+	missing := !reply.Success && reply.ConflictTerm != request.PrevTerm
+	return sameTerm && acknowledged && missing
 }
 
 // retire stops the server, also at each later start: a new leader would not know of the loss.

@@ -15,7 +15,19 @@ import (
 	"raftarium/raft"
 )
 
+// Two servers have one connection for each direction. If S1 sends to S2, it begins like this:
+//
+//	S1 dials (connect)
+//	S2 greets with its identity (acceptPeer)
+//	S1 checks that, and sends its own identity, which S2 checks
+//
+// From then on, S1 sends messages of Raft, and S2 sends only notices back. A server that has
+// no cluster yet only reads the greeting, and hangs up (join).
+
 const redialInterval = 50 * time.Millisecond
+
+// warnAfter is the time for which a missing server causes no warning. Servers rarely start at the same instant.
+const warnAfter = time.Second
 
 // message is a message from another server.
 type message struct {
@@ -28,7 +40,7 @@ type message struct {
 func (s *server) join() error {
 	for begun := time.Now(); s.identity.Load().Cluster == ""; {
 		peers := map[raft.ID]*identity.Identity{}
-		report := time.Since(begun) > time.Second // servers rarely start at the same instant
+		report := time.Since(begun) > warnAfter
 		for id, address := range s.Cluster {
 			if id == s.ID {
 				continue
@@ -88,26 +100,36 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.learn(peer.Members)
+
 	conn.OnProgress(s.reportProgress(peer.Server, conn))
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
 	s.running.Go(func() { s.announceCommit(ctx, conn) })
+	if err := s.receiveMessages(peer.Server, conn); err != nil {
+		s.warn("refused a message", fmt.Sprintf("%v: %v", peer.Server, err))
+	}
+}
+
+// receiveMessages queues messages for the loop. It returns an error for invalid data, and nil if the
+// connection or the server just ends.
+func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 	for {
-		m := message{from: peer.Server, back: conn}
-		b, err := conn.Receive(wire.MaxPeerFrame)
-		if err == nil {
-			m.Message, err = wire.DecodeMessage(b)
-		} else if !errors.Is(err, wire.ErrFrame) {
-			return
+		frame, err := conn.Receive(wire.MaxPeerFrame)
+		if errors.Is(err, wire.ErrFrame) {
+			return err
 		}
 		if err != nil {
-			s.warn("refused a message", fmt.Sprintf("%v: %v", peer.Server, err))
-			return
+			return nil
 		}
+		m, err := wire.DecodeMessage(frame)
+		if err != nil {
+			return err
+		}
+
 		select {
-		case s.messages <- m:
+		case s.messages <- message{from: from, back: conn, Message: m}:
 		case <-s.ctx.Done():
-			return
+			return nil
 		}
 	}
 }
@@ -123,25 +145,30 @@ type link struct {
 func (s *server) openLink(to raft.ID) *link {
 	ctx, cancel := context.WithCancel(s.ctx)
 	k := &link{close: cancel}
-	s.running.Go(func() {
-		for up := time.Now(); ; {
-			err := s.connect(ctx, to, k)
-			if err != nil {
-				k.failed.Store(&err)
-			} else {
-				k.failed.Store(nil)
-			}
-			if !pause(ctx) {
-				return
-			}
-			if err == nil {
-				up = time.Now()
-			} else if time.Since(up) > time.Second {
-				s.warn("no connection to a server", fmt.Sprintf("%v: %v", to, err))
-			}
-		}
-	})
+	s.running.Go(func() { s.keepConnected(ctx, to, k) })
 	return k
+}
+
+// keepConnected dials again after each failed or ended connection, until ctx ends.
+func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
+	downSince := time.Now()
+	for {
+		err := s.connect(ctx, to, k)
+		if err != nil {
+			k.failed.Store(&err)
+		} else {
+			k.failed.Store(nil)
+		}
+		if !pause(ctx) {
+			return
+		}
+
+		if err == nil {
+			downSince = time.Now()
+		} else if time.Since(downSince) > warnAfter {
+			s.warn("no connection to a server", fmt.Sprintf("%v: %v", to, err))
+		}
+	}
 }
 
 // connect provides a link with one connection, and returns nil when that has ended.
@@ -164,6 +191,7 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	if peer.Server != to {
 		return fmt.Errorf("the server at %s is %v", s.address(to), peer.Server)
 	}
+
 	conn.Send(wire.JSON(me))
 	k.conn.Store(conn)
 	defer k.conn.Store(nil)

@@ -33,9 +33,9 @@ func newRig() *rig {
 }
 
 func (r *rig) sync() {
-	for len(r.saves) > 0 {
-		r.durable, r.saves = r.saves[len(r.saves)-1].Seq, nil
-		r.step(&raft.Saved{Seq: r.durable})
+	for len(r.saves.waiting) > 0 {
+		r.saves.durable, r.saves.waiting = r.saves.waiting[len(r.saves.waiting)-1].Seq, nil
+		r.step(&raft.Saved{Seq: r.saves.durable})
 	}
 	r.submit()
 }

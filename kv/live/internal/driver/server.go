@@ -16,7 +16,6 @@ import (
 	"log/slog"
 	"maps"
 	"net"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -63,41 +62,57 @@ type Config struct {
 
 // server is the state that the goroutines of a server share.
 type server struct {
+	// These fields do not change after the first goroutine has started.
 	Config
-	ctx         context.Context
-	stop        context.CancelCauseFunc
-	running     sync.WaitGroup
+	ctx         context.Context         // ends when the server stops
+	stop        context.CancelCauseFunc // any goroutine may call it; Run returns the first cause
 	disk        *disk.Disk
-	connections int // limit
+	connections int // the limit of incoming ones
 
-	identity     atomic.Pointer[identity.Identity] // always durable
-	identityMu   sync.Mutex                        // serializes its changes
-	status       atomic.Pointer[wire.Status]
-	gateway      atomic.Pointer[remote.Client] // nil until the server has joined its cluster
-	metrics      metrics
-	health       health
+	running    sync.WaitGroup                    // Run waits for it before it closes the disk
+	identity   atomic.Pointer[identity.Identity] // always durable
+	identityMu sync.Mutex                        // serializes its changes
+	gateway    atomic.Pointer[remote.Client]     // forwards HTTP operations; nil until the server has joined its cluster
+
+	// From the goroutines of connections to the loop.
+	messages     chan message
+	requests     chan request
+	queued       atomic.Int64 // bytes in requests
 	transfers    transfers
-	acknowledged atomic.Pointer[notice]    // the last one with a Match
-	announced    atomic.Pointer[notice]    // the last one with a Commit
-	lastWait     atomic.Pointer[time.Time] // at which a timer last waited for a message of the leader
-	clientConns  sync.Map                  // its keys are the *wire.Conn of all clients
+	acknowledged atomic.Pointer[notice] // the last reminder of a leader, or nil
+	announced    atomic.Pointer[notice] // the last announcement of a leader, or nil
+	clientConns  sync.Map               // its keys are the *wire.Conn of all clients
 
-	messages chan message
-	requests chan request
-	queued   atomic.Int64 // bytes in requests
+	// From the loop to the other goroutines.
+	status   atomic.Pointer[wire.Status]
+	lastWait atomic.Pointer[time.Time] // at which a timer last waited for a message of the leader
 
+	// Any goroutine updates these.
+	metrics  metrics
+	health   health
 	warnedMu sync.Mutex
-	warned   map[string]time.Time
+	warned   map[string]time.Time // the warnings of the last minute, by their reason
+}
+
+// newServer fills in the default limits. It opens nothing.
+func newServer(c Config) *server {
+	c.sessions = cmp.Or(c.sessions, maxSessions)
+	c.minLog = cmp.Or(c.minLog, minLog)
+	c.maxStore = cmp.Or(c.maxStore, maxStore)
+	c.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
+	return &server{
+		Config:      c,
+		connections: connectionLimit(openFilesLimit()),
+		messages:    make(chan message, maxMessages),
+		requests:    make(chan request, maxRequests),
+		warned:      map[string]time.Time{},
+	}
 }
 
 // Run runs a server until ctx ends, or until it must stop with an error.
 func Run(ctx context.Context, c Config) error {
-	c.sessions = cmp.Or(c.sessions, maxSessions)
-	c.minLog = cmp.Or(c.minLog, minLog)
-	c.maxStore = cmp.Or(c.maxStore, maxStore)
-	s := &server{Config: c, messages: make(chan message, maxMessages), requests: make(chan request, maxRequests), warned: map[string]time.Time{}}
-	s.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
-	s.connections = connectionLimit(openFilesLimit())
+	s := newServer(c)
+
 	// Open rewrites the folder, and migrates it. So all reasons to refuse the start come first.
 	stored, err := disk.Peek(c.Data)
 	if err != nil {
@@ -111,6 +126,7 @@ func Run(ctx context.Context, c Config) error {
 		return err
 	}
 	defer listener.Close()
+
 	d, contents, err := disk.Open(c.Data)
 	if err != nil {
 		return err
@@ -120,29 +136,37 @@ func Run(ctx context.Context, c Config) error {
 	if d.Migrated {
 		s.Log.Info("upgraded the data folder; older versions of raftarium refuse it", "data", c.Data)
 	}
+
 	s.ctx, s.stop = context.WithCancelCause(ctx)
-	s.stop(s.run(contents, listener))
+	err = s.run(contents, listener)
+	s.stop(err) // no effect if the server has stopped already
 	s.running.Wait()
-	if err := context.Cause(s.ctx); !errors.Is(err, context.Cause(ctx)) {
-		return err
+
+	cause := context.Cause(s.ctx)
+	if stoppedByCaller := errors.Is(cause, context.Cause(ctx)); stoppedByCaller {
+		return nil
 	}
-	return nil
+	return cause
 }
 
 // connectionLimit leaves room for the server's own files, without which a write would fail.
 func connectionLimit(files int) int { return min(maxConnections, max(files-ownFiles, files/4)) }
 
+// run joins the cluster, and then runs the loop. It serves HTTP first, because new servers need each other's greetings to join.
 func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	if err := s.adopt(contents.Identity); err != nil {
 		return err
 	}
 	me, address := s.identity.Load(), s.Cluster[s.ID]
 	s.status.Store(&wire.Status{ID: s.ID, Disk: me.Disk, Cluster: me.Cluster, Role: "waiting"})
-	defer s.serveHTTP(listener).Close()
+	httpServer := s.serveHTTP(listener)
+	defer httpServer.Close()
 	s.running.Go(s.watchHealth)
+
 	if err := s.join(); err != nil {
 		return err
 	}
+
 	gateway, err := remote.New(s.identity.Load().Cluster, []string{address}, s.Security)
 	if err != nil {
 		return err
@@ -161,71 +185,16 @@ func (s *server) listen() (net.Listener, error) {
 		return nil, err
 	}
 	s.Log.Info("listening", "address", address, "data", s.Data)
-	if host, port, _ := net.SplitHostPort(address); !wire.Loopback(host) && listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
+
+	host, port, _ := net.SplitHostPort(address) // Listen has accepted it
+	resolvesToLoopback := !wire.Loopback(host) && listener.Addr().(*net.TCPAddr).IP.IsLoopback()
+	if resolvesToLoopback {
 		s.Log.Warn("other computers cannot reach this server", "reason", fmt.Sprintf("%s means %v here: add --listen :%s", address, listener.Addr(), port))
 	}
 	if s.connections < maxConnections {
 		s.Log.Warn("the limit of open files is low", "connections", s.connections)
 	}
 	return listener, nil
-}
-
-// checkOwner returns an error unless this server may use the folder with an identity.
-func (s *server) checkOwner(stored *identity.Identity) error {
-	if stored == nil || stored.Cluster == "" {
-		return nil
-	}
-	if stored.Server != s.ID {
-		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
-	}
-	return stored.CheckFolder()
-}
-
-// adopt takes over the stored identity, or creates one.
-func (s *server) adopt(stored *identity.Identity) error {
-	if err := s.checkOwner(stored); err != nil { // Peek had no lock
-		return err
-	}
-	address := s.Cluster[s.ID]
-	if stored == nil || stored.Cluster == "" {
-		settings := identity.Settings{Sessions: s.sessions}
-		me := *cmp.Or(stored, identity.New(settings))
-		me.Server = s.ID
-		me.Settings = settings
-		me.Founders = slices.Sorted(maps.Keys(s.Cluster))
-		me.Address = address
-		return s.setIdentity(&me)
-	}
-	s.identity.Store(stored) // a cluster keeps the settings of its first start
-	if stored.Address == address {
-		return nil
-	}
-	return s.setIdentity(stored.StartedAt(address))
-}
-
-func (s *server) setIdentity(me *identity.Identity) error {
-	err := s.disk.SetIdentity(me)
-	if err == nil {
-		s.identity.Store(me)
-	}
-	return err
-}
-
-// learn stores committed bindings of servers to data folders.
-func (s *server) learn(members map[raft.ID]identity.Member) {
-	s.identityMu.Lock()
-	defer s.identityMu.Unlock()
-	me := s.identity.Load()
-	if next := me.With(members); next != me {
-		if err := s.setIdentity(next); err != nil {
-			s.stop(err)
-		}
-	}
-}
-
-// address returns a server's address, or "". The configuration overrides the stored one.
-func (s *server) address(id raft.ID) string {
-	return cmp.Or(s.Cluster[id], s.identity.Load().Members[id].Address)
 }
 
 // warn logs a recurring problem at most once a minute.

@@ -9,54 +9,76 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/wire"
 	kvserver "raftarium/kv/server"
 )
 
+// metrics has the values of /metrics that are not in the status. serveMetrics describes them.
 type metrics struct {
-	clients, http, requests, dropped atomic.Int64
-	writes, writeTime                atomic.Int64
+	clients, http             atomic.Int64 // open connections, and running HTTP operations
+	requests, dropped, writes atomic.Int64 // since the start
+	writeTime                 atomic.Int64 // in nanoseconds
 }
 
-// publish updates the links, and the status that other goroutines read.
+// publish updates the links, and the status that other goroutines read. A published status is
+// immutable. publish runs in each round, so it allocates a new one only after a change.
 func (l *loop) publish() {
 	me := l.identity.Load()
 	old := l.status.Load()
+	l.node.Inspect(&l.state)
+
+	status := l.currentStatus(me)
+	status.Members = old.Members
+	membersChanged := me != l.greeting || !l.config.Equal(&l.state.Config)
+	if membersChanged {
+		status.Members = l.relink(me)
+	}
+
+	leadershipChanged := status.Role != old.Role || status.Term != old.Term || status.Leader != old.Leader
+	if leadershipChanged {
+		l.Log.Info("state changed", "role", status.Role, "term", status.Term, "leader", status.Leader.String())
+	}
+	if membersChanged || leadershipChanged || !sameProgress(&status, old) {
+		published := status
+		published.Lags = slices.Clone(status.Lags)
+		l.status.Store(&published)
+	}
+
+	if membersChanged {
+		update := l.membersUpdate()
+		for conn := range l.clientConns.Range {
+			conn.(*wire.Conn).Send(update)
+		}
+	}
+}
+
+// currentStatus returns the status without Members. Its Lags are valid until the next call.
+func (l *loop) currentStatus(me *identity.Identity) wire.Status {
 	st := &l.state
-	l.node.Inspect(st)
-	role, members := st.Role.String(), old.Members
+	role := st.Role.String()
 	if slices.Contains(st.Config.Learners, l.ID) {
 		role = "learner"
 	}
-	changed := me != l.greeting || !l.config.Equal(&st.Config)
-	if changed {
-		members = l.relink(me)
-	}
-	store := kvserver.StoreSize(l.service)
 	l.lags = l.lags[:0]
 	for i := range st.Peers {
 		p := &st.Peers[i]
 		l.lags = append(l.lags, wire.Lag{ID: p.ID, Entries: st.Commit - min(p.Match, st.Commit)})
 	}
-	if role != old.Role || st.Term != old.Term || st.Leader != old.Leader {
-		l.Log.Info("state changed", "role", role, "term", st.Term, "leader", st.Leader.String())
-	} else if !changed && st.Commit == old.Commit && st.Snapshot.Index == old.Snapshot && store == old.Store && slices.Equal(l.lags, old.Lags) {
-		return
-	}
-	l.status.Store(&wire.Status{
+	return wire.Status{
 		ID: l.ID, Disk: me.Disk, Cluster: me.Cluster, Role: role, Term: st.Term, Leader: st.Leader,
-		Commit: st.Commit, Snapshot: st.Snapshot.Index, Members: members, Store: store, Lags: slices.Clone(l.lags),
-	})
-	if changed {
-		news := l.news()
-		for conn := range l.clientConns.Range {
-			conn.(*wire.Conn).Send(news)
-		}
+		Commit: st.Commit, Snapshot: st.Snapshot.Index, Store: kvserver.StoreSize(l.service), Lags: l.lags,
 	}
 }
 
-// news returns the response that tells a client the members.
-func (s *server) news() *wire.Response { return &wire.Response{Value: wire.JSON(s.status.Load())} }
+func sameProgress(a, b *wire.Status) bool {
+	return a.Commit == b.Commit && a.Snapshot == b.Snapshot && a.Store == b.Store && slices.Equal(a.Lags, b.Lags)
+}
+
+// membersUpdate returns the response that tells a client the members.
+func (s *server) membersUpdate() *wire.Response {
+	return &wire.Response{Tag: wire.Unrequested, Value: wire.JSON(s.status.Load())}
+}
 
 // serveMetrics writes the text format of Prometheus.
 func (s *server) serveMetrics(w http.ResponseWriter, _ *http.Request) {

@@ -33,31 +33,42 @@ const (
 )
 
 // leaderRate measures the leader during one period in which the timers of a follower wait for it.
+// Only the loop uses it.
 type leaderRate struct {
 	leader   raft.ID
-	before   traffic // from the leader, at the start of the interval
-	interval time.Duration
-	replace  *atomic.Bool // the result of the probes
+	before   traffic       // from the leader, at the start of the interval
+	interval time.Duration // counts only the time in which data arrives
+	// The goroutines of the probes set replace. Each period has its own, so a late probe cannot affect the next period.
+	replace *atomic.Bool
 }
 
-// waitForLeader reports whether a timer should go on waiting for a message of the leader.
+// measure takes all traffic from the leader so far. If the interval is complete, it begins the next one, and
+// returns the rate in bytes per second. 100,000 new bytes in 2 s give 50,000.
+func (m *leaderRate) measure(received traffic) (rate int, complete bool) {
+	duration := received.duration - m.before.duration
+	if duration < m.interval {
+		return 0, false
+	}
+	rate = int(float64(received.bytes-m.before.bytes) / duration.Seconds())
+	m.before = received
+	return rate, true
+}
+
+// waitForLeader begins or continues a period of waiting, for a timer that has expired during a message of the
+// leader. It starts probes if the leader is slow. After they have passed, it returns false, and the timer fires.
 func (l *loop) waitForLeader() bool {
 	m := &l.leaderRate
 	received := l.transfers.with(l.state.Leader).received
-	if m.leader != l.state.Leader || !l.waitedRecently() {
+	if newPeriod := m.leader != l.state.Leader || !l.waitedRecently(); newPeriod {
 		*m = leaderRate{leader: l.state.Leader, before: received, interval: firstInterval, replace: new(atomic.Bool)}
 	}
-	l.lastWait.Store(new(l.now))
+	l.lastWait.Store(new(l.now)) // acceptProbe reads it on other goroutines
 	if m.replace.Load() {
 		return false
 	}
-	duration := received.duration - m.before.duration
-	if duration < m.interval {
-		return true
-	}
-	rate := int(float64(received.bytes-m.before.bytes) / duration.Seconds())
-	m.before = received
-	if rate < slowRate && l.state.Config.IsVoter(l.ID) {
+
+	rate, complete := m.measure(received)
+	if complete && rate < slowRate && l.state.Config.IsVoter(l.ID) {
 		m.interval = min(2*m.interval, lastInterval)
 		l.startProbes(rate, m.replace)
 	}

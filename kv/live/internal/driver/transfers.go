@@ -33,6 +33,7 @@ type traffic struct {
 	duration time.Duration
 }
 
+// advanced records that a large message is in transit now. part is empty if nothing was measured, as for an outgoing message.
 func (t *transfers) advanced(peer raft.ID, part traffic) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -52,31 +53,51 @@ func (t *transfers) with(peer raft.ID) transfer {
 	return t.peers[peer]
 }
 
-// reportProgress returns the function for Conn.OnProgress.
+// trafficMeter adds up the arriving bytes of one connection, and yields at most one part for each heartbeat.
+//
+// With a heartbeat of 50 ms, if 1,000 bytes arrive 20, 40 and 60 ms after the last part, the third
+// arrival yields a part of 3,000 bytes in 60 ms.
+type trafficMeter struct {
+	timing raft.Timing
+	since  time.Time // the end of the last part
+	bytes  int64     // since then
+}
+
+// add counts bytes, and returns the part that they complete, if any. The first part after a pause
+// is empty, because its duration says nothing about the link.
+func (m *trafficMeter) add(bytes int, now time.Time) (part traffic, complete bool) {
+	m.bytes += int64(bytes)
+	elapsed := now.Sub(m.since)
+	if elapsed < m.timing.Heartbeat {
+		return traffic{}, false
+	}
+
+	if elapsed <= m.timing.ElectionMin {
+		part = traffic{bytes: m.bytes, duration: elapsed}
+	}
+	m.since = now
+	m.bytes = 0
+	return part, true
+}
+
+// reportProgress returns the function for Conn.OnProgress, which runs on the goroutine that receives from peer.
 func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
-	var last time.Time
-	var part traffic
+	meter := trafficMeter{timing: s.Timing}
 	return func(bytes int) {
-		part.bytes += int64(bytes)
-		part.duration = time.Since(last)
-		if part.duration < s.Timing.Heartbeat {
+		part, complete := meter.add(bytes, time.Now())
+		if !complete {
 			return
 		}
-		if wasIdle := part.duration > s.Timing.ElectionMin; wasIdle {
-			part = traffic{}
-		}
 		s.transfers.advanced(peer, part)
-		last = time.Now()
-		part = traffic{}
 		if peer == s.status.Load().Leader {
-			s.health.catchUp.end()
+			s.health.catchUp.end() // a follower that receives data is not stuck
 		}
-		back.Send(wire.JSON(notice{}))
+		back.Send(wire.JSON(notice{})) // the sender must postpone its timers too
 	}
 }
 
 // awaitsTransfer reports whether an expired timer must wait, because it would mistake a large
-// message for silence.
+// message for silence. A follower also measures its leader meanwhile, and may stop waiting.
 func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
 	inTransit := func(peer raft.ID) bool { return l.now.Sub(l.transfers.with(peer).last) < l.Timing.ElectionMin }
 	switch key {

@@ -31,14 +31,16 @@ type History struct {
 
 	do      Do
 	stop    func()
-	clock   atomic.Int64
-	started atomic.Int64
-	mu      sync.Mutex
-	byKey   map[string][]porcupine.Operation
+	clock   atomic.Int64 // orders all calls and returns
+	started atomic.Int64 // the number of operations
+
+	mu    sync.Mutex
+	byKey map[string][]porcupine.Operation // without failed Gets and refused writes
 }
 
 const (
-	operationsPerKey = 200
+	operationsPerKey = 200           // a short history is quick to check
+	phaseLength      = 50            // operations; see chooseOp
 	never            = math.MaxInt64 // return time of an operation without a result
 )
 
@@ -58,50 +60,75 @@ func Run(t testing.TB, workers int, do Do) *History {
 	return h
 }
 
-// operate gets and returns a guess of the value. A worker with a guess tries to swap it.
-func (h *History) operate(ctx context.Context, guess string) string {
-	n := h.started.Add(1)
-	op := kv.Op{Kind: kv.Get, Key: fmt.Sprint("key", n/operationsPerKey)}
-	switch text := fmt.Sprintf("(%d)", n%operationsPerKey); {
-	case guess != "":
-		op = kv.Op{Kind: kv.CompareAndSwap, Key: op.Key, Old: guess, Value: guess + text}
-	case n%4 != 0 && n/(operationsPerKey/4)%2 == 0: // Appends would let most comparisons fail
-		op.Kind, op.Value = kv.Append, text
+// chooseOp returns operation number n. A worker that has just seen a value tries to swap it. Otherwise,
+// phases with and without Appends alternate, because Appends let most comparisons fail:
+//
+//	n = 1 to 49      key0   three of four append a text such as "(7)", and the others are Gets
+//	n = 50 to 99     key0   only Gets
+//	n = 200 to 249   key1   as in the first phase
+func chooseOp(n int64, seen string) kv.Op {
+	key := fmt.Sprint("key", n/operationsPerKey)
+	text := fmt.Sprintf("(%d)", n%operationsPerKey)
+	phaseHasAppends := (n/phaseLength)%2 == 0
+	switch {
+	case seen != "":
+		return kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: seen, Value: seen + text}
+	case phaseHasAppends && n%4 != 0:
+		return kv.Op{Kind: kv.Append, Key: key, Value: text}
 	}
+	return kv.Op{Kind: kv.Get, Key: key}
+}
+
+// operate executes one operation. It returns the value of a successful Get, or "". seen is the worker's previous result.
+func (h *History) operate(ctx context.Context, seen string) string {
+	n := h.started.Add(1)
+	op := chooseOp(n, seen)
 	if n%3 == 0 { // some callers give up, so that errors are checked too
 		var cancel func()
 		ctx, cancel = context.WithTimeout(ctx, rand.N(50*time.Millisecond))
 		defer cancel()
 	}
+
 	call := h.clock.Add(1)
 	value, err := h.do(ctx, op)
 	done := porcupine.Operation{Input: op, Call: call, Output: value, Return: h.clock.Add(1)}
-	switch {
-	case op.Kind == kv.Get && err != nil:
-		return ""
-	case op.Kind == kv.Get:
+
+	if op.Kind != kv.Get {
+		h.addWrite(op, done, err)
+	} else if err == nil {
 		h.Gets.Add(1)
+		h.add(op.Key, done)
+		return value
+	}
+	return ""
+}
+
+func (h *History) addWrite(op kv.Op, done porcupine.Operation, err error) {
+	switch {
 	case err == nil:
 		h.Acknowledged.Add(1)
-		if value == "true" {
+		if done.Output == "true" {
 			h.Swapped.Add(1)
 		} else if op.Kind == kv.CompareAndSwap {
 			h.NotSwapped.Add(1)
 		}
 	case errors.Is(err, kv.ErrMaybe):
+		// Assume that it succeeds at some later time. Check drops it if the final value lacks its unique text.
 		h.Maybe.Add(1)
-		done.Return, done.Output = never, "true" // Check drops it if it had no effect
+		done.Return = never
+		done.Output = "true"
 	default:
+		// Leave it out. If it took effect all the same, no order explains the final value, and Check fails.
 		h.Refused.Add(1)
-		return "" // if it took effect, no order explains the final value
+		return
 	}
+	h.add(op.Key, done)
+}
+
+func (h *History) add(key string, done porcupine.Operation) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.byKey[op.Key] = append(h.byKey[op.Key], done)
-	if op.Kind != kv.Get {
-		return ""
-	}
-	return value
+	h.byKey[key] = append(h.byKey[key], done)
 }
 
 // Progress waits for n more acknowledged writes.

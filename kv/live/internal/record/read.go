@@ -2,7 +2,6 @@ package record
 
 import (
 	"bufio"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,18 +11,6 @@ import (
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
-
-// Step is one step of the consensus node (Event and Effects) or of the service
-// (ServerEvent and ServerEffects).
-type Step struct {
-	Time int64
-	// Sent is, for a Deliver, the Time of the sender's step that has the Send.
-	Sent          int64
-	Event         raft.Event
-	Effects       *raft.Effects
-	ServerEvent   kv.ServerEvent
-	ServerEffects *kv.ServerEffects
-}
 
 // End is the way in which a record ends.
 type End uint8
@@ -35,6 +22,16 @@ const (
 	Full               // the record reached its limit, and the server went on
 )
 
+// appendEnd appends the mark that ends a record: a frame with only kindEnd and the End.
+func appendEnd(b []byte, end End) []byte { return wire.AppendFrame(b, wire.Bytes{kindEnd, byte(end)}) }
+
+func parseEnd(frame []byte) (end End, ok bool) {
+	if len(frame) != 2 || frame[0] != kindEnd || End(frame[1]) > Full {
+		return Cut, false
+	}
+	return End(frame[1]), true
+}
+
 // Reader plays a record on a pair of machines.
 type Reader struct {
 	Header
@@ -43,7 +40,7 @@ type Reader struct {
 	in        *bufio.Reader
 	node      raft.Machine
 	server    kv.Server
-	steps     int
+	steps     int // the number of the current step, from 1
 	out       raft.Effects
 	serverOut kv.ServerEffects
 	applies   []kv.ServerEvent // effects of the node that the service has not received yet
@@ -71,12 +68,14 @@ func NewReader(in io.Reader, node raft.Machine, server kv.Server) (*Reader, erro
 // error, the earlier steps are still valid.
 func (r *Reader) Next() (s Step, err error) {
 	b, err := wire.ReadFrame(r.in, nil, FileLimit)
-	if len(b) == 2 && b[0] == kindEnd && End(b[1]) <= Full {
-		r.End, err = End(b[1]), io.EOF
+	if end, ok := parseEnd(b); ok {
+		r.End = end
+		return s, io.EOF
 	}
 	if err == io.EOF || err == io.ErrUnexpectedEOF {
 		return s, io.EOF
 	}
+
 	r.steps++
 	if err == nil {
 		err = r.play(b, &s)
@@ -90,119 +89,93 @@ func (r *Reader) Next() (s Step, err error) {
 // Skim visits the remaining steps without playing them. from is the sender of a step's message,
 // or raft.None. It ends at the first error, which Next would report.
 func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
-	for b, err := wire.ReadFrame(r.in, nil, FileLimit); err == nil && len(b) >= stepHeader; b, err = wire.ReadFrame(r.in, b, FileLimit) {
-		var from, sent uint64
-		if id, n := binary.Uvarint(b[stepHeader:]); n > 0 && (b[0] == kindDeliver || b[0] == kindDeliverSlow) {
-			from = id
-			sent, _ = binary.Uvarint(b[stepHeader+n:])
+	var buffer []byte
+	for {
+		frame, err := wire.ReadFrame(r.in, buffer, FileLimit)
+		if err != nil {
+			return
 		}
-		visit(int64(order.Uint64(b[1:])), raft.ID(from), int64(sent))
+		buffer = frame
+		h, in, err := splitHeader(frame)
+		if err != nil { // also for the mark at the end
+			return
+		}
+
+		if h.kind == kindDeliver || h.kind == kindDeliverSlow {
+			from, sent := in.origin()
+			visit(h.time, from, sent)
+		} else {
+			visit(h.time, raft.None, 0)
+		}
 	}
 }
 
-// stepHeader is the size of a step's kind, time and digest.
-const stepHeader = 13
-
-var errShort = errors.New("it is cut short")
-
-func (r *Reader) play(b []byte, s *Step) (err error) {
-	if len(b) < stepHeader {
-		return errShort
-	}
-	if (b[0] == kindServerStart) != (r.steps == 1) || (b[0] == kindStart) != (r.steps == 2) {
-		return errors.New("only the first two steps start the machines")
-	}
-	s.Time = int64(order.Uint64(b[1:]))
-	if err := r.decode(b[0], b[stepHeader:], s); err != nil {
+// play decodes a frame into s, steps the machine, and compares the effects with the recorded digest.
+func (r *Reader) play(frame []byte, s *Step) error {
+	h, in, err := splitHeader(frame)
+	if err != nil {
 		return err
 	}
+	mustStartService, mustStartNode := r.steps == 1, r.steps == 2
+	if (h.kind == kindServerStart) != mustStartService || (h.kind == kindStart) != mustStartNode {
+		return errors.New("only the first two steps start the machines")
+	}
+
+	s.Time = h.time
+	if h.kind == kindApplied || h.kind == kindRestored {
+		s.ServerEvent, err = r.takeApply()
+	} else {
+		err = s.decodeEvent(h.kind, in)
+	}
+	if err != nil {
+		return err
+	}
+
+	if err := r.stepMachine(s); err != nil {
+		return err
+	}
+	if s.digest() != h.digest {
+		return errors.New("the effects differ from the recorded ones: use the version of raftarium that wrote the record")
+	}
+	return nil
+}
+
+// takeApply returns the node's oldest apply. The record says only when the service got it, because the node computes its contents again.
+func (r *Reader) takeApply() (kv.ServerEvent, error) {
+	if len(r.applies) == 0 {
+		return nil, errors.New("the node has applied nothing")
+	}
+	ev := r.applies[0]
+	r.applies = r.applies[1:]
+	return ev, nil
+}
+
+// stepMachine gives the event of s to its machine, and sets the effects of s.
+func (r *Reader) stepMachine(s *Step) (err error) {
 	// The machines trust their driver, but a file may contain anything.
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the machine refuses it: %v", p)
 		}
 	}()
-	if s.Event != nil {
-		s.Effects = &r.out
-		r.out.Reset()
-		r.node.Step(s.Event, &r.out)
-		for _, a := range r.out.Applies {
-			if a.Snapshot != nil {
-				r.applies = append(r.applies, &kv.Restored{Index: a.Snapshot.Index, State: a.Snapshot.Data})
-			}
-			if len(a.Entries) > 0 {
-				r.applies = append(r.applies, &kv.Applied{Entries: a.Entries})
-			}
-		}
-	} else {
+
+	if s.Event == nil {
 		s.ServerEffects = &r.serverOut
 		r.serverOut.Reset()
 		r.server.Step(s.ServerEvent, &r.serverOut)
+		return nil
 	}
-	if s.digest() != order.Uint32(b[9:]) {
-		return errors.New("the effects differ from the recorded ones: use the version of raftarium that wrote the record")
+
+	s.Effects = &r.out
+	r.out.Reset()
+	r.node.Step(s.Event, &r.out)
+	for _, a := range r.out.Applies {
+		if a.Snapshot != nil {
+			r.applies = append(r.applies, &kv.Restored{Index: a.Snapshot.Index, State: a.Snapshot.Data})
+		}
+		if len(a.Entries) > 0 {
+			r.applies = append(r.applies, &kv.Applied{Entries: a.Entries})
+		}
 	}
 	return nil
-}
-
-func (r *Reader) decode(kind byte, b []byte, s *Step) (err error) {
-	var short error
-	next := func() uint64 {
-		v, n := binary.Uvarint(b)
-		if n <= 0 {
-			short, n = errShort, len(b)
-		}
-		b = b[n:]
-		return v
-	}
-	switch kind {
-	case kindStart:
-		s.Event = new(raft.Start)
-		err = json.Unmarshal(b, s.Event)
-	case kindDeliver, kindDeliverSlow:
-		ev := &raft.Deliver{From: raft.ID(next()), DiskSlow: kind == kindDeliverSlow}
-		s.Event, s.Sent = ev, int64(next())
-		ev.Msg, err = raft.DecodeMessage(b)
-	case kindTimer:
-		s.Event = &raft.TimerFired{Key: raft.TimerKey(next())}
-	case kindSaved:
-		s.Event = &raft.Saved{Seq: raft.SaveSeq(next())}
-	case kindPropose:
-		ev := new(raft.Propose)
-		for s.Event = ev; len(b) > 0; {
-			handle, size := next(), next()
-			if size > uint64(len(b)) {
-				return errShort
-			}
-			ev.Proposals = append(ev.Proposals, raft.Proposal{Handle: raft.Handle(handle), Data: b[:size:size]})
-			b = b[size:]
-		}
-	case kindRead:
-		s.Event = &raft.Read{Handle: raft.Handle(next())}
-	case kindCompact:
-		index := raft.Index(next())
-		s.Event = &raft.Compact{Index: index, State: b}
-	case kindChange:
-		s.Event = new(raft.ChangeMembership)
-		err = json.Unmarshal(b, s.Event)
-	case kindServerStart:
-		s.ServerEvent = new(kv.ServerStart)
-		err = json.Unmarshal(b, s.ServerEvent)
-	case kindRequest:
-		var req kv.Request
-		req, err = kv.DecodeRequest(b)
-		s.ServerEvent = &kv.ServerDeliver{Req: &req}
-	case kindApplied, kindRestored:
-		if len(r.applies) == 0 {
-			return errors.New("the node has applied nothing")
-		}
-		s.ServerEvent, r.applies = r.applies[0], r.applies[1:]
-	case kindAnswered:
-		s.ServerEvent = &kv.Answered{Answer: raft.Answer{
-			Handle: raft.Handle(next()), Outcome: raft.Outcome(next()), Index: raft.Index(next()), Term: raft.Term(next()), Leader: raft.ID(next()),
-		}}
-	default:
-		err = fmt.Errorf("%d is not a known kind", kind)
-	}
-	return errors.Join(short, err)
 }

@@ -11,7 +11,6 @@
 package record
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
@@ -20,7 +19,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/kv"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
@@ -50,34 +48,15 @@ type Header struct {
 	Number int `json:"number"`
 }
 
-// The kinds of steps. Their values are part of the format.
-const (
-	kindStart byte = iota + 1
-	kindDeliver
-	kindTimer
-	kindSaved
-	kindPropose
-	kindRead
-	kindCompact
-	kindChange
-	kindServerStart
-	kindRequest
-	kindApplied
-	kindRestored
-	kindAnswered
-	kindEnd
-	kindDeliverSlow // with DiskSlow
-)
-
-var order = binary.BigEndian
-
 // Writer writes one record. A nil Writer records nothing.
 type Writer struct {
 	file *os.File
-	path string // that file gets with its first steps, or ""
-	buf  []byte
-	room int  // bytes left after buf
-	step Step // reused, to save an allocation
+	path string // the final name of file, until the first Flush renames it; then ""
+	buf  []byte // the frames since the last Flush
+	room int    // the bytes that further steps may take; the mark at the end always fits
+	// ended means that the Writer accepts no more steps, because the record is full or a write has failed.
+	ended bool
+	step  Step // reused, to save an allocation
 }
 
 // Files returns the paths of the records in a data folder, oldest first.
@@ -111,19 +90,13 @@ func Create(data string, h Header, limit int) (*Writer, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := prune(old, limit); err != nil {
+		return nil, err
+	}
+
 	h.Number = 1
-	total := int64(limit)
-	for i, path := range slices.Backward(old) {
+	for _, path := range old {
 		h.Number = max(h.Number, number(path)+1)
-		info, err := os.Stat(path)
-		if err != nil {
-			return nil, err
-		}
-		if total += info.Size(); total > folderLimit || len(old)-i >= maxFiles {
-			if err := os.Remove(path); err != nil {
-				return nil, err
-			}
-		}
 	}
 	path := filepath.Join(data, Folder, fmt.Sprintf("%08d%s", h.Number, extension))
 	file, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
@@ -132,19 +105,44 @@ func Create(data string, h Header, limit int) (*Writer, error) {
 	}
 	w := &Writer{file: file, path: path, buf: wire.AppendFrame([]byte(Magic), wire.JSON(h))}
 	w.room = limit - len(w.buf) - len(appendEnd(nil, Full))
+	w.ended = w.room < 0
 	return w, nil
 }
 
-// Add buffers a step.
+// prune deletes the oldest records, so that the folder stays within its limits with one more of newSize bytes.
+// For example, if all records have FileLimit bytes, the three newest stay.
+func prune(oldestFirst []string, newSize int) error {
+	files, bytes := 1, int64(newSize)
+	for _, path := range slices.Backward(oldestFirst) {
+		info, err := os.Stat(path)
+		if err != nil {
+			return err
+		}
+		files++
+		bytes += info.Size()
+		if files > maxFiles || bytes > folderLimit {
+			if err := os.Remove(path); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// Add buffers a step. If that does not fit, it ends the record as Full instead, and the next Flush returns an error.
 func (w *Writer) Add(s Step) {
-	if w == nil || w.room < 0 {
+	if w == nil || w.ended {
 		return
 	}
-	at := len(w.buf)
+	start := len(w.buf)
 	w.step = s
 	w.buf = wire.AppendFrame(w.buf, &w.step)
-	if w.room -= len(w.buf) - at; w.room < 0 {
-		w.buf = appendEnd(w.buf[:at], Full)
+
+	if size := len(w.buf) - start; size <= w.room {
+		w.room -= size
+	} else {
+		w.buf = appendEnd(w.buf[:start], Full)
+		w.ended = true
 	}
 }
 
@@ -158,14 +156,16 @@ func (w *Writer) Flush() error {
 	if w.path != "" {
 		err = errors.Join(err, w.publish())
 	}
-	if w.buf = w.buf[:0]; cap(w.buf) > maxBuffer {
+	w.buf = w.buf[:0]
+	if cap(w.buf) > maxBuffer {
 		w.buf = nil
 	}
-	if err == nil && w.room < 0 {
+
+	if err == nil && w.ended {
 		err = errors.New("the record has reached its size limit")
 	}
 	if err != nil {
-		w.room = -1
+		w.ended = true
 		w.file.Close()
 	}
 	return err
@@ -186,101 +186,12 @@ func (w *Writer) Close() error {
 	if w == nil {
 		return nil
 	}
-	if w.room >= 0 {
+	if !w.ended {
+
 		w.buf = appendEnd(w.buf, Stopped)
 	}
 	if err := w.Flush(); err != nil {
 		return err
 	}
 	return w.file.Close()
-}
-
-func appendEnd(b []byte, end End) []byte { return wire.AppendFrame(b, wire.Bytes{kindEnd, byte(end)}) }
-
-// AppendTo appends the encoding of the step. Rare events are in JSON.
-func (s *Step) AppendTo(b []byte) []byte {
-	begin := func(kind byte, numbers ...uint64) []byte {
-		b = order.AppendUint32(order.AppendUint64(append(b, kind), uint64(s.Time)), s.digest())
-		for _, n := range numbers {
-			b = binary.AppendUvarint(b, n)
-		}
-		return b
-	}
-	switch ev := s.Event.(type) {
-	case *raft.Start:
-		return append(begin(kindStart), wire.JSON(ev)...)
-	case *raft.Deliver:
-		kind := kindDeliver
-		if ev.DiskSlow {
-			kind = kindDeliverSlow
-		}
-		return ev.Msg.AppendTo(begin(kind, uint64(ev.From), uint64(s.Sent)))
-	case *raft.TimerFired:
-		return begin(kindTimer, uint64(ev.Key))
-	case *raft.Saved:
-		return begin(kindSaved, uint64(ev.Seq))
-	case *raft.Propose:
-		begin(kindPropose)
-		for _, p := range ev.Proposals {
-			b = binary.AppendUvarint(b, uint64(p.Handle))
-			b = append(binary.AppendUvarint(b, uint64(len(p.Data))), p.Data...)
-		}
-		return b
-	case *raft.Read:
-		return begin(kindRead, uint64(ev.Handle))
-	case *raft.Compact:
-		return append(begin(kindCompact, uint64(ev.Index)), ev.State...)
-	case *raft.ChangeMembership:
-		return append(begin(kindChange), wire.JSON(ev)...)
-	}
-	// The contents of Applied and Restored are effects of the node, which a Reader computes.
-	switch ev := s.ServerEvent.(type) {
-	case *kv.ServerStart:
-		return append(begin(kindServerStart), wire.JSON(ev)...)
-	case *kv.ServerDeliver:
-		return ev.Req.AppendTo(begin(kindRequest))
-	case *kv.Applied:
-		return begin(kindApplied)
-	case *kv.Restored:
-		return begin(kindRestored)
-	case *kv.Answered:
-		a := &ev.Answer
-		return begin(kindAnswered, uint64(a.Handle), uint64(a.Outcome), uint64(a.Index), uint64(a.Term), uint64(a.Leader))
-	}
-	panic(fmt.Sprintf("record: no encoding for the event %T, %T", s.Event, s.ServerEvent))
-}
-
-// digest summarizes the effects, so that a Reader notices machines that behave differently.
-// It omits the data, which would cost too much time.
-func (s *Step) digest() uint32 {
-	var h uint64
-	add := func(numbers ...uint64) {
-		for _, n := range numbers {
-			h = (h + n + 1) * 0x9e3779b97f4a7c15
-		}
-	}
-	if out := s.Effects; out != nil {
-		for _, v := range out.Saves {
-			add(uint64(v.Seq), uint64(v.State.Term), uint64(v.State.Vote), uint64(v.From), uint64(len(v.Entries)))
-		}
-		for _, v := range out.Applies {
-			add(uint64(len(v.Entries)))
-		}
-		for _, v := range out.Answers {
-			add(uint64(v.Handle), uint64(v.Outcome), uint64(v.Index))
-		}
-		for _, v := range out.Sends {
-			add(uint64(v.After), uint64(v.To), uint64(v.Msg.Kind()), uint64(v.Msg.MessageTerm()))
-		}
-	}
-	if out := s.ServerEffects; out != nil {
-		add(uint64(len(out.Proposals)), uint64(len(out.Reads)))
-		for _, v := range out.Replies {
-			add(uint64(v.Client), v.Seq, uint64(v.Status), uint64(v.Index), uint64(len(v.Value)))
-			if v.Swapped { // older records keep their digests
-				add(1)
-			}
-		}
-	}
-	return uint32(h >> 32)
 }

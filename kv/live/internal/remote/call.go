@@ -3,11 +3,9 @@ package remote
 import (
 	"context"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -27,34 +25,21 @@ const timePerByte = 2 * time.Microsecond
 // was answered. TCP loses no request, and a copy would only burden a slow server or link.
 const resendInterval = 5 * time.Second
 
-// Error is the failure of a request.
-type Error struct {
-	Status kv.Status // the refusal, or Lost if the client gave up
-	Maybe  bool
-	Cause  error
-}
-
-// Error states the cause, and whether the operation may have taken effect.
-func (e *Error) Error() string {
-	if e.Maybe {
-		return fmt.Sprintf("%v; %v", e.Cause, kv.ErrMaybe)
-	}
-	return fmt.Sprintf("%v; the operation had no effect", e.Cause)
-}
-
-// Unwrap returns the cause.
-func (e *Error) Unwrap() error { return e.Cause }
-
-// Is matches kv.ErrMaybe if the operation may have taken effect.
-func (e *Error) Is(target error) bool { return e.Maybe && target == kv.ErrMaybe }
-
-// event is a response, a new connection or a failed one.
+// event is the news from the goroutine of an endpoint to a call.
 type event struct {
-	from      *endpoint
-	response  wire.Response
-	connected bool
-	err       error
+	kind     eventKind
+	from     *endpoint
+	response wire.Response // if it has responded
+	err      error         // if it has disconnected
 }
+
+type eventKind uint8
+
+const (
+	responded eventKind = iota
+	connected
+	disconnected // or the dial has failed
+)
 
 // driver is the reusable part of a call.
 type driver struct {
@@ -62,7 +47,7 @@ type driver struct {
 	out        kv.ClientEffects
 	timer      *time.Timer
 	events     chan event
-	unanswered map[*endpoint]sentTry
+	unanswered map[*endpoint]sentTry // the last try at each endpoint, until that responds
 }
 
 type sentTry struct {
@@ -75,7 +60,7 @@ func newDriver() any {
 }
 
 // call drives a client machine for one request. The machine chooses the servers and the
-// times of the tries.
+// times of the tries. All methods in this file but notify run on the goroutine of Call.
 type call struct {
 	*driver
 	ctx     context.Context // of the caller
@@ -84,10 +69,14 @@ type call struct {
 	try     *kv.Request // the machine's last request
 	target  *endpoint   // its receiver; written under Client.mu
 	known   int         // number of endpoints that the machine knows
-	failed  []*endpoint
-	// open counts the tries that left and were not refused. Each may take effect.
-	open            int
-	refusal, broken error // the last ones, for the message
+	failed  []*endpoint // those that have disconnected during this call
+
+	// inDoubt counts the tries that may take effect. Each try adds 1 when it leaves, and settleDoubt
+	// subtracts it if its response rules an effect out. If S1 stays silent and S2 refuses, it is 1, so
+	// an error of the call says "maybe".
+	inDoubt int
+	// For the text of an error: the last refusal of a server, and the last error of a connection.
+	lastRefusal, lastFailure error
 
 	// Client.mu guards these fields.
 	tries    int // that left
@@ -108,24 +97,12 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
 	}
-	k := &call{driver: c.drivers.Get().(*driver), ctx: ctx, client: c, request: r}
-	c.mu.Lock()
-	c.tag++
-	k.request.Tag, c.calls[c.tag] = c.tag, k
-	// The machine with ID n begins at the nth server.
-	start := &kv.ClientStart{ID: kv.ClientID(c.leader.Load()), Servers: c.numbers, Timing: timing}
-	c.mu.Unlock()
+	k := c.newCall(ctx, r)
 	defer k.release()
-	start.Timing.Timeout += time.Duration(r.Size()) * timePerByte
-	if r.Kind == kv.Get {
-		binary.BigEndian.PutUint64(k.request.Session[:], c.name)
-		binary.BigEndian.PutUint64(k.request.Session[8:], k.request.Tag)
-	}
-	k.known = len(start.Servers)
-	k.step(start)
 	if ctx.Err() == nil {
 		k.step(&kv.Invoke{Op: kv.Op{Kind: kv.Get}}) // all kinds are retried alike
 	}
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -133,19 +110,39 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 		case <-c.ctx.Done():
 			return wire.Response{}, k.fail(kv.Lost, errClosed)
 		case <-k.timer.C:
-			if k.unanswered[k.target].conn != nil && k.awaitsTransfer() {
-				k.timer.Reset(timing.Timeout)
-			} else {
-				k.retry(&kv.ClientTimerFired{})
-			}
+			k.handleTimeout()
 		case ev := <-k.events:
-			if done, err := k.handle(&ev); done {
+			if ev.kind != responded {
+				k.handleConnection(&ev)
+			} else if done, err := k.handleResponse(ev.from, &ev.response); done {
 				return ev.response, err
 			}
 		}
 	}
 }
 
+// newCall registers a call under a new tag, and starts its machine. The caller must release it.
+func (c *Client) newCall(ctx context.Context, r wire.Request) *call {
+	k := &call{driver: c.drivers.Get().(*driver), ctx: ctx, client: c, request: r}
+	c.mu.Lock()
+	c.tag++
+	k.request.Tag = c.tag
+	c.calls[c.tag] = k
+	// The machine with ID n begins at the nth server.
+	start := &kv.ClientStart{ID: kv.ClientID(c.leader.Load()), Servers: c.numbers, Timing: timing}
+	c.mu.Unlock()
+
+	if r.Kind == kv.Get { // in place of a session, its tries share a unique name
+		binary.BigEndian.PutUint64(k.request.Session[:], c.name)
+		binary.BigEndian.PutUint64(k.request.Session[8:], k.request.Tag)
+	}
+	start.Timing.Timeout += time.Duration(r.Size()) * timePerByte
+	k.known = len(start.Servers)
+	k.step(start)
+	return k
+}
+
+// release unregisters the call, so that it gets no more events, and then empties its driver for reuse.
 func (k *call) release() {
 	k.client.mu.Lock()
 	delete(k.client.calls, k.request.Tag)
@@ -158,74 +155,73 @@ func (k *call) release() {
 	k.client.drivers.Put(k.driver)
 }
 
-func (k *call) handle(ev *event) (done bool, err error) {
+func (k *call) handleTimeout() {
+	if _, sent := k.unanswered[k.target]; sent && k.awaitsTransfer() {
+		k.timer.Reset(timing.Timeout)
+	} else {
+		k.retry(&kv.ClientTimerFired{})
+	}
+}
+
+func (k *call) handleConnection(ev *event) {
 	switch {
-	case !ev.connected && ev.err == nil:
-		return k.response(ev.from, &ev.response)
-	case ev.from != k.target:
-	case ev.connected:
+	case ev.from != k.target: // the call has moved on
+	case ev.kind == connected:
 		k.send(k.target.number)
 	case slices.Contains(k.failed, ev.from):
 		// Back off: followers name a dead leader until the next election.
 		k.refuse(ev.from, kv.NotLeader, raft.None)
-	default:
-		k.failed, k.broken = append(k.failed, ev.from), ev.err
+	default: // its first failure counts as a timeout
+		k.failed = append(k.failed, ev.from)
+		k.lastFailure = ev.err
 		k.retry(&kv.ClientTimerFired{})
 	}
-	return false, nil
 }
 
-func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error) {
-	c, hint := k.client, raft.None
+// handleResponse ends the call after a success or a final refusal. Otherwise it lets the machine try again.
+func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err error) {
 	delete(k.unanswered, from)
+	k.settleDoubt(r.Status)
+
+	hint := raft.None
 	switch r.Status {
 	case kv.OK:
-		c.leader.Store(uint32(from.number))
+		k.client.leader.Store(uint32(from.number))
 		return true, nil
 	case kv.Lost:
-		k.refusal = fmt.Errorf("%s does not know the result", from.address)
+		k.lastRefusal = fmt.Errorf("%s does not know the result", from.address)
 	case kv.Busy:
-		if !k.changesMembership() { // a membership change advances with each try
-			k.open--
-		}
-		k.refusal = fmt.Errorf("%s: %s", from.address, r.Value)
+		k.lastRefusal = fmt.Errorf("%s: %s", from.address, r.Value)
 	case kv.NotLeader:
-		k.open--
-		if len(r.Value) == 0 {
-			k.refusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
-			break
+		if len(r.Value) > 0 {
+			hint = k.client.learnLeader(r.Leader, string(r.Value))
+		} else {
+			k.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
 		}
-		c.mu.Lock()
-		if e := c.learn(r.Leader, string(r.Value)); e != nil {
-			hint = e.number
-		}
-		c.mu.Unlock()
 	default:
-		switch {
-		case r.Status == wire.Invalid && k.changesMembership():
-			// A confirmed leader has found the change impossible, so unanswered tries did not make it.
-			k.open = 0
-		case r.Status != wire.Superseded: // such a request may have taken effect before
-			k.open--
-		}
-		reason := string(r.Value)
-		if strings.HasSuffix(reason, wire.UnknownKind) {
-			unknown := k.request.Kind.String()
-			if k.request.Condition != "" {
-				unknown = "conditional writes"
-			}
-			reason = fmt.Sprintf("the leader at %s does not know %s: it needs a newer version of raftarium", from.address, unknown)
-		}
-		return true, k.fail(r.Status, errors.New(reason))
+		return true, k.fail(r.Status, k.explain(from, r))
 	}
 	k.refuse(from, r.Status, hint)
 	return false, nil
 }
 
-func (k *call) changesMembership() bool {
-	return k.request.Kind == wire.AddMember || k.request.Kind == wire.RemoveMember
+// settleDoubt updates inDoubt for the response to one try.
+func (k *call) settleDoubt(status kv.Status) {
+	changesMembership := k.request.Kind == wire.AddMember || k.request.Kind == wire.RemoveMember
+	switch {
+	case status == kv.OK, status == kv.Lost, status == wire.Superseded:
+	// The request has taken effect, or may have.
+	case changesMembership && status == kv.Busy:
+	// A membership change advances with each try.
+	case changesMembership && status == wire.Invalid:
+		// A confirmed leader has found the change impossible, so unanswered tries did not make it.
+		k.inDoubt = 0
+	default:
+		k.inDoubt--
+	}
 }
 
+// refuse gives the machine a refusal of its last request. hint is the number of the leader's endpoint, or None.
 func (k *call) refuse(from *endpoint, status kv.Status, hint raft.ID) {
 	k.retry(&kv.ClientDeliver{From: from.number, Reply: &kv.Reply{Client: k.try.Client, Seq: k.try.Seq, Status: status, Leader: hint}})
 }
@@ -242,6 +238,7 @@ func (k *call) retry(ev kv.ClientEvent) {
 	k.step(ev)
 }
 
+// step gives the machine an event, and carries out its timers and its tries.
 func (k *call) step(ev kv.ClientEvent) {
 	k.out.Reset()
 	k.machine.Step(ev, &k.out)
@@ -261,54 +258,31 @@ func (k *call) send(to raft.ID) {
 	defer c.mu.Unlock()
 	e := c.endpoints[to-1]
 	k.target = e
-	if e.conn != nil {
-		e.conn.Shared.Store(len(c.calls) > 1)
+	if e.conn == nil || c.ctx.Err() != nil {
+		c.open(e) // the event connected repeats this call
+		return
 	}
-	last := k.unanswered[e]
-	if last.conn == k.upload.conn && k.upload.advanced.After(last.time) {
-		last.time = k.upload.advanced
+	e.conn.Shared.Store(len(c.calls) > 1)
+	if k.sentRecently(e) {
+		return
 	}
-	switch {
-	case e.conn == nil || c.ctx.Err() != nil:
-		c.open(e)
-	case e.conn == last.conn && time.Since(last.time) < resendInterval:
-	case e.conn.Send(&k.request):
+
+	if queued := e.conn.Send(&k.request); queued { // otherwise the try times out
 		k.unanswered[e] = sentTry{e.conn, time.Now()}
-		k.open++
+		k.inDoubt++
 		k.tries++
 		e.sent++
 		k.upload = upload{conn: e.conn, position: e.sent}
 	}
 }
 
-// endedContext is the error of a context, with the text of its cause.
-type endedContext struct{ cause, err error }
-
-// Error returns the text of the cause.
-func (e endedContext) Error() string { return e.cause.Error() }
-
-// Unwrap lets errors.Is find both errors.
-func (e endedContext) Unwrap() []error { return []error{e.cause, e.err} }
-
-func contextError(ctx context.Context) error { return endedContext{context.Cause(ctx), ctx.Err()} }
-
-func (k *call) giveUp(cause error) error {
-	switch {
-	case k.refusal != nil:
-		cause = fmt.Errorf("%w (%v)", cause, k.refusal)
-	case k.broken != nil && k.open == 0:
-		cause = fmt.Errorf("%w (%v)", cause, k.broken)
-	case k.target != nil:
-		cause = fmt.Errorf("%w (no reply from %s)", cause, k.target.address)
+// sentRecently reports whether an unanswered try has left or advanced on the present connection of e within
+// resendInterval. The caller holds Client.mu.
+func (k *call) sentRecently(e *endpoint) bool {
+	last := k.unanswered[e]
+	if last.conn != e.conn {
+		return false
 	}
-	if k.target != nil {
-		// Otherwise calls with short deadlines would all wait for the same silent server.
-		k.client.leader.CompareAndSwap(uint32(k.target.number), uint32(int(k.target.number)%k.known+1))
-	}
-	return k.fail(kv.Lost, cause)
-}
-
-func (k *call) fail(status kv.Status, cause error) error {
-	kind := k.request.Kind
-	return &Error{Status: status, Cause: cause, Maybe: k.open > 0 && kind != kv.Get && kind != kv.Register}
+	uploading := k.upload.conn == e.conn && time.Since(k.upload.advanced) < resendInterval
+	return uploading || time.Since(last.time) < resendInterval
 }

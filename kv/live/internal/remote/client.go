@@ -3,12 +3,10 @@
 package remote
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -36,8 +34,8 @@ type Client struct {
 	// OnProgress may be set before the first call: see live.ClientConfig.
 	OnProgress func()
 
-	first    string // address
-	name     uint64 // random
+	first    string // the first address
+	name     uint64 // random; it makes the names of Gets unique
 	security wire.Security
 	ctx      context.Context // ends with Close
 	cancel   context.CancelFunc
@@ -46,15 +44,15 @@ type Client struct {
 	leader   atomic.Uint32 // number of the endpoint to try first
 	drivers  sync.Pool     // of *driver
 
-	mu        sync.Mutex
-	cluster   string
-	newest    wire.Status // with the highest commit index so far
-	following bool
-	endpoints []*endpoint
-	numbers   []raft.ID // of the endpoints
-	tag       uint64
-	calls     map[uint64]*call
-	idle      []session
+	mu        sync.Mutex       // guards the fields below, and those of the endpoints
+	cluster   string           // its name; "" until it is known
+	newest    wire.Status      // with the highest commit index so far
+	following bool             // the goroutine of follow has started
+	endpoints []*endpoint      // by number-1; it only grows
+	numbers   []raft.ID        // 1 to len(endpoints), for the client machines
+	tag       uint64           // of the newest call
+	calls     map[uint64]*call // the running ones, by tag
+	idle      []session        // those that no write uses now
 }
 
 // session carries one write at a time. Concurrent writes use different sessions, so that
@@ -106,37 +104,52 @@ func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Res
 	if op.Kind == kv.Get {
 		return c.Call(ctx, r)
 	}
+	return c.write(ctx, r)
+}
+
+// write sends a write in an idle or a new session. The cluster may have ended an idle session. If it refuses all
+// tries for that reason, the write starts again in another session. But if an earlier try got no reply, that one may
+// have taken effect, and another session could repeat it. So the caller then gets the error.
+func (c *Client) write(ctx context.Context, r wire.Request) (wire.Response, error) {
 	for {
-		s, err := c.session(ctx)
+		s, err := c.takeSession(ctx)
 		if err != nil {
 			return wire.Response{}, err
 		}
 		s.seq++
 		r.Session, r.Seq = s.token, s.seq
+
 		response, err := c.Call(ctx, r)
 		if response.Status != kv.Expired {
-			c.mu.Lock()
-			c.idle = append(c.idle, s)
-			c.mu.Unlock()
-		} else if !errors.Is(err, kv.ErrMaybe) {
-			continue // each try was refused, so a new session cannot repeat the operation
+			c.returnSession(s)
+			return response, err
 		}
-		return response, err
+		if errors.Is(err, kv.ErrMaybe) {
+			return response, err
+		}
 	}
 }
 
-// session takes an idle session, or registers one.
-func (c *Client) session(ctx context.Context) (s session, err error) {
+// takeSession takes an idle session, or registers one.
+func (c *Client) takeSession(ctx context.Context) (s session, err error) {
 	c.mu.Lock()
 	if n := len(c.idle); n > 0 {
-		s, c.idle = c.idle[n-1], c.idle[:n-1]
+		s = c.idle[n-1]
+		c.idle = c.idle[:n-1]
 		c.mu.Unlock()
 		return s, nil
 	}
 	c.mu.Unlock()
+
 	r, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	copy(s.token[:], r.Value)
 	return s, err
+}
+
+func (c *Client) returnSession(s session) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.idle = append(c.idle, s)
 }
 
 // Close ends the idle sessions, and then aborts the client.
@@ -158,6 +171,8 @@ func (c *Client) Close() {
 
 // Abort ends all calls and connections.
 func (c *Client) Abort() {
+	// open checks c.ctx and starts its goroutines under c.mu. So with the lock, none can start during Wait.
+
 	c.mu.Lock()
 	c.cancel()
 	c.mu.Unlock()
@@ -194,110 +209,4 @@ func (c *Client) adviseStart(ctx context.Context, address string) string {
 func (c *Client) RemoveMember(ctx context.Context, id raft.ID) error {
 	_, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: wire.RemoveMember, Value: string(wire.JSON(identity.Member{ID: id}))}})
 	return err
-}
-
-// Report is the status of the server at an address, or the reason why there is none.
-type Report struct {
-	wire.Status
-	Address string
-	Lag     raft.Index // by the leader's report
-	Err     error
-}
-
-// Status asks all known addresses, including those that it learns meanwhile. The result
-// has the servers that replied and the members that did not, by ID. If no member replied,
-// it has all addresses.
-func (c *Client) Status(ctx context.Context) []Report {
-	reports := c.askAll(ctx)
-
-	var newest, leader wire.Status
-	for _, r := range reports {
-		if r.Err != nil {
-			continue
-		}
-		if r.Commit >= newest.Commit {
-			newest = r.Status
-		}
-		if r.Leader == r.ID && r.Term > leader.Term {
-			leader = r.Status
-		}
-	}
-	for i := range reports {
-		reports[i].complete(&newest, &leader)
-	}
-
-	slices.SortFunc(reports, func(a, b Report) int {
-		return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(b.Disk, a.Disk), cmp.Compare(a.Address, b.Address))
-	})
-	if newest.ID == raft.None {
-		return reports
-	}
-
-	// A server can have several addresses. One that replied sorts first.
-	reports = slices.DeleteFunc(reports, func(r Report) bool { return r.ID == raft.None })
-	reports = slices.CompactFunc(reports, isSameServer)
-	for i := range reports {
-		if r := &reports[i]; r.Err == nil && newest.Members[r.ID] == "" {
-			r.Role = "removed" // a leader does not tell the server that it removes
-		}
-	}
-	return reports
-}
-
-// askAll returns a report for each known address, in the order of the replies. A reply can add further addresses.
-func (c *Client) askAll(ctx context.Context) (reports []Report) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	begun := time.Now()
-	giveUp := time.AfterFunc(time.Hour, cancel)
-	defer giveUp.Stop()
-
-	results := make(chan Report)
-	asked := 0
-	for {
-		c.mu.Lock()
-		endpoints := c.endpoints
-		c.mu.Unlock()
-		for _, e := range endpoints[asked:] {
-			go func() { results <- c.ask(ctx, e.address) }()
-		}
-		asked = len(endpoints)
-		if len(reports) == asked {
-			return reports
-		}
-
-		r := <-results
-		reports = append(reports, r)
-		if r.Err == nil {
-			giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
-		}
-	}
-}
-
-// ask returns the report of the server at an address.
-func (c *Client) ask(ctx context.Context, address string) Report {
-	conn, status, err := c.dial(ctx, address)
-	if err == nil {
-		conn.Close()
-	}
-	return Report{Status: status, Address: address, Err: err}
-}
-
-// complete adds facts that only other servers know: the ID of a server that did not reply, and its lag.
-func (r *Report) complete(newest, leader *wire.Status) {
-	for id, address := range newest.Members {
-		if r.ID == raft.None && r.Address == address {
-			r.ID = id
-		}
-	}
-	for _, lag := range leader.Lags {
-		if lag.ID == r.ID {
-			r.Lag = lag.Entries
-		}
-	}
-}
-
-// isSameServer reports whether two reports describe one server. The disk of a server that did not reply is unknown.
-func isSameServer(a, b Report) bool {
-	return a.ID == b.ID && (a.Disk == b.Disk || a.Disk == "" || b.Disk == "")
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"raftarium/kv/live/internal/wire"
@@ -23,28 +22,54 @@ type endpoint struct {
 	address string
 	// number names the endpoint to the client machine, from 1. It differs from the server's
 	// ID, which is unknown at first.
-	number  raft.ID
-	server  raft.ID
-	conn    *wire.Conn
+	number raft.ID
+
+	// An endpoint is idle, dialing or connected. The last three fields are zero unless it is connected.
 	dialing bool
-	sent    uint64 // requests on conn
+	conn    *wire.Conn
+	server  raft.ID // from the greeting
+	sent    uint64  // requests on conn
 }
 
 // learn returns the endpoint of a server, and adds it if it is new. It returns nil if
 // there are too many. The caller holds c.mu.
 func (c *Client) learn(server raft.ID, address string) *endpoint {
-	i := slices.IndexFunc(c.endpoints, func(e *endpoint) bool { return server != raft.None && e.server == server && e.conn != nil })
-	if i < 0 {
-		i = slices.IndexFunc(c.endpoints, func(e *endpoint) bool { return e.address == address })
+	if e := c.find(server, address); e != nil {
+		return e
 	}
-	if i < 0 {
-		if i = len(c.endpoints); i == maxEndpoints {
-			return nil
+	if len(c.endpoints) == maxEndpoints {
+		return nil
+	}
+	e := &endpoint{address: address, number: raft.ID(len(c.endpoints) + 1)}
+	c.endpoints = append(c.endpoints, e)
+	c.numbers = append(c.numbers, e.number)
+	return e
+}
+
+// find returns the endpoint of a server, or nil. server may be None. The caller holds c.mu.
+//
+// A working connection counts more than the address: if the client reaches S2 through a tunnel, and
+// a follower names S2 with its internal address, the client keeps the tunnel.
+func (c *Client) find(server raft.ID, address string) (atAddress *endpoint) {
+	for _, e := range c.endpoints {
+		if server != raft.None && e.server == server && e.conn != nil {
+			return e
 		}
-		c.endpoints = append(c.endpoints, &endpoint{address: address, number: raft.ID(i + 1)})
-		c.numbers = append(c.numbers, raft.ID(i+1))
+		if e.address == address {
+			atAddress = e
+		}
 	}
-	return c.endpoints[i]
+	return atAddress
+}
+
+// learnLeader returns the number of the endpoint that a redirect names, or None if there are too many.
+func (c *Client) learnLeader(leader raft.ID, address string) raft.ID {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e := c.learn(leader, address); e != nil {
+		return e.number
+	}
+	return raft.None
 }
 
 // learnMembers adds the endpoints of a server's members. The client keeps the address at which it
@@ -99,14 +124,19 @@ func (c *Client) open(e *endpoint) {
 // connect dials an endpoint, and delivers its responses until the connection fails.
 func (c *Client) connect(e *endpoint) {
 	conn, status, err := c.dial(c.ctx, e.address)
-	if err == nil {
-		stop := context.AfterFunc(c.ctx, conn.Close)
-		c.announce(e, conn, status.ID, nil)
-		err = fmt.Errorf("the connection to %s failed: %w", e.address, c.receive(e, conn))
-		conn.Close()
-		stop()
+	if err != nil {
+		c.announce(event{kind: disconnected, from: e, err: err}, nil, raft.None)
+		return
 	}
-	c.announce(e, nil, raft.None, err)
+	cancelClose := context.AfterFunc(c.ctx, conn.Close)
+	c.announce(event{kind: connected, from: e}, conn, status.ID)
+
+	err = c.receive(e, conn)
+
+	conn.Close()
+	cancelClose()
+	err = fmt.Errorf("the connection to %s failed: %w", e.address, err)
+	c.announce(event{kind: disconnected, from: e, err: err}, nil, raft.None)
 }
 
 // dial connects to a server of the client's cluster: the first one that it meets.
@@ -133,8 +163,9 @@ func (c *Client) dial(ctx context.Context, address string) (conn *wire.Conn, sta
 	return conn, status, nil
 }
 
-// announce tells the calls that wait for an endpoint about a new or a failed connection.
-func (c *Client) announce(e *endpoint, conn *wire.Conn, server raft.ID, err error) {
+// announce sets the connection of the endpoint of ev, and passes ev to the calls that wait for that endpoint.
+func (c *Client) announce(ev event, conn *wire.Conn, server raft.ID) {
+	e := ev.from
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e.conn = conn
@@ -143,11 +174,12 @@ func (c *Client) announce(e *endpoint, conn *wire.Conn, server raft.ID, err erro
 	e.sent = 0
 	for _, k := range c.calls {
 		if k.target == e {
-			k.notify(event{from: e, connected: err == nil, err: err})
+			k.notify(ev)
 		}
 	}
 }
 
+// receive handles the responses on a connection. It blocks until that fails, and returns the reason.
 func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 	watchSlowFrames(conn, func() { c.noteDownload(conn) })
 	for {
@@ -161,14 +193,22 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 		}
 		if arrived, ok := r.Arrived(); ok {
 			c.noteArrival(conn, arrived)
-			continue
+		} else {
+			c.dispatch(e, r)
 		}
-		c.mu.Lock()
-		if k := c.calls[r.Tag]; k != nil {
-			k.notify(event{from: e, response: r})
-		} else if status := new(wire.Status); r.Tag == 0 && json.Unmarshal(r.Value, status) == nil {
-			c.learnMembers(*status, e.address)
+	}
+}
+
+// dispatch passes a response to its call, unless that has ended. An unrequested one has the status after a membership change.
+func (c *Client) dispatch(from *endpoint, r wire.Response) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if k := c.calls[r.Tag]; k != nil {
+		k.notify(event{kind: responded, from: from, response: r})
+	} else if r.Tag == wire.Unrequested {
+		var status wire.Status
+		if err := json.Unmarshal(r.Value, &status); err == nil {
+			c.learnMembers(status, from.address)
 		}
-		c.mu.Unlock()
 	}
 }

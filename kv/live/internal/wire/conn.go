@@ -2,38 +2,13 @@ package wire
 
 import (
 	"bufio"
-	"context"
 	"crypto/tls"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
 	"net"
-	"net/http"
 	"runtime"
-	"strings"
 	"sync/atomic"
 	"time"
 )
-
-// The paths at which servers and clients connect. At ProbePath, a server measures its link.
-const (
-	PeerPath   = "/peer"
-	ClientPath = "/client"
-	ProbePath  = "/probe"
-)
-
-// protocol returns the name and the version of the protocol at a path. Servers of version 1
-// skip the entries of compare-and-swap, so their stores would differ. Its clients still work.
-func protocol(path string) string {
-	if path == PeerPath {
-		return "raftarium/2"
-	}
-	return "raftarium/1"
-}
-
-// ErrVersion marks the refusal of a protocol.
-var ErrVersion = errors.New("run the same version of raftarium on all servers")
 
 const (
 	// Each side sends an empty frame every pingInterval, and closes a connection that is
@@ -50,21 +25,26 @@ type Conn struct {
 	// a moment for the others.
 	Shared atomic.Bool
 
-	socket   net.Conn
+	socket net.Conn
+	closed atomic.Bool
+	queue  chan Payload // for the goroutine of write; it is never closed, because Send may run at any time
+
+	// Only the receiving goroutine uses these fields.
 	source   *idleReader
 	reader   *bufio.Reader // of source
-	frame    []byte
-	received uint64       // payloads
-	queue    chan Payload // nil wakes the writer after Close
-	closed   atomic.Bool
+	frame    []byte        // the last payload, whose memory the next one reuses
+	received uint64        // the number of payloads, without pings
 }
+
+// endOfQueue is the payload with which Close wakes and ends the writer. It is not sent.
+type endOfQueue struct{ Bytes }
 
 // idleReader fails if no byte arrives for about idleTimeout.
 type idleReader struct {
 	net.Conn
-	renewed  time.Time // the deadline, which is too costly to set for each read
-	midFrame bool
-	progress func(bytes int)
+	renewed  time.Time       // when the deadline was last set; that is too costly for each read
+	midFrame bool            // the header of a frame has arrived, and its payload is being read
+	progress func(bytes int) // see OnProgress; may be nil
 }
 
 func (r *idleReader) Read(b []byte) (int, error) {
@@ -96,82 +76,6 @@ func Pipe() (*Conn, *Conn) {
 // OnProgress makes Receive call f each time that more bytes of an incomplete frame arrive.
 func (c *Conn) OnProgress(f func(bytes int)) { c.source.progress = f }
 
-// Dial connects to a server and decodes its greeting. ctx limits only this call.
-func (s Security) Dial(ctx context.Context, address, path string, greeting any) (*Conn, error) {
-	if err := s.Check(address); err != nil {
-		return nil, err
-	}
-	socket, err := s.dial(ctx, address)
-	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
-		return nil, fmt.Errorf("%s does not use TLS: omit --ca, --cert and --key", address)
-	} else if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
-		return nil, fmt.Errorf("%s: %w", address, err)
-	} else if err != nil && ctx.Err() != nil {
-		return nil, fmt.Errorf("%s does not reply", address)
-	} else if err != nil {
-		return nil, err
-	}
-	c := newConn(socket)
-	defer context.AfterFunc(ctx, c.Close)()
-	if err = c.upgrade(address, path); err == nil {
-		err = c.ReceiveJSON(greeting)
-	}
-	if err != nil {
-		c.Close()
-		if ctx.Err() != nil {
-			return nil, fmt.Errorf("%s does not reply", address)
-		}
-		return nil, fmt.Errorf("%s: %w", address, err)
-	}
-	go c.write()
-	return c, nil
-}
-
-func (c *Conn) upgrade(address, path string) error {
-	if _, err := fmt.Fprintf(c.socket, "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: Upgrade\r\nUpgrade: %s\r\n\r\n", path, address, protocol(path)); err != nil {
-		return err
-	}
-	r, err := http.ReadResponse(c.reader, nil)
-	if err != nil {
-		return err
-	}
-	if r.StatusCode != http.StatusSwitchingProtocols {
-		reason, _ := io.ReadAll(io.LimitReader(r.Body, 200)) // the status suffices
-		// Package http replies so to a request without TLS.
-		if strings.Contains(string(reason), "HTTPS server") {
-			return errors.New("the server requires mutual TLS: add --ca, --cert and --key")
-		}
-		if r.StatusCode == http.StatusUpgradeRequired {
-			return fmt.Errorf("the server does not support the protocol %s: %w", protocol(path), ErrVersion)
-		}
-		return fmt.Errorf("refused with status %d: %q", r.StatusCode, strings.TrimSpace(string(reason)))
-	}
-	return nil
-}
-
-// Accept upgrades the request of Dial and sends a greeting. If that fails, it answers the
-// request and returns nil.
-func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
-	name := protocol(r.URL.Path)
-	if r.Header.Get("Upgrade") != name {
-		http.Error(w, "this path needs the protocol "+name+": "+ErrVersion.Error(), http.StatusUpgradeRequired)
-		return nil
-	}
-	socket, _, err := http.NewResponseController(w).Hijack()
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return nil
-	}
-	head := "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + name + "\r\n\r\n"
-	if _, err := socket.Write(AppendFrame([]byte(head), JSON(greeting))); err != nil {
-		socket.Close()
-		return nil
-	}
-	c := newConn(socket)
-	go c.write()
-	return c
-}
-
 // JSON encodes a value of a type that always has an encoding.
 func JSON(v any) Bytes {
 	b, err := json.Marshal(v)
@@ -202,22 +106,36 @@ func (c *Conn) write() {
 	done := make(chan struct{})
 	defer close(done)
 	go c.ping(done)
-	var b []byte
-	for p := range c.queue {
+
+	var buffer []byte
+	for first := range c.queue {
 		if c.Shared.Load() {
 			runtime.Gosched()
 		}
-		for b = b[:0]; p != nil; p = <-c.queue {
-			if b = AppendFrame(b, p); len(c.queue) == 0 || len(b) >= bufferSize {
-				break
-			}
-		}
-		if _, err := c.socket.Write(b); err != nil || p == nil {
+		batch, ended := c.appendBatch(buffer[:0], first)
+		if _, err := c.socket.Write(batch); err != nil || ended {
 			return
 		}
-		if len(b) == frameHeader {
-			b = nil // a ping releases a large buffer
+
+		buffer = batch
+		if onlyPing := len(batch) == frameHeader; onlyPing {
+			buffer = nil // an idle connection must not keep a large buffer
 		}
+	}
+}
+
+// appendBatch appends the frames of p and of the payloads behind it, until b has bufferSize bytes or the
+// queue is empty. It never blocks. ended reports that it has met endOfQueue.
+func (c *Conn) appendBatch(b []byte, p Payload) (batch []byte, ended bool) {
+	for {
+		if _, ended := p.(*endOfQueue); ended {
+			return b, true
+		}
+		b = AppendFrame(b, p)
+		if len(c.queue) == 0 || len(b) >= bufferSize {
+			return b, false
+		}
+		p = <-c.queue
 	}
 }
 
@@ -270,7 +188,8 @@ func (c *Conn) Close() {
 	if c.closed.Swap(true) {
 		return
 	}
-	c.enqueue(nil) // with a full queue, the writer is awake
+	c.enqueue(new(endOfQueue)) // if the queue is full, the writer is awake, and its next write fails
+
 	socket := c.socket
 	if t, ok := socket.(*tls.Conn); ok {
 		socket = t.NetConn() // the closing alert of TLS can block for seconds

@@ -24,7 +24,7 @@ const (
 	NextPage
 )
 
-// Page is a list of keys with their values.
+// Page is a list of keys with their values. An entry has the length of its key (2 bytes), that of its value (4), and then both.
 type Page []byte
 
 // Add appends an entry.
@@ -35,17 +35,18 @@ func (p Page) Add(key string, value []byte) Page {
 
 // Each visits the entries, up to the first error.
 func (p Page) Each(visit func(key, value string) error) error {
-	const header = 6
-	for len(p) > 0 {
-		if len(p) < header || uint64(len(p)) < header+uint64(order.Uint16(p))+uint64(order.Uint32(p[2:])) {
+	in := fields{rest: p}
+	for len(in.rest) > 0 {
+		keySize := in.number(2)
+		valueSize := in.number(4)
+		key := in.bytes(keySize)
+		value := in.bytes(valueSize)
+		if in.short {
 			return fmt.Errorf("%w: the page is cut short", ErrFrame)
 		}
-		value := header + int(order.Uint16(p))
-		end := value + int(order.Uint32(p[2:]))
-		if err := visit(string(p[header:value]), string(p[value:end])); err != nil {
+		if err := visit(string(key), string(value)); err != nil {
 			return err
 		}
-		p = p[end:]
 	}
 	return nil
 }
@@ -82,7 +83,14 @@ func (r *Request) Check() error {
 // Size returns the bytes of the values and the condition.
 func (r *Request) Size() int { return len(r.Value) + len(r.Old) + len(r.Condition) }
 
-// AppendTo appends the encoding.
+// AppendTo appends the encoding. Numbers are big-endian, and these are their sizes in bytes:
+//
+//	Tag (8), Session (16), Seq (8), Kind (1)
+//	length (2), Key
+//	length (4), Old or Condition   only if hasExtra
+//	Value                          up to the end
+//
+// So a Put of "v" to the key "k" ends with its Kind and the bytes 0, 1, 'k', 'v'.
 func (r *Request) AppendTo(b []byte) []byte {
 	b = append(order.AppendUint64(b, r.Tag), r.Session[:]...)
 	kind, extra := r.Kind, r.Old
@@ -104,33 +112,32 @@ var errShortRequest = fmt.Errorf("%w: the request is cut short", ErrFrame)
 
 // DecodeRequest decodes a request, which shares no memory with b.
 func DecodeRequest(b []byte) (Request, error) {
-	const header = 35
-	if len(b) < header || len(b) < header+int(order.Uint16(b[33:])) {
+	var r Request
+	in := fields{rest: b}
+	r.Tag = in.number(8)
+	copy(r.Session[:], in.bytes(uint64(len(r.Session))))
+	r.Seq = in.number(8)
+	kind := kv.Kind(in.number(1))
+	keySize := in.number(2)
+
+	all := string(in.rest) // the texts share one allocation
+	text := func(size uint64) string {
+		unread := all[len(all)-len(in.rest):]
+		return unread[:len(in.bytes(size))]
+	}
+	r.Kind = kind &^ conditional
+	r.Key = text(keySize)
+	isConditional := kind&conditional != 0
+	if isConditional {
+		r.Condition = text(in.number(4))
+	} else if kind == kv.CompareAndSwap {
+		r.Old = text(in.number(4))
+	}
+	r.Value = text(uint64(len(in.rest)))
+
+	if in.short || (isConditional && r.Condition == "") {
 		return Request{}, errShortRequest
 	}
-	text, key := string(b[header:]), int(order.Uint16(b[33:]))
-	r := Request{
-		Tag: order.Uint64(b), Session: Session(b[8:24]), Seq: order.Uint64(b[24:]),
-		Op: kv.Op{Kind: kv.Kind(b[32]), Key: text[:key], Value: text[key:]},
-	}
-	if !hasExtra(r.Kind) {
-		return r, nil
-	}
-	if len(r.Value) < 4 || uint64(len(r.Value)) < 4+uint64(order.Uint32(b[header+key:])) {
-		return Request{}, errShortRequest
-	}
-	end := 4 + order.Uint32(b[header+key:])
-	extra := r.Value[4:end]
-	r.Value = r.Value[end:]
-	if r.Kind == kv.CompareAndSwap {
-		r.Old = extra
-		return r, nil
-	}
-	if extra == "" {
-		return Request{}, errShortRequest
-	}
-	r.Kind &^= conditional
-	r.Condition = extra
 	return r, nil
 }
 
@@ -145,6 +152,9 @@ const (
 	Unfinished
 )
 
+// Unrequested is the Tag of a response to no request: an Arrival, or a new Status.
+const Unrequested = 0
+
 // arriving is the status of an Arrival.
 const arriving kv.Status = 96
 
@@ -156,7 +166,7 @@ func Arrival(requests uint64) *Response {
 
 // Arrived returns the number of requests, if the response is an Arrival.
 func (r *Response) Arrived() (requests uint64, ok bool) {
-	if r.Tag != 0 || r.Status != arriving || len(r.Value) != 8 {
+	if r.Tag != Unrequested || r.Status != arriving || len(r.Value) != 8 {
 		return 0, false
 	}
 	return order.Uint64(r.Value), true
@@ -177,27 +187,42 @@ type Response struct {
 	Value []byte
 }
 
-// AppendTo appends the encoding.
+// The flags of a response.
+const (
+	duplicateFlag = 1
+	swappedFlag   = 2
+	knownFlags    = duplicateFlag | swappedFlag
+)
+
+// AppendTo appends the encoding: Tag (8 bytes), Status (1), flags (1), Leader (2), and Value up to the end.
 func (r *Response) AppendTo(b []byte) []byte {
-	b = append(order.AppendUint64(b, r.Tag), byte(r.Status), 0)
+	var flags byte
 	if r.Duplicate {
-		b[len(b)-1] |= 1
+		flags |= duplicateFlag
 	}
 	if r.Swapped {
-		b[len(b)-1] |= 2
+		flags |= swappedFlag
 	}
+	b = append(order.AppendUint64(b, r.Tag), byte(r.Status), flags)
 	return append(order.AppendUint16(b, uint16(r.Leader)), r.Value...)
 }
 
 // DecodeResponse decodes a response, which shares no memory with b.
 func DecodeResponse(b []byte) (Response, error) {
-	if len(b) < 12 || b[9] > 3 {
+	var r Response
+	in := fields{rest: b}
+	r.Tag = in.number(8)
+	r.Status = kv.Status(in.number(1))
+	flags := in.number(1)
+	r.Leader = raft.ID(in.number(2))
+	if in.short || flags&^knownFlags != 0 {
 		return Response{}, fmt.Errorf("%w: it is no response", ErrFrame)
 	}
-	return Response{
-		Tag: order.Uint64(b), Status: kv.Status(b[8]), Duplicate: b[9]&1 != 0, Swapped: b[9]&2 != 0,
-		Leader: raft.ID(order.Uint16(b[10:])), Value: bytes.Clone(b[12:]),
-	}, nil
+
+	r.Duplicate = flags&duplicateFlag != 0
+	r.Swapped = flags&swappedFlag != 0
+	r.Value = bytes.Clone(in.rest)
+	return r, nil
 }
 
 // Message is a message of Raft with the time of the step that sent it (see package
@@ -207,7 +232,7 @@ type Message struct {
 	Msg  raft.Message
 }
 
-// AppendTo appends the encoding.
+// AppendTo appends the encoding: Sent (8 bytes), and then Msg.
 func (m *Message) AppendTo(b []byte) []byte {
 	return m.Msg.AppendTo(order.AppendUint64(b, uint64(m.Sent)))
 }

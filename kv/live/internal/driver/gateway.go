@@ -1,0 +1,216 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"strconv"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/remote"
+	"raftarium/kv/live/internal/wire"
+)
+
+// Any server accepts an operation over HTTP. It parses the request, sends it to the leader through
+// its own client (the gateway), and converts the result.
+
+const (
+	sessionHeader   = "Raftarium-Session"
+	seqHeader       = "Raftarium-Seq"
+	duplicateHeader = "Raftarium-Duplicate"
+)
+
+var errSlowRequest = fmt.Errorf("the value arrives too slowly: it may pause for %v, and take %v in all; the operation had no effect",
+	silenceTimeout, maxTransferTime)
+
+// operate forwards an operation to the leader.
+func (s *server) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
+	defer s.metrics.http.Add(-1)
+	if s.metrics.http.Add(1) > maxHTTP {
+		writeError(w, refusal(kv.Busy, overloaded))
+		return
+	}
+	if encoding := contentEncoding(r); encoding != "" && op.Kind.Writes() {
+		w.Header().Set("Accept-Encoding", "identity")
+		err := refusal(wire.Invalid, "this server does not decode the Content-Encoding %.40q: send the plain value, or omit the header to store the encoded bytes", encoding)
+		http.Error(w, err.Error(), http.StatusUnsupportedMediaType)
+		return
+	}
+
+	c, err := parseCondition(r.Header)
+	if err != nil {
+		writeError(w, err)
+		return
+	}
+	request, err := parseRequest(r, op, c)
+	if err != nil {
+		writeError(w, err)
+		return
+	}
+
+	response, err := s.execute(r.Context(), request)
+	beginResponse(w)
+	if response.Duplicate && request.Seq != 0 { // the gateway's own retries do not concern the caller
+		w.Header().Set(duplicateHeader, "true")
+	}
+	switch {
+	case err != nil:
+		writeError(w, err)
+	case op.Kind == kv.Get:
+		writeValue(w, response.Value, c)
+	case op.Kind == kv.Register:
+		fmt.Fprintf(w, "%x\n", response.Value)
+	case c.present() && !response.Swapped:
+		http.Error(w, conditionFailed+"; the operation had no effect", http.StatusPreconditionFailed)
+	default:
+		if r.Method == http.MethodPut {
+			w.Header().Set("ETag", etag([]byte(request.Value)))
+		}
+		w.WriteHeader(http.StatusNoContent)
+	}
+}
+
+// contentEncoding returns the first encoding that a request has applied to its value, or "".
+func contentEncoding(r *http.Request) string {
+	if r.Method == http.MethodDelete { // it has no value
+		return ""
+	}
+	for name := range strings.SplitSeq(strings.Join(r.Header["Content-Encoding"], ","), ",") {
+		name = strings.TrimSpace(name)
+		if name != "" && !strings.EqualFold(name, "identity") {
+			return name
+		}
+	}
+	return ""
+}
+
+const conditionFailed = "the value does not satisfy the condition"
+
+func writeValue(w http.ResponseWriter, value []byte, c condition) {
+	match, noneMatch := c.evaluate(value)
+	if !match {
+		http.Error(w, conditionFailed, http.StatusPreconditionFailed)
+		return
+	}
+	w.Header().Set("ETag", etag(value))
+	if !noneMatch {
+		w.WriteHeader(http.StatusNotModified)
+		return
+	}
+	w.Header().Set("Content-Length", strconv.Itoa(len(value)))
+	writeBody(w, value)
+}
+
+// execute sends a request to the leader. A write without a session borrows one of the gateway.
+func (s *server) execute(ctx context.Context, request wire.Request) (wire.Response, error) {
+	gateway := s.gateway.Load()
+	if gateway == nil {
+		return wire.Response{}, refusal(kv.Busy, "the server has not joined a cluster yet")
+	}
+	ctx, release := s.operationContext(ctx)
+	defer release()
+	if request.Seq == 0 && (request.Kind == kv.Get || request.Kind.Writes()) {
+		return gateway.DoIf(ctx, request.Op, request.Condition)
+	}
+	return gateway.Call(ctx, request)
+}
+
+// parseRequest completes an operation from the headers and the body. It reads the body last, so that
+// a wrong header is refused at once.
+func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request, err error) {
+	request.Op = op
+	request.Session, request.Seq, err = parseSession(r.Header, op.Kind)
+	if err != nil {
+		return request, err
+	}
+	if !op.Kind.Writes() {
+		if c.present() && op.Kind != kv.Get {
+			return request, refusal(wire.Invalid, "a session has no ETag: omit If-Match and If-None-Match")
+		}
+		return request, nil
+	}
+
+	if err := refuseForeignConditions(r, c); err != nil {
+		return request, err
+	}
+	if c.present() {
+		request.Condition = string(wire.JSON(c))
+	}
+	if r.Method != http.MethodDelete { // a DELETE puts the empty value
+		request.Value, err = readValue(r)
+	}
+	return request, err
+}
+
+// parseSession reads the headers of a session. A write has both or none, an Expire needs the token, and other kinds ignore them.
+func parseSession(h http.Header, kind kv.Kind) (session wire.Session, seq uint64, err error) {
+	// An empty header counts, so that an unset shell variable does not disable deduplication.
+	inSession := kind.Writes() && (h[sessionHeader] != nil || h[seqHeader] != nil)
+	if inSession || kind == kv.Expire {
+		token, err := hex.DecodeString(h.Get(sessionHeader))
+		if err != nil || len(token) != len(session) {
+			return session, 0, refusal(wire.Invalid, "the header %s needs the token from POST /session", sessionHeader)
+		}
+		session = wire.Session(token)
+	}
+	if inSession {
+		seq, err = strconv.ParseUint(h.Get(seqHeader), 10, 64)
+		if err != nil || seq == 0 {
+			return session, 0, refusal(wire.Invalid, "the header %s needs the number of the operation: 1, 2, 3 and so on", seqHeader)
+		}
+	}
+	return session, seq, nil
+}
+
+var errValueTooLarge = refusal(wire.TooLarge, "the value exceeds the limit of %d bytes", wire.MaxValue)
+
+func readValue(r *http.Request) (string, error) {
+	if r.ContentLength > wire.MaxValue {
+		return "", errValueTooLarge
+	}
+	value, err := io.ReadAll(io.LimitReader(r.Body, wire.MaxValue+1))
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		return "", errSlowRequest
+	}
+	if err != nil {
+		return "", refusal(wire.Invalid, "cannot read the value: %v", err)
+	}
+	discard(r.Body)
+	if len(value) > wire.MaxValue { // the request did not state its length
+		return "", errValueTooLarge
+	}
+	return string(value), nil
+}
+
+func refusal(status kv.Status, format string, args ...any) error {
+	return &remote.Error{Status: status, Cause: fmt.Errorf(format, args...)}
+}
+
+func writeError(w http.ResponseWriter, err error) {
+	code, text := http.StatusServiceUnavailable, err.Error()
+	switch e, isRemote := errors.AsType[*remote.Error](err); {
+	case errors.Is(err, errSlowRequest):
+		w.Header().Set("Connection", "close")
+		code = http.StatusRequestTimeout
+	case !isRemote:
+		code = http.StatusInternalServerError
+	case e.Status == wire.Superseded:
+		code = http.StatusConflict
+	case e.Maybe:
+		code = http.StatusGatewayTimeout
+	case e.Status == kv.Expired:
+		code, text = http.StatusGone, "the session has ended; this request had no effect, but an earlier one may have had"
+	case e.Status == wire.Invalid:
+		code = http.StatusBadRequest
+	case e.Status == wire.TooLarge:
+		code = http.StatusRequestEntityTooLarge
+	}
+	http.Error(w, text, code)
+}
