@@ -76,7 +76,6 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 }
 
 // writeSnapshot writes a new file durably, and returns its Name and Checksum.
-
 func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
 	f, err := observe(os.CreateTemp(d.dir, snapshotPrefix))
 	if err != nil {
