@@ -42,6 +42,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 	p.arrows()
 	p.slides()
 	p.marks()
+	p.notes()
 	p.drawFoot()
 
 	move(list, first, at)
@@ -101,7 +102,7 @@ func (p *painter) writeLabel(at draw.Point, l label, size float32, align draw.Al
 
 // middle returns the height of the middle of a row.
 func (p *painter) middle(row int) float32 {
-	return p.rows[row].cells + p.heightOf(p.table.rows[row].isClient())/2
+	return p.rows[row].cells + p.heightOf(&p.table.rows[row])/2
 }
 
 func (p *painter) headings() {
@@ -220,7 +221,7 @@ func (p *painter) stateTone(i int) tone {
 
 // card returns the shape of a client.
 func (p *painter) card(i int) draw.Rect {
-	return draw.Rect{X: p.nameX + 2, Y: p.rows[i].cells, W: p.right - p.nameX - 4, H: p.heightOf(true)}
+	return draw.Rect{X: p.nameX + 2, Y: p.rows[i].cells, W: p.right - p.nameX - 4, H: p.heightOf(&p.table.rows[i])}
 }
 
 // client draws a client as a card with a person, its request and its state.

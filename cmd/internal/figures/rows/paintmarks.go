@@ -4,164 +4,185 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/ui"
 )
 
-const markWidth = 2.5
+// The widths of the lines of marks.
+const (
+	markWidth    = 2.5 // around cells, fields and clients
+	ringWidth    = 2   // around a server, and between two compared cells
+	pointerWidth = 1.5
+	columnWidth  = 1.25
+)
 
-// columnMarks draws the frames around columns of the logs, which lie below the cells.
+// columnMarks draws the frames around columns of the logs, from the index down to the last server. They lie behind the cells.
 func (p *painter) columnMarks() {
+	const margin, tint = 2, 0.09
 	for _, m := range p.table.marks {
 		if m.kind != columnMark {
 			continue
 		}
 		box := p.target(m).Inset(-p.cellGap / 2)
-		top := p.headingY - lineHeight - 2
-		box.H += box.Y - top + 2
+		top := p.headingY - lineHeight - margin
+		box.H += box.Y - top + margin
 		box.Y = top
-		p.list.Box(box, cornerRadius+2, p.colour(m.tone).Fade(0.09), p.colour(m.tone), 1.25)
+		p.list.Box(box, cornerRadius+margin, p.colour(m.tone).Fade(tint), p.colour(m.tone), columnWidth)
 	}
 }
 
-// target returns the rectangle that a mark is about.
-func (p *painter) target(m mark) draw.Rect {
-	switch {
-	case m.kind == nameMark && p.table.rows[m.row].isClient():
-		return p.card(m.row)
-	case m.kind == nameMark:
-		at, radius := p.disc(m.row)
-		return draw.Rect{X: at.X - radius, Y: at.Y - radius, W: 2 * radius, H: 2 * radius}
-	case m.kind != partMark:
-		return p.rect(m.row, p.cellsSpan(m.first, m.last))
+// marks draws all other marks, which lie in front of the cells.
+func (p *painter) marks() {
+	for _, m := range p.table.marks {
+		switch m.kind {
+		case nameMark:
+			p.markName(m)
+		case partMark:
+			p.markPart(m)
+		case cellsMark:
+			p.outlineCells(m.row, m.first, m.last, m.tone)
+		case comparisonMark:
+			p.comparison(m)
+		}
 	}
+}
 
-	switch m.part {
+// target returns the rectangle that a mark is about. For a column, that is its lowest cell.
+func (p *painter) target(m mark) draw.Rect {
+	switch m.kind {
+	case nameMark:
+		return p.nameRect(m.row)
+	case partMark:
+		return p.partRect(m.row, m.part)
+	}
+	return p.rect(m.row, p.cellsSpan(m.first, m.last))
+}
+
+func (p *painter) nameRect(row int) draw.Rect {
+	if p.table.rows[row].isClient() {
+		return p.card(row)
+	}
+	at, radius := p.disc(row)
+	return draw.Rect{X: at.X - radius, Y: at.Y - radius, W: 2 * radius, H: 2 * radius}
+}
+
+func (p *painter) partRect(row int, part article.Part) draw.Rect {
+	switch part {
 	case article.PartDisk:
-		return p.storeBox(m.row, p.diskSpan()).Inset(1)
+		return p.storeBox(row, p.diskSpan()).Inset(1)
 	case article.PartMemory:
-		return p.storeBox(m.row, p.memorySpan()).Inset(1)
+		return p.storeBox(row, p.memorySpan()).Inset(1)
 	case article.PartSnapshot:
-		return p.snapshotRect(m.row, p.table.rows[m.row].snapshot.index)
+		return p.snapshotRect(row, p.table.rows[row].snapshot.index)
 	case article.PartNext:
-		return p.nextPointer(m.row).box()
+		return p.nextPointer(row).box()
 	case article.PartMatch:
-		return p.matchPointer(m.row).box()
+		return p.matchPointer(row).box()
 	}
 	var box draw.Rect
 	for i, c := range p.table.columns {
-		if c.part == m.part { // of several values, the last
-			box = p.rect(m.row, p.fields[i]).Inset(2)
+		if c.part == part { // of several values, the last
+			box = p.rect(row, p.fields[i]).Inset(2)
 		}
 	}
 	return box
 }
 
-func (p *painter) marks() {
-	for _, m := range p.table.marks {
-		box := p.target(m)
-		isDisc := m.kind == nameMark && !p.table.rows[m.row].isClient()
-		switch {
-		case isDisc:
-			p.list.Circle(box.Center(), box.W/2+2, 0, p.colour(m.tone), 2)
-			p.name(m.row) // its star lies above the ring
-		case m.part == article.PartNext || m.part == article.PartMatch:
-			p.list.Box(box.Inset(-1), 4, p.colour(m.tone).Fade(0.1), p.colour(m.tone), 1.5)
-		case m.kind == comparisonMark:
-			p.comparison(m)
-		case m.kind == cellsMark:
-			p.outlineCells(m.row, m.first, m.last, m.tone)
-		case m.kind != columnMark:
-			p.outline(box, m.tone, false)
-		}
+func (p *painter) markName(m mark) {
+	box := p.nameRect(m.row)
+	if p.table.rows[m.row].isClient() {
+		p.outline(box, m.tone)
+		return
 	}
-
-	taken := make([]span, len(p.rows)) // by the last note below each row
-	for _, m := range p.table.marks {
-		if m.words != "" {
-			taken[m.row] = p.note(m, taken[m.row])
-		}
-	}
+	p.list.Circle(box.Center(), box.W/2+ringWidth, 0, p.colour(m.tone), ringWidth)
+	p.name(m.row) // again, because a leader's star lies in front of the ring
 }
 
-// outlineCells draws a line around some cells of a row. The line is stronger than their own, so it must say the same: it
-// has dashes around the cells that have them.
+func (p *painter) markPart(m mark) {
+	const pointerRadius, tint = 4, 0.1
+	box := p.partRect(m.row, m.part)
+	if m.part == article.PartNext || m.part == article.PartMatch { // the usual line would cover their small words
+		p.list.Box(box.Inset(-1), pointerRadius, p.colour(m.tone).Fade(tint), p.colour(m.tone), pointerWidth)
+		return
+	}
+	p.outline(box, m.tone)
+}
+
+// outlineCells draws a line around some cells of a row, with dashes around the cells that have them. If the entries 1 to 3
+// are marked and the server has committed 2, then 1 and 2 share a solid line, and 3 gets a dashed one.
 func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
 	isDashed := func(i raft.Index) bool {
 		c := p.table.rows[row].cellAt(i)
 		return c != nil && (c.unsaved || (p.options.showsCommits() && !c.committed))
 	}
+
+	groupStart := first
 	for i := first; i <= last; i++ {
-		if i == last || isDashed(i+1) != isDashed(i) {
-			p.outline(p.rect(row, p.cellsSpan(first, i)), t, isDashed(i))
-			first = i + 1
+		if i < last && isDashed(i+1) == isDashed(i) {
+			continue
 		}
+		box := p.rect(row, p.cellsSpan(groupStart, i))
+		if isDashed(i) {
+			p.dashedOutline(box, t)
+		} else {
+			p.outline(box, t)
+		}
+		groupStart = i + 1
 	}
 }
 
-func (p *painter) outline(box draw.Rect, t tone, dashed bool) {
-	distance := min(p.cellGap/2, 2)
-	radius := min(cornerRadius, box.W/3)
-	if dashed { // it replaces the dashes of the cells, because two rows of dashes would blur into a solid line
-		p.list.Box(box.Inset(0.5), radius, 0, p.theme.Panel, 3)
-		p.list.DashedBox(box.Inset(0.5-distance/2), radius, 0, p.colour(t), markWidth, 6, 4)
-		return
-	}
-	p.list.Box(box.Inset(1.5-distance), radius, 0, p.theme.Panel, 2) // sets the line off from a cell of a similar colour
+// outlineShape returns the distance of a line around a box, which stays clear of the next cell, and the box's corner radius.
+func (p *painter) outlineShape(box draw.Rect) (distance, radius float32) {
+	return min(p.cellGap/2, 2), min(cornerRadius, box.W/3)
+}
+
+// outline draws a line around a box. A seam in the colour of the background sets it off from a cell of a similar colour.
+func (p *painter) outline(box draw.Rect, t tone) {
+	const seamInset, seamWidth = 1.5, 2
+	distance, radius := p.outlineShape(box)
+	p.list.Box(box.Inset(seamInset-distance), radius, 0, p.theme.Panel, seamWidth)
 	p.list.Box(box.Inset(-distance), radius+distance, 0, p.colour(t), markWidth)
 }
 
-// comparison outlines the cells that a follower compares, and draws = or ≠ at the follower's cell.
+// dashedOutline first erases the dashes of the cells, because two rows of dashes would blur into a solid line.
+func (p *painter) dashedOutline(box draw.Rect, t tone) {
+	const eraserInset, eraserWidth, dash, dashGap = 0.5, 3, 6, 4
+	distance, radius := p.outlineShape(box)
+	p.list.Box(box.Inset(eraserInset), radius, 0, p.theme.Panel, eraserWidth)
+	p.list.DashedBox(box.Inset(eraserInset-distance/2), radius, 0, p.colour(t), markWidth, dash, dashGap)
+}
+
+// comparison outlines the cells that a follower compares. Their sign stands on a line between them if the follower is
+// directly below the leader and the gap has room for it. Otherwise it stands at the top right corner of the follower's cell.
 func (p *painter) comparison(m mark) {
-	radius := p.text/2 + 1.5
-	box := p.target(m)
 	p.outlineCells(m.leader, m.first, m.first, marked)
 	p.outlineCells(m.row, m.first, m.last, m.tone)
 
-	at := draw.Point{X: box.X + box.W + radius/3, Y: box.Y + radius/3}
-	above := p.cellRect(m.leader, m.first)
-	if gap := box.Y - above.Y - above.H; m.row == m.leader+1 && gap >= 2*radius {
-		at = draw.Point{X: box.Center().X, Y: box.Y - gap/2}
-		p.list.Line(p.colour(m.tone), 2, draw.Point{X: at.X, Y: box.Y - gap + 2}, draw.Point{X: at.X, Y: box.Y - 2})
+	radius := p.text/2 + 1.5
+	follower := p.target(m)
+	leader := p.cellRect(m.leader, m.first)
+	gap := follower.Y - leader.Y - leader.H
+	fitsBetween := m.row == m.leader+1 && gap >= 2*radius
+	if !fitsBetween {
+		p.sign(draw.Point{X: follower.X + follower.W + radius/3, Y: follower.Y + radius/3}, radius, m.tone)
+		return
 	}
 
-	line := func(x1, y1, x2, y2 float32) {
-		p.list.Line(p.theme.Panel, 1.6, draw.Point{X: at.X + x1, Y: at.Y + y1}, draw.Point{X: at.X + x2, Y: at.Y + y2})
-	}
-	p.list.Circle(at, radius, p.colour(m.tone), 0, 0)
-	line(-4, -2, 4, -2)
-	line(-4, 2, 4, 2)
-	if m.tone != agreeing {
-		line(-2.5, 5, 2.5, -5)
-	}
+	x := follower.Center().X
+	top := draw.Point{X: x, Y: follower.Y - gap + ringWidth}
+	bottom := draw.Point{X: x, Y: follower.Y - ringWidth}
+	p.list.Line(p.colour(m.tone), ringWidth, top, bottom)
+	p.sign(draw.Point{X: x, Y: follower.Y - gap/2}, radius, m.tone)
 }
 
-// note draws the words of a mark below its row, at the right of those that it would cover. It returns their place.
-func (p *painter) note(m mark, taken span) span {
-	const gap = 4
-	x := p.target(m).Center().X
-	place := span{w: NoteWidth(m.words)}
-	place.x = max(x-place.w/2, p.nameX) // the arrows are at the left of the names
-	if overlaps := place.x < taken.end()+gap && taken.x < place.end()+gap; taken.w > 0 && overlaps {
-		place.x = taken.end() + gap
+// sign draws a disc with = for the tone agreeing, and with ≠ for any other.
+func (p *painter) sign(at draw.Point, radius float32, t tone) {
+	const strokeWidth = 1.6
+	stroke := func(x1, y1, x2, y2 float32) { // from the middle of the disc
+		p.list.Line(p.theme.Panel, strokeWidth, draw.Point{X: at.X + x1, Y: at.Y + y1}, draw.Point{X: at.X + x2, Y: at.Y + y2})
 	}
-	place.x = min(place.x, p.Width-place.w)
-
-	box := draw.Rect{X: place.x, Y: p.rows[m.row].note + 1, W: place.w, H: noteHeight}
-	tip := draw.Point{X: max(min(x, place.end()-noteHeight/2), place.x+noteHeight/2), Y: box.Y - 5}
-	DrawNote(p.list, p.theme, m.words, box, tip, p.colour(m.tone))
-	return place
-}
-
-// NoteWidth returns the width of the box for the words of a mark.
-func NoteWidth(words string) float32 { return boldWidth(words, smallText) + 16 }
-
-// DrawNote draws the words of a mark in a box, with a tip that points at the marked thing from below or from above.
-func DrawNote(list *draw.List, theme *ui.Theme, words string, box draw.Rect, tip draw.Point, colour draw.Color) {
-	base := box.Y + 2
-	if tip.Y > box.Y {
-		base = box.Y + box.H - 2
+	p.list.Circle(at, radius, p.colour(t), 0, 0)
+	stroke(-4, -2, 4, -2) // the upper bar
+	stroke(-4, 2, 4, 2)   // the lower bar
+	if t != agreeing {
+		stroke(-2.5, 5, 2.5, -5) // the slash
 	}
-	list.Polygon(colour, tip, draw.Point{X: tip.X + 6, Y: base}, draw.Point{X: tip.X - 6, Y: base})
-	list.Rect(box, cornerRadius, colour)
-	list.Text(box.Center(), words, draw.SansBold, smallText, draw.Center, theme.OnAccent)
 }

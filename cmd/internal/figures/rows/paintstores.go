@@ -15,8 +15,8 @@ const (
 	storeIconWidth = 20
 )
 
-func (l *Layout) storeHeadingWidth(words string) float32 {
-	return storeIconWidth + boldWidth(words, l.text)
+func (st *style) storeHeadingWidth(words string) float32 {
+	return storeIconWidth + boldWidth(words, st.text)
 }
 
 // diskSpan returns the range of x of the disks.

@@ -108,6 +108,10 @@ func (t *Table) hasOverwrite() bool {
 	return slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 })
 }
 
+func (t *Table) hasSnapshot() bool {
+	return slices.ContainsFunc(t.rows, func(r row) bool { return r.snapshot.index > 0 })
+}
+
 // HasMessageInFlight reports whether a message is on its way in the picture.
 func (t *Table) HasMessageInFlight() bool {
 	return slices.ContainsFunc(t.arrows, func(a arrow) bool { return a.covered < 1 && !a.lost })

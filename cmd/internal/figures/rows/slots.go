@@ -1,0 +1,70 @@
+package rows
+
+import (
+	"slices"
+
+	"raftarium/raft"
+)
+
+// span is a range of x.
+type span struct{ x, w float32 }
+
+func (s span) end() float32 { return s.x + s.w }
+
+// slot is a column of the logs. It has one index, or stands for a range of which no frame shows an entry.
+type slot struct {
+	span
+	first, last raft.Index
+	isGap       bool
+}
+
+// slotsOf returns the columns of the logs, without their places. If the frames show the entries 1, 13 and 14, the
+// slots are 1, a gap from 2 to 12, 13 and 14.
+func (st *style) slotsOf(tables []*Table) (slots []slot) {
+	var used []raft.Index
+	for _, t := range tables {
+		for i := range t.rows {
+			r := &t.rows[i]
+			for _, c := range slices.Concat(r.cells, r.overwritten) {
+				used = append(used, c.index)
+			}
+			if st.options.Next && r.progress.next > 0 {
+				used = append(used, r.progress.next)
+			}
+		}
+		slices.Sort(used)
+		used = slices.Compact(used)
+	}
+
+	next := raft.Index(max(st.options.From, 1))
+	for _, i := range used {
+		if i > next {
+			slots = append(slots, slot{first: next, last: i - 1, isGap: true})
+		}
+		slots = append(slots, slot{first: i, last: i})
+		next = i + 1
+	}
+	return slots
+}
+
+// logPlace has the places of the parts of a log. A part that no frame has is 0 wide.
+type logPlace struct {
+	log      span   // all parts together
+	snapshot span   // begins with the log, and covers the slots of the entries that it has replaced
+	stub     span   // stands for the entries that the figure leaves out
+	slots    []slot // in the order of their indexes
+}
+
+// cellsSpan returns the range of x of the indexes from first to last.
+func (l *logPlace) cellsSpan(first, last raft.Index) span {
+	from, to := l.log.x, l.log.x
+	for _, s := range l.slots {
+		if s.first <= first {
+			from = s.x
+		}
+		if s.first <= last {
+			to = s.end()
+		}
+	}
+	return span{from, to - from}
+}
