@@ -21,7 +21,6 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -273,23 +272,19 @@ func TestTheLinkOfAFigureOpensItsMoment(t *testing.T) {
 
 // placesIn returns the places of the servers on the ring, and of the first column of the logs.
 func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
-	var tree ui.Tree
-	parts := f.parts(&contents, narrow, drawLogs)
-	for i, p := range parts {
-		parts[i].draw = func(frame scene.Frame, area draw.Rect) {
-			frame.Tree = &tree
-			p.draw(frame, area)
-		}
+	parts, size := f.arrange(&contents, narrow)
+	target := f.sceneFrame(contents, ui.Light, narrow, new(draw.List))
+	for _, p := range parts {
+		p.draw(target, p.area)
 	}
-	picture := f.compose(contents, ui.Light, narrow, parts)
 
-	places := map[string]draw.Point{"size": {X: picture.Width, Y: picture.Height}}
-	for _, n := range tree.Nodes {
+	places := map[string]draw.Point{"size": size}
+	for _, n := range target.Tree.Nodes {
 		if strings.HasPrefix(n.ID, "server/") {
 			places[n.ID] = n.Rect.Center()
 		}
 	}
-	for _, c := range picture.List.Cmds {
+	for _, c := range target.List.Cmds {
 		if strings.HasPrefix(c.Text, "entry ") && c.Font == draw.Sans && c.Align == draw.Center {
 			places["heading"] = c.Center
 		}

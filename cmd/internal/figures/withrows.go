@@ -60,7 +60,7 @@ func (f *figure) rowsPart(contents *frame, narrow bool) part {
 	if narrow {
 		layout = f.rowLayouts[1]
 	}
-	return part{wideFigure + f.excessOfRows(narrow), layout.Height, func(frame scene.Frame, area draw.Rect) {
+	return part{maxWidth: wideFigure + f.excessOfRows(narrow), height: layout.Height, draw: func(frame scene.Frame, area draw.Rect) {
 		corner := draw.Point{X: area.X, Y: area.Y}
 		layout.Draw(frame.List, frame.Options.Theme, contents.table, corner)
 		if contents.targets != nil {
