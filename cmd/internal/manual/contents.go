@@ -78,6 +78,7 @@ var audiences = []struct {
 		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
 		{"docs/design.md", "The layers, the way of one Append, and the rules for all code."},
 		{"docs/packages.md", "The purpose of each Go package."},
+		{"docs/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
 		{"docs/testing.md", "Which tests to run for a change, and their switches."},
 		{"docs/publishing.md", "How to publish the page and a release on GitHub."},
 	}},

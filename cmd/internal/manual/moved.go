@@ -32,6 +32,7 @@ var movedSections = map[string]string{
 	"hunting.html#limits-of-liveness":            "limits.html#limits-of-liveness",
 	"serve.html#from-030":                        "serve.html#upgrade",
 	"serve.html#from-040-or-050":                 "serve.html#upgrade",
+	"contributing.html#a-chapter-of-the-book":    "chapters.html#a-chapter-of-the-book",
 	"testing.html#publishing":                    "publishing.html#publishing",
 	"teaching.html#could-not-be-graded":          "grading.html#could-not-be-graded",
 	"teaching.html#gradescope":                   "grading.html#gradescope",
