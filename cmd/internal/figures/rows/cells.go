@@ -112,6 +112,7 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		}
 		r.cells = append(r.cells, c)
 	}
+	r.lastOverwrite = s.LastOverwrite
 	for i := range s.Overwritten {
 		r.overwritten = append(r.overwritten, o.cellOf(&s.Overwritten[i]))
 	}

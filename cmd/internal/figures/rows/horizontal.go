@@ -21,6 +21,12 @@ type horizontal struct {
 	stacked bool
 }
 
+// The room beside the text of a narrow cell, on both sides together.
+const (
+	tightPadding = 6
+	leastPadding = 2
+)
+
 // placer has the inputs for a horizontal layout. Its methods change nothing, so a caller can try several layouts.
 type placer struct {
 	style
@@ -34,7 +40,6 @@ type placer struct {
 // arrangeColumns places the columns in the middle of a width, and reports whether all texts have enough room.
 func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fits bool) {
 	const narrowestClient = 430
-	const tightPadding, leastPadding = 6, 2 // beside the text of a cell
 
 	need := st.measure(tables)
 	p := placer{style: st, need: need, slots: st.slotsOf(tables), columns: tables[0].columns, width: width}
@@ -154,6 +159,8 @@ func (p *placer) placeLog(left, cellWidth float32) (l logPlace) {
 		s.span = span{x, cellWidth}
 		if s.isGap {
 			s.w = max(s.w, l.snapshot.end()-x)
+		} else if s.first == p.wideIndex {
+			s.w = 2*max(cellWidth, p.need.pairCell+tightPadding) + p.pairGap
 		}
 		l.slots = append(l.slots, s)
 		x = s.end() + p.cellGap

@@ -19,6 +19,7 @@ type demand struct {
 	cell      float32 // in the usual font
 	tightCell float32 // in the smallest font
 	splitCell float32 // in the smallest font, with a title such as "month=May" on two lines
+	pairCell  float32 // of the wide column, in the smallest font
 
 	snapshot float32
 	// afterSnapshot is the first index that stands beside a snapshot in some frame, or 0.
@@ -68,6 +69,9 @@ func (st *style) measureRow(d *demand, r *row) {
 		d.cell = max(d.cell, labelWidth(c.label, st.text))
 		d.tightCell = max(d.tightCell, labelWidth(c.label, smallText))
 		d.splitCell = max(d.splitCell, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
+		if c.index == st.wideIndex {
+			d.pairCell = max(d.pairCell, labelWidth(st.options.withTerm(c).label, smallText))
+		}
 	}
 	if s := &r.snapshot; s.index > 0 {
 		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, st.text))

@@ -1,8 +1,6 @@
 package rows
 
 import (
-	"slices"
-
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -20,18 +18,12 @@ func (p *painter) logOf(i int) {
 		p.stubBox(p.rect(i, p.stub))
 	}
 	for _, c := range r.cells {
-		box := p.cellRect(i, c.index)
-		if slices.ContainsFunc(r.overwritten, func(old cell) bool { return old.index == c.index }) {
-			_, box = halvesOf(box)
+		if r.overwrittenAt(c.index) == nil {
+			p.cell(c, p.cellRect(i, c.index), r.up)
 		}
-		p.cell(c, box, r.up)
 	}
 	for _, c := range r.overwritten {
-		box := p.cellRect(i, c.index)
-		if r.cellAt(c.index) != nil {
-			box, _ = halvesOf(box)
-		}
-		p.struckCell(c, box)
+		p.overwrite(i, c)
 	}
 	for _, c := range r.believed {
 		box := p.cellRect(i, c.index)
@@ -39,15 +31,6 @@ func (p *painter) logOf(i int) {
 		p.write(box.Center().X, box.Center().Y, "no copy", draw.Center, p.theme.Dim)
 	}
 	p.progress(i)
-}
-
-// halvesOf divides a cell between an overwritten entry and its successor.
-func halvesOf(box draw.Rect) (upper, lower draw.Rect) {
-	const gap = 1
-	box.H = (box.H - gap) / 2
-	upper = box
-	box.Y += box.H + gap
-	return upper, box
 }
 
 func (p *painter) stubBox(box draw.Rect) {

@@ -52,20 +52,25 @@ type row struct {
 	fields  []label // by column
 	wall    bool    // no message passes between this row and the next
 
-	disk        diskState
-	snapshot    snapshot
-	hasOmitted  bool // the log has entries that the figure leaves out
-	cells       []cell
-	overwritten []cell
-	believed    []cell // copies that the leader counts, although they do not exist
-	progress    progress
+	disk          diskState
+	snapshot      snapshot
+	hasOmitted    bool // the log has entries that the figure leaves out
+	cells         []cell
+	overwritten   []cell
+	lastOverwrite cluster.Overwrite
+	believed      []cell // copies that the leader counts, although they do not exist
+	progress      progress
 }
 
 func (r *row) isClient() bool { return r.node.Server == raft.None }
 
-func (r *row) cellAt(i raft.Index) *cell {
-	if at := slices.IndexFunc(r.cells, func(c cell) bool { return c.index == i }); at >= 0 {
-		return &r.cells[at]
+func (r *row) cellAt(i raft.Index) *cell { return findCell(r.cells, i) }
+
+func (r *row) overwrittenAt(i raft.Index) *cell { return findCell(r.overwritten, i) }
+
+func findCell(cells []cell, i raft.Index) *cell {
+	if at := slices.IndexFunc(cells, func(c cell) bool { return c.index == i }); at >= 0 {
+		return &cells[at]
 	}
 	return nil
 }
