@@ -98,9 +98,9 @@ func (r *rig) untilReturnedTo(selector string) {
 
 func presentAChapter(t *testing.T, r *rig) {
 	r.read("lesson-6.html")
-	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice p, blockquote, [data-slide]")
+	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice.right p, blockquote, [data-slide]")
 	question := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, "How many disks") })
-	if question < 0 || strings.Contains(steps[question], "Right.") {
+	if question < 0 || strings.Contains(steps[question], "is right.") {
 		t.Errorf("step %d has the question, want it without its answer: %q", question, steps)
 	}
 
@@ -111,9 +111,9 @@ func presentAChapter(t *testing.T, r *rig) {
 
 	r.pressUntil(".choices")
 	r.tapElement(".choices .wrong")
-	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "Wrong.")
+	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "B is wrong.")
 	r.ok(r.Key(kb.PageDown))
-	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "Right.")
+	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "A is right.")
 
 	r.pressUntil(".opening")
 	r.untilResults(0, "folded") // although the first pass has shown them
@@ -135,8 +135,11 @@ const slideFaults = `(() => {
 		if (size < smallestText) faults.push('"' + e.textContent + '" has only ' + size.toFixed(1) + ' pixels');
 	}
 
+	const hasRule = shown('blockquote').length > 0;
+	if (hasRule && document.querySelector('progress').position < 1) faults.push('it shows the rule before the end');
+
 	const words = shown('p:not(.bars-title)').flatMap((p) => p.textContent.trim().split(/\s+/)).length;
-	if (words > mostWords) faults.push('it has ' + words + ' words of prose');
+	if (words > mostWords && !hasRule) faults.push('it has ' + words + ' words of prose');
 
 	const heading = shown('h2')[0];
 	const hasHeading = heading?.textContent && heading.getBoundingClientRect().top < innerHeight / 20;
@@ -161,15 +164,15 @@ func presentEachChapter(t *testing.T, r *rig) {
 			r.ok(r.Key(kb.PageDown))
 		}
 
-		if !r.isTrue(element("progress") + `.position === 1 && ` + element(".slide blockquote") + ` !== null`) {
-			t.Errorf("%s ends with the slide %s, want its rule", lesson.Name, r.slideText())
+		if !r.isTrue(element("progress") + `.position === 1 && ` + element(".slide blockquote") + `?.textContent === ` + element("main > blockquote") + `.textContent`) {
+			t.Errorf("%s ends with the slide %s, want its whole rule", lesson.Name, r.slideText())
 		}
 	}
 }
 
 func presentOnAPhone(_ *testing.T, r *rig) {
 	r.read("lesson-1.html")
-	r.presentAll(".beat, .choice p, blockquote, [data-slide], span.result")
+	r.presentAll(".beat, .choice.right p, blockquote, [data-slide], span.result")
 	r.pressUntil("blockquote")
 	r.tapElement(".presentation .close")
 	r.untilReturnedTo("blockquote")
@@ -178,7 +181,7 @@ func presentOnAPhone(_ *testing.T, r *rig) {
 func presentWithoutFilms(_ *testing.T, r *rig) {
 	r.read("lesson-9.html")
 	r.js(`document.querySelectorAll('[data-film]').forEach((figure) => { figure.dataset.film = 'missing'; })`)
-	r.presentAll(".choice p, blockquote [data-slide]")
+	r.presentAll(".choice.right p, blockquote")
 }
 
 // teachersLesson has each kind of stop: a note, a question with a note that explains it, and a task.
@@ -215,7 +218,7 @@ func writeCourse(t *testing.T) string {
 
 func presentALesson(_ *testing.T, r *rig) {
 	r.read("course-crashes.html")
-	r.presentAll("h1, .stop > p, .question > p:first-child, .question details > p, .moral")
+	r.presentAll("h1, .stop > p, .question > p:first-child, .question details:not(.wrong) > p, .moral")
 
 	// The note that explains the question is folded in the page.
 	r.pressUntil(".replies p")

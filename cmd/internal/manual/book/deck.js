@@ -64,9 +64,10 @@
     const answers = [...copy.querySelectorAll('.choice')].map((choice, i) => {
       const isRight = choice.matches('.right');
       const verdict = isRight ? 'right' : 'wrong';
-      const letter = make('b', '', String.fromCharCode('A'.charCodeAt(0) + i));
-      const button = make('button', verdict, letter, ' ', make('span', '', choice.querySelector('summary').textContent));
-      return { button, reply: make('p', verdict, ...choice.querySelector('p').childNodes), isRight };
+      const letter = String.fromCharCode('A'.charCodeAt(0) + i);
+      const button = make('button', verdict, make('b', '', letter), ' ', make('span', '', choice.querySelector('summary').textContent));
+      const [, ...reason] = choice.querySelector('p').childNodes; // all replies share one place, so each names its choice
+      return { button, reply: make('p', verdict, make('b', '', `${letter} is ${verdict}.`), ...reason), isRight };
     });
     if (answers.length === 0) return new TextSlide(question, 'asks', [copy], picture);
 
@@ -95,16 +96,6 @@
     return new TextSlide(answer, 'concludes', [resultsOf(answer.previousElementSibling), words]);
   }
 
-  // ruleSlides returns one slide for a short rule. Of a long one, each marked passage is a slide.
-  function ruleSlides(rule) {
-    const parts = markedIn(rule);
-    if (parts.length === 0) return [new TextSlide(rule, 'prose', [copyOf(rule)])];
-    return parts.map((part, i) => {
-      const count = parts.length > 1 ? [make('small', '', `Part ${i + 1} of ${parts.length}`)] : [];
-      return new TextSlide(rule, 'prose', [...count, make('blockquote', '', part)]);
-    });
-  }
-
   function paragraphSlides(paragraph, earlierSlides) {
     if (paragraph.matches(':has(+ .experiment)')) return []; // see slidesOfRuns
     const picture = paragraph.querySelector('[data-slide=figure]') ? pictureBefore(earlierSlides) : null;
@@ -126,7 +117,6 @@
     if (element.matches('.diagram')) return diagramSlides(element);
     if (element.matches('.question')) return [questionSlide(element, earlierSlides)];
     if (element.matches('.answer')) return [answerSlide(element)];
-    if (element.matches('blockquote')) return ruleSlides(element);
     if (element.matches('p:has([data-slide])')) return paragraphSlides(element, earlierSlides);
     return [new TextSlide(element, 'prose', [copyOf(element)])];
   }
@@ -136,7 +126,7 @@
     'p:has([data-slide]):not(blockquote *, .answer *)',
   ];
 
-  // raftariumDeck returns the slides in the order of the text. If some follow the rule, the deck repeats the rule at its end.
+  // raftariumDeck returns the slides in the order of the text. Only the rule leaves its place, and comes last.
   window.raftariumDeck = (chapter) => {
     const slides = [];
     const add = (element, heading) => {
@@ -153,8 +143,7 @@
       if (!element.matches('h2')) add(element, heading);
     }
 
-    const rule = slides.findLast((slide) => slide.source.matches('blockquote'));
-    if (rule && rule !== slides.at(-1)) add(rule.source, rule.heading);
-    return slides;
+    const isRule = (slide) => slide.source.matches('blockquote');
+    return [...slides.filter((slide) => !isRule(slide)), ...slides.filter(isRule)];
   };
 })();

@@ -85,6 +85,10 @@
       return 0;
     }
 
+    shownStep() {
+      return this.isSolved() ? 1 : 0;
+    }
+
     begin(step) {
       const boxes = step > 0 ? this.boxes.filter((box) => box.defaultChecked) : [];
       for (const name of Object.keys(this.picked)) this.picked[name] = boxes.filter((box) => box.dataset.group === name);

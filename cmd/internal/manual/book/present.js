@@ -11,6 +11,7 @@
     <div class="slide"><h2 dir="auto"></h2><div class="words" aria-live="polite"></div></div>
     <div class="navigation">
       <button type="button" class="close">Close</button>
+      <div class="number"><span aria-hidden="true"></span><select aria-label="Go to a slide"></select></div>
       <button type="button" class="back">Back</button>
       <button type="button" class="next">Next</button>
     </div>
@@ -19,6 +20,11 @@
   document.querySelector('main').append(dialog);
   const presentation = dialog.firstElementChild;
   const [stage, navigation, progress] = presentation.children;
+  const [number, list] = navigation.querySelector('.number').children;
+
+  // The page with the whole book has a deck for each of its parts, which count from 1.
+  const chapters = [...document.querySelectorAll('main, .part')];
+  let chapter = null;
 
   let slides = [];
   let shown = null; // one of the slides, or null while the dialog is closed
@@ -30,18 +36,58 @@
   function enqueue(action) {
     const slidesAtPress = slides;
     const actUnlessClosed = () => shown && slides === slidesAtPress && action();
-    pending = pending.then(actUnlessClosed).catch(reportError);
+    pending = pending.then(actUnlessClosed).then(writeAddress).catch(reportError);
   }
 
-  function open(button) {
-    slides = window.raftariumDeck(button.closest('.part, main'));
+  function loadDeck(element) {
+    chapter = element;
+    slides = window.raftariumDeck(chapter);
+    list.replaceChildren(...slides.map((slide, i) => new Option(`${i + 1}. ${slide.heading}`)));
+  }
+
+  // A browser refuses this after a reload, until a key is pressed. The dialog then still fills the window.
+  function fillTheScreen() {
+    presentation.requestFullscreen?.().catch(() => {});
+  }
+
+  function open(slide, place) {
+    presentation.classList.remove('blank');
+    if (!dialog.open) dialog.showModal();
+    pending = show(slide, place);
+  }
+
+  function openAt(button) {
+    loadDeck(button.closest('.part, main'));
     const first = slides.find((slide) => slide.figure?.contains(button)) ?? slides[0];
     origin = { source: first.source, top: first.source.getBoundingClientRect().top };
+    open(first, 'here');
+    fillTheScreen();
+  }
 
-    presentation.classList.remove('blank');
-    dialog.showModal();
-    presentation.requestFullscreen?.().catch(() => {}); // without it, the dialog still fills the window
-    pending = show(first, 'here');
+  // "#slide-7" is the seventh slide, and "#slide-7.2" its second step. In the whole book, that is "#part-3-slide-7.2".
+  const slideAddress = /^#(?:part-(\d+)-)?slide-([1-9]\d*)(?:\.([1-9]\d*))?$/;
+
+  function writeAddress() {
+    if (!shown) return;
+    const part = chapter.matches('.part') ? `part-${chapters.indexOf(chapter)}-` : '';
+    const step = shown.shownStep() > 0 ? `.${shown.shownStep() + 1}` : '';
+    const address = `#${part}slide-${slides.indexOf(shown) + 1}${step}`;
+    if (address !== location.hash) history.replaceState(null, '', address);
+  }
+
+  // followAddress shows the slide that the address names. A number beyond the end means the last slide, or its last step.
+  function followAddress() {
+    const [, part = 0, slide, step] = slideAddress.exec(location.hash) ?? [];
+    if (!slide || !chapters[part]?.querySelector('.present')) {
+      dialog.close();
+      return;
+    }
+
+    shown?.unmount(false); // the deck needs all figures in the page
+    shown = null;
+    origin = null;
+    loadDeck(chapters[part]);
+    open(slides[slide - 1] ?? slides.at(-1), step ? step - 1 : 'start');
   }
 
   // show puts a slide on the stage, at one of the places that slides.js lists.
@@ -57,8 +103,11 @@
     const index = slides.indexOf(slide);
     progress.max = slides.length;
     progress.value = index + 1;
+    number.textContent = `Slide ${index + 1} of ${slides.length}`;
+    list.selectedIndex = index;
 
     await slide.begin(place);
+    writeAddress();
     slides[index + 1]?.figure?.player?.prepare();
   }
 
@@ -74,11 +123,12 @@
     const { source, figure } = shown;
     shown.unmount(true);
     shown = null;
+    if (slideAddress.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
     stage.querySelector('.words').replaceChildren();
     if (document.fullscreenElement) await document.exitFullscreen(); // until then, the page takes no focus
 
     for (let fold = source.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
-    if (source === origin.source) {
+    if (source === origin?.source) {
       scrollBy(0, source.getBoundingClientRect().top - origin.top);
     } else {
       source.scrollIntoView({ block: figure ? 'start' : 'center' });
@@ -91,13 +141,15 @@
   const directions = { PageDown: 1, ArrowRight: 1, ArrowDown: 1, ' ': 1, PageUp: -1, ArrowLeft: -1, ArrowUp: -1 };
 
   function pressKey(event) {
-    const pressesControl = event.key === ' ' && event.target.matches('button, summary, [type=checkbox]');
-    if (event.ctrlKey || event.metaKey || event.altKey || pressesControl) return;
+    const pressesControl = event.key === ' ' && event.target.matches('button, summary, select, [type=checkbox]');
+    const movesGrip = /^(Arrow|Home|End)/.test(event.key) && event.target.matches('[role=slider]:focus-visible');
+    if (event.ctrlKey || event.metaKey || event.altKey || pressesControl || movesGrip) return;
 
     const direction = directions[event.key];
+    const end = { Home: slides[0], End: slides.at(-1) }[event.key];
     const blanks = event.code === 'KeyB' || event.code === 'Period'; // remotes send the keys of an American keyboard
     const startsShow = event.key === 'F5'; // a remote sends it too, and must not reload the page
-    if (!direction && !blanks && !startsShow) return;
+    if (!direction && !end && !blanks && !startsShow) return;
     event.preventDefault();
     event.stopPropagation(); // the slider and the buttons have their own use for the arrows
     if (event.repeat) return;
@@ -106,12 +158,24 @@
       presentation.classList.toggle('blank');
     } else if (direction) {
       enqueue(() => go(direction));
+    } else if (end) {
+      enqueue(() => show(end, 'start'));
+    } else {
+      fillTheScreen();
     }
   }
 
   for (const button of document.querySelectorAll('.present')) {
-    button.addEventListener('click', () => open(button));
+    button.addEventListener('click', () => openAt(button));
   }
+  addEventListener('DOMContentLoaded', followAddress); // by then, all figures have their players
+  addEventListener('hashchange', followAddress);
+  for (const type of ['click', 'change', 'resultshown']) stage.addEventListener(type, () => enqueue(writeAddress));
+  list.addEventListener('change', () => {
+    const chosen = slides[list.selectedIndex];
+    presentation.focus();
+    enqueue(() => show(chosen, 'start'));
+  });
   addEventListener('keydown', (event) => { if (dialog.open) pressKey(event); }, { capture: true });
   addEventListener('resize', () => shown?.arrange());
   navigation.querySelector('.back').addEventListener('click', () => enqueue(() => go(-1)));

@@ -7,7 +7,9 @@
 //   heading          the title of its section
 //   mount(stage)     fills the stage, which has an element for copied words
 //   arrange()        suits the stage to the size of the window
-//   begin(place)     shows its first step ("start"), its last one ("end"), or the one that the page shows ("here")
+//   begin(place)     shows its first step ("start"), its last one ("end"), the one that the page shows ("here"),
+//                    or the one with a number, from 0
+//   shownStep()      returns that number for the present step
 //   advance(by)      takes one step on (1) or back (-1), and reports whether it had such a step
 //   unmount(isLast)  gives back to the page what it has taken
 (() => {
@@ -15,6 +17,7 @@
 
   const { arrange, shrinkWords, cropFilm, uncropFilm, cropStill } = window.raftariumStage;
   const wordsOf = (stage) => stage.querySelector('.words');
+  const stepAt = (place, start = 0, here = 0) => ({ start, here, end: Infinity })[place] ?? place;
 
   // A TextSlide shows copies of some elements, perhaps with a picture. Its steps unfold the hints of a task one by one.
   class TextSlide {
@@ -46,8 +49,12 @@
     }
 
     begin(place) {
-      for (const details of this.hints) details.open = place === 'end';
+      this.hints.forEach((details, i) => { details.open = i < stepAt(place); });
       shrinkWords(this.stage);
+    }
+
+    shownStep() {
+      return this.hints.filter((details) => details.open).length;
     }
 
     advance(by) {
@@ -62,47 +69,40 @@
     }
   }
 
-  // A QuestionSlide shows one reply at a time: first that to the right choice, and then those to the wrong ones.
-  // A click on a choice shows its reply too.
+  // A QuestionSlide has two steps: the choices, and then the right one with its reason. A click on any choice shows the
+  // reply to that one instead.
   class QuestionSlide extends TextSlide {
     // Each answer has a button for its choice, its reply, and isRight.
     constructor(source, text, answers, picture) {
       super(source, 'asks', [text], picture);
-      this.answers = [...answers.filter((answer) => answer.isRight), ...answers.filter((answer) => !answer.isRight)];
-      this.step = 0; // the number of the answer whose reply shows, from 1
-      this.answers.forEach((answer, i) => answer.button.addEventListener('click', () => this.show(i + 1)));
+      this.answers = answers;
+      this.step = 0; // 1 once the audience has seen a right answer
+      for (const answer of answers) answer.button.addEventListener('click', () => this.show([answer]));
     }
 
-    show(step) {
-      this.step = step;
-      this.answers.forEach(({ button, reply }, i) => {
-        const isShown = i + 1 === step;
-        button.setAttribute('aria-pressed', isShown);
-        reply.setAttribute('aria-hidden', !isShown);
-        if (isShown) button.classList.add('judged');
-      });
-    }
-
-    // goTo shows a step, with the verdicts of all steps before it.
-    goTo(step) {
-      this.answers.forEach(({ button }, i) => button.classList.toggle('judged', i < step));
-      this.show(step);
+    // show marks some choices, and shows the reply to the first of them.
+    show(chosen) {
+      if (chosen[0]?.isRight) this.step = 1;
+      for (const answer of this.answers) {
+        answer.button.setAttribute('aria-pressed', chosen.includes(answer));
+        answer.reply.setAttribute('aria-hidden', answer !== chosen[0]);
+      }
     }
 
     begin(place) {
-      this.goTo(place === 'end' ? this.answers.length : 0);
+      this.step = Math.min(stepAt(place), 1);
+      this.show(this.step > 0 ? this.answers.filter((answer) => answer.isRight) : []);
     }
 
-    // advance goes on to the first answer without a verdict, because clicks may have shown them in any order.
+    shownStep() {
+      return this.step;
+    }
+
     advance(by) {
-      if (by > 0) {
-        const next = this.answers.findIndex(({ button }) => !button.matches('.judged'));
-        if (next >= 0) this.show(next + 1);
-        return next >= 0;
-      }
-      if (this.step === 0) return false;
-      this.goTo(this.step - 1);
-      return true;
+      const step = this.step + by;
+      const hasStep = step === 0 || step === 1;
+      if (hasStep) this.begin(step);
+      return hasStep;
     }
   }
 
@@ -148,9 +148,13 @@
         return;
       }
 
-      const step = { start: this.firstStep, here: player.resumeStep(), end: Infinity }[place];
+      const step = stepAt(place, this.firstStep, player.resumeStep());
       this.earliestStep = Math.min(step, this.firstStep);
       await player.begin(step);
+    }
+
+    shownStep() {
+      return this.figure.player?.shownStep?.() ?? 0;
     }
 
     advance(by) {

@@ -1,0 +1,52 @@
+//go:build slow
+
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// returnToASlide is the part of TestTheManual about the numbers and the addresses of slides.
+func returnToASlide(t *testing.T, r *rig) {
+	untilSlide := func(n int) {
+		t.Helper()
+		r.untilIs(`[location.hash, `+element(".number span")+`.textContent.split(' of ')[0]]`, fmt.Sprintf("#slide-%d,Slide %[1]d", n))
+	}
+	reload := func() {
+		t.Helper()
+		want := r.slideText()
+		address := r.js(`location.hash`)
+		r.read("index.html")
+		r.read("lesson-14.html" + address)
+		if got := r.slideText(); got != want {
+			t.Errorf("%s shows %q, want %q", address, got, want)
+		}
+	}
+
+	r.read("lesson-14.html#slide-999.9")
+	last := int(r.number(element("progress") + `.max`))
+	untilSlide(last)
+	r.ok(r.Key(kb.Home))
+	untilSlide(1)
+
+	r.pressUntil(".beat:nth-child(2)")
+	reload()
+	r.pressUntil(".replies .right")
+	reload()
+	question := int(r.number(element("progress") + `.value`))
+	r.tapElement(".choices .wrong")
+	r.untilIs(visible(".choices [aria-pressed=true] b, .replies b")+`.map((e) => e.textContent)`, "A,A is wrong.")
+	r.ok(r.Key(kb.PageDown))
+	untilSlide(question + 1)
+
+	r.js(`((list) => { list.selectedIndex = 1; list.dispatchEvent(new Event('change')); })(` + element(".number select") + `)`)
+	untilSlide(2)
+	r.ok(r.Key(kb.End))
+	untilSlide(last)
+	r.ok(r.Key(kb.Escape))
+	r.untilReturnedTo("blockquote")
+	r.untilIs(`location.hash`, "")
+}
