@@ -116,6 +116,7 @@ func parseView(text string) (v article.View, rows article.RowParts, err error) {
 		"plain": &rows.Plain, "votes": &v.Refusals, "replies": &v.Accepted,
 		"rows": &rows.Rows, "disk": &rows.Disk, "vote": &rows.Vote, "snapshots": &rows.Snapshots,
 		"next": &rows.Next, "match": &rows.Match, "voters": &rows.Voters, "operations": &rows.Operations,
+		"tables": &rows.TablesInMemory,
 	}
 	for name := range strings.SplitSeq(text, ",") {
 		if parts[name] == nil {
@@ -127,6 +128,7 @@ func parseView(text string) (v article.View, rows article.RowParts, err error) {
 		return v, rows, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
 	}
 	v.Refusals = v.Refusals || v.Accepted
+	v.Sessions = v.Sessions || rows.TablesInMemory
 	rows.Disk = rows.Disk || rows.Vote
 	return v, rows, nil
 }

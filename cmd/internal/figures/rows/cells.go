@@ -123,6 +123,8 @@ func (h *History) snapshotOf(id raft.ID, index raft.Index) snapshot {
 	s := h.servers[id].snapshots[index]
 	if !h.options.Sessions {
 		s.sessions = ""
+	} else if h.options.TablesInMemory {
+		s.sessions = "and what else?"
 	}
 	return s
 }

@@ -178,6 +178,10 @@ at 320ms timeout s2 s4
 			want:    map[string]int{"x=a": 3, "not saved": 1},
 		},
 		{
+			name: "a follower in a later term", actions: "at 200ms isolate s1\nat 210ms timeout s2", at: 300,
+			want: map[string]int{"term 1": 1, "term 2": 2},
+		},
+		{
 			name: "a paused server", actions: "at 100ms pause s1", at: 101,
 			want: map[string]int{"paused": 1, "leader": 1},
 		},

@@ -80,8 +80,12 @@ func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	if s.Raft.Role == raft.Follower && !slices.Contains(s.Raft.Config.Members(), s.ID) {
 		return label{title: "removed"}, quiet
 	}
-	if s.Raft.Role == raft.Follower {
+	// With Vote, the columns have the term. After a plain log, it would read as the term of the last entry.
+	if s.Raft.Role == raft.Follower && (o.Vote || o.Plain) {
 		return label{title: "follower"}, quiet
+	}
+	if s.Raft.Role == raft.Follower {
+		return label{"follower", termWord(s.Raft.Term)}, quiet
 	}
 
 	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}

@@ -1,0 +1,124 @@
+package figures
+
+import (
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// These tests look for pictures of the book that seem to say something else than their sentences.
+
+func TestNoFilmPlaysAFailedElectionWithoutABeat(t *testing.T) {
+	type election struct {
+		candidate raft.ID
+		term      raft.Term
+	}
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		if b.view.Time { // its chart keeps each election in view
+			continue
+		}
+		explained := map[election]bool{}
+		frames := map[election][]netsim.Time{}
+		_ = b.play(func(contents frame, c cut) {
+			for _, s := range contents.view.Servers {
+				e := election{s.ID, s.Raft.Term}
+				if s.Up && s.Raft.Role != raft.Follower {
+					explained[e] = explained[e] || c.atBeat
+					frames[e] = append(frames[e], contents.view.Now)
+				}
+			}
+		})
+		for e, instants := range frames {
+			if !explained[e] {
+				t.Errorf("%s shows %v in an election for term %d at %v, but no beat does", figure.name, e.candidate, e.term, instants[0])
+			}
+		}
+	}
+}
+
+func TestTheMessageThatArrivesFirstIsClearlyNearest(t *testing.T) {
+	const lead = 10 // pixels
+	compared := 0
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		for i := range b.direction.Beats {
+			contents := b.frameAt(i)
+			marked := slices.DeleteFunc(slices.Clone(contents.view.InFlight), func(m cluster.MessageView) bool {
+				return !slices.Contains(contents.marked, scene.ThingMessage(m.ID))
+			})
+			for _, first := range marked {
+				for _, later := range marked {
+					if first.To != later.To || later.Due.Sub(first.Due) < ms {
+						continue
+					}
+					compared++
+					near, far := wayLeft(t, b, contents, first), wayLeft(t, b, contents, later)
+					if near+lead > far {
+						t.Errorf("%s, beat %d: the message of %v is %.0f pixels from %v, want it well ahead of that of %v, at %.0f",
+							figure.name, i+1, first.From, near, first.To, later.From, far)
+					}
+				}
+			}
+		}
+	}
+	if compared == 0 {
+		t.Error("no messages race to one server, want the requests for votes of chapter 2")
+	}
+}
+
+// wayLeft returns the distance between a message of the ring and its receiver.
+func wayLeft(t *testing.T, b *storyboard, contents frame, m cluster.MessageView) float64 {
+	t.Helper()
+	parts, _ := b.arrange(&contents, false)
+	target := b.sceneFrame(contents, ui.Light, false, new(draw.List))
+	for _, p := range parts {
+		p.draw(target, p.area)
+	}
+	placeOf := func(id string) draw.Point {
+		i := slices.IndexFunc(target.Tree.Nodes, func(n ui.Node) bool { return n.ID == id })
+		if i < 0 {
+			t.Fatalf("the picture has no %s", id)
+		}
+		return target.Tree.Nodes[i].Rect.Center()
+	}
+	from, to := placeOf(fmt.Sprintf("message/%d", m.ID)), placeOf(fmt.Sprintf("server/%d", m.To.Server))
+	return math.Hypot(float64(to.X-from.X), float64(to.Y-from.Y))
+}
+
+func TestThePictureOfABeatShowsTheTermsAndTablesOfItsSentence(t *testing.T) {
+	named := regexp.MustCompile(`\b(term \d+|table|snapshot|disk)`)
+	for p := range beatPictures(t) {
+		for _, words := range named.FindAllString(p.beat.Sentence, -1) {
+			shows := func(c draw.Cmd) bool {
+				isPlainCell := c.Font == draw.SansBold && "term "+c.Text == words
+				return isPlainCell || strings.Contains(c.Text, words)
+			}
+			if !slices.ContainsFunc(p.texts(), shows) {
+				t.Errorf("%v lacks %q, which its sentence names: %s", p, words, p.beat.Sentence)
+			}
+		}
+	}
+}
+
+func TestTheQuestionAboutSnapshotsHasItsTableOnlyInMemory(t *testing.T) {
+	places := textsOfBeat(t, "the entry of its Append is deleted")
+	if places["C1 #1"].Empty() || places["in memory"].Empty() {
+		t.Errorf("the picture has the texts %v, want the request of C1 in memory", places)
+	}
+	for words := range places {
+		if strings.HasPrefix(words, "sessions:") || words == "no session table" {
+			t.Errorf("the snapshot says %q, want it to leave the question open", words)
+		}
+	}
+}
