@@ -42,6 +42,9 @@ func (f *figure) posterOf(contents frame, used span) article.Figure {
 	return article.Figure{Description: described.Description(), Wide: image(false), Narrow: image(true)}
 }
 
+// zoomedSide is the part of a picture's width that figures.css cuts off at each side when it enlarges the picture.
+const zoomedSide = 0.065
+
 // svgOf returns a frame as an svg element, with the attributes that the scripts of the manual read.
 func (f *figure) svgOf(contents frame, used span, theme ui.Theme, narrow bool) string {
 	if f.takesClicks {
@@ -56,6 +59,9 @@ func (f *figure) svgOf(contents frame, used span, theme ui.Theme, narrow bool) s
 	if !narrow { // a slide shows only this box, without the empty sides and the margins
 		box := fmt.Sprintf("%.0f %d %.0f %.0f", used.left, wideMargin, used.right-used.left, p.Height-2*wideMargin)
 		attributes = append(attributes, `data-used="`+box+`"`)
+	}
+	if !narrow && min(used.left, p.Width-used.right) >= zoomedSide*p.Width {
+		attributes = append(attributes, `class="zoomed"`)
 	}
 	return p.Inline(strings.Join(attributes, " "))
 }

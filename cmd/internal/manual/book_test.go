@@ -46,7 +46,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png?`,
 		"<main", "Chapter 6", `id="title"`, `data-definition="The leader`,
 		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`,
-		">Play<", ">Back<", ">2 of 2<", ">Next<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
+		">Play<", ">Back<", ">2 of 2<", ">From the start<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
 		`id="question-2"`, "Who wins?", `class="choice right"><summary>S2`,
 		`class="runs"`, "checked>With the rule", `class="without">Without it`,
 		`data-film="lesson-6.2"`, `data-shared="2"`, "Shared", "Shared too", "No harm", `step=3"`,

@@ -64,6 +64,14 @@ func withLineElements(code string) string {
 	return out.String()
 }
 
+var punctuatedCode = regexp.MustCompile(`\(?<code>[^<]*</code>[.,:;?!)]+`)
+
+// keepPunctuation ties code within a sentence to the punctuation after it. style.css makes such code a box, so that a flag
+// does not break at its hyphens, and a browser may break the line after any box.
+func keepPunctuation(page string) string {
+	return punctuatedCode.ReplaceAllString(page, `<span class="tied">$0</span>`)
+}
+
 // codeRenderer writes blocks of code. They take the focus, so that the keyboard can scroll them.
 type codeRenderer struct{}
 

@@ -59,7 +59,7 @@ func (b *builder) convert(file string, edit func(document ast.Node, source []byt
 		return nil, err
 	}
 	p := &page{Name: pageName(file), Title: sections[0].Title, Sections: sections}
-	p.Body = template.HTML(wrapTables.Replace(body.String()))
+	p.Body = template.HTML(keepPunctuation(wrapTables.Replace(body.String())))
 	return p, nil
 }
 

@@ -330,8 +330,9 @@ func faultsOfFigures(check string) string {
 var tooTallFigures = faultsOfFigures(`
 	const excess = figure.getBoundingClientRect().bottom - innerHeight;
 	if (excess > 0) faults.push('ends ' + excess + ' pixels below the window');
-	const scale = [...figure.querySelectorAll('.figure svg')].find((svg) => svg.checkVisibility())?.getScreenCTM().a;
-	if (scale < 0.8) faults.push('is so high that its picture shrinks to ' + scale.toFixed(2));`)
+	const svg = [...figure.querySelectorAll('.figure svg')].find((svg) => svg.checkVisibility());
+	const sizes = [...svg?.querySelectorAll('text') ?? []].map((e) => parseFloat(getComputedStyle(e).fontSize) * svg.getScreenCTM().a);
+	if (Math.min(...sizes) < 13) faults.push('has a label of only ' + Math.min(...sizes).toFixed(1) + ' pixels');`)
 
 // unfitFigures lists the faults of the figures on a dark phone. A figure is as high as its longest sentence needs.
 // readOnAPhone uses it, because that test loads each chapter anyway.
@@ -442,8 +443,11 @@ func switchARuleOff(_ *testing.T, r *rig) {
 
 func tapNearDots(_ *testing.T, r *rig) {
 	r.js(element(firstFilm) + `.scrollIntoView()`)
-	r.tapElement(firstFilm + " .next") // a figure at rest begins anew
+	controls := visible(firstFilm+" .steps > *") + `.slice(0, 2).map((e) => e.textContent)`
+	r.untilIs(controls, "Back,From the start")
+	r.tapElement(firstFilm + " .next")
 	r.untilBeat(firstFilm, 1)
+	r.untilIs(element(firstFilm+" .next")+`.textContent`, "Next")
 	dot := func(beat int, side string) float64 {
 		return r.number(element(fmt.Sprintf("%s .dots i:nth-child(%d)", firstFilm, beat)) + `.getBoundingClientRect().` + side)
 	}

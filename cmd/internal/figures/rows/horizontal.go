@@ -12,9 +12,10 @@ type horizontal struct {
 	gutter float32 // the width of the arrows
 	nameX  float32
 	logPlace
-	fields []span  // by column
-	stateX float32 // unused if stacked
-	right  float32
+	indexes []indexLabel // by slot
+	fields  []span       // by column
+	stateX  float32      // unused if stacked
+	right   float32
 
 	cellWidth float32
 	// stacked puts the state of each server above its cells, because a phone has no room beside them.
@@ -61,6 +62,7 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	spare := max(width-max(trial.right, clientEnd), 0)
 	shift := float32(int(spare / 2))
 	h = p.fit(nameX + shift)
+	h.indexes = st.placeIndexes(h.slots)
 	h.left = shift
 	h.gutter = gutter
 	h.right = max(h.right, clientEnd+shift)
@@ -84,8 +86,13 @@ func (p *placer) arrowWidths() (labels, gutter float32) {
 
 // fit gives the cells the width that their texts want, and narrows them until the table ends within the figure.
 func (p *placer) fit(nameX float32) horizontal {
-	const plainPitch = 46
-	for pitch := max(p.need.cell+p.padding+p.cellGap, plainPitch); ; pitch-- {
+	const plainPitch, commandPitch = 46, 84
+	wanted := max(p.need.cell+p.padding+p.cellGap, plainPitch)
+	if !p.narrow && !p.options.Plain { // a short log must not look lost on a laptop
+		wanted = max(wanted, commandPitch)
+	}
+
+	for pitch := wanted; ; pitch-- {
 		h := p.place(nameX, pitch-p.cellGap)
 		if h.right <= p.width || pitch <= smallText {
 			return h

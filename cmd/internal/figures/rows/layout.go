@@ -24,6 +24,7 @@ const (
 type sizes struct {
 	text       float32 // the font size of titles
 	cellHeight float32
+	lowCell    float32 // the height of a cell with one line
 	rowGap     float32
 	cellGap    float32
 	pairGap    float32 // for the arrow from an overwritten entry to its successor
@@ -40,12 +41,12 @@ type sizes struct {
 
 var (
 	wideSizes = sizes{
-		text: 14, cellHeight: 36, rowGap: 10, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
-		roomyHeight: 440, sidesWidth: 60, sideRoom: 18, wallRoom: 14, pairGap: 20,
+		text: 14, cellHeight: 36, rowGap: 8, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
+		roomyHeight: 380, sidesWidth: 60, sideRoom: 17, wallRoom: 8, pairGap: 20, lowCell: 32,
 	}
 	narrowSizes = sizes{
 		text: 12, cellHeight: 31, rowGap: 6, cellGap: 3, padding: 12, columnGap: 5, nameWidth: 36, laneWidth: 7,
-		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, pairGap: 12,
+		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, pairGap: 12, lowCell: 26,
 	}
 )
 
@@ -59,19 +60,20 @@ type style struct {
 }
 
 func styleFor(o Options, tables []*Table, narrow bool) style {
-	const oneLineCell, snapshotPadding = 26, 12
+	const snapshotPadding = 12
 	st := style{options: o, narrow: narrow, sizes: wideSizes, wideIndex: wideColumn(tables)}
 	if narrow {
 		st.sizes = narrowSizes
 	}
 
-	hasOneLine := o.Plain || o.besideRing()
+	hasOnlyValues := !o.Logs && !o.Vote && !o.Sessions && !o.Voters
+	hasOneLine := o.Plain || o.besideRing() || hasOnlyValues
 	hasHalves := slices.ContainsFunc(tables, (*Table).hasOverwrite) // each half of a cell needs a line
 	switch {
 	case slices.ContainsFunc(tables, (*Table).hasSnapshot):
 		st.cellHeight = snapshotLine*st.snapshotLines() + snapshotPadding
-	case narrow && hasOneLine && !hasHalves:
-		st.cellHeight = oneLineCell
+	case hasOneLine && !hasHalves:
+		st.cellHeight = st.lowCell
 	}
 	return st
 }

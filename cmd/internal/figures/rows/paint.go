@@ -108,27 +108,13 @@ func (p *painter) middle(row int) float32 {
 func (p *painter) headings() {
 	th := p.theme
 	y := p.headingY - lineHeight/2
-	var tickRoom float32
-	if p.options.Ticks {
-		tickRoom = 14
-	}
 	if p.options.besideRing() {
 		p.writeBold(p.nameX+2, y, "logs", smallText, draw.Left, th.Dim)
 	}
-	for i, s := range p.slots {
-		x := s.x + s.w/2
-		index := number(s.first)
-		if s.first != s.last {
-			index += " to " + number(s.last)
-		}
-		if i == 0 {
-			index = "entry " + index
-		}
-		half := regularWidth(index) / 2
-		x = min(x, s.end()-half-tickRoom) // the word may reach above the names
-		p.write(x, y, index, draw.Center, th.Dim)
-		if s.last <= p.table.committed {
-			draw.Check(p.list, draw.Point{X: x + half + 8, Y: y}, 5, th.OK)
+	for i, index := range p.indexes {
+		p.write(index.x+index.w/2, y-index.rise, index.text, draw.Center, th.Dim)
+		if p.slots[i].last <= p.table.committed {
+			draw.Check(p.list, draw.Point{X: index.end() + 8, Y: y - index.rise}, 5, th.OK)
 		}
 	}
 

@@ -22,7 +22,7 @@ func (p *painter) columnMarks() {
 			continue
 		}
 		box := p.target(m).Inset(-p.cellGap / 2)
-		top := p.headingY - lineHeight - margin
+		top := p.headingY - lineHeight - p.indexRise() - margin
 		box.H += box.Y - top + margin
 		box.Y = top
 		p.list.Box(box, cornerRadius+margin, p.colour(m.tone).Fade(tint), p.colour(m.tone), columnWidth)

@@ -68,3 +68,52 @@ func (l *logPlace) cellsSpan(first, last raft.Index) span {
 	}
 	return span{from, to - from}
 }
+
+// indexLabel is the number above a slot.
+type indexLabel struct {
+	span
+	text string
+	// rise is 0, or the height of a line if the number would run into the one before it.
+	rise float32
+}
+
+// placeIndexes returns the numbers above slots that have their places. In narrow columns, every second one stands higher:
+//
+//	        11
+//	8 9 10      12
+func (st *style) placeIndexes(slots []slot) (labels []indexLabel) {
+	const leastGap = 5
+	var tickRoom float32
+	if st.options.Ticks {
+		tickRoom = 14
+	}
+
+	for i, s := range slots {
+		l := indexLabel{text: number(s.first)}
+		if s.first != s.last {
+			l.text += " to " + number(s.last)
+		}
+		if i == 0 {
+			l.text = "entry " + l.text
+		}
+		l.w = regularWidth(l.text)
+		l.x = min(s.x+(s.w-l.w)/2, s.end()-l.w-tickRoom) // the word may reach above the names
+
+		if i > 0 && labels[i-1].rise == 0 && l.x < labels[i-1].end()+max(leastGap, tickRoom) {
+			l.rise = digitLine
+		}
+		labels = append(labels, l)
+	}
+	return labels
+}
+
+// digitLine is the height of a line that has only digits.
+const digitLine = 10
+
+// indexRise returns the height that the raised numbers add to the headings.
+func (h *horizontal) indexRise() (rise float32) {
+	for _, l := range h.indexes {
+		rise = max(rise, l.rise)
+	}
+	return rise
+}

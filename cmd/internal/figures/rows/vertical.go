@@ -140,5 +140,5 @@ func (l *Layout) headingHeight(columns []column) (h float32) {
 	if l.options.Disk {
 		h = storeLine
 	}
-	return h + float32(lines*lineHeight) + gap
+	return h + float32(lines*lineHeight) + l.indexRise() + gap
 }

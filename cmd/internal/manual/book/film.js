@@ -424,8 +424,8 @@
       }
     }
 
-    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so the first Next begins
-    // anew. Later it stops at the end, so that one press too many does not take the result away.
+    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so Next then reads
+    // "From the start". Later it stops at the end, so that one press too many does not take the result away.
     async step(direction) {
       if (!await this.ready()) return;
       const restarts = direction > 0 && this.time === Infinity && !this.isStepping;
@@ -465,6 +465,7 @@
     // shownStep returns the step whose sentence the line shows. Between two beats, that is the one to which the film
     // is going, because its sentence says what to watch.
     shownStep() {
+      if (!this.film) return 0;
       if (this.journey) return this.journey.step;
       return this.film.data.beats ? this.film.beatAt(this.time) : this.film.stepBefore(this.time);
     }
@@ -479,7 +480,10 @@
       this.back.setAttribute('aria-disabled', this.film.frameAt(this.time) === 0 && !this.journey);
       const isAtEnd = this.time === Infinity && !this.journey;
       this.next.setAttribute('aria-disabled', isAtEnd && this.isStepping);
-      this.next.classList.toggle('restarts', isAtEnd && !this.isStepping);
+
+      const restarts = isAtEnd && !this.isStepping;
+      if (restarts !== this.next.matches('.restarts')) this.next.textContent = restarts ? 'From the start' : 'Next';
+      this.next.classList.toggle('restarts', restarts);
     }
 
     // show takes the reader to a time.
