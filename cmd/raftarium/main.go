@@ -10,6 +10,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/manual"
+	"raftarium/cmd/internal/models"
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/cmd/raftarium/internal/cli"
@@ -42,7 +43,10 @@ func main() {
 }
 
 func manualFiles(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {
-	return manual.Files(raftarium.Source, manual.Options(o))
+	return manual.Files(raftarium.Source, manual.Options{
+		Source: o.Source, Course: o.Course, CourseName: o.CourseName, URL: o.URL, Notes: o.Notes,
+		Article: o.Article, Model: models.Find,
+	})
 }
 
 func manualSections() ([]article.Section, error) { return manual.Sections(raftarium.Source) }

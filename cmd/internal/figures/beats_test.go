@@ -369,22 +369,6 @@ func TestTheTargetOfAServerHasItsName(t *testing.T) {
 	}
 }
 
-func TestOnlyMessagesAndTimersMayMoveInALoop(t *testing.T) {
-	all := bookStoryboards(t)
-	opening := all[slices.IndexFunc(all, func(f bookFigure) bool { return f.direction().Loop > 0 })]
-	data, _ := recordFilm(t, opening.storyboard(t), false)
-	if !slices.ContainsFunc(data.Elements, func(element string) bool { return strings.Contains(element, "heartbeat") }) {
-		t.Errorf("the loop of %s has no heartbeat", opening.name)
-	}
-
-	untilTheCrash := *opening.direction()
-	untilTheCrash.Loop = 100 * ms
-	_, err := storyboardOf(t, opening.scenario, article.Direct(opening.request, &untilTheCrash)).record(false)
-	if err == nil || !strings.Contains(err.Error(), "the cluster changes") {
-		t.Errorf("a loop over the crash gives the error %v, want one about that change", err)
-	}
-}
-
 func TestAMessageThatIsLostInTheRingEndsInItsCross(t *testing.T) {
 	checked := 0
 	for p := range beatPictures(t) {

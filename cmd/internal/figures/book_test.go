@@ -106,15 +106,7 @@ func valueOf(s *cluster.ServerView, key string) string {
 
 // harms has the harm that the caption of each figure without a rule describes, by the rule.
 var harms = map[string]func(*cluster.View) bool{
-	"one-vote-per-term": func(v *cluster.View) bool {
-		return leadsTerm(v, 1, 2) && leadsTerm(v, 3, 2) && leadsTerm(v, 4, 2)
-	},
 	"step-down-on-higher-term": func(v *cluster.View) bool { return leadsTerm(v, 1, 2) && leadsTerm(v, 5, 2) },
-	"append-consistency-check": func(v *cluster.View) bool {
-		allAccepted := !slices.ContainsFunc(v.Server(1).Raft.Peers, func(p raft.PeerStatus) bool { return p.Match != 10 })
-		return allAccepted && v.Server(6).Raft.Entry(6).Term == 4 && v.Server(7).Raft.Entry(4).Term == 2
-	},
-	"compare-last-terms": func(v *cluster.View) bool { return leadsTerm(v, 7, 9) && v.Server(2).Raft.Entry(4).Term == 2 },
 	"current-term-commit": func(v *cluster.View) bool {
 		return v.Ledger.CommittedTerm(2) == 2 && v.Server(2).Raft.Entry(2).Term == 3 && v.Server(3).Raft.Entry(2).Term == 3
 	},
@@ -167,8 +159,6 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 	}
 	want := map[string][]string{
 		"candidates": {"s2, term 1", "no leader, term 1", "s4, term 1", "s5, term 1", "no leader, term 1", "no leader, term 1"},
-		"crashes":    {"s2, term 1", "s1, term 1", "s1, term 1", "no leader, term 1"},
-		"old-entry":  {"s5, term 3", "s5, term 3", "no leader, term 2"},
 	}
 
 	got := map[string][]string{}
@@ -179,18 +169,6 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 	}
 	if !maps.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("the choices end with %q, want %q", got, want)
-	}
-}
-
-func TestTheClientOfTheIntroductionReadsItsWordUnlessTwoServersCrash(t *testing.T) {
-	var got []string
-	for _, figure := range bookStoryboards(t) {
-		if figure.scenario.Name == "crashes" && len(figure.direction().Beats) > 1 { // an opening has one beat
-			got = append(got, string(endOf(t, figure.scenario, figure.request).Clients[0].Last.Value))
-		}
-	}
-	if want := []string{"hello", "hello", "hello", ""}; !slices.Equal(got, want) {
-		t.Errorf("C1 reads %q, want %q", got, want)
 	}
 }
 

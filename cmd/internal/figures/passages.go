@@ -113,10 +113,6 @@ func thinnedOut(instants []netsim.Time, n int) []netsim.Time {
 
 // record draws the frames of the storyboard, and returns them as a script for film.js of the manual.
 func (b *storyboard) record(narrow bool) (script []byte, err error) {
-	if b.direction.Loop > 0 {
-		return b.recordLoop(narrow)
-	}
-
 	var r reel
 	var passage []reelFrame
 	var shown []int // the elements of the last picture, without its marks

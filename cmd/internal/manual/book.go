@@ -48,7 +48,7 @@ func partStem(file string) string {
 	return ""
 }
 
-// DrawnFiles returns the names of the book's pages with figures, and the names that their previews and films can
+// DrawnFiles returns the names of the book's pages with figures, and the names that their previews, models and films can
 // have. The other files do not depend on Options.Article, unless they belong to a course.
 func DrawnFiles() []string {
 	names := []string{wholeBookPage}
@@ -56,7 +56,7 @@ func DrawnFiles() []string {
 		if p.stem == "glossary" {
 			continue
 		}
-		names = append(names, p.stem+".html", previewName(p.stem))
+		names = append(names, p.stem+".html", previewName(p.stem), tableName(p.stem))
 		for number := 1; number <= maxChapterFigures; number++ {
 			for _, size := range filmSizes {
 				names = append(names, filmName(p.stem, number)+size.suffix)
@@ -83,6 +83,9 @@ func (b *builder) book() (group, error) {
 			return g, fmt.Errorf("%s: %w", part.file, err)
 		}
 		p.Preview = c.addDrawnFiles()
+		if c.drawsModel() {
+			b.drawn[tableName(part.stem)] = c.modelTable
+		}
 		p.Description = part.description
 		p.Sections[0].Anchor = titleAnchor
 		p.Book = true
@@ -139,6 +142,9 @@ type chapter struct {
 
 	stops     []stopBlock // in the order of the text
 	questions []*stop     // that the chapter has shown so far
+
+	modelName  string     // or ""
+	modelNodes []ast.Node // its comment and its challenge
 }
 
 func (c *chapter) edit(document ast.Node, source []byte) error {
@@ -149,6 +155,9 @@ func (c *chapter) edit(document ast.Node, source []byte) error {
 		if err := c.insertStop(block, source); err != nil {
 			return err
 		}
+	}
+	if err := c.insertModel(source); err != nil {
+		return err
 	}
 	if err := c.insertMajorities(document, source); err != nil {
 		return err

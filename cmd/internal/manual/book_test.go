@@ -162,9 +162,8 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "the runs share no beat",
 		choice + choice + strings.Replace(opening, "1 ms", "once", 1): `found the time "once"`,
 
-		clicksText("at 1 ms and repeats often", "", ""): `found the time "often"`,
-		clicksText("at 1 ms", "S2", "S2"):               `a click on "S2" chooses "B"`,
-		clicksText("at 1 ms", "S1 S2", ""):              `a click on "S1 S2" chooses "A"`,
+		clicksText("at 1 ms", "S2", "S2"):  `a click on "S2" chooses "B"`,
+		clicksText("at 1 ms", "S1 S2", ""): `a click on "S1 S2" chooses "A"`,
 	} {
 		files, err := Files(withChapter(text), Options{Article: sampleArticle})
 		if err == nil {

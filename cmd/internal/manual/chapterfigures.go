@@ -53,7 +53,7 @@ type run struct {
 	shared int
 }
 
-// findStops fills c.stops.
+// findStops fills c.stops, and finds the model.
 func (c *chapter) findStops(document ast.Node, source []byte) error {
 	for node := document.FirstChild(); node != nil; node = node.NextSibling() {
 		a, l, found := c.stopLinkOf(node)
@@ -78,15 +78,11 @@ func (c *chapter) findStops(document ast.Node, source []byte) error {
 			count++
 			block.runs[k].name = filmName(c.stem, count)
 		}
-		if e := block.experiment; e != nil && e.loop > 0 {
-			count++
-			e.loopName = filmName(c.stem, count)
-		}
 	}
 	if count > maxChapterFigures {
 		return fmt.Errorf("the figures of the chapter have %d runs, but the limit is %d", count, maxChapterFigures)
 	}
-	return nil
+	return c.findModel(document, source)
 }
 
 // stopLinkOf returns the link of a paragraph that has nothing but a link to a stop.

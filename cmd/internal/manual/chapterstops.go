@@ -22,9 +22,6 @@ func (c *chapter) addDrawnFiles() *picture {
 	var shown *run
 	showsRule := false
 	for _, block := range c.stops {
-		if e := block.experiment; e != nil && e.loop > 0 {
-			c.addFilm(e.loopName, block.link.scenario, e.openingRequest(block.runs[0]))
-		}
 		for i, r := range block.runs {
 			if len(r.beats) == 1 {
 				continue
@@ -104,7 +101,7 @@ func (c *chapter) renderStop(block stopBlock, source []byte) (template.HTML, err
 	}
 
 	if block.experiment != nil {
-		block.experiment.addTo(&shown, picturesOf(drawn.Figures[len(block.runs)]), c.editionOf(block.link.scenario))
+		block.experiment.addTo(&shown, picturesOf(drawn.Figures[len(block.runs)]))
 	} else if article.ElectionsOf(drawn.Figures[0]) != nil {
 		addAverages(&shown, drawn.Figures)
 	}

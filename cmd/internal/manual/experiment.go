@@ -21,8 +21,6 @@ import (
 type experiment struct {
 	prompt       string        // the sentence below the opening picture
 	opensAt      time.Duration // the instant of that picture, or 0 for the last beat that the runs share
-	loop         time.Duration // the part of the run that this picture repeats, or 0
-	loopName     string        // of that film
 	isPrediction bool          // a chosen run waits at its first own beat
 	results      []string      // of each run, in a word or two
 	servers      []string      // for each run, the server on which a click chooses it, or ""
@@ -30,7 +28,7 @@ type experiment struct {
 
 var (
 	experimentStart   = regexp.MustCompile(`^<!-- (experiment|prediction)\b`)
-	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?(?:and repeats (.+?) )?with "(.+)" -->\s*$`)
+	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?with "(.+)" -->\s*$`)
 	serverName        = regexp.MustCompile(`^S\d+$`)
 )
 
@@ -50,13 +48,7 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 	}
 
 	kind, instant := match[1], match[2]
-	loop, prompt := match[3], match[4]
-	e := &experiment{prompt: prompt, isPrediction: kind == "prediction"}
-	if loop != "" {
-		if e.loop, err = parseTime(loop); err != nil {
-			return err
-		}
-	}
+	e := &experiment{prompt: match[3], isPrediction: kind == "prediction"}
 	if instant != "" {
 		if e.opensAt, err = parseTime(instant); err != nil {
 			return err
@@ -113,15 +105,12 @@ func (e *experiment) openingRequest(first run) article.Request {
 
 	d := *article.DirectionOf(first.request)
 	d.Beats = []article.Beat{opening}
-	d.Loop = e.loop
 	return article.Direct(first.request, &d)
 }
 
 // addTo gives a choice its opening picture and its results.
-func (e *experiment) addTo(shown *choice, opening *figure, edition string) {
+func (e *experiment) addTo(shown *choice, opening *figure) {
 	shown.Opening = opening.withSentence(e.prompt)
-	shown.Opening.Loop = e.loopName
-	shown.Opening.Edition = edition
 	shown.IsPrediction = e.isPrediction
 	for i, result := range e.results {
 		shown.Options[i].Result = result

@@ -86,9 +86,9 @@ func clicksText(opens, a, b string) string {
 		"| choice | result | click |\n|---|---|---|\n| A | wins | " + a + " |\n| B | loses | " + b + " |\n"
 }
 
-func TestAnExperimentNamesItsServersAndItsLoop(t *testing.T) {
-	files := chapterPage(t, clicksText("at 1 ms and repeats 2 ms", "", "S3"))
-	wantInOrder(t, files, "page", `autocomplete="off">A`, `data-server="S3">B`, `class="opening"`, `data-loop="lesson-6.3" data-edition="`)
+func TestAnExperimentNamesItsServers(t *testing.T) {
+	files := chapterPage(t, clicksText("at 1 ms", "", "S3"))
+	wantInOrder(t, files, "page", `autocomplete="off">A`, `data-server="S3">B`, `class="opening"`)
 }
 
 func TestEachSwitchOfTheBookNamesItsRule(t *testing.T) {

@@ -30,7 +30,6 @@ type figure struct {
 	Wide, Narrow struct{ Light, Dark template.HTML }
 
 	Film     string // the beginning of the names of its files, or "" for a still picture
-	Loop     string // the same for a film that a still picture repeats by itself
 	Edition  string // of these files
 	Line     string // the last caption of the film
 	Autoplay bool

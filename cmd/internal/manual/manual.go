@@ -36,6 +36,8 @@ type Options struct {
 	// Article returns the stops of a scenario, or none if it gets no page, and the requested figures. If Article
 	// is nil, the book has links in place of its figures and questions, and a course gets no pages.
 	Article func(scenarios.Scenario, []article.Request) (article.Article, error)
+	// Model returns the model with a name. If it is nil, a chapter has only the challenge and the answer of its model.
+	Model func(name string) (article.Model, error)
 	// URL is the address at which the site will be published, with a slash at its end, or "". Chats need it for
 	// the picture of a chapter.
 	URL string
@@ -52,8 +54,8 @@ var theme embed.FS
 var assets = []string{
 	"style.css", "page.js", "search.js",
 	"book/essay.css", "book/figures.css", "book/present.css", "book/puzzle.css",
-	"book/film.js", "book/loop.js", "book/targets.js", "book/majorities.js", "book/experiments.js", "book/questions.js",
-	"book/words.js", "book/print.js",
+	"book/film.js", "book/targets.js", "book/majorities.js", "book/experiments.js", "book/questions.js",
+	"book/words.js", "book/print.js", "book/model.css", "book/model.js",
 	"book/stage.js", "book/slides.js", "book/deck.js", "book/present.js", "book/save.js", "book/puzzle.js",
 }
 

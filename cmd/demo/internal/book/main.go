@@ -14,6 +14,7 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/figures"
 	"raftarium/cmd/internal/manual"
+	"raftarium/cmd/internal/models"
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
@@ -31,7 +32,7 @@ func main() {
 }
 
 func printPage(w io.Writer, name string) error {
-	files, err := manual.Files(os.DirFS("."), manual.Options{Article: articleOf})
+	files, err := manual.Files(os.DirFS("."), manual.Options{Article: articleOf, Model: models.Find})
 	if err != nil {
 		return err
 	}

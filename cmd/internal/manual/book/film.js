@@ -111,7 +111,7 @@
 
   // load returns a promise of a figure's film for the present width of the window. A failed load can be tried again.
   function load(figure) {
-    const file = `${encodeURIComponent(figure.dataset.film ?? figure.dataset.loop)}.${phone.matches ? 'narrow' : 'wide'}.js?${figure.dataset.edition}`;
+    const file = `${encodeURIComponent(figure.dataset.film)}.${phone.matches ? 'narrow' : 'wide'}.js?${figure.dataset.edition}`;
     if (!films.has(file)) {
       films.set(file, new Promise((resolve, reject) => {
         const script = document.createElement('script');
@@ -130,8 +130,6 @@
     }
     return films.get(file);
   }
-
-  window.raftariumFilms = { load, phone, dark }; // for loop.js
 
   // ---- The sentence below the picture
 

@@ -8,10 +8,35 @@
   // have nearly that width by themselves.
   const fonts = "Arial, Helvetica, 'Liberation Sans', 'DejaVu Sans Condensed', sans-serif";
 
+  const modelStyles = [
+    'fill', 'fill-opacity', 'opacity', 'stroke', 'stroke-width', 'stroke-opacity', 'stroke-dasharray', 'stroke-dashoffset',
+    'stroke-linecap', 'stroke-linejoin', 'font-size', 'font-weight', 'text-anchor',
+  ];
+
+  // copyOfModel returns the picture of a model without its controls. The rules of model.css become attributes.
+  function copyOfModel(figure) {
+    const live = figure.querySelector('svg.live');
+    const svg = live.cloneNode(true);
+    const originals = live.querySelectorAll('*');
+    svg.querySelectorAll('*').forEach((shape, i) => {
+      const style = getComputedStyle(originals[i]);
+      shape.removeAttribute('style');
+      for (const name of modelStyles) shape.setAttribute(name, style.getPropertyValue(name));
+    });
+    for (const control of svg.querySelectorAll('[data-knob], [data-to]')) control.parentNode.remove();
+    for (const halo of svg.querySelectorAll('.halo text')) halo.parentNode.appendChild(halo.cloneNode(true)).setAttribute('stroke', 'none');
+
+    const paper = figure.querySelector('.paper');
+    svg.insertBefore(paper.cloneNode(), svg.firstChild).setAttribute('fill', getComputedStyle(paper).fill);
+    for (const side of ['width', 'height']) svg.setAttribute(side, live.viewBox.baseVal[side]);
+    return svg;
+  }
+
   // pictureOf returns a copy of the visible picture that needs nothing of the page. Its title is the sentence below it.
   function pictureOf(figure) {
-    const svg = [...figure.querySelectorAll('.figure svg')].find((variant) => variant.getClientRects().length > 0).cloneNode(true);
-    const sentence = figure.querySelector('.now > :not([aria-hidden=true])')?.textContent;
+    const shown = [...figure.querySelectorAll('.figure svg')].find((variant) => variant.getClientRects().length > 0);
+    const svg = figure.dataset.model ? copyOfModel(figure) : shown.cloneNode(true);
+    const sentence = figure.querySelector('.now > :not([aria-hidden=true]), .outcome .live')?.textContent;
     const title = document.createElementNS(svg.namespaceURI, 'title');
     title.textContent = sentence || figure.querySelector('.figure').getAttribute('aria-label');
     svg.prepend(title);
@@ -48,7 +73,7 @@
   }
 
   async function save(figure, format) {
-    figure.player?.hold();
+    figure.player?.hold?.();
     const link = document.createElement('a');
     link.download = `${nameOf(figure)}.${format}`;
     link.href = URL.createObjectURL(await formats[format](pictureOf(figure)));
@@ -60,7 +85,7 @@
   for (const menu of menus) {
     const figure = menu.closest('figure');
     const summary = menu.querySelector('summary');
-    summary.addEventListener('click', () => figure.player?.hold());
+    summary.addEventListener('click', () => figure.player?.hold?.());
     menu.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !menu.open) return;
       event.preventDefault();

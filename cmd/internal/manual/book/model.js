@@ -1,0 +1,215 @@
+// Turns a drag, a tap or a key into a position of a model, and shows that row of its table. Package models writes the
+// tables, so this script knows nothing about Raft. A position is a list of knobs, such as "1 3 2".
+(() => {
+  'use strict';
+
+  const narrow = matchMedia('screen and (max-width: 46rem)'); // as in model.css
+  const switchKnob = 0;
+  const tapDistance = 5; // a pointer that moves by fewer pixels has tapped
+  const readingTime = (sentence) => 400 + 220 * sentence.split(' ').length; // in milliseconds
+
+  const numberOf = (grip, name) => Number(grip.getAttribute(`aria-value${name}`));
+  const within = (grip, value) => Math.min(Math.max(value, numberOf(grip, 'min')), numberOf(grip, 'max'));
+
+  // morph makes the children of an element equal to those of another. It keeps each child whose key stays, so that
+  // pieces glide, and a grip keeps the focus and the finger.
+  function morph(shown, wanted) {
+    const keyOf = (child, i) => child.dataset.key ?? `${child.tagName} ${i}`;
+    const unused = new Map([...shown.children].map((child, i) => [keyOf(child, i), child]));
+    const children = [...wanted.children].map((child, i) => {
+      const kept = unused.get(keyOf(child, i));
+      if (!kept) return child;
+      unused.delete(keyOf(child, i));
+      for (const { name, value } of child.attributes) kept.setAttribute(name, value);
+      if (child.tagName === 'text') kept.textContent = child.textContent;
+      else morph(kept, child);
+      return kept;
+    });
+    for (const child of unused.values()) child.remove();
+    children.forEach((child, i) => {
+      if (shown.children[i] !== child) shown.insertBefore(child, shown.children[i] ?? null);
+    });
+  }
+
+  class Model {
+    table = null; // until it has loaded, and for good if it does not
+    position = '';
+    timer = 0; // of the position that follows by itself
+    drag = null; // see press
+    step = 0; // of the tour, on a slide
+    positionInPage = null; // to which it returns after a slide
+
+    constructor(figure) {
+      this.figure = figure;
+      this.svg = figure.querySelector('svg.live');
+      this.sentence = figure.querySelector('.outcome .live');
+      this.loaded = this.load();
+    }
+
+    async load() {
+      const answer = this.figure.nextElementSibling;
+      answer.open = false;
+      const script = document.createElement('script');
+      script.src = this.figure.dataset.table;
+      await new Promise((resolve) => {
+        script.onload = script.onerror = resolve;
+        document.head.append(script);
+      });
+      if (!script.table) {
+        this.figure.classList.add('unloaded');
+        answer.open = true;
+        return;
+      }
+      this.table = script.table;
+      this.show(this.table.tour[0]);
+      this.sentence.setAttribute('role', 'status'); // only now, so that loading a page announces nothing
+      this.listen();
+    }
+
+    listen() {
+      const { figure, svg } = this;
+      svg.addEventListener('pointerdown', (event) => this.press(event));
+      svg.addEventListener('pointermove', (event) => this.pull(event));
+      svg.addEventListener('pointerup', (event) => this.release(event));
+      svg.addEventListener('pointercancel', (event) => this.release(event));
+      svg.addEventListener('touchstart', (event) => this.drag?.holdsGrip && event.preventDefault(), { passive: false }); // no scrolling
+      svg.addEventListener('keydown', (event) => this.pressKey(event));
+      svg.addEventListener('click', (event) => this.move(event.target.closest('[data-to]')?.dataset.to));
+      figure.querySelector('.again').addEventListener('click', () => this.move(this.table.tour[0]));
+      for (const button of figure.querySelectorAll('.rules button')) {
+        button.addEventListener('click', () => this.turn(switchKnob, button.value));
+      }
+      narrow.addEventListener('change', () => this.play(this.position));
+    }
+
+    // show draws a position, and stays there.
+    show(position) {
+      const { pool, rows } = this.table;
+      const row = rows[position];
+      const size = narrow.matches ? 'narrow' : 'wide';
+      clearTimeout(this.timer);
+      this.position = position;
+
+      const wanted = this.figure.querySelector(`.${size} svg`).cloneNode();
+      wanted.innerHTML = row[size].map((i) => pool[i]).join('');
+      for (const name of ['viewBox', 'font-size']) this.svg.setAttribute(name, wanted.getAttribute(name));
+      morph(this.svg, wanted);
+      for (const piece of this.svg.children) {
+        piece.style.transform = piece.getAttribute('transform').replace(/ (.*)\)/, 'px, $1px)'); // only a style glides everywhere
+        piece.setAttribute('aria-hidden', !piece.querySelector('[role]'));
+      }
+
+      const sentence = (row.won ? '<b>You have done it.</b> ' : '') + pool[row.sentence];
+      if (this.sentence.innerHTML !== sentence) this.sentence.innerHTML = sentence;
+      this.figure.dataset.position = position;
+      this.figure.classList.toggle('won', Boolean(row.won));
+      for (const button of this.figure.querySelectorAll('.rules button')) {
+        button.setAttribute('aria-pressed', button.value === position.split(' ')[switchKnob]);
+      }
+    }
+
+    // play shows a position, and then those that follow by themselves. Each wait restarts the arcs that show it.
+    play(position) {
+      this.show(position);
+      const { then } = this.table.rows[position];
+      if (!then) return;
+      const wait = readingTime(this.sentence.textContent);
+      this.timer = setTimeout(() => this.play(then), wait);
+      this.svg.style.setProperty('--wait', `${wait}ms`);
+      for (const arc of this.svg.querySelectorAll('.arc')) arc.replaceWith(arc.cloneNode());
+    }
+
+    move(position) {
+      if (!position || position === this.position) return;
+      this.figure.classList.add('touched');
+      this.play(position);
+    }
+
+    turn(knob, value) {
+      this.move(this.position.split(' ').with(knob, value).join(' '));
+    }
+
+    // press begins a drag on a grip, or in its lane. The lane has a column for each value of the knob.
+    press(event) {
+      const knob = event.target.closest('[data-knob]')?.dataset.knob;
+      if (!knob || event.button !== 0 || this.drag) return;
+      const [lane, grip] = this.svg.querySelectorAll(`[data-knob="${knob}"]`);
+      const { left, width } = lane.getBoundingClientRect();
+      const columnWidth = width / (numberOf(grip, 'max') - numberOf(grip, 'min') + 1);
+      this.drag = {
+        grip, columnWidth, pointerId: event.pointerId, holdsGrip: grip.contains(event.target), hasMoved: false,
+        startX: event.clientX, startValue: numberOf(grip, 'now'),
+        tappedValue: within(grip, numberOf(grip, 'min') + Math.floor((event.clientX - left) / columnWidth)),
+      };
+      this.svg.setPointerCapture(event.pointerId);
+    }
+
+    // pull keeps the grip below the pointer. At 2.3 columns, the picture is that of 2, and the grip is 0.3 further on.
+    pull(event) {
+      if (this.drag?.pointerId !== event.pointerId) return;
+      const { grip, columnWidth, startX, startValue } = this.drag;
+      this.drag.hasMoved ||= Math.abs(event.clientX - startX) > tapDistance;
+      if (!this.drag.hasMoved) return;
+      const exact = within(grip, startValue + (event.clientX - startX) / columnWidth);
+      grip.classList.add('held');
+      grip.style.transform = `translateX(${(exact - Math.round(exact)) * columnWidth / this.svg.getScreenCTM().a}px)`;
+      this.turn(grip.dataset.knob, Math.round(exact));
+    }
+
+    release(event) {
+      if (this.drag?.pointerId !== event.pointerId) return;
+      const { grip, holdsGrip, hasMoved, tappedValue } = this.drag;
+      this.drag = null;
+      grip.classList.remove('held');
+      grip.style.transform = '';
+      if (event.type === 'pointerup' && !hasMoved && !holdsGrip) this.turn(grip.dataset.knob, tappedValue);
+    }
+
+    pressKey(event) {
+      if (event.altKey || event.ctrlKey || event.metaKey) return;
+      const control = event.target;
+      const { knob, to } = control.dataset;
+      const change = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity }[event.key];
+      if (knob && change) this.turn(knob, within(control, numberOf(control, 'now') + change));
+      else if (to && [' ', 'Enter'].includes(event.key)) this.move(to);
+      else return;
+      event.preventDefault();
+    }
+
+    // ---- The player for slides.js. Its steps are the positions of the author's tour.
+
+    prepare() { return this.loaded; }
+    resumeStep() { return 0; }
+    shownStep() { return this.step; }
+
+    async begin(step) {
+      await this.loaded;
+      if (!this.table) return;
+      this.positionInPage ??= this.position;
+      this.step = Math.min(step, this.table.tour.length - 1);
+      this.show(this.table.tour[this.step]);
+    }
+
+    advance(by) {
+      if (!this.table?.tour[this.step + by]) return false;
+      this.step += by;
+      this.show(this.table.tour[this.step]);
+      return true;
+    }
+
+    leave() {
+      if (this.positionInPage) this.play(this.positionInPage);
+      this.positionInPage = null;
+    }
+
+    // still returns the telling position, for the slide of the answer.
+    still() {
+      const picture = document.createElement('div');
+      picture.className = 'figure';
+      picture.innerHTML = `<span>${this.figure.querySelector(narrow.matches ? '.narrow' : '.wide').innerHTML}</span>`;
+      return picture;
+    }
+  }
+
+  for (const figure of document.querySelectorAll('figure[data-model]')) figure.player = new Model(figure);
+})();
