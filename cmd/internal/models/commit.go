@@ -9,7 +9,7 @@ import (
 // commit is the model of chapter 6. The knobs 1 to 3 are the lengths of the logs of S2 to S4. The reader wins if S1
 // commits entry 2 while S5 could still be elected.
 var commit = model{
-	draw: drawCommit, height: 404, wrongLabel: "Commit any term", raftLabel: "Commit own term",
+	draw: drawCommit, height: 392, wrongLabel: "Commit any term", raftLabel: "Commit own term",
 	tour: []position{{wrongRule, 2, 1, 1}, {wrongRule, 2, 2, 1}, {raftRule, 2, 2, 1}, {raftRule, 3, 2, 2}, {raftRule, 3, 3, 1}},
 }
 
@@ -36,16 +36,14 @@ func playFigure8(at position) *cluster {
 }
 
 func drawCommit(p *picture, at position) {
-	const headingY = 28
-	rows := grid{left: 56, step: 64}
+	const headingY = 49
+	rows := grid{left: 72, step: 64}
 	now, future := playFigure8(at), playFigure8(at)
 	future.campaign(5, 5, 1, 2, 3, 4)
 	p.won = now.committed >= oldEntry && future.leads(5)
 
-	g := p.logGrid(ownEntry, 0.33)
-	committed, bottom := g.columns(1, now.committed), rows.column(5).to
-	p.box("ground", "ground good", committed, span{0, bottom + 28}, "")
-	p.text("committed", "small good", point{committed.middle(), bottom + 11}, "committed")
+	g := p.logGrid(ownEntry, 0.31)
+	p.committedGround(g.columns(1, now.committed), rows.column(4).to)
 	p.note(0, "small dim", g, ownEntry, headingY, "if S5 asks\nfor votes")
 	copies := map[int]int{}
 	for id := 1; id <= 5; id++ {
@@ -57,8 +55,8 @@ func drawCommit(p *picture, at position) {
 			}
 			if now.stores(1, e) {
 				copies[int(e.Index)]++
-			} else if p.won {
-				style = "harmed"
+			} else if now.committed >= oldEntry {
+				style = p.conflictStyle()
 			}
 			p.cell(id, style, g, y, e)
 		}
@@ -97,7 +95,7 @@ func outlook(future *cluster, id int, isHarmful bool) (style, text string) {
 	case id != 5 && future.votes(5, id) == 0:
 		return "", "refuses" + terms
 	case id != 5:
-		return "small dim", "votes for S5" + terms
+		return "small dim", "would vote" + terms
 	case isHarmful:
 		return "bad", "could win"
 	case future.leads(5):

@@ -1,6 +1,9 @@
 package models
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // fingerSize is the least width and height of a control, in pixels.
 const fingerSize = 44
@@ -35,8 +38,15 @@ func (p *picture) slider(s slider) {
 }
 
 // button lets a click on some shapes lead to a position. If that is the present one, the button is disabled.
+// It names only the knobs that change, as in {"2":0}, so that many rows of the table can share its piece.
 func (p *picture) button(key, style string, at point, shapes, name string, to position) {
 	p.moves = append(p.moves, to)
-	const format = `<g role="button" tabindex="0" aria-label="%s" aria-disabled="%t" data-to="%s">%s</g>`
-	p.controls = append(p.controls, piece(key, style, at, fmt.Sprintf(format, name, to.key() == p.at.key(), to.key(), shapes)))
+	var changes []string
+	for knob, value := range to {
+		if value != p.at[knob] {
+			changes = append(changes, fmt.Sprintf(`"%d":%d`, knob, value))
+		}
+	}
+	const format = `<g role="button" tabindex="0" aria-label="%s" aria-disabled="%t" data-to='{%s}'>%s</g>`
+	p.controls = append(p.controls, piece(key, style, at, fmt.Sprintf(format, name, changes == nil, strings.Join(changes, ","), shapes)))
 }

@@ -43,6 +43,8 @@ func drawLists(p *picture, at position) {
 	const margin, hook = 11, 10
 	drawBracket(p, "old list: 2 are a majority", len(oldList), margin, hook)
 	drawBracket(p, "new list: 3 are a majority", len(newList), rivalsHeight-margin, -hook)
+	border := rivalsGrid(p.screen).column(len(oldList)).to
+	p.line("border", "dotted dim", point{border, leftBand.y.from}, point{border, leftBand.y.to})
 	r.drawBand(p, leftBand, 1, len(oldList), fmt.Sprintf("%d of 3 old voters", r.votes(2, oldList...)))
 	r.drawBand(p, rightBand, 2, len(newList), tally)
 	r.drawVoters(p)

@@ -8,7 +8,7 @@ import (
 
 // reads is the model of chapter 9. C2 changes x from old to new, C3 reads new, and C1 reads old. The reader would win
 // with a linearizable history in which C1 asks after C3 has its answer.
-var reads = model{draw: drawReads, height: 372, tour: []position{{9, 11}, {16, 14}, {16, 21}, {2, 4}, {8, 15}}}
+var reads = model{draw: drawReads, height: 372, tour: []position{{13, 9}, {17, 15}, {17, 21}, {2, 4}, {8, 15}}}
 
 // The knobs are the times at which the reads begin. The fractions keep each start apart from each end, so the reader
 // always sees which comes first.
@@ -46,13 +46,15 @@ func drawReads(p *picture, at position) {
 	newRead, oldRead := place(readTime(at[newReadKnob])), place(readTime(at[oldReadKnob]))
 	p.won = linearizable && oldRead.from > newRead.to
 
-	newStyle, oldStyle := "violet", "orange"
+	newStyle, oldStyle := "violet", "dim"
 	var limit point // the end of an operation that another one contradicts
+	fact := "x is new by now"
 	switch {
 	case linearizable:
 		p.say("One server could have given these answers. Each operation takes effect at its dot: C1 reads `old`, then `x` changes, and then C3 reads `new`.")
 	case newRead.to < write.from:
 		newStyle, limit = "bad", point{write.from, writeY}
+		fact = "x is still old"
 		p.say("C3 has its answer before C2 has even asked to write `new`. No server could know that value yet.")
 	case oldRead.from > write.to:
 		oldStyle, limit = "bad", point{write.to, writeY}
@@ -62,23 +64,23 @@ func drawReads(p *picture, at position) {
 		p.say("C2 has not heard “done” yet. But C3 has read `new`, so the write has taken effect. C1 asks after that, so `old` is stale.")
 	}
 
-	p.text("time", "small dim end", point{axis.to, p.em}, "time →")
+	p.text("time", "small dim end", point{axis.to, writeY + p.em}, "time →")
 	p.text("server", "small dim start", point{0, valueY}, "one\nserver")
 	if linearizable {
 		drawOrder(p, axis, write, newRead, oldRead)
 	} else {
 		p.line("limit", "dotted bad", limit, point{limit.x, valueY - barHeight/2})
+		p.text("fact", "small halo bad", point{limit.x, (oldReadY + valueY) / 2}, fact)
 		p.box("impossible", "operation bad", axis, around(valueY, barHeight), "no order gives these answers")
 	}
 	drawOperation(p, "C2", "violet", axis, write, writeY, "sets x to new")
 	p.text("asks", "small dim", point{write.from, writeY - barHeight + 6}, "asks")
 	p.text("done", "small good", point{write.to, writeY - barHeight + 6}, "hears “done”")
-	p.line("reply", "thick good", point{write.to, writeY - barHeight/2 - 3}, point{write.to, writeY + barHeight/2})
 
 	stops := grid{axis.from + unit*(readLength-1)/2, unit} // the middle of a column is that of a read
 	drawRead := func(knob int, client, style, value string, x span, y float64) {
 		drawOperation(p, client, style, axis, x, y, "")
-		p.text("result"+client, "small halo "+style, point{x.middle(), y - barHeight + 8}, "gets "+value)
+		p.text("result"+client, "halo "+style, point{x.middle(), y - barHeight + 3}, "gets "+value)
 		p.slider(slider{
 			knob: knob, least: earliestRead, most: latestRead, grid: stops, lane: around(y, 2*barHeight), grip: point{x.middle(), y},
 			name: "Start of the read of " + client, value: fmt.Sprint("time ", at[knob]),
@@ -93,13 +95,14 @@ func drawOperation(p *picture, client, style string, axis, x span, y float64, la
 	p.line("before"+client, "rail", point{axis.from, y}, point{x.from, y})
 	p.line("after"+client, "rail", point{axis.to, y}, point{x.to, y})
 	p.box("bar"+client, "operation "+style, x, around(y, barHeight), label)
+	p.line("reply"+client, "thick good", point{x.to, y - barHeight/2}, point{x.to, y + barHeight/2})
 }
 
 // drawOrder gives each operation an instant. Only one order can fit: the old read, the write, the new read. Each dot
 // lies in the middle of the room that this order leaves it.
 func drawOrder(p *picture, axis, write, newRead, oldRead span) {
 	change := span{max(write.from, oldRead.from), min(write.to, newRead.to)}.middle()
-	p.box("old", "operation orange", span{axis.from, change}, around(valueY, barHeight), "x is old")
+	p.box("old", "operation dim", span{axis.from, change}, around(valueY, barHeight), "x is old")
 	p.box("new", "operation violet", span{change, axis.to}, around(valueY, barHeight), "x is new")
 	for i, dot := range []point{
 		{span{oldRead.from, min(change, oldRead.to)}.middle(), oldReadY},

@@ -33,14 +33,12 @@ func playRestriction(at position) *cluster {
 }
 
 func drawRestriction(p *picture, at position) {
-	const titleY, indexY, crashedY, voterY, candidateY = 18, 44, 88, 164, 308
+	const indexY, crashedY, voterY, candidateY = 44, 88, 164, 308
 	c := playRestriction(at)
 	p.won = c.leads(3) && !c.stores(3, c.log(1)[c.committed-1])
 
 	g := p.logGrid(longestLog, 0.27)
-	committed := g.columns(1, c.committed)
-	p.box("ground", "ground good", committed, span{0, candidateY + frameHeight/2 + 8}, "")
-	p.text("committed", "small good", point{committed.middle(), titleY}, "committed")
+	p.committedGround(g.columns(1, c.committed), voterY+frameHeight/2+6)
 	p.text("index", "small dim", p.rowStart(indexY), "index")
 	for index := 1; index <= longestLog; index++ {
 		style, label := indexLabel(index, c.committed)
@@ -52,8 +50,8 @@ func drawRestriction(p *picture, at position) {
 		p.rowServer(id, roles[i], c.status(id).Term, y)
 		for _, e := range c.log(id) {
 			style := ""
-			if p.won && int(e.Index) <= c.committed && !c.stores(1, e) {
-				style = "harmed"
+			if int(e.Index) <= c.committed && !c.stores(1, e) {
+				style = p.conflictStyle()
 			}
 			p.cell(id, style, g, y, e)
 		}

@@ -64,7 +64,11 @@ func (r rivals) drawBand(p *picture, b band, least, most int, tally string) {
 	}
 
 	p.box(key("band", id), "band "+b.style, x, b.y, "")
-	p.text(key("reached", id), "small "+b.style+align, point{outer, b.labelY}, "reached")
+	label := "reached by " + serverName(id)
+	if x.length() < 8*p.em {
+		label = "reached"
+	}
+	p.text(key("reached", id), "small "+b.style+align, point{outer, b.labelY}, label)
 	origin := point{g.column(b.home).middle(), b.requestY}
 	p.line(key("sender", id), b.style, origin, point{origin.x, b.arrowheadY})
 	p.line(key("requests", id), b.style, origin, point{inner, b.requestY})

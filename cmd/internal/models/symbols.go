@@ -3,6 +3,7 @@ package models
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"raftarium/raft"
 )
@@ -56,7 +57,7 @@ func (p *picture) cell(row int, style string, g grid, y float64, e raft.Entry) {
 		label = fmt.Sprintf("%d", e.Term)
 	}
 	x := g.column(int(e.Index)).grown(-p.em/2 + 4)
-	shapes := rectangle(x.length(), cellHeight)
+	shapes := strings.Repeat(rectangle(x.length(), cellHeight), 2) // the first one hides any ground behind the cell
 	if style == "deleted" {
 		shapes += fmt.Sprintf(`<path d="M%.0f %dl%.0f %d"/>`, 3-x.length()/2, cellHeight/2-3, x.length()-6, 6-cellHeight)
 	}
@@ -74,6 +75,21 @@ func (p *picture) logEnd(id, knob int, g grid, y float64, least, most int) {
 		grip: point{g.column(length).to + p.gripRadius()/2, y},
 		name: "End of the log of " + serverName(id), value: entries(length, length),
 	})
+}
+
+// committedGround lays a green ground with a title behind the committed columns, from the top of the picture.
+func (p *picture) committedGround(x span, bottom float64) {
+	const titleY = 17
+	p.box("ground", "ground good", x, span{0, bottom}, "")
+	p.text("committed", "small good", point{x.middle(), titleY}, "committed")
+}
+
+// conflictStyle returns the style of an entry that conflicts with a committed one.
+func (p *picture) conflictStyle() string {
+	if p.won {
+		return "harmed"
+	}
+	return "conflicting"
 }
 
 // indexLabel returns the heading of a column, with a tick if a leader has committed that index.

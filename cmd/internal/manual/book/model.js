@@ -74,10 +74,10 @@
       svg.addEventListener('pointercancel', (event) => this.release(event));
       svg.addEventListener('touchstart', (event) => this.drag?.holdsGrip && event.preventDefault(), { passive: false }); // no scrolling
       svg.addEventListener('keydown', (event) => this.pressKey(event));
-      svg.addEventListener('click', (event) => this.move(event.target.closest('[data-to]')?.dataset.to));
-      figure.querySelector('.again').addEventListener('click', () => this.move(this.table.tour[0]));
+      svg.addEventListener('click', (event) => this.turn(JSON.parse(event.target.closest('[data-to]')?.dataset.to ?? '{}')));
+      figure.querySelector('.again').addEventListener('click', () => this.play(this.table.tour[0]));
       for (const button of figure.querySelectorAll('.rules button')) {
-        button.addEventListener('click', () => this.turn(switchKnob, button.value));
+        button.addEventListener('click', () => this.turn({ [switchKnob]: button.value }));
       }
       narrow.addEventListener('change', () => this.play(this.position));
     }
@@ -119,14 +119,12 @@
       for (const arc of this.svg.querySelectorAll('.arc')) arc.replaceWith(arc.cloneNode());
     }
 
-    move(position) {
-      if (!position || position === this.position) return;
+    // turn sets some knobs. For example, {2: 0} leads from "1 3 2" to "1 3 0".
+    turn(changes) {
+      const position = Object.assign(this.position.split(' '), changes).join(' ');
+      if (position === this.position) return;
       this.figure.classList.add('touched');
       this.play(position);
-    }
-
-    turn(knob, value) {
-      this.move(this.position.split(' ').with(knob, value).join(' '));
     }
 
     // press begins a drag on a grip, or in its lane. The lane has a column for each value of the knob.
@@ -153,7 +151,7 @@
       const exact = within(grip, startValue + (event.clientX - startX) / columnWidth);
       grip.classList.add('held');
       grip.style.transform = `translateX(${(exact - Math.round(exact)) * columnWidth / this.svg.getScreenCTM().a}px)`;
-      this.turn(grip.dataset.knob, Math.round(exact));
+      this.turn({ [grip.dataset.knob]: Math.round(exact) });
     }
 
     release(event) {
@@ -162,7 +160,7 @@
       this.drag = null;
       grip.classList.remove('held');
       grip.style.transform = '';
-      if (event.type === 'pointerup' && !hasMoved && !holdsGrip) this.turn(grip.dataset.knob, tappedValue);
+      if (event.type === 'pointerup' && !hasMoved && !holdsGrip) this.turn({ [grip.dataset.knob]: tappedValue });
     }
 
     pressKey(event) {
@@ -170,8 +168,8 @@
       const control = event.target;
       const { knob, to } = control.dataset;
       const change = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity }[event.key];
-      if (knob && change) this.turn(knob, within(control, numberOf(control, 'now') + change));
-      else if (to && [' ', 'Enter'].includes(event.key)) this.move(to);
+      if (knob && change) this.turn({ [knob]: within(control, numberOf(control, 'now') + change) });
+      else if (to && [' ', 'Enter'].includes(event.key)) this.turn(JSON.parse(to));
       else return;
       event.preventDefault();
     }

@@ -26,7 +26,7 @@ type Manual struct {
 	Sections func() ([]article.Section, error)
 }
 
-// ManualOptions has the fields of the options of package manual.
+// ManualOptions has those options of package manual that depend on the command line.
 type ManualOptions struct {
 	Source     string
 	Course     []scenarios.Scenario
