@@ -70,6 +70,7 @@ func TestEachTimeoutHasItsAverageAndABar(t *testing.T) {
 func TestEachExperimentOfTheBookHasAFoldedAnswer(t *testing.T) {
 	const answer = `<details class="answer" open>`
 	page := string(buildOne(t, Options{Article: sampleArticle}, wholeBookPage)[wholeBookPage])
+	page = regexp.MustCompile(`(?s)<!-- model: .*?</details>`).ReplaceAllString(page, "")
 	answers := regexp.MustCompile(`</div>\s*</div>\s*`+answer+`<summary>[^<]*</summary>\s*<p>You should have found`).FindAllString(page, -1)
 
 	for _, text := range []string{`class="runs experiment`, "You should have found", answer} {

@@ -29,9 +29,10 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.part("a figure plays in place", playFigures)
 	r.part("Back and Next play the way to a beat", stepWithButtons)
 	r.part("the keyboard steps through a film", stepWithKeys)
-	r.part("a chosen run plays from where the runs part", chooseARun)
 	r.part("a choice and a word answer in place", answerAndLookUp)
 	r.part("the contents and the search open from the header", openTheHeader)
+	r.read("lesson-5.html")
+	r.part("a chosen run begins where the runs part", chooseARun)
 
 	r.emulateMedia("prefers-reduced-motion", "reduce")
 	r.read("lesson-8.html")
@@ -47,12 +48,13 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.resize(phoneReader)
 	r.read("lesson-1.html")
 	r.part("two majorities share a server", pickMajorities)
+	r.read("lesson-6.html")
+	r.part("the switch takes a rule away", switchARuleOff)
 	r.read("lesson-2.html")
 	r.part("each timeout keeps its average", compareTimeouts)
 	r.read("lesson-5.html")
 	r.part("paper and a page without scripts show the telling case", showTheTellingCase)
 	r.part("a prediction waits for Next", predictVotes)
-	r.part("the switch takes a rule away", switchARuleOff)
 	r.part("a tap near a dot goes to its beat", tapNearDots)
 	r.part("a swipe over a film scrolls the page", swipeOverAFilm)
 	r.part("a turned phone keeps the place in a film", turnThePhone)
@@ -62,6 +64,7 @@ func readTheBook(_ *testing.T, r *rig) {
 const (
 	firstFilm   = "main > figure[data-film]"
 	ruleSwitch  = ".runs:has(.without)"
+	harmfulRun  = ruleSwitch + " .harmful figure"
 	experiment  = ".experiment"
 	secondTrial = experiment + " .option:nth-of-type(2) figure"
 )
@@ -144,7 +147,7 @@ func (r *rig) untilBeat(figure string, beat int) {
 // untilResults waits until an experiment shows a number of results, and its answer is folded or not.
 func (r *rig) untilResults(n int, answer string) {
 	r.t.Helper()
-	r.untilIs(`[`+visible(".options span.result")+`.length, `+element(".answer")+`.open ? 'open' : 'folded']`, fmt.Sprintf("%d,%s", n, answer))
+	r.untilIs(`[`+visible(".options span.result")+`.length, `+element(experiment+" + .answer")+`.open ? 'open' : 'folded']`, fmt.Sprintf("%d,%s", n, answer))
 }
 
 // untilFigure waits until the only visible figure in a part of the page is that of a selector.
@@ -200,14 +203,14 @@ func playFigures(t *testing.T, r *rig) {
 	r.untilIs(element(".moving > svg")+`.textContent.includes('="#00ff00"')`, "true")
 	r.untilIs(size, atRest)
 
-	r.js(element(secondTrial+" .figure") + `.click()`) // without scrolling, which would stop the first film too
+	r.js(element(harmfulRun+" .figure") + `.click()`) // without scrolling, which would stop the first film too
 	r.untilIs(element(firstFilm)+`.matches('.playing')`, "false")
 	r.tapElement(firstFilm + " .play")
 	r.untilIs(element(firstFilm)+`.matches('.playing')`, "true")
 	r.js(`scrollTo(0, document.body.scrollHeight)`)
 	r.untilIs(`[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
 
-	want := []string{r.js(element(firstFilm) + `.dataset.film`), r.js(element(secondTrial) + `.dataset.film`)}
+	want := []string{r.js(element(firstFilm) + `.dataset.film`), r.js(element(harmfulRun) + `.dataset.film`)}
 	r.until(fmt.Sprint("the chapter has loaded only ", want), func() bool { return slices.Equal(requestedFilms(), want) })
 }
 
@@ -275,7 +278,7 @@ func chooseARun(t *testing.T, r *rig) {
 	}
 
 	r.choose(2)
-	r.untilFigure(experiment, secondTrial+".playing")
+	r.untilFigure(experiment, secondTrial)
 	r.untilBeat(secondTrial, int(r.number(element(secondTrial)+`.dataset.shared`))+1) // its first own beat
 	r.untilResults(0, "folded")
 	r.js(element(secondTrial+" input") + `.focus()`)
@@ -337,7 +340,7 @@ var tooTallFigures = faultsOfFigures(`
 // readOnAPhone uses it, because that test loads each chapter anyway.
 var unfitFigures = faultsOfFigures(`
 	const bars = Math.max(document.querySelector('header').getBoundingClientRect().bottom, 0);
-	const height = figure.querySelector('.player, .figure:last-child').getBoundingClientRect().bottom - (runs ?? figure).getBoundingClientRect().top;
+	const height = figure.querySelector('.player, .outcome, .figure:last-child').getBoundingClientRect().bottom - (runs ?? figure).getBoundingClientRect().top;
 	if (!figure.checkVisibility()) faults.push('is hidden');
 	if (bars + height > innerHeight) faults.push('needs ' + (bars + height) + ' pixels of height');
 	if ([...figure.querySelectorAll('.screen, .player')].some((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight)) faults.push('is cut off');
@@ -349,25 +352,6 @@ var unfitFigures = faultsOfFigures(`
 		if (svg.clientWidth < svg.viewBox.baseVal.width) faults.push('is wider than the phone');
 		if (svg.getScreenCTM().a < 0.8) faults.push('is so high that its picture shrinks to ' + svg.getScreenCTM().a.toFixed(2));
 	}`)
-
-func crashTheLeader(t *testing.T, r *rig) {
-	const firstTrial = experiment + " .option figure"
-	r.read("intro.html")
-	r.untilIs(element(".opening .now")+`.getBoundingClientRect().bottom <= innerHeight`, "true")
-
-	r.tapElement(experiment + " label")
-	for beat := 2; beat <= r.beatsOf(firstTrial); beat++ {
-		r.untilBeat(firstTrial, beat)
-		r.tapElement(firstTrial + " .next")
-	}
-	r.untilIs(visible(".options span.result")+`.map((e) => e.textContent)`, "service up")
-
-	for _, address := range r.Requests() {
-		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
-			t.Errorf("the introduction requests %s, want nothing of the visualizer", address)
-		}
-	}
-}
 
 func pickMajorities(_ *testing.T, r *rig) {
 	const five, four = `[data-group-size="3"]`, `[data-group-size="2"]`

@@ -15,10 +15,16 @@ import (
 	"raftarium/web/link"
 )
 
-// Firefox runs with privacy.resistFingerprinting, which limits the size of a texture.
 func TestFirefox(t *testing.T) {
-	program := require(t, "firefox-esr", "firefox-esr", "firefox")
 	w := newWindow(t)
+	launchFirefox(w, w.url+"/#"+pausedRun(t))
+	fireShareAndReopen(w)
+	openLessonAndGoBack(w)
+}
+
+// launchFirefox starts Firefox with privacy.resistFingerprinting, which limits the size of a texture.
+func launchFirefox(w *window, address string) {
+	program := require(w.t, "firefox-esr", "firefox-esr", "firefox")
 	settings, err := os.ReadFile("testdata/user.js")
 	w.ok(err)
 	proxy, err := url.Parse(w.url)
@@ -33,9 +39,7 @@ func TestFirefox(t *testing.T) {
 	w.ok(os.WriteFile(filepath.Join(profile, "user.js"), settings, 0o600))
 	// Only with the first variable does Firefox obey the setting that ends its remote settings.
 	w.env = append(w.env, "MOZ_DISABLE_NONLOCAL_CONNECTIONS=1", "MOZ_CRASHREPORTER_DISABLE=1")
-	w.launch(program, "--no-remote", "--profile", profile, w.url+"/#"+pausedRun(t))
-	fireShareAndReopen(w)
-	openLessonAndGoBack(w)
+	w.launch(program, "--no-remote", "--profile", profile, address)
 }
 
 // openLessonAndGoBack leaves a paused run for a lesson, and presses the browser's Back and Forward.
@@ -53,17 +57,19 @@ func openLessonAndGoBack(w *window) {
 	w.until("the lesson again", inLesson)
 }
 
-// WebKitGTK has the engine of Safari. MiniBrowser is the browser that comes with it.
-func TestWebKit(t *testing.T) {
+// launchWebKit starts MiniBrowser, which comes with WebKitGTK and has the engine of Safari.
+func launchWebKit(w *window, address string) {
 	programs, err := filepath.Glob("/usr/lib/*/webkit2gtk-4.1/MiniBrowser")
-	if err != nil {
-		t.Fatal(err)
-	}
-	program := require(t, "libwebkit2gtk-4.1-0", programs...)
-	w := newWindow(t)
+	w.ok(err)
+	program := require(w.t, "libwebkit2gtk-4.1-0", programs...)
 	// Optimising the program takes longer than the test.
 	w.env = append(w.env, "JSC_useOMGJIT=0")
-	w.launch(program, w.url+"/#"+pausedRun(t))
+	w.launch(program, address)
+}
+
+func TestWebKit(t *testing.T) {
+	w := newWindow(t)
+	launchWebKit(w, w.url+"/#"+pausedRun(t))
 	fireShareAndReopen(w)
 
 	// WebKit also restricts the file dialog. It allows it for some seconds after a key, which a busy

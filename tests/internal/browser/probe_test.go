@@ -18,6 +18,7 @@ import (
 // script only observes. A remote control could give the page rights that a user's click does not.
 type probe struct {
 	url string // without a slash at its end
+	mux *http.ServeMux
 
 	mu      sync.Mutex
 	last    report
@@ -61,6 +62,7 @@ func startProbe(t *testing.T) *probe {
 	p := &probe{}
 	page := bytes.Replace(s.Find("index.html").Data, []byte("</body>"), []byte(`<script src="probe.js"></script></body>`), 1)
 	mux := http.NewServeMux()
+	p.mux = mux
 	mux.Handle("/", s)
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(page) })
 	mux.HandleFunc("/probe.js", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/probe.js") })

@@ -27,20 +27,10 @@ func labelsOf(selector string) string {
 	return visible(experiment+" "+selector) + `.map((label) => label.childNodes[1].data.trim())`
 }
 
-func clickTheCluster(t *testing.T, r *rig) {
-	const loop = ".opening .moving > svg"
-	r.read("intro.html")
-	r.untilIs(element(loop)+`?.textContent.includes('heartbeat')`, "true")
-	r.untilIs(element(loop)+`.textContent.includes('heartbeat')`, "false")
-
-	r.js(`scrollTo(0, document.body.scrollHeight)`)
-	r.untilIs(element(loop)+` === null`, "true")
-	r.js(`scrollTo(0, 0)`)
-	r.untilIs(element(loop)+` === null`, "false")
-	r.emulateMedia("prefers-reduced-motion", "reduce")
-	r.untilIs(element(loop)+` === null`, "true")
-
-	for _, server := range []string{"S1", "S3", "S2"} {
+func clickTheRows(t *testing.T, r *rig) {
+	r.read("lesson-5.html")
+	r.js(element(experiment) + `.scrollIntoView()`)
+	for _, server := range []string{"S7", "S3", "S2"} {
 		x, y := r.placeOfServer(server)
 		_, err := run(r.Page, chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x, y))
 		r.ok(err)
@@ -48,25 +38,22 @@ func clickTheCluster(t *testing.T, r *rig) {
 
 		r.ok(r.Click(x, y))
 		r.untilIs(labelsOf("label:has(:checked)"), server)
-		r.untilIs(visible(experiment+" .figure text")+`.filter((text) => text.textContent === 'crashed').length`, "1")
+		r.untilIs(visible(experiment+" .figure text")+`.filter((text) => text.textContent === 'candidate').length`, "1")
 	}
 
 	if slices.ContainsFunc(r.Requests(), func(address string) bool { return strings.Contains(address, ".wasm") }) {
-		t.Errorf("the introduction requests %q, want no WebAssembly", r.Requests())
+		t.Errorf("the chapter requests %q, want no WebAssembly", r.Requests())
 	}
 }
 
 func tapTheRows(_ *testing.T, r *rig) {
-	for _, c := range []struct{ page, server, label string }{
-		{"lesson-5.html", "S7", "S7"},
-		{"", "S2", "S2"},
-		{"", "S1", "S2"}, // it has crashed, and is no choice
-		{"lesson-6.html", "S3", "S2 and S3"},
+	r.read("lesson-5.html")
+	r.js(element(experiment) + `.scrollIntoView()`)
+	for _, c := range []struct{ server, label string }{
+		{"S7", "S7"},
+		{"S2", "S2"},
+		{"S1", "S2"}, // it has crashed, and is no choice
 	} {
-		if c.page != "" {
-			r.read(c.page)
-			r.js(element(experiment) + `.scrollIntoView()`)
-		}
 		r.ok(r.Tap(r.placeOfServer(c.server)))
 		r.untilIs(labelsOf("label:has(:checked)"), c.label)
 		r.untilFigure(experiment, ".option *")

@@ -186,8 +186,14 @@ func (w *window) measure() {
 	w.bars = y - r.Pointer.Y
 }
 
-// click moves the mouse to a node, waits until the page has the mouse there, and clicks.
 func (w *window) click(id string) {
+	w.t.Helper()
+	w.pointAt(id)
+	w.xdotool("click", "1")
+}
+
+// pointAt moves the mouse to a node, and waits until the page has the mouse there.
+func (w *window) pointAt(id string) {
 	w.t.Helper()
 	w.until("the mouse over "+id, func(r report) bool {
 		n := r.node(id)
@@ -198,7 +204,6 @@ func (w *window) click(id string) {
 		w.xdotool("mousemove", fmt.Sprint(int(x)), fmt.Sprint(int(y+w.bars)))
 		return r.Pointer != nil && math.Hypot(r.Pointer.X-x, r.Pointer.Y-y) < 3
 	})
-	w.xdotool("click", "1")
 }
 
 // clipboard returns the text on the display's clipboard, or "".

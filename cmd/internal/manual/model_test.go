@@ -1,0 +1,50 @@
+package manual
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+)
+
+func sampleModel(name string) (article.Model, error) {
+	table := func() ([]byte, error) { return []byte("table of " + name), nil }
+	return article.Model{WrongRule: "Guess", RaftRule: "Count", Wide: "<svg>wide</svg>", Sentence: "It holds.", Table: table}, nil
+}
+
+func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
+	const table = "lesson-6.model.js"
+	producers, err := Files(withChapter("<!-- model: some -->\n\nIs `a<b`?\n"), Options{Model: sampleModel})
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := map[string][]byte{}
+	for _, name := range []string{"lesson-6.html", table} {
+		if files[name], err = producers[name](); err != nil {
+			t.Fatal(err)
+		}
+	}
+	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "Is <code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
+	wantInOrder(t, files, table, "table of some")
+	if !slices.Contains(DrawnFiles(), table) {
+		t.Errorf("DrawnFiles lacks %s", table)
+	}
+}
+
+func TestAMisplacedModelIsAnError(t *testing.T) {
+	for _, text := range []string{"<!-- model: a -->\n", strings.Repeat("<!-- model: a -->\n\nCan you?\n\n", 2)} {
+		if _, err := Files(withChapter(text), Options{}); err == nil || !strings.Contains(err.Error(), "one model") {
+			t.Errorf("%q gives the error %v, want one about its model", text, err)
+		}
+	}
+}
+
+func TestEachModelOfTheBookHasItsAnswer(t *testing.T) {
+	page := buildOne(t, Options{Model: sampleModel}, wholeBookPage)[wholeBookPage]
+	answers := regexp.MustCompile(`</figure>\s*<details class="answer" open>`).FindAll(page, -1)
+	if models := strings.Count(string(page), "data-model="); len(answers) != models || models == 0 {
+		t.Errorf("the book has %d answers directly below a model, want %d", len(answers), models)
+	}
+}

@@ -1,0 +1,75 @@
+//go:build slow && linux
+
+package browser
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+)
+
+func TestModelsInFirefoxAndWebKit(t *testing.T) {
+	require(t, "xvfb", "Xvfb")
+	manual := serveManual(t, buildCommand(t))
+	for name, launch := range map[string]func(*window, string){"Firefox": launchFirefox, "WebKit": launchWebKit} {
+		t.Run(name, func(t *testing.T) {
+			w := newWindow(t)
+			w.mux.Handle("/chapters/{name}", probedChapters(manual))
+			launch(w, w.url+"/chapters/lesson-5.html")
+			w.fit()
+			w.measure()
+			useModelsInAWindow(w)
+		})
+	}
+}
+
+// probedChapters serves the files of a manual, with testdata/modelprobe.js in each page.
+func probedChapters(manual string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		name := r.PathValue("name")
+		if name == "modelprobe.js" {
+			http.ServeFile(w, r, "testdata/modelprobe.js")
+			return
+		}
+		reply, err := http.Get(manual + name)
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusBadGateway)
+			return
+		}
+		defer reply.Body.Close()
+		data, _ := io.ReadAll(reply.Body) // a part of a file fails the test anyway
+		if strings.HasSuffix(name, ".html") {
+			data = bytes.Replace(data, []byte("default-src 'none';"), []byte("default-src 'none'; connect-src 'self';"), 1)
+			data = bytes.Replace(data, []byte("</body>"), []byte(`<script src="modelprobe.js"></script></body>`), 1)
+		}
+		w.Header().Set("Content-Type", reply.Header.Get("Content-Type"))
+		_, _ = w.Write(data)
+	}
+}
+
+func useModelsInAWindow(w *window) {
+	untilPosition := func(want string) {
+		w.t.Helper()
+		w.until("the position "+want, func(r report) bool { return r.node("model").Label == want })
+	}
+	w.pointAt("grip[1]")
+	w.xdotool("mousedown", "1")
+	w.pointAt("index[6]") // half a column from each end of that entry
+	w.xdotool("mousemove_relative", "--", "-20", "0", "mouseup", "1")
+	untilPosition("0 5 5")
+	w.until("the sentence of a win", func(r report) bool { return r.announced("You have done it.") })
+
+	w.click("cell[3 3]")
+	untilPosition("0 5 3")
+	w.click("rule1")
+	untilPosition("1 5 3")
+	w.xdotool("key", "Tab", "Left", "Tab", "End")
+	untilPosition("1 4 6")
+
+	w.navigate(w.url + "/chapters/intro.html")
+	untilPosition("1 1 1 1 1 1 1 0")
+	w.click("power[1]")
+	untilPosition("0 1 1 1 1 1 2 0")
+}

@@ -1,0 +1,159 @@
+//go:build slow
+
+package browser
+
+import (
+	"bytes"
+	"fmt"
+	"image/png"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// This file has the parts of TestTheManual that use the models of the book.
+
+const modelFigure = "figure[data-model]"
+
+func (r *rig) readModel(page string) {
+	r.t.Helper()
+	r.read(page)
+	r.untilIs(visible("[data-position]")+`.length`, "1")
+	r.js(element(modelFigure) + `.scrollIntoView()`)
+}
+
+func (r *rig) untilPosition(want string) {
+	r.t.Helper()
+	r.untilIs(element(modelFigure)+`.dataset.position`, want)
+}
+
+// placeOfPiece returns the middle of a piece of the model's picture.
+func (r *rig) placeOfPiece(key string) (x, y float64) {
+	r.t.Helper()
+	box := element(`.live > [data-key="`+key+`"]`) + `.getBoundingClientRect()`
+	return r.number(box + `.x + ` + box + `.width / 2`), r.number(box + `.y + ` + box + `.height / 2`)
+}
+
+func (r *rig) swipeFrom(key string, dx, dy float64) {
+	r.t.Helper()
+	x, y := r.placeOfPiece(key)
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, y))
+	for _, part := range []float64{0.25, 0.5, 0.75, 1} {
+		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, x+part*dx, y+part*dy))
+	}
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
+}
+
+func fitEachPosition(t *testing.T, r *rig) {
+	script, err := os.ReadFile("testdata/modelfaults.js")
+	r.ok(err)
+	for _, chapter := range []string{"intro", "lesson-2", "lesson-4", "lesson-5", "lesson-6", "lesson-9", "lesson-10"} {
+		r.readModel(chapter + ".html")
+		r.js("(() => {" + string(script) + "})()")
+		for smallestText, view := range map[int]View{16: laptopReader, 12: phoneReader} {
+			r.resize(view)
+			if faults := r.js(fmt.Sprintf(`modelFaults(%s, %d)`, element(modelFigure), smallestText)); faults != "" {
+				t.Errorf("%s, %d pixels wide:\n%s", chapter, view.Width, faults)
+			}
+		}
+	}
+}
+
+func crashTheLeader(t *testing.T, r *rig) {
+	r.readModel("intro.html")
+	r.js(`scrollTo(0, 0)`)
+	r.untilIs(element(".outcome .live")+`.getBoundingClientRect().bottom <= innerHeight`, "true")
+
+	r.ok(r.Click(r.placeOfPiece("power[3]")))
+	r.js(element(".action [role=button]") + `.focus()`)
+	r.ok(r.Key(kb.Enter))
+	r.untilPosition("1 1 0 2 2 1 1 0")
+
+	// Each click restarts the wait for the election, so it must also restart a timer that has run down.
+	r.untilIs(`((click, timers) => {
+		click('Crash S1');
+		timers().forEach((timer) => timer.finish());
+		click('Restart S3');
+		return timers().map((timer) => timer.currentTime);
+	})((name) => document.querySelector('[aria-label="' + name + '"]').dispatchEvent(new Event('click', {bubbles: true})),
+		() => `+visible(".live .arc")+`.flatMap((arc) => arc.getAnimations()))`, "0,0")
+	r.untilPosition("0 1 1 2 2 2 2 0")
+	r.untilIs(element(".outcome [role=status] code")+`.textContent`, "cat")
+
+	for _, address := range r.Requests() {
+		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
+			t.Errorf("the introduction requests %s, want nothing of the visualizer", address)
+		}
+	}
+}
+
+func useAModel(t *testing.T, r *rig) {
+	hasWon := element(".outcome [role=status]") + `.textContent.startsWith('You have done it.')`
+	r.readModel("lesson-4.html")
+	r.untilIs(element(".answer")+`.open`, "false")
+	fromX, y := r.placeOfPiece("grip[1]")
+	toX, _ := r.placeOfPiece("index[6]")
+	r.ok(r.Drag(fromX, y, toX, y))
+	r.untilPosition("0 6 4")
+	r.untilIs(hasWon, "true")
+
+	r.tapElement(".rules button:last-child")
+	r.untilPosition("1 6 4")
+	r.untilIs(hasWon, "false")
+	r.ok(r.Key(kb.Tab, kb.End, kb.ArrowRight, kb.Tab, kb.ArrowLeft, kb.ArrowLeft))
+	r.untilPosition("1 7 2")
+	r.untilIs(`[document.activeElement.role, document.activeElement.ariaValueText]`, "slider,entry 2")
+
+	_, svg := r.savedFile(modelFigure, "svg")
+	if !bytes.Contains(svg, []byte("<title>S1 names entry 7")) || !bytes.Contains(svg, []byte(`fill="rgb(86, 180, 233)"`)) {
+		t.Errorf("the saved picture lacks the sentence of its position, or the colour of term 1: %s", svg)
+	}
+	_, data := r.savedFile(modelFigure, "png")
+	if size, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || size.Width != 2700 {
+		t.Errorf("the PNG is %d pixels wide and has the error %v, want 2700 pixels", size.Width, err)
+	}
+
+	r.present(modelFigure)
+	r.untilPosition("0 3 4")
+	r.ok(r.Click(r.placeOfPiece("index[2]")))
+	r.untilPosition("0 2 4")
+	r.ok(r.Key(kb.PageDown))
+	r.untilPosition("0 6 4")
+	r.ok(r.Key(kb.Escape))
+	r.untilPosition("1 7 2")
+	r.tapElement(".again")
+	r.untilPosition("0 3 4")
+}
+
+func touchAModel(_ *testing.T, r *rig) {
+	r.readModel("lesson-6.html")
+	top := r.js(`scrollY`)
+	r.swipeFrom("grip[2]", 65, -80) // a finger on a grip need not move straight
+	r.untilPosition("0 2 2 1")
+	r.ok(r.Tap(r.placeOfPiece("room[4 3]")))
+	r.untilPosition("0 2 2 3")
+	r.untilIs(`scrollY`, top)
+
+	r.swipeFrom("cell[4 1]", 0, -160)
+	r.untilIs(`scrollY > `+top+` + 80`, "true")
+	r.untilPosition("0 2 2 3")
+}
+
+func readAModelAtRest(_ *testing.T, r *rig) {
+	shown := visible(modelFigure+" :is(svg, button, .outcome p)") + `.map((e) => e.closest('.telling') && e.localName)`
+	r.readModel("lesson-6.html")
+	emulate(r, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	r.js(`dispatchEvent(new Event('beforeprint'))`)
+	r.untilIs(shown, "svg,p")
+	r.untilIs(visible(".answer p")+`.length`, "1")
+
+	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	r.emulateMedia()
+	r.read("lesson-4.html")
+	r.untilIs(shown, "svg,p")
+	r.untilIs(visible(".answer p")+`.length`, "1")
+}
