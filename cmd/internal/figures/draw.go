@@ -139,9 +139,6 @@ func drawCluster(frame scene.Frame, area draw.Rect, contents *frame) {
 	}
 	ring := frame.Stage(area)
 	drawRingNotes(frame, ring, area, contents.notes)
-	if contents.targets != nil {
-		contents.targets.addDiscs(ring, frame.View)
-	}
 }
 
 func drawLogs(frame scene.Frame, area draw.Rect) {

@@ -6,13 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene"
 )
 
-// target is the part of a picture that takes the click on a server: its disc in the ring, or its whole row.
+// target is the part of a picture that takes the click on a server: its whole row.
 type target struct {
 	server       raft.ID
 	box          draw.Rect
@@ -20,17 +18,6 @@ type target struct {
 }
 
 type targets []target
-
-func (t *targets) addDiscs(ring *scene.Geometry, v *cluster.View) {
-	const margin = 12 // it clears the arc of a timer
-	radius := ring.Radius + margin
-	for _, id := range serversOf(v) {
-		if at, isShown := ring.ServerPos(id); isShown {
-			box := draw.Rect{X: at.X - radius, Y: at.Y - radius, W: 2 * radius, H: 2 * radius}
-			*t = append(*t, target{server: id, box: box, cornerRadius: radius})
-		}
-	}
-}
 
 // addRows takes the rectangles of a table whose top left corner is at a point of the picture.
 func (t *targets) addRows(rows map[raft.ID]draw.Rect, corner draw.Point) {

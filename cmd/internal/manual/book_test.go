@@ -97,10 +97,10 @@ func TestTheBookOffersEachPuzzleOnce(t *testing.T) {
 	}
 }
 
-func TestTheIntroductionOpensWithAnExperiment(t *testing.T) {
-	page := string(buildOnce(t)["intro.html"])
-	if !regexp.MustCompile(`</h1>\s*<div class="runs experiment">`).MatchString(page) {
-		t.Error("the title of the introduction has no experiment directly below it")
+func TestTheIntroductionOpensWithAModel(t *testing.T) {
+	page := string(buildOne(t, Options{Article: sampleArticle, Model: sampleModel}, "intro.html")["intro.html"])
+	if !regexp.MustCompile(`</h1>\s*<figure id="model"`).MatchString(page) {
+		t.Error("the title of the introduction has no model directly below it")
 	}
 	if strings.Contains(page, "data-autoplay") {
 		t.Error("a film of the introduction starts by itself, want it to wait for the reader's choice")
@@ -158,8 +158,8 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		choice + opening:                                              "at least two choices",
 		choice + choice + opening:                                     "needs a table | choice | result |",
 		choice + choice + opening + resultsText("A", "B"):             `with "A" in row 2 of 2`,
-		choice + choice + "<!-- prediction: Choose. -->":              "want a line such as",
-		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "the runs share no beat",
+		choice + choice + "<!-- experiment: Choose. -->":              "want a line such as",
+		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "want a line such as",
 		choice + choice + strings.Replace(opening, "1 ms", "once", 1): `found the time "once"`,
 
 		clicksText("at 1 ms", "S2", "S2"):  `a click on "S2" chooses "B"`,

@@ -19,16 +19,15 @@ import (
 
 // experiment has the additions that make a stopBlock an experiment.
 type experiment struct {
-	prompt       string        // the sentence below the opening picture
-	opensAt      time.Duration // the instant of that picture, or 0 for the last beat that the runs share
-	isPrediction bool          // a chosen run waits at its first own beat
-	results      []string      // of each run, in a word or two
-	servers      []string      // for each run, the server on which a click chooses it, or ""
+	prompt  string        // the sentence below the opening picture
+	opensAt time.Duration // the instant of that picture
+	results []string      // of each run, in a word or two
+	servers []string      // for each run, the server on which a click chooses it, or ""
 }
 
 var (
-	experimentStart   = regexp.MustCompile(`^<!-- (experiment|prediction)\b`)
-	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?with "(.+)" -->\s*$`)
+	experimentStart   = regexp.MustCompile(`^<!-- experiment\b`)
+	experimentComment = regexp.MustCompile(`^<!-- experiment: opens at (.+?) with "(.+)" -->\s*$`)
 	serverName        = regexp.MustCompile(`^S\d+$`)
 )
 
@@ -47,14 +46,9 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 		return errors.New("an experiment needs at least two choices")
 	}
 
-	kind, instant := match[1], match[2]
-	e := &experiment{prompt: match[3], isPrediction: kind == "prediction"}
-	if instant != "" {
-		if e.opensAt, err = parseTime(instant); err != nil {
-			return err
-		}
-	} else if b.runs[0].shared == 0 {
-		return errors.New(`the runs share no beat, so the experiment needs an instant, as in "opens at 90 ms with"`)
+	e := &experiment{prompt: match[2]}
+	if e.opensAt, err = parseTime(match[1]); err != nil {
+		return err
 	}
 
 	table := comment.NextSibling()
@@ -97,21 +91,15 @@ func (e *experiment) takesClicks() bool {
 
 // openingRequest returns the request for a still picture of the instant at which the runs part. It has their layout.
 func (e *experiment) openingRequest(first run) article.Request {
-	opening := article.Beat{At: e.opensAt}
-	if e.opensAt == 0 {
-		opening = first.beats[first.shared-1].Beat
-	}
-	opening.Sentence = e.prompt
-
 	d := *article.DirectionOf(first.request)
-	d.Beats = []article.Beat{opening}
+	d.Beats = []article.Beat{{At: e.opensAt, Sentence: e.prompt}}
 	return article.Direct(first.request, &d)
 }
 
 // addTo gives a choice its opening picture and its results.
 func (e *experiment) addTo(shown *choice, opening *figure) {
 	shown.Opening = opening.withSentence(e.prompt)
-	shown.IsPrediction = e.isPrediction
+	shown.IsPrediction = true
 	for i, result := range e.results {
 		shown.Options[i].Result = result
 		shown.Options[i].Server = e.servers[i]

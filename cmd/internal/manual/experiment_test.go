@@ -45,17 +45,12 @@ func chapterPage(t *testing.T, text string) map[string][]byte {
 func TestAnExperimentOpensWithNothingChosen(t *testing.T) {
 	runs := figureText("A", "step=1", "2 ms | Shared |", "3 ms | Shared too |", "4 ms | One end |") +
 		figureText("B", "step=2&default", "4 ms | Another end |")
-	for _, c := range []struct{ comment, class, opening string }{
-		{`experiment: opens with "Choose <one>."`, "runs experiment", "3ms"},
-		{`prediction: opens at 1 ms with "Choose <one>."`, "runs experiment prediction", "1ms"},
-	} {
-		files := chapterPage(t, runs+"<!-- "+c.comment+" -->\n\n"+resultsText("A", "B"))
-		wantInOrder(t, files, "page", `class="`+c.class+`"`, `class="result">A wins`, `class="result">B wins`,
-			`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
-			`class="opening"`, "<figure>", `leader. At `+c.opening+`."`, "Choose &lt;one&gt;.")
-		if page := string(files["page"]); strings.Contains(page, " checked") || strings.Contains(page, "<table") {
-			t.Errorf("%s: the page has a chosen run or a table, want neither:\n%s", c.comment, page)
-		}
+	files := chapterPage(t, runs+`<!-- experiment: opens at 1 ms with "Choose <one>." -->`+"\n\n"+resultsText("A", "B"))
+	wantInOrder(t, files, "page", `class="runs experiment prediction"`, `class="result">A wins`, `class="result">B wins`,
+		`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
+		`class="opening"`, "<figure>", `leader. At 1ms."`, "Choose &lt;one&gt;.")
+	if page := string(files["page"]); strings.Contains(page, " checked") || strings.Contains(page, "<table") {
+		t.Errorf("the page has a chosen run or a table, want neither:\n%s", page)
 	}
 }
 

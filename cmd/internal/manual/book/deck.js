@@ -27,6 +27,7 @@
   // pictureBefore returns a copy of the latest figure at rest, or of the latest diagram. It returns null if there is none.
   function pictureBefore(earlierSlides) {
     const source = earlierSlides.findLast((slide) => slide.figure || slide.source.matches('.diagram'))?.source;
+    if (source?.matches('[data-model]')) return source.player.still();
     if (source?.matches('.diagram')) return make('div', 'figure', copyOf(source));
 
     const picture = (source?.querySelector('.default') ?? source)?.querySelector('.figure');
@@ -91,6 +92,8 @@
   }
 
   function answerSlide(answer) {
+    const model = answer.previousElementSibling.closest('[data-model]');
+    if (model) return new TextSlide(answer, 'explains', markedIn(answer), model.player.still());
     const words = make('div', '', make('h3', '', answer.querySelector('summary').textContent), ...markedIn(answer));
     return new TextSlide(answer, 'concludes', [resultsOf(answer.previousElementSibling), words]);
   }

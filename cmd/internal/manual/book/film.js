@@ -566,13 +566,9 @@
     option.classList.remove('loading');
     if (!isReady || !radio.checked) return;
 
-    if (option.closest('.prediction') || reducedMotion.matches) {
-      const firstOwnBeat = Number(player.figure.dataset.shared);
-      player.jumpTo(firstOwnBeat);
-      player.announceStep(firstOwnBeat);
-    } else {
-      player.play(true);
-    }
+    const firstOwnBeat = Number(player.figure.dataset.shared);
+    player.jumpTo(firstOwnBeat);
+    player.announceStep(firstOwnBeat);
   }
 
   function choose(runs, figure, radio) {
