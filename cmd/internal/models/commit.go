@@ -42,7 +42,7 @@ func drawCommit(p *picture, at position) {
 	future.campaign(5, 5, 1, 2, 3, 4)
 	p.won = now.committed >= oldEntry && future.leads(5)
 
-	g := p.logGrid(ownEntry, 0.31)
+	g := p.logGrid(ownEntry, 0.33)
 	p.committedGround(g.columns(1, now.committed), rows.column(4).to)
 	p.note(0, "small dim", g, ownEntry, headingY, "if S5 asks\nfor votes")
 	copies := map[int]int{}

@@ -8,7 +8,7 @@ import (
 
 // reads is the model of chapter 9. C2 changes x from old to new, C3 reads new, and C1 reads old. The reader would win
 // with a linearizable history in which C1 asks after C3 has its answer.
-var reads = model{draw: drawReads, height: 372, tour: []position{{13, 9}, {17, 15}, {17, 21}, {2, 4}, {8, 15}}}
+var reads = model{draw: drawReads, height: 372, tour: []position{{10, 6}, {17, 15}, {17, 21}, {2, 4}, {8, 15}}}
 
 // The knobs are the times at which the reads begin. The fractions keep each start apart from each end, so the reader
 // always sees which comes first.
@@ -37,7 +37,7 @@ func drawReads(p *picture, at position) {
 	linearizable := isLinearizable(readTime(at[newReadKnob]), readTime(at[oldReadKnob]))
 
 	// From here on, times are places on the axis.
-	axis := span{3.2 * p.em, p.width - 2}
+	axis := span{3.2 * p.em, p.width - 8}
 	unit := axis.length() / (latestRead + readLength - earliestRead)
 	place := func(t span) span {
 		return span{axis.from + unit*(t.from-earliestRead), axis.from + unit*(t.to-earliestRead)}
@@ -69,13 +69,14 @@ func drawReads(p *picture, at position) {
 	if linearizable {
 		drawOrder(p, axis, write, newRead, oldRead)
 	} else {
-		p.line("limit", "dotted bad", limit, point{limit.x, valueY - barHeight/2})
-		p.text("fact", "small halo bad", point{limit.x, (oldReadY + valueY) / 2}, fact)
+		p.line("limit", "dotted bad", limit, point{limit.x, oldReadY + barHeight - 8})
+		p.text("fact", "small bad", point{limit.x, (oldReadY + valueY) / 2}, fact)
 		p.box("impossible", "operation bad", axis, around(valueY, barHeight), "no order gives these answers")
 	}
 	drawOperation(p, "C2", "violet", axis, write, writeY, "sets x to new")
 	p.text("asks", "small dim", point{write.from, writeY - barHeight + 6}, "asks")
 	p.text("done", "small good", point{write.to, writeY - barHeight + 6}, "hears “done”")
+	p.line("reply", "thick good", point{write.to, writeY - barHeight/2}, point{write.to, writeY + barHeight/2})
 
 	stops := grid{axis.from + unit*(readLength-1)/2, unit} // the middle of a column is that of a read
 	drawRead := func(knob int, client, style, value string, x span, y float64) {
@@ -95,7 +96,6 @@ func drawOperation(p *picture, client, style string, axis, x span, y float64, la
 	p.line("before"+client, "rail", point{axis.from, y}, point{x.from, y})
 	p.line("after"+client, "rail", point{axis.to, y}, point{x.to, y})
 	p.box("bar"+client, "operation "+style, x, around(y, barHeight), label)
-	p.line("reply"+client, "thick good", point{x.to, y - barHeight/2}, point{x.to, y + barHeight/2})
 }
 
 // drawOrder gives each operation an instant. Only one order can fit: the old read, the write, the new read. Each dot

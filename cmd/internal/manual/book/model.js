@@ -11,6 +11,11 @@
   const numberOf = (grip, name) => Number(grip.getAttribute(`aria-value${name}`));
   const within = (grip, value) => Math.min(Math.max(value, numberOf(grip, 'min')), numberOf(grip, 'max'));
 
+  // A browser lays a picture out again after each write, even of the same value.
+  function copyAttribute(to, from, name) {
+    if (to.getAttribute(name) !== from.getAttribute(name)) to.setAttribute(name, from.getAttribute(name));
+  }
+
   // morph makes the children of an element equal to those of another. It keeps each child whose key stays, so that
   // pieces glide, and a grip keeps the focus and the finger.
   function morph(shown, wanted) {
@@ -20,7 +25,8 @@
       const kept = unused.get(keyOf(child, i));
       if (!kept) return child;
       unused.delete(keyOf(child, i));
-      for (const { name, value } of child.attributes) kept.setAttribute(name, value);
+      if (kept.isEqualNode(child)) return kept;
+      for (const name of child.getAttributeNames()) copyAttribute(kept, child, name);
       if (child.tagName === 'text') kept.textContent = child.textContent;
       else morph(kept, child);
       return kept;
@@ -92,11 +98,11 @@
 
       const wanted = this.figure.querySelector(`.${size} svg`).cloneNode();
       wanted.innerHTML = row[size].map((i) => pool[i]).join('');
-      for (const name of ['viewBox', 'font-size']) this.svg.setAttribute(name, wanted.getAttribute(name));
+      for (const name of ['viewBox', 'font-size']) copyAttribute(this.svg, wanted, name);
       morph(this.svg, wanted);
       for (const piece of this.svg.children) {
         piece.style.transform = piece.getAttribute('transform').replace(/ (.*)\)/, 'px, $1px)'); // only a style glides everywhere
-        piece.setAttribute('aria-hidden', !piece.querySelector('[role]'));
+        if (!piece.matches('[aria-hidden], :has([role])')) piece.setAttribute('aria-hidden', true);
       }
 
       const sentence = (row.won ? '<b>You have done it.</b> ' : '') + pool[row.sentence];
