@@ -37,7 +37,7 @@ func drawReads(p *picture, at position) {
 	linearizable := isLinearizable(readTime(at[newReadKnob]), readTime(at[oldReadKnob]))
 
 	// From here on, times are places on the axis.
-	axis := span{3.2 * p.em, p.width - 8}
+	axis := span{3.2 * p.em, p.width - 0.8*p.em} // the label of a read may be wider than its bar
 	unit := axis.length() / (latestRead + readLength - earliestRead)
 	place := func(t span) span {
 		return span{axis.from + unit*(t.from-earliestRead), axis.from + unit*(t.to-earliestRead)}

@@ -37,7 +37,7 @@ func drawRestriction(p *picture, at position) {
 	c := playRestriction(at)
 	p.won = c.leads(3) && !c.stores(3, c.log(1)[c.committed-1])
 
-	g := p.logGrid(longestLog, 0.27)
+	g := p.logGrid(longestLog, 0.29)
 	p.committedGround(g.columns(1, c.committed), voterY+frameHeight/2+6)
 	p.text("index", "small dim", p.rowStart(indexY), "index")
 	for index := 1; index <= longestLog; index++ {

@@ -57,7 +57,8 @@ func (r rivals) drawBand(p *picture, b band, least, most int, tally string) {
 	id, end := r.order[b.home-1], p.at[b.knob]
 	first, last := min(b.home, end), max(b.home, end)
 	x := g.columns(first, last)
-	align, outer, inner := " start", x.from+p.em/2, x.to
+	align := " start"
+	outer, inner := x.from+p.em/2, x.to
 	if b == rightBand {
 		align = " end"
 		outer, inner = x.to-p.em/2, x.from

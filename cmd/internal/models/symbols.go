@@ -45,7 +45,7 @@ func (p *picture) rowServer(id int, role string, term raft.Term, y float64) {
 
 // note writes a text to the right of logs with n entries, and of their grips.
 func (p *picture) note(row int, style string, g grid, n int, y float64, text string) {
-	p.text(key("note", row), "start "+style, point{g.column(n).to + 1.5*p.gripRadius() + p.width/30, y}, text)
+	p.text(key("note", row), "start "+style, point{g.column(n).to + p.gripRadius() + p.width/24, y}, text)
 }
 
 // cell draws an entry with its term, and with its command if it has one.
