@@ -26,7 +26,7 @@ func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "Is <code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
+	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "<code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
 	wantInOrder(t, files, table, "table of some")
 	if !slices.Contains(DrawnFiles(), table) {
 		t.Errorf("DrawnFiles lacks %s", table)
