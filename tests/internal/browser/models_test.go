@@ -152,6 +152,7 @@ func readAModelAtRest(_ *testing.T, r *rig) {
 	r.untilIs(visible(".answer p")+`.length`, "1")
 
 	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	defer emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{}) // later pages would inherit it
 	r.emulateMedia()
 	r.read("lesson-4.html")
 	r.untilIs(shown, "svg,p")
