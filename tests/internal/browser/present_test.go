@@ -115,10 +115,15 @@ func presentAChapter(t *testing.T, r *rig) {
 	r.ok(r.Key(kb.PageDown))
 	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "A is right.")
 
+	r.read("lesson-5.html")
+	r.present("main")
+	r.pressUntil(".results")
+	r.ok(r.Key(kb.Home))
 	r.pressUntil(".opening")
-	r.untilResults(0, "folded") // although the first pass has shown them
+	r.untilIs(visible(".options span.result")+`.length`, "0") // although the first pass has shown them
 	r.ok(r.Key(kb.Escape))
 	r.untilReturnedTo(experiment)
+	r.untilResults(0, "folded")
 	r.untilIs(element(firstFilm+" .moving")+` === null`, "true")
 }
 

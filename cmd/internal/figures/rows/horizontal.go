@@ -47,9 +47,15 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	labels, gutter := p.arrowWidths()
 	nameX := labels + gutter
 
+	leastCell := max(need.splitCell, regularWidth("00")) + leastPadding
+	tightCell := need.tightCell + tightPadding
+	if st.wideIndex > 0 { // a table that does not fit would lose its wide column
+		tightCell = max(tightCell, leastCell)
+	}
+
 	// A trial at the left edge shows how wide the table is.
 	trial := p.fit(nameX)
-	isTooTight := trial.cellWidth < need.tightCell+tightPadding || trial.right > width
+	isTooTight := trial.cellWidth < tightCell || trial.right > width
 	if st.narrow && isTooTight && need.state > 0 {
 		p.stacked = true
 		trial = p.fit(nameX)
@@ -67,7 +73,7 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	h.gutter = gutter
 	h.right = max(h.right, clientEnd+shift)
 
-	cellsFit := len(h.slots) == 0 || h.cellWidth >= max(need.splitCell, regularWidth("00"))+leastPadding
+	cellsFit := len(h.slots) == 0 || h.cellWidth >= leastCell
 	clientsFit := nameX+need.client <= width
 	return h, cellsFit && clientsFit && h.right <= width
 }

@@ -58,6 +58,23 @@ func TestOneColumnShowsBothEntriesOfAnOverwriteWhole(t *testing.T) {
 	}
 }
 
+func TestAPhoneHasTheWideColumnEvenInTheLogsOfFigure7(t *testing.T) {
+	o := Options{View: article.View{Logs: true}, RowParts: article.RowParts{Plain: true}}
+	for length := raft.Index(4); length <= 14; length++ {
+		table := overwrittenLog(length, 4, 1)
+		r := &table.rows[0]
+		r.state = label{"refuses", "no entry 10"}
+		for _, cells := range [][]cell{r.cells, r.overwritten} {
+			for i := range cells {
+				cells[i].label = label{title: number(cells[i].term)}
+			}
+		}
+		if got := Arrange(o, []*Table{table}, 347, true).wideIndex; got != 4 {
+			t.Errorf("with %d entries, the wide column is %d, want 4", length, got)
+		}
+	}
+}
+
 func TestTheHalvesOfACellShowTermsIfOneHasNoCommand(t *testing.T) {
 	table := overwrittenLog(2, 1, 1)
 	table.rows[0].overwritten[1].label.title = ""
