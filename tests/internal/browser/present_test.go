@@ -24,12 +24,12 @@ func (r *rig) present(part string) {
 	r.tapElement(part + " .present")
 }
 
-// slideText waits for the film of the present slide. It returns the number of the slide and the text that it shows.
+// slideText waits for the film of the present slide. It returns the number of the slide, its address and its text.
 func (r *rig) slideText() string {
 	r.t.Helper()
 	r.untilIs(`Boolean(`+element(".slide .loading")+`)`, "false")
 	isCutOff := `(e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth`
-	text := r.js(`[` + element("progress") + `.value, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
+	text := r.js(`[` + element("progress") + `.value, location.hash, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
 	if r.isTrue(visible(".slide .words, .slide .player") + `.some(` + isCutOff + `)`) {
 		r.t.Errorf("this slide is cut off: %s", text)
 	}

@@ -187,7 +187,9 @@
     shownStep() { return this.step; }
 
     async begin(step) {
+      this.figure.classList.add('loading');
       await this.loaded;
+      this.figure.classList.remove('loading');
       if (!this.table) return;
       this.positionInPage ??= this.position;
       this.step = Math.min(step, this.table.tour.length - 1);
