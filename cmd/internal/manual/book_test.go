@@ -46,7 +46,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png?`,
 		"<main", "Chapter 6", `id="title"`, `data-definition="The leader`,
 		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`,
-		">Play<", ">Back<", ">2 of 2<", ">Next<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
+		">Play<", ">Back<", ">2 of 2<", ">From the start<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
 		`id="question-2"`, "Who wins?", `class="choice right"><summary>S2`,
 		`class="runs"`, "checked>With the rule", `class="without">Without it`,
 		`data-film="lesson-6.2"`, `data-shared="2"`, "Shared", "Shared too", "No harm", `step=3"`,
@@ -97,10 +97,10 @@ func TestTheBookOffersEachPuzzleOnce(t *testing.T) {
 	}
 }
 
-func TestTheIntroductionOpensWithAnExperiment(t *testing.T) {
-	page := string(buildOnce(t)["intro.html"])
-	if !regexp.MustCompile(`</h1>\s*<div class="runs experiment">`).MatchString(page) {
-		t.Error("the title of the introduction has no experiment directly below it")
+func TestTheIntroductionOpensWithAModel(t *testing.T) {
+	page := string(buildOne(t, Options{Article: sampleArticle, Model: sampleModel}, "intro.html")["intro.html"])
+	if !regexp.MustCompile(`</h1>\s*<figure id="model"`).MatchString(page) {
+		t.Error("the title of the introduction has no model directly below it")
 	}
 	if strings.Contains(page, "data-autoplay") {
 		t.Error("a film of the introduction starts by itself, want it to wait for the reader's choice")
@@ -158,13 +158,12 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		choice + opening:                                              "at least two choices",
 		choice + choice + opening:                                     "needs a table | choice | result |",
 		choice + choice + opening + resultsText("A", "B"):             `with "A" in row 2 of 2`,
-		choice + choice + "<!-- prediction: Choose. -->":              "want a line such as",
-		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "the runs share no beat",
+		choice + choice + "<!-- experiment: Choose. -->":              "want a line such as",
+		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "want a line such as",
 		choice + choice + strings.Replace(opening, "1 ms", "once", 1): `found the time "once"`,
 
-		clicksText("at 1 ms and repeats often", "", ""): `found the time "often"`,
-		clicksText("at 1 ms", "S2", "S2"):               `a click on "S2" chooses "B"`,
-		clicksText("at 1 ms", "S1 S2", ""):              `a click on "S1 S2" chooses "A"`,
+		clicksText("at 1 ms", "S2", "S2"):  `a click on "S2" chooses "B"`,
+		clicksText("at 1 ms", "S1 S2", ""): `a click on "S1 S2" chooses "A"`,
 	} {
 		files, err := Files(withChapter(text), Options{Article: sampleArticle})
 		if err == nil {

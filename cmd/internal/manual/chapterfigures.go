@@ -11,7 +11,7 @@ import (
 )
 
 // This file finds the figures, the questions and the puzzles in the Markdown of a chapter, and chapterstops.go renders
-// them. CONTRIBUTING.md describes their syntax.
+// them. docs/chapters.md describes their syntax.
 
 const (
 	// maxChapterFigures is the number of runs that the figures of a chapter can have.
@@ -53,7 +53,7 @@ type run struct {
 	shared int
 }
 
-// findStops fills c.stops.
+// findStops fills c.stops, and finds the model.
 func (c *chapter) findStops(document ast.Node, source []byte) error {
 	for node := document.FirstChild(); node != nil; node = node.NextSibling() {
 		a, l, found := c.stopLinkOf(node)
@@ -78,15 +78,11 @@ func (c *chapter) findStops(document ast.Node, source []byte) error {
 			count++
 			block.runs[k].name = filmName(c.stem, count)
 		}
-		if e := block.experiment; e != nil && e.loop > 0 {
-			count++
-			e.loopName = filmName(c.stem, count)
-		}
 	}
 	if count > maxChapterFigures {
 		return fmt.Errorf("the figures of the chapter have %d runs, but the limit is %d", count, maxChapterFigures)
 	}
-	return nil
+	return c.findModel(document, source)
 }
 
 // stopLinkOf returns the link of a paragraph that has nothing but a link to a stop.

@@ -15,22 +15,19 @@ import (
 
 // This file turns a figure with several runs into an experiment, which must not give its answer first. It opens with
 // nothing chosen, and experiments.js shows the result of a choice once the reader has seen its run.
-// CONTRIBUTING.md describes the syntax.
+// docs/chapters.md describes the syntax.
 
 // experiment has the additions that make a stopBlock an experiment.
 type experiment struct {
-	prompt       string        // the sentence below the opening picture
-	opensAt      time.Duration // the instant of that picture, or 0 for the last beat that the runs share
-	loop         time.Duration // the part of the run that this picture repeats, or 0
-	loopName     string        // of that film
-	isPrediction bool          // a chosen run waits at its first own beat
-	results      []string      // of each run, in a word or two
-	servers      []string      // for each run, the server on which a click chooses it, or ""
+	prompt  string        // the sentence below the opening picture
+	opensAt time.Duration // the instant of that picture
+	results []string      // of each run, in a word or two
+	servers []string      // for each run, the server on which a click chooses it, or ""
 }
 
 var (
-	experimentStart   = regexp.MustCompile(`^<!-- (experiment|prediction)\b`)
-	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?(?:and repeats (.+?) )?with "(.+)" -->\s*$`)
+	experimentStart   = regexp.MustCompile(`^<!-- experiment\b`)
+	experimentComment = regexp.MustCompile(`^<!-- experiment: opens at (.+?) with "(.+)" -->\s*$`)
 	serverName        = regexp.MustCompile(`^S\d+$`)
 )
 
@@ -49,20 +46,9 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 		return errors.New("an experiment needs at least two choices")
 	}
 
-	kind, instant := match[1], match[2]
-	loop, prompt := match[3], match[4]
-	e := &experiment{prompt: prompt, isPrediction: kind == "prediction"}
-	if loop != "" {
-		if e.loop, err = parseTime(loop); err != nil {
-			return err
-		}
-	}
-	if instant != "" {
-		if e.opensAt, err = parseTime(instant); err != nil {
-			return err
-		}
-	} else if b.runs[0].shared == 0 {
-		return errors.New(`the runs share no beat, so the experiment needs an instant, as in "opens at 90 ms with"`)
+	e := &experiment{prompt: match[2]}
+	if e.opensAt, err = parseTime(match[1]); err != nil {
+		return err
 	}
 
 	table := comment.NextSibling()
@@ -105,24 +91,15 @@ func (e *experiment) takesClicks() bool {
 
 // openingRequest returns the request for a still picture of the instant at which the runs part. It has their layout.
 func (e *experiment) openingRequest(first run) article.Request {
-	opening := article.Beat{At: e.opensAt}
-	if e.opensAt == 0 {
-		opening = first.beats[first.shared-1].Beat
-	}
-	opening.Sentence = e.prompt
-
 	d := *article.DirectionOf(first.request)
-	d.Beats = []article.Beat{opening}
-	d.Loop = e.loop
+	d.Beats = []article.Beat{{At: e.opensAt, Sentence: e.prompt}}
 	return article.Direct(first.request, &d)
 }
 
 // addTo gives a choice its opening picture and its results.
-func (e *experiment) addTo(shown *choice, opening *figure, edition string) {
+func (e *experiment) addTo(shown *choice, opening *figure) {
 	shown.Opening = opening.withSentence(e.prompt)
-	shown.Opening.Loop = e.loopName
-	shown.Opening.Edition = edition
-	shown.IsPrediction = e.isPrediction
+	shown.IsPrediction = true
 	for i, result := range e.results {
 		shown.Options[i].Result = result
 		shown.Options[i].Server = e.servers[i]

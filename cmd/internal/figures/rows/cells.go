@@ -112,6 +112,7 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		}
 		r.cells = append(r.cells, c)
 	}
+	r.lastOverwrite = s.LastOverwrite
 	for i := range s.Overwritten {
 		r.overwritten = append(r.overwritten, o.cellOf(&s.Overwritten[i]))
 	}
@@ -122,6 +123,8 @@ func (h *History) snapshotOf(id raft.ID, index raft.Index) snapshot {
 	s := h.servers[id].snapshots[index]
 	if !h.options.Sessions {
 		s.sessions = ""
+	} else if h.options.TablesInMemory {
+		s.sessions = "and what else?"
 	}
 	return s
 }

@@ -42,6 +42,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 	p.arrows()
 	p.slides()
 	p.marks()
+	p.notes()
 	p.drawFoot()
 
 	move(list, first, at)
@@ -101,33 +102,19 @@ func (p *painter) writeLabel(at draw.Point, l label, size float32, align draw.Al
 
 // middle returns the height of the middle of a row.
 func (p *painter) middle(row int) float32 {
-	return p.rows[row].cells + p.heightOf(p.table.rows[row].isClient())/2
+	return p.rows[row].cells + p.heightOf(&p.table.rows[row])/2
 }
 
 func (p *painter) headings() {
 	th := p.theme
 	y := p.headingY - lineHeight/2
-	var tickRoom float32
-	if p.options.Ticks {
-		tickRoom = 14
-	}
 	if p.options.besideRing() {
 		p.writeBold(p.nameX+2, y, "logs", smallText, draw.Left, th.Dim)
 	}
-	for i, s := range p.slots {
-		x := s.x + s.w/2
-		index := number(s.first)
-		if s.first != s.last {
-			index += " to " + number(s.last)
-		}
-		if i == 0 {
-			index = "entry " + index
-		}
-		half := regularWidth(index) / 2
-		x = min(x, s.end()-half-tickRoom) // the word may reach above the names
-		p.write(x, y, index, draw.Center, th.Dim)
-		if s.last <= p.table.committed {
-			draw.Check(p.list, draw.Point{X: x + half + 8, Y: y}, 5, th.OK)
+	for i, index := range p.indexes {
+		p.write(index.x+index.w/2, y-index.rise, index.text, draw.Center, th.Dim)
+		if p.slots[i].last <= p.table.committed {
+			draw.Check(p.list, draw.Point{X: index.end() + 8, Y: y - index.rise}, 5, th.OK)
 		}
 	}
 
@@ -220,7 +207,7 @@ func (p *painter) stateTone(i int) tone {
 
 // card returns the shape of a client.
 func (p *painter) card(i int) draw.Rect {
-	return draw.Rect{X: p.nameX + 2, Y: p.rows[i].cells, W: p.right - p.nameX - 4, H: p.heightOf(true)}
+	return draw.Rect{X: p.nameX + 2, Y: p.rows[i].cells, W: p.right - p.nameX - 4, H: p.heightOf(&p.table.rows[i])}
 }
 
 // client draws a client as a card with a person, its request and its state.

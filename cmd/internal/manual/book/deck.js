@@ -1,4 +1,4 @@
-// Chooses the slides of a chapter or of a teacher's lesson. CONTRIBUTING.md describes how an author marks sentences for them.
+// Chooses the slides of a chapter or of a teacher's lesson. docs/chapters.md describes how an author marks sentences for them.
 (() => {
   'use strict';
 
@@ -27,6 +27,7 @@
   // pictureBefore returns a copy of the latest figure at rest, or of the latest diagram. It returns null if there is none.
   function pictureBefore(earlierSlides) {
     const source = earlierSlides.findLast((slide) => slide.figure || slide.source.matches('.diagram'))?.source;
+    if (source?.matches('[data-model]')) return source.player.still();
     if (source?.matches('.diagram')) return make('div', 'figure', copyOf(source));
 
     const picture = (source?.querySelector('.default') ?? source)?.querySelector('.figure');
@@ -64,9 +65,10 @@
     const answers = [...copy.querySelectorAll('.choice')].map((choice, i) => {
       const isRight = choice.matches('.right');
       const verdict = isRight ? 'right' : 'wrong';
-      const letter = make('b', '', String.fromCharCode('A'.charCodeAt(0) + i));
-      const button = make('button', verdict, letter, ' ', make('span', '', choice.querySelector('summary').textContent));
-      return { button, reply: make('p', verdict, ...choice.querySelector('p').childNodes), isRight };
+      const letter = String.fromCharCode('A'.charCodeAt(0) + i);
+      const button = make('button', verdict, make('b', '', letter), ' ', make('span', '', choice.querySelector('summary').textContent));
+      const [, ...reason] = choice.querySelector('p').childNodes; // all replies share one place, so each names its choice
+      return { button, reply: make('p', verdict, make('b', '', `${letter} is ${verdict}.`), ...reason), isRight };
     });
     if (answers.length === 0) return new TextSlide(question, 'asks', [copy], picture);
 
@@ -91,18 +93,10 @@
   }
 
   function answerSlide(answer) {
+    const model = answer.previousElementSibling.closest('[data-model]');
+    if (model) return new TextSlide(answer, 'explains', markedIn(answer), model.player.still());
     const words = make('div', '', make('h3', '', answer.querySelector('summary').textContent), ...markedIn(answer));
     return new TextSlide(answer, 'concludes', [resultsOf(answer.previousElementSibling), words]);
-  }
-
-  // ruleSlides returns one slide for a short rule. Of a long one, each marked passage is a slide.
-  function ruleSlides(rule) {
-    const parts = markedIn(rule);
-    if (parts.length === 0) return [new TextSlide(rule, 'prose', [copyOf(rule)])];
-    return parts.map((part, i) => {
-      const count = parts.length > 1 ? [make('small', '', `Part ${i + 1} of ${parts.length}`)] : [];
-      return new TextSlide(rule, 'prose', [...count, make('blockquote', '', part)]);
-    });
   }
 
   function paragraphSlides(paragraph, earlierSlides) {
@@ -126,7 +120,6 @@
     if (element.matches('.diagram')) return diagramSlides(element);
     if (element.matches('.question')) return [questionSlide(element, earlierSlides)];
     if (element.matches('.answer')) return [answerSlide(element)];
-    if (element.matches('blockquote')) return ruleSlides(element);
     if (element.matches('p:has([data-slide])')) return paragraphSlides(element, earlierSlides);
     return [new TextSlide(element, 'prose', [copyOf(element)])];
   }
@@ -136,7 +129,7 @@
     'p:has([data-slide]):not(blockquote *, .answer *)',
   ];
 
-  // raftariumDeck returns the slides in the order of the text. If some follow the rule, the deck repeats the rule at its end.
+  // raftariumDeck returns the slides in the order of the text. Only the rule leaves its place, and comes last.
   window.raftariumDeck = (chapter) => {
     const slides = [];
     const add = (element, heading) => {
@@ -153,8 +146,7 @@
       if (!element.matches('h2')) add(element, heading);
     }
 
-    const rule = slides.findLast((slide) => slide.source.matches('blockquote'));
-    if (rule && rule !== slides.at(-1)) add(rule.source, rule.heading);
-    return slides;
+    const isRule = (slide) => slide.source.matches('blockquote');
+    return [...slides.filter((slide) => !isRule(slide)), ...slides.filter(isRule)];
   };
 })();

@@ -111,7 +111,7 @@
 
   // load returns a promise of a figure's film for the present width of the window. A failed load can be tried again.
   function load(figure) {
-    const file = `${encodeURIComponent(figure.dataset.film ?? figure.dataset.loop)}.${phone.matches ? 'narrow' : 'wide'}.js?${figure.dataset.edition}`;
+    const file = `${encodeURIComponent(figure.dataset.film)}.${phone.matches ? 'narrow' : 'wide'}.js?${figure.dataset.edition}`;
     if (!films.has(file)) {
       films.set(file, new Promise((resolve, reject) => {
         const script = document.createElement('script');
@@ -130,8 +130,6 @@
     }
     return films.get(file);
   }
-
-  window.raftariumFilms = { load, phone, dark }; // for loop.js
 
   // ---- The sentence below the picture
 
@@ -424,8 +422,8 @@
       }
     }
 
-    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so the first Next begins
-    // anew. Later it stops at the end, so that one press too many does not take the result away.
+    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so Next then reads
+    // "From the start". Later it stops at the end, so that one press too many does not take the result away.
     async step(direction) {
       if (!await this.ready()) return;
       const restarts = direction > 0 && this.time === Infinity && !this.isStepping;
@@ -465,6 +463,7 @@
     // shownStep returns the step whose sentence the line shows. Between two beats, that is the one to which the film
     // is going, because its sentence says what to watch.
     shownStep() {
+      if (!this.film) return 0;
       if (this.journey) return this.journey.step;
       return this.film.data.beats ? this.film.beatAt(this.time) : this.film.stepBefore(this.time);
     }
@@ -479,7 +478,10 @@
       this.back.setAttribute('aria-disabled', this.film.frameAt(this.time) === 0 && !this.journey);
       const isAtEnd = this.time === Infinity && !this.journey;
       this.next.setAttribute('aria-disabled', isAtEnd && this.isStepping);
-      this.next.classList.toggle('restarts', isAtEnd && !this.isStepping);
+
+      const restarts = isAtEnd && !this.isStepping;
+      if (restarts !== this.next.matches('.restarts')) this.next.textContent = restarts ? 'From the start' : 'Next';
+      this.next.classList.toggle('restarts', restarts);
     }
 
     // show takes the reader to a time.
@@ -568,13 +570,9 @@
     option.classList.remove('loading');
     if (!isReady || !radio.checked) return;
 
-    if (option.closest('.prediction') || reducedMotion.matches) {
-      const firstOwnBeat = Number(player.figure.dataset.shared);
-      player.jumpTo(firstOwnBeat);
-      player.announceStep(firstOwnBeat);
-    } else {
-      player.play(true);
-    }
+    const firstOwnBeat = Number(player.figure.dataset.shared);
+    player.jumpTo(firstOwnBeat);
+    player.announceStep(firstOwnBeat);
   }
 
   function choose(runs, figure, radio) {
