@@ -77,6 +77,7 @@ func command(e *raft.Entry) (kv.Command, bool) {
 type replication struct {
 	op      *operation // nil for an entry without one
 	entries []*entry
+	retries retries // in the story of an entry
 	// expected means that the entry is still to come. A late request can cause one after the answer.
 	expected bool
 	before   [script.MaxServers + 1]serverState // by ID, after the previous event
@@ -117,10 +118,11 @@ func (p *replication) observe(t *Teller, r *netsim.Record) {
 		if !e.over {
 			e.observe(t, r, len(p.entries) > 1)
 		}
-		if e.lost && t.about.Index != 0 {
-			p.op = nil // its answer belongs to another entry
+		if e.lost && t.about.Index != 0 && p.op != nil && !p.op.invoked {
+			p.op = nil // no client waits for an entry of the given logs
 		}
 	}
+	p.retries.tellCommits(t, r)
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
 		p.before[s.ID] = stateOf(s)
@@ -162,8 +164,9 @@ func (p *replication) tellFaultsAndLeaders(t *Teller, r *netsim.Record) {
 
 // findEntries adds the entries of the story that a leader has just appended.
 func (p *replication) findEntries(t *Teller, r *netsim.Record) {
-	if t.about.Index != 0 {
-		if s, e := t.about.entryIn(&t.view); e != nil && len(p.entries) == 0 {
+	if t.about.Index != 0 && len(p.entries) == 0 {
+		if s, e := t.about.entryIn(&t.view); e != nil {
+			p.retries.firstTry = tryOf(r)
 			p.entries = append(p.entries, tellProposal(t, r, s.ID, *e))
 			p.expected = false
 		}
@@ -171,7 +174,7 @@ func (p *replication) findEntries(t *Teller, r *netsim.Record) {
 	}
 
 	// An operation has one entry for each of its requests that a leader has proposed.
-	if !p.op.invoked {
+	if p.op == nil || !p.op.invoked {
 		return
 	}
 	for i := range t.view.Servers {
@@ -181,8 +184,17 @@ func (p *replication) findEntries(t *Teller, r *netsim.Record) {
 		}
 		for at := p.before[s.ID].lastIndex + 1; at <= s.Raft.Last(); at++ {
 			if c, ok := command(s.Raft.Entry(at)); ok && c.Client == p.op.client && c.Seq == p.op.seq {
-				p.entries = append(p.entries, tellProposal(t, r, s.ID, *s.Raft.Entry(at)))
+				p.addEntry(t, r, s.ID, *s.Raft.Entry(at))
 			}
 		}
+	}
+}
+
+// addEntry tells of a further entry of the operation. The story of an entry needs it only if the leader lacks that entry.
+func (p *replication) addEntry(t *Teller, r *netsim.Record, leader raft.ID, e raft.Entry) {
+	if t.about.Index == 0 {
+		p.entries = append(p.entries, tellProposal(t, r, leader, e))
+	} else if subject := p.entries[0]; !subject.committed && !subject.servers[leader].logged {
+		p.retries.tellProposal(t, r, p.op.client, leader, e)
 	}
 }
