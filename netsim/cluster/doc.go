@@ -49,7 +49,7 @@
 //   - facts for conditions and tasks: facts.go, goalfacts.go
 //   - the verdict: progress.go, final.go, culprit.go; limit.go ends a run that needs too much memory
 //   - the observer and its records: observer.go, output.go, records.go, ledger.go, executions.go,
-//     overwritten.go, refusals.go
+//     overwritten.go, decisions.go, counts.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
 //   - the view: view.go, fillview.go, refresh.go, viewlog.go, lookup.go, glance.go
 //   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go, examplesearch.go

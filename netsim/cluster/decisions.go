@@ -1,0 +1,229 @@
+package cluster
+
+import (
+	"iter"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// RequestDecision has the facts that a server compares when it gets a request, and its answer. The two have separate
+// sources: the facts are the request and the server's state just before it, and the answer is the reply.
+// So the decision of a faulty server shows its mistake.
+type RequestDecision struct {
+	// Event is the arrival of the request, and so the Cause of its reply. It is 0 for a request in flight.
+	Event   netsim.EventID
+	Request netsim.EventID   // the ID of the message
+	Kind    raft.MessageKind // RequestVote, PreVote, AppendEntries or InstallSnapshot
+
+	From, Server  raft.ID   // the sender and the receiver
+	Term, OwnTerm raft.Term // of the request, and of the receiver
+
+	// Index and LogTerm name the sender's entry: the last one of a candidate, or the previous one of an
+	// AppendEntries. OwnIndex and OwnLogTerm name the last entry of a voter, or the follower's entry at Index.
+	// The term of a missing entry is 0. All four are 0 for an InstallSnapshot.
+	Index, OwnIndex     raft.Index
+	LogTerm, OwnLogTerm raft.Term
+	// Compacted means that the follower's snapshot covers Index. OwnLogTerm is then 0.
+	Compacted bool
+
+	// OtherVote is the server other than the candidate for which the voter has voted in Term, or None.
+	OtherVote raft.ID
+	// Sticky means that the voter says that it ignores such a request: see [raft.Status].
+	Sticky bool
+
+	// Replied means that the server has replied in the step that handled the request, and Yes that this reply
+	// grants the vote or accepts the request. Unmatched means that the reply may belong to another request.
+	Replied, Yes, Unmatched bool
+}
+
+// decisionsKept bounds the memory of each clone of a world.
+const decisionsKept = 256
+
+// decisions is a ring of the latest decisions of a run. It has no pointers, so it keeps no message alive.
+type decisions struct {
+	ring  []RequestDecision // decision n of the run, from 0, is at n%decisionsKept
+	count int
+	// open is the request of the newest decision until its receiver has made its step, and otherwise nil.
+	open raft.Message
+}
+
+// at returns a decision by its age. The newest has the age 0.
+func (ds *decisions) at(age int) *RequestDecision { return &ds.ring[(ds.count-1-age)%decisionsKept] }
+
+// add returns the place for a new decision, which the caller must overwrite.
+func (ds *decisions) add() *RequestDecision {
+	if len(ds.ring) < decisionsKept {
+		ds.ring = append(ds.ring, RequestDecision{})
+	}
+	ds.count++
+	return ds.at(0)
+}
+
+// Decisions returns the latest 256 decisions of all servers, the newest first. They are read-only. There are none
+// without Options.Narrate, in a recording, and after the next event of the world.
+func (v *View) Decisions() iter.Seq[*RequestDecision] {
+	return func(yield func(*RequestDecision) bool) {
+		w := v.currentWorld()
+		if w == nil {
+			return
+		}
+		for age := range w.obs.decisions.ring {
+			if !yield(w.obs.decisions.at(age)) {
+				return
+			}
+		}
+	}
+}
+
+// DecisionOf returns the decision about a request, or the one that a reply tells. For a request in flight, it has
+// the present state of the receiver, and no answer. ok is false if the run lacks the facts.
+func (v *View) DecisionOf(m *MessageView) (d RequestDecision, ok bool) {
+	w := v.currentWorld()
+	message, isRaft := m.Payload.(raft.Message)
+	if w == nil || !isRaft {
+		return RequestDecision{}, false
+	}
+
+	for d := range v.Decisions() {
+		_, isReply := answerIn(message, d.Kind)
+		answersIt := isReply && m.Cause == d.Event && m.To.Server == d.From && d.Replied && !d.Unmatched
+		if d.Request == m.ID || answersIt {
+			return *d, true
+		}
+	}
+
+	now := v.Message(m.ID)
+	s := &w.servers[m.To.Server-1]
+	if now == nil || now.Lost || !s.up || !w.obs.needsDecision(message) {
+		return RequestDecision{}, false
+	}
+	d = RequestDecision{Request: m.ID, From: m.From.Server}
+	failure := callMachine("Inspect", func() { w.obs.readFacts(&d, s, message) })
+	return d, failure == ""
+}
+
+// needsDecision reports whether a message is a request whose facts are known. A recording may lack the logs.
+func (o *observer) needsDecision(m raft.Message) bool {
+	switch m.(type) {
+	case *raft.AppendEntries, *raft.RequestVote, *raft.PreVote, *raft.InstallSnapshot:
+		return o.w.code.Playback == nil
+	}
+	return false
+}
+
+// beginDecision records the facts of a message that a server is about to handle, if it is a request.
+func (o *observer) beginDecision(s *server, from raft.ID, m raft.Message) {
+	if !o.needsDecision(m) {
+		return
+	}
+	d := o.decisions.add()
+	*d = RequestDecision{Event: o.w.event, Request: o.w.currentEvent.Number, From: from}
+	o.readFacts(d, s, m)
+	o.decisions.open = m
+}
+
+// readFacts adds a request and the present state of its receiver to a decision that has only its sender.
+func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message) {
+	st := &s.status
+	d.Kind = request.Kind()
+	d.Server = s.id
+	d.Term = request.MessageTerm()
+	d.OwnTerm = st.Term
+
+	readLastEntries := func(index raft.Index, term raft.Term) {
+		end := narratedWorld{o.w}.LogEnd(s.id)
+		d.Index, d.LogTerm = index, term
+		d.OwnIndex, d.OwnLogTerm = end.Index, end.Term
+	}
+	switch m := request.(type) {
+	case *raft.AppendEntries:
+		d.Index, d.LogTerm = m.PrevIndex, m.PrevTerm
+		d.OwnIndex = m.PrevIndex
+		d.Compacted = m.PrevIndex > 0 && m.PrevIndex < st.FirstIndex()
+		if m.PrevIndex >= st.FirstIndex() {
+			d.OwnLogTerm = o.termInMemory(s, m.PrevIndex)
+		}
+	case *raft.PreVote:
+		readLastEntries(m.LastIndex, m.LastTerm)
+		d.Sticky = st.Sticky
+	case *raft.RequestVote:
+		readLastEntries(m.LastIndex, m.LastTerm)
+		d.Sticky = st.Sticky && !m.Transfer
+		if m.Term == st.Term && st.Vote != d.From {
+			d.OtherVote = st.Vote
+		}
+	}
+}
+
+// termInMemory returns the term of an entry in the log that a running server uses, or 0 if that ends earlier.
+// Asking the node can take linear time, so the saved log stands in for it unless the node may have failed to save.
+func (o *observer) termInMemory(s *server, i raft.Index) raft.Term {
+	w := o.w
+	if s.sharesLog {
+		return w.judge.TermAt(s.id, i)
+	}
+	logIsAtHand := len(s.status.Log) > 0
+	lacksRule := w.rules.wasOff != "" || w.rules.bug != ""
+	if !logIsAtHand && !lacksRule {
+		return w.termAt(s, i)
+	}
+	if e := s.statusWithLog().Entry(i); e != nil {
+		return e.Term
+	}
+	return 0
+}
+
+// endDecision adds the answer to the open decision. It must directly follow the receiver's step, because a further
+// step in the same event, such as a compaction, overwrites the effects.
+func (o *observer) endDecision(s *server) {
+	request := o.decisions.open
+	o.decisions.open = nil
+	d := o.decisions.at(0)
+	if d.Event != o.w.event || d.Server != s.id { // the step has stopped the receiver
+		return
+	}
+
+	for i := range o.w.raftOut.Sends {
+		send := &o.w.raftOut.Sends[i]
+		yes, isReply := answerIn(send.Msg, d.Kind)
+		if !isReply || send.To != d.From {
+			continue
+		}
+		contradictsEarlier := d.Replied && d.Yes != yes
+		d.Unmatched = d.Unmatched || contradictsEarlier || !echoes(send.Msg, request)
+		d.Replied = true
+		d.Yes = yes
+	}
+	o.keepRefusal(s, d)
+}
+
+// answerIn returns the answer in a message. isReply is false if its type does not answer that kind of request.
+func answerIn(m raft.Message, request raft.MessageKind) (yes, isReply bool) {
+	switch m := m.(type) {
+	case *raft.AppendEntriesReply:
+		return m.Success, request == raft.KindAppendEntries || request == raft.KindInstallSnapshot
+	case *raft.RequestVoteReply:
+		return m.Granted, request == raft.KindRequestVote
+	case *raft.PreVoteReply:
+		return m.Granted, request == raft.KindPreVote
+	case *raft.InstallSnapshotReply:
+		return !m.RefusesTerm(), request == raft.KindInstallSnapshot
+	}
+	return false, false
+}
+
+// echoes reports whether the index in a reply fits its request. Another Raft may keep a reply back, and send it when
+// the next request arrives. Only the replies to an AppendEntries have an index by which to tell.
+func echoes(reply, request raft.Message) bool {
+	m, isAppend := request.(*raft.AppendEntries)
+	r, hasIndex := reply.(*raft.AppendEntriesReply)
+	if !isAppend || !hasIndex {
+		return true
+	}
+	if !r.Success {
+		return r.RefusesTerm() || r.Index == m.PrevIndex
+	}
+	isEarly := r.ConflictIndex != 0 // see raft.AppendEntriesReply
+	return isEarly || r.Index >= m.PrevIndex+raft.Index(len(m.Entries))
+}
