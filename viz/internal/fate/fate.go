@@ -15,7 +15,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -115,7 +114,7 @@ const ourRaft = "raftarium"
 // DoubtIn returns the doubt about a run. Of several, it returns the likely cause of the others.
 func DoubtIn(v *cluster.View) Doubt {
 	switch {
-	case !known.CoversFaults(v):
+	case !facts.CoversFaults(v):
 		return Recording
 	case v.RaftName != ourRaft || v.Bug != "":
 		return OtherCode

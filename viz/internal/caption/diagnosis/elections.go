@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -16,12 +15,12 @@ import (
 // network or the timers.
 //
 // A server is "up" if it has not crashed, and "running" if it is not paused either. Config.Outgoing has the old voters
-// during joint consensus, and is empty otherwise. known.CoversFaults is false for a recording of real servers, which
+// during joint consensus, and is empty otherwise. facts.CoversFaults is false for a recording of real servers, which
 // does not show the causes of a stall.
 
 // ElectionObstacle returns the reason why no server can expect to win an election.
 func (r *Run) ElectionObstacle() Obstacle {
-	if !known.CoversFaults(r.View) {
+	if !facts.CoversFaults(r.View) {
 		return Obstacle{}
 	}
 	candidates := r.possibleCandidates()
@@ -146,7 +145,7 @@ func (r *Run) NeedsElection() bool {
 		return true
 	}
 	// A leader that runs needs no replacement. In the other two cases, the view is too uncertain to say more.
-	if !leader.Paused || !known.CoversFaults(r.View) || r.hasLaterVoters(leader) {
+	if !leader.Paused || !facts.CoversFaults(r.View) || r.hasLaterVoters(leader) {
 		return false
 	}
 

@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -24,7 +23,7 @@ func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObst
 
 // LeaderObstacle returns the reason why a leader does not commit.
 func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
-	if !known.CoversFaults(r.View) {
+	if !facts.CoversFaults(r.View) {
 		return Obstacle{} // a recording does not show the causes
 	}
 

@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 )
 
 // This file compares times. A server's clock may drift, so s.Clock.True converts a time on that clock, such as a
@@ -20,7 +19,7 @@ import (
 func (r *Run) IsStalled() bool {
 	long := r.stallTime()
 	isRecent := func(c cluster.ClientView) bool { return c.Busy && r.Now.Sub(c.Since) <= long }
-	return known.CoversFaults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
+	return facts.CoversFaults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
 }
 
 // stallTime returns the time after which a wait is a stall: three of the longest election timeouts on the fastest

@@ -6,7 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/scene"
 )
@@ -41,7 +41,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	if q, ok := m.Payload.(raft.Message); ok {
 		t.Picture.Term = q.MessageTerm()
 	}
-	if known.CoversMessageFields(in.View) && !in.HidesTerms {
+	if facts.CoversMessageFields(in.View) && !in.HidesTerms {
 		t.Reason = scene.MessageFields(m)
 	}
 	return t

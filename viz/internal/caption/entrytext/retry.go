@@ -11,7 +11,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 )
 
@@ -55,7 +54,7 @@ func (d *describer) applications() (a applications) {
 	v, c := d.View, &d.command
 	// An execution is the outcome of an entry on the first server that applied it. A recording may lack some, and the
 	// executions of a foreign service count only while the checkers confirm exactly-once.
-	hasAllExecutions := known.CoversWholeRun(v) && known.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
+	hasAllExecutions := facts.CoversWholeRun(v) && facts.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
 	if !facts.IsOfClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {

@@ -9,7 +9,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 )
 
@@ -64,7 +63,7 @@ func (d *describer) stateInRow() string {
 	switch {
 	case d.overwritten:
 		return d.overwrittenInRow()
-	case !s.Up || !known.CoversField(d.View, "commitIndex"):
+	case !s.Up || !facts.CoversField(d.View, "commitIndex"):
 		return "This entry is in the log of " + d.serverName() + "."
 	case d.entry.Index <= s.Raft.Commit:
 		return d.serverName() + " has marked this entry as committed."

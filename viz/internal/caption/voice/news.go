@@ -3,7 +3,7 @@ package voice
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 )
 
 // The simulator writes a note for each event that is worth telling. This file passes a note to the function that
@@ -28,7 +28,7 @@ func (run *RunState) news(i int, before beforeNote) fact {
 		f = run.operationNews(i)
 		// The speed Auto slows down for each fact of rankMajor. It cannot do so for the many operations of a workload
 		// or a recording (which accepts no actions). An operation that the user has given to one client keeps its rank.
-		hasManyOperations := run.HasWorkload() || !known.AcceptsActions(run.View)
+		hasManyOperations := run.HasWorkload() || !facts.AcceptsActions(run.View)
 		if f.rank == rankMajor && hasManyOperations && !run.isSingleOperation(n.Client, n.Op) {
 			f.rank, f.topic = rankRoutine, topic{kind: topicWorkload}
 		}

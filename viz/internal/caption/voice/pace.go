@@ -10,7 +10,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 )
 
 // This file sets the speed Auto, which the user can choose in place of a fixed speed. Auto plays slowly while
@@ -105,7 +104,7 @@ func (v *Voice) activityRate(run *RunState, hop, untilNext time.Duration) float6
 	electing := traffic == electionTraffic
 	switch {
 	// No message has been sent yet. A recording does not have that counter.
-	case hasRecentNews && run.Stats.Messages == 0 && known.CoversInternals(run.View):
+	case hasRecentNews && run.Stats.Messages == 0 && facts.CoversInternals(run.View):
 		return startRate
 	case hasRecentNews && electing && v.told[splitVoteTopic]: // the user has seen an election fail already
 		return timerRate

@@ -7,7 +7,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 )
 
 // When the effects of the last action are over, the caption proposes the next one: "S1 leads term 2. Press Heal." If the
@@ -110,7 +109,7 @@ func (run *RunState) nextStep(f *fact) Step {
 	switch {
 	case run.AwaitsPlay:
 		return Play
-	case !known.AcceptsActions(run.View): // the user cannot act on a recording
+	case !facts.AcceptsActions(run.View): // the user cannot act on a recording
 		return NoStep
 	// The caption gives the reason for its remedy, so the step need not wait. The wait after a partition and the
 	// obstacle of a blocked cluster take precedence, and the second switch handles them.

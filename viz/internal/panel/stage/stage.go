@@ -15,7 +15,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -63,7 +63,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	// A lesson forbids them while a question is open, in a task that is played in turns, and while it hides the tools
 	// or the roles.
 	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
-	f.Options.Live = known.AcceptsActions(f.View) && !lessonForbidsActions
+	f.Options.Live = facts.AcceptsActions(f.View) && !lessonForbidsActions
 	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
@@ -108,7 +108,7 @@ func (p *Panel) hint(in In) string {
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
 	// A recording of real servers matches this case, so the next one is left with that of a student's lab.
-	case !known.CoversWholeRun(p.view):
+	case !facts.CoversWholeRun(p.view):
 		return "From the records of the servers"
 	case in.Recorded:
 		return "Inferred from your fields"

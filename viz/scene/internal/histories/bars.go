@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/plot"
 )
@@ -39,7 +39,7 @@ func (h *historyPlot) subjectOf(i int) story.Subject {
 // label returns an operation with its result.
 func (h *historyPlot) label(i int) string {
 	o := h.Key.Operation(i)
-	outcome := known.Outcome(h.View, o.Client, h.Key.Seq(i))
+	outcome := facts.Outcome(h.View, o.Client, h.Key.Seq(i))
 	t := h.Texts.Begin()
 	switch {
 	case o.Op.Kind == kv.Get && !o.Pending:

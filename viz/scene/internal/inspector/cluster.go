@@ -2,7 +2,7 @@ package inspector
 
 import (
 	"raftarium/kv"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 )
 
 // describeCluster adds the rows that the inspector shows if nothing is selected: the leader, and the counters of
@@ -14,7 +14,7 @@ func (ins *inspector) describeCluster() {
 	switch {
 	case leader != nil:
 		ins.addRow("leader", t.Begin().Server(leader.ID).Str(", term ").Num(uint64(leader.Raft.Term)).End())
-	case known.CoversWholeRun(v):
+	case facts.CoversWholeRun(v):
 		ins.addColored("leader", "none", ins.Theme.Warning)
 	default: // the leader may be a server whose records are missing
 		ins.addColored("leader", "none in the records", ins.Theme.Warning)
@@ -26,7 +26,7 @@ func (ins *inspector) describeCluster() {
 		ins.addRow("raft", v.RaftName)
 	}
 
-	if !known.CoversInternals(v) { // only a simulation has the counters below
+	if !facts.CoversInternals(v) { // only a simulation has the counters below
 		return
 	}
 

@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/scene/internal/words"
 )
 
@@ -28,7 +27,7 @@ func (ins *inspector) addEventRow(label string) {
 		t.Str(words.MessageType(r.Payload)).Str(" lost")
 	case r.Kind == netsim.Timer:
 		ins.writeTimer(t, r)
-	case r.Kind == netsim.Written && known.CoversInternals(ins.View):
+	case r.Kind == netsim.Written && facts.CoversInternals(ins.View):
 		t.Str("disk write done")
 	case r.Kind == netsim.Written: // in a recording of another program
 		t.Str("new state")
@@ -47,11 +46,11 @@ func (ins *inspector) addEventRow(label string) {
 func (ins *inspector) writeTimer(t *words.Builder, r *netsim.Record) {
 	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
 	switch {
-	case known.CoversInternals(ins.View) && ofClient:
+	case facts.CoversInternals(ins.View) && ofClient:
 		t.Str("retry timer")
-	case known.CoversInternals(ins.View):
+	case facts.CoversInternals(ins.View):
 		t.Str(raft.TimerKey(r.Key).String()).Str(" timer")
-	case ofClient || known.CoversTimerNames(ins.View):
+	case ofClient || facts.CoversTimerNames(ins.View):
 		t.Str(cluster.Describe(r))
 	default:
 		t.Str("a timer or a call")

@@ -6,28 +6,28 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 )
 
 // A recording is a run of another program, such as a student's Raft, that raftarium only displays. It has just a
 // part of some messages. The inspector shows only that part, because the zeros in the other fields would look like
 // real values.
 //
-// known.CoversInternals is false in every recording. known.CoversMessageFields is false only in the recording of a
+// facts.CoversInternals is false in every recording. facts.CoversMessageFields is false only in the recording of a
 // lab, which is a student's own program. So every recording has only a part of a client's request, but only a lab also
 // lacks fields of the messages in the switch below.
 
 // describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
 // message, it adds nothing and returns false.
 func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
-	if q, ok := m.Payload.(*kv.Request); ok && !known.CoversInternals(ins.View) {
+	if q, ok := m.Payload.(*kv.Request); ok && !facts.CoversInternals(ins.View) {
 		ins.addRow("type", "request of a client")
 		ins.addRow("operation", ins.Texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
 		ins.addNumber("try", uint64(q.Try))
-		ins.addRecordedFields(known.OwnText(ins.View, q))
+		ins.addRecordedFields(facts.OwnText(ins.View, q))
 		return true
 	}
-	if known.CoversMessageFields(ins.View) {
+	if facts.CoversMessageFields(ins.View) {
 		return false
 	}
 

@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 )
 
 // describeServer adds the rows about a server: the state that all servers have, a section for its role, and the
@@ -15,7 +14,7 @@ func (ins *inspector) describeServer(s *cluster.ServerView) {
 	t := &ins.Texts
 	ins.cuts.Fill(ins.View) // the table of the cut links, for addQuorumRow and addFollowersSection
 	ins.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
-	if !known.CoversInternals(ins.View) { // the run is a recording of another program, and no simulation
+	if !facts.CoversInternals(ins.View) { // the run is a recording of another program, and no simulation
 		ins.describeRecordedServer(s)
 		return
 	}
@@ -74,14 +73,14 @@ func (ins *inspector) addStateRows(s *cluster.ServerView) {
 func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 	t, r := &ins.Texts, &s.Raft
 	field := func(name, value string) {
-		if !known.CoversField(ins.View, name) {
+		if !facts.CoversField(ins.View, name) {
 			value = ""
 		}
 		ins.addRow(name, value)
 	}
 
 	// A lab is a student's own program. raftarium infers its state from the names of its fields.
-	if !known.HasExactState(ins.View) {
+	if !facts.HasExactState(ins.View) {
 		ins.addColored("source", "inferred from your fields", ins.Theme.Dim)
 		ins.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
 	}
@@ -97,7 +96,7 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 	field("log", t.End())
 
 	// A crashed server has lost its commit index. The row is also omitted if the recording lacks the log.
-	if s.Up && known.CoversField(ins.View, "log") {
+	if s.Up && facts.CoversField(ins.View, "log") {
 		field("commitIndex", t.Begin().Num(uint64(r.Commit)).End())
 	}
 

@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/focus"
@@ -20,7 +19,7 @@ import (
 // column of values disappears first, and then all columns do.
 //
 // A new column needs a kind, and a case in columnWidth, columnTitle and columnValue. Give it no width if In.Hidden
-// hides the fact that it shows, or if package known says that a recorded run lacks that fact.
+// hides the fact that it shows, or if package facts says that a recorded run lacks that fact.
 //
 // The pitch is the distance from one cell to the next. pitchTerm is enough for a cell with only its term, and
 // pitchLetter for a letter and a term. These and other lengths "at scale 1" pass through Pt, which applies the user's
@@ -140,7 +139,7 @@ func (lt *table) showsValues() bool {
 		return false
 	}
 	// Key is "" if there is no key to show. The recording of a student's program has no values.
-	return lt.Key != "" && !lt.in.Pair.Paired && known.CoversService(lt.View)
+	return lt.Key != "" && !lt.in.Pair.Paired && facts.CoversService(lt.View)
 }
 
 // widthLeftForCells returns the part of a total width that the visible columns and their gaps leave to the cells.
@@ -223,7 +222,7 @@ func (lt *table) commitValue(s *cluster.ServerView) columnValue {
 	switch {
 	case !s.Up:
 		return downValue
-	case !known.CoversField(lt.View, "commitIndex") || !known.CoversField(lt.View, "log"): // a recording lacks them
+	case !facts.CoversField(lt.View, "commitIndex") || !facts.CoversField(lt.View, "log"): // a recording lacks them
 		return columnValue{text: "?", placeholder: true}
 	}
 	number := lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End()

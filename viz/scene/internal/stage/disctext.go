@@ -4,7 +4,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/words"
@@ -81,7 +80,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	}
 
 	// A recording of another program may lack the term.
-	if !hides.Terms() && known.CoversField(st.View, "currentTerm") {
+	if !hides.Terms() && facts.CoversField(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
 		term := st.FirstFitting(1.5*r, draw.Sans, smallSize, long, short)

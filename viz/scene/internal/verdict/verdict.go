@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
 )
@@ -52,7 +52,7 @@ func summary(view *cluster.View) (string, status) {
 	v := &view.Verdict
 	switch {
 	// A simulated run takes the first case, and a recording one of the others.
-	case known.CoversAllProperties(view):
+	case facts.CoversAllProperties(view):
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
 		return "failed: " + string(v.Violations[0].Property), failed

@@ -1,11 +1,4 @@
-// Package known says which facts of a run are known. A simulation knows all of them. A recording of real
-// servers lacks some, and the recording of a lab, which is a student's own program, lacks more. Views ask here, and not
-// where the run came from.
-//
-// Several functions have the same body, because they answer different questions. View.Playback is nil in a
-// simulation, and its methods accept nil.
-// Otherwise exactly one of them holds: Real for a recording of real servers, or Lab for that of a lab.
-package known
+package facts
 
 import (
 	"cmp"
@@ -15,6 +8,14 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
+
+// This file says which facts of a run are known. A simulation knows all of them. A recording of real
+// servers lacks some, and the recording of a lab, which is a student's own program, lacks more. Views ask here, and not
+// where the run came from.
+//
+// Several functions have the same body, because they answer different questions. View.Playback is nil in a
+// simulation, and its methods accept nil.
+// Otherwise exactly one of them holds: Real for a recording of real servers, or Lab for that of a lab.
 
 // CoversInternals reports whether the view has the whole state of the machines, such as their timers and counters.
 func CoversInternals(v *cluster.View) bool { return v.Playback == nil }
@@ -69,7 +70,7 @@ func Absence(v *cluster.View, id raft.ID, at netsim.Time) string {
 	return cmp.Or(v.Playback.Absence(id, at), "crashed")
 }
 
-// Start returns the verb for a server that comes up at a time: "starts" or "restarts".
-func Start(v *cluster.View, id raft.ID, at netsim.Time) string {
+// StartVerb returns the verb for a server that comes up at a time: "starts" or "restarts".
+func StartVerb(v *cluster.View, id raft.ID, at netsim.Time) string {
 	return v.Playback.Transition(id, at, true)
 }
