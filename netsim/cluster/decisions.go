@@ -157,21 +157,24 @@ func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message
 }
 
 // termInMemory returns the term of an entry in the log that a running server uses, or 0 if that ends earlier.
-// Asking the node can take linear time, so the saved log stands in for it unless the node may have failed to save.
+// Asking the node can take linear time, so the judge's copy stands in for that log where it is reliable.
 func (o *observer) termInMemory(s *server, i raft.Index) raft.Term {
-	w := o.w
-	if s.sharesLog {
-		return w.judge.TermAt(s.id, i)
-	}
 	logIsAtHand := len(s.status.Log) > 0
-	lacksRule := w.rules.wasOff != "" || w.rules.bug != ""
-	if !logIsAtHand && !lacksRule {
-		return w.termAt(s, i)
+	if !logIsAtHand && o.savesShowLogs() {
+		if term := o.w.judge.TermAt(s.id, i); term != 0 || s.sharesLog {
+			return term
+		}
 	}
 	if e := s.statusWithLog().Entry(i); e != nil {
 		return e.Term
 	}
 	return 0
+}
+
+// savesShowLogs reports whether the logs can be read from the saves of the nodes. A faulty node may not save its log,
+// and the judge does not keep the terms of logs that break Log Matching.
+func (o *observer) savesShowLogs() bool {
+	return o.w.rules.wasOff == "" && o.w.rules.bug == "" && o.violations == 0
 }
 
 // endDecision adds the answer to the open decision. It must directly follow the receiver's step, because a further

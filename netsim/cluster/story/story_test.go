@@ -130,7 +130,11 @@ S3 replaces it by an entry of term 3
 S1 restarts
 the network heals
 S1 replaces it by an entry of term 3
-Raft can never commit it, because an entry of term 3 is committed at index 2`},
+C1 retries, and S5 proposes the operation again, as entry 3 of term 5
+Raft can never commit it, because an entry of term 3 is committed at index 2
+the operation is committed as entry 3 of term 5
+S5 answers C1
+  It took 1.519 s and 10 tries.`},
 		{"an operation whose first entry is lost", figure8, "operation:c6:1", `
 C6 begins: append x c
 C6 asks S1, leader of term 4
