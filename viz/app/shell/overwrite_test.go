@@ -113,3 +113,21 @@ func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOverwriteShowsBothEntriesWhole(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}, {X: 1920, Y: 1080}} {
+		check := func(r *rig, cell string, want ...string) {
+			got := r.textsIn(r.node(cell).Rect)
+			for i := range got {
+				got[i] = strings.NewReplacer("term ", "", "no-op", "·").Replace(got[i])
+			}
+			slices.Sort(got)
+			if !slices.Equal(got, want) {
+				t.Errorf("%v: %s shows %q, want %q", size, cell, got, want)
+			}
+		}
+		check(afterOverwrite(t, size, 1), "cell/4/7", "1", "3", "F", "·")
+		check(afterOverwrite(t, size, 3), "cell/5/7", "1", "3", "F", "·")
+		check(lessonStop(t, size, "lesson-6", 5), "cell/2/2", "2", "3", "v=a", "v=b")
+	}
+}

@@ -32,21 +32,23 @@ type labelled struct {
 	payload any                 // of the message, or nil
 }
 
+func (l labelled) namesLastEntry() bool { return l.index(1) == l.server.Raft.Last() }
+
 // logLabels has the claim of each remark after a log, by its pattern.
 var logLabels = map[string]func(labelled) bool{
-	`waits for a majority`: func(l labelled) bool {
+	`entry # waits for a majority`: func(l labelled) bool {
 		config := &l.server.Raft.Config
-		return l.leadsWithOwnEntry() && !l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
+		return l.leadsWithOwnEntry() && l.namesLastEntry() && !l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
 	},
-	`waits for a majority of the old voters`: func(l labelled) bool {
+	`entry # waits for a majority of the old voters`: func(l labelled) bool {
 		config := &l.server.Raft.Config
-		return l.leadsWithOwnEntry() && !l.majorityHasLastEntry(config.Outgoing) && l.majorityHasLastEntry(config.Voters)
+		return l.leadsWithOwnEntry() && l.namesLastEntry() && !l.majorityHasLastEntry(config.Outgoing) && l.majorityHasLastEntry(config.Voters)
 	},
-	`waits for a majority of the new voters`: func(l labelled) bool {
+	`entry # waits for a majority of the new voters`: func(l labelled) bool {
 		config := &l.server.Raft.Config
-		return l.leadsWithOwnEntry() && l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
+		return l.leadsWithOwnEntry() && l.namesLastEntry() && l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
 	},
-	`waits for confirmations`: func(l labelled) bool {
+	`entry # waits for confirmations`: func(l labelled) bool {
 		confirmed := 1
 		for _, peer := range l.server.Raft.Peers {
 			if peer.Match >= l.server.Raft.Last() {
@@ -54,10 +56,10 @@ var logLabels = map[string]func(labelled) bool{
 			}
 		}
 		unconfirmed := confirmed < raft.Quorum(len(l.view.Servers)) || l.server.Writing > 0
-		return l.leadsWithOwnEntry() && l.server.Raft.Commit < l.server.Raft.Last() && unconfirmed
+		return l.leadsWithOwnEntry() && l.namesLastEntry() && l.server.Raft.Commit < l.server.Raft.Last() && unconfirmed
 	},
-	`needs an entry of term # to commit`: func(l labelled) bool {
-		return l.leads() && l.server.Raft.Term == l.term(1) && l.lastEntry().Term < l.term(1)
+	`entry # needs an entry of term # to commit`: func(l labelled) bool {
+		return l.leads() && l.namesLastEntry() && l.server.Raft.Term == l.term(2) && l.lastEntry().Term < l.term(2)
 	},
 	`conflicts with a commit`:                    func(l labelled) bool { return l.firstConflict() != 0 },
 	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.firstSafeRival() != 0 },
@@ -300,14 +302,14 @@ func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 func TestLabelsOfRareStates(t *testing.T) {
 	const turn, header = 300 * time.Millisecond, "servers 3\nclients 2\nelection 1h..2h\nsnapshot 100\n"
 	for claim, turns := range map[string][]string{
-		`waits for confirmations`: {"timeout s1", "cut s2 -> s1; cut s3 -> s1; append c1 x <1>"},
-		`needs an entry of term # to commit`: { // also without a majority
+		`entry # waits for confirmations`: {"timeout s1", "cut s2 -> s1; cut s3 -> s1; append c1 x <1>"},
+		`entry # needs an entry of term # to commit`: { // also without a majority
 			"without leader-noop; timeout s1", "isolate s1; append c1 x <1> via s1", "crash s1; restart s1; heal",
 			"timeout s1; when s1 leads isolate s1",
 		},
-		`waits for a majority of the new voters`: {"timeout s1", "isolate s2; remove s3 joint"},
-		`waits for a majority of the old voters`: {"timeout s1", "add s4 s5", "partition s1 s4 s5 | s2 s3; promote s4 s5"},
-		`outcome unknown`:                        {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
+		`entry # waits for a majority of the new voters`: {"timeout s1", "isolate s2; remove s3 joint"},
+		`entry # waits for a majority of the old voters`: {"timeout s1", "add s4 s5", "partition s1 s4 s5 | s2 s3; promote s4 s5"},
+		`outcome unknown`: {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
 		`entry # is applied, although it repeats entry #`: { // only S2 has lost its session table
 			"without sessions-in-snapshot; timeout s1", "append c1 x <1>; cut s1 -> c1; cut s2 -> c1; cut s3 -> c1",
 			"append c2 x " + strings.Repeat("long", 30), "crash s2", "restart s2", "timeout s2", "heal", "heal",

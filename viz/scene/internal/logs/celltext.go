@@ -60,12 +60,6 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 		term = lt.termWord(e.Term)
 	}
 
-	// The half below an overwritten entry has one line: for the command, or else for the term.
-	isLowerHalf := r.H < lt.cellHeight
-	if isLowerHalf && e.Kind == raft.EntryNoOp {
-		label = ""
-	}
-
 	// shown.text is "" if the entry has no label, or if no form of the label fits.
 	size := lt.lowLabelSize(r)
 	if tall {
@@ -88,7 +82,7 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 	case firstOfTerm && !lt.hasTallCells(): // the lower half of a tall cell gets no tab
 		lt.drawLabelAfterTab(r, e, label, ink)
 	default:
-		lt.drawLowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
+		lt.drawLowLabel(r.X+(r.W-room)/2, r, shown, room, ink)
 	}
 }
 
@@ -111,7 +105,11 @@ func (lt *table) termWordFits() bool {
 		}
 	}
 
-	return lt.Width(lt.termWord(highest), draw.Sans, canvas.Small) <= lt.textRoom(lt.cellsRect(lt.firstShown, lt.firstShown, 0))
+	narrowest := draw.Rect{W: lt.Pitch - lt.cellGap}
+	if lt.wide.index > 0 {
+		narrowest.W = min(narrowest.W, lt.wide.old, lt.wide.successor)
+	}
+	return lt.Width(lt.termWord(highest), draw.Sans, canvas.Small) <= lt.textRoom(narrowest)
 }
 
 // tallLabelSize returns the largest font size of a label that stands above its term in r.
@@ -183,8 +181,14 @@ func (lt *table) drawNumberAlone(r draw.Rect, number string, font draw.Font, siz
 	lt.Text(r.Center(), number, font, size, draw.Center, ink)
 }
 
-// textRoom returns the width in which a text stays clear of the dashes of a cell.
-func (lt *table) textRoom(r draw.Rect) float32 { return r.W - max(lt.Pt(5), 2*lt.strokeWidth()+2) }
+// textRoom returns the width in which a text stays clear of the dashes of a cell. A narrow half of a cell needs its
+// whole width for a letter.
+func (lt *table) textRoom(r draw.Rect) float32 {
+	if r.W <= min(lt.Pitch/2, lt.Pt(pitchTerm)) {
+		return r.W - lt.Pt(1)
+	}
+	return r.W - max(lt.Pt(5), 2*lt.strokeWidth()+2)
+}
 
 // drawLabelAboveTerm writes the two lines of a tall cell. room is the width that the label may take.
 func (lt *table) drawLabelAboveTerm(r draw.Rect, label styledText, room float32, term string, ink draw.Color) {

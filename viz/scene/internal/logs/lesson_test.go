@@ -2,7 +2,6 @@ package logs_test
 
 import (
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -41,14 +40,15 @@ func TestAnOverwriteTakesHalfOfAnOrdinaryCell(t *testing.T) {
 		index := raft.Index(last - rng.IntN(2))
 		f := equalLogs(strings.Repeat("3:x+=N ", last))
 		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:x+=Q ", last))[index-1 : index]
-		o := scene.Options{Subject: scene.Subject{Index: index}, Lesson: rng.IntN(2) == 0}
+		f.Server(3).Overwritten = scenetest.Log(strings.Repeat("2:x+=R ", last))[index-2 : index-1]
+		o := scene.Options{Subject: scene.Subject{Index: index - 1}, Lesson: rng.IntN(2) == 0, InTurns: true} // the wide column
 		area := draw.Rect{W: 360 + 400*rng.Float32(), H: 80 + 250*rng.Float32()}
 		o.Narrow = area.W < 450
 		fr, grid := logsOf(f, o, area)
 
 		cell, before := cellOf(fr, 2, index), cellOf(fr, 2, index-1)
-		if math.Abs(float64(cell.W-before.W)) > 0.01 {
-			t.Fatalf("seed %d: the cell is %v wide, want %v like its neighbour", seed, cell.W, before.W)
+		if cell.W > grid.Pitch || before.W <= cell.W {
+			t.Fatalf("seed %d: the cell is %v wide and the subject's %v, want only that above the pitch %v", seed, cell.W, before.W, grid.Pitch)
 		}
 		half := cell
 		if cell.H >= 28 {
@@ -150,6 +150,27 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 		}
 		if row := textsInRow(fr, 1); !slices.ContainsFunc(row, func(s string) bool { return strings.Contains(s, "Z") }) {
 			t.Errorf("in %v, the row has %q", area, row)
+		}
+	}
+}
+
+func TestBothHalvesOfACellShowCommandsOrBothShowTerms(t *testing.T) {
+	commands := []string{"no-op", "x+=N", "x=word", "other=longer"}
+	for seed := range uint64(300) {
+		rng := rand.New(rand.NewPCG(seed, 1))
+		last := 3 + rng.IntN(12)
+		f := equalLogs(strings.Repeat("1:x+=A ", last-1) + "3:" + commands[rng.IntN(4)])
+		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:"+commands[rng.IntN(4)]+" ", last))[last-1:]
+		fr, _ := logsOf(f, scene.Options{Lesson: true}, draw.Rect{W: 360 + 400*rng.Float32(), H: 80 + 250*rng.Float32()})
+
+		var got []string
+		for _, c := range fr.List.Cmds {
+			if c.Op == draw.OpText && cellOf(fr, 2, raft.Index(last)).Contains(c.Center) {
+				got = append(got, strings.TrimPrefix(c.Text, "term "))
+			}
+		}
+		if len(got) != 2 || (got[0] == "2") != (got[1] == "3") {
+			t.Errorf("seed %d: got %q, want two commands or two terms", seed, got)
 		}
 	}
 }

@@ -305,7 +305,7 @@ func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
 }
 
 func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
-	for want, term := range map[string]raft.Term{"waits for a majority": 1, "needs an entry of term 3 to commit": 3} {
+	for want, term := range map[string]raft.Term{"entry 2 waits for a majority": 1, "entry 2 needs an entry of term 3 to commit": 3} {
 		f := scenetest.New(3, 0, 0)
 		f.Log(1, scenetest.Log("1:no-op 1:x+=A"), 1)
 		f.Lead(1, term)

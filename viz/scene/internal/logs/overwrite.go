@@ -17,7 +17,8 @@ import (
 // When a follower's log conflicts with the leader's, the follower deletes entries (section 5.3). The table keeps
 // showing them for a while, in red and struck through, so that the user sees what was lost. An overwritten entry
 // shares its cell with its successor, the entry that now has its index. It takes the upper half of a tall cell, or
-// the left half of a low one. Without a successor, it keeps the whole cell.
+// the left half of a low one. Without a successor, it keeps the whole cell. One column shows both
+// entries whole: see widecolumn.go.
 //
 // Three functions decide for how long it shows:
 //
@@ -89,7 +90,7 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 
 	hasNoSuccessor := i > s.Raft.Last()
 	isLatest := lt.keptOverwrite > 0 && i >= lt.keptOverwrite
-	if hasNoSuccessor || isLatest || i == lt.in.Subject.Index {
+	if hasNoSuccessor || isLatest || i == lt.in.Subject.Index || i == lt.wide.index {
 		return old
 	}
 
@@ -139,20 +140,27 @@ func (lt *table) splitCell(cell draw.Rect) (old, successor draw.Rect) {
 	return old, successor
 }
 
-// drawOverwrittenHalf draws an overwritten entry into its half of a cell. Its term takes the place of its command
-// only if it has none, or if that does not fit.
-func (lt *table) drawOverwrittenHalf(old *raft.Entry, r draw.Rect) {
+// drawOverwrittenHalf draws an overwritten entry into its half of a cell, and returns the label for its successor in
+// the other half. Both halves show their commands if both have room for them, and otherwise their terms. A command above
+// a term would read as one entry.
+func (lt *table) drawOverwrittenHalf(old, successor *raft.Entry, r, otherHalf draw.Rect) (successorLabel string) {
+	fit := func(e *raft.Entry, room float32) styledText {
+		return lt.fitLabel(e, lt.styleLabel(r, e, lt.cellLabel(e), lt.lowLabelSize(r)), room)
+	}
 	lt.drawOverwrittenBox(r)
-	label := lt.styleLabel(r, old, lt.cellLabel(old), lt.lowLabelSize(r))
-	label = lt.fitLabel(old, label, r.W-lt.Pt(1))
+	label := fit(old, r.W-lt.Pt(1))
+	bothFit := label.text != "" && fit(successor, lt.textRoom(otherHalf)).text != ""
+
 	switch {
 	case lt.Pitch < lt.pitchForHalves():
 		// splitCell has left only a strip, which has no room for text.
-	case label.text != "":
+	case bothFit || lt.in.Hidden.Terms():
 		lt.drawLowLabel(r.X, r, label, r.W, lt.Theme.Text)
-	case !lt.in.Hidden.Terms():
+	default:
 		lt.Text(r.Center(), lt.termNumber(old.Term), draw.SansBold, canvas.Small, draw.Center, lt.Theme.Text)
+		return ""
 	}
+	return lt.cellLabel(successor)
 }
 
 // drawTruncatedEntries draws the overwritten entries from an index on, which have no successor, and so keep their

@@ -26,6 +26,7 @@ import (
 const (
 	pitchLeast       = 2  // of cells that merge into blocks
 	pitchTerm        = 16 // of cells that show only their term
+	pitchWithLetter  = 22 // of the narrowest cells with a letter
 	pitchLetter      = 29 // of cells with a letter and a term
 	pitchComfortable = 40 // of comfortable cells; texts beside the cells get more room only beyond it
 	pitchLow         = 58 // of low cells, with room for the tab of a term
@@ -50,9 +51,14 @@ func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	}
 	lt.setPitch(columns)
 
+	lt.scrollTo(base, scroll)
+}
+
+// scrollTo chooses the visible indexes for the present number of columns.
+func (lt *table) scrollTo(base raft.Index, scroll Scroll) {
 	lt.First = lt.firstColumn(base, scroll)
 	lt.firstShown = raft.Index(lt.First) + 1
-	lt.lastShown = lt.firstShown + raft.Index(columns) - 1
+	lt.lastShown = lt.firstShown + raft.Index(lt.Columns) - 1
 }
 
 // countColumns returns the number of visible indexes: as many as stay legible, or more if more are required. It also
@@ -216,7 +222,6 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 // columnsSinceOverwrite returns the number of columns from the latest overwrite to the ends of the logs. It returns
 // 0 if so many cells would have no room for a letter. The table then scrolls to the overwrite, and hides the ends.
 func (lt *table) columnsSinceOverwrite() int {
-	const pitchWithLetter = 22
 	leastPitch := max(lt.Pt(pitchWithLetter), lt.pitchForHalves())
 	columns := int(lt.Last + 1 - lt.keptOverwrite)
 	if lt.keptOverwrite == 0 || float32(columns)*leastPitch > lt.Cells.W {

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -42,6 +43,7 @@ type Series struct {
 	votersWidth   float32    // the width of the column of voters, or 0
 	hasReasons    bool       // some frame explains a refusal
 	hasBadge      bool       // some frame has a badge such as "on 3 of 5" below a column
+	wide          wideColumn // that of the last frame that has one
 	marks         marks      // the marks of all frames, for the legend
 }
 
@@ -60,6 +62,7 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.widestLabel = max(s.widestLabel, lt.widestLabel)
 	s.hasBadge = s.hasBadge || !lt.copiesBadge.Empty()
 	s.marks |= lt.usedMarks
+	s.wide = cmp.Or(lt.wide, s.wide)
 	if lt.Key != "" {
 		s.key = lt.Key
 	}

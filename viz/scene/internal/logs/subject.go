@@ -26,7 +26,7 @@ import (
 func (lt *table) showsSubject() bool {
 	i := lt.in.Subject.Index
 	hasColumn := i >= lt.firstShown && i <= lt.lastShown && i > lt.lastShared && !lt.mergesCells
-	return hasColumn && !lt.HasMarked() && !lt.in.Subject.Failed
+	return hasColumn && !lt.HasMarked() && len(lt.in.Focus.Cells) == 0 && !lt.in.Subject.Failed
 }
 
 // conflictsWithSubject reports whether a server has a different entry at the index of the subject. A frame around the
@@ -61,16 +61,16 @@ func (lt *table) drawCellFrames(s *cluster.ServerView, y float32) {
 	}
 }
 
-// cellIsMarked reports whether a server's cell is marked, or the operation of an entry that the cell shows.
+// cellIsMarked reports whether a server's cell is marked, even an empty one, or the operation of an entry that the cell shows.
 func (lt *table) cellIsMarked(s *cluster.ServerView, i raft.Index) bool {
 	isMarked := func(e *raft.Entry) bool {
 		if e == nil {
 			return false
 		}
 		op := lt.Entries.Decode(e).ID
-		return lt.IsMarked(thing.OfCell(s.ID, i)) || lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
+		return lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
 	}
-	return isMarked(s.Raft.Entry(i)) || isMarked(lt.shownOverwritten(s, i))
+	return (i >= s.Raft.FirstIndex() && lt.IsMarked(thing.OfCell(s.ID, i))) || isMarked(s.Raft.Entry(i)) || isMarked(lt.shownOverwritten(s, i))
 }
 
 // hasOrHadSubject reports whether a server stores the subject's entry, or has overwritten it.
