@@ -29,10 +29,10 @@ func (l *list) drawPresets(r *draw.Rect) {
 		drawInRow(c, &row, b)
 	}
 
-	about := "These presets switch several rules at once. Figure 2 is the basic Raft of the paper. It lacks the no-op, " +
-		"a new leader's empty entry, and the extensions: pre-vote, leader stickiness and check-quorum."
+	about := rule.Basic + " follows Figure 2 of the paper. " + rule.Paper + " adds the no-op, a new leader's empty entry. " +
+		"All rules also has the extensions: pre-vote, leader stickiness and check-quorum."
 	if l.in.Narrow { // a phone needs the room for the list
-		about = "Presets. Figure 2 is the paper's basic Raft."
+		about = rule.Basic + " lacks the extensions and the no-op."
 	}
 	height := c.Paragraph(*r, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)
 	widget.CutTop(r, height+widget.ParagraphGap)
@@ -48,11 +48,14 @@ func (l *list) presetButtons() []ui.Button {
 		return nil
 	}
 	buttons := []ui.Button{l.presetButton("preset/all", "All rules", "All rules are on", nil)}
-	if extensions != nil && len(extensions) < len(beyondFigure2) {
-		name := l.in.PaperName()
-		buttons = append(buttons, l.presetButton("preset/paper", name, name+": no pre-vote, stickiness or check-quorum", extensions))
+	if extensions != nil {
+		buttons = append(buttons, l.presetButton("preset/paper", rule.Paper, rule.Paper+": no pre-vote, stickiness or check-quorum", extensions))
 	}
-	return append(buttons, l.presetButton("preset/figure2", "Figure 2 only", rule.Figure2Only, beyondFigure2))
+	if len(extensions) == len(beyondFigure2) { // without a switch for the no-op, this is the last preset, and keeps that ID
+		buttons[1] = l.presetButton("preset/figure2", rule.Paper, buttons[1].Value, extensions)
+		return buttons
+	}
+	return append(buttons, l.presetButton("preset/figure2", rule.Basic, rule.AboutBasic, beyondFigure2))
 }
 
 // presetButton returns a button that leaves exactly the rules in off switched off. text describes the

@@ -51,7 +51,7 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 	on := rule.Switchable(in.Rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum, rule.NoOp)
 	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
 	if len(on) > 0 {
-		t.Next = widget.Item{Label: "Try it with Figure 2 only", Intent: TimeOutWithout{Rules: on, Timeout: a}}
+		t.Next = widget.Item{Label: "Try it with " + rule.Basic, Intent: TimeOutWithout{Rules: on, Timeout: a}}
 	}
 	return t
 }
