@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -16,12 +17,13 @@ type effects struct {
 	real   bool     // the moves play on real Raft, with the rule that the puzzle has switched off
 	replay []string // the names of the moves that play by themselves, or nil
 
-	session *cluster.Session // after the moves; nil after an error
-	first   []*lecture.Move  // offered at the start
-	moves   []*lecture.Move  // played so far
-	texts   []string         // the description of each move
-	views   []*cluster.View  // after each move, up to an error
-	skips   []string         // the reason for each move that the replay has skipped as impossible
+	session  *cluster.Session // after the moves; nil after an error
+	first    []*lecture.Move  // offered at the start
+	moves    []*lecture.Move  // played so far
+	texts    []string         // the description of each move
+	deadEnds []string         // the text of the dead end after each move, or "", up to an error
+	views    []*cluster.View  // after each move, up to an error
+	skips    []string         // the reason for each move that the replay has skipped as impossible
 }
 
 // Effects returns a description for each finished turn of the attempt at the playhead, in the run that the
@@ -54,6 +56,18 @@ func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 		e.addSkips(a)
 	}
 	return e.texts[:len(finished)], e.first
+}
+
+// firstDeadEnd returns the text of the first dead end of the attempt at the playhead, or "". No later move leads out of
+// it, so the advice of a later dead end would be false.
+func (g *Guide) firstDeadEnd(a *lecture.Attempt) string {
+	earlierMoves := max(len(g.TurnViews())-1, 0)
+	for i, text := range g.turns.effects.deadEnds[:earlierMoves] {
+		if text != "" {
+			return fmt.Sprintf("After move %d: %s", i+1, text)
+		}
+	}
+	return a.DeadEnd
 }
 
 // TurnViews returns the view after each turn that [Guide.Effects] describes. They are read-only.
@@ -100,6 +114,7 @@ func (e *effects) add(m *lecture.Move) {
 		view := new(cluster.View)
 		e.session.Clone().View(view) // a view of the session itself would change with it
 		e.views = append(e.views, view)
+		e.deadEnds = append(e.deadEnds, e.task.DeadEnd(e.session))
 	}
 	e.moves = append(e.moves, m)
 	e.texts = append(e.texts, text)

@@ -42,6 +42,9 @@ func (g *Guide) Turns() *lecture.Attempt {
 		if stop := g.Current(); stop != NoStop && g.stops[stop].Turns != nil && g.stops[stop].Failed == "" {
 			g.turns.attempt = g.stops[stop].Turns.Attempt(g.player.World)
 		}
+		if a := g.turns.attempt; a != nil && !a.InTurn && a.Goal == nil && a.Replay == nil {
+			a.DeadEnd = g.firstDeadEnd(a)
+		}
 	}
 	return g.turns.attempt
 }
