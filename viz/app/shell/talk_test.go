@@ -362,3 +362,21 @@ func TestAPresentationCountsItsStopsWhateverCardIsOpen(t *testing.T) {
 		t.Errorf("the bar says %q at the third stop", got)
 	}
 }
+
+func TestTheVerticalArrowsOfARemoteActLikeItsPageKeys(t *testing.T) {
+	for _, name := range []string{"intro", "lesson-6", "puzzle-6"} {
+		arrows, pages := lessonStop(t, laptop, name, 1), lessonStop(t, laptop, name, 1)
+		arrows.key("F2")
+		pages.key("F2")
+		for i := range 40 {
+			direction := []string{"Down", "Down", "Down", "Down", "Up"}[i%5]
+			arrows.key("Arrow" + direction)
+			pages.key("Page" + direction)
+			arrows.settle()
+			pages.settle()
+			if got, want := arrows.travel.Now(), pages.travel.Now(); got != want {
+				t.Fatalf("%s, key %d: got %v, want %v", name, i, got, want)
+			}
+		}
+	}
+}
