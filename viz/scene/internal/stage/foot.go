@@ -26,7 +26,7 @@ func (st *stage) drawFoot(area draw.Rect) {
 	short := "" // replaces line if that has no room
 	color := st.Theme.Dim
 	if c := &st.View.Config; line == "" && inJoint(st.View) && !st.in.Hidden.Roles() {
-		short = st.Texts.Begin().Str("C-old ").Members(c.Outgoing, "S").Str(", C-new ").Members(c.Voters, "S").End()
+		short = st.Texts.Begin().Str("old voters ").Members(c.Outgoing, "S").Str(", new voters ").Members(c.Voters, "S").End()
 		line = st.Texts.Begin().Str("Joint consensus: ").Str(short).End()
 		color = st.Theme.Text
 	}

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
 )
 
 // A glyph is the shape of a message that carries no operation or entry. Requests are filled and point in their
@@ -93,4 +94,10 @@ func (st *stage) drawSnapshotChunk(at draw.Point, unit float32, m *raft.InstallS
 	r = r.Inset(3 * unit)
 	r.W *= float32(min(m.Offset+uint64(len(m.Data)), m.Size)) / float32(max(m.Size, 1))
 	st.List.Rect(r, unit, color)
+}
+
+// DrawGlyph draws the shape of a message outside the stage, as if it flew to the right.
+func DrawGlyph(cv *canvas.Canvas, m *cluster.MessageView, at draw.Point, unit float32, color draw.Color) {
+	st := stage{Canvas: cv}
+	st.drawGlyph(m, at, draw.Point{X: 1}, unit, cv.StrokeColor(color))
 }

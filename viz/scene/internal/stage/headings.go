@@ -23,6 +23,9 @@ const (
 // The visible headings of islands depend only on Asking: see drawIslands.
 func (st *stage) showsMajorities() bool { return !st.in.Asking && !st.in.Hidden.Roles() }
 
+// cutOff is the heading of every side during a question, so that it reveals no majority.
+var cutOff = majority{heading: "cut off", count: "cut off"}
+
 // spokenHeading returns the heading of a side for a screen reader.
 func (st *stage) spokenHeading(m majority) string {
 	if st.showsMajorities() {

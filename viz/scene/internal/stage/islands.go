@@ -59,9 +59,11 @@ func (st *stage) drawIslands(g *Geometry, opacity float32) {
 		if gl := st.in.Glide; gl != nil && gl.held.Kind != thing.Nothing && island.rect.Contains(gl.heldAt) {
 			st.List.Box(island.rect, radius, 0, st.Theme.Accent, 2) // the dragged server or client is above this island
 		}
-		if !st.in.Asking {
-			st.addIslandHeading(g, &island, verdict, opacity)
+		if st.in.Asking {
+			verdict = cutOff
+			verdict.heading = "cut off from the others"
 		}
+		st.addIslandHeading(g, &island, verdict, opacity)
 	}
 	st.drawPartitionLines(g, opacity)
 	st.drawDragHint(g)

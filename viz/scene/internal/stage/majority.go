@@ -33,14 +33,14 @@ func (st *stage) majorityOf(part *side, preview bool) majority {
 	connected := preview || st.hasQuorum(part)
 	m := majority{canCommit: connected && voters.isMajority()}
 
-	// t collects the count. In joint consensus, the switch writes its first half: "C-old 2 of 3, C-new ". So nothing
+	// t collects the count. In joint consensus, the switch writes its first half: "old 2 of 3, new ". So nothing
 	// may call st.Texts.Begin before the count is complete.
 	t := st.Texts.Begin()
 	m.title = "No majority:" // it stays if a side has half of the voters, or if too few of them run
 	switch {
 	case len(config.Outgoing) > 0:
 		old := st.countVoters(part, config.Outgoing)
-		old.write(t.Str("C-old ")).Str(", C-new ")
+		old.write(t.Str("old ")).Str(", new ")
 		m.canCommit = m.canCommit && old.isMajority()
 		if m.canCommit {
 			m.title = "Both majorities:"

@@ -25,16 +25,16 @@ func (st *stage) membershipLabel(s *cluster.ServerView) string {
 		return ""
 	case facts.Promoted(s): // its own log already makes it a voter, although the cluster still has it as a learner
 		if old := s.Raft.Config.Outgoing; len(old) > 0 && !slices.Contains(old, s.ID) {
-			return "C-new only"
+			return "joining voter"
 		}
 	case s.Standing == cluster.Learner:
 		return "learner"
 	case s.Standing == cluster.Outside:
 		return "not a member"
 	case s.Standing == cluster.Leaving:
-		return "C-old only"
+		return "leaving voter"
 	case inJoint(st.View) && !slices.Contains(st.View.Config.Outgoing, s.ID):
-		return "C-new only"
+		return "joining voter"
 	}
 	return ""
 }

@@ -11,9 +11,9 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	f := scenetest.JointView()
 	p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(nil, scene.ThingServer(9)), new(scene.Scratch))
 	for id, want := range map[string]string{
-		"server/1": "C-old only, leader, currentTerm 1, commitIndex 3, last index 4",
+		"server/1": "leaving voter, leader, currentTerm 1, commitIndex 3, last index 4",
 		"server/3": "not a member, follower, currentTerm 1, commitIndex 3, last index 4",
-		"server/7": "C-new only, follower, currentTerm 1, commitIndex 3, last index 4",
+		"server/7": "joining voter, follower, currentTerm 1, commitIndex 3, last index 4",
 		"server/9": "learner, follower, currentTerm 1, commitIndex 3, last index 4",
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
 		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not known to be committed",
@@ -35,7 +35,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 
 func TestTheStageShowsJointConsensus(t *testing.T) {
 	fr := scenetest.JointView().Staged(scene.Options{})
-	if !scenetest.Wrote(fr, "Joint consensus: C-old S1 S2 S4–S6, C-new S4–S8") || scenetest.Count(fr, "C-old only") != 2 || scenetest.Count(fr, "C-new only") != 2 ||
+	if !scenetest.Wrote(fr, "Joint consensus: old voters S1 S2 S4–S6, new voters S4–S8") || scenetest.Count(fr, "leaving voter") != 2 || scenetest.Count(fr, "joining voter") != 2 ||
 		scenetest.Count(fr, "learner") != 1 || scenetest.Count(fr, "not a member") != 1 {
 		t.Errorf("texts: %q", scenetest.Written(fr))
 	}

@@ -26,7 +26,7 @@ func TestEachSideStatesItsCount(t *testing.T) {
 		"No majority: 2 of 5 up": func(f *scenetest.Cluster) { f.Server(4).Up = false },
 		"No majority: 2 of 4":    func(f *scenetest.Cluster) { f.Server(4).Standing = cluster.Learner },
 		"Minority: 1 of 5":       func(f *scenetest.Cluster) { f.Cut(0, []int{5}, []int{2, 4}) },
-		"No majority: C-old 1 of 3, C-new 3 of 5": func(f *scenetest.Cluster) {
+		"No majority: old 1 of 3, new 3 of 5": func(f *scenetest.Cluster) {
 			f.View.Config = raft.Config{Outgoing: []raft.ID{1, 2, 3}, Voters: []raft.ID{1, 2, 3, 4, 5}}
 		},
 	} {

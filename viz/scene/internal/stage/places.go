@@ -153,6 +153,8 @@ func (st *stage) addEnclosureHeadings(g *Geometry) {
 		}
 		if st.showsMajorities() {
 			st.addEnclosureHeading(g, e, verdict)
+		} else if st.in.Asking {
+			st.addEnclosureHeading(g, e, cutOff)
 		}
 	}
 }
