@@ -108,8 +108,17 @@ func (m *model) explainEntry(entry entrytext.Subject) {
 
 // hasCaptionCard reports whether the card of an entry or a message is open.
 func (m *model) hasCaptionCard() bool {
-	hasMessageCard := m.card != nil && m.selected.Kind == scene.Message && m.choices().Exists(m.selected)
-	return hasMessageCard || m.hasEntryCard()
+	return m.hasMessageCard() || m.hasEntryCard()
+}
+
+// hasMessageCard reports whether the card of a message is open, and that message was sent before the playhead.
+func (m *model) hasMessageCard() bool {
+	if m.card == nil || m.selected.Kind != scene.Message {
+		return false
+	}
+	seen := m.card.seenAt
+	hasArrived := seen.Future == m.travel.Current() && m.view.Events > seen.At.Events
+	return hasArrived || m.choices().Exists(m.selected)
 }
 
 // hasEntryCard reports whether the card of an entry is open, and the row still has that entry.
@@ -164,6 +173,7 @@ func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 		AskedLater:     pointing.Indexes(m.guide.NextQuestion()),
 		HidesConflicts: m.guide.HasOpenQuestion() && !m.guide.InUnscriptedFuture(),
 		HidesTerms:     m.hiddenParts().Has(script.PartTerms),
+		HidesCounts:    m.guide.PreparesQuestion(),
 		OtherService:   m.code.Server.Name != programName,
 	}
 }
@@ -189,18 +199,27 @@ func (s *Shell) captionCardNow() cards.Card {
 
 	if s.selected.Kind == scene.Cell {
 		in.Notes = s.pastNotes()
+		in.CountedBy = s.card.countedBy
 		card.Text = entrytext.Describe(in, s.card.entry)
+		if count := card.Comparison; count != nil {
+			s.card.countedBy = count.Groups[0].Leader
+		}
 		if !s.presenting && !s.hidesTools() {
 			add(cards.ExplanationID, cards.OpenDetails{}, ui.Button{Label: "Explanation", Kind: ui.Link})
 		}
 		return card
 	}
 
-	message := s.view.Message(s.selected.Message)
+	present := s.view.Message(s.selected.Message)
+	if present != nil {
+		s.card.message = *present
+		s.card.seenAt = s.player.Playhead()
+	}
+	message := &s.card.message
 	card.Text = entrytext.DescribeMessage(in, message)
 	if !message.Lost && s.player.Recording == nil {
-		add(cards.DropID, cards.Perform{Intent: script.Drop{Message: message.ID}}, ui.Button{Label: "Drop", Strong: true})
-		add(cards.OtherID, cards.OpenOtherActions{}, ui.Button{Label: "Other actions", Kind: ui.Link})
+		add(cards.DropID, cards.Perform{Intent: script.Drop{Message: message.ID}}, ui.Button{Label: "Drop", Strong: true, Disabled: present == nil})
+		add(cards.OtherID, cards.OpenOtherActions{}, ui.Button{Label: "Other actions", Kind: ui.Link, Disabled: present == nil})
 	}
 	return card
 }

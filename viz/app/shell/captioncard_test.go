@@ -68,6 +68,9 @@ func (r *rig) checkCardTextFits(id string) {
 		if c.Op != draw.OpText || !card.Contains(c.Center) {
 			continue
 		}
+		if c.Align == draw.Center {
+			box.X -= box.W / 2
+		}
 		overlaps := func(other draw.Rect) bool { return !box.Intersect(other).Empty() }
 		if box.Y+box.H > card.Y+card.H || slices.ContainsFunc(taken, overlaps) {
 			r.t.Errorf("%q at %v leaves the card at %v, or covers another text", c.Text, box, card)
@@ -220,8 +223,9 @@ func TestTheCardOfAMessageDropsIt(t *testing.T) {
 	r := openService(t, laptop, "")
 	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c2 x D", "15ms")
+	r.find("message/", "term 1, prevLogIndex 2, prevLogTerm 1, entries at index 3, leaderCommit 2")
 	r.click(r.find("message/", "AppendEntries from S1 to S2").ID)
-	r.wantCard("S1 sends D to S2 in an AppendEntries. term 1, prevLogIndex 2, prevLogTerm 1, entries at index 3, leaderCommit 2")
+	r.wantCard("S1 sends D to S2 in an AppendEntries. In Raft, a follower needs the leader's previous entry.")
 	message := r.selected
 
 	r.click(cards.OtherID)

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -315,5 +316,21 @@ func TestTheKeyboardAndTheBackgroundReachTheCardOfALostReply(t *testing.T) {
 	}
 	if r.clickAt(r.areas.Stage.Center()); r.showsTip() {
 		t.Error("the card outlasts a click on the background")
+	}
+}
+
+func TestALostReplyEndsWithTheRowOfTheSessionTable(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.perform("append c2 x A", "1s", "lose reply", "append c2 x B", "1s")
+		by := r.player.World.LostReply().By
+		row := r.find("tip/session", fmt.Sprintf("S%d's session table client C2, request #2, saved reply ok", by))
+		if got := r.textsIn(row.Rect); !slices.Contains(got, "#2") {
+			t.Errorf("%v: the row shows %q, want #2", size, got)
+		}
+		if got := r.node("tip/text").Label; strings.Contains(got, "need not lead") != (by != r.leader()) {
+			t.Errorf("got %q while S%d leads, want a reason only for a follower", got, r.leader())
+		}
+		r.checkCardTextFits("tip")
 	}
 }

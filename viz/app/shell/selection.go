@@ -86,7 +86,7 @@ func (i Select) apply(m *model) {
 // dropStaleSelection ends a selection, and closes a menu, whose thing does not exist at the playhead. For example,
 // a selected message may have arrived.
 func (m *model) dropStaleSelection() {
-	if !m.choices().Exists(m.selected) && !m.hasEntryCard() { // an overwritten entry may have no cell
+	if !m.choices().Exists(m.selected) && !m.hasCaptionCard() { // a card outlasts an overwrite and an arrival
 		m.setSelected(scene.Thing{})
 	}
 	if !m.choices().Exists(m.targetBeforeCell) {

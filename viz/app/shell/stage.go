@@ -9,8 +9,10 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/logs"
 	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/widget"
 )
 
 // The stage is the area with the servers, the clients and their messages. This file fills its input and that of
@@ -76,8 +78,12 @@ func lastAction(steps iter.Seq2[int, script.Step]) script.Step {
 // showsMessageLabels reports whether message labels are readable at the present speed.
 func (m *model) showsMessageLabels() bool { return !m.player.Playing || m.speed() <= fastestLabelled }
 
-// drawLogs draws the logs below the cluster.
+// drawLogs draws the logs below the cluster, and a lesson's comparison below them.
 func (s *Shell) drawLogs(f frame, r draw.Rect) {
+	var below draw.Rect
+	if s.keepsRoomForComparison(r) {
+		below = widget.CutBottom(&r, cards.StopHeight*s.areas.Scale)
+	}
 	if s.place(&s.logs, r) {
 		s.logs.Draw(f, r, logs.In{
 			Whole:    s.view.Now == 0 && s.hasInitialLogs(),
@@ -85,6 +91,11 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 			Progress: s.guide.PausesAtStops() && s.aboutProgress,
 			Sessions: s.aboutSessions,
 		})
+	}
+
+	// An open card has the frames in the logs, so a second comparison would seem to be about those.
+	if comparison := s.lessonComparison(); comparison != nil && !below.Empty() && !s.hasCaptionCard() {
+		cards.DrawAtStop(s.surface(), below, s.areas.Scale, comparison)
 	}
 }
 

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/headline"
@@ -13,6 +15,7 @@ import (
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -33,8 +36,14 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool // a layout has drawn the card; the first one moves the focus
 
-	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the next
+	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the later ones
 	coveredNews captionNews       // the news that a card in the place of the caption covered in the last layout
+	countedBy   raft.ID           // see entrytext.In
+
+	// The card of a message stays open after its arrival, when the view no longer has it. So it keeps the message as
+	// the view had it last, at the playhead seenAt.
+	message cluster.MessageView
+	seenAt  playback.Playhead
 }
 
 // hasFloatingCard reports whether a thing has a floating card, which it shows in place of a menu.

@@ -1,6 +1,7 @@
 package entrytext
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftarium/kv"
@@ -11,24 +12,28 @@ import (
 	"raftarium/viz/scene"
 )
 
-// DescribeMessage returns the text for a message of the view. Its reason has the fields of the message.
+// DescribeMessage returns the text for a message, which may have arrived by now. Its reason is the rule that the
+// receiver of the request applies, or else the fields of the message.
 func DescribeMessage(in In, m *cluster.MessageView) Text {
 	from, to := names.Endpoint(m.From), names.Endpoint(m.To)
 	t := Text{Title: "Message from " + from + " to " + to, Marks: []scene.Thing{scene.ThingMessage(m.ID)}}
-	t.Picture.Shape = Disc
+	t.Picture = Picture{Shape: Glyph, Message: m}
 
 	sentence := from + " sends " + to + " a message"
 	switch q := m.Payload.(type) {
 	case *kv.Request:
 		sentence = fmt.Sprintf("%s sends %s to %s in a request", from, Name(&q.Op), to)
-		t.Picture.Label = Label(&q.Op)
+		t.Picture = RequestPicture(&q.Op, q.Seq)
 	case *kv.Reply:
 		sentence = fmt.Sprintf(replyFormat(q), from, to)
+		t.Picture = replyPicture(in.View, q)
 	case *raft.AppendEntries:
 		sentence = fmt.Sprintf("%s sends %s a heartbeat, an AppendEntries without entries", from, to)
 		if len(q.Entries) > 0 {
 			sentence = fmt.Sprintf("%s sends %s to %s in an AppendEntries", from, in.nouns(q.Entries), to)
-			t.Picture.Label = labelOf(&q.Entries[0])
+			if label := labelOf(&q.Entries[0]); label != "" {
+				t.Picture = Picture{Shape: Disc, Label: label}
+			}
 		}
 	case raft.Message:
 		sentence = fmt.Sprintf(raftFormat(q), from, to)
@@ -44,7 +49,58 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	if facts.CoversMessageFields(in.View) && !in.HidesTerms {
 		t.Reason = scene.MessageFields(m)
 	}
+	if !in.HidesTerms && !in.AtQuestion {
+		t.addDecision(in.View, m)
+	}
 	return t
+}
+
+// addDecision adds the comparison of a message with its rule, or the reason why its receiver compares nothing.
+func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
+	d, known := v.DecisionOf(m)
+	receiver := v.Server(m.To.Server)
+	inFlight := !m.Lost && v.Message(m.ID) != nil
+	receiverIsDown := receiver != nil && !receiver.Up && facts.CoversInternals(v)
+	switch {
+	case !known && inFlight && receiverIsDown:
+		t.Reason = names.Server(receiver.ID) + " is down, so it gets no messages."
+	case !known || d.Unmatched:
+	case d.Sticky && !d.Yes:
+		t.Reason = names.Server(d.Server) + " ignores vote requests while it believes that a leader may be alive."
+	case d.Event != 0 && !d.Replied:
+		t.Reason = names.Server(d.Server) + " made no reply when this request arrived."
+	default:
+		c, rule := CompareRequest(v, &d)
+		if c == nil {
+			return
+		}
+		t.Comparison, t.Reason = c, rule
+		for _, cell := range c.Cells {
+			t.Marks = append(t.Marks, scene.ThingCell(cell.Server, cell.From))
+		}
+	}
+}
+
+// RequestPicture returns the picture of a client's request: its letter, or else its number.
+func RequestPicture(op *kv.Op, seq uint64) Picture {
+	const longestNumber = 99
+	return Picture{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
+}
+
+// replyPicture returns the picture of a reply. A reply does not contain its operation, so the letter comes from the client.
+func replyPicture(v *cluster.View, q *kv.Reply) Picture {
+	op := new(kv.Op)
+	if c := v.Client(q.Client); c != nil {
+		if id, own := facts.OperationOf(c); id.Seq == q.Seq && own != nil {
+			op = own
+		}
+	}
+	p := RequestPicture(op, q.Seq)
+	p.Shape = HollowDisc
+	if q.Status == kv.OK {
+		p.Shape = ResultDisc
+	}
+	return p
 }
 
 // nouns names the entries of a message: "D", "D and E", or "5 entries".
@@ -75,13 +131,6 @@ func replyFormat(q *kv.Reply) string {
 
 // raftFormat is like replyFormat, for the messages of Raft other than AppendEntries.
 func raftFormat(m raft.Message) string {
-	either := func(yes bool, accepts, refuses string) string {
-		if yes {
-			return accepts
-		}
-		return refuses
-	}
-
 	switch q := m.(type) {
 	case *raft.AppendEntriesReply:
 		return either(q.Success, "%s accepts an AppendEntries of %s", "%s refuses an AppendEntries of %s")

@@ -2,6 +2,7 @@ package guide
 
 import (
 	"raftarium/docs/scenarios"
+	"raftarium/raft"
 	"raftarium/viz/scene"
 )
 
@@ -21,6 +22,8 @@ type lessonStyle struct {
 	// cells has the cells of the logs to frame at a stop whose words do not name them as "entry 3".
 	// Those of a question must not reveal its answer.
 	cells map[int][]scene.Cells
+	// decisions has the decision to draw at a stop, and on the way there. It must not answer a later question.
+	decisions map[int]decision
 	// watch has the caption for the way from a stop to the next one, by the number of the first. A question needs no
 	// line, because it stays until its result shows. A short way without a line passes at once.
 	watch map[int]string
@@ -71,6 +74,9 @@ var lessonStyles = map[string]lessonStyle{
 	"lesson-3": {
 		showsPartitionSides: true,
 		details:             scene.DetailLogs | scene.DetailConflicts,
+		decisions: map[int]decision{
+			6: {server: 3, request: raft.KindAppendEntries, from: 1},
+		},
 		watch: map[int]string{
 			6: "Watch entry 3 of S1 and S2 as the network heals.",
 		},
@@ -83,6 +89,10 @@ var lessonStyles = map[string]lessonStyle{
 			5: {{Server: 7, From: 4, To: 11}},
 			7: {{Server: 4, From: 11, To: 11}, {Server: 5, From: 11, To: 12}},
 		},
+		decisions: map[int]decision{
+			4: {server: 5, request: raft.KindAppendEntries, from: 1},
+			6: {server: 7, request: raft.KindAppendEntries, from: 1},
+		},
 		watch: map[int]string{
 			1: "Watch S1 time out and collect votes.",
 			7: "Watch index 11 as a client writes y.",
@@ -91,6 +101,11 @@ var lessonStyles = map[string]lessonStyle{
 	},
 	"lesson-5": {
 		details: scene.DetailLogs | scene.DetailVotes,
+		decisions: map[int]decision{
+			4: {server: 3, request: raft.KindRequestVote, from: 7},
+			5: {server: 7, request: raft.KindRequestVote, from: 2},
+			8: {server: 3, request: raft.KindRequestVote, from: 6},
+		},
 		watch: map[int]string{
 			4: "Watch S2 ask for votes.",
 			5: "Watch S2 copy its log to the others.",
@@ -102,6 +117,13 @@ var lessonStyles = map[string]lessonStyle{
 		cells: map[int][]scene.Cells{
 			4: {{Server: 1, From: 2, To: 2}, {Server: 2, From: 2, To: 2}, {Server: 3, From: 2, To: 2}},
 			7: {{Server: 1, From: 3, To: 3}},
+		},
+		decisions: map[int]decision{
+			1: {server: 1, counted: 2},
+			3: {server: 1, counted: 2},
+			5: {server: 2, request: raft.KindRequestVote, from: 5},
+			8: {server: 2, request: raft.KindRequestVote, from: 5},
+			9: {server: 1, counted: 2},
 		},
 		watch: map[int]string{
 			1: "Watch S1 crash, and S5 win the next election.",
@@ -149,6 +171,11 @@ var lessonStyles = map[string]lessonStyle{
 	},
 	"lesson-11": {
 		details: scene.DetailLogs | scene.DetailValues,
+		decisions: map[int]decision{
+			4: {server: 3, request: raft.KindAppendEntries, from: 1},
+			6: {server: 1, counted: 5},
+			9: {server: 1, counted: 6},
+		},
 		watch: map[int]string{
 			2: "Watch the reply of S3.",
 			4: "Watch the dot below the log of S3.",

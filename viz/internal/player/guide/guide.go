@@ -91,6 +91,7 @@ type tour struct {
 
 	destination int           // the stop to which the run plays, or NoStop
 	pace        time.Duration // the least virtual time of a tick on the way there
+	showing     showTime
 }
 
 func emptyTour() tour {

@@ -3,7 +3,6 @@ package guide
 import (
 	"time"
 
-	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -30,10 +29,12 @@ func (g *Guide) JumpTo(stop int) {
 func (g *Guide) pauseAtStop() {
 	g.player.Playing = false
 	g.destination = NoStop
+	g.showing = showTime{}
 	g.owner.Reached()
 }
 
-// longestWayTicks is the maximum time in which the run plays to the next stop, in ticks.
+// longestWayTicks is the maximum time in which the run plays to the next stop, in ticks. The actions and the
+// decisions of a lesson add to it: see showTicks.
 const longestWayTicks = 5 * playback.TicksPerSecond
 
 // PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
@@ -75,7 +76,7 @@ func (g *Guide) Interrupt() { g.destination = NoStop }
 
 // Pass lets the virtual time d of one tick pass. It pauses at the next stop, and when a task is solved. If no stop is
 // ahead, it does nothing and returns false, and the caller must advance the run itself.
-func (g *Guide) Pass(d time.Duration) bool {
+func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 	p, stop := g.player, g.destination
 	switch {
 	case g.PlaysToStop():
@@ -95,8 +96,13 @@ func (g *Guide) Pass(d time.Duration) bool {
 	}
 
 	to := g.instantOf(stop)
-	p.Travel.AdvanceTo(travel.Moment{Events: to.Events, At: min(to.At, p.View.Now.Add(d))}, p.Budget)
-	p.Refresh()
+	to.At = min(to.At, p.View.Now.Add(d))
+	if speed == playback.Auto && g.InLesson() && g.owner.Setting().File.Lesson() {
+		g.advanceSlowly(to)
+	} else {
+		p.Travel.AdvanceTo(to, p.Budget)
+		p.Refresh()
+	}
 	if p.View.Events >= to.Events {
 		g.pauseAtStop()
 	}

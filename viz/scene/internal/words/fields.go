@@ -72,8 +72,7 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 			add("matches", t.Begin().Str("up to index ").Num(uint64(q.Index)).End())
 		} else {
 			add("refuses", t.Begin().Str("prevLogIndex ").Num(uint64(q.Index)).End())
-			t.Begin().Str("from index ").Num(uint64(q.ConflictIndex)).Str(" of term ").Num(uint64(q.ConflictTerm))
-			add("conflict", t.End())
+			list = appendHint(list, t, q)
 		}
 	case *raft.InstallSnapshot:
 		add("snapshot", t.Begin().Str("up to ").Num(uint64(q.LastIndex)).Str(" of term ").Num(uint64(q.LastTerm)).End())
@@ -87,6 +86,17 @@ func AppendFields(list []Field, t *Builder, payload any) []Field {
 	case *kv.Reply:
 		number("number", q.Seq)
 		list = append(list, outcome(t, q))
+	}
+	return list
+}
+
+// appendHint appends the hint with which a refusal lets the leader skip entries (end of section 5.3), if it has one.
+func appendHint(list []Field, t *Builder, q *raft.AppendEntriesReply) []Field {
+	if q.ConflictTerm != 0 {
+		list = append(list, Field{"hint", t.Begin().Str("its entry has term ").Num(uint64(q.ConflictTerm)).End()})
+	}
+	if q.ConflictIndex != 0 {
+		list = append(list, Field{"hint", t.Begin().Str("try from index ").Num(uint64(q.ConflictIndex)).End()})
 	}
 	return list
 }

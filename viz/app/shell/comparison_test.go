@@ -1,0 +1,166 @@
+package shell
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/slow"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/scene"
+)
+
+func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := lessonStop(t, size, "lesson-5", 4)
+		r.must(r.Seek("435ms"))
+		r.settle()
+		at := slices.IndexFunc(r.view.InFlight, func(m cluster.MessageView) bool { return m.To.Server == 3 })
+		id := r.view.InFlight[at].ID
+		r.pressNodes(scene.ThingMessage(id).ID())
+		r.settle()
+		r.find("card/comparison", "term 3 is less than term 4. Vote for S7? No answer yet.")
+		place := r.node("card/comparison").Rect
+
+		for i := 0; i < 20 && r.view.Message(id) != nil; i++ {
+			r.key("ArrowRight")
+		}
+		after := r.find("card/comparison", "term 3 is less than term 4. Vote for S7? No.")
+		if after.Rect != place || !r.node(cards.DropID).Disabled {
+			t.Errorf("got the comparison at %v, want it to stay at %v beside a disabled Drop", after.Rect, place)
+		}
+
+		r.must(r.Seek("425ms"))
+		r.settle()
+		if r.card != nil {
+			t.Error("the card is open before its message is sent")
+		}
+	}
+}
+
+func TestEveryCardHasRoomForItsComparison(t *testing.T) {
+	actions := []string{"fire 3 x", "timeout s2 s3", "isolate leader", "heal", "crash leader", "restart all", "remove s1 s2 joint"}
+	for seed := range uint64(slow.Count(3, 30)) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3]).lead()
+		check := func() {
+			r.Layout()
+			if c := r.captionCard.Comparison; c != nil {
+				r.checkCardTextFits(cards.ID)
+				if got := r.textsIn(r.node("card/comparison").Rect); !slices.Contains(got, cmp.Or(c.Answer, "in flight")) {
+					t.Errorf("%v: got %q, want %q", r.size, got, c)
+				}
+			}
+		}
+		for range 60 {
+			_ = r.Do(actions[random.IntN(len(actions))]) // it need not fit
+			r.perform(fmt.Sprint(1+random.IntN(40), "ms"))
+			if n := len(r.view.InFlight); n > 0 {
+				r.openMessageCard(scene.ThingMessage(r.view.InFlight[random.IntN(n)].ID))
+				check()
+			}
+			if leader := r.view.Leader(); leader != nil {
+				r.Apply(pressCell{cell: scene.ThingCell(leader.ID, min(leader.Raft.Commit+1, leader.Raft.Last()))})
+				check()
+			}
+		}
+	}
+}
+
+func TestTheCardOfAWaitingEntryCountsUntilTheCommit(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform(fmt.Sprintf("append c1 x A via s%d", r.leader()), "20ms")
+	r.click(fmt.Sprintf("cell/%d/2", r.leader()))
+	r.find("card/comparison", "confirmed on 1 of 5, no majority")
+	r.perform("100ms")
+	r.find("card/comparison", "committed A? Yes.")
+}
+
+func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
+	for lesson, wants := range map[string]map[int]string{
+		"lesson-3": {6: "term 1 is less than term 2. Does S3 accept? No."},
+		"lesson-4": {4: "term 6 equals term 6. Does S5 accept? Yes.", 6: "S7's entry 3: term 1; term 1 equals term 1. Does S7 accept? Yes."},
+		"lesson-5": {4: "less than term 4. Vote for S7? No.", 5: "greater than term 3. Vote for S2? Yes.", 8: "index 7 is greater than index 4"},
+		"lesson-6": {
+			1: "2 of 5, no majority", 3: "term 2 differs from term 4. Has S1 committed v=a? No.", 5: "term 2. Vote for S5? Yes.",
+			8: "term 4. Vote for S5? No.", 9: "3 of 5, a majority: S1 S2 S3. Has S1 committed entry 3? Yes.",
+		},
+		"lesson-11": {4: "S3's entry 2", 6: "a majority", 9: "S1 S3"},
+	} {
+		r := lessonStop(t, laptop, lesson, 1)
+		for i := range r.guide.Stops() {
+			r.Apply(headline.GoToStop(i))
+			r.settle()
+			got, want := "", wants[i+1]
+			if n := r.tree.Find("lesson/comparison"); n != nil && len(r.textsIn(n.Rect)) > 0 {
+				got = n.Value
+			}
+			if !strings.Contains(got, want) || (got == "") != (want == "") {
+				t.Errorf("%s, stop %d: got %q, want %q", lesson, i+1, got, want)
+			}
+		}
+	}
+}
+
+func TestAutoGivesASecondToEachDecisionAndAction(t *testing.T) {
+	for _, lesson := range []string{"lesson-4", "lesson-5", "lesson-6"} {
+		r := lessonStop(t, laptop, lesson, 1)
+		for stop := 1; stop < len(r.guide.Stops()); stop++ {
+			r.guide.SkipQuestionsBefore(stop)
+			r.guide.PlayTo(stop)
+			for r.Arriving() {
+				r.tick(1)
+			}
+			t.Logf("%s, to stop %d: %v", lesson, stop+1, r.checkPace())
+		}
+	}
+}
+
+// checkPace plays to the next stop, and returns the time that this takes.
+func (r *rig) checkPace() time.Duration {
+	news := func() (now [2]string) {
+		if c := r.lessonComparison(); c != nil {
+			now[0] = c.String()
+		}
+		if step := lastAction(r.player.World.Performed()); step.Action != nil && step.Action.Verb() != "clients" {
+			now[1] = fmt.Sprint(step.Event, " ", step.Action)
+		}
+		return now
+	}
+	shown := news()
+	since := [2]int{-TicksPerSecond, -TicksPerSecond}
+	tick := 0
+	for ; r.guide.PlaysToStop(); tick++ {
+		r.Update(Tick{Size: r.size})
+		for kind, now := range news() {
+			if now == shown[kind] || now == "" {
+				continue
+			}
+			if got := tick - since[kind]; got < TicksPerSecond {
+				r.t.Errorf("%q got %d ticks, want %d", shown[kind], got, TicksPerSecond)
+			}
+			shown[kind], since[kind] = now, tick
+		}
+	}
+	return time.Duration(tick) * tickTime
+}
+
+func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for lesson, step := range map[string]int{"lesson-3": 5, "lesson-6": 4, "lesson-10": 6} {
+			r := lessonStop(t, size, lesson, step)
+			r.endGlide()
+			got := strings.Join(r.textsIn(r.areas.Stage), "|")
+			if !strings.Contains(got, "cut off") || strings.Contains(got, "ority") || strings.Contains(got, "C-new") {
+				t.Errorf("%s at %v: got %q, want a side that is cut off, and no majority", lesson, size, got)
+			}
+		}
+	}
+}

@@ -1,0 +1,233 @@
+package entrytext
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/scene"
+)
+
+// Comparison is the content of the drawing of a decision: what a server has compared, and what it then did. The signs
+// never follow from the answer, nor the answer from the signs, so a faulty server shows ≠ beside "Yes".
+type Comparison struct {
+	Name string // "Vote", "Check" or "Count"
+	// Groups has the confirmations of a count: one group, or two in joint consensus.
+	Groups []Group
+	// Sides is empty, or has the two compared things. Signs[i] stands between their lines i.
+	Sides []Side
+	Signs []string
+
+	Question Heading
+	Answer   string // Yes, No, or "" while the request is in flight
+	// Cells has the compared cells that the logs still show.
+	Cells []scene.Cells
+}
+
+// The answers of a comparison.
+const (
+	Yes = "Yes"
+	No  = "No"
+)
+
+// Heading is the label above a part of a comparison. Short replaces Full where the room is scarce.
+type Heading struct{ Full, Short string }
+
+// Side is one of two compared things.
+type Side struct {
+	Heading
+	Lines []string
+	Term  raft.Term // for its colour; 0 is an empty cell
+}
+
+// Group has one slot for each server of a majority.
+type Group struct {
+	Heading
+	Slots  []raft.ID // None is an empty slot
+	Leader raft.ID
+	Term   raft.Term // of the leader
+}
+
+// spokenSigns has the words for the signs, which many screen readers skip.
+var spokenSigns = map[string]string{"<": "is less than", "=": "equals", ">": "is greater than", "≠": "differs from"}
+
+// String returns the comparison for a screen reader.
+func (c *Comparison) String() string {
+	var parts []string
+	for _, g := range c.Groups {
+		filled := slices.DeleteFunc(slices.Clone(g.Slots), func(id raft.ID) bool { return id == raft.None })
+		parts = append(parts, g.Full+": "+cmp.Or(names.Servers(filled), "nobody"))
+	}
+	for _, side := range c.Sides {
+		parts = append(parts, side.Full+": "+strings.Join(side.Lines, ", "))
+	}
+	for i, sign := range c.Signs {
+		parts = append(parts, c.Sides[0].Lines[i]+" "+spokenSigns[sign]+" "+c.Sides[1].Lines[i])
+	}
+	return strings.Join(parts, "; ") + ". " + c.Question.Full + " " + cmp.Or(c.Answer, "No answer yet") + "."
+}
+
+// CompareRequest returns the comparison of a vote or a check, and the rule of the paper that applies to it. The
+// comparison is nil for a snapshot of the present term, where the receiver compares nothing of this kind.
+func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison, rule string) {
+	from, server := names.Server(d.From), names.Server(d.Server)
+	c = &Comparison{Name: "Vote"}
+	switch d.Kind {
+	case raft.KindRequestVote:
+		c.Question = Heading{"Vote for " + from + "?", "Vote?"}
+	case raft.KindPreVote:
+		c.Question = Heading{"Pre-vote for " + from + "?", "Pre-vote?"}
+	default:
+		c.Name = "Check"
+		c.Question = Heading{"Does " + server + " accept?", "Accepts?"}
+	}
+	if d.Replied {
+		c.Answer = either(d.Yes, Yes, No)
+	}
+
+	switch {
+	case d.Term < d.OwnTerm:
+		c.Sides = []Side{termSide(from+"'s request", "request", d.Term), termSide(server+"'s term", server, d.OwnTerm)}
+		c.Signs = []string{"<"}
+		return c, "In Raft, a server refuses a request of an old term."
+	case d.Kind == raft.KindInstallSnapshot:
+		return nil, ""
+	case d.OtherVote != raft.None:
+		c.Sides = []Side{
+			{Heading{"candidate", "asks"}, []string{from}, d.Term},
+			{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{names.Server(d.OtherVote)}, d.Term},
+		}
+		c.Signs = []string{"≠"}
+		return c, "In Raft, a server has only one vote in each term."
+	}
+
+	c.frame(v, Subject{d.From, d.Index, d.LogTerm})
+	c.frame(v, Subject{d.Server, d.OwnIndex, d.OwnLogTerm})
+	if d.Kind == raft.KindAppendEntries {
+		return c, c.addPreviousEntries(d)
+	}
+	return c, c.addLastEntries(d)
+}
+
+// addLastEntries adds the sides and the signs of the election restriction (§5.4.1), and returns its rule.
+func (c *Comparison) addLastEntries(d *cluster.RequestDecision) (rule string) {
+	add := func(id raft.ID, index raft.Index, term raft.Term) {
+		name := names.Server(id)
+		side := termSide(name+either(index == 0, "'s empty log", "'s last entry"), name+"'s last", term)
+		side.Lines = append(side.Lines, fmt.Sprint("index ", index))
+		c.Sides = append(c.Sides, side)
+	}
+	add(d.From, d.Index, d.LogTerm)
+	add(d.Server, d.OwnIndex, d.OwnLogTerm)
+
+	signs := [...]string{"<", "=", ">"}
+	c.Signs = []string{signs[1+cmp.Compare(d.LogTerm, d.OwnLogTerm)]}
+	if d.LogTerm != d.OwnLogTerm {
+		return "In Raft, the log that ends in the later term wins."
+	}
+	c.Signs = append(c.Signs, signs[1+cmp.Compare(d.Index, d.OwnIndex)])
+	if d.Index != d.OwnIndex {
+		return "In Raft, the longer log wins if the last terms tie."
+	}
+	return "In Raft, an equal log is up to date enough for a vote."
+}
+
+// addPreviousEntries adds the sides and the sign of the consistency check (§5.3), and returns its rule.
+func (c *Comparison) addPreviousEntries(d *cluster.RequestDecision) (rule string) {
+	add := func(id raft.ID, term raft.Term) {
+		name := names.Server(id)
+		side := termSide(fmt.Sprintf("%s's entry %d", name, d.Index), fmt.Sprintf("%s at %d", name, d.Index), term)
+		if term == 0 {
+			side.Lines[0] = either(d.Index == 0, "log start", "no entry")
+		}
+		c.Sides = append(c.Sides, side)
+	}
+	add(d.From, d.LogTerm)
+	add(d.Server, d.OwnLogTerm)
+
+	if d.Compacted {
+		c.Sides[1].Lines[0] = "snapshot"
+		return "In Raft, a snapshot has only committed entries."
+	}
+	c.Signs = []string{either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
+	if d.Index == 0 {
+		return "In Raft, all logs match before their first entry."
+	}
+	return "In Raft, a follower needs the leader's previous entry."
+}
+
+// CompareCount returns the count of a leader for one of its entries, or nil: see [cluster.View.CountOf].
+func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison {
+	count, ok := v.CountOf(leader, index)
+	if !ok {
+		return nil
+	}
+	counted := v.Server(leader).Raft.Entry(count.Index)
+	server := names.Server(leader)
+	entry := fmt.Sprint("entry ", count.Index)
+	if command := facts.CommandOf(counted); facts.IsOfClient(&command) && count.Index == index {
+		entry = Name(&command.Op)
+	}
+	c := &Comparison{Name: "Count", Answer: either(count.Committed, Yes, No)}
+	c.Question = Heading{"Has " + server + " committed " + entry + "?", "Committed?"}
+
+	switch {
+	case len(count.Outgoing) > 0:
+		c.Groups = []Group{groupOf(&count, count.Outgoing, Heading{"old voters:", "old"}), groupOf(&count, count.Voters, Heading{"new voters:", "new"})}
+	case count.Index != index:
+		c.Groups = []Group{groupOf(&count, count.Voters, Heading{entry + " confirmed on", entry + " on"})}
+	default:
+		c.Groups = []Group{groupOf(&count, count.Voters, Heading{"confirmed on", "confirmed:"})}
+	}
+	if count.LogTerm != count.Term {
+		c.Sides = []Side{termSide(entry+" is from", "entry", count.LogTerm), termSide(server+" leads in", "leader", count.Term)}
+		c.Signs = []string{"≠"}
+	}
+	for i := range v.Servers {
+		if s := &v.Servers[i]; facts.Stores(s, counted) {
+			c.frame(v, Subject{s.ID, count.Index, count.LogTerm})
+		}
+	}
+	return c
+}
+
+// groupOf counts the confirmations among some voters. start has the first words of the heading.
+func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
+	confirmed := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return !count.Confirmed(id) })
+	if at := slices.Index(confirmed, count.Leader); at > 0 {
+		confirmed = slices.Insert(slices.Delete(confirmed, at, at+1), 0, count.Leader)
+	}
+
+	g := Group{Slots: make([]raft.ID, raft.Quorum(len(voters))), Leader: count.Leader, Term: count.Term}
+	copy(g.Slots, confirmed)
+	share := fmt.Sprintf(" %d of %d", len(confirmed), len(voters))
+	g.Short = start.Short + share
+	g.Full = start.Full + share + either(len(confirmed) >= len(g.Slots), ", a majority", ", no majority")
+	return g
+}
+
+// frame adds the cell of a compared entry, unless that cell has changed since. A missing entry has the term 0.
+func (c *Comparison) frame(v *cluster.View, entry Subject) {
+	s := v.Server(entry.Server)
+	shown, _ := entry.Find(v)
+	stillMissing := entry.Term == 0 && s != nil && entry.Index > s.Raft.Last()
+	if shown != nil || stillMissing {
+		c.Cells = append(c.Cells, scene.Cells{Server: entry.Server, From: entry.Index, To: entry.Index})
+	}
+}
+
+func termSide(full, short string, term raft.Term) Side {
+	return Side{Heading{full, short}, []string{fmt.Sprint("term ", term)}, term}
+}
+
+func either(condition bool, then, otherwise string) string {
+	if condition {
+		return then
+	}
+	return otherwise
+}

@@ -1,0 +1,278 @@
+package entrytext_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/bugs/catalog"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/facts"
+)
+
+// auditor predicts each comparison from the trace and from the views around each event, without the record of decisions.
+type auditor struct {
+	*testing.T
+	run   *cluster.Session
+	view  cluster.View
+	event netsim.Record
+	// arrivals has the requests by the events of their arrival.
+	arrivals map[netsim.EventID]arrival
+	seen     map[string]int // by name, signs and answer
+}
+
+type arrival struct{ facts, answer string }
+
+func order[T cmp.Ordered](a, b T) string { return string("<=>"[1+cmp.Compare(a, b)]) }
+
+// wantedFacts returns the first lines of both sides and the signs, or "" for a message without a comparison.
+func wantedFacts(st *raft.Status, from raft.ID, payload any) string {
+	lastEntries := func(index raft.Index, term raft.Term) string {
+		own := st.Snapshot.Term
+		if e := st.Entry(st.Last()); e != nil {
+			own = e.Term
+		}
+		if term == own {
+			return fmt.Sprintf("term %d =%s term %d", term, order(index, st.Last()), own)
+		}
+		return fmt.Sprintf("term %d %s term %d", term, order(term, own), own)
+	}
+
+	switch payload.(type) {
+	case *raft.RequestVote, *raft.PreVote, *raft.AppendEntries, *raft.InstallSnapshot:
+		if term := payload.(raft.Message).MessageTerm(); term < st.Term {
+			return fmt.Sprintf("term %d < term %d", term, st.Term)
+		}
+	}
+	switch m := payload.(type) {
+	case *raft.PreVote:
+		return lastEntries(m.LastIndex, m.LastTerm)
+	case *raft.RequestVote:
+		if m.Term == st.Term && st.Vote != raft.None && st.Vote != from {
+			return fmt.Sprintf("S%d ≠ S%d", from, st.Vote)
+		}
+		return lastEntries(m.LastIndex, m.LastTerm)
+	case *raft.AppendEntries:
+		return wantedCheck(st, m)
+	}
+	return ""
+}
+
+func wantedCheck(st *raft.Status, m *raft.AppendEntries) string {
+	sent := fmt.Sprint("term ", m.PrevTerm)
+	switch own := st.Entry(m.PrevIndex); {
+	case m.PrevIndex == 0:
+		return "log start = log start"
+	case m.PrevIndex < st.FirstIndex():
+		return sent + "  snapshot"
+	case own == nil:
+		return sent + " ≠ no entry"
+	case own.Term != m.PrevTerm:
+		return fmt.Sprint(sent, " ≠ term ", own.Term)
+	}
+	return sent + " = " + sent
+}
+
+func (a *auditor) card(m *cluster.MessageView) (got arrival, text entrytext.Text) {
+	text = entrytext.DescribeMessage(entrytext.In{View: &a.view}, m)
+	if text.Picture.Shape != entrytext.Glyph && text.Picture.Label == "" {
+		a.Fatalf("%q has a blank picture", text)
+	}
+	c := text.Comparison
+	if c == nil {
+		return arrival{}, text
+	}
+	if !strings.HasPrefix(text.Reason, "In Raft") {
+		a.Fatalf("got %q, want a rule", text)
+	}
+	signs := strings.Join(c.Signs, "")
+	a.seen[c.Name+" "+signs+" "+c.Answer]++
+	return arrival{c.Sides[0].Lines[0] + " " + signs + " " + c.Sides[1].Lines[0], c.Answer}, text
+}
+
+// step makes one event, and checks the cards of its message before and after.
+func (a *auditor) step() {
+	type waiting struct {
+		message cluster.MessageView
+		facts   string
+	}
+	due := map[netsim.EventID]waiting{}
+	for _, m := range a.view.InFlight {
+		if s := a.view.Server(m.To.Server); s != nil && s.Up {
+			due[m.ID] = waiting{m, wantedFacts(&s.Raft, m.From.Server, m.Payload)}
+		}
+	}
+	if n := len(a.view.InFlight); n > 0 {
+		m := &a.view.InFlight[int(a.view.Events)%n]
+		got, _ := a.card(m)
+		if want := (arrival{facts: due[m.ID].facts}); got.facts != "" && want.facts != "" && got != want {
+			a.Fatalf("event %d: in flight, got %q, want %q", a.view.Events, got, want)
+		}
+	}
+
+	a.run.Step()
+	a.run.View(&a.view)
+	a.checkCounts()
+	w, known := due[a.event.Number]
+	if a.event.Kind != netsim.Delivery || !known {
+		return
+	}
+	got, text := a.card(&w.message)
+	if w.facts == "" {
+		a.checkReply(&w.message, got)
+		return
+	}
+	ignored := strings.Contains(text.Reason, "ignores") || strings.Contains(text.Reason, "no reply")
+	if got.facts != w.facts && !ignored {
+		a.Fatalf("event %d: got %q in %q, want %q", a.event.ID, got, text, w.facts)
+	}
+	a.arrivals[a.event.ID] = got
+}
+
+// checkReply compares a reply with the answer that the card of its request has shown, and with its own card.
+func (a *auditor) checkReply(m *cluster.MessageView, got arrival) {
+	var yes bool
+	switch q := m.Payload.(type) {
+	case *raft.RequestVoteReply:
+		yes = q.Granted
+	case *raft.PreVoteReply:
+		yes = q.Granted
+	case *raft.AppendEntriesReply:
+		yes = q.Success
+	default:
+		return
+	}
+	want, known := a.arrivals[m.Cause]
+	if known && (want.answer == "" || (want.answer == entrytext.Yes) != yes) {
+		a.Fatalf("event %d: the request has shown %q, but its reply is %+v", m.Cause, want, m.Payload)
+	}
+	mayBeForgotten := got.facts == "" && a.view.Events-m.Cause > 256
+	if known && got != want && !mayBeForgotten {
+		a.Fatalf("event %d: the reply shows %q, want %q", a.event.ID, got, want)
+	}
+}
+
+// checkCounts checks the entries around the commit index of a leader that has just made a step.
+func (a *auditor) checkCounts() {
+	s := a.view.Server(raft.ID(a.event.Node))
+	if !facts.Leads(s) {
+		return
+	}
+	for i := max(s.Raft.Commit, 2) - 1; i <= min(s.Raft.Commit+1, s.Raft.Last()); i++ {
+		c := entrytext.CompareCount(&a.view, s.ID, i)
+		waits := i > s.Raft.Commit
+		if c == nil && !waits {
+			continue
+		}
+		if c == nil || (c.Answer == entrytext.No) != waits {
+			a.Fatalf("event %d: got %v for entry %d, with the commit index %d", a.event.ID, c, i, s.Raft.Commit)
+		}
+		a.seen[fmt.Sprint("Count ", len(c.Groups), strings.Join(c.Signs, ""), " ", c.Answer)]++
+		hasGap := slices.ContainsFunc(c.Groups, func(g entrytext.Group) bool { return slices.Contains(g.Slots, raft.None) })
+		isCorrect := !a.view.RuleWasOff && a.view.Bug == ""
+		if waits {
+			a.checkWaiting(s, s.Raft.Entry(i), c)
+		} else if isCorrect && (hasGap || c.Signs != nil) {
+			a.Fatalf("event %d: a correct leader shows %q", a.event.ID, c)
+		}
+	}
+}
+
+func (a *auditor) checkWaiting(s *cluster.ServerView, e *raft.Entry, c *entrytext.Comparison) {
+	confirms := func(id raft.ID) bool {
+		if id == s.ID {
+			return a.view.DurableTerm(id, e.Index) == e.Term
+		}
+		return facts.Peer(s, id) != nil && facts.Peer(s, id).Match >= e.Index
+	}
+	lists := [][]raft.ID{s.Raft.Config.Outgoing, s.Raft.Config.Voters}
+	if len(lists[0]) == 0 {
+		lists = lists[1:]
+	}
+	for k, voters := range lists {
+		g, want := c.Groups[k], facts.Count(voters, confirms)
+		slotsFit := len(g.Slots) == len(voters)/2+1 && facts.Count(g.Slots, confirms) == min(want, len(g.Slots))
+		signFits := (c.Signs != nil) == (e.Term != s.Raft.Term)
+		if !slotsFit || !signFits || !strings.Contains(g.Full, fmt.Sprint(want, " of ", len(voters))) {
+			a.Fatalf("event %d: got %q, want %d of %v for an entry of term %d", a.event.ID, c, want, voters, e.Term)
+		}
+	}
+}
+
+func codeWithBugs() cluster.Code {
+	code := builtin.Code()
+	code.Bugs = catalog.Bugs()
+	return code
+}
+
+// audit checks a run with random actions. The scenario may have actions of its own.
+func audit(t *testing.T, seen map[string]int, seed uint64, scenario string, actions []string) {
+	sc, err := script.Parse(strings.NewReader(scenario), "audit")
+	if err != nil {
+		t.Fatal(err)
+	}
+	a := &auditor{T: t, seen: seen, arrivals: map[netsim.EventID]arrival{}}
+	a.run, err = cluster.Open(codeWithBugs(), sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { a.event = *r }})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	random := rand.New(rand.NewPCG(seed, 0))
+	for range slow.Count(6, 30) {
+		a.run.View(&a.view)
+		for range 60 {
+			a.event = netsim.Record{}
+			a.step()
+		}
+		if len(a.run.Ahead()) > 0 {
+			continue
+		}
+		lines := strings.ReplaceAll(actions[random.IntN(len(actions))], "%d", fmt.Sprint(1+random.IntN(5)))
+		for line := range strings.SplitSeq(lines, "; ") {
+			_, _ = a.run.Do(line) // a random action need not fit
+		}
+	}
+}
+
+func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
+	const logs = "log s1 1 1 4 4 5 5\nlog s2 1 1 4 4 5\nlog s3 1 1 4\nlog s4 1 1 4 4 4 4 4\nlog s5 1 1 2 2 3 3 3 3\n"
+	code := codeWithBugs()
+	seen := map[string]int{}
+	var seed uint64
+	try := func(name, scenario string, further ...string) {
+		seed++
+		t.Run(name, func(t *testing.T) { audit(t, seen, seed, scenario, slices.Concat(commonActions, further, further)) })
+	}
+	for _, setting := range settings {
+		try(setting.name, randomHeader(seed)+setting.header, setting.actions...)
+	}
+	try("joint consensus", randomHeader(seed)+"at 400ms remove s2 s3 joint\n")
+	try("old requests", randomHeader(seed)+"snapshot 50\nat 400ms fire 9 x\nat 400ms reorder 30%\n")
+	for _, rule := range code.RuleNames() {
+		try("without "+rule, randomHeader(seed)+paper+logs+"at 1ms without "+rule+"\nat 2ms timeout s5 s3\n")
+		try("later without "+rule, randomHeader(seed)+paper+"at 400ms fire 3 x\nat 500ms crash all\nat 500ms restart all\nat 500ms without "+rule+"\n")
+	}
+	for _, bug := range code.Bugs {
+		try("bug "+bug.Name, bug.Scenario)
+	}
+
+	t.Log(len(code.RuleNames()), "rules,", len(code.Bugs), "bugs:", seen)
+	for _, want := range []string{
+		"Vote < No", "Vote > Yes", "Vote == Yes", "Vote =< No", "Vote => Yes", "Vote ≠ No", "Vote < Yes", "Vote ≠ Yes",
+		"Check = Yes", "Check ≠ No", "Check < No", "Check ≠ Yes", "Check = ", "Check  Yes",
+		"Count 1 No", "Count 1 Yes", "Count 1≠ No", "Count 2 No",
+	} {
+		if seen[want] == 0 {
+			t.Errorf("no run has shown %q", want)
+		}
+	}
+}

@@ -1,0 +1,253 @@
+package cards
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// This file draws the evidence beside the text of a card: a comparison, or a row of a session table. Both are a
+// strip of columns, each with a heading above a body:
+//
+//	S7's last entry       S3's last entry  |  Vote for S7?
+//	[    term 3    ]  <  [    term 4    ]  |      No
+
+// StopHeight is the height that a lesson keeps free for its comparisons, at scale 1.
+const StopHeight = 65
+
+// The heights of a strip and of its headings, at scale 1.
+const (
+	stripHeight   = 52
+	headingHeight = 17
+)
+
+// density says how much a strip gives up in order to fit.
+type density uint8
+
+const (
+	roomy density = iota
+	tight         // with narrow bodies
+	terse         // also with the short headings
+)
+
+// strip is a drawing that is measured, but has no place yet. The zero strip draws nothing.
+type strip struct {
+	c       widget.Surface
+	scale   float32
+	density density
+	columns []column
+	width   float32
+}
+
+type column struct {
+	heading  string
+	width    float32
+	drawBody func(draw.Rect) // or nil
+}
+
+// fitStrip returns the roomiest strip for a text that is at most as wide as room. It returns the zero strip if none
+// fits, or if the text has no drawing.
+func fitStrip(c widget.Surface, t *entrytext.Text, scale, room float32) *strip {
+	for density := roomy; density <= terse; density++ {
+		s := &strip{c: c, scale: scale, density: density}
+		if t.Comparison != nil {
+			s.addComparison(t.Comparison)
+		} else if t.Session != nil {
+			s.addSession(t.Session)
+		}
+		if s.width <= room {
+			return s
+		}
+	}
+	return &strip{}
+}
+
+// length returns one of two lengths at scale 1, in points.
+func (s *strip) length(ifRoomy, otherwise float32) float32 {
+	if s.density == roomy {
+		return ifRoomy * s.scale
+	}
+	return otherwise * s.scale
+}
+
+// add adds a column that has room for its heading and for a body of a width.
+func (s *strip) add(h entrytext.Heading, width float32, drawBody func(draw.Rect)) {
+	heading := h.Full
+	if s.density == terse {
+		heading = h.Short
+	}
+	width = max(width, text.Width(draw.Sans, leastType*s.scale, heading)+s.length(10, 3))
+	s.columns = append(s.columns, column{heading, width, drawBody})
+	s.width += width
+}
+
+// boxWidth returns the width of a box around a text.
+func (s *strip) boxWidth(line string) float32 {
+	return text.Width(draw.SansBold, s.length(14, 12), line) + s.length(28, 8)
+}
+
+func (s *strip) write(r draw.Rect, line string, font draw.Font, ink draw.Color) {
+	s.c.List.Text(r.Center(), line, font, s.length(14, 12), draw.Center, ink)
+}
+
+// draw draws the strip in the middle of r.
+func (s *strip) draw(r draw.Rect) {
+	r = widget.MiddleRow(r, stripHeight*s.scale, 0)
+	widget.CutLeft(&r, (r.W-s.width)/2)
+	for _, col := range s.columns {
+		body := widget.CutLeft(&r, col.width)
+		above := widget.CutTop(&body, headingHeight*s.scale)
+		if col.heading != "" {
+			s.c.List.Text(above.Center(), col.heading, draw.Sans, leastType*s.scale, draw.Center, s.c.Theme.Dim)
+		}
+		if col.drawBody != nil {
+			col.drawBody(body)
+		}
+	}
+}
+
+func (s *strip) addComparison(c *entrytext.Comparison) {
+	var none entrytext.Heading
+	th := s.c.Theme
+	for _, g := range c.Groups {
+		s.add(g.Heading, s.slotPitch()*float32(len(g.Slots)), func(r draw.Rect) { s.drawSlots(r, g) })
+		s.add(none, s.length(12, 6), nil)
+	}
+	for i, side := range c.Sides {
+		if i > 0 {
+			s.add(none, s.length(38, 20), func(r draw.Rect) { s.drawSigns(r, c.Signs) })
+		}
+		s.add(side.Heading, s.boxWidth(side.Lines[len(side.Lines)-1]), func(r draw.Rect) { s.drawSide(r, side, len(c.Signs)) })
+	}
+	s.add(none, s.length(28, 10), func(r draw.Rect) {
+		s.c.List.Rect(draw.Rect{X: r.Center().X, Y: r.Y - leastType*s.scale, W: 1, H: r.H + leastType*s.scale}, 0, th.Line)
+	})
+	s.add(c.Question, s.length(64, 46), func(r draw.Rect) {
+		if c.Answer == "" {
+			s.write(r, "in flight", draw.Sans, th.Dim)
+			return
+		}
+		s.c.List.Text(r.Center(), c.Answer, draw.SansBold, 21*s.scale, draw.Center, s.inkFor(c.Answer == entrytext.Yes))
+	})
+}
+
+// inkFor returns the colour of a sign or an answer. A refusal is no fault, so it is not red.
+func (s *strip) inkFor(favourable bool) draw.Color {
+	if favourable {
+		return s.c.Theme.OK
+	}
+	return s.c.Theme.Warning
+}
+
+// drawSide draws one of the compared things. The lines that have a sign are bold.
+func (s *strip) drawSide(r draw.Rect, side entrytext.Side, signs int) {
+	th := s.c.Theme
+	if color := th.Term(side.Term); side.Term != 0 {
+		s.c.List.Box(r, 6*s.scale, th.Panel.Mix(color, 0.25), color, 1.5)
+	} else {
+		s.c.List.Box(r, 6*s.scale, th.Raised, th.Line, 1)
+	}
+	r = r.Inset(2)
+	height := r.H / float32(len(side.Lines))
+	for i, line := range side.Lines {
+		font := draw.Sans
+		if i < signs && side.Term != 0 {
+			font = draw.SansBold
+		}
+		s.write(widget.CutTop(&r, height), line, font, th.Text)
+	}
+}
+
+// drawSigns draws the signs below each other. They are strokes, because those of the font are too faint.
+func (s *strip) drawSigns(r draw.Rect, signs []string) {
+	size := s.length(8, 6)
+	if len(signs) > 1 {
+		size = 5 * s.scale
+	}
+	for i, sign := range signs {
+		y := r.Y + r.H*(float32(i)+0.5)/float32(len(signs))
+		at := func(dx, dy float32) draw.Point { return draw.Point{X: r.Center().X + dx*size, Y: y + dy*size} }
+		stroke := func(points ...draw.Point) {
+			s.c.List.RoundLine(s.inkFor(sign == "=" || sign == ">"), size/3, points...)
+		}
+		switch sign {
+		case "<":
+			stroke(at(1, -0.8), at(-1, 0), at(1, 0.8))
+		case ">":
+			stroke(at(-1, -0.8), at(1, 0), at(-1, 0.8))
+		default:
+			stroke(at(-1, -0.45), at(1, -0.45))
+			stroke(at(-1, 0.45), at(1, 0.45))
+		}
+		if sign == "≠" {
+			stroke(at(0.5, -1.2), at(-0.5, 1.2))
+		}
+	}
+}
+
+func (s *strip) slotPitch() float32 { return s.length(50, 30) }
+
+// drawSlots draws the servers that have confirmed an entry: the leader filled and a follower open, as in the cluster.
+func (s *strip) drawSlots(r draw.Rect, g entrytext.Group) {
+	th := s.c.Theme
+	widget.CutLeft(&r, (r.W-s.slotPitch()*float32(len(g.Slots)))/2)
+	for _, id := range g.Slots {
+		slot := widget.MiddleRow(widget.CutLeft(&r, s.slotPitch()), 30*s.scale, 0).Inset(2 * s.scale)
+		switch id {
+		case raft.None:
+			s.c.List.DashedBox(slot, slot.H/2, 0, th.Dim, 1.25, 4, 3)
+		case g.Leader:
+			s.c.List.Rect(slot, slot.H/2, th.Term(g.Term))
+			s.write(slot, names.Server(id), draw.SansBold, th.OnTerm)
+		default:
+			s.c.List.Box(slot, slot.H/2, th.Panel, th.Term(g.Term), 2)
+			s.write(slot, names.Server(id), draw.SansBold, th.Text)
+		}
+	}
+}
+
+func (s *strip) addSession(row *entrytext.SessionRow) {
+	th := s.c.Theme
+	cell := func(full, short, value string, fill, ink draw.Color) {
+		s.add(entrytext.Heading{Full: full, Short: short}, s.boxWidth(value), func(r draw.Rect) {
+			s.c.List.Rect(r.Inset(1), 4*s.scale, fill)
+			s.write(r, value, draw.SansBold, ink)
+		})
+		s.add(entrytext.Heading{}, 0, nil)
+	}
+	cell(row.Server+"'s session table", row.Server+"'s table", row.Client, th.Raised, th.Text)
+	cell("request", "request", row.Request, th.OK, th.Background)
+	cell("saved reply", "reply", row.Reply, th.OK, th.Background)
+}
+
+// addEvidenceNode describes the drawing of a text to a screen reader, even if it has had no room.
+func addEvidenceNode(c widget.Surface, prefix string, t *entrytext.Text, r draw.Rect) {
+	if t.Comparison != nil {
+		c.Add(ui.Node{ID: prefix + "/comparison", Role: ui.RoleText, Label: t.Comparison.Name, Value: t.Comparison.String(), Rect: r})
+	} else if row := t.Session; row != nil {
+		value := "client " + row.Client + ", request " + row.Request + ", saved reply " + row.Reply
+		c.Add(ui.Node{ID: prefix + "/session", Role: ui.RoleText, Label: row.Server + "'s session table", Value: value, Rect: r})
+	}
+}
+
+// DrawAtStop draws the comparison of a lesson below a line, with its name at the left.
+func DrawAtStop(c widget.Surface, r draw.Rect, scale float32, comparison *entrytext.Comparison) {
+	t := &entrytext.Text{Comparison: comparison}
+	r = widget.MiddleRow(r, r.H, cardPadding*scale)
+	addEvidenceNode(c, "lesson", t, r)
+	line := widget.CutTop(&r, 1)
+	name := widget.CutLeft(&r, 52*scale)
+	s := fitStrip(c, t, scale, r.W)
+	if s.width == 0 {
+		return
+	}
+
+	c.List.Rect(line, 0, c.Theme.Line)
+	at := draw.Point{X: name.X, Y: name.Center().Y + headingHeight*scale/2}
+	c.List.Text(at, comparison.Name, draw.SansBold, 14*scale, draw.Left, c.Theme.Dim)
+	s.draw(widget.CutLeft(&r, s.width))
+}
