@@ -9,31 +9,40 @@ import (
 
 // People often write a command beside the term of an entry, as in "S1: 1(x=2) 1(y=3)". The logs keep only
 // the terms. But two different commands with the same index and term violate Log Matching, so this file
-// remembers the commands and compares them between the rows.
+// remembers the commands and compares them between the rows. A row is a line during parsing, and a [Row] is
+// the finished log of a server.
 
-// annotation is ignored text in parentheses after an entry, such as the command in "1(x=2)".
+// annotation is ignored text in parentheses after an entry. "S1: 1(x=2) 1 2 (slow)" has two:
+//
+//	{text: "x=2", entriesAfter: 2, inline: true}
+//	{text: "slow", entriesAfter: 0, inline: false}
 type annotation struct {
 	text         string
-	entriesAfter int // the number of entries after it
-	// inline is false for text after the end of a row, which may describe the server instead.
-	inline bool
+	entriesAfter int  // locates its entry, from the end of the log
+	inline       bool // false for text apart from the last entry, which may describe the server instead
 }
 
-// annotate records a remark in parentheses as the annotation of the entry before it. It does nothing if
-// no entry precedes the remark.
-func (r *row) annotate(m remark) {
-	end := len(strings.TrimRight(r.text, " "))
-	cellsStart := end - len(strings.TrimRight(r.cells, " "))
-	if m.offset <= cellsStart || !hasDigit(r.text[cellsStart:m.offset]) {
-		return
+// annotationOf returns a remark as the annotation of the entry before it. ok is false if there is no such entry.
+func (r *row) annotationOf(m remark) (a annotation, ok bool) {
+	before, after := r.text[:m.offset], r.text[m.offset:]
+	labelLength := len(strings.TrimRight(r.text, " ")) - len(strings.TrimRight(r.cells, " ")) // the cells end the text
+	followsEntry := len(before) > labelLength && hasDigit(before[labelLength:])
+	if !followsEntry {
+		return annotation{}, false
 	}
-	wordsAfter := strings.FieldsFunc(r.text[m.offset:], isSeparator)
-	entriesAfter := len(slices.DeleteFunc(wordsAfter, func(w string) bool { return !hasDigit(w) }))
+
+	a.text = m.text
+	for _, word := range splitWords(after) {
+		if hasDigit(word) {
+			a.entriesAfter++
+		}
+	}
 	if r.hasPairs() {
-		entriesAfter /= 2 // each entry has two numbers
+		a.entriesAfter /= 2 // each entry has an index and a term
 	}
-	attached := hasDigit(r.text[m.offset-1 : m.offset])
-	r.annotations = append(r.annotations, annotation{m.text, entriesAfter, attached || entriesAfter > 0})
+	_, touchedDigits := cutDigits(before)
+	a.inline = touchedDigits != "" || a.entriesAfter > 0
+	return a, true
 }
 
 // command returns the annotation of the entry Log[i], or "".
@@ -46,8 +55,8 @@ func (r *Row) command(i int) string {
 	return ""
 }
 
-func (r *Row) hasInlineAnnotation() bool {
-	return slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline })
+func hasInline(annotations []annotation) bool {
+	return slices.ContainsFunc(annotations, func(a annotation) bool { return a.inline })
 }
 
 var (
@@ -65,12 +74,14 @@ func CompareCommands(rows []Row) (conflict string, doubts []string) {
 	const rule = "A leader creates only one entry at an index in its term (Log Matching, §5.3)."
 	for k, b := range rows {
 		for _, a := range rows[:k] {
-			inline := a.hasInlineAnnotation() || b.hasInlineAnnotation()
+			inline := hasInline(a.annotations) || hasInline(b.annotations)
 			for i := range min(len(a.Log), len(b.Log)) {
 				first, second := plainCommand(a.command(i)), plainCommand(b.command(i))
-				if a.Log[i] != b.Log[i] || first == "" || second == "" || first == second {
+				commandsDiffer := first != "" && second != "" && first != second
+				if a.Log[i] != b.Log[i] || !commandsDiffer {
 					continue
 				}
+
 				difference := fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q.", i+1, a.Log[i], a.ID, a.command(i), b.ID, b.command(i))
 				assignments := assignment.MatchString(first) && assignment.MatchString(second)
 				if inline && assignments {

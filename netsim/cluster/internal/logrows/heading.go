@@ -6,44 +6,86 @@ import (
 	"strings"
 )
 
-// A table of logs may have a heading, such as "index 1 2 3". This file checks that the heading and the
-// columns agree with our reading of the table, in which each cell is one entry and the first cell is
-// index 1. Otherwise a column such as currentTerm would silently become an entry.
+// A table of logs may have a heading, such as "index 1 2 3". This file recognises it, and checks that it
+// agrees with our reading of the table, in which each cell is one entry and the first cell is index 1.
+// Otherwise a column such as currentTerm would silently become an entry.
 
-// checkHeading refuses a heading with a column that has no entries, such as currentTerm. head is the line
-// above the first row, and may also be a title. indexed says that head is known to list the indexes.
-func checkHeading(head, first *row, indexed bool) error {
-	words := tokens(head.text)
-	border := strings.IndexAny(head.text, "|\t,;")
+// columnNames has the words of a heading. For "Server | idx1 | idx2", overLabels is [server], and
+// overEntries is [idx1 idx2]. If the columns are not apparent, all words are in overLabels.
+type columnNames struct{ overLabels, overEntries []string }
+
+// splitNames divides the words of a heading after its prefix labelPart.
+func splitNames(heading, labelPart string) columnNames {
+	words := tokens(heading)
+	n := len(tokens(labelPart))
+	return columnNames{overLabels: words[:n], overEntries: words[n:]}
+}
+
+// borderedNames reads head as a row of the same table as firstLog. ok is false unless both have the same
+// kind of border between their cells.
+func borderedNames(head, firstLog *row) (names columnNames, ok bool) {
+	at := strings.IndexAny(head.text, tableBorders)
+	sharesBorder := at >= 0 && strings.Contains(firstLog.text, head.text[at:at+1])
 	isSentence := hasAny(head.text, ".", "?", ":")
-	isTableHead := border >= 0 && strings.Contains(first.text, head.text[border:border+1]) && !isSentence
-	namesColumns := len(words) <= 6 && slices.ContainsFunc(words, func(w string) bool { return oneOf(w, "server node log") })
-	if !isTableHead && !indexed && !namesColumns {
+	if !sharesBorder || isSentence {
+		return columnNames{}, false
+	}
+	if head.kind == unlabelled {
+		return columnNames{overEntries: tokens(head.text)}, true
+	}
+	cells := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
+	return splitNames(cells, beforeAny(cells, tableBorders)), true
+}
+
+// checkHeading checks a line that is known to list the indexes.
+func checkHeading(head, firstLog *row) error {
+	names, ok := borderedNames(head, firstLog)
+	if !ok {
+		names = columnNames{overLabels: tokens(head.text)}
+	}
+	return names.check(head)
+}
+
+// checkTitle checks the text directly above the logs, if it seems to name columns, as "Server  Term  Log" does.
+func checkTitle(title, firstLog *row) error {
+	if names, ok := borderedNames(title, firstLog); ok {
+		return names.check(title)
+	}
+
+	const maxNames = 6 // a longer line is a sentence
+	words := tokens(title.text)
+	if len(words) > maxNames || !anyOneOf(words, "server node log") {
 		return nil
 	}
 
-	// The first words of the heading stand above the labels, as "Server" does, and name no entries.
-	labelWords := len(words)
-	if isTableHead && head.kind == unlabelled {
-		labelWords = 0
-	} else if isTableHead {
-		text := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
-		labelWords = len(tokens(text[:strings.IndexAny(text+"|", "|\t,;")]))
-	} else if label, _, ok := strings.Cut(strings.TrimSpace(head.text), "  "); ok && !indexed {
-		labelWords = len(tokens(label)) // blanks align the columns
+	labelPart, _, _ := strings.Cut(strings.TrimSpace(title.text), "  ") // blanks align the columns
+	names := splitNames(title.text, labelPart)
+	if hasDigit(title.text) {
+		// The last two words of "Server logs after term 3" name no column.
+		beforeLastTwo := max(len(words)-2, 0)
+		names.overLabels = names.overLabels[:min(len(names.overLabels), beforeLastTwo)]
+	}
+	return names.check(title)
+}
+
+// check refuses a column that has no entries, and indexes that do not count from 1.
+func (c columnNames) check(head *row) error {
+	const noEntries = "the column %.20q has no entries: remove it. Write a current term " + termExample
+	for _, word := range c.overLabels {
+		name, _ := cutDigits(word)
+		if name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") {
+			return head.fail(noEntries, word)
+		}
 	}
 
 	var indexes []string
-	for i, word := range words {
-		name := strings.TrimRight(word, "0123456789")
-		if name != word && i >= labelWords {
-			indexes = append(indexes, word[len(name):])
+	for _, word := range c.overEntries {
+		name, index := cutDigits(word)
+		if name != "" && !oneOf(name, "log logs entry entries terms index idx i of") {
+			return head.fail(noEntries, word)
 		}
-		endsTitle := !isTableHead && !indexed && hasDigit(head.text) && i >= len(words)-2 // "Logs after term 3"
-		namesState := name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") && !endsTitle
-		unknownColumn := i >= labelWords && name != "" && !oneOf(name, "log logs entry entries terms index idx i of")
-		if namesState || unknownColumn {
-			return head.fail("the column %.20q has no entries: remove it. Write a current term %s", word, termExample)
+		if index != "" {
+			indexes = append(indexes, index)
 		}
 	}
 	if indexes != nil && !countsUp(indexes) {
@@ -94,70 +136,35 @@ func headingRemarks(rows []row, heading *row) []string {
 	return []string{"The first row is the log of S1. If it has the indexes, remove it."}
 }
 
-// span is the position of a word in its line. It covers the characters from the offset from to before the
-// offset to.
-type span struct{ from, to int }
-
-// spans returns the places of the words in a row that has only blanks between them, or nil.
-func (r *row) spans() (spans []span) {
-	if strings.ContainsAny(r.cells, ",;|([") || strings.Contains(r.text, "\t") {
-		return nil
+// isHeading reports whether the first row has the indexes of the other rows.
+func isHeading(rows []row) bool {
+	if len(rows) < 2 {
+		return false
 	}
-	text := []rune(r.text)
-	end := len(text)
-	for _, word := range slices.Backward(r.words()) {
-		for end > 0 && isSeparator(text[end-1]) {
-			end--
-		}
-		from := max(end-len([]rune(word)), 0)
-		spans, end = append(spans, span{from, end}), from
+	head, next := &rows[0], &rows[1]
+	if head.kind == numbered { // "Server 1 2 3"
+		firstServerFollows := slices.ContainsFunc(rows[1:], func(r row) bool {
+			isFirstServer := r.kind == numbered && r.number == 1
+			return isFirstServer || r.kind == lettered
+		})
+		oneStandsAlone := !head.punctuated && strings.Contains(head.typed, " 1 ") // unlike "S1 2 3"
+		return firstServerFollows && oneStandsAlone && countsUp(head.indexes())
 	}
-	slices.Reverse(spans)
-	return spans
+	return countsUp(head.words()) && (head.aboveTableRule || labelSuggestsHeading(head, next))
 }
 
-// checkColumns refuses a row with more entries than indexes, and blanks in the place of an entry. Without
-// a heading with indexes, the longest row shows the columns.
-func checkColumns(rows []row, heading *row) error {
-	var columns []span
-	for _, r := range rows {
-		if spans := r.spans(); len(spans) > len(columns) {
-			columns = spans
-		}
+// indexes returns the numbers of a heading. In "Server 1 2 3", newRow has taken the 1 for a part of the label.
+func (r *row) indexes() []string {
+	if r.kind == numbered {
+		return append([]string{fmt.Sprint(r.number)}, r.words()...)
 	}
-	maxEntries := MaxText
-	if heading != nil {
-		maxEntries = len(heading.words())
-		if heading.kind == numbered { // "Server 1 2 3"
-			maxEntries++
-		} else if spans := heading.spans(); spans != nil {
-			columns = spans
-		}
-	}
-	for _, r := range rows {
-		if words, _ := r.entries(r.hasPairs()); len(words) > maxEntries {
-			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`", len(words), maxEntries)
-		}
-		spans := r.spans()
-		if len(spans) == 0 || len(columns) == 0 {
-			continue
-		}
-		label := string([]rune(strings.Map(normalize, r.whole))[:spans[0].from])
-		previousEnd := len([]rune(strings.TrimRight(label, " ")))
-		if previousEnd == 0 {
-			previousEnd = -1
-		}
-		for i, s := range spans {
-			if i == 0 && previousEnd >= columns[0].from {
-				break // the label covers the first column, so the row is not aligned
-			}
-			followsWideGap := s.from-previousEnd >= 3
-			reachesNextColumn := i+1 < len(columns) && s.to > columns[i+1].from
-			if followsWideGap && reachesNextColumn && hasDigit(r.words()[i]) {
-				return &Error{r.line, fmt.Errorf("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", i+1, ErrHole)}
-			}
-			previousEnd = s.to
-		}
-	}
-	return nil
+	return r.words()
+}
+
+// labelSuggestsHeading reports whether the label of the first row sets it apart from the next one.
+func labelSuggestsHeading(head, next *row) bool {
+	saysIndex := strings.Contains(strings.ToLower(head.typed), "ind")
+	namesNoServer := head.kind == unlabelled || head.kind == other
+	unlikeNext := namesNoServer && next.kind != head.kind
+	return saysIndex || unlikeNext
 }

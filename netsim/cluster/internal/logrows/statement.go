@@ -13,14 +13,28 @@ import (
 // has crashed". This file recognises a few such sentences, and treats each like a label of that server's
 // row.
 
-var (
-	shortTerm = regexp.MustCompile(`\b((?:leader|leads|follower|candidate)(?: in| of| for| at)?) +t ?=? ?(\d+)\b`)
-
-	// These match the words of a whole line.
-	serverLeads  = regexp.MustCompile(`^(?:s|server |node )(\d+) (?:leads|is (?:now )?(?:the )?(?:current |new )?leader)(?:(?: for| of| in| at)? term (\d+))?$`)
-	leaderIs     = regexp.MustCompile(`^(?:the )?(?:current |new )?leader(?:(?: for| of| in| at) term (\d+))? is (?:s|server |node )(\d+)$`)
-	serverIsDown = regexp.MustCompile(`^(?:s|server |node )(\d+) (?:has crashed|has failed|is down|is offline)$`)
+// The parts of a statement. Each of serverPattern and termPattern captures a number.
+const (
+	serverPattern = `(?:s|server |node )(\d+)`
+	termPattern   = ` term (\d+)`
+	theLeader     = `(?:the )?(?:current |new )?leader`
+	preposition   = `(?: for| of| in| at)`
 )
+
+// These match a whole line, in lower case and without punctuation.
+var (
+	// "s1 leads", "server 1 is now the leader for term 3"
+	serverLeads = wholeLine(serverPattern + ` (?:leads|is (?:now )?` + theLeader + `)` + optional(optional(preposition)+termPattern))
+	// "the leader of term 3 is s1"
+	leaderIs = wholeLine(theLeader + optional(preposition+termPattern) + ` is ` + serverPattern)
+	// "s2 has crashed"
+	serverIsDown = wholeLine(serverPattern + ` (?:has crashed|has failed|is down|is offline)`)
+)
+
+func wholeLine(pattern string) *regexp.Regexp { return regexp.MustCompile("^" + pattern + "$") }
+func optional(pattern string) string          { return "(?:" + pattern + ")?" }
+
+var shortTerm = regexp.MustCompile(`\b((?:leader|leads|follower|candidate)` + optional(preposition) + `) +t ?=? ?(\d+)\b`)
 
 // spellTerm replaces the short form in "leader in t3" with "term 3".
 func spellTerm(text string) string { return shortTerm.ReplaceAllString(text, "$1 term $2") }
@@ -32,59 +46,54 @@ type statement struct {
 	leader, down bool
 }
 
-// parseStatement reads a line such as "S1 is the leader for term 3." For any other line, server is "".
-func parseStatement(line string) statement {
+// parseStatement reads a line such as "S1 is the leader for term 3." A question is no statement.
+func parseStatement(line string) (s statement, ok bool) {
 	if strings.Contains(line, "?") {
-		return statement{}
+		return statement{}, false
 	}
 	text := spellTerm(strings.Join(tokens(line), " "))
 	if m := serverLeads.FindStringSubmatch(text); m != nil {
-		return statement{server: m[1], term: m[2], leader: true}
+		return statement{server: m[1], term: m[2], leader: true}, true
 	}
 	if m := leaderIs.FindStringSubmatch(text); m != nil {
-		return statement{server: m[2], term: m[1], leader: true}
+		return statement{server: m[2], term: m[1], leader: true}, true
 	}
 	if m := serverIsDown.FindStringSubmatch(text); m != nil {
-		return statement{server: m[1], down: true}
+		return statement{server: m[1], down: true}, true
 	}
-	return statement{}
+	return statement{}, false
+}
+
+// fits reports whether the statement is about the server of a row, and agrees with its term.
+func (s statement) fits(r row) bool {
+	server, valid := number(s.server)
+	term, hasTerm := number(s.term)
+	sameServer := valid && r.hasServerNumber() && r.number == server
+	contradictsRow := hasTerm && r.hasTerm && r.term != raft.Term(term)
+	return sameServer && term <= MaxTerm && !contradictsRow
+}
+
+func (s statement) applyTo(server *serverState) {
+	server.leader = server.leader || s.leader
+	server.down = server.down || s.down
+	if term, ok := number(s.term); ok {
+		server.term = raft.Term(term)
+		server.hasTerm = true
+	}
 }
 
 // applyStatements turns the statements among the lines around the rows into labels. It returns the other
 // lines, and a sentence for each statement. A statement that contradicts the term of its row has no effect.
 func applyStatements(around, rows []row) (others []row, remarks []string) {
 	for _, line := range around {
-		s := parseStatement(line.typed)
-		server, _ := number(s.server)
-		term, hasTerm := number(s.term)
-		i := slices.IndexFunc(rows, func(r row) bool { return r.hasServerNumber() && r.number == server })
-		contradictsRow := i >= 0 && hasTerm && rows[i].hasTerm && rows[i].term != raft.Term(term)
-		if i < 0 || term > MaxTerm || contradictsRow {
+		s, isStatement := parseStatement(line.typed)
+		i := slices.IndexFunc(rows, s.fits)
+		if !isStatement || i < 0 {
 			others = append(others, line)
 			continue
 		}
-		r := &rows[i]
-		r.leader = r.leader || s.leader
-		r.down = r.down || s.down
-		if hasTerm {
-			r.term = raft.Term(term)
-			r.hasTerm = true
-		}
-		remarks = append(remarks, fmt.Sprintf("Line %d is read as a label of S%d.", line.line, server))
+		s.applyTo(&rows[i].serverState)
+		remarks = append(remarks, fmt.Sprintf("Line %d is read as a label of S%d.", line.line, rows[i].number))
 	}
 	return others, remarks
-}
-
-// mayNameLeader reports whether ignored text may say that a server leads, unlike a title or a question.
-func mayNameLeader(text string) bool {
-	hasRole := slices.ContainsFunc(tokens(text), func(w string) bool { return oneOf(w, "leader leads elected won") })
-	hasSubject := strings.HasPrefix(text, "(") || highestServer(text) > 0
-	return hasRole && hasSubject && !strings.Contains(text, "?")
-}
-
-// saysRestarted reports whether a remark says that its server runs again.
-func saysRestarted(text string) bool {
-	words := slices.DeleteFunc(tokens(text), func(w string) bool { return oneOf(w, "and but then now later since again has is was came") })
-	isOther := func(w string) bool { return !oneOf(w, "restarted restarts rebooted recovered back up online running") }
-	return len(words) > 0 && !slices.ContainsFunc(words, isOther)
 }

@@ -1,0 +1,141 @@
+package logrows
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// This file converts the cells of a row, which are the text after its label, to the terms of a log.
+
+// entries returns the word of each entry. pairs says that some row of the picture has pairs of index and
+// term, so that "(1,2)" is such a pair too.
+func (r *row) entries(pairs bool) ([]string, error) {
+	if r.err != nil {
+		return nil, r.err
+	}
+	if strings.Contains(r.cells, "(") {
+		if pairs {
+			return termsOfPairs(r.cells)
+		}
+		if err := checkParentheses(r.cells); err != nil {
+			return nil, err
+		}
+	}
+	return entriesOfCells(r.cells)
+}
+
+// hasPairs reports whether the cells are several groups in parentheses.
+func (r *row) hasPairs() bool { return strings.Count(r.cells, "(") > 1 }
+
+// termsOfPairs reads pairs of index and term, in either order. Both "(1,5) (2,7)" and "(5,1) (7,2)" have
+// the terms 5 and 7.
+func termsOfPairs(text string) ([]string, error) {
+	groups := strings.Split(text, "(")
+	if len(splitWords(groups[0])) > 0 {
+		return nil, errPairs
+	}
+
+	var left, right []string
+	for _, group := range groups[1:] {
+		pair := splitWords(group)
+		if len(pair) != 2 {
+			return nil, errPairs
+		}
+		left = append(left, pair[0])
+		right = append(right, pair[1])
+	}
+
+	switch {
+	case countsUp(left):
+		return right, nil
+	case countsUp(right):
+		return left, nil
+	}
+	return nil, errPairs
+}
+
+var errPairs = errors.New("pairs need indexes that count from 1, like `(1,1) (2,1) (3,2)`")
+
+// checkParentheses accepts parentheses around a whole log, as in "(1 1 2)". It refuses "(1,2)" and "1 1 (2)".
+func checkParentheses(text string) error {
+	words := splitWords(text)
+	mayBePair := strings.Count(text, "(") == 1 && len(words) == 2 && slices.Contains(words, "1")
+	if mayBePair {
+		return errors.New("this can be two terms, or an index and a term: write only the terms, like `1 1`")
+	}
+
+	_, afterOpening, _ := strings.Cut(text, "(")
+	inside, _, _ := strings.Cut(afterOpening, ")")
+	if len(splitWords(inside)) < len(words) {
+		return errors.New("a number in brackets may be no entry: remove it, or write a current term " + termExample)
+	}
+	return nil
+}
+
+// ErrHole is the error for an empty cell before an entry.
+var ErrHole = errors.New("a log has no holes (Log Matching, §5.3)")
+
+// entriesOfCells reads a plain list of entries. Empty cells at its end only fill a table, so "1,2,," has
+// two entries. But "1,,2" has a hole.
+func entriesOfCells(text string) (words []string, err error) {
+	filledCells := 0
+	for _, cell := range splitCells(text) {
+		cellWords := splitWords(cell)
+		if len(cellWords) == 0 {
+			cellWords = []string{"-"}
+		}
+		if hasDigit(cell) {
+			filledCells++
+		}
+		words = append(words, cellWords...)
+	}
+
+	for len(words) > 0 && isEmptyCell(words[len(words)-1]) {
+		words = words[:len(words)-1]
+	}
+	if i := slices.IndexFunc(words, isEmptyCell); i >= 0 {
+		return nil, fmt.Errorf("index %d is empty, but %w", i+1, ErrHole)
+	}
+
+	logBesideOtherCells := filledCells > 1 && len(words) > filledCells // "3 | 1 1 2"
+	if logBesideOtherCells && visibleBorder.MatchString(text) && !slices.ContainsFunc(words, hasLetter) {
+		return nil, errors.New("a cell with several terms seems to be the log, and the others seem to be no entries: write only the terms, like `S1: 1 1 2`")
+	}
+	return words, nil
+}
+
+var visibleBorder = regexp.MustCompile(`[,;|]`)
+
+// splitCells splits a text at its visible borders, or else at its tabs. It keeps empty cells.
+func splitCells(text string) []string {
+	if visibleBorder.MatchString(text) {
+		return visibleBorder.Split(text, -1)
+	}
+	log := strings.TrimSpace(text)
+	if strings.Contains(log, " ") && !strings.Contains(log, "\t") {
+		return []string{log} // blanks separate the terms, so the tabs before them only align the row
+	}
+	return strings.Split(text, "\t")
+}
+
+func isEmptyCell(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
+
+// terms converts the words of a log.
+func terms(words []string) (log []raft.Term, err error) {
+	if len(words) > MaxEntries {
+		return nil, fmt.Errorf("a given log has at most %d entries", MaxEntries)
+	}
+	for _, word := range words {
+		n, ok := number(word)
+		if !ok || n < 1 || n > MaxTerm {
+			return nil, fmt.Errorf("%.20q is no term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
+		}
+		log = append(log, raft.Term(n))
+	}
+	return log, nil
+}

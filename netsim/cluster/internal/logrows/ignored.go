@@ -1,0 +1,84 @@
+package logrows
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Text that is no part of a log must not vanish silently. This file reports it, and refuses it if it could
+// change the answer.
+
+// ignoredRemarks returns sentences that tell the user which text had no effect: the lines around the
+// rows, and the remarks and stars in the rows.
+func ignoredRemarks(around, rows []row) (remarks []string) {
+	var texts []string
+	for _, r := range around {
+		texts = append(texts, r.typed)
+	}
+	for _, r := range rows {
+		texts = append(texts, r.remarks...)
+	}
+	if slices.ContainsFunc(rows, func(r row) bool { return r.starred }) {
+		remarks = append(remarks, "A * beside an entry is ignored. If it marks committed entries, write a line like `committed 2`.")
+	}
+	if len(texts) == 0 {
+		return remarks
+	}
+
+	quoted := fmt.Sprintf("%.40q", texts[0])
+	if len(texts) > 1 {
+		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
+	}
+	remarks = append(remarks, "Ignored: "+quoted+".")
+	hasCommands := func(r row) bool { return hasInline(r.annotations) }
+	if slices.ContainsFunc(rows, hasCommands) {
+		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
+	}
+	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {
+		remarks = append(remarks, fmt.Sprintf("The answer does not check %.40q. For a present leader, write a label like `S1 (leader, term 3)`.", texts[i]))
+	}
+	return remarks
+}
+
+// checkSkipped refuses ignored text that describes a further server, or states current terms.
+func checkSkipped(skipped, rows []row) error {
+	for _, r := range skipped {
+		text := strings.Map(normalize, r.typed)
+		if hasDigit(text) && hasAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
+			return r.fail("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.typed, termExample)
+		}
+		if n := statedSize(tokens(text)); n != 0 && n != len(rows) {
+			return r.fail("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.typed, n, n)
+		}
+	}
+	for _, r := range slices.Concat(skipped, rows) {
+		if n := highestServer(r.typed); n > max(len(rows), rows[0].number) {
+			return r.fail("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
+		}
+	}
+	return nil
+}
+
+// statedSize returns the number in words such as "N = 5" or "five servers", or 0.
+func statedSize(words []string) int {
+	for i, word := range words {
+		n, ok := number(word)
+		if !ok {
+			n = slices.Index(strings.Fields("one two three four five six seven eight nine"), word) + 1
+		}
+		valueOfN := i > 0 && words[i-1] == "n"
+		countsServers := n > 1 && i+1 < len(words) && oneOf(words[i+1], "servers nodes replicas peers server node")
+		if n > 0 && (valueOfN || countsServers) {
+			return n
+		}
+	}
+	return 0
+}
+
+// mayNameLeader reports whether ignored text may say that a server leads, unlike a title or a question.
+func mayNameLeader(text string) bool {
+	hasRole := anyOneOf(tokens(text), "leader leads elected won")
+	hasSubject := strings.HasPrefix(text, "(") || highestServer(text) > 0
+	return hasRole && hasSubject && !strings.Contains(text, "?")
+}

@@ -1,0 +1,118 @@
+package logrows
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// layout divides the lines of a text by their purpose:
+//
+//	Consider these three logs.     around
+//	index  1 2 3                   heading
+//	S1:    1 1 2                   logs
+//	S2:    1 1                     logs
+//	Which server can be elected?   around
+type layout struct {
+	logs    []row
+	heading *row  // the row with the indexes, or nil
+	around  []row // the lines above the logs, and then those below them, from the last one upwards
+}
+
+// findLayout refuses a table that seems to have another form than one row of terms for each server.
+func findLayout(rows []row) (layout, error) {
+	above, table, below := trimText(rows)
+	l := layout{logs: table, around: slices.Concat(above, below)}
+
+	if isHeading(table) {
+		l.heading = &table[0]
+		l.logs = table[1:]
+		return l, cmp.Or(checkUnlabelled(l.heading, l.logs), checkHeading(l.heading, &l.logs[0]))
+	}
+	if err := checkFirstIndex(table); err != nil {
+		return l, err
+	}
+	if len(above) == 0 || len(table) == 0 {
+		return l, nil
+	}
+	title := &above[len(above)-1]
+	return l, cmp.Or(checkUnlabelled(title, table), checkTitle(title, &table[0]))
+}
+
+// trimText cuts the titles and questions from both ends of rows. below is in reverse order.
+func trimText(rows []row) (above, table, below []row) {
+	// A short line such as "Question 3" is a title, unless the servers have free names too, as in "Alice 3".
+	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !r.isProse() })
+	isText := func(r *row) bool {
+		if _, isStatement := parseStatement(r.typed); isStatement || r.listsServers() {
+			return true
+		}
+		if r.isLabelWithTerms() {
+			return false
+		}
+		return r.isProse() || (hasUsualLabels && r.mayBeTitle())
+	}
+
+	start, end := 0, len(rows)
+	for start < end && isText(&rows[start]) {
+		start++
+	}
+	for start < end && isText(&rows[end-1]) {
+		end--
+		below = append(below, rows[end])
+	}
+	return rows[:start], rows[start:end], below
+}
+
+// isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
+func (r *row) isProse() bool {
+	const minWords = 3 // after the label
+	textWords := slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })
+	hasServerLabel := r.kind == numbered && r.punctuated
+	return len(textWords) >= minWords && hasLetter(r.words()[0]) && !hasServerLabel
+}
+
+// listsServers reports whether a row is like "S1 S2 S3".
+func (r *row) listsServers() bool {
+	words := r.words()
+	secondIsServer := len(words) > 0 && highestServer(words[0]) > 0
+	return r.kind == numbered && secondIsServer && !strings.Contains(r.text, ":")
+}
+
+// isLabelWithTerms reports whether a row is like "Others: 1", and unlike "Points: 5".
+func (r *row) isLabelWithTerms() bool {
+	return r.punctuated && r.numeric(1) && !hasAny(r.name, "commit", "question", "points")
+}
+
+// mayBeTitle reports whether a row is like "Question 3" or "Raft logs".
+func (r *row) mayBeTitle() bool {
+	words := r.words()
+	return r.kind == other && (len(words) < 2 || slices.ContainsFunc(words, hasLetter))
+}
+
+// checkUnlabelled refuses logs without labels if the servers may be named elsewhere: in the line head
+// above them, or in their first column.
+func checkUnlabelled(head *row, logs []row) error {
+	if logs[0].kind != unlabelled {
+		return nil
+	}
+
+	namesNoServer := func(word string) bool {
+		k := newRow(word).kind
+		return !hasLetter(word) || k == role || k == other
+	}
+	if words := head.words(); len(words) > 0 && !slices.ContainsFunc(words, namesNoServer) {
+		return head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
+	}
+
+	firstColumn := make([]string, len(logs))
+	for i, r := range logs {
+		if words := r.words(); len(words) > 0 {
+			firstColumn[i] = words[0]
+		}
+	}
+	if len(logs) > 1 && countsUp(firstColumn) {
+		return logs[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+	}
+	return nil
+}

@@ -1,0 +1,113 @@
+package logrows
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+const (
+	digits       = "0123456789"
+	tableBorders = cellBorders + "|"
+	dropped      = -1 // makes strings.Map drop a character
+)
+
+// width returns the number of characters in a text.
+func width(text string) int { return len([]rune(text)) }
+
+// cutDigits splits "s12" into "s" and "12". Either part may be empty.
+func cutDigits(word string) (name, suffix string) {
+	name = strings.TrimRight(word, digits)
+	return name, word[len(name):]
+}
+
+// beforeAny returns the text before the first of some characters, or the whole text if it has none.
+func beforeAny(text, chars string) string {
+	if i := strings.IndexAny(text, chars); i >= 0 {
+		return text[:i]
+	}
+	return text
+}
+
+// anyOneOf reports whether some word is in a list that blanks separate, and allOneOf whether all are.
+func anyOneOf(words []string, list string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return oneOf(word, list) })
+}
+
+func allOneOf(words []string, list string) bool {
+	return !slices.ContainsFunc(words, func(word string) bool { return !oneOf(word, list) })
+}
+
+// normalize maps a character to lower case, and the full-width forms, blanks and dashes of documents to
+// ASCII. It drops the marks of Markdown and the byte order mark.
+func normalize(r rune) rune {
+	switch {
+	case r >= '！' && r <= '～':
+		return unicode.ToLower(r - '！' + '!')
+	case r >= '₀' && r <= '₉':
+		return r - '₀' + '0'
+	case r == '、':
+		return ','
+	case r == '│':
+		return '|'
+	case strings.ContainsRune("–—−─∅", r):
+		return '-'
+	case r == '*' || r == '`' || r == '\ufeff':
+		return dropped
+	case r != '\t' && unicode.IsSpace(r):
+		return ' '
+	}
+	return unicode.ToLower(r)
+}
+
+func hasLetter(text string) bool { return strings.ContainsFunc(text, unicode.IsLetter) }
+
+func number(text string) (int, bool) {
+	n, err := strconv.ParseUint(text, 10, 30)
+	return int(n), err == nil
+}
+
+func isSeparator(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[](){}", r) }
+
+func splitWords(text string) []string { return strings.FieldsFunc(text, isSeparator) }
+
+// countsUp reports whether words count from 1.
+func countsUp(words []string) bool {
+	for i, word := range words {
+		if word != strconv.Itoa(i+1) {
+			return false
+		}
+	}
+	return len(words) > 0
+}
+
+// csvCell matches a cell of a CSV file, with or without quotes. It excludes a quoted cell with a border in
+// it, such as "1,2", which would read as several cells without its quotes.
+const csvCell = `(?: *"[^"` + cellBorders + `]*" *|[^"` + cellBorders + `]*)`
+
+// csvRow matches a row of at least two such cells.
+var csvRow = regexp.MustCompile("^\ufeff?" + csvCell + "(?:[" + cellBorders + "]" + csvCell + ")+$")
+
+// withoutQuotes removes the quotes that some programs put around the cells of a CSV file.
+func withoutQuotes(line string) string {
+	if strings.Contains(line, `"`) && csvRow.MatchString(line) {
+		return strings.ReplaceAll(line, `"`, "")
+	}
+	return line
+}
+
+// oneOf reports whether word is in a list of words that blanks separate.
+func oneOf(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
+
+func hasDigit(text string) bool { return strings.ContainsAny(text, digits) }
+
+func hasAny(text string, parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+}
+
+// tokens returns the words and numbers of a text, in lower case.
+func tokens(text string) []string {
+	return strings.FieldsFunc(strings.Map(normalize, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
