@@ -17,11 +17,8 @@
 package origin
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -58,23 +55,29 @@ const (
 // Decide answers whether Raft can produce a picture. Without current terms, it prefers low ones.
 func Decide(p Picture) Result {
 	candidates := withCurrentTerms(p)
-	// Most pictures have a simple run, which a short search finds.
-	if s, found := runSearch(candidates[0], noOverwrites, quickSteps); found {
-		return s.possible()
+
+	// Most pictures have a run in which no entry is lost, and a short search finds it.
+	if r := runSearch(candidates[0], noOverwrites, quickSteps); r.Possible {
+		return r
 	}
-	// Higher current terms only add runs, so one search with high terms refutes all candidates.
+
+	// Try to prove a "no", with a search of all real runs and some more. Higher current terms only add
+	// runs, so one search with high terms refutes all candidates.
 	withHighTerms := p
 	if p.Terms == nil {
 		withHighTerms.Terms = slices.Repeat([]raft.Term{highestTerm(p) + longestGap + 1}, len(p.Logs))
 	}
-	if s, found := runSearch(withHighTerms, superset, fullSteps); !found && s.budget > 0 { // the search was complete
-		return s.impossible()
+	if r := runSearch(withHighTerms, superset, fullSteps); r.Impossible {
+		return r
 	}
-	// A run of the mode superset need not be a real one, so look for a real run.
+
+	// Look longer for a real run, also among those in which leaders lose single entries.
+	modes := []mode{noOverwrites, singleOverwrites}
+	steps := fullSteps / len(modes) / len(candidates)
 	for _, candidate := range candidates {
-		for _, m := range []mode{noOverwrites, singleOverwrites} {
-			if s, found := runSearch(candidate, m, fullSteps/2/len(candidates)); found {
-				return s.possible()
+		for _, m := range modes {
+			if r := runSearch(candidate, m, steps); r.Possible {
+				return r
 			}
 		}
 	}
@@ -100,71 +103,4 @@ func highestTerm(p Picture) (highest raft.Term) {
 		highest = max(highest, lastTerm(log))
 	}
 	return highest
-}
-
-func (s *search) possible() Result { return Result{Possible: true, Run: s.rounds(), Terms: s.Terms} }
-
-// impossible explains a complete search without a run, by the furthest point that it has reached.
-func (s *search) impossible() Result {
-	r := Result{Impossible: true}
-	switch {
-	case s.matchedLogs:
-		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
-			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
-	case s.furthest < len(s.spans):
-		span := s.spans[s.furthest]
-		r.Unelected = span.term
-		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
-			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
-			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
-	default:
-		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
-			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
-	}
-	return r
-}
-
-// Describe names a log in a sentence: "the log 1 1 2" or "an empty log".
-func Describe(log []raft.Term) string {
-	if len(log) == 0 {
-		return "an empty log"
-	}
-	return "the log " + strings.Trim(fmt.Sprint(log), "[]")
-}
-
-// Story returns two texts for each round: its election, and its changes of the logs.
-func (r *Result) Story() (story [][2]string) {
-	before := make([][]raft.Term, len(r.Terms))
-	for _, round := range r.Run {
-		electedWith, end := before[round.Leader-1], round.Logs[round.Leader-1]
-		var voters []raft.ID
-		receivers := make([][]raft.ID, len(end)+1) // by last index
-		for i, log := range round.Logs {
-			id := raft.ID(i + 1)
-			if r.Terms[i] >= round.Term && mayVote(before[i], electedWith) {
-				voters = append(voters, id)
-			}
-			if id != round.Leader && !slices.Equal(log, before[i]) {
-				receivers[len(log)] = append(receivers[len(log)], id)
-			}
-		}
-		var actions, sends []string
-		if len(end) > len(electedWith) {
-			actions = append(actions, "appends "+words.Span(raft.Index(len(electedWith)+1), raft.Index(len(end))))
-		}
-		for index, ids := range slices.Backward(receivers) {
-			if ids != nil {
-				sends = append(sends, fmt.Sprintf("up to index %d to %s", index, words.Names(ids)))
-			}
-		}
-		if sends != nil {
-			actions = append(actions, "sends its log "+strings.Join(sends, ", and "))
-		}
-		story = append(story, [2]string{
-			fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(round.Leader), round.Term, words.ByCount(len(voters), "vote", "votes"), words.Names(voters)),
-			words.Name(round.Leader) + " " + strings.Join(actions, ", and ") + ".",
-		})
-		before = round.Logs
-	}
-	return story
 }

@@ -8,27 +8,44 @@ import (
 
 // This file ends the branches of a search that cannot find a new run. A branch ends if it has lost an
 // entry that the picture needs, if another branch already had all of its choices, or if even an
-// optimistic estimate of the remaining terms cannot reach the picture.
+// optimistic estimate of the remaining terms cannot reach the picture. Each test may miss a hopeless
+// branch, which only costs time. It must never end a branch that a run needs.
+//
+// A state has a set of possible logs for each server, and a level is a position in s.spans, the list of
+// terms. An entry survives if the picture has it.
 
-// countHolders counts for each log how many servers can have it, and stores the counts in
-// st.heldByMoreThan.
-func (st *state) countHolders() {
-	clear(st.heldByMoreThan[:])
-	for _, carry := range st.logs {
-		// Each log that this server can have moves up by one: if more than k servers had it, now more
-		// than k+1 have it. The bit operations do this for all logs at once.
-		for k, held := range st.heldByMoreThan {
-			st.heldByMoreThan[k] = held | carry
-			carry &= held
+// holderCounts has at index k the logs that more than k servers can have. If three servers can have
+// {a, b}, {a} and {a, c}, it begins with {a, b, c}, {a}, {a}, {}. Its length affects only the speed.
+type holderCounts [5]set
+
+func countHolders(logsByServer []set) (counts holderCounts) {
+	for _, logs := range logsByServer {
+		// A log that more than k-1 earlier servers can have, and this one too, now has more than k.
+		for k := len(counts) - 1; k > 0; k-- {
+			counts[k] |= counts[k-1] & logs
+		}
+		counts[0] |= logs
+	}
+	return counts
+}
+
+func (c *holderCounts) heldByAny() set { return c[0] }
+
+// atMost reports whether no log has more holders in c than in other.
+func (c *holderCounts) atMost(other *holderCounts) bool {
+	for k := range c {
+		if !c[k].subsetOf(other[k]) {
+			return false
 		}
 	}
+	return true
 }
 
 // hasLostEntry reports whether no server can have the surviving entries of some span before a level.
 // Only their leader creates them, so they cannot come back.
 func (s *search) hasLostEntry(level int, held set) bool {
 	return slices.ContainsFunc(s.spans[:level], func(span termSpan) bool {
-		return span.survives && held&s.tree[span.appendedTo].extensions == 0
+		return span.survives && !held.intersects(s.tree[span.appendedTo].extensions)
 	})
 }
 
@@ -43,27 +60,28 @@ func (s *search) hasEquivalentServer(logs []set, server int) bool {
 	return false
 }
 
-// isDominated reports whether an earlier state of a level has all the choices of st. If not, st
-// replaces the states that it dominates. The state that was useful last is tried first, because
-// successive states are similar.
-func (s *search) isDominated(level int, st *state) bool {
+// remember adds st to the seen states of a level, unless one of them dominates it. It marks and drops the
+// states that st dominates.
+func (s *search) remember(level int, st *state) (isNew bool) {
 	seen := s.seen[level]
 	for i, old := range slices.Backward(seen) {
 		if s.dominates(old, st) {
-			copy(seen[i:], seen[i+1:])
-			seen[len(seen)-1] = old
-			return true
+			// Successive states are similar, so move old to the end, where the next call tries it first.
+			s.seen[level] = append(slices.Delete(seen, i, i+1), old)
+			return false
 		}
 	}
-	seen = slices.DeleteFunc(seen, func(old *state) bool {
+
+	for _, old := range seen {
 		old.dominated = s.dominates(st, old)
-		return old.dominated
-	})
+	}
+	seen = slices.DeleteFunc(seen, func(old *state) bool { return old.dominated })
 	s.seen[level] = append(seen, st)
-	return false
+	return true
 }
 
-// dominates reports whether a has all the choices of b, possibly after renaming servers.
+// dominates reports whether a has all the choices of b, possibly after renaming servers. With equal
+// current terms, two servers with the logs {x, y} and {z} dominate two with {z} and {x}.
 func (s *search) dominates(a, b *state) bool {
 	s.budget--
 	lacksCommit := b.committed && !a.committed
@@ -71,47 +89,54 @@ func (s *search) dominates(a, b *state) bool {
 		return false
 	}
 	// The counts refute most pairs, and cost much less than a matching.
-	for k := range a.heldByMoreThan {
-		if !b.heldByMoreThan[k].subsetOf(a.heldByMoreThan[k]) {
-			return false
-		}
+	if !b.holders.atMost(&a.holders) {
+		return false
 	}
 	return s.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
 }
 
-// isDeadEnd reports whether the picture cannot follow a state after the last surviving term, even if
-// each server could vote and lead with all of its possible logs at once.
+// isDeadEnd reports whether the picture cannot follow a state after the last surviving term.
 func (s *search) isDeadEnd(level int, st *state) bool {
 	if slices.ContainsFunc(s.spans[level:], func(span termSpan) bool { return span.survives }) {
 		return false
 	}
+	return !s.matchesPicture(s.reachableLogs(level, st))
+}
+
+// reachableLogs returns for each server all logs that it can still get, and perhaps more. It elects every
+// log that may win, and lets every server receive from it, until no server gains a log.
+func (s *search) reachableLogs(level int, st *state) []set {
 	logs := slices.Clone(st.logs)
-	var elected, sent set // the logs with which a server can win, and those that these leaders can send
-	// Elect every log that may win, and let every server receive from it, until no server gains a log.
+	var elected set // the logs with which a server may win
+	var sent set    // the logs that these leaders may send
 	for grown := true; grown; {
-		for candidate := range ((st.heldByMoreThan[0] | sent) &^ elected).all() {
+		candidates := (st.holders.heldByAny() | sent) &^ elected
+		for candidate := range candidates.all() {
 			if s.mayBeElected(candidate, logs) {
 				elected |= singleton(candidate)
-				sent |= s.maySend(level, candidate, st.created)
+				sent |= s.sendableLogs(candidate, s.spans[level].term, st.created)
 			}
 		}
+
 		grown = false
 		for i, before := range logs {
-			logs[i] = s.receive(before, sent)
+			logs[i] = s.tree.receive(before, sent)
 			grown = grown || logs[i] != before
 		}
 	}
-	return !s.matchesPicture(logs)
+	return logs
 }
 
 // mayBeElected reports whether a candidate's log may get a majority after the last surviving term.
-// Nobody can create a leaf of the picture again. So each leaf needs a server of its own that keeps it,
-// and that server refuses its vote to a less up-to-date log.
-func (s *search) mayBeElected(candidate int, logs []set) bool {
+//
+// If the picture has the logs "1 2", "1 3" and "1", its leaves are "1 2" and "1 3". Nobody can create them
+// again, so two servers keep them at all times. Both refuse a candidate with "1", which therefore cannot win.
+func (s *search) mayBeElected(candidate logID, logs []set) bool {
 	s.budget -= len(logs)
-	voterLogs, votes := s.tree[candidate].voterLogs, 0
+	voterLogs := s.tree[candidate].voterLogs
+	votes := 0
 	for _, possible := range logs {
-		if possible&voterLogs != 0 {
+		if possible.intersects(voterLogs) {
 			votes++
 		}
 	}
@@ -119,16 +144,18 @@ func (s *search) mayBeElected(candidate int, logs []set) bool {
 	return min(votes, len(logs)-refusals) >= raft.Quorum(len(logs))
 }
 
-// maySend returns the logs that a leader with a log may send from a level on: its prefixes, and the
-// overwritten logs that exist or that it can still create.
-func (s *search) maySend(level, leaderLog int, created set) set {
+// sendableLogs returns the logs that a leader of firstTerm or a later term may send. These are the prefixes
+// of its log, and the logs that add overwritten entries to its surviving ones. Such a log must be in created
+// already, or end in a term that is still to come.
+func (s *search) sendableLogs(leaderLog logID, firstTerm raft.Term, created set) set {
 	s.budget -= len(s.tree)
-	sent := s.tree[leaderLog].prefixes
-	for i := range s.tree {
-		l := &s.tree[i]
-		sameBranch := l.overwritten && l.survivingPrefix == s.tree[leaderLog].survivingPrefix
-		if sameBranch && (created.has(i) || l.lastTerm() >= s.spans[level].term) {
-			sent |= singleton(i)
+	leader := &s.tree[leaderLog]
+	sent := leader.prefixes
+	for id := range s.tree {
+		l := &s.tree[id]
+		sameBranch := l.overwritten && l.survivingPrefix == leader.survivingPrefix
+		if sameBranch && (created.has(id) || l.lastTerm() >= firstTerm) {
+			sent |= singleton(id)
 		}
 	}
 	return sent

@@ -12,12 +12,15 @@ type set uint64
 // setCapacity limits the size of the tree.
 const setCapacity = 64
 
+const everything = ^set(0)
+
 // singleton returns the set that contains only i.
 func singleton(i int) set { return 1 << i }
 
-func (s set) has(i int) bool          { return s&singleton(i) != 0 }
-func (s set) subsetOf(other set) bool { return s&^other == 0 }
-func (s set) size() int               { return bits.OnesCount64(uint64(s)) }
+func (s set) has(i int) bool            { return s&singleton(i) != 0 }
+func (s set) subsetOf(other set) bool   { return s&^other == 0 }
+func (s set) intersects(other set) bool { return s&other != 0 }
+func (s set) size() int                 { return bits.OnesCount64(uint64(s)) }
 
 // first returns the lowest element.
 func (s set) first() int { return bits.TrailingZeros64(uint64(s)) }

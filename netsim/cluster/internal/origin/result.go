@@ -1,0 +1,117 @@
+package origin
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// This file turns a finished search into a run or a reason, and a run into sentences.
+
+// rounds turns the elections of a successful search into a run. It goes backwards from the picture,
+// and lets each server receive its entries as early as possible.
+func (s *search) rounds() (run []Round) {
+	current := make([]int, len(s.serverOfSlot)) // the log of each slot after the election
+	for slot, server := range s.serverOfSlot {
+		current[slot] = s.finalLogs[server]
+	}
+	for _, el := range slices.Backward(s.run) {
+		r := Round{Term: el.term, Leader: raft.ID(s.serverOfSlot[el.leader] + 1), Logs: make([][]raft.Term, len(current))}
+		changed := false
+		for slot, log := range current {
+			r.Logs[s.serverOfSlot[slot]] = s.tree[log].log
+			if slot == el.leader {
+				current[slot] = el.electedWith
+			} else if receivedIt := !el.before[slot].has(log); receivedIt {
+				// An extension of the log would not have been truncated to it.
+				current[slot] = (el.before[slot] &^ s.tree[log].extensions).first()
+			}
+			changed = changed || current[slot] != log
+		}
+		if changed {
+			run = append(run, r)
+		}
+	}
+	slices.Reverse(run)
+	return run
+}
+
+// impossible explains a complete search without a run, by the furthest point that it has reached.
+func (s *search) impossible() Result {
+	r := Result{Impossible: true}
+	switch {
+	case s.matchedLogs:
+		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
+			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
+	case s.furthest < len(s.spans):
+		span := s.spans[s.furthest]
+		r.Unelected = span.term
+		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
+			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
+			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
+	default:
+		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
+			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
+	}
+	return r
+}
+
+// Describe names a log in a sentence: "the log 1 1 2" or "an empty log".
+func Describe(log []raft.Term) string {
+	if len(log) == 0 {
+		return "an empty log"
+	}
+	return "the log " + strings.Trim(fmt.Sprint(log), "[]")
+}
+
+// Story returns two texts for each round: its election, and its changes of the logs.
+func (r *Result) Story() (story [][2]string) {
+	before := make([][]raft.Term, len(r.Terms))
+	for _, round := range r.Run {
+		story = append(story, [2]string{round.electionText(before, r.Terms), round.replicationText(before)})
+		before = round.Logs
+	}
+	return story
+}
+
+// electionText returns a sentence like "S1 wins term 2 with the votes of S1 and S3." before has the logs at
+// the start of the round. A server whose final term is lower than the round's cannot have voted.
+func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string {
+	var voters []raft.ID
+	for i, log := range before {
+		if finalTerms[i] >= r.Term && mayVote(log, before[r.Leader-1]) {
+			voters = append(voters, raft.ID(i+1))
+		}
+	}
+	votes := words.ByCount(len(voters), "vote", "votes")
+	return fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(r.Leader), r.Term, votes, words.Names(voters))
+}
+
+// replicationText returns a sentence on the entries that the leader appends and sends.
+func (r Round) replicationText(before [][]raft.Term) string {
+	var actions []string
+	oldLength, newLength := len(before[r.Leader-1]), len(r.Logs[r.Leader-1])
+	if newLength > oldLength {
+		actions = append(actions, "appends "+words.Span(raft.Index(oldLength+1), raft.Index(newLength)))
+	}
+
+	receivers := make([][]raft.ID, newLength+1) // by last index
+	for i, log := range r.Logs {
+		if id := raft.ID(i + 1); id != r.Leader && !slices.Equal(log, before[i]) {
+			receivers[len(log)] = append(receivers[len(log)], id)
+		}
+	}
+	var sends []string
+	for index, ids := range slices.Backward(receivers) {
+		if ids != nil {
+			sends = append(sends, fmt.Sprintf("up to index %d to %s", index, words.Names(ids)))
+		}
+	}
+	if sends != nil {
+		actions = append(actions, "sends its log "+strings.Join(sends, ", and "))
+	}
+	return words.Name(r.Leader) + " " + strings.Join(actions, ", and ") + "."
+}
