@@ -24,57 +24,68 @@ func declaresKeyless(line string) bool {
 	return len(words) == 2 && words[0].is("key keys") && words[1].is("none")
 }
 
+// attempt is the result of one reading. history is valid if err is nil.
+type attempt struct {
+	how     reading
+	history *History
+	err     error
+}
+
+func (how reading) try(lines []string) attempt {
+	h, err := how.read(lines)
+	return attempt{how, h, err}
+}
+
 // readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
-func readWithOrWithoutKeys(lines []string, opLimit int) (*History, reading, error) {
-	withKeys := reading{opLimit: opLimit, widths: plainWidths}
-	withoutKeys := reading{opLimit: opLimit, widths: plainWidths, keyless: true}
-	if slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) }) {
-		withoutKeys.declared = true
-		h, err := withoutKeys.read(lines)
-		return h, withoutKeys, err
+func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
+	declared := slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) })
+	oneValue := reading{opLimit: opLimit, widths: plainWidths, keyless: true, declared: declared}.try(lines)
+	if declared {
+		return oneValue
 	}
-	keyed, keyedErr := withKeys.read(lines)
-	keyless, keylessErr := withoutKeys.read(lines)
-	if keyedErr == nil {
-		if keylessErr == nil {
-			keyed.addKeylessAlternative(keyless)
+	withKeys := reading{opLimit: opLimit, widths: plainWidths}.try(lines)
+
+	switch {
+	case withKeys.err == nil:
+		if oneValue.err == nil {
+			withKeys.history.addKeylessAlternative(oneValue.history)
 		}
-		return keyed, withKeys, nil
+		return withKeys
+	case oneValue.err != nil:
+		return attempt{err: likelyMistake(lines, withKeys, oneValue)}
+	case oneValue.history.isTableOfWrites():
+		return withKeys // with its error: rows like `put x` more likely lack their values than their keys
 	}
-	if keylessErr != nil {
-		if err := mixedForms(withKeys, withoutKeys, keyedErr, keylessErr); err != nil {
-			return nil, withKeys, err
-		}
-		// The reading that understands more operations is the intended one, so its error is the true cause.
-		if withoutKeys.countOperations(lines) > withKeys.countOperations(lines) {
-			return nil, withoutKeys, keylessErr
-		}
-		return nil, withKeys, keyedErr
-	}
-	// A table with only rows like `put x` more likely lacks its values than its keys.
-	hasGet := slices.ContainsFunc(keyless.Ops, func(o Op) bool { return o.Kind == Get })
-	if !hasGet && !keyless.Diagram {
-		return nil, withKeys, keyedErr
-	}
-	keyless.noteReading("the operations are read without keys, so all use one value. The first is %s.", &keyless.Ops[0])
-	return keyless, withoutKeys, nil
+	h := oneValue.history
+	h.noteReading("the operations are read without keys, so all use one value. The first is %s.", &h.Ops[0])
+	return oneValue
 }
 
-// mixedForms returns an error if each reading fails at a short form that the other one understands, or nil.
-func mixedForms(withKeys, withoutKeys reading, keyedErr, keylessErr error) error {
-	keyless := withoutKeys.understoodForm(keyedErr)
-	keyed := withKeys.understoodForm(keylessErr)
-	if keyless == nil || keyed == nil {
-		return nil
-	}
-	return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in all operations, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
-		keyed.op.Line, quoteStart(keyed.form.text), quoteStart(keyless.form.text), keyless.op.Line)
+func (h *History) isTableOfWrites() bool {
+	return !h.Diagram && !slices.ContainsFunc(h.Ops, func(o Op) bool { return o.Kind == Get })
 }
 
-// understoodForm returns the short form in the error of another reading if this one accepts it, or nil.
-func (how reading) understoodForm(err error) *shortFormError {
-	e, ok := errors.AsType[*shortFormError](err)
-	if !ok || how.newReader().addOperation(e.op, []word{e.form}) != nil {
+// likelyMistake chooses the error for a text that both readings refuse.
+func likelyMistake(lines []string, withKeys, oneValue attempt) error {
+	// A text with both "Wx1" and "R1" mixes the two forms.
+	lacksKey := withKeys.failedFormValidIn(oneValue.how)
+	hasKey := oneValue.failedFormValidIn(withKeys.how)
+	if lacksKey != nil && hasKey != nil {
+		return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in all operations, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
+			hasKey.op.Line, quoteStart(hasKey.form.text), quoteStart(lacksKey.form.text), lacksKey.op.Line)
+	}
+
+	// The reading that understands more operations is the intended one, so its error is the true cause.
+	if oneValue.how.countOperations(lines) > withKeys.how.countOperations(lines) {
+		return oneValue.err
+	}
+	return withKeys.err
+}
+
+// failedFormValidIn returns the short form at which the attempt has failed if another reading accepts it, or nil.
+func (a attempt) failedFormValidIn(other reading) *shortFormError {
+	e, ok := errors.AsType[*shortFormError](a.err)
+	if !ok || other.newReader().addOperation(e.op, []word{e.form}) != nil {
 		return nil
 	}
 	return e

@@ -12,6 +12,8 @@ import (
 
 // This file generates practice questions by trial and error. It draws random diagrams and solves each,
 // until one has the wanted answer. A "no" must also show the wanted kind of anomaly.
+//
+// A question is known by its number, so the random draws must keep their order.
 
 // The text of a generated question, and the legend of its diagram.
 const (
@@ -71,70 +73,117 @@ func needsReordering(a *Answer) bool {
 	return false
 }
 
-// labels returns the operations of a question in the order of their starts. Each Get reads the result of
-// some of the writes in a random order.
-func (g *generator) labels() []string {
-	values := []string{"1", "2", "3"}[:2+g.below(2)]
-	appends := g.anomaly == doubledAppend || g.anomaly == wrongOrder
-	if g.anomaly == doubledAppend && g.below(2) == 0 {
+// between returns the next random number from low to high, including both.
+func (g *generator) between(low, high int) int { return low + g.below(high-low+1) }
+
+func (g *generator) oneIn(n int) bool { return g.below(n) == 0 }
+
+func (g *generator) usesAppends() bool { return g.anomaly == doubledAppend || g.anomaly == wrongOrder }
+
+// labels returns the operations of a question in the order of their starts, such as Ax1 Ax2 Rx21 Ax3 Rx2.
+func (g *generator) labels() (labels []string) {
+	values := []string{"1", "2", "3"}[:g.between(2, 3)]
+	if g.anomaly == doubledAppend && g.oneIn(2) {
 		values[len(values)-1] = "1" // two Appends of one value are legal
 	}
 	write := "Wx"
-	if appends {
+	if g.usesAppends() {
 		write = "Ax"
 	}
-	var labels []string
 	for _, v := range values {
 		labels = append(labels, write+v)
 	}
-	for range 2 + g.below(2) {
-		result, unused := "", slices.Clone(values)
-		for n := 1 + g.below(len(values)); n > 0 && (appends || result == ""); n-- {
-			k := g.below(len(unused))
-			result += unused[k]
-			mayRepeat := g.anomaly == doubledAppend && g.below(3) == 0
-			if !mayRepeat {
-				unused = slices.Delete(unused, k, k+1)
-			}
-		}
-		labels = slices.Insert(labels, 2+g.below(len(labels)-1), "Rx"+result)
+
+	const writesBeforeFirstGet = 2
+	for range g.between(2, 3) {
+		get := "Rx" + g.result(values)
+		labels = slices.Insert(labels, g.between(writesBeforeFirstGet, len(labels)), get)
 	}
 	return labels
 }
 
+// result returns the result of a Get: one of the written values, or with Appends several in a random order.
+func (g *generator) result(values []string) (result string) {
+	parts := g.between(1, len(values))
+	if !g.usesAppends() {
+		parts = 1
+	}
+	unused := slices.Clone(values)
+	for range parts {
+		k := g.below(len(unused))
+		result += unused[k]
+		mayRepeat := g.anomaly == doubledAppend && g.oneIn(3)
+		if !mayRepeat {
+			unused = slices.Delete(unused, k, k+1)
+		}
+	}
+	return result
+}
+
+// draftRow is the row of a client while it is drawn. Its text has one byte for each column:
+//
+//	begin("Wx1", 2)   "  |"
+//	end("|", 10)      "  |--Wx1--|"
+type draftRow struct {
+	text     string
+	inFlight string // the label of the operation that has begun and not ended, or ""
+}
+
+func (r draftRow) isBusy() bool { return r.inFlight != "" }
+
+// earliestEnd returns the column that leaves room for the label and a dash on each side.
+func (r draftRow) earliestEnd() int { return len(r.text + "-" + r.inFlight + "-") }
+
+func (r *draftRow) begin(label string, column int) {
+	r.text += strings.Repeat(" ", column-len(r.text)) + "|"
+	r.inFlight = label
+}
+
+func (r *draftRow) end(mark string, column int) {
+	dashes := strings.Repeat("-", column-len(r.text)-len(r.inFlight))
+	middle := len(dashes) / 2
+	r.text += dashes[:middle] + r.inFlight + dashes[middle:] + mark
+	r.inFlight = ""
+}
+
 // diagram draws a diagram for three clients. In each round, a random client either ends its current
-// operation or starts the next one. No two bars share a column.
+// operation or starts the next one.
 func (g *generator) diagram() string {
-	var rows, inFlight [3]string // inFlight has the label of each client's current operation
-	var start [3]int             // the column of its first bar
+	const barDistance = 2 // at least, so that the order of any two bars is easy to see
+	rows := make([]draftRow, 3)
 	labels := g.labels()
-	column := 0
-	unanswered := -1 // the client whose write got no reply; it starts no further operation
-	for len(labels) > 0 || inFlight != [3]string{} {
-		switch client := g.below(3); {
-		case inFlight[client] != "":
-			column = max(column+2, start[client]+len(inFlight[client])+3)
-			dashes := column - start[client] - 1 - len(inFlight[client])
-			end := "|"
-			if unanswered < 0 && inFlight[client][0] != 'R' && g.below(8) == 0 {
-				unanswered = client
-				end = "..."
+	column := 0              // of the last bar
+	var unanswered *draftRow // the only client whose write got no reply; it starts no further operation
+
+	for len(labels) > 0 || slices.ContainsFunc(rows, draftRow.isBusy) {
+		switch row := &rows[g.below(len(rows))]; {
+		case row.isBusy():
+			column = max(column+barDistance, row.earliestEnd())
+			isWrite := !strings.HasPrefix(row.inFlight, "R")
+			if unanswered == nil && isWrite && g.oneIn(8) {
+				unanswered = row
+				row.end("...", column)
+			} else {
+				row.end("|", column)
 			}
-			rows[client] += strings.Repeat("-", dashes/2) + inFlight[client] + strings.Repeat("-", dashes-dashes/2) + end
-			inFlight[client] = ""
-		case len(labels) > 0 && client != unanswered:
-			column += 2
-			rows[client] += strings.Repeat(" ", column-len(rows[client])) + "|"
-			inFlight[client] = labels[0]
-			start[client] = column
+		case len(labels) > 0 && row != unanswered:
+			column += barDistance
+			row.begin(labels[0], column)
 			labels = labels[1:]
 		}
 	}
-	used := slices.DeleteFunc(rows[:], func(row string) bool { return row == "" })
-	sort.SliceStable(used, func(i, k int) bool { return strings.Index(used[i], "|") < strings.Index(used[k], "|") })
+	return joinRows(rows)
+}
+
+// joinRows names the clients in the order of their first operations, and omits those without any.
+func joinRows(rows []draftRow) string {
+	rows = slices.DeleteFunc(rows, func(r draftRow) bool { return r.text == "" })
+	firstBar := func(i int) int { return strings.Index(rows[i].text, "|") }
+	sort.SliceStable(rows, func(i, k int) bool { return firstBar(i) < firstBar(k) })
+
 	var out strings.Builder
-	for client, row := range used {
-		fmt.Fprintf(&out, "C%d:%s\n", client+1, row[1:])
+	for i, row := range rows {
+		fmt.Fprintf(&out, "C%d:%s\n", i+1, strings.TrimPrefix(row.text, " "))
 	}
 	return out.String()
 }

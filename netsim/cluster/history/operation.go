@@ -5,12 +5,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 )
 
-// This file reads one operation from its words, for tables and diagrams alike. The long form is like "put
-// x 1" or "get x -> 1". A short form is a single word: "Wx1" writes 1 to x, "Rx1" reads 1 from x, and
-// "Ax1" appends 1. In a history without keys, they are "W1", "R1" and "A1".
+// This file reads one operation from its words, for tables and diagrams alike. Once a short form such as "Wx1"
+// is expanded, the words have this order. A history without keys has neither keys nor versions.
+//
+//	verb  key  values  version  arrow  result
+//	get   x                     ->     1
+//	put   x    1       v0       ->     OK
+//	cas   x    1 2              ->     fail
 
 var verbs = map[string]Kind{
 	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
@@ -21,90 +24,6 @@ var verbs = map[string]Kind{
 func isVerb(w word) bool {
 	_, ok := verbs[strings.ToLower(w.text)]
 	return ok || expandShortForm(w) != nil
-}
-
-// cutVerbLetter splits a word that begins with W, R or A into this verb and the rest. ok is false for other
-// words, and for whole verbs such as "Read".
-func cutVerbLetter(w word) (verb word, rest []rune, ok bool) {
-	text := []rune(w.text)
-	_, wholeVerb := verbs[strings.ToLower(w.text)]
-	if wholeVerb || len(text) < 2 || !strings.ContainsRune("WRAwra", text[0]) {
-		return word{}, nil, false
-	}
-	return word{text: string(text[0])}, text[1:], true
-}
-
-// expandShortForm divides a short form such as "Wx1" into its verb, its key and its value. It returns nil
-// for another word. A value of several small letters does not count, because any misspelt verb has that
-// shape, such as "Apend".
-func expandShortForm(w word) []word {
-	verb, rest, ok := cutVerbLetter(w)
-	if !ok || !unicode.IsLetter(rest[0]) {
-		return nil
-	}
-	words := []word{verb, {text: string(rest[0])}}
-	value := string(rest[1:])
-	unlikeWord := isLettersOnly(value) && (len(rest) == 2 || strings.ToUpper(value) == value)
-	switch {
-	case value == "":
-		return words
-	case isDigits(value), value == "?", oneOf(value, emptyWords), unlikeWord:
-		return append(words, word{text: value})
-	}
-	return nil
-}
-
-// isUnmistakableShortForm reports whether a word is a short form that no sentence has, such as "Wx1".
-func isUnmistakableShortForm(w word) bool {
-	return expandShortForm(w) != nil && strings.ContainsAny(w.text, "0123456789?") && len(w.text) > 2
-}
-
-// isKeylessShortForm reports whether a word is like "W1", "Ryx" or "R?". A mix of letters and digits, such
-// as "Wx1", has a key.
-func isKeylessShortForm(w word) bool {
-	verb, rest, ok := cutVerbLetter(w)
-	value := string(rest)
-	capital := strings.ToUpper(verb.text) == verb.text // unlike "wait"
-	namedValue := capital && isLettersOnly(value)
-	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || namedValue)
-}
-
-// expandFirstWord replaces a short form at the start of an operation with separate words.
-func (r *reader) expandFirstWord(words []word) []word {
-	first := words[0]
-	verb, rest, ok := cutVerbLetter(first)
-	switch {
-	case !ok:
-		return words
-	case r.keyless && (r.declared || isKeylessShortForm(first)):
-		return append([]word{verb, {text: string(rest)}}, words[1:]...)
-	case r.keyless:
-		return words
-	}
-	if short := expandShortForm(first); short != nil {
-		return append(short, words[1:]...)
-	}
-	// Alone, "Rxab" is no misspelt verb, because a verb has arguments.
-	if len(words) == 1 && isKeylessShortForm(first) && isLettersOnly(first.text) {
-		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{len(r.Ops), first.text})
-		return []word{verb, {text: string(rest[0])}, {text: string(rest[1:])}}
-	}
-	return words
-}
-
-// expandSentence is like expand, but also accepts a full stop after a short form, as in "Rx1.".
-func (r *reader) expandSentence(line int, words []word) []word {
-	expanded := r.expandFirstWord(words)
-	form := strings.TrimRight(words[0].text, ".!")
-	if isVerb(expanded[0]) || form == words[0].text || words[0].quoted {
-		return expanded
-	}
-	without := r.expandFirstWord(append([]word{{text: form}}, words[1:]...))
-	if len(without) == len(words) {
-		return expanded
-	}
-	r.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
-	return without
 }
 
 func unknownVerb(text string) error {
@@ -168,6 +87,7 @@ func (r *reader) readOperation(o Op, words []word) error {
 	}
 	o.Kind = kind
 	o.Version = noVersion
+
 	rest, err := r.readArguments(&o, r.handlePunctuation(o.Line, words[1:]))
 	if err != nil {
 		return err
@@ -204,12 +124,14 @@ func (r *reader) handlePunctuation(line int, words []word) []word {
 // readArguments reads the key, the values and the version of an operation, and returns the other words.
 func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
 	argCount := [...]int{Get: 0, Put: 1, Append: 1, CAS: 2}[o.Kind]
+
 	if !r.keyless {
 		argCount++
 	}
 	if len(words) < argCount || slices.ContainsFunc(words[:argCount], isArrow) {
 		return nil, fmt.Errorf("an argument is missing: write it like %s", r.example(o.Kind))
 	}
+
 	args, rest := words[:argCount], words[argCount:]
 	if o.Kind == Put && !r.keyless {
 		o.Version, rest = parseVersion(rest)
@@ -217,6 +139,7 @@ func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
 			o.Kind = VersionedPut
 		}
 	}
+
 	for i, w := range args {
 		isValueOfPut := o.Kind == Put && i == argCount-1
 		if w.is("?") && !isValueOfPut {
@@ -250,43 +173,68 @@ func (r *reader) readResult(o *Op, words []word) error {
 	case o.Pending():
 		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteStart(words[0].text))
 	}
-	w, rest := words[0], words[1:]
-	if o.Kind != Get {
-		w.quoted = false // only a value differs from the same word in quotes
+
+	read := r.readWriteResult
+	if o.Kind == Get {
+		read = r.readGetResult
 	}
-	isValue := !w.is(errorWords) && (w.quoted || w.value() == "" || strings.ContainsFunc(w.text, alphanumeric))
-	switch {
-	case !hasResult && w.is("ok done ack"):
-	case hasResult && w.is("?"):
-		o.Asked = true
-	case o.Kind == Get && isValue:
-		o.Result = w.value()
-		if !r.keyless {
-			o.Version, rest = parseVersion(rest)
-		}
-		if len(rest) == 1 && rest[0].is("ok") {
-			rest = nil
-		}
-	case o.Kind == CAS && w.is("ok true success succeeded yes"):
-		o.Result = swapped
-	case o.Kind == CAS && w.is("fail false failure failed no"):
-		o.Result = notSwapped
-	case o.Kind == VersionedPut && w.is("ok errversion errnokey errmaybe"):
-		for _, result := range [...]string{written, errVersion, errNoKey, errMaybe} {
-			if strings.EqualFold(result, w.text) {
-				o.Result = result
-			}
-		}
-	case o.Kind == Put && w.is("errversion errnokey errmaybe"):
-		return fmt.Errorf("%s needs the version of the Put: write it like %s", w.text, r.example(VersionedPut))
-	default:
-		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s", o.invocation(), quoteStart(w.text), r.example(o.Kind), r.noReplyAdvice())
-	}
-	if len(rest) > 0 {
+	rest, err := read(o, words[0], words[1:])
+	if err == nil && len(rest) > 0 {
 		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)
 	}
-	if o.Kind == Get && w.is("errnokey") {
+	return err
+}
+
+// readGetResult reads "?", or a value that a version and "ok" may follow. It returns the unread words.
+func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) {
+	if result.is("?") {
+		o.Asked = true
+		return rest, nil
+	}
+	isValue := result.quoted || result.value() == "" || strings.ContainsFunc(result.text, alphanumeric)
+	if !isValue || result.is(errorWords) {
+		return nil, r.impossibleResult(o, result)
+	}
+
+	o.Result = result.value()
+	if !r.keyless {
+		o.Version, rest = parseVersion(rest)
+	}
+	if len(rest) == 1 && rest[0].is("ok") {
+		rest = nil
+	}
+	if len(rest) == 0 && result.is("errnokey") {
 		o.Version = 0
 	}
-	return nil
+	return rest, nil
+}
+
+// readWriteResult reads the reply to a write, which is one word. It returns the unread words.
+func (r *reader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
+	result.quoted = false // only a value differs from the same word in quotes
+	switch {
+	case !o.isConditional() && result.is("ok done ack"):
+	case o.isConditional() && result.is("?"):
+		o.Asked = true
+	case o.Kind == CAS && result.is("ok true success succeeded yes"):
+		o.Result = swapped
+	case o.Kind == CAS && result.is("fail false failure failed no"):
+		o.Result = notSwapped
+	case o.Kind == VersionedPut && result.is("ok errversion errnokey errmaybe"):
+		for _, spelling := range [...]string{written, errVersion, errNoKey, errMaybe} {
+			if strings.EqualFold(spelling, result.text) {
+				o.Result = spelling
+			}
+		}
+	case o.Kind == Put && result.is("errversion errnokey errmaybe"):
+		return nil, fmt.Errorf("%s needs the version of the Put: write it like %s", result.text, r.example(VersionedPut))
+	default:
+		return nil, r.impossibleResult(o, result)
+	}
+	return rest, nil
+}
+
+func (r *reader) impossibleResult(o *Op, result word) error {
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
+		o.invocation(), quoteStart(result.text), r.example(o.Kind), r.noReplyAdvice())
 }

@@ -3,12 +3,14 @@ package history
 import (
 	"fmt"
 	"slices"
-	"strings"
 )
 
 // The search only says that no order exists. This file says why, in sentences such as "Put(x,1) returned
 // before the Get began, so the Get must see it". It works out which writes make up the value of each Get,
 // and looks for a conflict between that and the times of the operations.
+//
+// These writes are the chain of the Get: a Put or the initial value, and then Appends. An int that stands for
+// an operation is its index in Ops.
 
 // anomaly is the kind of a contradiction. The generator of questions selects histories by it.
 type anomaly uint8
@@ -21,21 +23,13 @@ const (
 	wrongOrder              // a Get has two Appends in an impossible order
 )
 
-// initialWrite stands for the initial value in a chain.
-const initialWrite = -1
-
-// chain lists the writes that compose the value of a Get: a Put or initialWrite, and then Appends. For
-// the value "ab", it may be Put(x,a) and Append(x,b). No other write can take effect between the first
-// of them and the Get, because it would change the value.
-type chain []int
-
 // explainer finds the argument that a teacher would give against some results. The search has already
 // decided the answer or given up, so an explainer may find no argument, but never a wrong one. It knows
 // only Put and Append, and needs values that identify their writes.
 type explainer struct {
 	*History
-	writes []int
-	gets   []int
+	writes []int         // all on the key
+	gets   []int         // those whose results an argument may use
 	chains map[int]chain // of each Get whose value has exactly one chain
 
 	puts, appends map[string][]int // the writes, by their values
@@ -80,7 +74,7 @@ func (h *History) newExplainer(key string) *explainer {
 
 // refutesAlone reports whether there is an argument against the result of a Get that needs no other result.
 func (e *explainer) refutesAlone(get int) bool {
-	chains, complete := e.findChains(get, false)
+	chains, complete := chainSearch{explainer: e}.run(get)
 	if !complete || len(chains) > 1 {
 		return false
 	}
@@ -103,7 +97,7 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 	}
 	e.gets = results
 	for _, get := range results {
-		chains, complete := e.findChains(get, false)
+		chains, complete := chainSearch{explainer: e}.run(get)
 		if complete && len(chains) == 1 {
 			e.chains[get] = chains[0]
 		}
@@ -137,53 +131,9 @@ func (h *History) versionUsedTwice(ops []int) (version int, found bool) {
 	return 0, false
 }
 
-// maxChainSteps limits the search for chains. Appends of equal values have very many of them.
-const maxChainSteps = 2000
-
-// findChains returns up to two chains that give the value of a Get, which suffices to tell whether one is
-// unique. With mayRepeat, they may use an Append several times. complete is false at a limit of work.
-func (e *explainer) findChains(get int, mayRepeat bool) (chains []chain, complete bool) {
-	steps := maxChainSteps
-	// The last write of c has the value part, which must be the next part of the result.
-	var extend func(c chain, part, rest string)
-	extend = func(c chain, part, rest string) {
-		rest, fits := strings.CutPrefix(rest, part)
-		if !fits || len(chains) == 2 {
-			return
-		}
-		steps--
-		if rest == "" {
-			chains = append(chains, slices.Clone(c))
-		}
-		for _, length := range e.appendLengths {
-			e.remaining -= budget(length)
-			if length > len(rest) {
-				continue
-			}
-			for _, w := range e.appends[rest[:length]] {
-				if steps <= 0 || e.remaining < 0 || len(chains) == 2 {
-					return
-				}
-				e.remaining -= budget(len(c))
-				if mayRepeat || !slices.Contains(c, w) {
-					extend(append(c, w), e.Ops[w].Value, rest)
-				}
-			}
-		}
-	}
-	o := &e.Ops[get]
-	extend(chain{initialWrite}, e.initial[o.Key].value, o.Result)
-	for length := range len(o.Result) + 1 {
-		for _, w := range e.puts[o.Result[:length]] {
-			extend(chain{w}, e.Ops[w].Value, o.Result)
-		}
-	}
-	return chains, steps > 0 && e.remaining >= 0
-}
-
 // explainImpossibleValue returns the argument against a Get whose value has no chain, or "".
 func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
-	chains, complete := e.findChains(get, true)
+	chains, complete := chainSearch{explainer: e, mayRepeat: true}.run(get)
 	if len(chains) > 0 {
 		for k, w := range chains[0] {
 			if slices.Contains(chains[0][:k], w) {
@@ -203,7 +153,15 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 	if c == nil || e.remaining < 0 {
 		return "", otherAnomaly
 	}
-	// The writes of the chain must take effect in its order, and before the Get.
+	if text, kind := e.explainMisplacedWrite(get, c); text != "" {
+		return text, kind
+	}
+	return e.explainMissingWrite(get, c)
+}
+
+// explainMisplacedWrite argues that the writes of a chain cannot take effect in its order and before its Get,
+// or returns "".
+func (e *explainer) explainMisplacedWrite(get int, c chain) (string, anomaly) {
 	for k, w := range c {
 		if w == initialWrite {
 			continue
@@ -217,7 +175,12 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 			}
 		}
 	}
-	// No other write may take effect between the start of the chain and the Get.
+	return "", otherAnomaly
+}
+
+// explainMissingWrite argues that a further write takes effect between the start of a chain and its Get, or
+// returns "". If Wx1 Wx2 Rx1 run one after the other, the chain is Wx1, and the missing write is Wx2.
+func (e *explainer) explainMissingWrite(get int, c chain) (string, anomaly) {
 	for _, w := range e.writes {
 		beforeGet := e.whyBefore(w, get, get)
 		if !beforeGet.exists() {
@@ -246,114 +209,4 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 			e.sentence(afterPut), e.sentence(beforeGet), e.name(w), e.name(c[0])), kind
 	}
 	return "", otherAnomaly
-}
-
-// precedence is a reason why one operation takes effect before another: the format of a sentence, and
-// the operations that it names. An explainer discards most reasons, and a name costs a pass over the history.
-type precedence struct {
-	format string
-	ops    [3]int
-}
-
-func (p precedence) exists() bool { return p.format != "" }
-
-func (e *explainer) sentence(p precedence) string {
-	var names []any
-	for _, i := range p.ops[:strings.Count(p.format, "%s")] {
-		names = append(names, e.name(i))
-	}
-	return fmt.Sprintf(p.format, names...)
-}
-
-// whyBefore returns the reason why write a takes effect before operation b, if it finds one. It does not use the
-// result of the disputed Get, because the argument would be circular.
-func (e *explainer) whyBefore(a, b, disputed int) precedence {
-	e.remaining--
-	if e.Ops[a].precedes(&e.Ops[b]) {
-		return precedence{"%s returned before %s began.", [3]int{a, b}}
-	}
-	for _, get := range e.gets {
-		if e.remaining < 0 {
-			break
-		}
-		if get == disputed {
-			continue
-		}
-		seen := e.chains[get]
-		e.remaining -= budget(4 + len(seen))
-		placeOfA := slices.Index(seen, a)
-		placeOfB := slices.Index(seen, b)
-		sawA := placeOfA >= 0
-		sawB := placeOfB >= 0
-		switch {
-		case sawA && e.Ops[get].precedes(&e.Ops[b]):
-			return precedence{"%s saw %s, and returned before %s began.", [3]int{get, a, b}}
-		case sawA && placeOfB > placeOfA:
-			return precedence{"%s shows %s before %s.", [3]int{get, a, b}}
-		case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
-			return precedence{"%s began after %s had returned, so %s would have to be the later of these writes.", [3]int{get, a, b}}
-		}
-	}
-	return precedence{}
-}
-
-// observedOrder is evidence for the order of two writes: the first Get saw one, and a later Get the other.
-type observedOrder struct {
-	firstGet, laterGet     int
-	firstWrite, laterWrite int
-}
-
-// observedOrders returns the orders of writes that pairs of successive Gets prove. A write that the first
-// Get saw has taken effect before the later Get. If that Get's chain lacks it, the Put at the start of
-// this chain has overwritten it.
-func (e *explainer) observedOrders() (orders []observedOrder) {
-	for _, first := range e.gets {
-		for _, later := range e.gets {
-			seen, seenLater := e.chains[first], e.chains[later]
-			if seen == nil || seenLater == nil || !e.Ops[first].precedes(&e.Ops[later]) {
-				continue
-			}
-			bothPuts := seen[0] != initialWrite && seenLater[0] != initialWrite
-			if bothPuts && seen[0] != seenLater[0] {
-				orders = append(orders, observedOrder{first, later, seen[0], seenLater[0]})
-			}
-		}
-	}
-	return orders
-}
-
-// explainOppositeOrders returns the argument that Gets see two Puts in both orders, or "".
-func (e *explainer) explainOppositeOrders() string {
-	because := func(o observedOrder) string {
-		return fmt.Sprintf("%s returned before %s began, so %s must take effect before %s.",
-			e.name(o.firstGet), e.name(o.laterGet), e.name(o.firstWrite), e.name(o.laterWrite))
-	}
-	orders := e.observedOrders()
-	for i, a := range orders {
-		e.remaining -= budget(len(orders) - i)
-		if e.remaining < 0 {
-			break
-		}
-		for _, b := range orders[i+1:] {
-			if a.firstWrite == b.laterWrite && a.laterWrite == b.firstWrite {
-				return "The readers need opposite orders of the writes. " + because(a) + " But " + because(b)
-			}
-		}
-	}
-	return ""
-}
-
-// possibleResults returns a sentence with the results that the last operation of the proof could have.
-func (a *Answer) possibleResults(last int, results []string) string {
-	var others []string
-	for _, i := range a.Proof {
-		if i != last {
-			others = append(others, a.name(i))
-		}
-	}
-	given := "any order"
-	if len(others) > 0 {
-		given = "an order that explains " + joinWords(others, "and", 6)
-	}
-	return fmt.Sprintf(" In %s, %s can return only %s, not %s.", given, a.nameAs(last, (*Op).invocation), joinWords(results, "or", 6), a.Ops[last].statedResult())
 }

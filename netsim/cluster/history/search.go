@@ -18,6 +18,8 @@ type node struct {
 
 // budget is the remaining work of some searches. It counts work, not time, so that an answer is the
 // same on every machine. A node costs nodeCost, and one for each operation and for each byte of its value.
+// Once it is negative, all nodes count as unsolvable. An order that was found is still valid then, but the
+// lack of one proves nothing.
 type budget int
 
 const (
@@ -96,6 +98,7 @@ func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *bu
 		s.unknownValues = candidateValues(ops)
 		*remaining -= budget(len(s.unknownValues) * nodeCost)
 	}
+
 	s.visit(node{state: h.initial[key]})
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
@@ -132,6 +135,7 @@ func (s *search) visit(n node) (solvable bool) {
 	if *s.budget < 0 {
 		return false
 	}
+
 	solvable = n.linearized.contains(s.required)
 	if solvable {
 		if !s.found {
@@ -140,6 +144,7 @@ func (s *search) visit(n node) (solvable bool) {
 		}
 		s.record(&s.finalValues, outcome{finalValue, n.text(s.versioned)})
 	}
+
 	// A complete order can still grow by operations without a reply, which give further final values.
 	for _, i := range s.candidates(n) {
 		values := []string{s.ops[i].Value}
@@ -172,9 +177,11 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 	if !s.versioned {
 		next.version = 0 // no operation sees the version, so equal values are equal states
 	}
+
 	s.path = append(s.path, m)
 	solvable = s.visit(node{n.linearized.with(i), next})
 	s.path = s.path[:len(s.path)-1]
+
 	if solvable && o.Asked {
 		s.record(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
 	}
@@ -228,17 +235,9 @@ func (s *search) candidates(n node) []int {
 		if !ready || irrelevant {
 			continue
 		}
-		_, reply := o.apply(n.state)
-		wrongVersion := o.Kind == Get && o.Version != noVersion && o.Version != n.version
-		if o.hasStatedResult() && (reply != o.Result || wrongVersion) {
-			continue
-		}
-		listsResults := o.Asked && s.goal == allOutcomes
-		failedWrite := o.hasStatedResult() && reply != swapped && reply != written
 		switch {
-		case o.Kind == Get && !listsResults, failedWrite:
-			// It changes nothing, so any linearization stays valid if the operation moves here.
-			// The search therefore needs no other branch.
+		case !o.fits(n.state):
+		case s.needsNoBranch(o):
 			return []int{i}
 		case o.Pending():
 			pending = append(pending, i)
@@ -247,4 +246,28 @@ func (s *search) candidates(n node) []int {
 		}
 	}
 	return append(replied, pending...)
+}
+
+// fits reports whether the operation gives its stated result, if it has one, in a state.
+func (o *Op) fits(before state) bool {
+	if !o.hasStatedResult() {
+		return true
+	}
+	_, reply := o.apply(before)
+	wrongVersion := o.Kind == Get && o.Version != noVersion && o.Version != before.version
+	return reply == o.Result && !wrongVersion
+}
+
+// needsNoBranch reports whether an operation that can come next may as well come next in every order. That
+// holds if it changes no state: any linearization that has it later stays valid if it moves here.
+//
+// If x is 1, and both Rx1 and Wx2 can come next, the search tries only Rx1. But to list the results of Rx?, it
+// must try both orders.
+func (s *search) needsNoBranch(o *Op) bool {
+	if o.Kind == Get {
+		listsResults := o.Asked && s.goal == allOutcomes
+		return !listsResults
+	}
+	isFailedWrite := o.hasStatedResult() && o.Result != swapped && o.Result != written
+	return isFailedWrite
 }

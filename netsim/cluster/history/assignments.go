@@ -1,0 +1,134 @@
+package history
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// An exam often gives the initial state as a bare "x = 0". This file reads such lines, and adds a note to the
+// answer whenever it has to guess. Line numbers count from 1.
+
+// assignedPairs returns each name and its value in a line such as "x = 0 and y = 1" or "x = y = 0", or nil.
+type assignment struct{ name, value word }
+
+// parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so their
+// number must tell the two forms apart:
+//
+//	x = 0 and y = 1   two words for each sign, not counting "and"
+//	x = y = 0         one name for each sign, and one value
+func parseAssignments(line string) (list []assignment) {
+	words, closed := split(strings.TrimSuffix(strings.TrimSpace(line), "."))
+	if !closed {
+		return nil
+	}
+	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.is(initialWords) })
+
+	switch signs := strings.Count(line, "="); len(words) {
+	case 2 * signs:
+		for pair := range slices.Chunk(words, 2) {
+			list = append(list, assignment{name: pair[0], value: pair[1]})
+		}
+	case signs + 1:
+		for _, name := range words[:signs] {
+			list = append(list, assignment{name: name, value: words[signs]})
+		}
+	}
+	return list
+}
+
+// isChain reports whether a line gives one value to several names, as in "Initially x = y = 0".
+func isChain(line string) bool {
+	const otherWords = 2 // "Initially" and the value
+	words, _ := split(line)
+	names := len(parseAssignments(line))
+	return names > 1 && len(words) == names+otherWords
+}
+
+// readAssignments looks for initial values among the ignored lines. It runs after all operations are read,
+// because "x = 0" is an initial value only if x is a key. A line such as "N = 3" stays ignored.
+func (r *reader) readAssignments(all []string) {
+	var stillIgnored []int
+	for _, number := range r.ignoredLines {
+		used := r.readAssignmentLine(number, all[number-1])
+		if !used {
+			stillIgnored = append(stillIgnored, number)
+		}
+	}
+	r.ignoredLines = stillIgnored
+}
+
+// readAssignmentLine takes the initial states from a line. In a doubtful case, it only adds a note.
+func (r *reader) readAssignmentLine(number int, line string) (used bool) {
+	states := r.assignedStates(line)
+	if len(states) == 0 {
+		if r.assignsToKey(line) {
+			r.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
+		}
+		return false
+	}
+
+	mayBeFinalState := number > r.Ops[0].Line
+	if mayBeFinalState && !r.assignsBelow {
+		r.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
+		r.lateAssignment = number
+		return false
+	}
+
+	maps.Copy(r.initial, states)
+	r.noteReading("line %d is read as the initial state.", number)
+	return true
+}
+
+// assignedStates returns the states that a line assigns to keys of the history. It returns none if one of them
+// cannot be an initial state: its key has one already or needs a version, or the value is "?".
+func (r *reader) assignedStates(line string) map[string]state {
+	states := map[string]state{}
+	for _, a := range parseAssignments(line) {
+		key, used := r.keyNamed(a.name.text)
+		if !used {
+			continue // an exam states the same initial values for all its histories
+		}
+		_, stated := r.initial[key]
+		if stated || r.versioned(key) || a.value.is("?") {
+			return nil
+		}
+		states[key] = state{a.value.value(), noVersion}
+	}
+	return states
+}
+
+// keyNamed returns the key that a name in an assignment stands for, and whether the history has it.
+func (r *reader) keyNamed(name string) (key string, used bool) {
+	if r.keyless && isValueName(name) {
+		return noKey, true
+	}
+	return name, slices.Contains(r.Keys, name)
+}
+
+// assignsToKey reports whether a key stands before an equals sign, as in "Let x = 0".
+func (r *reader) assignsToKey(line string) bool {
+	parts := strings.Split(line, "=")
+	return slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
+		words, _ := split(part)
+		if len(words) == 0 {
+			return false
+		}
+		_, used := r.keyNamed(words[len(words)-1].text)
+		return used
+	})
+}
+
+// addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
+func (h *History) addLateAssignmentAlternative(all []string, how reading) {
+	if h.lateAssignment == 0 {
+		return
+	}
+	how.assignsBelow = true
+	if other, err := how.read(all); err == nil {
+		other = resolvePunctuation(other, all, how)
+		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
+		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
+	}
+}

@@ -1,0 +1,76 @@
+package history
+
+import (
+	"slices"
+	"strings"
+)
+
+// chain lists the writes that compose the value of a Get: a Put or initialWrite, and then Appends. For
+// the value "ab", it may be Put(x,a) and Append(x,b). No other write can take effect between the first
+// of them and the Get, because it would change the value.
+type chain []int
+
+// initialWrite stands for the initial value in a chain.
+const initialWrite = -1
+
+// maxChainSteps limits the search for chains. Appends of equal values have very many of them.
+const maxChainSteps = 2000
+
+// chainSearch is a depth-first search for the chains of a value. With Put(x,a), Append(x,a) and Append(x,b)
+// on an empty key, the value "ab" has two:
+//
+//	initialWrite, Append(x,a), Append(x,b)
+//	Put(x,a), Append(x,b)
+type chainSearch struct {
+	*explainer      // has the writes, and the budget that all searches share
+	mayRepeat  bool // a chain may use an Append several times
+
+	steps int // of this search, which ends at maxChainSteps
+	found []chain
+}
+
+// enoughChains suffice to tell whether a chain is unique.
+const enoughChains = 2
+
+// run returns up to enoughChains that give the value of a Get. complete is false at a limit of work.
+func (s chainSearch) run(get int) (chains []chain, complete bool) {
+	o := &s.Ops[get]
+	if rest, ok := strings.CutPrefix(o.Result, s.initial[o.Key].value); ok {
+		s.extend(chain{initialWrite}, rest)
+	}
+	for length := range len(o.Result) + 1 {
+		for _, put := range s.puts[o.Result[:length]] {
+			s.extend(chain{put}, o.Result[length:])
+		}
+	}
+	return s.found, !s.reachedLimit()
+}
+
+func (s *chainSearch) reachedLimit() bool { return s.steps >= maxChainSteps || s.remaining < 0 }
+
+// extend finds the chains that begin with c. rest is the end of the value, which c does not produce yet.
+func (s *chainSearch) extend(c chain, rest string) {
+	if len(s.found) == enoughChains {
+		return
+	}
+	s.steps++
+	if rest == "" {
+		s.found = append(s.found, slices.Clone(c))
+	}
+
+	for _, length := range s.appendLengths {
+		s.remaining -= budget(length) // for the lookup
+		if length > len(rest) {
+			continue
+		}
+		for _, next := range s.appends[rest[:length]] {
+			if s.reachedLimit() || len(s.found) == enoughChains {
+				return
+			}
+			s.remaining -= budget(len(c)) // for Contains
+			if s.mayRepeat || !slices.Contains(c, next) {
+				s.extend(append(c, next), rest[length:])
+			}
+		}
+	}
+}

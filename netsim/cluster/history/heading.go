@@ -1,0 +1,72 @@
+package history
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// columnNames has the headings of a table's columns, in their order.
+var columnNames = [...]string{
+	"client process thread", "start begin call invoke invoked invocation sent from", "end finish return returned response received to",
+	"operation op type action request", "key", "old expected", "value new argument arguments", "version", "result output reply",
+}
+
+const columnOrder = "the columns must be in this order: client, start, end, operation, key, value, result"
+
+// columnOf returns the index in columnNames for a heading such as "start_ms" or "EndTime", or -1.
+func columnOf(heading string) int {
+	name, _, _ := strings.Cut(heading, "_")
+	name = strings.TrimSuffix(strings.ToLower(name), "time")
+	return slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) })
+}
+
+// headingNames returns the words that can name columns. "Start time (ms)" has only one.
+func headingNames(line string) []word {
+	words, _ := split(strings.ReplaceAll(line, "#", " ")) // here, a # begins no comment
+	return slices.DeleteFunc(words, func(w word) bool { return w.is("time id at s ms") })
+}
+
+// isHeading reports whether a line without numbers is meant as the heading of a table.
+func isHeading(line string) bool {
+	const (
+		minKnownNames = 3 // as many as client, start and end
+		maxNames      = 7 // a longer line with the word "duration" is a sentence
+	)
+	names := headingNames(line)
+	known := 0
+	for _, name := range names {
+		if columnOf(name.text) >= 0 {
+			known++
+		}
+	}
+	cellCount := len(strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;|\t", r) }))
+	isDuration := func(w word) bool { return w.is("duration latency elapsed") }
+
+	mostlyKnown := known >= minKnownNames && known > len(names)/2                   // "who start end op"
+	oneWordCells := cellCount > operationColumn && len(names) <= cellCount+1        // "wer, von, bis, was"
+	hasDuration := len(names) <= maxNames && slices.ContainsFunc(names, isDuration) // "who when duration what"
+	return mostlyKnown || oneWordCells || hasDuration
+}
+
+// checkHeading refuses a heading with another order or with other columns, because rows are read by position.
+func checkHeading(line string) error {
+	previous := clientColumn
+	for position, name := range headingNames(line) {
+		column := columnOf(name.text)
+		var inPlace bool
+		switch position {
+		case clientColumn: // it may also have an unknown name
+			inPlace = column <= clientColumn
+		case startColumn, endColumn:
+			inPlace = column == position
+		default: // later columns may be missing
+			inPlace = column >= previous
+		}
+		if !inPlace {
+			return fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteStart(name.text), columnOrder)
+		}
+		previous = column
+	}
+	return nil
+}

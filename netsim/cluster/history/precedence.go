@@ -1,0 +1,115 @@
+package history
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// This file finds reasons why one operation must take effect before another. An operation is an index in Ops.
+// A Get "saw" the writes in its chain, which are those that compose its value.
+
+// precedence is a reason why one operation takes effect before another: the format of a sentence, and
+// the operations that it names. An explainer discards most reasons, and a name costs a pass over the history.
+type precedence struct {
+	format string
+	ops    [3]int
+}
+
+func (p precedence) exists() bool { return p.format != "" }
+
+func (e *explainer) sentence(p precedence) string {
+	var names []any
+	for _, i := range p.ops[:strings.Count(p.format, "%s")] {
+		names = append(names, e.name(i))
+	}
+	return fmt.Sprintf(p.format, names...)
+}
+
+// whyBefore returns the reason why write a takes effect before operation b, if it finds one. It does not use the
+// result of the disputed Get, because the argument would be circular.
+func (e *explainer) whyBefore(a, b, disputed int) precedence {
+	e.remaining--
+	if e.Ops[a].precedes(&e.Ops[b]) {
+		return precedence{"%s returned before %s began.", [3]int{a, b}}
+	}
+	for _, get := range e.gets {
+		if e.remaining < 0 {
+			break
+		}
+		if get == disputed {
+			continue
+		}
+		const comparisonCost = 4
+		e.remaining -= budget(comparisonCost + len(e.chains[get]))
+		if why := e.shownBy(get, a, b); why.exists() {
+			return why
+		}
+	}
+	return precedence{}
+}
+
+// shownBy returns the reason why the result of a Get puts write a before operation b, if it does.
+func (e *explainer) shownBy(get, a, b int) precedence {
+	seen := e.chains[get]
+	placeOfA, placeOfB := slices.Index(seen, a), slices.Index(seen, b)
+	sawA, sawB := placeOfA >= 0, placeOfB >= 0
+	named := [3]int{get, a, b}
+
+	switch {
+	case sawA && e.Ops[get].precedes(&e.Ops[b]):
+		return precedence{"%s saw %s, and returned before %s began.", named}
+	case sawA && placeOfB > placeOfA:
+		return precedence{"%s shows %s before %s.", named}
+	case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
+		// a took effect before the Get, but left no trace. So the chain with b has overwritten it.
+		return precedence{"%s began after %s had returned, so %s would have to be the later of these writes.", named}
+	}
+	return precedence{}
+}
+
+// observedOrder is evidence for the order of two writes: the first Get saw one, and a later Get the other.
+type observedOrder struct {
+	firstGet, laterGet     int
+	firstWrite, laterWrite int
+}
+
+// observedOrders returns the orders of writes that pairs of successive Gets prove. A write that the first
+// Get saw has taken effect before the later Get. If that Get's chain lacks it, the Put at the start of
+// this chain has overwritten it.
+func (e *explainer) observedOrders() (orders []observedOrder) {
+	for _, first := range e.gets {
+		for _, later := range e.gets {
+			seen, seenLater := e.chains[first], e.chains[later]
+			if seen == nil || seenLater == nil || !e.Ops[first].precedes(&e.Ops[later]) {
+				continue
+			}
+			bothPuts := seen[0] != initialWrite && seenLater[0] != initialWrite
+			if bothPuts && seen[0] != seenLater[0] {
+				orders = append(orders, observedOrder{first, later, seen[0], seenLater[0]})
+			}
+		}
+	}
+	return orders
+}
+
+// explainOppositeOrders returns the argument that Gets see two Puts in both orders, or "".
+func (e *explainer) explainOppositeOrders() string {
+	because := func(o observedOrder) string {
+		return fmt.Sprintf("%s returned before %s began, so %s must take effect before %s.",
+			e.name(o.firstGet), e.name(o.laterGet), e.name(o.firstWrite), e.name(o.laterWrite))
+	}
+	orders := e.observedOrders()
+	for i, a := range orders {
+		e.remaining -= budget(len(orders) - i)
+		if e.remaining < 0 {
+			break
+		}
+		for _, b := range orders[i+1:] {
+			if a.firstWrite == b.laterWrite && a.laterWrite == b.firstWrite {
+				return "The readers need opposite orders of the writes. " + because(a) + " But " + because(b)
+			}
+		}
+	}
+	return ""
+}
