@@ -2,28 +2,32 @@ package liveness
 
 import (
 	"cmp"
-	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
-// This file decides which clients must be served, and how soon. check/internal/progress/clients.go checks it.
+// This file decides which clients must be served, and how soon. A wait beyond this client bound is a violation.
+// The reply "expired" does not end a wait. A client has the bound only while all of these conditions hold:
+//
+//   - It reaches the present leader, or else a healthy majority and every other server that could
+//     become leader. Servers do not forward requests.
+//   - If it must wait for an election, no other server can disturb the majority. Either they are cut
+//     off, or pre-vote, leader-stickiness and check-quorum are on.
+//   - Other clients cannot starve it. The setting "sessions" is unset or at least the number of
+//     clients, and the setting "uncommitted" is unset.
+//
+// A healthy server runs and has room on its disk. It is responsive unless its disk is so slow that the Raft must
+// work around it. An obstacle is a text that says why there is no bound, or "".
 
-const (
-	// electionTimeouts is the number of election timeouts in which an old leader steps down and
-	// several elections fail.
-	electionTimeouts = 10
-	// takeoverTimeouts is the number of election timeouts in which a leader notices that its writes
-	// hang (ten), and lets other servers elect a successor (three).
-	takeoverTimeouts = 13
-	// longestRoundTrip prevents an overflow in multiples of a round trip.
-	longestRoundTrip = 100 * time.Hour
-)
+// linkedClient is a client with the servers that are linked to it.
+type linkedClient struct {
+	*Client
+	reached Set
+}
 
 // setAccess tells the judge which majority each client reaches, and how soon it must be served.
-// obstacle is the result of settingsObstacle.
+// obstacle is that of the settings, which applies to all clients.
 func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 	possibleLeaders := o.Voters.where(func(id raft.ID) bool { return o.isMajority(o.links.Of(id)) })
 	var previousReached Set
@@ -34,11 +38,7 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 		// Most clients have the same links, and the search for a majority is costly.
 		sameAsPrevious := i > 0 && reached == previousReached && o.uniformLatency > 0
 		if !sameAsPrevious {
-			common = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
-			m.applyLeaderBound(o, c, reached, &common)
-			m.setUsualBound(o, c, reached, &common)
-			common.Obstacle = m.withCongestion(o, joinObstacles(o.slowLinkObstacle(c), common.Obstacle))
-			common.Majority = uint32(o.votersAmong(Set(common.Majority)))
+			common = m.accessOf(o, linkedClient{c, reached}, possibleLeaders, obstacle)
 			previousReached = reached
 		}
 
@@ -52,17 +52,40 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 	}
 }
 
+// accessOf returns the bounds of a client. It prefers the bound that allows for elections, unless that of
+// the present leader is much shorter. Each new leader restarts the latter, so it would miss a cluster that keeps
+// changing leaders.
+func (m *Monitor) accessOf(o *observation, c linkedClient, possibleLeaders Set, obstacle string) check.Access {
+	a := m.accessToMajority(o, c, possibleLeaders, obstacle)
+	if direct, ok := m.accessToLeader(o, c, a); ok {
+		isSimilar := a.Bound > 0 && a.From.Add(a.Bound) < direct.From.Add(2*direct.Bound)
+		if !isSimilar {
+			a = direct
+		}
+	}
+
+	a.UsualBound, a.Takeover = o.usualBound(c, &m.leader)
+	if a.Bound > 0 {
+		a.UsualBound = min(a.UsualBound, a.Bound)
+	}
+
+	a.Obstacle = m.withCongestion(o, joinObstacles(o.slowLinkObstacle(c.Client), a.Obstacle))
+	a.Majority = uint32(o.votersAmong(Set(a.Majority)))
+	return a
+}
+
 // accessToMajority returns the bounds of a client that may have to wait for an election, or the
-// obstacle to such bounds. reached are the servers that are linked to the client.
-func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleLeaders Set, obstacle string) check.Access {
-	majority := o.majorityAmong(reached.intersect(o.responsive))
+// obstacle to such bounds.
+func (m *Monitor) accessToMajority(o *observation, c linkedClient, possibleLeaders Set, obstacle string) check.Access {
+	majority := o.majorityAmong(c.reached.intersect(o.responsive))
+	unreachedLeaders := possibleLeaders.minus(c.reached)
 	a := check.Access{Majority: uint32(majority), From: m.settledAt}
 	switch {
 	case majority.isEmpty():
-		a.Majority = uint32(o.majorityAmong(reached.intersect(o.healthy)))
+		a.Majority = uint32(o.majorityAmong(c.reached.intersect(o.healthy)))
 		a.Obstacle = cmp.Or(o.majorityObstacle(), "it reaches no healthy, connected majority")
-	case !possibleLeaders.subsetOf(reached): // servers do not forward requests
-		a.Obstacle = "it does not reach " + possibleLeaders.minus(reached).String() + ", which may lead"
+	case !unreachedLeaders.isEmpty():
+		a.Obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
 		a.Obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
 	case obstacle != "":
@@ -74,29 +97,22 @@ func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleL
 	return a
 }
 
-// applyLeaderBound gives a client that reaches the stable leader a bound without elections, if it
-// has no bound or a much longer one.
-func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *check.Access) {
+// accessToLeader returns a copy of withElections whose bound counts on the stable leader. ok is false unless
+// there is such a leader, and it must serve the client.
+func (m *Monitor) accessToLeader(o *observation, c linkedClient, withElections check.Access) (a check.Access, ok bool) {
 	leader := &m.leader
-	reachesLeader := leader.exists() && reached.Has(leader.id)
-	if !reachesLeader || !o.isReliable() || o.starvationObstacle() != "" {
-		return
+	reachesLeader := leader.exists() && c.reached.Has(leader.id)
+	needsFullDisk := leader.timing.disk == forever
+	if !reachesLeader || needsFullDisk || !o.isReliable() || o.starvationObstacle() != "" {
+		return check.Access{}, false
 	}
 
 	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
-	needsFullDisk := t.disk == forever
-	from := max(leader.since, m.settledAt)
-	bound := roundUp(t.timeoutAllowance() + o.serviceTime(t))
-	// Each new leader restarts this bound, so it would miss a cluster that keeps changing leaders.
-	// The bound with elections does not, and stays unless it is much longer.
-	hasSimilarBound := a.Bound > 0 && a.From.Add(a.Bound) < from.Add(2*bound)
-	if needsFullDisk || hasSimilarBound {
-		return
-	}
-
+	a = withElections
 	a.Majority = cmp.Or(a.Majority, uint32(leader.group.intersect(o.healthy)))
-	a.From = from
-	a.Bound = bound
+	a.From = max(leader.since, m.settledAt)
+	a.Bound = roundUp(t.timeoutAllowance() + o.serviceTime(t))
+
 	electedSinceLastFault := leader.since > m.changedAt
 	switch {
 	case t.meetsRequirement():
@@ -104,48 +120,5 @@ func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *ch
 	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
 		a.Obstacle = leader.timing.leaderObstacle()
 	}
-}
-
-// clientBounds returns the time within which a majority must serve a client whose links have the
-// given latency. bound allows for elections. steady applies while entries are committed, and is 0
-// if a slow leader may commit them.
-func (o *observation) clientBounds(latency time.Duration) (bound, steady time.Duration) {
-	t := o.election.withLatency(latency)
-	leaderless := max(Bound, electionTimeouts*t.longestTimeout())
-	slowServers := o.electors.intersect(o.healthy).minus(o.responsive)
-	if slowServers.isEmpty() {
-		return roundUp(leaderless + o.serviceTime(t)), roundUp(Bound + o.serviceTime(t))
-	}
-	// Any slow server may be the leader, or be needed by it. The leader then either yields, or goes
-	// on at the speed of this disk.
-	leaderless += takeoverTimeouts * t.longestTimeout()
-	for id := range slowServers.all() {
-		mustYield := o.disks.of(id) >= leaderless
-		if !mustYield {
-			t = t.withDisk(o.disks.of(id))
-		}
-	}
-	return roundUp(leaderless + o.serviceTime(t)), 0
-}
-
-// serviceTime returns the time in which a client finds an existing leader and gets its result.
-func (c *Cluster) serviceTime(t timing) time.Duration {
-	const ownRoundTrips = 12 // the leader repairs a log or sends a snapshot, and commits
-	roundTrips := time.Duration(ownRoundTrips + c.operationsAhead())
-	return c.searchTime() + roundTrips*min(t.roundTrip(), longestRoundTrip)
-}
-
-// searchTime returns the time in which a client finds an existing leader.
-func (c *Cluster) searchTime() time.Duration {
-	const requestsPerServer = 3 // stale hints can lead the client to a server again
-	return time.Duration(requestsPerServer*c.Servers) * kv.DefaultClientTiming.Timeout
-}
-
-// operationsAhead returns the number of operations that a leader may commit one by one before it
-// turns to a new one.
-func (c *Cluster) operationsAhead() int {
-	if !c.Unoptimized {
-		return 0
-	}
-	return len(c.Clients) * max(c.Config.Window, 1)
+	return a, true
 }

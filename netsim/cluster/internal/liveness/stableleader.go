@@ -3,6 +3,7 @@ package liveness
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -10,12 +11,19 @@ import (
 
 // stableLeader follows the period in which a leader is linked to a majority. The cluster needs no
 // election then, so its bounds depend only on the leader's links and on its fastest majority.
+//
+// It has three states:
+//
+//   - None: all fields are zero.
+//   - Replaceable: the period ends when the leader steps down, and a new leader begins a new one.
+//   - Pinned: mustStay is set, and mustStayFrom has passed. The period outlasts the leader, until the next
+//     fault or change of the environment.
 type stableLeader struct {
 	id     raft.ID // None if there is no such leader
 	term   raft.Term
-	group  Set // the leader and the servers that are linked to it
-	since  netsim.Time
-	timing timing // of the leader's fastest majority
+	group  Set         // the leader and the servers that are linked to it
+	since  netsim.Time // the start of the period, from which its bounds count
+	timing timing      // of the leader's fastest majority
 
 	// mustStay means that the cluster must keep this leader, because its disks are too slow to
 	// elect another one. If the leader steps down without a new fault, its bounds keep running, so
@@ -29,48 +37,69 @@ type stableLeader struct {
 
 func (l *stableLeader) exists() bool { return l.id != raft.None }
 
-// update follows the leader. fault is the fault or the change of the environment since the last call.
-func (l *stableLeader) update(o *observation, fault Fault) {
-	keepsBounds := l.mustStay && fault == noFault && o.now >= l.mustStayFrom
-	var group Set
-	if o.Leader != raft.None && !o.Recorded {
-		group = o.links.Of(o.Leader)
-	}
-	if !o.isMajority(group) {
-		if !keepsBounds {
+// update begins, continues or ends the period. changed has the events since the last call.
+func (l *stableLeader) update(o *observation, changed changes) {
+	pinned := l.mustStay && o.now >= l.mustStayFrom && !changed.any()
+	group, found := o.leaderGroup()
+	if !found {
+		if !pinned {
 			*l = stableLeader{}
 		}
 		return
 	}
 
+	groupTiming := o.timingOf(group)
 	replaced := o.Leader != l.id || o.LeaderTerm != l.term
-	newPeriod := replaced && !keepsBounds
+	newPeriod := replaced && !pinned
 	if newPeriod {
 		l.since = o.now
 	}
-	groupTiming := o.timingOf(group)
-	gainedServer := !group.subsetOf(l.group) // it may bring a higher term
-	faultWhileSettling := fault != noFault && o.now < l.mustStayFrom
-	if newPeriod || fault >= Disruption || gainedServer || faultWhileSettling {
-		l.mustStayFrom = o.now.Add(3*groupTiming.longestTimeout() + 2*groupTiming.disk)
+	if newPeriod || l.mayBeDeposed(o.now, group, changed) {
+		l.mustStayFrom = o.now.Add(groupTiming.settlingTime())
 	}
 
 	l.id = o.Leader
 	l.term = o.LeaderTerm
 	l.group = group
 	l.timing = o.fastestMajority(l.id, group)
-	l.mustStay = l.isIrreplaceable(o, groupTiming) && o.canKeepLeader(groupTiming)
+	l.mustStay = o.isIrreplaceable(l.timing, groupTiming) && o.canKeepLeader(groupTiming)
+}
+
+// leaderGroup returns the leader and the servers that are linked to it, and whether they are a majority. The
+// links of a recording are unknown.
+func (o *observation) leaderGroup() (group Set, isMajority bool) {
+	if o.Leader != raft.None && !o.Recorded {
+		group = o.links.Of(o.Leader)
+	}
+	return group, o.isMajority(group)
+}
+
+// mayBeDeposed reports whether the latest changes can cost even a correct leader its role.
+func (l *stableLeader) mayBeDeposed(now netsim.Time, newGroup Set, changed changes) bool {
+	gainedServer := !newGroup.subsetOf(l.group) // it may bring a higher term
+	changedWhileSettling := changed.any() && now < l.mustStayFrom
+	return changed.mayStartElection() || gainedServer || changedWhileSettling
+}
+
+// settlingTime returns how long a disturbance can endanger the leader of a group. It is 2.3 s with election
+// timeouts of up to 300 ms and writes of 700 ms.
+func (t timing) settlingTime() time.Duration {
+	const (
+		timeouts = 3 // for the election timers and quorum checks that are running, with a margin
+		writes   = 2 // the write of the term may wait for an earlier one
+	)
+	return timeouts*t.longestTimeout() + writes*t.disk
 }
 
 // isIrreplaceable reports whether the cluster is too slow for an election, while the leader's
-// writes are not so slow that it may yield.
-func (l *stableLeader) isIrreplaceable(o *observation, group timing) bool {
+// writes are not so slow that it may yield, which means to let another server take over.
+func (o *observation) isIrreplaceable(fastestMajority, group timing) bool {
 	// A leader yields if the writes of its majority take about ten election timeouts. This limit
 	// leaves a margin.
 	const timeoutsWithoutYielding = 7
-	mayYield := l.timing.disk >= timeoutsWithoutYielding*group.onFastestClock(group.ElectionMax)
+	mayYield := fastestMajority.disk >= timeoutsWithoutYielding*group.onFastestClock(group.ElectionMax)
 	// If the election timing holds, a majority with quick disks may take over at any time.
-	return !mayYield && !l.timing.meetsRequirement() && !o.election.meetsRequirement()
+	return !mayYield && !fastestMajority.meetsRequirement() && !o.election.meetsRequirement()
 }
 
 // canKeepLeader reports whether a correct Raft keeps its leader however slow the disks are. It

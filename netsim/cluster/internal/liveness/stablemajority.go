@@ -9,23 +9,29 @@ import (
 
 // stableMajority follows the period in which the cluster has an isolated majority and loses no
 // messages. These are the conditions under which even the Raft of Figure 2 elects a leader, if the
-// timing requirement holds.
+// timing requirement holds. A majority is isolated if no other running voter can reach it.
 type stableMajority struct {
-	exists bool
-	// unchangedSince is the start of the period, or the last time at which mustElect changed or a
-	// fault restarted it. A stall at the end of the run counts from then.
+	exists bool // otherwise all fields are zero
+	// unchangedSince is the time from which a stall at the end of the run counts. It never decreases.
 	unchangedSince netsim.Time
 	timing         timing
 
 	// mustElect means that the timing allows an election within Bound, counted from mustElectFrom.
+	// Otherwise mustElectFrom and splitVoteTime mean nothing.
 	mustElect     bool
 	mustElectFrom netsim.Time
 	// splitVoteTime is the time that elections may need beyond Bound, because votes split often.
 	splitVoteTime time.Duration
 }
 
-// update follows the isolated majority. fault is the fault since the last call, and
-// staleHeartbeatsUntil the result of lastStaleHeartbeat.
+// update follows the isolated majority. fault is the worst one since the last call. No new bound starts before
+// staleHeartbeatsUntil. An example, without stale heartbeats:
+//
+//	                              mustElect  mustElectFrom  unchangedSince
+//	at 1s  a majority forms       true       1s             1s
+//	at 2s  a call without fault   true       1s             1s
+//	at 3s  a fault                true       3s             3s
+//	at 4s  "latency 200ms"        false      -              3s
 func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUntil netsim.Time) {
 	if o.isolatedMajority.isEmpty() || !o.isReliable() {
 		*m = stableMajority{}
@@ -36,24 +42,29 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		m.unchangedSince = o.now
 	}
 
-	// The bound continues if it ran before this call, and no fault has restarted it.
-	boundContinues := m.mustElect && fault == noFault
 	m.timing = o.timingOf(o.isolatedMajority)
-	m.mustElect = m.timing.meetsRequirement() && !m.timing.hasLongTimeouts()
-	boundStartsOrEnds := m.mustElect != boundContinues
-	if boundStartsOrEnds {
-		m.unchangedSince = max(m.unchangedSince, o.now)
-	}
-	if !boundContinues {
-		m.unchangedSince = max(m.unchangedSince, staleHeartbeatsUntil)
+	canElect := m.timing.meetsRequirement() && !m.timing.hasLongTimeouts()
+	boundIsRunning := m.mustElect && fault == noFault
+	switch {
+	case !boundIsRunning:
 		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
+		m.postpone(staleHeartbeatsUntil)
+		if canElect { // a new bound starts
+			m.postpone(o.now)
+		}
+	case !canElect: // the bound ends without a fault
+		m.postpone(o.now)
 	}
 
-	if m.mustElect {
+	m.mustElect = canElect
+	if canElect {
 		election := m.timing.electionTime(o.isolatedMajority.size(), o.Voters.size())
 		m.splitVoteTime = max(election-Bound, 0)
 	}
 }
+
+// postpone makes a stall at the end of the run count from no earlier than t.
+func (m *stableMajority) postpone(t netsim.Time) { m.unchangedSince = max(m.unchangedSince, t) }
 
 // lastStaleHeartbeat returns the time until which delayed messages of a leader can prevent an
 // election, or 0 if a majority awaits no such message.

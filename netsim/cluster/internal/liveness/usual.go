@@ -1,12 +1,8 @@
 package liveness
 
 import (
-	"slices"
-	"sort"
 	"time"
 
-	"raftarium/netsim"
-	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -17,48 +13,74 @@ import (
 // The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
 // that it has not caused. The usual bound depends only on the quickest majority of the client.
+//
+// Example: a leader with a hanging disk blocks three healthy servers for 44 s. The fifth server has a slow disk
+// and could become leader, so it extends the client bound, and there is no violation. It does not extend the
+// usual bound, because the three are a majority without it. So the run is not judged.
+//
+// While a client has no client bound, for example because messages are lost, 2 s of continuous waiting beside
+// a majority rule out Yes, whatever the links and disks.
 
 // minIOTime is the smallest part of the usual bound for messages and writes.
 const minIOTime = 250 * time.Millisecond
 
-// setUsualBound adds the usual bound to the access of a client that reaches some servers.
-func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check.Access) {
-	// The latency of quickest stands for the slowest message or write of the quickest majority. Clocks do
-	// not count, because a wait that a wrong clock causes is not usual.
-	quickest := timing{Timing: o.Config.Timing, network: o.network, latency: forever}
-	candidates := reached.intersect(o.healthy)
-	// A leader can also serve without such a majority, if its followers are not linked to each other.
-	if !o.majorityAmong(candidates).isEmpty() {
-		quickest.latency = o.quickestMajorityDelay(c, candidates)
+// usualBound returns the usual bound of a client. By default it is 4.5 s: 2 s for timers, 2.25 s to find the
+// leader, and minIOTime. With a leader and writes of 1 s, it is 8.4 s.
+//
+// takeover is a further wait that does not count, while the leader's writes hang and a quicker majority exists.
+func (o *observation) usualBound(c linkedClient, leader *stableLeader) (bound, takeover time.Duration) {
+	majorityDelay := o.quickestMajorityDelay(c)
+	ioTime, served := o.ioTimeWithLeader(c, leader, majorityDelay)
+	if !served {
+		ioTime = o.ioTimeWithElection(majorityDelay)
 	}
+	timers := o.usualTimers()
+	bound = roundUp(timers.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
 
-	l := &m.leader
-	leader := l.timing
-	leader.latency = o.weightedLatency(leader.latency)
-	leaderIsAsQuick := max(leader.latency, leader.disk) <= quickest.latency
-	leaderServes := l.exists() && reached.Has(l.id) && leaderIsAsQuick
-	var ioTime time.Duration
-	switch {
-	case leaderServes:
-		toLeader := quickest
-		toLeader.latency = min(o.usualLatency(c.Node, l.id), quickest.latency)
-		ioTime = o.ioTimeOfLeader(toLeader, leader)
-	case quickest.roundTrip() <= quickest.shortestTimeout():
-		const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
-		ioTime = electionRoundTrips*quickest.roundTrip() + o.ioTimeOfLeader(quickest, quickest)
-	default:
-		// The majority is too slow to elect a leader, so its delays are not what the client waits for.
-	}
-
-	a.UsualBound = roundUp(quickest.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
-	if a.Bound > 0 {
-		a.UsualBound = min(a.UsualBound, a.Bound)
-	}
-
-	leaderHangs := l.exists() && leader.disk > quickest.latency && !l.timing.meetsRequirement()
+	leaderHangs := leader.exists() && leader.timing.disk > majorityDelay && !leader.timing.meetsRequirement()
 	if leaderHangs {
-		a.Takeover = takeoverTimeouts * quickest.longestTimeout()
+		takeover = takeoverTimeouts * timers.longestTimeout()
 	}
+	return bound, takeover
+}
+
+// usualTimers returns the timeouts on right clocks, because a wait that a wrong clock causes is not usual.
+func (o *observation) usualTimers() timing { return timing{Timing: o.Config.Timing} }
+
+// roundTripOf returns the time of a request and its reply, if each has a delay and may be reordered.
+func (o *observation) roundTripOf(delay time.Duration) time.Duration {
+	return timing{network: o.network, latency: delay}.roundTrip()
+}
+
+// ioTimeWithLeader returns the time for the messages and writes with which the present leader serves a client.
+// ok is false unless the client reaches a leader that is as quick as its quickest majority.
+func (o *observation) ioTimeWithLeader(c linkedClient, leader *stableLeader, majorityDelay time.Duration) (ioTime time.Duration, ok bool) {
+	replication := leader.timing
+	replication.latency = o.weightedLatency(replication.latency)
+	isAsQuick := max(replication.latency, replication.disk) <= majorityDelay
+	if !leader.exists() || !c.reached.Has(leader.id) || !isAsQuick {
+		return 0, false
+	}
+	clientLatency := min(o.usualLatency(c.Node, leader.id), majorityDelay)
+	return o.operationTime(o.roundTripOf(clientLatency), replication.roundTrip()), true
+}
+
+// ioTimeWithElection returns the time for the messages and writes with which a majority elects a leader and
+// serves a client. A majority that is too slow for an election gets no time.
+func (o *observation) ioTimeWithElection(majorityDelay time.Duration) time.Duration {
+	const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
+	roundTrip := o.roundTripOf(majorityDelay)
+	if roundTrip > o.usualTimers().shortestTimeout() {
+		return 0
+	}
+	return electionRoundTrips*roundTrip + o.operationTime(roundTrip, roundTrip)
+}
+
+// operationTime returns the time of an operation, given that of one round trip to the leader and of one commit.
+func (c *Cluster) operationTime(roundTrip, commit time.Duration) time.Duration {
+	const requests = 2 // the client may have to register a session first
+	commits := time.Duration(requests + c.operationsAhead())
+	return requests*roundTrip + commits*min(commit, longestRoundTrip)
 }
 
 // electionBound returns the longest time without a leader that allows the verdict Yes, or 0 if a
@@ -69,80 +91,5 @@ func (o *observation) electionBound() time.Duration {
 	if hasLeader || o.Recorded {
 		return 0
 	}
-	withRightClocks := timing{Timing: o.Config.Timing}
-	return max(Bound, electionTimeouts*withRightClocks.longestTimeout())
-}
-
-// ioTimeOfLeader returns the time for the messages and writes with which a leader serves a client.
-// client is the timing of the client's link, and majority that of the leader's fastest majority.
-func (c *Cluster) ioTimeOfLeader(client, majority timing) time.Duration {
-	const requests = 2 // the client may have to register a session first
-	// A commit takes a round trip and two writes, because a write may wait for an earlier one.
-	commits := time.Duration(requests + c.operationsAhead())
-	return requests*client.roundTrip() + commits*min(majority.roundTrip(), longestRoundTrip)
-}
-
-// quickestMajorityDelay returns the shortest time that no message and no write of some connected
-// majority exceeds. The links to the client count too. The candidates must contain such a majority.
-func (o *observation) quickestMajorityDelay(c *Client, candidates Set) time.Duration {
-	// A server is as slow as its disk or its link to the client.
-	var serverDelays [raft.MaxServers]time.Duration
-	var limits []time.Duration
-	for id := range candidates.all() {
-		serverDelays[id-1] = max(o.disks.of(id), o.usualLatency(c.Node, id))
-		limits = append(limits, serverDelays[id-1])
-	}
-	links := o.slowServerLinks()
-	for _, l := range links {
-		limits = append(limits, l.latency)
-	}
-	slices.Sort(limits)
-	limits = slices.Compact(limits)
-
-	hasMajorityWithin := func(limit time.Duration) bool {
-		quickLinks := o.links
-		for _, l := range links {
-			if l.latency > limit {
-				quickLinks.cut(l.from, l.to)
-			}
-		}
-		quickServers := candidates.where(func(id raft.ID) bool { return serverDelays[id-1] <= limit })
-		return !o.connectedMajority(&quickLinks, quickServers).isEmpty()
-	}
-	// The last limit admits all candidates, so it needs no trial.
-	return limits[sort.Search(len(limits)-1, func(i int) bool { return hasMajorityWithin(limits[i]) })]
-}
-
-// slowServerLinks returns the pairs of running servers whose usual latency exceeds that of an
-// ordinary link. All clients share the result.
-func (o *observation) slowServerLinks() []slowLink {
-	if o.uniformLatency > 0 || o.slowPairs != nil {
-		return o.slowPairs
-	}
-	o.slowPairs = []slowLink{} // not nil, so that an empty result is cached too
-	for a := range o.running.all() {
-		higherIDs := o.links.Of(a).minus(firstServers(int(a))) // so that each pair occurs once
-		for b := range higherIDs.all() {
-			if o.latencyBetween(nodeOf(a), SetOf(b)) > o.ordinaryLatency {
-				o.slowPairs = append(o.slowPairs, slowLink{a, b, o.usualLatency(nodeOf(a), b)})
-			}
-		}
-	}
-	return o.slowPairs
-}
-
-// usualLatency returns the weighted latency between a node and a server.
-func (o *observation) usualLatency(n netsim.NodeID, server raft.ID) time.Duration {
-	return o.weightedLatency(o.latencyBetween(n, SetOf(server)))
-}
-
-// weightedLatency returns a latency in which an explicit delay of reordered messages is weighted by its
-// probability. Otherwise "reorder 0.001% 10s..20s" would excuse a wait of minutes, although it hardly
-// ever delays a message.
-func (o *observation) weightedLatency(latency time.Duration) time.Duration {
-	if o.network.Reorder == 0 {
-		return latency
-	}
-	delay := min(o.network.Detour.Max, latency)
-	return latency - delay + delay/1000*reorderedPermille(o.network)
+	return max(Bound, electionTimeouts*o.usualTimers().longestTimeout())
 }
