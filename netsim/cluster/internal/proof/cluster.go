@@ -8,12 +8,14 @@
 package proof
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -122,3 +124,53 @@ func (l Log) End() Position { return Position{l.Last, l.TermAt(l.Last)} }
 
 // Has reports whether the log contains an entry.
 func (l Log) Has(p Position) bool { return p.Index <= l.Last && l.TermAt(p.Index) == p.Term }
+
+// Doubt returns the reason why the proofs of the paper do not apply to this run, or "".
+func (c *Cluster) Doubt() string {
+	if text := cmp.Or(c.CodeDoubt, c.Judge.BrokenAssumptions()); text != "" {
+		return text
+	}
+	for _, v := range c.Judge.Violations() {
+		// A stall or a wrong result for a client does not show that the logs break a rule.
+		sparesLogs := v.Property == check.Progress || v.Property == check.ExactlyOnce || v.Property == check.Linearizability
+		if !sparesLogs {
+			return "the run violates " + string(v.Property)
+		}
+	}
+	return ""
+}
+
+// Holders returns the servers that have an entry, in memory or on disk.
+func (c *Cluster) Holders(e Position) []raft.ID {
+	return filter(c.onNetwork(), func(id raft.ID) bool {
+		return c.Log(id).Has(e) || c.DurableLog(id).Has(e)
+	})
+}
+
+// FindEntry returns the entry of some log at an index. A term of 0 selects the only one there.
+// question is the word for the example in an error.
+func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (Position, error) {
+	var terms []raft.Term
+	for _, id := range c.onNetwork() {
+		for _, l := range []Log{c.Log(id), c.DurableLog(id)} {
+			if index >= 1 && index <= l.Last && !slices.Contains(terms, l.TermAt(index)) {
+				terms = append(terms, l.TermAt(index))
+			}
+		}
+	}
+	slices.Sort(terms)
+
+	switch {
+	case terms == nil:
+		return Position{}, fmt.Errorf("no log has an entry at index %d at %v", index, c.Now)
+	case term == 0 && len(terms) == 1, slices.Contains(terms, term):
+		return Position{index, cmp.Or(term, terms[0])}, nil
+	}
+
+	list := make([]string, len(terms))
+	for i, t := range terms {
+		list[i] = fmt.Sprint(t)
+	}
+	return Position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like %s:%[3]d:%[5]d",
+		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, question, terms[0])
+}

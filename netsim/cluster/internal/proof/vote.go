@@ -1,0 +1,69 @@
+package proof
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// Vote is the reply that a server's log gives to a candidate.
+type Vote struct {
+	Server  raft.ID
+	Granted bool
+	Reason  string // such as "its log ends in a later term (4 > 2)"
+	Brief   string // the reason for a narrow column, such as "last term 4 > 2"
+}
+
+// String returns the vote with its reason.
+func (v Vote) String() string {
+	if v.Granted {
+		return words.Name(v.Server) + " votes yes: " + v.Reason
+	}
+	return words.Name(v.Server) + " votes no: " + v.Reason
+}
+
+func grant(reason, brief string) Vote { return Vote{Granted: true, Reason: reason, Brief: brief} }
+
+func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brief} }
+
+// CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
+// that are off.
+func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
+	v := VoteOn(voter, candidate, off)
+	return v.Granted, v.Reason
+}
+
+// VoteOn returns the result of CompareLogs as a vote without its server.
+func VoteOn(voter, candidate Position, off []string) Vote {
+	// tie and briefTie begin the reason if the lengths decide.
+	tie, briefTie := "its last entry has the same term", "same term, "
+	switch {
+	case slices.Contains(off, rulename.ElectionRestriction):
+		return grant("the election restriction is off", "the rule is off")
+	case voter.Index == 0:
+		return grant("its log is empty", "empty log")
+	case candidate.Index == 0:
+		return refuse("it has entries, and the candidate has none", "it has entries")
+	case slices.Contains(off, rulename.CompareLastTerms):
+		tie, briefTie = "terms are not compared", ""
+	case voter.Term > candidate.Term:
+		terms := fmt.Sprintf("%d > %d", voter.Term, candidate.Term)
+		return refuse("its log ends in a later term ("+terms+")", "last term "+terms)
+	case voter.Term < candidate.Term:
+		terms := fmt.Sprintf("%d < %d", voter.Term, candidate.Term)
+		return grant("its log ends in an earlier term ("+terms+")", "last term "+terms)
+	}
+
+	switch {
+	case voter.Index > candidate.Index:
+		lengths := fmt.Sprintf("%d > %d", voter.Index, candidate.Index)
+		return refuse(tie+", and its log is longer ("+lengths+")", briefTie+"longer")
+	case voter.Index < candidate.Index:
+		lengths := fmt.Sprintf("%d < %d", voter.Index, candidate.Index)
+		return grant(tie+", and its log is shorter ("+lengths+")", briefTie+"shorter")
+	}
+	return grant(tie+", and its log has the same length", briefTie+"as long")
+}
