@@ -19,7 +19,7 @@ type election struct {
 	term  raft.Term
 	role  [script.MaxServers + 1]raft.Role // by ID, in this term, of servers that run
 	votes [script.MaxServers + 1][]string  // for each candidate, the votes that have reached it
-	won   bool
+	won   bool                             // some server has led the term
 	ended bool
 }
 
@@ -39,6 +39,7 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 			e.role[s.ID] = now
 			e.tellRoleChange(t, r, s, old, now)
 		}
+		e.won = e.won || now == raft.Leader
 		active = active || now != raft.Follower
 	}
 
@@ -100,37 +101,54 @@ func refusal(st *raft.Status, m *raft.RequestVote) string {
 	return narration.Refusal(st, end, m, st.Without)
 }
 
-// tellRoleChange tells of a server's new role.
+// tellRoleChange tells of a server's new role in this term. One that is down or in another term counts as a follower.
 func (e *election) tellRoleChange(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
 	name := words.Upper(s.ID)
-	switch {
-	case keepsRole(r, s) && (old == raft.Follower || s.Raft.Term > e.term):
-		e.won = e.won || now == raft.Leader
+
+	// With a rule off, the leader of term 2 can adopt term 3 and stay leader. It then leaves term 2 without
+	// stepping down, and enters term 3 without an election.
+	entersTerm := old == raft.Follower
+	leavesTerm := s.Raft.Term > e.term
+	if (entersTerm || leavesTerm) && keepsRole(r, s) {
 		t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays %v", name, s.Raft.Term, s.Raft.Role))
-	case now == raft.Candidate:
-		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, candidacyCause(r), e.term))
-	case now == raft.Leader:
-		e.won = true
-		l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", name, e.term))
-		if votes := e.votes[s.ID]; len(votes) > 0 {
-			l.Detail = "It has the votes of " + words.List(append([]string{"itself"}, votes...)) + "."
-		}
-		if m, ok := r.Payload.(*raft.RequestVoteReply); ok && m.Term != e.term && t.view.Bug == "" {
-			l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", words.Upper(raft.ID(r.Peer)), m.Term))
-		}
-	case !s.Up:
-		t.tell(r, Stopped, s.ID, name+" "+t.view.Playback.Transition(s.ID, r.At, false))
-	case s.Raft.Role == raft.Candidate:
-		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s has not won and tries again in term %d", name, s.Raft.Term))
-	case s.Raft.Term > e.term:
-		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s learns of term %d and steps down", name, s.Raft.Term))
-	case old == raft.Candidate && s.Raft.Leader != raft.None:
-		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s accepts %s as leader", name, words.Upper(s.Raft.Leader)))
-	case r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
-		t.tell(r, Stopped, s.ID, name+" steps down: it has not heard from a majority that can store entries")
-	default:
-		t.tell(r, Stopped, s.ID, name+" steps down")
+		return
 	}
+
+	switch now {
+	case raft.Candidate:
+		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, candidacyCause(r), e.term))
+	case raft.Leader:
+		e.tellWin(t, r, s.ID)
+	default:
+		t.tell(r, Stopped, s.ID, name+" "+e.withdrawalText(&t.view, r, s, old))
+	}
+}
+
+func (e *election) tellWin(t *Teller, r *netsim.Record, winner raft.ID) {
+	l := t.tell(r, Elected, winner, fmt.Sprintf("%s wins term %d", words.Upper(winner), e.term))
+	if votes := e.votes[winner]; len(votes) > 0 {
+		l.Detail = "It has the votes of " + words.List(append([]string{"itself"}, votes...)) + "."
+	}
+
+	m, isVote := r.Payload.(*raft.RequestVoteReply)
+	if isVote && m.Term != e.term && t.view.Bug == "" { // with a seeded bug, this would reveal the solution
+		l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", words.Upper(raft.ID(r.Peer)), m.Term))
+	}
+}
+
+// withdrawalText says why a server is no longer a candidate or the leader of this term.
+func (e *election) withdrawalText(v *cluster.View, r *netsim.Record, s *cluster.ServerView, old raft.Role) string {
+	switch {
+	case !s.Up:
+		return v.Playback.Transition(s.ID, r.At, false) // such as "crashes"
+	case s.Raft.Role == raft.Candidate:
+		return fmt.Sprintf("has not won and tries again in term %d", s.Raft.Term)
+	case s.Raft.Term > e.term:
+		return fmt.Sprintf("learns of term %d and steps down", s.Raft.Term)
+	case old == raft.Candidate && s.Raft.Leader != raft.None:
+		return fmt.Sprintf("accepts %s as leader", words.Upper(s.Raft.Leader))
+	}
+	return stepDownText(r)
 }
 
 // keepsRole reports whether a server that has just changed its term is a leader or a candidate

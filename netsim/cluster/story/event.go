@@ -27,16 +27,20 @@ func Commentary(r *netsim.Record) bool {
 	return ok && (isWhen || script.Commentary(a))
 }
 
-// eventWatcher follows one event: its chain of causes, and the messages and saves that it causes.
+// eventWatcher follows one event: its chain of causes, and the messages and saves that it causes. Each event
+// names only its own cause, so the watcher collects the earlier events until it reaches its subject.
 type eventWatcher struct {
-	event netsim.EventID
-	past  []narrated // consecutive events up to it
-	// Messages are numbered in the order of sending. Those that leave in the event have numbers above
-	// sentBefore, up to sentAfter.
+	event    netsim.EventID
+	nextNote int // the number of the first note of the narration that is unread
+
+	past []narrated // consecutive events up to the subject; nil afterwards
+
+	// Messages are numbered in the order of sending. If 40 are sent before the event, and 42 after it, then
+	// the event has sent the messages 41 and 42.
 	sentBefore, sentAfter uint64
-	nextNote              int // number of the next note
-	effects               int // number of effects told so far
-	done                  bool
+
+	effects int // the number of effects told so far
+	done    bool
 }
 
 // narrated is an event with its last sentence in the narration.
@@ -48,36 +52,57 @@ type narrated struct {
 func (w *eventWatcher) over() bool { return w.done }
 
 func (w *eventWatcher) observe(t *Teller, r *netsim.Record) {
-	e := narrated{Record: *r}
-	notes, next := t.session.Notes(w.nextNote)
-	w.nextNote = next
-	for _, n := range notes {
-		e.note = n.Text
-	}
-	if r.Kind == kindInitialState && r.ID == 1 { // the start of the run is a cause too
+	e := narrated{Record: *r, note: w.takeNote(t)}
+	if r.Kind == kindInitialState && r.ID == 1 {
+		// A story that begins with the run sees no record of its start, but the start is a cause too.
 		e = narrated{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}
 	}
 
-	if r.ID <= w.event {
-		w.sentBefore = w.sentAfter
-		w.sentAfter = t.session.Stats().Messages
-		if e.Kind != kindInitialState && r.ID+eventReach > w.event {
-			w.past = append(w.past, e)
-		}
-	}
+	switch {
+	case r.ID < w.event:
+		w.remember(e)
+		w.sentBefore = t.session.Stats().Messages
 
+	case r.ID == w.event:
+		w.remember(e)
+		w.sentAfter = t.session.Stats().Messages
+		if len(w.past) > 0 {
+			w.tellCauses(t)
+		}
+		w.done = r.Kind == netsim.Lost // a lost message has no effects
+
+	default:
+		if w.isEffect(r) {
+			w.effects++
+			e.tell(t, "Effect: ")
+		}
+		w.done = w.effects == eventEffects || r.ID >= w.event+eventReach
+	}
+}
+
+// takeNote returns the last sentence of the narration since the previous call, or "".
+func (w *eventWatcher) takeNote(t *Teller) string {
+	notes, next := t.session.Notes(w.nextNote)
+	w.nextNote = next
+	if len(notes) == 0 {
+		return ""
+	}
+	return notes[len(notes)-1].Text
+}
+
+// remember keeps an event that may be a cause. The first record that a watcher gets is no real event.
+func (w *eventWatcher) remember(e narrated) {
+	if e.Kind != kindInitialState && e.ID+eventReach > w.event {
+		w.past = append(w.past, e)
+	}
+}
+
+// isEffect reports whether the subject has caused a later event, or has sent its message. The two differ for a
+// message that waits for a disk: it leaves at the end of the write, but its cause is the earlier step.
+func (w *eventWatcher) isEffect(r *netsim.Record) bool {
 	isMessage := r.Kind == netsim.Delivery || r.Kind == netsim.Lost
 	sentByEvent := isMessage && uint64(r.Number) > w.sentBefore && uint64(r.Number) <= w.sentAfter
-	switch {
-	case r.ID == w.event && len(w.past) > 0:
-		w.tellCauses(t)
-	case r.ID > w.event && (r.Cause == w.event || sentByEvent):
-		w.effects++
-		e.tell(t, "Effect: ")
-	}
-
-	withoutEffects := r.ID == w.event && r.Kind == netsim.Lost
-	w.done = w.effects == eventEffects || r.ID >= w.event+eventReach || withoutEffects
+	return r.Cause == w.event || sentByEvent
 }
 
 // tellCauses adds the lines for the event and its chain of causes, the earliest first.

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -52,8 +53,8 @@ const (
 const kindInitialState = ^netsim.Kind(0)
 
 // Teller makes the story of a subject. It steps a session of its own, and shows each event to a watcher,
-// which adds lines. There is one watcher for each kind of subject: election, eventWatcher, and replication
-// for an entry or an operation. A violation needs several passes over the run, and has an inquiry instead.
+// which adds lines. There is one watcher for each kind of subject: election, eventWatcher, entryWatcher and
+// operationWatcher. A violation needs several passes over the run, and has an inquiry instead.
 type Teller struct {
 	session *cluster.Session
 	until   netsim.EventID // the last event to look at
@@ -89,7 +90,7 @@ func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 	case about.Elected != 0:
 		t.watch(s, &election{term: about.Elected})
 	case about.Client != 0:
-		t.watch(s, &replication{op: &operation{client: about.Client, seq: about.Seq}})
+		t.watch(s, newOperationWatcher(about))
 	default:
 		t.watch(s, &search{})
 	}
@@ -103,6 +104,10 @@ func (t *Teller) watch(s *cluster.Session, w watcher) {
 	s.View(&t.view)
 	w.observe(t, &netsim.Record{ID: s.Events(), At: s.Now(), Kind: kindInitialState})
 }
+
+// completeView updates all of t.view. That is too slow for each event, so call it before a line that needs more
+// than the clients and the status of the nodes, such as the configuration, a store or the links.
+func (t *Teller) completeView() { t.session.View(&t.view) }
 
 // Lines returns the steps in the order of their events.
 func (t *Teller) Lines() []Line { return t.lines }
@@ -191,4 +196,14 @@ func (l *Line) String() string {
 		return fmt.Sprintf("%s (%d times)", l.Text, l.Times)
 	}
 	return l.Text
+}
+
+// actor returns the server that handles an event. For an event of a client, it is the sender.
+func actor(r *netsim.Record) raft.ID {
+	for _, n := range [2]netsim.NodeID{r.Node, r.Peer} {
+		if n > 0 && n <= script.MaxServers {
+			return raft.ID(n)
+		}
+	}
+	return raft.None
 }

@@ -1,0 +1,103 @@
+package story
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// serverStates has the state of each server after the previous event, by ID. A comparison with the present
+// view shows what an event has changed.
+type serverStates [script.MaxServers + 1]serverState
+
+// serverState is the part of a server's state that explains a delay.
+type serverState struct {
+	known, up  bool
+	leaderTerm raft.Term // 0 if it does not lead
+	lastIndex  raft.Index
+}
+
+func stateOf(s *cluster.ServerView) serverState {
+	now := serverState{known: true, up: s.Up, lastIndex: s.Raft.Last()}
+	if leads(s) {
+		now.leaderTerm = s.Raft.Term
+	}
+	return now
+}
+
+func (before *serverStates) remember(v *cluster.View) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		before[s.ID] = stateOf(s)
+	}
+}
+
+// tellFaultsAndLeaders tells of the faults and the changes of leader in an event, because they explain a delay.
+func (before *serverStates) tellFaultsAndLeaders(t *Teller, r *netsim.Record) {
+	if text := faultText(r); text != "" {
+		t.tell(r, Other, raft.None, text)
+	}
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
+		switch old, now := before[s.ID], stateOf(s); {
+		case !old.known:
+		case old.up && !now.up:
+			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, false))
+		case !old.up && now.up:
+			t.tell(r, Other, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, true))
+		case now.leaderTerm > old.leaderTerm && old.leaderTerm != 0:
+			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", words.Upper(s.ID), now.leaderTerm))
+		case now.leaderTerm > old.leaderTerm:
+			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", words.Upper(s.ID), now.leaderTerm))
+		case now.leaderTerm < old.leaderTerm:
+			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" "+stepDownText(r))
+		}
+	}
+}
+
+// stepDownText returns the words for a server that gives up its role in an event.
+func stepDownText(r *netsim.Record) string {
+	if r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum {
+		return "steps down: it has not heard from a majority that can store entries"
+	}
+	return "steps down"
+}
+
+type proposal struct {
+	leader raft.ID
+	entry  raft.Entry
+}
+
+// newProposals returns the entries of an operation that leaders have appended in the last event.
+func (before *serverStates) newProposals(v *cluster.View, op *operation) (found []proposal) {
+	if !op.invoked {
+		return nil
+	}
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if !leads(s) || !before[s.ID].known {
+			continue
+		}
+		for at := before[s.ID].lastIndex + 1; at <= s.Raft.Last(); at++ {
+			e := s.Raft.Entry(at)
+			if c, ok := command(e); ok && op.is(c.Client, c.Seq) {
+				found = append(found, proposal{s.ID, *e})
+			}
+		}
+	}
+	return found
+}
+
+// command returns the operation of a client in an entry.
+func command(e *raft.Entry) (kv.Command, bool) {
+	if e == nil || e.Kind != raft.EntryCommand {
+		return kv.Command{}, false
+	}
+	c, err := kv.DecodeCommand(e.Data)
+	return c, err == nil && c.Client != 0 && c.Op.Kind != kv.Expire
+}
