@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftarium/kv"
@@ -13,22 +14,18 @@ import (
 // entry watches one log entry from its proposal until all members have applied it, or until it is lost and no
 // log has it. After each event, it updates its three parts in order, and each part tells of its changes.
 type entry struct {
-	entryInfo
+	index      raft.Index
+	term       raft.Term
+	data       []byte
+	kv.Command        // zero unless the entry has an operation of a client
+	label      string // begins each line if the story has several entries
+
 	copies  copies  // which servers have the entry
 	fate    fate    // whether it is committed or lost
 	applies applies // which servers have applied it, once it is committed
 
 	before counters // after the previous event
 	over   bool     // there is nothing more to tell
-}
-
-// entryInfo identifies an entry, and names it in the lines of the story.
-type entryInfo struct {
-	index      raft.Index
-	term       raft.Term
-	data       []byte
-	kv.Command        // zero unless the entry has an operation of a client
-	label      string // begins each line if the story has several entries
 }
 
 // counters has the counts of the whole run that show whether an event has skipped entries as duplicates.
@@ -38,7 +35,7 @@ type counters struct {
 }
 
 // showLabel makes all further lines name the entry.
-func (e *entryInfo) showLabel() {
+func (e *entry) showLabel() {
 	if e.label == "" {
 		e.label = fmt.Sprintf("entry %d of term %d: ", e.index, e.term)
 	}
@@ -47,10 +44,8 @@ func (e *entryInfo) showLabel() {
 // tellProposal tells of a new entry in the log of a leader.
 func tellProposal(t *Teller, r *netsim.Record, leader raft.ID, proposed raft.Entry) *entry {
 	t.completeView() // after an event, the view has only the clients and the status of each node
-	e := &entry{
-		entryInfo: entryInfo{index: proposed.Index, term: proposed.Term, data: proposed.Data},
-		before:    counters{skipped: t.view.Stats.DuplicatesSuppressed},
-	}
+	e := &entry{index: proposed.Index, term: proposed.Term, data: proposed.Data}
+	e.before.skipped = t.view.Stats.DuplicatesSuppressed
 	l := t.tell(r, Proposed, leader, fmt.Sprintf("%s proposes entry %d in term %d", words.Upper(leader), e.index, e.term))
 	t.firstRepeatable = len(t.lines)
 	if s := t.view.Server(leader); t.view.Playback != nil && (s == nil || !leads(s)) {
@@ -149,4 +144,90 @@ func (e *entry) tellLostMessage(t *Teller, r *netsim.Record) {
 			t.tellRepeated(r, Other, from, fmt.Sprintf("%s%s's acknowledgement %s", e.label, words.Upper(from), lossText(r)))
 		}
 	}
+}
+
+// fate is the outcome of an entry. A field that is set stays set. In a correct Raft, at most one is. But with a
+// rule off, a lost entry may still be committed.
+type fate struct {
+	committed bool
+	lost      bool // it conflicts with a committed entry; servers in a minority may still store it
+}
+
+func (f fate) isOpen() bool { return !f.committed && !f.lost }
+
+// watchFate tells of the commit, or of another commit that excludes the entry. lastApplied is the highest index
+// that any server has applied.
+func (e *entry) watchFate(t *Teller, r *netsim.Record, lastApplied raft.Index) {
+	if e.fate.committed {
+		return
+	}
+	if s := e.committer(&t.view); s != nil {
+		e.fate.committed = true
+		e.tellCommit(t, r, s)
+		return
+	}
+
+	if e.fate.lost {
+		return
+	}
+	if reason, server := e.whyLost(&t.view, lastApplied); reason != "" {
+		e.fate.lost = true
+		t.tell(r, Dropped, cmp.Or(server, actor(r)), e.label+"Raft can never commit it, because "+reason)
+	}
+}
+
+// committer returns a server that has the entry and counts it as committed, or nil.
+func (e *entry) committer(v *cluster.View) *cluster.ServerView {
+	for i := range v.Servers {
+		if s := &v.Servers[i]; s.Up && s.Raft.Commit >= e.index && e.copies.on[s.ID].logged {
+			return s
+		}
+	}
+	return nil
+}
+
+func (e *entry) tellCommit(t *Teller, r *netsim.Record, s *cluster.ServerView) {
+	l := t.tell(r, Committed, s.ID, e.label+"committed"+commitCause(r))
+	if e.fate.lost {
+		l.explain("This contradicts the earlier commit.")
+	}
+	if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Index > e.index {
+		l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", words.Upper(s.ID), last.Index, last.Term))
+	}
+	if why := t.session.CommitReason(s.ID); why != "" {
+		l.explain(fmt.Sprintf("Entry %d commits because %s.", s.Raft.Commit, why))
+	}
+}
+
+// commitCause names the reply or the write that led to a commit, or returns "".
+func commitCause(r *netsim.Record) string {
+	switch r.Payload.(type) {
+	case *raft.AppendEntriesReply, *raft.InstallSnapshotReply:
+		return fmt.Sprintf(" by %s's reply", words.Upper(raft.ID(r.Peer)))
+	}
+	if r.Kind == netsim.Written {
+		return fmt.Sprintf(" by a write to %s's disk", words.Upper(raft.ID(r.Node)))
+	}
+	return ""
+}
+
+// whyLost describes a commit that excludes the entry, or returns "". server is None unless the reason names one.
+func (e *entry) whyLost(v *cluster.View, lastApplied raft.Index) (reason string, server raft.ID) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		other := s.Raft.Entry(e.index)
+		hasOtherCommand := e.copies.on[s.ID].differs && other != nil && other.Term == e.term
+		if hasOtherCommand && s.Up && s.Raft.Commit >= e.index {
+			return fmt.Sprintf("%s commits the other entry of term %d", words.Upper(s.ID), e.term), s.ID
+		}
+	}
+
+	// Terms never decrease along a log. So entry 5 of term 2 is lost as soon as entry 4 of term 3 is committed.
+	at := min(e.index, lastApplied)
+	term := v.Ledger.CommittedTerm(at)
+	replaced := at == e.index && term != 0 && term != e.term
+	if term > e.term || replaced {
+		return fmt.Sprintf("an entry of term %d is committed at index %d", term, at), raft.None
+	}
+	return "", raft.None
 }

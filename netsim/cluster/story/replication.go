@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
 )
 
 // This file has the watchers for an operation and for an entry. A Teller calls observe after each event, until
@@ -120,4 +122,65 @@ func (w *entryWatcher) observeEntry(t *Teller, r *netsim.Record) {
 		w.op = nil // the entry comes from the given logs of the scenario, so no answer will come
 	}
 	w.retries.tellCommits(t, r)
+}
+
+// copyInterval is the number of events between two copies of the session in the search for an entry.
+const copyInterval = 8192
+
+// search looks for an entry. The story begins earlier, with the operation in the entry, but only the entry
+// says which operation that is. So the search keeps copies of the session, to which it can return.
+//
+// If the operation begins in event 16,000, and the entry appears in event 17,000, the copies are those of the
+// start and of the events 8,192 and 16,384. An entryWatcher then takes over at event 8,192.
+type search struct {
+	copies []*cluster.Session // the start, and the newest two
+}
+
+func (f *search) observe(t *Teller, r *netsim.Record) {
+	if r.Kind == kindInitialState || r.ID%copyInterval == 0 {
+		f.keep(t.cloneSession())
+	}
+	_, found := t.about.entryIn(&t.view)
+	if found == nil {
+		return
+	}
+	t.about.Term = found.Term
+
+	c, hasOperation := command(found)
+	if !hasOperation { // the story begins with this event
+		t.watcher = &entryWatcher{}
+		t.watcher.observe(t, r)
+		return
+	}
+	start := f.copyBefore(Subject{Client: c.Client, Seq: c.Seq})
+	t.watch(start, &entryWatcher{op: &operation{client: c.Client, seq: c.Seq}, expected: true})
+}
+
+func (f *search) over() bool { return false }
+
+func (f *search) keep(s *cluster.Session) {
+	if len(f.copies) == 3 {
+		f.copies = slices.Delete(f.copies, 1, 2)
+	}
+	f.copies = append(f.copies, s)
+}
+
+// copyBefore returns the newest copy that is certain to precede an operation, or else the start.
+func (f *search) copyBefore(op Subject) *cluster.Session {
+	for _, s := range slices.Backward(f.copies[1:]) {
+		if op.Before(s) {
+			return s
+		}
+	}
+	return f.copies[0]
+}
+
+// entryIn returns the entry of a subject and a server that has it, or nil.
+func (s Subject) entryIn(v *cluster.View) (*cluster.ServerView, *raft.Entry) {
+	for i := range v.Servers {
+		if e := v.Servers[i].Raft.Entry(s.Index); e != nil && (s.Term == 0 || e.Term == s.Term) {
+			return &v.Servers[i], e
+		}
+	}
+	return nil, nil
 }
