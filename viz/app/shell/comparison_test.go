@@ -30,7 +30,11 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 		place := r.node("card/comparison").Rect
 
 		for i := 0; i < 20 && r.view.Message(id) != nil; i++ {
-			r.key("ArrowRight")
+			if size == handset {
+				r.tapOn("button/step")
+			} else {
+				r.key("ArrowRight")
+			}
 		}
 		after := r.find("card/comparison", "term 3 is less than term 4. Vote for S7? No.")
 		if after.Rect != place || !r.node(cards.DropID).Disabled {

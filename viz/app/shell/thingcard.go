@@ -299,11 +299,12 @@ func (s *Shell) cardRoom(node string) cards.Room {
 }
 
 // clickWithCard presses a node, which may be nil, while a card is open. A click beside the card closes
-// it, and has its usual effect too.
+// it, and has its usual effect too. Only a step keeps the card of a message or an entry, which then shows the answer.
 func (s *Shell) clickWithCard(n *ui.Node) {
 	card := s.card
 	// cards.ID is the card's background, and HasNode is true of the controls on it.
 	inside := n != nil && (n.ID == cards.ID || cards.HasNode(n.ID))
+	steps := n != nil && s.hasCaptionCard() && (n.ID == "button/step" || n.ID == "button/stepback")
 	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
 		s.focus = ""
 	} else if !n.Disabled && n.ID != cards.ID {
@@ -313,7 +314,7 @@ func (s *Shell) clickWithCard(n *ui.Node) {
 			s.clickNode(n)
 		}
 	}
-	if !inside && s.card == card { // the click may have opened another card, which stays
+	if !inside && !steps && s.card == card { // the click may have opened another card, which stays
 		s.Apply(cards.Close{})
 	}
 }

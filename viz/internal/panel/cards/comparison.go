@@ -87,7 +87,7 @@ func (s *strip) add(h entrytext.Heading, width float32, drawBody func(draw.Rect)
 
 // boxWidth returns the width of a box around a text.
 func (s *strip) boxWidth(line string) float32 {
-	return text.Width(draw.SansBold, s.length(14, 12), line) + s.length(28, 8)
+	return text.Width(draw.SansBold, s.length(14, 12), line) + s.length(28, 6)
 }
 
 func (s *strip) write(r draw.Rect, line string, font draw.Font, ink draw.Color) {
@@ -115,15 +115,15 @@ func (s *strip) addComparison(c *entrytext.Comparison) {
 	th := s.c.Theme
 	for _, g := range c.Groups {
 		s.add(g.Heading, s.slotPitch()*float32(len(g.Slots)), func(r draw.Rect) { s.drawSlots(r, g) })
-		s.add(none, s.length(12, 6), nil)
+		s.add(none, s.length(12, 3), nil)
 	}
 	for i, side := range c.Sides {
 		if i > 0 {
-			s.add(none, s.length(38, 20), func(r draw.Rect) { s.drawSigns(r, c.Signs) })
+			s.add(none, s.length(38, 18), func(r draw.Rect) { s.drawSigns(r, c.Signs) })
 		}
 		s.add(side.Heading, s.boxWidth(side.Lines[len(side.Lines)-1]), func(r draw.Rect) { s.drawSide(r, side, len(c.Signs)) })
 	}
-	s.add(none, s.length(28, 10), func(r draw.Rect) {
+	s.add(none, s.length(28, 7), func(r draw.Rect) {
 		s.c.List.Rect(draw.Rect{X: r.Center().X, Y: r.Y - leastType*s.scale, W: 1, H: r.H + leastType*s.scale}, 0, th.Line)
 	})
 	s.add(c.Question, s.length(64, 46), func(r draw.Rect) {
@@ -162,41 +162,23 @@ func (s *strip) drawSide(r draw.Rect, side entrytext.Side, signs int) {
 	}
 }
 
-// drawSigns draws the signs below each other. They are strokes, because those of the font are too faint.
+// drawSigns draws the signs below each other. A single sign is larger.
 func (s *strip) drawSigns(r draw.Rect, signs []string) {
-	size := s.length(8, 6)
-	if len(signs) > 1 {
-		size = 5 * s.scale
-	}
 	for i, sign := range signs {
-		y := r.Y + r.H*(float32(i)+0.5)/float32(len(signs))
-		at := func(dx, dy float32) draw.Point { return draw.Point{X: r.Center().X + dx*size, Y: y + dy*size} }
-		stroke := func(points ...draw.Point) {
-			s.c.List.RoundLine(s.inkFor(sign == "=" || sign == ">"), size/3, points...)
-		}
-		switch sign {
-		case "<":
-			stroke(at(1, -0.8), at(-1, 0), at(1, 0.8))
-		case ">":
-			stroke(at(-1, -0.8), at(1, 0), at(-1, 0.8))
-		default:
-			stroke(at(-1, -0.45), at(1, -0.45))
-			stroke(at(-1, 0.45), at(1, 0.45))
-		}
-		if sign == "≠" {
-			stroke(at(0.5, -1.2), at(-0.5, 1.2))
-		}
+		height := r.H / float32(len(signs))
+		at := draw.Point{X: r.Center().X, Y: r.Y + height*(float32(i)+0.5)}
+		s.c.List.Text(at, sign, draw.SansBold, min(s.length(30, 22), height), draw.Center, s.inkFor(sign == "=" || sign == ">"))
 	}
 }
 
-func (s *strip) slotPitch() float32 { return s.length(50, 30) }
+func (s *strip) slotPitch() float32 { return s.length(50, 25) }
 
 // drawSlots draws the servers that have confirmed an entry: the leader filled and a follower open, as in the cluster.
 func (s *strip) drawSlots(r draw.Rect, g entrytext.Group) {
 	th := s.c.Theme
 	widget.CutLeft(&r, (r.W-s.slotPitch()*float32(len(g.Slots)))/2)
 	for _, id := range g.Slots {
-		slot := widget.MiddleRow(widget.CutLeft(&r, s.slotPitch()), 30*s.scale, 0).Inset(2 * s.scale)
+		slot := widget.MiddleRow(widget.CutLeft(&r, s.slotPitch()), s.length(30, 25), 0).Inset(s.length(2, 1))
 		switch id {
 		case raft.None:
 			s.c.List.DashedBox(slot, slot.H/2, 0, th.Dim, 1.25, 4, 3)

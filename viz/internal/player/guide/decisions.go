@@ -99,14 +99,20 @@ const showTicks = playback.TicksPerSecond
 
 // showTime has the ticks that remain of showTicks. Time stands still for a decision, because the next one may follow
 // at any event. After an action it runs on, but so slowly that the next action waits.
-type showTime struct{ decision, action int }
+type showTime struct {
+	decision, action int
+	drawn            string // the result of drawnFacts for the last decision that has got its time
+}
 
 // advanceSlowly advances the run for one tick, at most to a moment. It ends after an action or a drawn decision.
 func (g *Guide) advanceSlowly(to travel.Moment) {
 	p, left := g.player, &g.showing
 	left.decision = max(left.decision-1, 0)
 	left.action = max(left.action-1, 0)
-	if left.decision > 0 {
+	// The logs show an overwrite only when it is on the disk, so the receiver of a request may finish its write.
+	request := g.Taught().Request
+	isWriting := request != nil && p.View.Server(request.Server).Writing > 0
+	if left.decision > 0 && !isWriting {
 		return
 	}
 	if next := slices.IndexFunc(p.World.Ahead(), isVisible); next >= 0 && left.action > 0 {
@@ -117,7 +123,6 @@ func (g *Guide) advanceSlowly(to travel.Moment) {
 		to.At = min(to.At, p.View.Now+way/netsim.Time(left.action+1))
 	}
 
-	drawn := g.drawnFacts()
 	for range p.Budget {
 		event := p.View.Events + 1
 		ahead := p.World.Ahead()
@@ -127,7 +132,8 @@ func (g *Guide) advanceSlowly(to travel.Moment) {
 		if len(p.World.Ahead()) < len(ahead) && isVisible(ahead[0]) {
 			left.action = showTicks
 		}
-		if now := g.drawnFacts(); now != drawn && now != "" {
+		if now := g.drawnFacts(); now != left.drawn && now != "" {
+			left.drawn = now
 			left.decision = showTicks
 		}
 		showsNews := left.action == showTicks || left.decision == showTicks
