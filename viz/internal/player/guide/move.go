@@ -50,6 +50,8 @@ func (g *Guide) PlayTo(stop int) {
 		g.pace = g.stops[stop].At.Sub(p.View.Now) // the whole way in one tick
 		if g.isWorthWatching(stop-1, g.pace) {
 			g.pace /= longestWayTicks
+		} else {
+			g.showing.drawn = g.drawnFacts() // the stop itself shows this decision
 		}
 	}
 
