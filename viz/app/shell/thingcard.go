@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/headline"
@@ -13,6 +15,7 @@ import (
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -33,8 +36,14 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool // a layout has drawn the card; the first one moves the focus
 
-	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the next
+	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the later ones
 	coveredNews captionNews       // the news that a card in the place of the caption covered in the last layout
+	countedBy   raft.ID           // see entrytext.In
+
+	// The card of a message stays open after its arrival, when the view no longer has it. So it keeps the message as
+	// the view had it last, at the playhead seenAt.
+	message cluster.MessageView
+	seenAt  playback.Playhead
 }
 
 // hasFloatingCard reports whether a thing has a floating card, which it shows in place of a menu.
@@ -290,11 +299,12 @@ func (s *Shell) cardRoom(node string) cards.Room {
 }
 
 // clickWithCard presses a node, which may be nil, while a card is open. A click beside the card closes
-// it, and has its usual effect too.
+// it, and has its usual effect too. Only a step keeps the card of a message or an entry, which then shows the answer.
 func (s *Shell) clickWithCard(n *ui.Node) {
 	card := s.card
 	// cards.ID is the card's background, and HasNode is true of the controls on it.
 	inside := n != nil && (n.ID == cards.ID || cards.HasNode(n.ID))
+	steps := n != nil && s.hasCaptionCard() && (n.ID == "button/step" || n.ID == "button/stepback")
 	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
 		s.focus = ""
 	} else if !n.Disabled && n.ID != cards.ID {
@@ -304,7 +314,7 @@ func (s *Shell) clickWithCard(n *ui.Node) {
 			s.clickNode(n)
 		}
 	}
-	if !inside && s.card == card { // the click may have opened another card, which stays
+	if !inside && !steps && s.card == card { // the click may have opened another card, which stays
 		s.Apply(cards.Close{})
 	}
 }
