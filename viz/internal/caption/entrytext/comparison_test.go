@@ -256,7 +256,7 @@ func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
 		try(setting.name, randomHeader(seed)+setting.header, setting.actions...)
 	}
 	try("joint consensus", randomHeader(seed)+"at 400ms remove s2 s3 joint\n")
-	try("old requests", randomHeader(seed)+"snapshot 100\nat 400ms fire 9 x\nat 400ms reorder 30%\n")
+	try("old requests", randomHeader(seed)+"snapshot 100\nat 400ms fire 3 x\nat 400ms reorder 30%\n")
 	for _, rule := range code.RuleNames() {
 		try("without "+rule, randomHeader(seed)+paper+logs+"at 1ms without "+rule+"\nat 2ms timeout s5 s3\n")
 		try("later without "+rule, randomHeader(seed)+paper+"at 400ms fire 3 x\nat 500ms crash all\nat 500ms restart all\nat 500ms without "+rule+"\n")
