@@ -65,8 +65,9 @@ fails it. A step is done whenever its tests pass.
 next remembers the version of your code that got furthest, in your user's cache.
 If a change breaks a finished step, it names the lines that you have changed.
 
-Some steps have additional checks without points. If one of them blocks you, go
-on with --step, which checks a single step. Only check gives the points.
+The steps have checks in addition to the graded tests. If one of them blocks you,
+go on with --step, which checks a single step. A check can only add points: code
+that passes all graded tests gets them all. The command check gives your points.
 
 The exit status is 0 if the steps are done, 1 if not, and 2 for invalid arguments.`,
 		Example: fmt.Sprintf("  %[1]s next --watch\n  %[1]s next --step 1", e.Command()),

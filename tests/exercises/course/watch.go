@@ -86,6 +86,7 @@ func (w *watcher) round(ctx context.Context) {
 		w.step = w.describe(rung.Step) + "\n"
 	}
 	reports := lab.ReportForms(w.out, v.reported())
+	reports = append([]string{reports[0] + w.wayAroundCheck(v)}, reports...)
 	fmt.Fprint(w.out, terminal.page(w.progressLine(v)+w.introduceFailure(v), reports, v.graderWarning(w.out)))
 }
 

@@ -31,14 +31,18 @@ type Exercise struct {
 	Tests  []Test
 
 	// Steps is the order in which a student writes the solution, with one section of the README for
-	// each. Only the command `next` runs steps, so the following fields change no grade.
+	// each. The command `next` runs them. They change a grade only with CreditsSteps.
 	Steps []Step
-	// Checks are tests without points, which give single events to one machine. Steps can name them.
+	// Checks are tests without points of their own, which give single events to one machine. Steps can name them.
 	// The solutions of later exercises must still pass them.
 	Checks []Test
 	// Earlier returns the exercise on whose solution this one builds, and may be nil. The last step
 	// repeats the Checks of that exercise, and of those before it.
 	Earlier func() Exercise
+	// CreditsSteps selects the course's rule for points in place of their plain sum. The test of [Hunt] then passes
+	// only if all other tests do. And a solution gets at least two thirds of the points, times the share of the
+	// steps whose Checks pass. [Exercise.Award] applies the rule.
+	CreditsSteps bool
 
 	waitsForProgress bool // see Listed
 }
@@ -126,10 +130,14 @@ type Result struct {
 	Name    string `json:"name"`
 	What    string `json:"what"`
 	Section string `json:"section,omitempty"`
-	// Points is the number of points. It is 0 for a failed test, unless the error is a [Finding].
+	// Points is the number of points. A failed test has only its Credit, and those of a [Finding].
 	Points int  `json:"points"`
 	Of     int  `json:"of"`
 	Passed bool `json:"passed"`
+	// Credit is the part of Points that a failed test gets for the checks of the steps.
+	Credit int `json:"credit,omitempty"`
+	// BlockedBy is the name of another failed test, if this one fails only for that reason.
+	BlockedBy string `json:"-"`
 	// Reason is the reason of a failure, as a sentence.
 	Reason string `json:"reason,omitempty"`
 	// Property is the violated guarantee. It is "" if only the test itself detects the failure.
@@ -165,8 +173,9 @@ type Result struct {
 	// reached nor lost.
 	NotGraded int `json:"not_graded,omitempty"`
 
-	report *details // nil if Reason says all
-	notRun bool     // the supervisor has abandoned the exercise before this test
+	report  *details // nil if Reason says all
+	notRun  bool     // the supervisor has abandoned the exercise before this test
+	starved bool     // it has got too little processor time; for a check, NotGraded cannot say that
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

@@ -16,8 +16,12 @@ func PrintLine(w io.Writer, res *Result) {
 		return
 	}
 	if res.notRun {
-		label := fmt.Sprintf("FAIL   0/%-2d  ", res.Of)
+		label := fmt.Sprintf("FAIL  %2d/%-2d  ", res.Points, res.Of)
 		fmt.Fprint(w, failure.Paragraph(w, label, res.Name+" was not run: first fix the tests that ended the process"))
+		return
+	}
+	if res.BlockedBy != "" {
+		fmt.Fprint(w, failure.Paragraph(w, fmt.Sprintf("FAIL  %2d/%-2d  ", res.Points, res.Of), res.Reason))
 		return
 	}
 	mark := "ok  "
@@ -49,7 +53,7 @@ func PrintNotRun(w io.Writer, results []Result) {
 // Print writes a result for a list: its line, and below it the reason of a failure and its commands.
 func Print(w io.Writer, res *Result) {
 	PrintLine(w, res)
-	if res.Passed {
+	if res.Passed || res.BlockedBy != "" {
 		return
 	}
 	const indent = "      "
@@ -104,6 +108,16 @@ func ReportForms(destination io.Writer, res *Result) []string {
 		forms = append(forms, res.pictureLines()+report.Format(destination))
 	}
 	return slices.Compact(forms)
+}
+
+// Details returns the report of a failure as [PrintReport] writes it to a file, but without its commands. It returns
+// "" if the report would say no more than Reason.
+func (res *Result) Details() string {
+	if res.report == nil || (len(res.report.Facts) == 0 && res.report.Evidence == "") {
+		return ""
+	}
+	report := res.report.with(res.report.Passages)
+	return strings.Trim(report.Format(nil), "\n")
 }
 
 // wholeReport returns the report of a failure with its commands. It leaves room for the sum of the points.

@@ -64,14 +64,19 @@ func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
 	if t.Ledger {
 		r.Tap.Server = r.ledger.record
 	}
-	code = r.Tap.Around(code, func(err error) {
+	session, err := r.openTapped(cfg)
+	r.Session = session
+	return r, err
+}
+
+// openTapped returns a new session whose machines report to r.Tap.
+func (r *Run) openTapped(cfg script.Config) (*cluster.Session, error) {
+	code := r.Tap.Around(r.Code, func(err error) {
 		if r.fault == nil {
 			r.fault = r.Wrong("%w", err)
 		}
 	})
-	var err error
-	r.Session, err = cluster.Open(code, &script.Scenario{Config: cfg}, r.options())
-	return r, err
+	return cluster.Open(code, &script.Scenario{Config: cfg}, r.options())
 }
 
 // options returns the options for a session of the run.

@@ -2,10 +2,13 @@ package lab
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/internal/driver"
 )
 
@@ -139,4 +142,33 @@ func (t *T) Campaign(id raft.ID) {
 	if t.Server(id).Raft.Term <= term {
 		t.Fatalf("the test cannot prepare its situation: it fired the election timer of %v, but %v is still in term %d. When TimerElection fires, a server increments its term at once (exercise 1)", id, id, term)
 	}
+}
+
+// Scripted ends the present run, and continues the test in a new cluster, for a scenario that needs an exact order
+// of events. Its messages take 5 ms, and for two seconds, only the test starts elections. settings are
+// further header lines. The checkers judge only safety there, because unusual code may take another course.
+func (t *T) Scripted(settings ...string) {
+	t.must(t.End())
+	cfg := driver.Config(3, t.Config().Seed)
+	Settings("latency 5ms", "election 2s..3s")(&cfg)
+	Settings(settings...)(&cfg)
+	t.Tap = spy.Tap{Journal: t.Tap.Journal}
+	t.judged = slices.DeleteFunc(t.judged, func(p check.Property) bool { return p == check.Progress })
+
+	t.Session = nil // prints at the start of the new machines get the time 0
+	session, err := t.openTapped(cfg)
+	t.must(err)
+	t.continueIn(session)
+}
+
+// scriptedPause suffices for an election, or for two heartbeats with their replies.
+const scriptedPause = 120 * time.Millisecond
+
+// Try performs action lines of a [T.Scripted] run, and gives the cluster time to react. It leaves out an action that
+// is not possible, because the run has then taken another course.
+func (t *T) Try(lines ...string) {
+	for _, line := range lines {
+		_, _ = t.Session.Do(line)
+	}
+	t.Wait(scriptedPause)
 }

@@ -1,0 +1,138 @@
+package lab
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+// outcomes has the names of the tests and checks that fail.
+type outcomes map[string]bool
+
+func (failing outcomes) run(e *Exercise, _ Options) (results []Result, err error) {
+	for _, test := range e.Tests {
+		res := test.passed()
+		if failing[test.Name] {
+			res = test.failed(1, "its reason")
+		}
+		results = append(results, res)
+	}
+	return results, nil
+}
+
+func (failing outcomes) award(t rapid.TB, e *Exercise) ([]Result, Credit) {
+	results, _ := failing.run(e, Options{})
+	credit, err := e.Award(results, Options{}, failing.run)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results, credit
+}
+
+// threeSteps lists its tests in another order than its steps. The second step has no check.
+func threeSteps() *Exercise {
+	return &Exercise{
+		CreditsSteps: true,
+		Tests:        []Test{{Name: "c", Points: 4}, {Name: "a", Points: 3}, {Name: "b", Points: 1}, {Name: HuntName, Points: 2}},
+		Checks:       []Test{{Name: "check-a"}, {Name: "check-c"}},
+		Steps:        []Step{{Tests: []string{"check-a", "a"}}, {Tests: []string{"b"}}, {Tests: []string{"check-c", "c", HuntName}}},
+	}
+}
+
+func TestTheRuleForPoints(t *testing.T) {
+	for names, want := range map[string]string{
+		"":                "[4 3 1 2] ",
+		"check-a check-c": "[4 3 1 2] ",
+		"b":               "[4 3 0 0] ",
+		"a c":             "[3 2 1 0] The tests give 1 point. The checks of 3 of 3 steps pass, so you get 5 more.",
+		"a b c":           "[2 2 0 0] The tests give 0 points. The checks of 2 of 3 steps pass, so you get 4 more.",
+		"a b c check-a":   "[0 2 0 0] The tests give 0 points. The checks of 1 of 3 steps pass, so you get 2 more.",
+	} {
+		failing := outcomes{}
+		for name := range strings.FieldsSeq(names) {
+			failing[name] = true
+		}
+		results, credit := failing.award(t, threeSteps())
+		var points []int
+		for _, res := range results {
+			points = append(points, res.Points)
+		}
+		if got := fmt.Sprintf("%v %v", points, credit); got != want {
+			t.Errorf("if %q fail, got %q, want %q", names, got, want)
+		}
+	}
+}
+
+func TestABlockedHuntNamesTheFirstFailure(t *testing.T) {
+	results, _ := outcomes{"c": true, "b": true}.award(t, threeSteps())
+	if hunt := results[3]; hunt.Passed || hunt.Seed != 0 || !strings.HasSuffix(hunt.Reason, "and b has failed") {
+		t.Errorf("got %+v, want a failure without a seed that names b", hunt)
+	}
+}
+
+func TestTheRuleLeavesOtherResultsAlone(t *testing.T) {
+	failing := outcomes{"a": true, "c": true}
+	for name, change := range map[string]func(*Exercise, *Options, []Result){
+		"a plain sum":     func(e *Exercise, _ *Options, _ []Result) { e.CreditsSteps = false },
+		"selected tests":  func(_ *Exercise, o *Options, _ []Result) { o.Only = []string{"a", "b", "c", HuntName} },
+		"a missing grade": func(_ *Exercise, _ *Options, results []Result) { results[0].NotGraded = 4 },
+	} {
+		e := threeSteps()
+		var o Options
+		results, _ := failing.run(e, o)
+		change(e, &o, results)
+		want := slices.Clone(results)
+		if _, err := e.Award(results, o, failing.run); err != nil || !reflect.DeepEqual(results, want) {
+			t.Errorf("with %s, got %+v and the error %v, want %+v", name, results, err, want)
+		}
+	}
+}
+
+func TestChecksWithoutProcessorTimeGiveNoGrade(t *testing.T) {
+	e := threeSteps()
+	_, err := e.Award(e.Unplayed("its reason"), Options{}, func(checks *Exercise, _ Options) ([]Result, error) {
+		s := supervisor{e: checks, results: map[string]Result{}}
+		s.leaveUngraded()
+		return []Result{s.results["check-a"], s.results["check-c"]}, nil
+	})
+	if err == nil {
+		t.Error("got a grade, want an error")
+	}
+}
+
+func TestARepairNeverLowersThePoints(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		e := threeSteps()
+		for i := range e.Tests {
+			e.Tests[i].Points = rapid.IntRange(1, 5).Draw(t, "points")
+		}
+		names := rapid.Permutation([]string{"a", "b", "c", HuntName, "check-a", "check-c"}).Draw(t, "order of the repairs")
+		failing := outcomes{}
+		for _, name := range names {
+			failing[name] = true
+		}
+
+		before := 0
+		for _, name := range names {
+			delete(failing, name)
+			results, credit := failing.award(t, e)
+			points, of := Sum(results)
+			given := 0
+			for _, res := range results {
+				given += res.Credit
+				if res.Points > res.Of || (failing[res.Name] && res.Passed) {
+					t.Fatalf("got %+v, want a failed test within its maximum", res)
+				}
+			}
+			allPass := len(failedAmong(results)) == 0
+			if points < before || given != credit.Points || allPass != (points == of) {
+				t.Fatalf("after the repair of %s, got %+v with %+v, and had %d points", name, results, credit, before)
+			}
+			before = points
+		}
+	})
+}
