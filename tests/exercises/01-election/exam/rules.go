@@ -76,7 +76,7 @@ func restartsAtVote(r *lab.T) {
 // candidates that cannot win hold back the only server that can.
 func keepsTimer(r *lab.T) {
 	const rule = "A follower restarts its election timer only when it grants a vote or hears from the leader of its term."
-	p := spy.Fresh(r.Code.Raft)
+	p := spy.FreshOfFive(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
 	if p.Status().Role != raft.Follower {
@@ -124,6 +124,8 @@ func countsOnce(r *lab.T) {
 	r.Elected(soon)
 	votesOnce(r)
 	countsOwnTerm(r)
+	keepsVote(r)
+	needsMajority(r)
 }
 
 // votesOnce asks for a second vote in a term, before and after the winner's first heartbeat.
@@ -132,7 +134,7 @@ func votesOnce(r *lab.T) {
 	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
 		return // a server may ignore candidates right after its start
 	}
-	candidate := spy.Fresh(r.Code.Raft)
+	candidate := spy.FreshOfFive(r.Code.Raft) // of three, S2 could not win against two other candidates
 	candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
 
 	expectRefusal := func(p *spy.Probe, had string) {

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test Clone and AppendState in each step that adds a field.
+// The checks in this file have no points of their own. They test Clone and AppendState in each step that adds a field.
 
 import (
 	"raftarium/raft"

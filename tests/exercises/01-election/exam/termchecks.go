@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test terms and majorities in each role.
+// The checks in this file have no points of their own. They test terms and majorities in each role.
 
 import (
 	"fmt"
@@ -73,19 +73,23 @@ func exactMajority(r *lab.T) {
 
 		majority := raft.Quorum(int(size))
 		m := spy.Mismatch{
-			Mistake: "a candidate did not win with exactly a majority",
+			Mistake: "a candidate ended its election before it had a majority",
 			Had:     fmt.Sprintf("started its second election, in a cluster of %d", size),
 			Rule:    fmt.Sprintf("Each election begins with the candidate's own vote, and no other. It is won with %d of %d votes.", majority, size),
 		}
 		voters := []raft.ID{1}
 		for id := raft.ID(2); len(voters) < majority; id++ {
 			m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+			if p.Status().Role == raft.Leader {
+				m.Mistake = "a candidate won with too few votes"
+			}
 			m.Require(p.Status().Role == raft.Candidate, "a candidate in term 2", roleAndTerm(p))
 			expectReportedVotes(p, voters, m)
 			p.Deliver(id, &raft.RequestVoteReply{Term: 2, Granted: true})
 			voters = append(voters, id)
 		}
 		m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+		m.Mistake = "a candidate with a majority did not become leader"
 		m.Require(p.Status().Role == raft.Leader, "a leader in term 2", roleAndTerm(p))
 	}
 }

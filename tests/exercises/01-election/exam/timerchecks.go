@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test when a server sets its timers.
+// The checks in this file have no points of their own. They test when a server sets its timers.
 
 import (
 	"fmt"

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test all answers that a proposal gets.
+// The checks in this file have no points of their own. They test all answers that a proposal gets.
 
 import (
 	"raftarium/raft"

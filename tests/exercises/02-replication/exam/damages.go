@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. Each shows the damage of a missing rule in the smallest run that has
+// The checks in this file have no points of their own. Each shows the damage of a missing rule in the smallest run that has
 // it. If unusual code takes another course, the check passes, and leaves the verdict to the graded tests.
 
 import (

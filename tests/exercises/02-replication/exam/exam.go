@@ -17,7 +17,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 2: log replication.
 func Exercise() lab.Exercise {
 	return lab.Listed("02-replication", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: lab.Logs, Partly: true,
 		Tests: []lab.Test{
@@ -267,6 +267,7 @@ func gives(r *lab.T) {
 	}
 	forgetsMatch(r)
 	ignoresOldReplies(r)
+	onlyLeadersRetry(r)
 }
 
 // lost checks the answers to commands whose entries are replaced, as in rejoin, and to other

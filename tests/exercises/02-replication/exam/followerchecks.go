@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test a follower in the steps that no graded test fits.
+// The checks in this file have no points of their own. They test a follower in the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -197,4 +197,20 @@ func describesLog(r *lab.T) {
 	m.Rule = "A server refuses its vote if the candidate's log is shorter than its own. It still takes over the candidate's term."
 	m.Require(!out.Granted(3), "no vote", "a granted vote")
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
+}
+
+// claimsOwnLog accepts fields that are not filled in yet, because the next check shows the damage of that.
+func claimsOwnLog(r *lab.T) {
+	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+	m := spy.Mismatch{
+		Mistake: "a candidate described the end of its log wrongly",
+		Had:     p.LogInWords(),
+		Got:     "TimerFired for TimerElection",
+		Rule:    "A RequestVote has the index of the candidate's last entry in LastIndex, and from step 11 on the term of that entry in LastTerm.",
+	}
+	for range 2 { // in the second election, the last entry is no longer of the previous term
+		for _, request := range spy.Sent[*raft.RequestVote](p.Step(electionTimeout), 2) {
+			m.Compare("a RequestVote", spy.IsOrUnset("LastIndex", request.LastIndex, 6), spy.IsOrUnset("LastTerm", request.LastTerm, spy.SampleTerm))
+		}
+	}
 }

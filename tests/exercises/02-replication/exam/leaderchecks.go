@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test a leader in the steps that no graded test fits.
+// The checks in this file have no points of their own. They test a leader in the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -231,25 +231,21 @@ func onlyLeadersCount(r *lab.T) {
 	}
 }
 
+// onlyLeadersRetry tries two leaders. The refusal of an old term has the Index 0, which for the second one looks like
+// the answer to its latest attempt.
 func onlyLeadersRetry(r *lab.T) {
-	p, sent := leaderWithOldEntries(r)
-	requests := spy.Sent[*raft.AppendEntries](sent, 2)
-	if len(requests) == 0 {
-		return // it waits for its heartbeat timer
-	}
-
-	refusal := spy.Reply(requests[0], 0)
-	refusal.Success = false
-	refusal.Term++
-	if out := p.Deliver(2, refusal); len(spy.Sent[*raft.AppendEntries](out, 2)) > 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a former leader sent entries",
-			Had:      fmt.Sprintf("the lead of term %d", requests[0].Term),
-			Got:      fmt.Sprintf("a refusal from S2, with the newer term %d", refusal.Term),
-			Expected: "a follower that sends nothing",
-			Found:    "another AppendEntries to S2",
-			Rule:     "The newer term ends the lead, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
-		})
+	for _, begin := range []func(*lab.T) (*spy.Probe, *spy.Effects){leaderWithOldEntries, leaderWithCommand} {
+		p, _ := begin(r)
+		term := p.Status().Term
+		m := spy.Mismatch{
+			Mistake: "a former leader sent entries",
+			Had:     fmt.Sprintf("the lead of term %d", term),
+			Got:     fmt.Sprintf("a refusal from S2, with the newer term %d", term+1),
+			Rule:    "The newer term ends the lead, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
+		}
+		p.PanicRule = m.Rule
+		out := p.Deliver(2, &raft.AppendEntriesReply{Term: term + 1})
+		m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "a follower that sends nothing", "another AppendEntries to S2")
 	}
 }
 
@@ -293,6 +289,23 @@ func goesBack(r *lab.T) {
 	}
 }
 
+// afterRepair returns a check that first needs a leader which repairs a log and commits it. A leader that does
+// nothing would pass a check that only forbids something.
+func afterRepair(check func(*lab.T)) func(*lab.T) {
+	return func(r *lab.T) {
+		p, sent := leaderWithOldEntries(r)
+		p.Replicate(2, 1, sent, func(*spy.Effects, raft.Index) bool { return p.Status().Commit == 4 })
+		m := spy.Mismatch{
+			Mistake: "a leader did not commit its log, so the check of this step cannot begin",
+			Had:     "got two commands as the leader of term 1, and then won term 3",
+			Got:     "the replies of S2, which has only entry 1",
+			Rule:    "A leader repairs the log of a follower. When a majority has its no-op, it commits that entry and all before it.",
+		}
+		m.Compare("", spy.Is("the commit index", p.Status().Commit, 4))
+		check(r)
+	}
+}
+
 // lateRefusals repeats the first refusal more often than the leader has entries.
 func lateRefusals(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
@@ -304,6 +317,9 @@ func lateRefusals(r *lab.T) {
 
 	const copies = 8
 	refusal := spy.Reply(requests[0], 1)
+	if refusal.Success {
+		return // the leader begins so early in its log that S2 has nothing to refuse
+	}
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
 	p.PanicRule = "A leader goes back only if a refusal answers its latest attempt, so that nextIndex never falls below 1."
 	retries := new(spy.Effects)

@@ -56,28 +56,6 @@ func forgetsMatch(r *lab.T) {
 	}
 }
 
-// ignoresOldReplies elects a leader again, and then gives it replies from its first term.
-func ignoresOldReplies(r *lab.T) {
-	p := spy.FreshOfFive(r.Code.Raft)
-	p.Elect()
-	p.Step(proposal(spy.Handle))
-	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2)})
-	p.Elect()
-	for _, id := range []raft.ID{2, 4} {
-		p.Deliver(id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	}
-	if commit := p.Status().Commit; commit > 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader counted replies of an earlier term",
-			Had:      "the lead of term 3 among five servers, and other entries than when it led term 1",
-			Got:      "two late AppendEntriesReply of term 1, with Success and Index 2",
-			Expected: "the commit index 0",
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "These replies acknowledge entries that the leader has replaced since. So it ignores replies of earlier terms.",
-		})
-	}
-}
-
 // repairs reports whether a leader sends all its entries to s2, which has them up to the index last.
 func repairs(p *spy.Probe, sent *spy.Effects, last raft.Index) bool {
 	return p.Replicate(2, last, sent, spy.UpTo(p.Status().Last()))

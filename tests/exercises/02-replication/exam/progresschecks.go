@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test what a leader knows of its followers, and what it tells them.
+// The checks in this file have no points of their own. They test what a leader knows of its followers, and what it tells them.
 
 import (
 	"fmt"
@@ -142,3 +142,25 @@ func ignoresRepeatedRefusal(r *lab.T) {
 }
 
 func repairsAndCommits(r *lab.T) { spy.ExpectLeader(spy.WithoutSnapshot(r.Code.Raft), spy.Refusals) }
+
+// beginsMatchAnew tests a sentence of step 3, whose effect shows only when replies raise a matchIndex.
+func beginsMatchAnew(r *lab.T) {
+	p := spy.FreshOfFive(r.Code.Raft)
+	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
+	p.Depose(3)
+	sent := p.Elect()
+	m := spy.Mismatch{
+		Mistake: "a new leader kept a matchIndex of its earlier term",
+		Had:     "led five servers in term 1, in which S2 acknowledged entry 1",
+		Got:     "the votes of a majority in term 3",
+		Rule:    "Another leader may have replaced the entries of S2 since. So each time that a server becomes the leader, it begins with a matchIndex of 0 for everyone (step 3).",
+	}
+	for _, peer := range p.Status().Peers {
+		if peer.ID == 2 {
+			m.Compare("an element of st.Peers for S2", spy.Is("Match", peer.Match, 0))
+		}
+	}
+	p.Replicate(4, 1, sent, spy.UpTo(2))
+	m.Got += ", and the acknowledgement of S4 only"
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+}

@@ -70,6 +70,7 @@ func answers(r *lab.T) {
 			Rule:     "Another leader may replace the entry, and the service waits for it. So it needs a second answer, Lost.",
 		})
 	}
+	onlyLeadersAppend(r)
 }
 
 // stranded is the number of entries that strand leaves. A leader that limits its messages needs several
@@ -173,6 +174,7 @@ func lastNewEntry(r *lab.T) {
 	consistencyCheck(r)
 	removesTail(r)
 	refusalRestartsTimer(r)
+	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Confirmed)
 }
 
 // removesTail gives a follower an entry that conflicts with the second of its four entries.
@@ -268,6 +270,7 @@ func comparesLogs(r *lab.T) {
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
 	p.ExpectLogEnd(3, 2, "The log with the later last term is more up to date, and with equal terms the longer one (§5.4.1).")
 	refusalKeepsTimer(r)
+	refusesOutdated(r)
 }
 
 // refusalKeepsTimer lets a candidate with an outdated log ask a follower that has not voted. In a run, a
@@ -309,4 +312,6 @@ func half(r *lab.T) {
 		}
 		return nil
 	})
+	countsOnlyAcknowledged(r)
+	needsMajority(r)
 }

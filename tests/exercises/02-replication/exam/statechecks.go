@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test Clone and AppendState in each step that adds a field.
+// The checks in this file have no points of their own. They test Clone and AppendState in each step that adds a field.
 
 import (
 	"raftarium/raft"
@@ -38,7 +38,7 @@ func ownMaps(r *lab.T) {
 
 // progressInState lets a follower acknowledge old entries, which changes its matchIndex but not its nextIndex.
 func progressInState(r *lab.T) {
-	acknowledgement := &raft.AppendEntriesReply{Term: 3, Success: true, Index: 1}
+	acknowledgement := &raft.AppendEntriesReply{Term: 3, Success: true, Index: 1, ConflictIndex: 3} // it is still writing entry 2
 	spy.NodeTwins{
 		Begin: func() *spy.Probe {
 			p := spy.FreshOfFive(r.Code.Raft)
@@ -59,13 +59,18 @@ func progressInState(r *lab.T) {
 }
 
 func nextIndexInState(r *lab.T) {
+	leader, sent := leaderWithOldEntries(r)
+	request := leader.NextRequest(2, sent)
+	if request == nil {
+		return // other checks report this
+	}
 	spy.NodeTwins{
 		Begin: func() *spy.Probe {
 			p, _ := leaderWithOldEntries(r)
 			return p
 		},
 		Had:  "the lead of term 3, and three entries of term 1",
-		One:  []raft.Event{spy.From(2, &raft.AppendEntriesReply{Term: 3, Index: 3, ConflictIndex: 3})},
+		One:  []raft.Event{spy.From(2, spy.Reply(request, 2))},
 		Then: []raft.Event{heartbeatTimeout},
 	}.Check()
 }

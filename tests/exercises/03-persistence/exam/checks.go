@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test the steps that no graded test fits.
+// The checks in this file have no points of their own. They test the steps that no graded test fits.
 
 import (
 	"fmt"

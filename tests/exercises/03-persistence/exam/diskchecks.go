@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They compare the disk of a server with its memory.
+// The checks in this file have no points of their own. They compare the disk of a server with its memory.
 
 import (
 	"fmt"

@@ -31,6 +31,8 @@ func ownCopy(r *lab.T) {
 	})
 	r.Do("disk %v 1ms", leader) // a server that saves more often than it must can then catch up
 	r.Everywhere(soon, "x", "b", leader, follower)
+	ownCopyOfSecondTerm(r)
+	countsOnlyDurable(r)
 }
 
 func alone(r *lab.T) {
@@ -114,23 +116,6 @@ func savesVote(r *lab.T) {
 			Expected: "a Save with the vote for s2",
 			Found:    "a granted vote without such a Save",
 			Rule:     "A vote must be durable even if the term stays the same.",
-		})
-	}
-}
-
-// savesTermOfLeader lets a server learn a term from a heartbeat, so that it does not vote in that term.
-func savesTermOfLeader(r *lab.T) {
-	const term = 5
-	out := spy.Fresh(r.Code.Raft).DeliverAndWait(2, &raft.AppendEntries{Term: term})
-	hasTerm := func(s raft.Save) bool { return s.State.Term == term }
-	if !slices.ContainsFunc(out.Saves, hasTerm) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a server did not save a new term",
-			Had:      "an empty disk",
-			Got:      fmt.Sprintf("an AppendEntries of term %d", term),
-			Expected: fmt.Sprintf("a Save with the term %d", term),
-			Found:    "no such Save",
-			Rule:     "A server saves each new term, also one in which it does not vote.",
 		})
 	}
 }

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. Each lets a server ask for two writes, and reports only the second.
+// The checks in this file have no points of their own. Each lets a server ask for two writes, and reports only the second.
 
 import (
 	"fmt"

@@ -18,7 +18,7 @@ func steps() []lab.Step {
 		}},
 		{Title: "Save a term that you have only heard of", Tests: []string{"saves-each-term", "term-heard"}},
 		{Title: "Count your own copy only when it is durable", Tests: []string{
-			"applies-durable", "leads-durable", "counts-all-saved", "sends-all-saved", "state-writes",
+			"applies-durable", "leads-durable", "counts-all-saved", "sends-all-saved", "own-match-anew", "state-writes",
 			"alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
 		}},
 	}
@@ -39,6 +39,7 @@ func checks() []lab.Test {
 		ladder.Check("saves-each-change", "the disk has the log of a follower and of a leader after each event", savesLogInEachRole),
 		ladder.Check("starts-from-disk", "a restarted server begins with its term, its vote and its log, and can lead", startsFromDisk),
 		ladder.Check("saves-each-term", "a server saves a newer term from each kind of message", savesEachTerm),
+		ladder.Check("own-match-anew", "a leader counts only its durable entries, also in its second term", countsOnlyDurable),
 		ladder.Check("state-saves", "Clone and AppendState cover the number of saves", savesInState),
 		ladder.Check("state-writes", "Clone and AppendState cover the saves in progress", writesInState),
 

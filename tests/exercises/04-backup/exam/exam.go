@@ -18,7 +18,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 4: a fast search for the point at which two logs differ.
 func Exercise() lab.Exercise {
 	return lab.Listed("04-backup", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{

@@ -92,6 +92,7 @@ func hints(r *lab.T) {
 			})
 		}
 	}
+	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Backup)
 }
 
 // leaderLog is the log of the leader in these tests, before its election.
@@ -197,9 +198,11 @@ func lateRefusal(r *lab.T) {
 		}
 		reply := log.reply(m)
 		if reply.Success {
-			match, log = max(match, reply.Index), log[:m.PrevIndex]
+			match = max(match, reply.Index)
 			for _, e := range m.Entries {
-				log = append(log, e.Term)
+				if int(e.Index) > len(log) { // the log has no conflict, so the follower removes nothing
+					log = append(log, e.Term)
+				}
 			}
 		} else {
 			refusals = append(refusals, reply)

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test the steps that no graded test fits.
+// The checks in this file have no points of their own. They test the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -121,8 +121,9 @@ func searchesStop(r *lab.T) {
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
 	p.Situation = "with a snapshot up to index 2 of term 1, and the entries 3 and 4 of the terms 1 and 3"
 	p.PanicRule = "The entries of the snapshot are gone, so a search for a conflicting term must stop before it reaches them."
-	p.Elect()
-	p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term, Index: 4, ConflictTerm: 2, ConflictIndex: 4})
+	if first := p.NextRequest(2, p.Elect()); first != nil && first.PrevIndex >= 4 { // S2 has the terms 1 1 1 2 2
+		p.Deliver(2, &raft.AppendEntriesReply{Term: first.Term, Index: first.PrevIndex, ConflictTerm: 2, ConflictIndex: 4})
+	}
 
 	out := p.Deliver(3, &raft.AppendEntries{Term: p.Status().Term + 1, PrevIndex: 3, PrevTerm: 2})
 	m := spy.Mismatch{

@@ -19,7 +19,7 @@ const limit = 500
 // Exercise returns exercise 5: snapshots.
 func Exercise() lab.Exercise {
 	return lab.Listed("05-snapshots", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They repeat the earlier rules of a follower and a leader, for each
+// The checks in this file have no points of their own. They repeat the earlier rules of a follower and a leader, for each
 // way in which a log gets a snapshot.
 
 import (
@@ -62,20 +62,36 @@ func rulesAfterInstall(r *lab.T) {
 	}})
 }
 
-func rulesAfterMatch(r *lab.T) {
-	expectEarlierRules(spy.Origin{Had: "and then a snapshot of the first two", Begin: func() *spy.Probe {
+func matchedOrigin(r *lab.T) spy.Origin {
+	return spy.Origin{Had: "and then a snapshot of the first two", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, Entries: spy.SampleLog()})
 		sendSampleSnapshot(p)
+		m := spy.Mismatch{
+			Mistake: "a follower discarded acknowledged entries",
+			Had:     "six entries with the terms 1 2 3 3 4 4",
+			Got:     "InstallSnapshot of term 4, with LastIndex 2 and LastTerm 2",
+			Rule:    "If its entry at LastIndex has the term LastTerm, a follower keeps the entries after it, because they may be committed.",
+		}
+		m.Compare("", spy.Is("the last index", p.Status().Last(), 6))
 		return p
-	}})
+	}}
 }
+
+func rulesAfterMatch(r *lab.T) { expectEarlierRules(matchedOrigin(r)) }
 
 func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
 	m.Mistake = "a server did not continue at the end of its new snapshot"
 	m.Rule = "Everything in a snapshot is committed and applied, so a server sets both its commit index and its applied index to the index of the snapshot."
 	st := p.Status()
 	m.Compare("", spy.Is("st.Commit", st.Commit, 2), spy.IsOrUnset("st.Applied", st.Applied, 2))
+
+	m.Mistake = "a server did not keep its new snapshot"
+	m.Rule = "A server keeps the whole snapshot, with its Data, because as a leader it may have to send it. Inspect reports it in st.Snapshot."
+	m.Compare("",
+		spy.Is("st.Snapshot.Index", st.Snapshot.Index, 2),
+		spy.Is("st.Snapshot.Term", st.Snapshot.Term, 2),
+		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
 }
 
 // jumpsAfterCompact gives a leader the refusal of a follower with the terms 1 2 3 3 3 3 3.

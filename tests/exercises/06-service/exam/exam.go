@@ -21,7 +21,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
 	return lab.Listed("06-service", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		// The checkers judge the first two only until a write is repeated: see check.Judge.AtLeastOnce.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
@@ -216,4 +216,5 @@ func snapshots(r *lab.T) {
 		Everywhere(soon, "x", want)
 	r.Alike(soon)
 	servicetest.ExpectEqualBytes(r)
+	offersAtItsIndex(r)
 }

@@ -32,6 +32,7 @@ func lost(r *lab.T) {
 	r.Hint("If the node answers Lost, or applies another entry at that index, the server replies Lost").
 		Until(soon, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
 	similarEntry(r)
+	servicetest.ExpectNoEarlySuccess(r)
 }
 
 // similarEntry replaces the entry of a request with one that has the same client, or the same sequence
@@ -173,4 +174,22 @@ func lateReply(r *lab.T) {
 	if value := r.See().Clients[0].Last.Value; string(value) != "new" {
 		ignoring.Fatalf("c1 reads %q at x, though c2 had put \"new\" before this Get began", value)
 	}
+	waitsForOK(r)
+ignoresEarlierResult(r)
+}
+
+// ignoresEarlierResult repeats the reply to a client's first operation during a write.
+func ignoresEarlierResult(r *lab.T) {
+	c := spy.FreshClient(r.Code.Client)
+	first := invoke(c)
+	c.Reply(first, kv.OK, "")
+	c.Step(&kv.Invoke{Op: putA})
+	c.Reply(first, kv.OK, "")
+	m := spy.Mismatch{
+		Mistake: "a client reported a write as done that no server has confirmed",
+		Had:     "finished a Get, and begun a Put",
+		Got:     "a second copy of the reply to the Get",
+		Rule:    "A client ignores each reply whose Seq is not the number of its outstanding operation.",
+	}
+	m.Require(len(c.Results) <= 1, "nothing in Done", "an element in Done")
 }

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test a server in the steps that no graded test fits.
+// The checks in this file have no points of their own. They test a server in the steps that no graded test fits.
 
 import (
 	"bytes"
@@ -304,3 +304,5 @@ func restoresState(r *lab.T) {
 	m.Require(s.Value("y") == "", "no value at y", fmt.Sprintf("the value %q", s.Value("y")))
 	m.Compare("", spy.Is("st.Applied", s.Status().Applied, offer.Index))
 }
+
+func offersAtItsIndex(r *lab.T) { servicetest.ExpectTrueOffers(r, servicetest.Appends(18)) }

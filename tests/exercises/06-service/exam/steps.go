@@ -26,7 +26,7 @@ func steps() []lab.Step {
 			"loses-replaced", "lost", "other-entry", "another-entry", "TestBasic", "TestOnePartition",
 		}},
 		{Title: "Take part in snapshots", Tests: []string{
-			"offers", "no-limit", "counts-bytes", "restores", "state-size",
+			"offers", "no-limit", "counts-bytes", "restores", "offer-index", "state-size",
 			"equal-bytes", "snapshots", "log-limit", "deterministic", "hunt",
 		}},
 	}
@@ -57,6 +57,7 @@ func checks() []lab.Test {
 		ladder.Check("removes-refused", "a server forgets a request that its node has refused", removesRefused),
 		ladder.Check("loses-replaced", "a request whose entry is replaced gets the reply Lost", losesReplaced),
 		ladder.Check("counts-bytes", "a server offers its state exactly at the limit, and then counts from 0 again", countsBytes),
+		ladder.Check("offer-index", "an offer has the index of its state, also after several entries in one Applied", offersAtItsIndex),
 		ladder.Check("state-number", "Clone and AppendState cover a client's sequence number", numberInState),
 		ladder.Check("state-retry", "Clone and AppendState cover a client's operation and its server", retryInState),
 		ladder.Check("state-outstanding", "Clone and AppendState cover whether an operation is outstanding", outstandingInState),

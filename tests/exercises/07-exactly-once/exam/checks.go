@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They show with single events what a run shows only after many.
+// The checks in this file have no points of their own. They show with single events what a run shows only after many.
 
 import (
 	"fmt"

@@ -21,7 +21,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 7: exactly once.
 func Exercise() lab.Exercise {
 	return lab.Listed("07-exactly-once", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
@@ -194,6 +194,9 @@ func inSnapshots(r *lab.T) {
 	r.Answered(soon, 1)
 	once(r, 2)
 	servicetest.ExpectEqualBytes(r)
+
+	commands := servicetest.Appends(12)
+	servicetest.ExpectTrueOffers(r, slices.Concat(commands, commands))
 }
 
 func churn(r *lab.T) {

@@ -19,7 +19,7 @@ const soon = 2 * time.Second
 func Exercise() lab.Exercise {
 	judged := append([]check.Property{check.Linearizability}, lab.Raft...)
 	return lab.Listed("08-reads", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: judged,
 		Tests: []lab.Test{
@@ -132,6 +132,7 @@ func oldLeader(r *lab.T) {
 	if v := got(r, 1); v != "new" {
 		r.Fatalf("c1 reads %q at x after the heal, where \"new\" was put before", v)
 	}
+	needsMajority(r)
 }
 
 // newLeader lets clients read from a new leader as soon as possible. Its commit index may be lower

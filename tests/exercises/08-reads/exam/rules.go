@@ -62,6 +62,8 @@ func ownTerm(r *lab.T) {
 	r.Wait(lab.Millis(200))
 	r.Ask(2, soon, "get", "x")
 	waitsForCommit(r)
+	waitsInEachTerm(r)
+	readsAloneAfterRestart(r)
 }
 
 // waitsForCommit gives a read to a new leader whose first messages are lost. The old leader has committed
@@ -135,6 +137,8 @@ func confirmsAgain(r *lab.T) {
 	}
 	earlierMessages(r)
 	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, soon, "get", "x")
+	ignoresOldConfirmations(r)
+	commitConfirmsNoRead(r)
 }
 
 func oldRound(r *lab.T) {
@@ -166,6 +170,7 @@ func oldRound(r *lab.T) {
 			})
 		}
 	}
+	inventsNoRound(r)
 }
 
 func answers(r *lab.T) {

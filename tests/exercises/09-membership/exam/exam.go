@@ -18,7 +18,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 9: membership changes, one server at a time.
 func Exercise() lab.Exercise {
 	return lab.Listed("09-membership", lab.Exercise{
-		Steps: steps(), Checks: checks(), Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{
@@ -151,6 +151,7 @@ func learner(r *lab.T) {
 		}
 		return nil
 	})
+	learnerConfirmsNoRead(r)
 }
 
 func promote(r *lab.T) {
@@ -166,6 +167,8 @@ func promote(r *lab.T) {
 	r.Do("crash %v %v", leader, other)
 	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*soon, "append", "x more")
 	r.Everywhere(soon, "x", "0.1.2.more", 4, 5)
+	foundersConfirmNoRead(r)
+	countsFourVoters(r, logSources())
 }
 
 func remove(r *lab.T) {
@@ -187,6 +190,8 @@ func remove(r *lab.T) {
 		}
 		return nil
 	})
+	removedLeaderConfirmsNoRead(r)
+	countsNewVoters(r)
 }
 
 func removeLeader(r *lab.T) {
@@ -200,6 +205,7 @@ func removeLeader(r *lab.T) {
 	})
 	r.Ask(1, 2*soon, "append", "x more")
 	removedButNeeded(r)
+	ignoresOwnVote(r)
 }
 
 // removedButNeeded removes the leader from a cluster of two. Its entry reaches no other server
@@ -308,6 +314,7 @@ func remembers(r *lab.T) {
 		}
 	}
 	r.Ask(1, soon, "append", "x end")
+	restartsWithFourVoters(r, logSources())
 }
 
 func churn(r *lab.T) {

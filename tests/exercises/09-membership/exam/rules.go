@@ -49,6 +49,7 @@ func oneVoter(r *lab.T) {
 	}{
 		{"promote two learners", change(ids(1, 2, 3, 4, 5), nil)},
 		{"remove two voters", change(ids(leader), ids(4, 5))},
+		{"make two voters learners", change(ids(leader), r.Others(leader))},
 		{"remove one voter and promote a learner", change(ids(leader, other, 4), ids(5))},
 	} {
 		p := r.Tap.Copy(leader)
@@ -220,6 +221,8 @@ func answers(r *lab.T) {
 			Rule:     "Another leader may replace the entry, and the operator waits for it. So it needs a second answer, Lost.",
 		})
 	}
+	waitsForChange(r)
+	waitsInEachTerm(r)
 }
 
 // appendPromotion lets the copy of a leader append the promotion of s4, which no other server gets.
@@ -338,6 +341,8 @@ func inSnapshots(r *lab.T) {
 	p.Situation = "after it has compacted its whole log"
 	appendPromotion(p)
 	sendsSnapshotConfig(r)
+	countsFourVoters(r, snapshotSources())
+	restartsWithFourVoters(r, snapshotSources())
 }
 
 // sendsSnapshotConfig lets a leader send its snapshot after it has appended a newer configuration.

@@ -14,7 +14,8 @@ func steps() []lab.Step {
 		{Title: "Append a change", Tests: []string{"appends-change", "refuses-change", "leads-all-members", "adds-again", "returns"}},
 		{Title: "Say how the change has ended", Tests: []string{"second-answer", "ends-once", "state-change"}},
 		{Title: "Count only the voters", Tests: []string{
-			"counts-voters", "ignores-learners", "ignores-own-copy", "only-voters-stand", "learner", "learners-elect", "remove",
+			"counts-voters", "ignores-learners", "ignores-own-copy", "counts-new-voters", "only-voters-stand",
+			"learner", "learners-elect", "remove",
 		}},
 		{Title: "Change only one voter", Tests: []string{"changes-one-voter", "one-voter"}},
 		{Title: "Make one change at a time", Tests: []string{"postpones", "answers", "promote"}},
@@ -48,6 +49,7 @@ func checks() []lab.Test {
 		ladder.Check("learner-keeps-leader", "a follower that is no voter still knows its leader", learnerKeepsLeader),
 		ladder.Check("stands-until-removed", "a removed server starts elections only until its removal is committed", standsUntilRemoved),
 		ladder.Check("snapshot-config", "a server without entries uses the configuration of its snapshot", startsFromSnapshot),
+		ladder.Check("counts-new-voters", "a leader counts only the voters of a change that it has appended", countsNewVoters),
 		ladder.Check("state-change", "Clone and AppendState cover the open change", changeInState),
 	}
 }

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test which servers count, and which may start an election.
+// The checks in this file have no points of their own. They test which servers count, and which may start an election.
 
 import (
 	"fmt"
@@ -61,11 +61,14 @@ func ignoresLearners(r *lab.T) {
 		m.Compare("", spy.Is("the commit index", p.Status().Commit, c.commit))
 	}
 
-	request := p.NextRequest(2, p.Step(&raft.Read{Handle: spy.Handle}))
+	sent = p.Step(&raft.Read{Handle: spy.Handle})
+	request := p.NextRequest(2, sent)
 	if request == nil {
 		return // other tests report a leader without heartbeats
 	}
-	p.Deliver(4, spy.Reply(request, 3))
+	for _, toLearner := range spy.Sent[*raft.AppendEntries](sent, 4) {
+		p.Deliver(4, spy.Reply(toLearner, 3))
+	}
 	m.Got = "a Read, and the reply of S4"
 	p.ExpectAnswers(m, spy.Handle)
 	p.Deliver(2, spy.Reply(request, 3))

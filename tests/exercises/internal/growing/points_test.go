@@ -23,7 +23,13 @@ func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
 	t.Helper()
 	var points []int
 	for step := range len(e.Steps) + 1 {
-		sum, _ := lab.Sum(grade(e, growing.After(e.Number, step), o))
+		code := growing.After(e.Number, step)
+		results := grade(e, code, o)
+		run := func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) { return grade(checks, code, o), nil }
+		if _, err := e.Award(results, o, run); err != nil {
+			t.Fatal(err)
+		}
+		sum, _ := lab.Sum(results)
 		points = append(points, sum)
 	}
 	t.Logf("%s: %v", e.Name, points)
@@ -37,6 +43,26 @@ func TestACorrectStepNeverLowersThePoints(t *testing.T) {
 	for _, e := range catalog.All() {
 		if len(e.Steps) > 0 {
 			expectRisingPoints(t, &e, lab.Options{})
+		}
+	}
+}
+
+func TestUntouchedCodePassesTheChecksOfNoStep(t *testing.T) {
+	for _, e := range catalog.All() {
+		if e.CreditsSteps != (len(e.Steps) > 0) {
+			t.Errorf("%s has %d steps, but CreditsSteps is %t", e.Name, len(e.Steps), e.CreditsSteps)
+		}
+		checks := e
+		checks.Tests = e.Checks
+		for i, step := range e.Steps {
+			o := lab.Options{Only: step.Tests, UntilFailure: true}
+			results := grade(&checks, growing.After(e.Number, 0), o)
+			if len(results) == 0 { // a step without checks counts if its tests pass
+				results = grade(&e, growing.After(e.Number, 0), o)
+			}
+			if results[len(results)-1].Passed {
+				t.Errorf("%s: untouched code passes all %d checks of step %d", e.Name, len(results), i+1)
+			}
 		}
 	}
 }

@@ -22,6 +22,7 @@ const (
 	Confirmed               // step 13
 	Saving                  // step 3 of exercise 3
 	Backup                  // step 2 of exercise 4
+	Snapshots               // exercise 5
 )
 
 // Origin is a way in which a follower gets the log of [SampleLog], the term 4 and the commit index 2.

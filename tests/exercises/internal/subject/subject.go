@@ -6,6 +6,7 @@
 package subject
 
 import (
+	"slices"
 	"time"
 
 	"raftarium/raft"
@@ -55,9 +56,14 @@ func (e *Event) Happened() bool { return e.happened }
 func (e *Event) Await(r *lab.T, what string) { r.Until(soon, what, e.Happened) }
 
 // AwaitElection waits until a server that hears no leader has started an election after a term. A test that
-// forbids a leader among such servers shows nothing unless one of them tries.
+// forbids a leader among such servers shows nothing unless one of them tries. A pre-vote counts as a try,
+// although it raises no term.
 func AwaitElection(r *lab.T, id raft.ID, after raft.Term) {
+	isPreVote := func(s raft.Send) bool { return s.Msg.Kind() == raft.KindPreVote }
+	preVote := Step(r, func(sender raft.ID, _ raft.Event, out *raft.Effects) bool {
+		return sender == id && slices.ContainsFunc(out.Sends, isPreVote)
+	})
 	r.Until(soon, id.String()+", which hears no leader, should start an election", func() bool {
-		return r.Server(id).Raft.Term > after
+		return r.Server(id).Raft.Term > after || preVote.Happened()
 	})
 }

@@ -1,0 +1,36 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func needsMajority(r *lab.T) {
+	for _, minority := range spy.Minorities(r.Code.Raft, 2, 3, 4, 5, 6, 7) {
+		minority.ExpectNoLeader()
+	}
+}
+
+// keepsVote tries each event that could make a server forget its vote, including its own victory.
+func keepsVote(r *lab.T) {
+	spy.ExpectOneVote(r.Code.Raft, spy.Storing,
+		spy.From(3, &raft.RequestVote{Term: 2}),
+		spy.From(4, &raft.RequestVote{Term: 1}),
+		spy.From(4, &raft.AppendEntries{Term: 1}),
+		spy.From(4, &raft.RequestVoteReply{Term: 2}),
+		spy.From(2, &raft.AppendEntries{Term: 2}))
+
+	p := spy.FreshOfFive(r.Code.Raft)
+	p.Campaign().Vote(4, 5)
+	m := spy.Mismatch{
+		Mistake: "a server voted twice in one term",
+		Had:     "won term 1 with its own vote",
+		Got:     "a RequestVote of term 1 from S3",
+		Rule:    "With two votes from one server, a term can get two leaders. So a leader keeps its vote too.",
+	}
+	m.Require(!p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3), "no vote for S3", "a granted vote")
+}

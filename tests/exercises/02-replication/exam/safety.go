@@ -1,0 +1,112 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func needsMajority(r *lab.T) {
+	for _, minority := range spy.Minorities(r.Code.Raft, 2, 3, 4, 5, 6, 7) {
+		minority.ExpectNoCommit()
+	}
+}
+
+func onlyLeadersAppend(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Step(electionTimeout)
+	p.Step(proposal(spy.Handle))
+	m := spy.Mismatch{
+		Mistake: "a candidate added an entry to its log",
+		Had:     "the role of a candidate",
+		Got:     "Propose with one command",
+		Rule:    "The winner of the election may write another entry with the same index and term. So only a leader adds entries.",
+	}
+	m.Require(p.Status().Last() == 0, "an empty log", p.LogInWords())
+}
+
+// countsOnlyAcknowledged lets the log of a leader grow between its first request and the reply.
+func countsOnlyAcknowledged(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	request := p.NextRequest(2, p.Elect())
+	if request == nil {
+		return // other tests report a leader without heartbeats
+	}
+	p.Step(proposal(spy.Handle))
+	reply := spy.Reply(request, 0)
+	m := spy.Mismatch{
+		Mistake: "a leader committed an entry that no follower has",
+		Had:     "sent its first request to S2, and then appended entry 2",
+		Got:     fmt.Sprintf("the reply to that request, with Index %d", reply.Index),
+		Rule:    "The log of the leader may have grown since it sent the request. So matchIndex is the Index of the reply.",
+	}
+	for _, ev := range []raft.Event{spy.From(2, reply), heartbeatTimeout} { // a leader may count copies only at its heartbeat
+		p.Step(ev)
+		commit := p.Status().Commit
+		m.Require(commit <= reply.Index, fmt.Sprintf("a commit index of at most %d", reply.Index), fmt.Sprintf("the commit index %d", commit))
+	}
+}
+
+// leadsAgain returns the leader of term 3 among five servers, with two entries. In term 1, S2 alone has acknowledged
+// three other entries, with the returned replies.
+func leadsAgain(r *lab.T) (p *spy.Probe, peers *spy.Peers, oldReplies []raft.Event) {
+	p = spy.FreshOfFive(r.Code.Raft)
+	peers = p.Campaign()
+	peers.Vote(2, 3)
+	p.Step(spy.Commands(spy.Handle, spy.Handle+1))
+	oldReplies = peers.Follow(2)
+	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2)})
+	peers = p.Campaign()
+	peers.Vote(3, 4)
+	return p, peers, oldReplies
+}
+
+// ignoresOldReplies first tests the memory of the old replies, and then their late copies.
+func ignoresOldReplies(r *lab.T) {
+	p, peers, oldReplies := leadsAgain(r)
+	peers.Follow(4)
+	m := spy.Mismatch{
+		Mistake: "a leader counted a matchIndex of an earlier term",
+		Had:     "the lead of term 3 among five servers, and other entries than S2 acknowledged in term 1",
+		Got:     "the acknowledgement of S4 for its no-op",
+		Rule:    "Only two servers have this entry. A leader begins each term with a matchIndex of 0 for everyone.",
+	}
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+
+	m.Mistake = "a leader counted replies of an earlier term"
+	m.Got += ", and a late reply of S2 from term 1"
+	m.Rule = "That reply acknowledges entries that the leader has replaced since. So it ignores replies of earlier terms."
+	for _, reply := range oldReplies {
+		p.Step(reply)
+		m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+	}
+	peers.Follow(4) // a leader may count copies only at its heartbeat
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+}
+
+// refusesOutdated asks a follower and a leader twice, so that the second request brings no new term.
+func refusesOutdated(r *lab.T) {
+	for _, role := range []raft.Role{raft.Follower, raft.Leader} {
+		for _, last := range []raft.Entry{{}, {Index: 5, Term: spy.SampleTerm}, {Index: 6, Term: 3}, {Index: 9, Term: 3}} {
+			p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+			if role == raft.Leader {
+				p.Elect()
+			}
+			request := spy.From(3, &raft.RequestVote{Term: 7, LastIndex: last.Index, LastTerm: last.Term})
+			m := spy.Mismatch{
+				Mistake: "a server voted for a candidate whose log is less up to date",
+				Had:     fmt.Sprintf("%s, as a %v", p.LogInWords(), role),
+				Got:     spy.DescribeEvent(request),
+				Rule:    "This candidate could overwrite a committed entry. So a server compares the logs before each vote.",
+			}
+			m.Require(!p.Step(request).Granted(3), "no vote", "a granted vote")
+			m.Got += ", twice"
+			m.Require(!p.Step(request).Granted(3), "no vote", "a granted vote")
+		}
+	}
+}

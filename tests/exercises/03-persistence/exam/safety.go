@@ -1,0 +1,123 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// ownCopyOfSecondTerm elects S1 again after its long log was replaced by a short one. Its disk has once had the
+// index of its next entry, but with another entry. The checkers notice an early commit.
+func ownCopyOfSecondTerm(r *lab.T) {
+	r.Scripted("clients 5")
+	r.Try("timeout s1")
+	r.Try("partition s1 c1 c2 c3 c4 | s2 s3 c5", "put c1 x a via s1", "put c2 x b via s1", "put c3 x c via s1", "put c4 x d via s1")
+	r.Try("timeout s2")
+	r.Try("partition s1 s2 s3 c5 | c1 c2 c3 c4")
+	r.Try("timeout s1")
+	r.Rule(ownCopyRule).Try("partition s1 s2 c5 | s3 c1 c2 c3 c4", "disk s1 500ms", "put c5 y paid via s1")
+}
+
+const ownCopyRule = "A leader counts its own copy of an entry only when Saved has reported it, and begins that count anew in each term"
+
+// countsOnlyDurable lets one follower of three acknowledge entries while the leader's disk completes one save after
+// the other. Before that, a longer log of the server was replaced.
+func countsOnlyDurable(r *lab.T) {
+	commands := spy.Commands(1, 2, 3, 4, 5)
+	for _, past := range []struct {
+		had  string
+		play func(*spy.Probe)
+	}{
+		{"saved six entries as a follower", func(p *spy.Probe) {
+			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1, 1)})
+		}},
+		{"saved six entries as a leader", func(p *spy.Probe) {
+			p.Elect()
+			p.Step(commands)
+		}},
+		{"begun to save six entries as a leader", func(p *spy.Probe) {
+			p.Elect()
+			p.SlowDisk = true
+			p.Step(commands)
+		}},
+	} {
+		p := spy.Fresh(r.Code.Raft)
+		past.play(p)
+		p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2)})
+		p.FinishWrites()
+		expectDurableCommits(p, past.had+", which the leader of term 2 replaced with one entry")
+	}
+}
+
+func expectDurableCommits(p *spy.Probe, had string) {
+	m := spy.Mismatch{
+		Mistake: "a leader committed an entry that only one disk of three has",
+		Had:     had,
+		Got:     "the lead of term 3, commands, and the acknowledgements of S2, while its own disk was slow",
+		Rule:    ownCopyRule + ".",
+	}
+	peers := p.Campaign()
+	p.FinishWrites()
+	completed := len(p.Total().Saves)
+	p.SlowDisk = true
+	peers.Vote(2)
+	for h := range raft.Handle(3) {
+		p.Step(spy.Commands(spy.Handle + h))
+		peers.Follow(2)
+		p.ExpectOnlyDurableCommits(m)
+		if saves := p.Total().Saves; completed < len(saves) && !saves[completed].Quiet {
+			p.Step(&raft.Saved{Seq: saves[completed].Seq})
+			completed++
+			p.ExpectOnlyDurableCommits(m)
+		}
+	}
+}
+
+func honestFollower(r *lab.T) { spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Saving) }
+
+// keepsVoteOnDisk causes further saves in the term of a vote.
+func keepsVoteOnDisk(r *lab.T) {
+	spy.ExpectOneVote(r.Code.Raft, spy.Saving,
+		spy.From(2, &raft.AppendEntries{Term: 2}),
+		spy.From(2, &raft.AppendEntries{Term: 2, Entries: spy.Log(1, 1)}))
+
+	for _, vote := range []raft.ID{1, 2} {
+		p := spy.Started(r.Code.Raft, raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, State: raft.HardState{Term: 2, Vote: vote}, Log: spy.Log(1)})
+		m := spy.Mismatch{
+			Mistake: "a server voted twice in one term, before and after a restart",
+			Had:     fmt.Sprintf("a disk with a vote for S%d in term 2", vote),
+			Got:     "Start, and then a RequestVote of term 2 from S3",
+			Rule:    "A server takes its vote from Start, also a vote for itself.",
+		}
+		m.Require(!p.Deliver(3, &raft.RequestVote{Term: 2, LastIndex: 1, LastTerm: 1}).Granted(3), "no vote for S3", "a granted vote")
+	}
+}
+
+// remembersLeadersTerm lets a server learn a term from each kind of message, and then confirm the leader of that term.
+func remembersLeadersTerm(r *lab.T) {
+	const term = 5
+	heartbeat := &raft.AppendEntries{Term: term}
+	for _, news := range []raft.Message{
+		heartbeat,
+		&raft.AppendEntries{Term: term, PrevIndex: 3, PrevTerm: 2},
+		&raft.AppendEntriesReply{Term: term},
+		&raft.RequestVoteReply{Term: term},
+	} {
+		p := spy.Fresh(r.Code.Raft)
+		p.Elect()
+		p.Deliver(2, news)
+		p.DeliverAndWait(2, heartbeat)
+		m := spy.Mismatch{
+			Mistake: "a server follows a leader whose term it would forget in a crash",
+			Had:     "the lead of term 1",
+			Got:     spy.DescribeEvent(spy.From(2, news)) + ", and then a heartbeat of that term",
+			Rule:    "After a crash, it would follow a leader that it knew to be replaced. So a server saves each new term, also one in which it does not vote.",
+		}
+		m.Compare("a disk", spy.Is("Term", p.Disk().State.Term, term))
+	}
+}

@@ -1,0 +1,85 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"strings"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// snapshotOrigins returns a follower for each way in which a log gets a snapshot.
+func snapshotOrigins(r *lab.T) []spy.Origin {
+	compacted := compactedOrigin(r)
+	restarted := spy.Origin{Had: "of which the first two were a snapshot at its restart", Begin: func() *spy.Probe {
+		return spy.Started(r.Code.Raft, compacted.Begin().Disk())
+	}}
+	installed := spy.Origin{Had: "of which it got the first two in a snapshot", Begin: func() *spy.Probe {
+		p := spy.Fresh(r.Code.Raft)
+		sendSampleSnapshot(p)
+		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 2, PrevTerm: 2, Entries: spy.SampleLog()[2:], Commit: 2})
+		return p
+	}}
+	return []spy.Origin{matchedOrigin(r), compacted, restarted, installed}
+}
+
+func honestFollower(r *lab.T) {
+	matchedOrigin(r).Begin() // it reports the most common mistake more simply
+	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Snapshots)
+	spy.ExpectHonestFollower(compactedOrigin(r), spy.Snapshots)
+}
+
+// passesSnapshotOn elects each kind of follower, and lets it meet a server with an empty log.
+func passesSnapshotOn(r *lab.T) {
+	for _, origin := range snapshotOrigins(r) {
+		m := spy.Mismatch{
+			Mistake: "a leader sent another snapshot than it had got",
+			Had:     "six entries, " + origin.Had,
+			Got:     "the votes of a majority, and a refusal from S2, whose log is empty",
+			Rule:    "The follower takes this snapshot for its whole state. So a server keeps the index, the term and the Data of its snapshot, wherever it came from.",
+		}
+		p := origin.Begin()
+		p.Replicate(2, 0, p.Elect(), func(out *spy.Effects, acknowledged raft.Index) bool {
+			sent := spy.Sent[*raft.InstallSnapshot](out, 2)
+			if len(sent) == 0 {
+				return acknowledged > 0
+			}
+			first := sent[0]
+			m.Compare("an InstallSnapshot", spy.Is("LastIndex", first.LastIndex, 2), spy.Is("LastTerm", first.LastTerm, 2))
+			isFirstChunk := first.Size == uint64(len(serviceState)) && strings.HasPrefix(serviceState, string(first.Data))
+			if !isFirstChunk {
+				m.Compare("an InstallSnapshot", spy.Is("Data", string(first.Data), serviceState))
+			}
+			return true
+		})
+	}
+}
+
+// keepsVote installs a snapshot and compacts the log, both in the term of a vote.
+func keepsVote(r *lab.T) {
+	log := spy.Log(1, 1, 1)
+	spy.ExpectOneVote(r.Code.Raft, spy.Snapshots,
+		spy.From(2, spy.Snapshot(2, log[1], raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}})),
+		spy.From(2, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: log[2:], Commit: 3}),
+		&raft.Compact{Index: 3, State: []byte(serviceState)})
+}
+
+// compactsAtOffer lets the service offer a state from before the node's applied index.
+func compactsAtOffer(r *lab.T) {
+	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+	if p.Applied() < 2 {
+		return // it applies later, so no service could ask for the compaction yet
+	}
+	p.Step(&raft.Compact{Index: 1, State: []byte(serviceState)})
+	disk := p.Disk()
+	if disk.Snapshot == nil {
+		return // other tests report a server that never compacts
+	}
+	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
+	m.Mistake = "a server would restart with a wrong state after a Compact"
+	m.Rule = "The state belongs to the index of the Compact. The snapshot has that index, and all later entries stay on the disk."
+	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of the length", len(disk.Log), 5))
+}

@@ -1,0 +1,147 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// needsMajority tries only odd sizes. If half of a fixed cluster confirms a read, the other half has no new leader.
+func needsMajority(r *lab.T) {
+	for _, minority := range spy.Minorities(r.Code.Raft, 3, 5, 7) {
+		minority.ExpectNoRead()
+	}
+}
+
+// leadAndRead elects a server, and lets S2 confirm some reads. It returns all replies of S2.
+func leadAndRead(p *spy.Probe, reads ...raft.Handle) []raft.Event {
+	peers := p.Campaign()
+	peers.Vote(2)
+	replies := peers.Follow(2)
+	for _, h := range reads {
+		p.Step(&raft.Read{Handle: h})
+		replies = append(replies, peers.Follow(2)...)
+	}
+	return replies
+}
+
+// ignoresOldConfirmations gives a leader a read in its second term, and then only replies that were sent before it. The
+// rounds of the first term are higher if the server counts anew, as each server does after a restart.
+func ignoresOldConfirmations(r *lab.T) {
+	for _, restarts := range []bool{false, true} {
+		m := spy.Mismatch{
+			Mistake: "a leader answered a read that no follower has confirmed",
+			Had:     "answered reads in term 1, and then won term 3",
+			Got:     "a Read",
+			Rule:    "A new leader may have committed a write that this read misses. So only a reply of the present term counts, to a message that was sent after the read arrived.",
+		}
+		p := spy.Fresh(r.Code.Raft)
+		late := leadAndRead(p, 1, 2, 3)
+		p.Depose(3)
+		if restarts {
+			p = spy.Started(r.Code.Raft, p.Disk())
+			m.Had = "answered reads in term 1, restarted, and then won term 3"
+		}
+		late = append(late, leadAndRead(p)...)
+		late = append(late,
+			spy.From(3, &raft.RequestVoteReply{Term: 3, Granted: true}),
+			spy.From(3, &raft.AppendEntriesReply{Term: 3}), // refuses a request of term 1
+			spy.From(3, &raft.AppendEntriesReply{Term: 4}))
+
+		m.Require(!p.Step(&raft.Read{Handle: spy.Handle}).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
+		for _, ev := range late {
+			m.Got = "a Read, and then replies to earlier messages. The last is " + spy.DescribeEvent(ev)
+			m.Require(!p.Step(ev).Answered(spy.Handle, raft.Done), "no answer Done", "the answer Done")
+		}
+	}
+}
+
+// commitConfirmsNoRead lets a read arrive between a request with an entry and the reply that commits this entry.
+func commitConfirmsNoRead(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	request := p.NextRequest(2, p.Elect())
+	if request == nil {
+		return // other tests report a leader without heartbeats
+	}
+	p.Step(&raft.Read{Handle: spy.Handle})
+	m := spy.Mismatch{
+		Mistake: "a leader confirmed a read with a reply to an earlier message",
+		Had:     "the lead, and its no-op in flight",
+		Got:     "a Read, and then only the late acknowledgement of that no-op",
+		Rule:    "A new leader may have been elected since S2 replied. So even after a commit, a read needs a majority of replies to later messages.",
+	}
+	m.Require(!p.Deliver(2, spy.Reply(request, 0)).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
+}
+
+// inventsNoRound lets a follower know high rounds from two earlier terms: its own, and those of another leader.
+func inventsNoRound(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	leadAndRead(p, 1, 2, 3)
+	p.DeliverAndWait(2, &raft.AppendEntries{Term: 2, Round: 9})
+	m := spy.Mismatch{
+		Mistake: "a follower confirmed a round that its leader has not begun",
+		Had:     "seen higher rounds in the terms 1 and 2",
+		Got:     "AppendEntries of term 3, with Round 1",
+		Rule:    "This reply would confirm reads that arrive after it was sent. So a follower copies the Round of the request.",
+	}
+	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(3, &raft.AppendEntries{Term: 3, Round: 1}), 3) {
+		m.Require(reply.Round <= 1, "a reply with Round 1", fmt.Sprintf("Round %d", reply.Round))
+	}
+}
+
+// readsAloneAfterRestart asks a single server after each of its steps from a restart to its first commit.
+func readsAloneAfterRestart(r *lab.T) {
+	const written, maxSaves = 2, 4
+	p := spy.Started(r.Code.Raft, raft.Start{ID: 1, Servers: []raft.ID{1}, State: raft.HardState{Term: 1, Vote: 1}, Log: spy.Log(1, 1)})
+	p.FinishWrites()
+	completed := len(p.Total().Saves)
+	p.SlowDisk = true
+	m := spy.Mismatch{
+		Mistake: "a single server allowed a read on a stale state",
+		Had:     "restarted with two entries, which it had committed before",
+		Got:     "an election timeout, and reads while its disk was writing",
+		Rule:    "The commit index of a restarted server is too low. So even a single server answers no read before it has committed an entry of its term.",
+	}
+	step := func(ev raft.Event) {
+		for _, a := range p.Step(ev).Answers {
+			isStale := a.Outcome == raft.Done && max(a.Index, p.Applied()) < written
+			m.Require(!isStale, "Done with an index of at least 2", fmt.Sprintf("Done with index %d", a.Index))
+		}
+	}
+
+	step(&raft.TimerFired{Key: raft.TimerElection})
+	for h := range raft.Handle(maxSaves) {
+		step(&raft.Read{Handle: spy.Handle + h})
+		if saves := p.Total().Saves; completed < len(saves) && !saves[completed].Quiet {
+			step(&raft.Saved{Seq: saves[completed].Seq})
+			completed++
+		}
+	}
+}
+
+// waitsInEachTerm elects a server that has committed an entry of an earlier term of its own. S2 lacks the entry of
+// the leader in between, so its refusal confirms the read before anything is committed.
+func waitsInEachTerm(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	leadAndRead(p, 1)
+	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:], Commit: 1})
+	p.Elect()
+	m := spy.Mismatch{
+		Mistake: "a new leader allowed a read on a state that may be stale",
+		Had:     "led term 1, got entry 2 from the leader of term 2, and won term 3",
+		Got:     "a Read, and then the replies of a follower",
+		Rule:    "The leader of term 2 may have committed entry 2. So in each of its terms, a leader answers no read before it has committed an entry of that term.",
+	}
+	p.Replicate(2, 1, p.Step(&raft.Read{Handle: spy.Handle}), func(out *spy.Effects, _ raft.Index) bool {
+		a := out.Answer(spy.Handle)
+		if a != nil && a.Outcome == raft.Done {
+			m.Require(max(a.Index, p.Applied()) >= 2, "Done with an index of at least 2", fmt.Sprintf("Done with index %d", a.Index))
+		}
+		return a != nil
+	})
+}

@@ -1,0 +1,183 @@
+package exam
+
+// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
+// fails only at a damage, so any safe design passes.
+
+import (
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// growth is a history of configurations, each one change after the other. In a log, growth[i] has the index i+2.
+var growth = []raft.Config{
+	{Voters: ids(1, 2, 3), Learners: ids(4, 5, 6)},
+	{Voters: ids(1, 2, 3, 4), Learners: ids(5, 6)},
+	{Voters: ids(1, 2, 4), Learners: ids(5, 6)},
+}
+
+// fourVoters is the index of the entry of growth with four voters. S1 and S2 are no majority of them, but
+// they are one of the founders, and of both other configurations.
+const fourVoters = 3
+
+// source is a way in which S1 gets the configuration at the index fourVoters.
+type source struct {
+	had    string
+	events []raft.Event
+}
+
+// growthUpTo returns the arrival of the entries of growth up to an index, of which all but the last are committed.
+func growthUpTo(last raft.Index) raft.Event {
+	return spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth...)[:last]), Commit: last - 1})
+}
+
+// noOpAfterFourVoters returns the arrival of the next leader's committed no-op.
+func noOpAfterFourVoters() raft.Event {
+	return spy.From(4, &raft.AppendEntries{Term: 2, PrevIndex: fourVoters, PrevTerm: 1, Entries: spy.Log(1, 1, 1, 2)[fourVoters:], Commit: fourVoters + 1})
+}
+
+func logSources() []source {
+	return []source{
+		{"from an entry that is not committed", []raft.Event{growthUpTo(fourVoters)}},
+		{"from a committed entry", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters()}},
+		{"again, after the removal of S3 was overwritten", []raft.Event{growthUpTo(fourVoters + 1), noOpAfterFourVoters()}},
+	}
+}
+
+func snapshotSources() []source {
+	compact := func(index raft.Index) raft.Event { return &raft.Compact{Index: index, State: []byte("state")} }
+	snapshot := spy.From(4, spy.Snapshot(2, raft.Entry{Index: fourVoters + 1, Term: 2}, growth[1]))
+	first := spy.From(2, spy.Snapshot(1, raft.Entry{Index: 2, Term: 1}, growth[0]))
+	uncommitted := spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth[:2]...)), Commit: 1})
+	return []source{
+		{"from a snapshot", []raft.Event{snapshot}},
+		{"from a snapshot that replaced the removal of S3", []raft.Event{growthUpTo(fourVoters + 1), snapshot}},
+		{"from an entry after a snapshot that came late", []raft.Event{uncommitted, first}},
+		{"from an entry after a snapshot that it did not need", []raft.Event{growthUpTo(fourVoters), first}},
+		{"from an entry after its own snapshot", []raft.Event{growthUpTo(fourVoters), compact(2)}},
+		{"from its snapshot, after the removal of S3 was overwritten", []raft.Event{growthUpTo(fourVoters + 1), compact(fourVoters), noOpAfterFourVoters()}},
+		{"from its second snapshot", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters(), compact(fourVoters), compact(fourVoters + 1)}},
+	}
+}
+
+// minority lets S1 reach only S2 and the learners.
+func (s source) minority(r *lab.T) spy.Minority {
+	begin := func() *spy.Probe {
+		p := spy.Fresh(r.Code.Raft)
+		for _, ev := range s.events {
+			if compact, ok := ev.(*raft.Compact); !ok || compact.Index <= p.Applied() {
+				p.Step(ev)
+			}
+		}
+		return p
+	}
+	return spy.Minority{Begin: begin, Had: "the voters S1 to S4 and two learners " + s.had, Others: ids(2, 3, 4, 5, 6), Reached: ids(2, 5, 6)}
+}
+
+func countsFourVoters(r *lab.T, sources []source) {
+	for _, s := range sources {
+		s.minority(r).ExpectNoLeader()
+		s.minority(r).ExpectNoCommit()
+	}
+}
+
+func restartsWithFourVoters(r *lab.T, sources []source) {
+	for _, s := range sources {
+		minority := s.minority(r)
+		disk := minority.Begin().Disk()
+		minority.Begin = func() *spy.Probe { return spy.Started(r.Code.Raft, disk) }
+		minority.Had += ", and then a restart"
+		minority.ExpectNoLeader()
+	}
+}
+
+// leaderOf elects S1 after some committed configurations, and lets all members follow it.
+func leaderOf(r *lab.T, history []raft.Config) (*spy.Probe, *spy.Peers) {
+	log := slices.Clip(configLog(history...))
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: raft.Index(len(log))})
+	members := history[len(history)-1].Members()
+	peers := p.Campaign()
+	peers.Vote(members...)
+	peers.Follow(members...)
+	return p, peers
+}
+
+// countsNewVoters lets a leader append a change, after which it reaches no majority of the new voters. The
+// servers out of its reach could elect a leader, with the old or with the new configuration.
+func countsNewVoters(r *lab.T) {
+	for _, c := range []struct {
+		history []raft.Config
+		to      raft.Config
+		reached []raft.ID
+	}{
+		{growth[:1], growth[1], ids(4, 5, 6)},
+		{growth[:1], raft.Config{Voters: ids(1, 2), Learners: ids(4, 5, 6)}, ids(4)},
+		{growth[:2], raft.Config{Voters: ids(2, 3, 4), Learners: ids(5, 6)}, ids(2, 5)},
+		{growth[:2], raft.Config{Voters: ids(2, 3, 4), Learners: ids(1, 5, 6)}, ids(2, 5)},
+	} {
+		p, peers := leaderOf(r, c.history)
+		last := p.Status().Last()
+		if !accepted(p.Step(changeTo(spy.Handle, c.to))) {
+			continue // other tests report a leader that refuses a valid change
+		}
+		minority := spy.Minority{Had: "appended " + describeConfig(c.to, last+1), Reached: c.reached}
+		minority.ExpectNoReadWith(peers)
+		minority.ExpectNoCommitAfter(last, peers)
+	}
+}
+
+// ignoresOwnVote lets a server campaign whose removal is not committed.
+func ignoresOwnVote(r *lab.T) {
+	log := slices.Clip(configLog(growth[0], growth[1], raft.Config{Voters: ids(2, 3, 4), Learners: ids(5, 6)}))
+	spy.Minority{
+		Begin: func() *spy.Probe {
+			p := spy.Fresh(r.Code.Raft)
+			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: fourVoters})
+			return p
+		},
+		Had:     "the voters S2, S3 and S4, from an entry that removes it and is not committed",
+		Reached: ids(2),
+	}.ExpectNoLeader()
+}
+
+// waitsForChange commits the command before a change, but not the change.
+func waitsForChange(r *lab.T) {
+	p, _ := leaderOf(r, growth[:2])
+	last := p.Status().Last()
+	sent := p.Step(spy.Commands(spy.Handle - 1))
+	sent.Add(p.Step(heartbeatTimeout))
+	if !accepted(p.Step(changeTo(spy.Handle, growth[2]))) {
+		return // other tests report a leader that refuses a valid change
+	}
+	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
+		p.Deliver(2, spy.Reply(request, last+1))
+	}
+	m := spy.Mismatch{
+		Mistake: "a leader took a change for complete that no follower has",
+		Had:     "appended a command, and then the removal of S3",
+		Got:     "an acknowledgement only for the command",
+		Rule:    "The next leader may overwrite this change. So until the commit index reaches its index, a leader neither answers Done nor accepts another change.",
+	}
+	m.Require(!p.Total().Answered(spy.Handle, raft.Done), "no second answer yet", "the answer Done")
+	m.Got += ", and a request to remove S4"
+	out := p.Step(changeTo(spy.Handle+1, raft.Config{Voters: ids(1, 2), Learners: ids(5, 6)}))
+	m.Require(!out.Answered(spy.Handle+1, raft.Accepted, raft.Done), "the answer Busy", out.Outcome(spy.Handle+1))
+}
+
+// waitsInEachTerm asks for a change at the beginning of a leader's second term.
+func waitsInEachTerm(r *lab.T) {
+	p, _ := leaderOf(r, growth[:2])
+	p.Depose(3)
+	p.Elect()
+	m := spy.Mismatch{
+		Mistake: "a new leader did not postpone a change",
+		Had:     "led term 2, and won term 4, in which it has committed nothing",
+		Got:     "a request to remove S3",
+		Rule:    "The leader of term 3 may have begun another change, and the two majorities need not overlap. So in each of its terms, a leader first commits an entry.",
+	}
+	out := p.Step(changeTo(spy.Handle, growth[2]))
+	m.Require(!accepted(out), "the answer Busy", out.Outcome(spy.Handle))
+}

@@ -1,0 +1,49 @@
+package exam
+
+// The runs in this file are parts of graded tests. In each, the old leader S1 still reaches some servers, which would
+// be a majority if it counted the wrong ones.
+
+import (
+	"errors"
+	"fmt"
+
+	"raftarium/tests/exercises/lab"
+)
+
+// expectNoStaleRead lets S1 lead some servers through changes, and then splits them. S3 can win on the other side.
+func expectNoStaleRead(r *lab.T, servers int, changes []string, partition, rule string) {
+	r.Scripted(fmt.Sprint("servers ", servers), "clients 2", "reads index")
+	r.Try("timeout s1")
+	r.Try("put c1 x old via s1")
+	for _, change := range changes {
+		r.Try(change)
+	}
+	r.Try("partition "+partition, "timeout s3")
+	r.Try("put c2 x new via s3")
+	if r.Stats().Puts < 2 {
+		return // for example, the servers ignore a candidate so soon after a heartbeat
+	}
+
+	r.Do("get c1 x via s1")
+	r.Rule(rule).Always(lab.Millis(150), func() error {
+		if r.Stats().Gets > 0 && string(r.See().Clients[0].Last.Value) == "old" {
+			return errors.New(`a read is stale. S3 committed "new" at x, and C2 heard "done". After that, C1 asked the old leader S1, and read "old"`)
+		}
+		return nil
+	})
+}
+
+func learnerConfirmsNoRead(r *lab.T) {
+	expectNoStaleRead(r, 3, []string{"add s4"}, "s1 s4 c1 | s2 s3 c2",
+		"S1 reaches only the learner S4. A read needs a majority of the voters, and a learner does not count")
+}
+
+func foundersConfirmNoRead(r *lab.T) {
+	expectNoStaleRead(r, 3, []string{"add s4", "promote s4", "add s5", "promote s5"}, "s1 s2 c1 | s3 s4 s5 c2",
+		"S1 reaches only S2. A read needs a majority of the present voters, which are five")
+}
+
+func removedLeaderConfirmsNoRead(r *lab.T) {
+	expectNoStaleRead(r, 4, []string{"cut s3 -> s1", "cut s4 -> s1", "remove s1 force"}, "s1 s2 c1 | s3 s4 c2",
+		"S1 has appended its own removal, and reaches only S2. A leader that is no voter does not count itself, also for a read")
+}

@@ -1,0 +1,58 @@
+package servicetest
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// ExpectTrueOffers gives a server a log in batches of three entries. A server that restores any of its offers, and
+// applies the rest of the log, must reach the same value at x. That holds after a restart, and for a server that is behind.
+func ExpectTrueOffers(r *lab.T, commands []kv.Command) {
+	const logLimit, batch = 100, 3
+	var log []raft.Entry
+	for i, command := range commands {
+		log = append(log, Applied(raft.Index(i+1), command).Entries...)
+	}
+	apply := func(s *spy.Service, entries []raft.Entry) *spy.Service {
+		for chunk := range slices.Chunk(entries, batch) {
+			s.Step(&kv.Applied{Entries: chunk})
+		}
+		return s
+	}
+	after := func(index int) *spy.Service { return apply(spy.FreshService(r.Code.Server, logLimit), log[:index]) }
+
+	leader := after(len(log))
+	for _, offer := range leader.Offers {
+		index := min(int(offer.Index), len(log))
+		want := after(index).Value("x")
+		for _, behind := range []int{0, index / 2} {
+			m := spy.Mismatch{
+				Mistake: "a restored state does not belong to the index of its offer",
+				Had:     fmt.Sprintf("applied %d entries", behind),
+				Got:     fmt.Sprintf("Restored with the state that your server has offered for index %d, when it got three entries in each Applied", offer.Index),
+				Rule:    "The Index of an offer is that of the last entry in its State, and Restored replaces the whole state. Otherwise a server performs a command twice, or never.",
+			}
+			s := after(behind)
+			s.Restore(offer)
+			m.Compare("the key x", spy.Is("the value", s.Value("x"), want))
+
+			m.Mistake = "two servers have different values after the same log"
+			m.Got += ", and then the rest of the log"
+			m.Compare("the key x", spy.Is("the value", apply(s, log[index:]).Value("x"), leader.Value("x")))
+		}
+	}
+}
+
+// Appends returns commands in which three clients take turns to append a letter to x.
+func Appends(count int) (commands []kv.Command) {
+	for i := range count {
+		op := kv.Op{Kind: kv.Append, Key: "x", Value: string(rune('a' + i))}
+		commands = append(commands, kv.Command{Client: kv.ClientID(i%3 + 1), Seq: uint64(i/3 + 1), Op: op})
+	}
+	return commands
+}

@@ -1,0 +1,159 @@
+package spy
+
+// The functions in this file serve graded tests. Unlike the table of followers.go, they prescribe no reaction. They
+// fail only if a server promises something untrue, or breaks an earlier promise.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// newLeaderTerm is the term in which S3 leads the follower of an [Origin].
+const newLeaderTerm = 6
+
+// newLeaderLogs continue [SampleLog], or leave it at the end of a term, or in the middle of one.
+var newLeaderLogs = [][]raft.Term{{1, 2, 3, 3, 4, 4, 6, 6}, {1, 2, 3, 3, 5, 6}, {1, 2, 3, 5, 5, 5, 6}, {1, 2, 2, 2, 6}}
+
+// ExpectHonestFollower gives the follower of an origin each request that a new leader could send first. The leader
+// has committed its whole log with the third server.
+func ExpectHonestFollower(origin Origin, taught Lesson) {
+	for _, terms := range newLeaderLogs {
+		c := repair{origin: origin, taught: taught, terms: terms, log: Log(terms...)}
+		for previous, e := range c.log {
+			for _, end := range slices.Compact([]int{previous, previous + 1, len(terms)}) {
+				c.play(c.entries(previous, end), end)
+			}
+			if taught >= Snapshots {
+				c.play(Snapshot(newLeaderTerm, e, raft.Config{Voters: []raft.ID{1, 2, 3}}), previous+1)
+			}
+		}
+	}
+}
+
+// Snapshot returns a whole snapshot that ends with an entry, from the leader of a term.
+func Snapshot(term raft.Term, last raft.Entry, config raft.Config) *raft.InstallSnapshot {
+	state := []byte("state")
+	return &raft.InstallSnapshot{Term: term, LastIndex: last.Index, LastTerm: last.Term, Config: config, Size: uint64(len(state)), Data: state}
+}
+
+// repair is the meeting of a follower with a new leader.
+type repair struct {
+	origin Origin
+	taught Lesson
+	terms  []raft.Term  // of log
+	log    []raft.Entry // of the leader
+}
+
+// entries returns the request with the entries after the index previous, up to the index end.
+func (c repair) entries(previous, end int) *raft.AppendEntries {
+	request := &raft.AppendEntries{Term: newLeaderTerm, PrevIndex: raft.Index(previous), Commit: raft.Index(len(c.log))}
+	request.Entries = slices.Clip(slices.Clone(c.log[previous:end]))
+	if previous > 0 {
+		request.PrevTerm = c.terms[previous-1]
+	}
+	return request
+}
+
+// play delivers a request that ends at an index. A copy of it and a heartbeat arrive while the disk is still writing.
+func (c repair) play(request raft.Message, end int) {
+	m := Mismatch{Had: c.origin.describe(), Got: fmt.Sprintf("%s. That leader's log has the terms %v", DescribeEvent(From(3, request)), c.terms)}
+	p := c.origin.Begin()
+	p.Situation = "with " + m.Had
+	p.FinishWrites()
+	p.SlowDisk = c.taught >= Saving
+
+	c.check(p, m, func() { p.Deliver(3, request) })
+	m.Got += ". Then the same request again"
+	c.check(p, m, func() { p.Deliver(3, request) })
+	m.Got += fmt.Sprintf(", and a heartbeat with PrevIndex %d", end)
+	c.check(p, m, func() { p.Deliver(3, c.entries(end, end)) })
+	c.check(p, m, p.FinishWrites)
+	c.check(p, m, p.FireOtherTimers) // a follower may collect its replies for a moment
+}
+
+// check judges the follower's reaction to the events that step gives it.
+func (c repair) check(p *Probe, m Mismatch, step func()) {
+	sends, saves := len(p.total.Sends), len(p.total.Saves)
+	step()
+	st := p.Status()
+	memory := logInMemory(st)
+	c.checkLog(memory, "in its memory", m)
+	if c.taught >= Saving {
+		for _, s := range p.total.Saves[saves:] {
+			c.checkLog(logOnDisk(p.diskAfter(s.Seq)), "on its disk", m)
+		}
+	}
+
+	shared := memory.sharedWith(c.log)
+	if committed := max(st.Commit, p.applied); committed > shared {
+		m.Mistake = "a follower committed an entry that differs from the leader's"
+		m.Rule = "Its service would perform other commands than the leader's. So a follower commits only as far as a request has shown that both logs agree."
+		m.Require(false, fmt.Sprintf("a commit index of at most %d", shared), fmt.Sprintf("the commit index %d", committed))
+	}
+
+	for _, s := range p.total.Sends[sends:] {
+		reply, ok := s.Msg.(*raft.AppendEntriesReply)
+		if !ok || !reply.Success || s.To != 3 {
+			continue
+		}
+		if reply.Index > shared {
+			m.Mistake = "a follower acknowledged entries of the leader that it does not have"
+			m.Rule = "The leader would count copies that do not exist. So a reply acknowledges only the index up to which the request shows that both logs agree."
+			m.Require(false, fmt.Sprintf("an Index of at most %d", shared), fmt.Sprintf("Success with Index %d", reply.Index))
+		}
+		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).sharedWith(c.log) {
+			m.Mistake = "a follower acknowledged entries that a crash would lose"
+			m.Rule = "The leader counts this copy. So an acknowledgement waits for the save of all that it covers, also if an earlier step has requested that save."
+			m.Require(false, fmt.Sprintf("a reply that leaves when the disk has index %d", reply.Index), "a reply that leaves before that")
+		}
+	}
+}
+
+func (c repair) checkLog(log storedLog, place string, m Mismatch) {
+	own := SampleLog()
+	if kept := (storedLog{entries: own}).sharedWith(c.log); log.sharedWith(c.log) < kept {
+		m.Mistake = "a follower lost entries that it had acknowledged"
+		m.Rule = "These entries may be committed. So a follower removes an entry only if it, or one before it, conflicts with the leader's log."
+		m.Require(false, fmt.Sprintf("everything up to index %d still %s", kept, place), log.String())
+	}
+	if !log.isPrefixOf(own) && !log.isPrefixOf(c.log) {
+		m.Mistake = "a follower mixed two logs that conflict"
+		m.Rule = "The consistency check relies on equal entries having equal logs before them. So at a conflict, a follower removes all later entries too."
+		m.Require(false, "a beginning of either its old log or the leader's "+place, log.String())
+	}
+}
+
+// ExpectOneVote lets S1 of five servers vote in term 2, for S2 or for itself. It then gives S1 some events of that
+// term, which S2 leads, or of term 1. After none of them may S3 get a vote in term 2.
+func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event) {
+	timeout := &raft.TimerFired{Key: raft.TimerElection}
+	request := &raft.RequestVote{Term: 2, LastIndex: 9, LastTerm: 1}
+	for _, voting := range []raft.Event{From(2, request), timeout} {
+		p := FreshOfFive(code)
+		p.Step(timeout) // a follower may ignore candidates right after its start
+		out := p.Step(voting)
+		hasVoted := out.Granted(2) || len(Sent[*raft.RequestVote](out, 2)) > 0
+		if !hasVoted || p.Status().Term != 2 {
+			continue // other tests report its elections
+		}
+
+		m := Mismatch{
+			Had:  "voted in term 2",
+			Rule: "With two votes from one server, a term can get two leaders. So a server keeps its vote until its term changes.",
+		}
+		for _, ev := range events {
+			p.react(ev)
+			m.Got = DescribeEvent(ev)
+			if taught >= Saving {
+				disk := p.Disk().State
+				m.Mistake = "a server would forget its vote in a crash"
+				m.Require(disk.Term == 2 && disk.Vote != raft.None, "a disk with its vote of term 2", fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
+			}
+			m.Mistake = "a server voted twice in one term"
+			m.Got += ", and then a RequestVote of term 2 from S3"
+			m.Require(!p.Deliver(3, request).Granted(3), "no vote for S3", "a granted vote")
+		}
+	}
+}
