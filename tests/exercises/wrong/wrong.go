@@ -17,7 +17,7 @@
 // solution, which must occur exactly once. Lines with a plus replace it. A solution may have
 // several edits in several files. Each "loses" line names a test that must lose its points, with a
 // part of the expected message. "keeps" names tests that must not lose points, because they test
-// something else. Both may also name a check without points. A line that begins with # is a comment.
+// something else. Both may also name a check of a step. A line that begins with # is a comment.
 // A solution without "loses" is a correct design that differs from the reference.
 package wrong
 
