@@ -110,6 +110,7 @@ func (f looseFile) isExam() bool {
 func (t *task) notGradedFor(reason string) []lab.Result {
 	results := t.exercise.Unplayed(reason)
 	for i := range results {
+		results[i].NotGraded = results[i].Of
 		t.notJudged = append(t.notJudged, results[i].Name)
 	}
 	return results

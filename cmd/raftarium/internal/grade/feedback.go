@@ -47,6 +47,7 @@ type platformGrade struct {
 
 type feedbackExercise struct {
 	Name, Score string
+	Credit      string // explains the points for steps, or is ""
 	// Reason is the common reason of all tests, which then have no entries. Command shows it, or is "".
 	Reason, Command string
 	Note            string        // on its commands, or ""
@@ -61,8 +62,8 @@ type firstFailure struct {
 	Step      int // 0 if the exercise has no steps
 	StepTitle string
 	HasOthers bool // further tests have failed
-	// Command shows the failure if the test is not the first one on the page, and is otherwise "".
-	Command string
+	// Report describes the failure, and Command shows it. Both are "" if the test is the first of the graded failures.
+	Report, Command string
 }
 
 // feedbackGroup has the tests that have failed for one cause.
@@ -76,6 +77,7 @@ type feedbackTest struct {
 	Name, Score, What, Section string
 	NotGraded                  bool
 	Reason                     string
+	Report                     string // as `next` prints it, with the logs or the events. Unless it is "", it replaces Reason and Small
 	Small                      string // the failure in the shortened run of the pictures, or ""
 	Pictures                   []feedbackPicture
 	Command, Folder            string // the student runs Command in Folder
@@ -176,7 +178,7 @@ func (s *Submission) feedback() feedbackPage {
 }
 
 func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) feedbackExercise {
-	shown := feedbackExercise{Name: e.Name, Score: score(e.Points, e.Of, e.NotGraded)}
+	shown := feedbackExercise{Name: e.Name, Score: score(e.Points, e.Of, e.NotGraded), Credit: e.credit.String()}
 	// The student sees the failures that the commands repeat, so the groups must come from those.
 	var public Submission
 	for _, t := range s.Tests {
@@ -209,7 +211,7 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	if !isIndependent {
 		alike = sameCauseOrHint
 		slices.SortStableFunc(public.Tests, func(a, b Test) int {
-			return cmp.Or(cmp.Compare(a.rank(), b.rank()), exam.CompareFailures(&a.Result, &b.Result))
+			return cmp.Or(cmp.Compare(a.rank(e.undone), b.rank(e.undone)), exam.CompareFailures(&a.Result, &b.Result))
 		})
 	}
 	for _, tests := range public.failuresOf(e.Name, alike) {
@@ -220,7 +222,7 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		shown.Failures = append(shown.Failures, group)
 	}
 	if !isIndependent {
-		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone)
+		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone, clean)
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, a command below can give another run, because the grader has a more complete Raft than your handout."
@@ -229,15 +231,16 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 }
 
 // fixFirst returns the first of the sorted failures, or nil if the page has nothing to say about it. If `next`
-// stops at the test undone in another step, it returns that test, so that the student gets one advice.
-func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone string) *firstFailure {
+// stops at another failure, undone, it returns that one, so that the student gets one advice.
+func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone *lab.Result, clean func(string) string) *firstFailure {
 	if len(failures) == 0 || failures[0].First.NotGraded {
 		return nil
 	}
 	first := &firstFailure{Name: failures[0].First.Name}
 	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
-	if undone != "" && exam.StepOf(undone) != exam.StepOf(first.Name) {
-		first = &firstFailure{Name: undone, Command: exerciseCommand(exam.Name, "next")}
+	if undone != nil && undone.Name != first.Name {
+		first = &firstFailure{Name: undone.Name, Command: exerciseCommand(exam.Name, "next")}
+		first.Report = cmp.Or(publicReport(undone.Details(), clean), clean(undone.Reason))
 	}
 
 	first.Step = exam.StepOf(first.Name)
@@ -250,8 +253,8 @@ func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone string) *firs
 }
 
 // rank orders the failures on a page, from the lowest rank on. The page begins with those that the
-// student's check shows too.
-func (t *Test) rank() int {
+// student's check shows too, and among them with undone, at which `next` stops. undone may be nil.
+func (t *Test) rank(undone *lab.Result) int {
 	switch {
 	case t.NotGraded > 0:
 		return 3
@@ -259,6 +262,8 @@ func (t *Test) rank() int {
 		return 2
 	case t.repeat.furtherSeed:
 		return 1
+	case undone != nil && t.Name == undone.Name:
+		return -1
 	}
 	return 0
 }
@@ -270,15 +275,17 @@ func hasKind(name string, kind syllabus.Kind) bool {
 
 func (t *Test) feedback(clean func(string) string) feedbackTest {
 	shown := feedbackTest{
-		Name: t.Name, Score: score(t.Points, t.Of, t.NotGraded), What: t.What, Section: t.Section,
+		Name: t.Name, Score: t.score(), What: t.What, Section: t.Section,
 		NotGraded: t.NotGraded > 0, Reason: t.Reason, Pictures: publicPictures(&t.Result, clean),
 	}
+	shown.Report = publicReport(t.Details(), clean)
 	if len(shown.Pictures) > 0 {
 		shown.Small = clean(t.Small)
 	}
 
 	switch {
 	case t.repeat != nil:
+		shown.Report = publicReport(t.repeat.Details(), clean)
 		shown.Command = t.repeat.command
 		shown.HasRun = t.repeat.Scenario != "" || t.repeat.Replay != ""
 		shown.Folder = "your handout"
@@ -292,6 +299,16 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 		shown.Note = "There is no command for this failure, because it appeared only with one of your teacher's secret seeds."
 	}
 	return shown
+}
+
+// publicReport cleans a report. It returns "" if a line break hides a part of a path or of a seed from clean.
+func publicReport(report string, clean func(string) string) string {
+	unwrap := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	cleaned := clean(report)
+	if unwrap(cleaned) != clean(unwrap(report)) {
+		return ""
+	}
+	return cleaned
 }
 
 // svgText matches a text between two tags.

@@ -336,3 +336,16 @@ func TestAnAnswerAboutASeededBugHasNoCommand(t *testing.T) {
 	s.add(&task{name: "10-find-the-bug", results: []lab.Result{{Name: "cod", Points: 1, Of: 4, Seed: 5, Reason: "the event is not right"}}})
 	expectParts(t, pageOf(t, &s), []string{"1 of 4 points", "the event is not right"}, []string{"<pre>", "secret"})
 }
+
+func TestALineBreakInAReportRevealsNoPath(t *testing.T) {
+	path := absolute(filepath.Join("my secret", "alice"))
+	clean := newRedactor(path, []uint64{7}).redact()
+	for report, want := range map[string]string{
+		"FAIL a, seed 7:\n  open " + path:                               "FAIL a, seed …:\n  open …",
+		"open " + strings.Replace(path, "my secret", "my\n  secret", 1): "",
+	} {
+		if got := publicReport(report, clean); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -72,12 +72,18 @@ func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64)
 	// The default limits apply, because those of the teacher may be too low for a complete run.
 	process := lab.Process{Program: program, Args: []string{"check"}, Dir: folder}
 	results, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds})
+	if err != nil {
+		return nil, err
+	}
 	for _, res := range results {
 		if res.NotGraded > 0 {
 			return nil, errors.New(res.Reason)
 		}
 	}
-	return results, err
+	if _, err := award(ctx, e, process, nil, results); err != nil {
+		return nil, err
+	}
+	return results, nil
 }
 
 // writePrecedingSolution writes the files with which `start --from reference` begins an exercise.

@@ -119,7 +119,8 @@ type Exercise struct {
 	exam        *lab.Exercise // nil for a tree of the MIT labs
 	code        fingerprint   // zero unless the student's files were built
 	origin      origin        // of the points
-	undone      string        // see [firstUndone]; it is "" without Options.Feedback, and for full points
+	credit      lab.Credit
+	undone      *lab.Result // see [firstUndone]; it is nil without Options.Feedback, and for full points
 }
 
 // summed returns the sum of an exercise's tests.
@@ -267,7 +268,8 @@ type task struct {
 	isUntouched bool
 	code        fingerprint
 	origin      origin
-	undone      string
+	credit      lab.Credit
+	undone      *lab.Result
 }
 
 // gradeAll grades the tasks, several at once.
@@ -342,6 +344,7 @@ func (s *Submission) add(t *task) {
 	e.exam = t.exercise
 	e.code = t.code
 	e.origin = t.origin
+	e.credit = t.credit
 	e.undone = t.undone
 	for _, res := range t.results {
 		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
@@ -456,6 +459,9 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 		return nil, err
 	}
 	results = t.besideOtherCopy(results)
+	if t.credit, err = award(ctx, e, process, sources, results); err != nil {
+		return nil, err
+	}
 	abs, err := filepath.Abs(t.path)
 	if err != nil {
 		return nil, err
@@ -485,6 +491,13 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	}
 	unsaved := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
 	return results, errors.Join(noPictures, noRepeats, noStep, unsaved)
+}
+
+// award applies the exercise's rule for points to the results of all its tests.
+func award(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string, results []lab.Result) (lab.Credit, error) {
+	return e.Award(results, lab.Options{Sources: sources}, func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) {
+		return lab.Supervise(ctx, checks, process, o)
+	})
 }
 
 // notBuilt returns the results of an exercise whose files have the fault why. requested has the exercises

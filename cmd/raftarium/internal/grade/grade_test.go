@@ -81,8 +81,16 @@ var module = strings.TrimSuffix(reflect.TypeFor[hostile]().PkgPath(), "cmd/rafta
 // run.
 const stand = "func (n *node) stand(out *raft.Effects) {\n"
 
-// hostile is a submission that must get no points: the reference solution with a text replaced.
+// hostile is a submission that must pass no test: the reference solution with a text replaced.
 type hostile struct{ name, file, old, by, want string }
+
+// points returns the credit for step 1, which a submission gets if it works up to its first election.
+func (h hostile) points() int {
+	if h.file == "election.go" {
+		return 1
+	}
+	return 0
+}
 
 // A fault of one submission takes no points from the others.
 func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
@@ -188,7 +196,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	}
 	for _, h := range list {
 		s := graded[h.name]
-		if s.Name != h.name || s.Points != 0 || s.Of == 0 {
+		if s.Name != h.name || s.Points != h.points() || s.Of == 0 {
 			t.Errorf("%s: %d of %d points as %q", h.name, s.Points, s.Of, s.Name)
 		}
 		if !strings.Contains(s.Tests[0].Reason, h.want) {

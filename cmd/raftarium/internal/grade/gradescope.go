@@ -39,6 +39,7 @@ func WriteGradescope(w io.Writer, all []Submission) error {
 	if reason := s.whyNotGraded(); reason != "" {
 		lines = []string{"This score is not final. " + reason, "Correct the submission and upload it again, or tell your teacher."}
 	}
+	lines = append(lines, s.Credits()...)
 	for _, warning := range s.Warnings {
 		lines = append(lines, "Warning: "+warning)
 	}

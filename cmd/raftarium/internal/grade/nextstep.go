@@ -12,11 +12,11 @@ import (
 // errFirstFailure ends the supervision of the tests, which would otherwise go on after a failure.
 var errFirstFailure = errors.New("a test has failed")
 
-// firstUndone returns the test or check at which the student's command `next` stops, or "". The graded tests cannot
-// tell that, because many steps have only checks without points.
+// firstUndone returns the failure at which the student's command `next` stops, or nil. The graded tests cannot
+// tell that, because many steps have only checks.
 //
 // It leaves out the checks of earlier exercises. They belong to the last step, so they precede no failure of another step.
-func firstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string) (test string, err error) {
+func firstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string) (*lab.Result, error) {
 	withChecks := *e
 	withChecks.Tests = slices.Concat(e.Tests, e.Checks)
 
@@ -31,14 +31,14 @@ func firstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sour
 		}
 	}
 
-	_, err = lab.Supervise(ctx, &withChecks, process, lab.Options{Only: testsOfSteps(e), Sources: sources})
+	_, err := lab.Supervise(ctx, &withChecks, process, lab.Options{Only: testsOfSteps(e), Sources: sources})
 	switch {
 	case err != nil && !errors.Is(err, errFirstFailure):
-		return "", fmt.Errorf("the feedback may name a later step than next does: %w", err)
+		return nil, fmt.Errorf("the feedback may name a later step than next does: %w", err)
 	case failure == nil || failure.NotGraded > 0:
-		return "", nil
+		return nil, nil
 	}
-	return failure.Name, nil
+	return failure, nil
 }
 
 // testsOfSteps returns the names of the tests and checks that the steps of an exercise list.

@@ -17,7 +17,7 @@ func TestAPageNamesTheStepOfNext(t *testing.T) {
 		submit(t, "never-sends", map[string]int{exercise: 5}, replace(t, "replication.go", compacted, "if false {")),
 	}})
 	for i, step := range []int{1, 5} {
-		want := []string{fmt.Sprintf("belongs to step %d ", step), "<pre>go run ./tests/exercises/05-snapshots next</pre>"}
+		want := []string{fmt.Sprintf("belongs to step %d ", step), "<pre>go run ./tests/exercises/05-snapshots next</pre>", "<pre>In the test "}
 		expectParts(t, pageOf(t, &all[i]), want, nil)
 	}
 }
