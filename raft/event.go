@@ -1,9 +1,9 @@
 package raft
 
 // Event is an event of a machine. A machine must handle *[Start], *[Deliver],
-// *[TimerFired], *[Saved], *[Propose] and *[SetRules]. It may ignore
+// *[TimerFired], *[Saved] and *[Propose]. It may ignore
 // *[TransferLeadership], *[ChangeMembership], *[Read] and *[Compact], and then gives no
-// answer.
+// answer. Only a machine with rules that can be switched off needs *[SetRules].
 type Event interface{ event() }
 
 // Start is the first event of a machine, at its first start and after each crash. No

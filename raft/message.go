@@ -105,10 +105,10 @@ type InstallSnapshot struct {
 	Data      []byte
 }
 
-// InstallSnapshotReply answers an InstallSnapshot while the snapshot is incomplete, or if
-// the request has an old term. A follower that has the complete snapshot, or does not
-// need it, sends an [AppendEntriesReply] with the snapshot's LastIndex, once that state
-// is durable. The refusal of an old term has only Term: see [AppendEntriesReply].
+// InstallSnapshotReply answers an InstallSnapshot while the snapshot is incomplete. A follower
+// that has the complete snapshot, or does not need it, sends an [AppendEntriesReply] with the
+// snapshot's LastIndex, once that state is durable. Either reply can refuse a request of an old
+// term, and then has only Term. So a machine that sends no chunks does not need this type.
 type InstallSnapshotReply struct {
 	Term      Term
 	LastIndex Index  // as in the request
