@@ -175,7 +175,7 @@ func lateReply(r *lab.T) {
 		ignoring.Fatalf("c1 reads %q at x, though c2 had put \"new\" before this Get began", value)
 	}
 	waitsForOK(r)
-ignoresEarlierResult(r)
+	ignoresEarlierResult(r)
 }
 
 // ignoresEarlierResult repeats the reply to a client's first operation during a write.
