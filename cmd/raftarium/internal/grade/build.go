@@ -3,7 +3,6 @@ package grade
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/parser"
@@ -52,8 +51,8 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	if err != nil {
 		return "", "", err
 	}
-	defer os.Remove(overlay)
-	out, err := os.CreateTemp(b.temp, "program")
+	defer os.RemoveAll(filepath.Dir(overlay))
+	out, err := os.CreateTemp(b.temp, "program*.exe") // Windows starts no program without the ending
 	if err != nil {
 		return "", "", err
 	}
@@ -94,6 +93,10 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 			return "", "", fmt.Errorf("building it failed: %w: %s", err, compilerSays(said.String(), exercise))
 		}
 		return "", "it does not compile: " + compilerSays(strings.ReplaceAll(said.String(), b.root+string(filepath.Separator), ""), exercise), nil
+	}
+	if err := b.checkMark(out.Name(), exercise); err != nil {
+		os.Remove(out.Name())
+		return "", "", err
 	}
 	return out.Name(), "", nil
 }
@@ -181,37 +184,6 @@ func (b *builder) refuse(files []string, exercise string) string {
 		return unchanged
 	}
 	return ""
-}
-
-// overlay writes a file for the -overlay flag of the go command. It replaces the student's files in
-// the exercise's folder with those of the submission, and keeps the given files.
-func (b *builder) overlay(files []string, exercise string) (string, error) {
-	here := filepath.Join(b.root, "tests", "exercises", exercise)
-	replace := map[string]string{}
-	ours, err := lab.StudentFiles(here)
-	if err != nil {
-		return "", err
-	}
-	for _, name := range ours {
-		replace[name] = ""
-	}
-	for _, name := range files {
-		abs, err := b.fileToBuild(name, exercise)
-		if err != nil {
-			return "", err
-		}
-		replace[filepath.Join(here, filepath.Base(name))] = abs
-	}
-	text, err := json.Marshal(map[string]any{"Replace": replace})
-	if err != nil {
-		return "", err
-	}
-	f, err := os.CreateTemp(b.temp, "overlay")
-	if err != nil {
-		return "", err
-	}
-	_, err = f.Write(text)
-	return f.Name(), errors.Join(err, f.Close())
 }
 
 // compilerLines is the maximum number of lines from the compiler.

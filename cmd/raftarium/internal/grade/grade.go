@@ -39,6 +39,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rogpeppe/go-internal/robustio"
+
 	"raftarium/cmd/raftarium/internal/checkout"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
@@ -443,7 +445,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 			if err != nil {
 				return "", err
 			}
-			return program, os.Rename(quiet, program)
+			return program, robustio.Rename(quiet, program) // Windows locks a program for a moment after its end
 		},
 		Ended: func(p *os.ProcessState) {
 			if o.Ended != nil {

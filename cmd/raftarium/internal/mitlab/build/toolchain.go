@@ -90,7 +90,7 @@ func (c *toolchain) selectDownloaded() bool {
 
 // command returns a go command that downloads nothing.
 func (c *toolchain) command(ctx context.Context, dir string, args ...string) (*exec.Cmd, error) {
-	cmd, err := gotool.Command(ctx, dir, []string{"GOPROXY=off", "GONOPROXY=none", "GOWORK=off", "GOFLAGS=-buildvcs=false", "PWD=" + dir}, args...)
+	cmd, err := gotool.Command(ctx, dir, []string{"GOPROXY=off", "GONOPROXY=none", "GOWORK=off", "GOFLAGS=-buildvcs=false"}, args...)
 	if err != nil {
 		return nil, err
 	}

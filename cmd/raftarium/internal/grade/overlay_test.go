@@ -1,0 +1,67 @@
+package grade
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testdir"
+)
+
+// tinyCourse writes a module whose only exercise prints the author of node.go, and the folder of a submission.
+func tinyCourse(t *testing.T) (root, folder string) {
+	t.Helper()
+	root = filepath.Join(t.TempDir(), "Übung 1")
+	folder = t.TempDir()
+	exercise := filepath.Join(root, "tests", "exercises", election)
+	if err := os.MkdirAll(exercise, 0o777); err != nil {
+		t.Fatal(err)
+	}
+	write(t, filepath.Join(root, "go.mod"), []byte("module tiny\n\ngo 1.26\n"))
+	write(t, filepath.Join(exercise, "main.go"), []byte("package main\n\nfunc main() { print(author) }\n"))
+	write(t, filepath.Join(exercise, "node.go"), []byte("package main\n\nconst author = `teacher`\n"))
+	write(t, filepath.Join(folder, "node.go"), []byte("package main\r\n\r\nconst author = `student`\r\n"))
+	return root, folder
+}
+
+func TestTheSubmissionRunsByEveryPathToTheCheckout(t *testing.T) {
+	root, folder := tinyCourse(t)
+	linkTo := func(t *testing.T, target string) string {
+		link := filepath.Join(t.TempDir(), "link")
+		testdir.Link(t, target, link)
+		return link
+	}
+	for name, path := range map[string]func(*testing.T) string{
+		"no link":         func(*testing.T) string { return root },
+		"linked checkout": func(t *testing.T) string { return linkTo(t, root) },
+		"linked parent":   func(t *testing.T) string { return filepath.Join(linkTo(t, filepath.Dir(root)), filepath.Base(root)) },
+		"real path from a linked working directory": func(t *testing.T) string {
+			t.Chdir(linkTo(t, root))
+			return root
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := builder{root: path(t), temp: t.TempDir(), patience: fillTime}
+			program, why, err := b.build(t.Context(), folder, election, true)
+			if why != "" || err != nil {
+				t.Fatalf("got the reason %q and the error %v, want a program", why, err)
+			}
+			if got, err := exec.CommandContext(t.Context(), program).CombinedOutput(); string(got) != "student" {
+				t.Errorf("got the output %q (%v), want that of the student", got, err)
+			}
+		})
+	}
+}
+
+func TestAnIgnoredOverlayGivesNoGrade(t *testing.T) {
+	root, folder := tinyCourse(t)
+	// The go command runs in the root, so the relative paths of this overlay match nothing.
+	t.Chdir(filepath.Dir(root))
+	b := builder{root: filepath.Base(root), temp: t.TempDir(), patience: fillTime}
+	_, why, err := b.build(t.Context(), folder, election, true)
+	if why != "" || err == nil || !strings.Contains(err.Error(), "in place of the submission") {
+		t.Errorf("got the reason %q and the error %v, want only an error about the skeleton", why, err)
+	}
+}
