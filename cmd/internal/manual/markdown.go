@@ -1,6 +1,7 @@
 package manual
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"html/template"
@@ -66,6 +67,7 @@ func (b *builder) convert(file string, edit func(document ast.Node, source []byt
 // read returns the Markdown of a page.
 func (b *builder) read(file string) ([]byte, error) {
 	source, err := fs.ReadFile(b.source, file)
+	source = bytes.ReplaceAll(source, []byte("\r\n"), []byte("\n")) // a teacher's editor may write CRLF
 	if err == nil && file == exercisesReadme {
 		return b.exercisesForSite(source)
 	}

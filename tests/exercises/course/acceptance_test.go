@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testdir"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -48,13 +49,13 @@ func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
 		})
 	}
 
-	classroom(t, nil, folder)
-	if err := os.Symlink("node.go", folder+"/log.go"); err != nil {
-		t.Fatal(err)
-	}
-	if got, want := refusalOf(t, folder), "log.go is a link"; !strings.HasPrefix(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	t.Run("link", func(t *testing.T) {
+		classroom(t, nil, folder)
+		testdir.Link(t, "node.go", folder+"/log.go")
+		if got, want := refusalOf(t, folder), "log.go is a link"; !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
 }
 
 func TestChangesOfGivenFilesAreNamed(t *testing.T) {

@@ -27,7 +27,7 @@ func readVersion(dir string) version {
 		if err != nil {
 			return nil
 		}
-		files[filepath.Base(path)] = string(text)
+		files[filepath.Base(path)] = string(unixText(text))
 	}
 	return files
 }

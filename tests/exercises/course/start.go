@@ -3,6 +3,7 @@
 package course
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -138,7 +139,13 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 // isSkeleton reports whether a file is an unchanged skeleton.
 func isSkeleton(name string, text []byte) bool {
 	dir, file, _ := strings.Cut(inFolder(name), "/")
-	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(text))
+	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
+}
+
+// unixText removes the byte order mark and the carriage returns that an editor or Git may add on Windows.
+func unixText(text []byte) []byte {
+	text = bytes.TrimPrefix(text, []byte("\ufeff"))
+	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 }
 
 // inFolder returns the name of a file with the name of its folder.

@@ -36,6 +36,12 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 			if isSkeleton(name, text) != want {
 				t.Errorf("that %s is a skeleton should be %t; its checksum is %#x", inFolder(name), want, checksum(text))
 			}
+			for _, byteOrderMark := range []string{"", "\ufeff"} {
+				saved := []byte(byteOrderMark + strings.ReplaceAll(string(text), "\n", "\r\n"))
+				if isSkeleton(name, saved) != want || isGivenRaft(saved) != isGivenRaft(text) {
+					t.Errorf("%s counts as another file with CRLF and the prefix %q", name, byteOrderMark)
+				}
+			}
 			if isSkeleton(name, append(text, "// mine\n"...)) && !strings.Contains(string(text), "This file is the skeleton.") {
 				t.Errorf("%s is still a skeleton with something more in it", name)
 			}

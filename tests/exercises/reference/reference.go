@@ -64,6 +64,7 @@ func add(files map[string][]byte, dir string, number int, pkg string) error {
 
 // split removes the build constraint from a file, and returns the constraint and the rest.
 func split(text []byte) (rest []byte, tag string) {
+	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // a teacher's editor may write CRLF
 	if line, after, ok := bytes.Cut(text, []byte("\n")); ok && bytes.HasPrefix(line, []byte("//go:build ")) {
 		tag = strings.TrimPrefix(string(line), "//go:build ")
 		text = bytes.TrimLeft(after, "\n")

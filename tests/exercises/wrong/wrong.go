@@ -67,7 +67,7 @@ var goodName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 func parse(exercise, text string) ([]Solution, error) {
 	p := parser{exercise: exercise}
 	for number, line := range strings.Split(text, "\n") {
-		if err := p.parseLine(line); err != nil {
+		if err := p.parseLine(strings.TrimSuffix(line, "\r")); err != nil {
 			return nil, fmt.Errorf("%s.txt:%d: %w", exercise, number+1, err)
 		}
 		p.afterMinus = strings.HasPrefix(line, "-")
