@@ -124,7 +124,7 @@ func (s *Site) Write(dir string) (err error) {
 	}
 
 	// Another process that writes the same site may have removed the file.
-	if err := root.Remove(unfinishedManifestName); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := removeIfPresent(root, unfinishedManifestName); err != nil {
 		return cannotWrite(err)
 	}
 	return nil
@@ -187,12 +187,20 @@ func removeFormerFiles(root *os.Root, old manifest, written map[string]bool) err
 			if written[f.Name+suffix] {
 				continue
 			}
-			if err := root.Remove(f.Name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			if err := removeIfPresent(root, f.Name+suffix); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+func removeIfPresent(root *os.Root, name string) error {
+	err := retryWhileBusy(func() error { return root.Remove(name) })
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
 }
 
 // readFormerSite returns the manifest of the site in dir, including the files of an interrupted write. An
@@ -227,7 +235,11 @@ func readFormerSite(dir fs.FS) (manifest, error) {
 
 // readManifest reads a manifest, and reports whether there is one.
 func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
-	text, err := fs.ReadFile(dir, name)
+	var text []byte
+	err = retryWhileBusy(func() (err error) {
+		text, err = fs.ReadFile(dir, name)
+		return err
+	})
 	if errors.Is(err, fs.ErrNotExist) {
 		return m, false, nil
 	}
@@ -257,12 +269,9 @@ func replaceFile(root *os.Root, name string, data []byte) error {
 	}
 	temp := fmt.Sprintf("%s.%08x.tmp", name, rand.Uint32())
 	if err := root.WriteFile(temp, data, 0o644); err != nil {
-		if gone := root.Remove(temp); !errors.Is(gone, fs.ErrNotExist) {
-			err = errors.Join(err, gone)
-		}
-		return err
+		return errors.Join(err, removeIfPresent(root, temp))
 	}
-	if err := root.Rename(temp, name); err != nil {
+	if err := retryWhileBusy(func() error { return root.Rename(temp, name) }); err != nil {
 		return errors.Join(err, root.Remove(temp))
 	}
 	return nil

@@ -43,7 +43,7 @@ func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, 
 		report.Title, report.Text = "the test has failed", "the checkers have found no violation up to here"
 		report.Examine(code, sc, check.Violation{At: netsim.Time(sc.Config.For)})
 	}
-	if strings.Contains(file, " ") {
+	if strings.ContainsAny(file, ` '&()`) {
 		file = `"` + file + `"`
 	}
 	report.Captured = slices.Insert(report.Captured, 0, failure.Offer(program, failure.Link(start)))

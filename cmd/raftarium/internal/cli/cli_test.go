@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -276,8 +277,8 @@ func TestInvalidFlagValueShowsValidValues(t *testing.T) {
 }
 
 func TestHistoryWriteErrorIsReportedOnce(t *testing.T) {
-	if _, err := os.Stat("/dev/full"); err != nil {
-		t.Skip(err)
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux has /dev/full")
 	}
 	if _, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--history", "/dev/full"); strings.Count(stderr, "/dev/full") != 2 {
 		t.Errorf("%s", stderr) // it must contain the flag and the error of the system

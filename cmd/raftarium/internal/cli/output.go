@@ -61,12 +61,24 @@ func SameFile(a, b string) bool {
 	if errA == nil && errB == nil {
 		return ia.Mode().IsRegular() && os.SameFile(ia, ib)
 	}
-	return errA != nil && errB != nil && place(a) == place(b)
+	return errA != nil && errB != nil && samePlace(followLinks(a), followLinks(b))
 }
 
-// place returns a unique name for a file that does not exist yet. It follows links and resolves the
-// folder.
-func place(name string) string {
+// samePlace reports whether two files that do not exist yet would have the same name in the same folder.
+// It compares the folders themselves, because links give a folder several paths.
+func samePlace(a, b string) bool {
+	folderA, errA := os.Stat(filepath.Dir(a))
+	folderB, errB := os.Stat(filepath.Dir(b))
+	if errA != nil || errB != nil { // a command may still create the folder
+		pathA, errA := filepath.Abs(a)
+		pathB, errB := filepath.Abs(b)
+		return errA == nil && errB == nil && pathA == pathB
+	}
+	return os.SameFile(folderA, folderB) && filepath.Base(a) == filepath.Base(b)
+}
+
+// followLinks returns the name at the end of a chain of links, which need not exist.
+func followLinks(name string) string {
 	for range 40 { // the limit ends a cycle of links
 		to, err := os.Readlink(name)
 		if err != nil {
@@ -76,12 +88,6 @@ func place(name string) string {
 			to = filepath.Join(filepath.Dir(name), to)
 		}
 		name = to
-	}
-	if dir, err := filepath.EvalSymlinks(filepath.Dir(name)); err == nil {
-		name = filepath.Join(dir, filepath.Base(name))
-	}
-	if whole, err := filepath.Abs(name); err == nil {
-		name = whole
 	}
 	return filepath.Clean(name)
 }

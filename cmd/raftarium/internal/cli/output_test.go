@@ -6,21 +6,16 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testdir"
 )
 
 // Two flags may name the same file with different names, before it exists.
 func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
-	if err := os.Symlink("tt", "link"); err != nil {
-		t.Skip(err) // some systems restrict links
-	}
-	if err := os.Symlink(dir, "here"); err != nil {
-		t.Fatal(err)
-	}
-	for _, names := range [][2]string{
-		{"tt", filepath.Join(dir, "tt")}, {"tt", "link"}, {"link", filepath.Join("here", "tt")},
-	} {
+	wantRefusal := func(t *testing.T, names ...string) {
+		t.Helper()
 		status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--trace", names[0], "--history", names[1])
 		if status != StatusMisuse || !strings.Contains(stderr, "--trace writes that file") {
 			t.Errorf("%q: status %d, %s", names, status, stderr)
@@ -29,6 +24,15 @@ func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
 			t.Errorf("%q: the file was written", names)
 		}
 	}
+	wantRefusal(t, "tt", filepath.Join(dir, "tt"))
+	t.Run("links", func(t *testing.T) {
+		testdir.Link(t, "tt", "link")
+		testdir.Link(t, dir, "here")
+		wantRefusal(t, "tt", "link")
+		wantRefusal(t, "link", filepath.Join("here", "tt"))
+		t.Chdir(filepath.Join(dir, "here"))
+		wantRefusal(t, "tt", filepath.Join(dir, "tt"))
+	})
 	if status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--trace", "tt", "--history", "hh"); status != StatusOK {
 		t.Errorf("two files: status %d, %s", status, stderr)
 	}
@@ -62,9 +66,12 @@ func TestTextsOfAUserAreNotTakenForTheProgramsOwn(t *testing.T) {
 	if !strings.Contains(stdout, `append x …"of log matching\x1b]0;p\a\u202e"`) || !strings.Contains(stdout, `"a\nViolation of log matching\x1b]0;p\a\u202e"`) {
 		t.Errorf("%s%s", stdout, stderr)
 	}
+}
+
+func TestControlCharactersInTheNameOfAFileAreEscaped(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "a\x1b[31mb\n.txt")
 	if err := os.WriteFile(name, []byte("nonsense\n"), 0o666); err != nil {
-		t.Skip(err) // some file systems do not allow such names
+		t.Skip("this file system allows no control characters in a name")
 	}
 	if _, _, stderr := command(t.Context(), program(), "", false, "run", name); strings.Contains(stderr, "\x1b") || !strings.Contains(stderr, `\x1b[31mb\n.txt":1:`) {
 		t.Errorf("%q", stderr)

@@ -12,12 +12,20 @@ func Quote(s string) string { return quoteFor(runtime.GOOS, s) }
 // QuoteProgram is like Quote for the first word of a command.
 func QuoteProgram(path string) string { return quoteProgramFor(runtime.GOOS, path) }
 
+// powerShellSyntax matches words that PowerShell splits or refuses, although each of their characters is
+// harmless: a parameter such as -a.txt, and a list with a gap or a parameter, such as a,,b.
+const powerShellSyntax = `^-.*[.,:]|^,|,$|,[,-]`
+
 func quoteFor(goos, s string) string {
 	special := func(r rune) bool {
 		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_./,:%", r))
 	}
+	isPlain := s != "" && !strings.ContainsFunc(s, special)
+	if goos == "windows" && regexp.MustCompile(powerShellSyntax).MatchString(s) {
+		isPlain = false
+	}
 	switch {
-	case s != "" && !strings.ContainsFunc(s, special):
+	case isPlain:
 		return s
 	case goos != "windows":
 		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"

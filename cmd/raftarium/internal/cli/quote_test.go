@@ -6,6 +6,11 @@ func TestTheReplayCommandSurvivesAShell(t *testing.T) {
 	for _, c := range []struct{ arg, unix, windows string }{
 		{"plain-1.txt", "plain-1.txt", "plain-1.txt"},
 		{"5%", "5%", "5%"},
+		{"1,4-5", "1,4-5", "1,4-5"},
+		{"--seed", "--seed", "--seed"},
+		{"-a.txt", "-a.txt", `"-a.txt"`},
+		{"Lee,", "Lee,", `"Lee,"`},
+		{"a,,b", "a,,b", `"a,,b"`},
 		{"", "''", `""`},
 		{"two words", "'two words'", `"two words"`},
 		{"it's", `'it'\''s'`, `"it's"`},

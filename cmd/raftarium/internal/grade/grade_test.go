@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"raftarium/internal/slow"
+	"raftarium/internal/testdir"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
 	"raftarium/tests/exercises/lab"
@@ -210,18 +211,12 @@ func TestLinksAreRefused(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(file, name), os.DirFS(filepath.Join(honest, name))); err != nil {
 		t.Fatal(err)
 	}
-	for _, err := range []error{
-		os.Rename(filepath.Join(file, name, "node.go"), filepath.Join(file, "elsewhere.go")),
-		os.Symlink(filepath.Join("..", "elsewhere.go"), filepath.Join(file, name, "node.go")),
-		os.Symlink(filepath.Join(honest, name), filepath.Join(folder, name)),
-		os.Symlink("nowhere", filepath.Join(gone, name)),
-	} {
-		if err != nil && runtime.GOOS == "windows" {
-			t.Skip("Windows makes links for some only: ", err)
-		} else if err != nil {
-			t.Fatal(err)
-		}
+	if err := os.Rename(filepath.Join(file, name, "node.go"), filepath.Join(file, "elsewhere.go")); err != nil {
+		t.Fatal(err)
 	}
+	testdir.Link(t, filepath.Join("..", "elsewhere.go"), filepath.Join(file, name, "node.go"))
+	testdir.Link(t, filepath.Join(honest, name), filepath.Join(folder, name))
+	testdir.Link(t, "nowhere", filepath.Join(gone, name))
 	all := grade(t, Options{Dirs: []string{file, folder, gone}, Exercises: []string{name}})
 	for i, want := range []string{
 		"node.go is a link, and links are not followed: hand in the file itself",
@@ -251,10 +246,11 @@ func TestLinksAreRefused(t *testing.T) {
 func TestFilesThatAreNoneAreRefused(t *testing.T) {
 	const name = "01-election"
 	huge := submit(t, "huge", map[string]int{name: 1}, nil)
-	if err := os.Truncate(filepath.Join(huge, name, "node.go"), 1<<40); err != nil {
-		if runtime.GOOS == "windows" {
-			t.Skip("Windows wants room for a file of nothing: ", err)
-		}
+	size := int64(1 << 40)
+	if runtime.GOOS == "windows" { // it reserves room on the disk for the whole file
+		size = maxSource + 1
+	}
+	if err := os.Truncate(filepath.Join(huge, name, "node.go"), size); err != nil {
 		t.Fatal(err)
 	}
 	folder := submit(t, "folder", map[string]int{name: 1}, nil)
@@ -268,7 +264,7 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 		}
 	}
 	all := grade(t, Options{Dirs: []string{huge, folder, many}, Exercises: []string{name}})
-	for i, want := range []string{"node.go has 1099511627776 bytes", "more.go is not a regular file", "Go files; the maximum is "} {
+	for i, want := range []string{fmt.Sprintf("node.go has %d bytes", size), "more.go is not a regular file", "Go files; the maximum is "} {
 		if got := all[i].Tests[0].Reason; !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q", all[i].Name, got, want)
 		}

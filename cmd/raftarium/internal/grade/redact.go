@@ -27,7 +27,11 @@ func newRedactor(submission string, seeds []uint64, private ...string) redactor 
 	home, _ := os.UserHomeDir() // without one, the working directory takes its place
 	r := redactor{seeds: seeds}
 	for _, path := range append([]string{submission, home}, private...) {
-		r.folders = append(r.folders, strings.FieldsFunc(absolute(path), isSeparator))
+		path = absolute(path)
+		r.folders = append(r.folders, namesIn(path))
+		if target, err := filepath.EvalSymlinks(path); err == nil && target != path {
+			r.folders = append(r.folders, namesIn(target))
+		}
 	}
 	return r
 }
@@ -42,6 +46,16 @@ func absolute(path string) string {
 
 func isSeparator(r rune) bool { return r == '/' || r == filepath.Separator }
 
+// drive matches the beginning of an absolute path on Windows, such as "C:" in C:\Users.
+const drive = `\b[A-Za-z]:`
+
+var leadingDrive = regexp.MustCompile(`^` + drive)
+
+// namesIn returns the names of the folders and the file in a path, without its drive.
+func namesIn(path string) []string {
+	return strings.FieldsFunc(leadingDrive.ReplaceAllString(path, ""), isSeparator)
+}
+
 // redact returns a function that cleans a text.
 func (r redactor) redact() func(string) string {
 	// A blank or a quote ends a path, except within the name of a known folder.
@@ -51,7 +65,7 @@ func (r redactor) redact() func(string) string {
 	}
 	name := `(?:` + strings.Join(names, "|") + `)`
 	separator := `[/` + regexp.QuoteMeta(string(filepath.Separator)) + `]+`
-	paths := regexp.MustCompile(name + `?(?:` + separator + name + `)+`)
+	paths := regexp.MustCompile(`(?:` + drive + `|` + name + `)?(?:` + separator + name + `)+`)
 	paths.Longest()
 
 	return func(text string) string {
@@ -63,7 +77,7 @@ func (r redactor) redact() func(string) string {
 // withoutFolders removes a path of this computer, except for the name of a Go file. It keeps other words with a
 // slash, such as "1/3", the path of an import, and a path within the submission.
 func (r redactor) withoutFolders(path string) string {
-	names := strings.FieldsFunc(path, isSeparator)
+	names := namesIn(path)
 	if len(names) == 0 {
 		return path
 	}
@@ -72,7 +86,7 @@ func (r redactor) withoutFolders(path string) string {
 	isAbsolute := isSeparator(rune(path[0])) && (len(names) > 1 || isTopFolder)
 	isImport := strings.HasPrefix(path, gotool.Module()+"/") && !isGoFile(path)
 	isKnown := names[0] == ".." || r.isPartOfFolder(names)
-	isPrivate := isAbsolute || (isKnown && !isImport)
+	isPrivate := isAbsolute || leadingDrive.MatchString(path) || (isKnown && !isImport)
 	if !isPrivate {
 		return path
 	}

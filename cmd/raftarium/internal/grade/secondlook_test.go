@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -208,13 +209,17 @@ func TestEachExampleNamesItsExercises(t *testing.T) {
 }
 
 func TestAWholeDownloadIsRecognized(t *testing.T) {
+	unpack := "unzip "
+	if runtime.GOOS == "windows" {
+		unpack = "Expand-Archive "
+	}
 	moodle := []string{"Ann Lee_1_assignsubmission_file/node.go", "Bo Ross_2_assignsubmission_file/node.go"}
 	canvas := []string{"leeann_101_2001_work.zip", "rossbo_102_2002_node.go"}
 	for _, names := range [][]string{moodle, canvas} {
 		dir := files(t, names...)
 		expectParts(t, wholeDownloadAdvice([]string{dir}, 2), []string{"Name its submissions as ", "/*"}, nil)
 		archive := write(t, filepath.Join(t.TempDir(), "submissions.zip"), zipped(t, names...))
-		expectParts(t, wholeDownloadAdvice([]string{archive}, 2), []string{"unzip ", "download/*"}, nil)
+		expectParts(t, wholeDownloadAdvice([]string{archive}, 2), []string{unpack, "download/*"}, nil)
 
 		// Neither the arguments that the advice gives are a download, nor the numbered files of one student.
 		args := append(expandPatterns([]string{filepath.Join(dir, "*")}), files(t, "lab_1_2_node.go", "lab_1_3_log.go"))

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -68,6 +69,8 @@ func unzip(ctx context.Context, name, dir string) error {
 		err := e.write(dir)
 		_, inFileSystem := errors.AsType[*fs.PathError](err)
 		switch {
+		case errors.Is(err, fs.ErrExist) && e.isSpareSpelling(entries):
+			continue
 		case errors.Is(err, fs.ErrExist):
 			return fmt.Errorf("has the name %q twice", e.name)
 		case inFileSystem:
@@ -207,6 +210,23 @@ func newZipEntry(f *zip.File) zipEntry {
 	return zipEntry{file: f, name: strings.Join(parts, "/"), folder: f.Mode().IsDir() || strings.HasSuffix(name, "/")}
 }
 
+// localName returns the path under which this system stores an entry.
+func (e zipEntry) localName() string {
+	if runtime.GOOS == "windows" {
+		return filepath.FromSlash(windowsName(e.name))
+	}
+	return e.name
+}
+
+// isSpareSpelling reports whether an entry has no code, and its name differs from another one only in letter case.
+// Windows and macOS can store only one of notes.md and Notes.md, which must not cost the grade.
+func (e zipEntry) isSpareSpelling(all []zipEntry) bool {
+	if ending := strings.ToLower(path.Ext(e.name)); ending == ".go" || ending == ".zip" {
+		return false
+	}
+	return slices.ContainsFunc(all, func(other zipEntry) bool { return other.name != e.name && strings.EqualFold(other.name, e.name) })
+}
+
 // ignored reports whether an entry is never unpacked, such as an editor's lock .#node.go.
 func (e zipEntry) ignored() bool { return slices.ContainsFunc(strings.Split(e.name, "/"), isIgnored) }
 
@@ -214,7 +234,7 @@ func (e zipEntry) ignored() bool { return slices.ContainsFunc(strings.Split(e.na
 func (e zipEntry) check() error {
 	hasDrive := strings.Index(e.name, ":/") == 1
 	switch mode := e.file.Mode(); {
-	case hasDrive || !filepath.IsLocal(filepath.FromSlash(e.name)):
+	case hasDrive || !filepath.IsLocal(e.localName()):
 		return fmt.Errorf("has the path %q, which leaves its folder", e.name)
 	case e.ignored():
 		return nil
@@ -232,7 +252,7 @@ func (e zipEntry) check() error {
 
 // write creates a folder or a regular file below dir. It ignores the permissions in the archive.
 func (e zipEntry) write(dir string) error {
-	name := filepath.Join(dir, filepath.FromSlash(e.name))
+	name := filepath.Join(dir, e.localName())
 	if e.folder {
 		return os.MkdirAll(name, 0o777)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -22,11 +23,27 @@ func wholeDownloadAdvice(args []string, leastStudents int) string {
 
 		problem := fmt.Sprintf("%q seems to be the download of a whole class, not one submission.\n", arg)
 		if isZip(arg) {
-			return problem + fmt.Sprintf("Unpack it with: unzip %s -d download\nThen name its submissions as download/*", cli.Quote(arg))
+			return problem + fmt.Sprintf("Unpack it with: %s\nThen name its submissions as download/*", unpackCommand(arg))
 		}
-		return problem + fmt.Sprintf("Name its submissions as %s/*", cli.Quote(filepath.Clean(arg)))
+		return problem + "Name its submissions as " + patternFor(filepath.Clean(arg))
 	}
 	return ""
+}
+
+// unpackCommand returns the command that unpacks a zip file into the folder "download".
+func unpackCommand(archive string) string {
+	if runtime.GOOS == "windows" {
+		return "Expand-Archive -LiteralPath " + cli.Quote(archive) + " -DestinationPath download"
+	}
+	return "unzip " + cli.Quote(archive) + " -d download"
+}
+
+// patternFor returns the argument that names everything in a folder.
+func patternFor(folder string) string {
+	if runtime.GOOS == "windows" { // PowerShell would end the argument at the closing quote
+		return cli.Quote(folder + "/*")
+	}
+	return cli.Quote(folder) + "/*"
 }
 
 // topNames returns the names at the top of a folder or a zip file. Anything else has none.

@@ -91,7 +91,7 @@ func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 		fmt.Fprintf(cmd.OutOrStdout(), "%v  %s  pid %d\n", id, c.Cluster[id], child.Process.Pid)
 		children.Go(func() {
 			_ = child.Wait() // ProcessState has the result
-			restart := cli.Quote(os.Args[0])
+			restart := cli.QuoteProgram(os.Args[0])
 			for _, arg := range args {
 				restart += " " + cli.Quote(arg)
 			}
