@@ -82,13 +82,28 @@ build_for() {
   done
 }
 
+# check_out_as_on_windows writes the files of this checkout, also the uncommitted ones, into the folder $1,
+# as Git for Windows would.
+check_out_as_on_windows() {
+  local git=(git --git-dir="$tmp/repository")
+  mkdir -p "$1"
+  "${git[@]}" init --quiet
+  "${git[@]}" --work-tree=. add --all
+  "${git[@]}" -C "$1" --work-tree=. -c core.autocrlf=true checkout-index --all
+}
+
+# print_failures prints the failures in the file $1, which has the output of `go test -v`.
+print_failures() {
+  # Messages of a test precede its result; a panic or a build error follows it.
+  grep -a -E -B40 -A20 -e '--- FAIL' -e '^panic:' -e '^FAIL' "$1" | grep -a -v -e '^=== ' -e '--- PASS' || cat "$1"
+}
+
 # without_skips runs a command that prints the results of tests, as `go test -v` does. It ends the script
 # if a test fails or is skipped, whatever the reason, or if no test has run.
 without_skips() {
   local output=$tmp/output
   if ! "$@" >"$output" 2>&1; then
-    # Messages of a test precede its result; a panic or a build error follows it.
-    grep -E -B40 -A20 -e '--- FAIL' -e '^panic:' -e '^FAIL' "$output" | grep -v -e '^=== ' -e '--- PASS' || cat "$output"
+    print_failures "$output"
     exit 1
   fi
   grep -E '^ok ' "$output" | tee -a "$tmp/packages" || true

@@ -14,7 +14,7 @@ jobs:
   platforms:
     runs-on: ubuntu-latest
     container: golang:1.26-bookworm # .ci/platforms needs Debian and root
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
