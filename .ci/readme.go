@@ -97,7 +97,9 @@ func (r release) startPart() string {
 	return "To run it on your own machine, unpack " + archive + ", and run this in its folder:\n\n" +
 		"```\n" +
 		"./raftarium web      # open it in your browser\n" +
-		"```\n"
+		"```\n\n" +
+		"macOS blocks the program, because Apple has not notarised it. To allow it, first run\n" +
+		"`xattr -d com.apple.quarantine raftarium`. If Windows warns of it, choose *More info*, and then *Run anyway*.\n"
 }
 
 func (r release) installationPart() string {

@@ -66,6 +66,9 @@ jobs:
           go-version: '1.26'
       - run: .ci/release --address "${GITHUB_SERVER_URL#https://}/$GITHUB_REPOSITORY" "$VERSION" "$RUNNER_TEMP/archives"
       - run: git push origin "refs/tags/$VERSION"
-      - run: gh release create "$VERSION" --verify-tag --notes "See CHANGELOG.md." "$RUNNER_TEMP"/archives/*
+      - run: gh release create "$VERSION" --verify-tag --notes "$NOTES" "$RUNNER_TEMP"/archives/*
         env:
+          NOTES: >-
+            See CHANGELOG.md. macOS blocks the program, because Apple has not notarised it. To allow it, run
+            `xattr -d com.apple.quarantine raftarium` in the unpacked folder.
           GH_TOKEN: ${{ github.token }}

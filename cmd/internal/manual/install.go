@@ -35,7 +35,7 @@ const (
 
 	siteModule = "To use the packages in your own module, run these lines there:\n\n" +
 		"```\n" +
-		"go mod edit -require=raftarium@v0.0.0 -replace=raftarium=../raftarium   # the folder of raftarium's source\n" +
+		"go mod edit -require raftarium@v0.0.0 -replace raftarium=../raftarium   # the folder of raftarium's source\n" +
 		"go mod tidy\n" +
 		"```\n"
 
@@ -73,5 +73,6 @@ func (r repository) installation() string {
 		installCommand +
 		"```\n\n" +
 		installResult +
-		"Without Go, look in the [releases](" + r.releases + ") for an archive for Linux, macOS or Windows.\n"
+		"Without Go, look in the [releases](" + r.releases + ") for an archive for Linux, macOS or Windows.\n" +
+		"On a Mac, first run `xattr -d com.apple.quarantine raftarium` in its folder, because macOS blocks a download that Apple has not notarised.\n"
 }
