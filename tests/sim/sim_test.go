@@ -119,6 +119,7 @@ func (r *recorder) Fatalf(f string, a ...any) { r.Errorf(f, a...); driver.Must(e
 // failure returns the output of a test that must fail.
 func failure(t *testing.T, steps func(*TestCluster), options ...Option) string {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	r := &recorder{cleanup: func() {}}
 	_ = driver.Catch(func() { steps(Test(r, options...)) })
 	if r.cleanup(); !r.failed {

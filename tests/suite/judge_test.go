@@ -21,6 +21,7 @@ func (*namedLog) Name() string { return "TestMine/one" }
 
 func TestReplayInAPackageWithoutSeedFlags(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	test, _ := Named("TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	var log namedLog
@@ -31,6 +32,7 @@ func TestReplayInAPackageWithoutSeedFlags(t *testing.T) {
 
 func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	test, _ := Named("TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	for node, program := range map[string]string{"raftarium": "go run ./cmd/raftarium", "mine": "PROGRAM"} {

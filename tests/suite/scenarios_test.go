@@ -11,6 +11,7 @@ import (
 
 func TestEachFunctionRunsItsTestWithTheCodeAndSeed(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	functions := []func(T, cluster.Code, uint64){
 		InitialElection, ReElection, ManyElections, BasicAgree, RPCBytes, FollowerFailure, LeaderFailure,
 		FailAgree, FailNoAgree, ConcurrentStarts, Rejoin, Backup, Count, Persist1, Persist2, Persist3, Figure8,

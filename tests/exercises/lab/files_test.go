@@ -12,6 +12,7 @@ import (
 // Two checkouts, or two students, on one machine must not overwrite each other's files.
 func TestEachPlaceHasItsOwnScratchFolder(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	one, other := lab.Scratch("check", filepath.FromSlash("/one/node")), lab.Scratch("check", filepath.FromSlash("/other/node"))
 	if one == other || one == lab.Scratch("check", "") {
 		t.Errorf("%q and %q are one folder", one, other)

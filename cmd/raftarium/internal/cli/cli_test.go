@@ -225,13 +225,17 @@ func TestAResultThatCannotBeWrittenIsAFailure(t *testing.T) {
 }
 
 func TestAnOpeningIsShownAsOtherCommandsTakeIt(t *testing.T) {
+	quoted := " 'my run.raft'"
+	if runtime.GOOS == "windows" {
+		quoted = ` "my run.raft"`
+	}
 	for _, c := range []struct {
 		o                Opening
 		shown, arguments string
 	}{
 		{Opening{}, "", ""},
 		{Opening{At: 1500 * time.Millisecond}, "", " --at 1.5s"},
-		{Opening{Argument: "my run.raft", At: time.Second}, " 'my run.raft'", " 'my run.raft' --at 1s"},
+		{Opening{Argument: "my run.raft", At: time.Second}, quoted, quoted + " --at 1s"},
 		{Opening{Argument: "-", At: time.Second}, "", " --at 1s"},
 	} {
 		if got := c.o.Shown(); got != c.shown {

@@ -42,6 +42,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 		return status, out.String(), diag.String()
 	}
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	status, stdout, stderr := hunt(`"violations"`, "--json", "--without", "majority-to-commit")
 	lines := slices.Collect(strings.Lines(stdout))
 	var sum huntSummary
@@ -92,6 +93,7 @@ func TestAHuntThatCannotBeWrittenEnds(t *testing.T) {
 // after another, and blocks that phase.
 func TestAnInterruptEndsEveryPhase(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	t.Chdir(t.TempDir())
 	const broken = " --servers 3 --clients 1 --without majority-to-commit"
 	for _, c := range []struct {

@@ -72,6 +72,7 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 		}
 		t.Run(rule, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
+			t.Setenv("TMP", t.TempDir()) // for Windows
 			text, _ := lesson.For(rule)
 			rep, status := decoded[report](t, text, "run", "-")
 			v := rep.Verdict.Violations[0]
@@ -101,15 +102,16 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 
 func TestARunThatIsTooLongForALinkIsSavedWithItsFlags(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	text := "servers 3\nclients 1\nworkload none\nduplicate 50%\nloss 20%\nfor 5s\n"
 	for i := range uint64(250) {
 		text += fmt.Sprintf("at %dms append c1 x %x\n", 500+10*i, netsim.Mix(1, i))
 	}
 	rep, _ := decoded[report](t, text, "run", "-", "--without", "session-table")
-	if rep.Link != "" || !strings.HasSuffix(rep.Open, ".raft --at violation") {
+	file := strings.Trim(strings.TrimSuffix(strings.TrimPrefix(rep.Open, "raftarium "), " --at violation"), `'"`)
+	if rep.Link != "" || !strings.HasSuffix(file, ".raft") || rep.Open != "raftarium "+Quote(file)+" --at violation" {
 		t.Fatalf("the command is %q and the link %q", rep.Open, rep.Link)
 	}
-	file := strings.Trim(strings.TrimSuffix(strings.TrimPrefix(rep.Open, "raftarium "), " --at violation"), "'")
 	if start := opened(t, "", file, "--at", "violation"); start.Events+1 != rep.Verdict.Violations[0].Event {
 		t.Errorf("it opens after event %d; the violation is %+v", start.Events, rep.Verdict.Violations[0])
 	}
@@ -147,6 +149,7 @@ func TestTheStateAtATimeIsThatOfTheInterface(t *testing.T) {
 
 func TestUntilGoesBackToAViolationThatOnlyTheFinalCheckFinds(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
 	const text = "without check-applied-entry\nfaults partition,crash\nloss 3%\nseed 5\nfor 8s\n"
 	rep, status := decoded[report](t, text, "run", "-")
 	found := 0
