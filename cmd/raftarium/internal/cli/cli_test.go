@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -224,13 +225,17 @@ func TestAResultThatCannotBeWrittenIsAFailure(t *testing.T) {
 }
 
 func TestAnOpeningIsShownAsOtherCommandsTakeIt(t *testing.T) {
+	quoted := " 'my run.raft'"
+	if runtime.GOOS == "windows" {
+		quoted = ` "my run.raft"`
+	}
 	for _, c := range []struct {
 		o                Opening
 		shown, arguments string
 	}{
 		{Opening{}, "", ""},
 		{Opening{At: 1500 * time.Millisecond}, "", " --at 1.5s"},
-		{Opening{Argument: "my run.raft", At: time.Second}, " 'my run.raft'", " 'my run.raft' --at 1s"},
+		{Opening{Argument: "my run.raft", At: time.Second}, quoted, quoted + " --at 1s"},
 		{Opening{Argument: "-", At: time.Second}, "", " --at 1s"},
 	} {
 		if got := c.o.Shown(); got != c.shown {
@@ -276,8 +281,8 @@ func TestInvalidFlagValueShowsValidValues(t *testing.T) {
 }
 
 func TestHistoryWriteErrorIsReportedOnce(t *testing.T) {
-	if _, err := os.Stat("/dev/full"); err != nil {
-		t.Skip(err)
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux has /dev/full")
 	}
 	if _, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--history", "/dev/full"); strings.Count(stderr, "/dev/full") != 2 {
 		t.Errorf("%s", stderr) // it must contain the flag and the error of the system
