@@ -25,9 +25,9 @@ import (
 // and a selection. Back and Forward of the browser also arrive here as addresses. So the shell first looks for the
 // run in memory, where it still has the user's futures, and only then opens it anew.
 //
-// A future is a branch of the run. A stop is an instant at which a lesson pauses: a link counts stops from 1 (Step),
-// and the guide from 0. A link either contains the text of a scenario (Scenario) or names one of the library (Open).
-// It gives its moment as a time (At), and may add the number of events up to there (Events), which is exact.
+// A link counts stops from 1 (Step), and the guide from 0. A link either contains the text of a scenario (Scenario) or
+// names one of the library (Open). It gives its moment as a time (At), and may add the number of events up to there
+// (Events), which is exact.
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.

@@ -20,8 +20,7 @@ import (
 // This file has the calls with which a script drives the visualizer, such as those of window.raftarium in a page.
 // A user's jump is spread over many ticks, but each of these calls has finished its work when it returns.
 //
-// A script cannot pass an unanswered question of a lesson: the call then returns errQuestion. A future is a branch of
-// the run.
+// A script cannot pass an unanswered question of a lesson: the call then returns errQuestion.
 
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed. A task in turns,
 // such as a puzzle, accepts only its own moves. So Do first leaves such a task, and returns to it if the action

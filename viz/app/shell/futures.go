@@ -10,9 +10,8 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// A future is a branch of the run. An action in the past starts a new one, and the old one stays. This file
-// switches between futures, renames them and deletes them. While a lesson's question is open, the other futures
-// are hidden, because they could show the answer.
+// This file switches between futures, renames them and deletes them. While a lesson's question is open, the other
+// futures are hidden, because they could show the answer.
 
 // switchFuture makes a future the current one, at the same time.
 func (m *model) switchFuture(to *travel.Future) {
@@ -73,7 +72,6 @@ func (m *model) askToDelete(future *travel.Future) {
 	})
 }
 
-// deleteFuture deletes a future.
 type deleteFuture struct{ future *travel.Future }
 
 func (i deleteFuture) apply(m *model) {

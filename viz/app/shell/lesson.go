@@ -66,7 +66,6 @@ func (m *model) endRuleLesson() {
 	m.player.EndLesson()
 }
 
-// ruleLessonCard returns the card of the lesson.
 func (s *Shell) ruleLessonCard() headline.Card {
 	in := rulelesson.In{View: s.view, Violation: s.player.Violation(), Ended: s.player.LessonVerdict() != nil}
 	return s.ruleLesson.Card(s.surface(), in)

@@ -43,9 +43,8 @@ func titleOf(name string, sc *script.Scenario) string {
 	return cmp.Or(name, freePlay)
 }
 
-// openFromLibrary opens a scenario of the library at a step. A step is the number of a stop, counted from 1, and a
-// stop is an instant with a note, a question or a task. At step 0, a lesson waits at its first stop, and another
-// scenario plays to it.
+// openFromLibrary opens a scenario of the library at a step. A step is the number of a stop, counted from 1. At step 0,
+// a lesson waits at its first stop, and another scenario plays to it.
 type openFromLibrary struct {
 	*scenarios.Scenario
 	step int

@@ -8,7 +8,6 @@ import (
 // A recording is a run of another implementation, such as one that `raftarium lab` has saved. The user can travel
 // through it, but cannot act on it.
 
-// openRecording opens the text of a recording.
 func (m *model) openRecording(text, name string) error {
 	rec, err := recording.Read(text, name)
 	if err != nil {

@@ -119,5 +119,4 @@ func (i setTool) apply(m *model) {
 func (i chooseServer) apply(m *model) { m.perform(m.stage.Choose(m.view, i.Server)) }
 func (finishTool) apply(m *model)     { m.perform(m.stage.Finish(m.view)) }
 
-// toolArmed reports whether a tool of the stage is armed.
 func (m *model) toolArmed() bool { return m.stage.Tool() != stage.NoTool }

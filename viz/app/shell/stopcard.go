@@ -7,8 +7,7 @@ import (
 	"raftarium/viz/internal/player/guide"
 )
 
-// A stop is an instant at which a lesson pauses, with a note, a question or a task. Package headline makes its
-// card. This file collects the state from which it does so.
+// Package headline makes a stop's card. This file collects the state from which it does so.
 
 // newHeadlineSource returns the state from which the card above the stage is made.
 func (m *model) newHeadlineSource() headline.Source {

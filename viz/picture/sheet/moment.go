@@ -18,9 +18,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A stop is an instant at which a lesson pauses, with a note, a question or a task. Walk visits each stop,
-// and chooses the options of its picture so that the picture does not answer a question that is still to
-// come.
+// Walk visits each stop, and chooses the options of its picture so that the picture does not answer a question that is
+// still to come.
 
 // Moment is the state of a run at a stop.
 type Moment struct {

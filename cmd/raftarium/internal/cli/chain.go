@@ -77,7 +77,6 @@ func marked(chains ...[]chainLine) bool {
 // whatMarksSay explains the marks to the user.
 const whatMarksSay = "(<- without RULE: with that rule on, this event would have had a different effect)"
 
-// disablesRule reports whether a scenario disables a rule.
 func disablesRule(sc *script.Scenario) bool {
 	return len(sc.Config.Without) > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
 		_, off := st.Action.(script.Without)

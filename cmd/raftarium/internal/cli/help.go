@@ -48,7 +48,6 @@ var audiences = []struct {
 // minorCommands share the last line of the program's help.
 var minorCommands = []string{"version", "completion"}
 
-// help returns the help of a command.
 func help(cmd *cobra.Command) string {
 	if !cmd.HasParent() {
 		if sc, ok := scenarios.Find(cmd.Flags().Arg(0)); ok {

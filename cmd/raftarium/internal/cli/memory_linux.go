@@ -19,7 +19,6 @@ const threadStacks = 64 << 20
 // heapArena is the unit in which Go reserves addresses for its heap.
 const heapArena = 64 << 20
 
-// systemLimits returns the memory limits of the system.
 func systemLimits() []memoryLimit {
 	var limits []memoryLimit
 	groups, _ := os.ReadFile("/proc/self/cgroup")

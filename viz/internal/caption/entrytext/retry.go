@@ -182,7 +182,6 @@ func (d *describer) someLogHasCopy(meets func(*raft.Entry) bool) bool {
 	})
 }
 
-// hasRequest reports whether an entry has the request of a command.
 func hasRequest(e *raft.Entry, c *kv.Command) bool {
 	own := facts.CommandOf(e)
 	return own.Client == c.Client && own.Seq == c.Seq

@@ -60,7 +60,6 @@ type Bookmark struct {
 	Moves int `json:"moves,omitempty"`
 }
 
-// withAchievementsOf returns b with the achievements of an earlier bookmark.
 func (b Bookmark) withAchievementsOf(earlier Bookmark) Bookmark {
 	b.Done = b.Done || earlier.Done
 	if earlier.Moves > 0 && (b.Moves == 0 || earlier.Moves < b.Moves) {

@@ -13,8 +13,8 @@ import (
 // lesson, it has Next and Back instead. Each button has a slot of a fixed width, so that no button moves under the
 // pointer when a label changes from "Crash" to "Restart".
 //
-// A "stop" is an instant at which a lesson pauses. Stops.HidesTools means that the lesson hides all controls except
-// those that lead through its stops. The Value of a button is a text for screen readers.
+// Stops.HidesTools means that the lesson hides all controls except those that lead through its stops. The Value of a
+// button is a text for screen readers.
 
 // CounterID is the node with the number of the stop. It has a slot, but is no button.
 const CounterID = "stops/count"

@@ -1,5 +1,7 @@
 // Package bar is the bar at the bottom of the window: the main actions or the way through the stops,
 // and the controls of time. A presentation has a bar of its own.
+//
+// A stop is an instant at which a lesson pauses, with a note, a question or a task.
 package bar
 
 import (

@@ -14,9 +14,8 @@ import (
 // at the left, and a note in between. Each part takes its room from slideBar.rest, so the order of the calls is
 // the priority in a narrow window.
 //
-// A "stop" is an instant at which a lesson pauses. Stops.HidesTools means that the lesson hides all controls except
-// those that lead through its stops, and Stops.Narrow is the layout of a phone. The kind ui.Primary highlights a
-// button.
+// Stops.HidesTools means that the lesson hides all controls except those that lead through its stops, and Stops.Narrow
+// is the layout of a phone. The kind ui.Primary highlights a button.
 
 const (
 	largestType = 0.75 // the font size of the texts, as a share of the row's height

@@ -7,9 +7,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file makes the buttons that lead through the stops of a lesson. A stop is an instant at which the run
-// pauses, with a note, a question or a task. The button Next keeps its ID in all states, but changes its label: it
-// is Skip on the way to a stop, and names the next lesson at the end.
+// This file makes the buttons that lead through the stops of a lesson. The button Next keeps its ID in all states, but
+// changes its label: it is Skip on the way to a stop, and names the next lesson at the end.
 //
 // In an "experiment", the user has left the lesson's script outside a task. A "cue" is a button amid the servers that
 // performs the lesson's next action. c.On binds the effect of a press to an ID, and a later call for the same ID

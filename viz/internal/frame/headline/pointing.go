@@ -17,8 +17,7 @@ import (
 // caption comes with the positions of its names. A lesson's text is a teacher's prose, so package pointing
 // searches its words.
 //
-// A "letter" is a client's operation, which the picture shows by a short label. A "stop" is an instant at which a
-// lesson pauses with a note, a question or a task.
+// A "letter" is a client's operation, which the picture shows by a short label.
 
 // pointByCaption gives a card the chips and the subject of the automatic caption. Only the first mention of a
 // server or a letter is a chip.

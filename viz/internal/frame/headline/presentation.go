@@ -12,9 +12,8 @@ import (
 // In a presentation, the card has no buttons, because the lecturer uses a remote control or the bar. This file has
 // the texts that name the way back after an experiment, and the buttons that the bar of a presentation needs.
 //
-// A "stop" is an instant at which a lesson pauses with a note, a question or a task. An "experiment" is an action of
-// the lecturer outside a task, and an "attempt" is their actions within one. An "embed" is a presentation inside
-// another page.
+// An "experiment" is an action of the lecturer outside a task, and an "attempt" is their actions within one. An "embed"
+// is a presentation inside another page.
 
 // SlideCaption returns the caption of a presentation: that of the stops, with the way back after an experiment or an
 // attempt. If the scenario has no stops, or the user has left them, it returns the automatic caption.

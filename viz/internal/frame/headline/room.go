@@ -15,8 +15,7 @@ import (
 // servers. Free play therefore reserves the height of a plain caption, and a lesson that of its tallest card. This
 // file measures the cards that a lesson can show, before it shows them.
 //
-// A "stop" is an instant at which a lesson pauses. Its card has several "variants", for example one for each answer
-// to its question. All heights are in points.
+// A stop's card has several "variants", for example one for each answer to its question. All heights are in points.
 
 // Ruler measures cards as if they stood in the place of the one that is shown.
 type Ruler struct {

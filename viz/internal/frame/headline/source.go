@@ -13,8 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Source is the state from which the card is made. A "stop" is an instant at which a lesson pauses, with a note, a
-// question or a task.
+// Source is the state from which the card is made.
 type Source struct {
 	Guide    *guide.Guide
 	View     *cluster.View

@@ -9,9 +9,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file makes the card of a stop, which is an instant at which a lesson pauses with a note, a question or a
-// task. While the user only reads, Next and Back are in the bottom bar. While the user acts, in a task or an
-// experiment, the bar needs its room for the actions, so these buttons move onto the card.
+// This file makes the card of a stop. While the user only reads, Next and Back are in the bottom bar. While the user
+// acts, in a task or an experiment, the bar needs its room for the actions, so these buttons move onto the card.
 //
 // A "task" asks the user to act. An "experiment" is an action outside a task. The "automatic caption" is the sentence
 // that the program writes about the run, whereas the text of a stop comes from the scenario's author.

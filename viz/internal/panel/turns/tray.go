@@ -63,7 +63,6 @@ func (s slot) fullWidth(c widget.Surface) (width float32) {
 	return width
 }
 
-// trayLine is a line of slots.
 type trayLine []slot
 
 // width returns the width of the line with its gaps. ofSlot is slot.leastWidth or slot.fullWidth.

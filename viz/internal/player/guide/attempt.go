@@ -6,9 +6,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// In a presentation, a lecturer steps through the stops of a lesson with a remote control. A stop is a note, a question or a
-// task. If the lecturer has worked on a task, either key can lead back to its start. A key is easily pressed once too often,
-// so the opposite key then brings the work back.
+// In a presentation, a lecturer steps through the stops of a lesson with a remote control. If the lecturer has worked
+// on a task, either key can lead back to its start. A key is easily pressed once too often, so the opposite key then
+// brings the work back.
 
 // Direction is one of the two keys of a remote control.
 type Direction uint8

@@ -8,11 +8,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// A stop is a note, a question or a task of a lesson. This file words the way from one stop to the next. The text of the last
-// stop may be false by then, so the caption says what to watch, or names the latest action of the scenario.
+// This file words the way from one stop to the next. The text of the last stop may be false by then, so the caption
+// says what to watch, or names the latest action of the scenario.
 //
-// Next plays to a chosen stop, which is what PlaysToStop reports. Play only lets time pass in the current future, or
-// branch, of the run. A cluster.Note is no stop: it is the simulator's record of an event.
+// Next plays to a chosen stop, which is what PlaysToStop reports. Play only lets time pass in the current future. A
+// cluster.Note is no stop: it is the simulator's record of an event.
 
 // hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
 // now. A question stays until its result shows. A run that plays through its notes keeps each of them,

@@ -14,9 +14,8 @@ import (
 // has a short lead, such as "Predict", a text, and further lines in More. After a question, the run first plays to the note
 // with its result, and the reply to the user's answer shows together with that note.
 //
-// A future is a branch of the run, and an unscripted one is a branch that the user has started by acting. A scenario
-// may hide parts of the visualizer, such as the terms, until it has explained them. A stale caption describes an
-// earlier instant than the playhead.
+// An unscripted future is one that the user has started by acting. A scenario may hide parts of the visualizer, such as
+// the terms, until it has explained them. A stale caption describes an earlier instant than the playhead.
 
 // Caption is the text for the playhead, with the stop that it describes.
 type Caption struct {

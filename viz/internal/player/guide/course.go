@@ -9,8 +9,8 @@ import (
 // lessonStyle has our choices for the picture and the captions of a built-in lesson. They are not in its file,
 // because the scenario format has no words for them, and because a new action would change its run.
 //
-// A stop is a note, a question or a task of the lesson. The maps count the stops from 1, in the order of the file, so a
-// new stop in a file of docs/scenarios shifts the later keys here.
+// The maps count the stops from 1, in the order of the file, so a new stop in a file of docs/scenarios shifts the later
+// keys here.
 type lessonStyle struct {
 	// showsPartitionSides means that a partition is the subject, so the servers glide to its sides as in free play.
 	// In the other lessons, they keep their places.

@@ -9,9 +9,9 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file simplifies the picture for a lesson. Free play shows every detail. A lesson leaves out those that it does not
-// speak of, frames the cells that a note is about, and keeps the servers in their places. A stop is a note, a question or
-// a task, and course.go has the choices for each built-in lesson.
+// This file simplifies the picture for a lesson. Free play shows every detail. A lesson leaves out those that it does
+// not speak of, frames the cells that a note is about, and keeps the servers in their places. course.go has the choices
+// for each built-in lesson.
 //
 // When the user acts on their own, the run enters an unscripted future, which no stop describes. Most details then return.
 //

@@ -164,7 +164,6 @@ func (g *Guide) Stops() []lecture.Stop { return g.stops }
 // Future returns the future of a stop.
 func (g *Guide) Future(stop int) *travel.Future { return g.futures[g.stops[stop].Future] }
 
-// instantOf returns the instant of a stop.
 func (g *Guide) instantOf(stop int) travel.Moment {
 	return travel.Moment{Events: g.stops[stop].Event, At: g.stops[stop].At}
 }

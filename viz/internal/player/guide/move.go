@@ -6,14 +6,13 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// This file moves the playhead between the stops of a scenario, which are its notes, questions and tasks. Next plays to the
-// following stop, so that the user sees what happens on the way. Back jumps. While the run plays to a stop, that stop is
-// g.destination.
+// This file moves the playhead between the stops of a scenario. Next plays to the following stop, so that the user sees
+// what happens on the way. Back jumps. While the run plays to a stop, that stop is g.destination.
 //
 // An action of the user leads into an unscripted future, which no stop describes. Next and Back then first return to the
 // current stop.
 //
-// A future is a branch of the run. A presentation is the mode in which a lecturer has only the keys Next and Back.
+// A presentation is the mode in which a lecturer has only the keys Next and Back.
 
 // JumpTo jumps to a stop. A question there is open again.
 func (g *Guide) JumpTo(stop int) {

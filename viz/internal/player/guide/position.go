@@ -8,9 +8,9 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// This file finds the playhead among the stops of a scenario, which are its notes, questions and tasks. A stop is an index in
-// g.stops, where the stops of each future, or branch of the run, follow those of the future before. The guide stores no
-// position: it compares the stops that the run has passed with that list.
+// This file finds the playhead among the stops of a scenario. A stop is an index in g.stops, where the stops of each
+// future follow those of the future before. The guide stores no position: it compares the stops that the run has passed
+// with that list.
 
 // Current returns the last stop up to the playhead, or NoStop.
 func (g *Guide) Current() int {

@@ -12,8 +12,8 @@ import (
 // answer is the open one. It limits the player: no jump, and no part of the timeline, goes beyond it. Call updateLimit after
 // each change of g.answers. A jump to a later stop passes the questions before it as unanswered.
 //
-// A stop is a note, a question or a task, given by its index in g.stops. A future is a branch of the run. The stops are
-// sorted by future, and firstIn returns the first one that a future has of its own, or NoStop.
+// A stop is given by its index in g.stops. The stops are sorted by future, and firstIn returns the first one that a
+// future has of its own, or NoStop.
 
 // unanswered is the answer to a question that the user has passed without a choice.
 const unanswered = -1

@@ -11,9 +11,8 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// A scenario can stage a first lesson with two lines. "hide" hides parts of the visualizer, such as the terms, until the
-// lesson has explained them. "press" hands the next action to the user as a button, which is called a cue. A stop is a
-// note, a question or a task of the scenario.
+// A scenario can stage a first lesson with two lines. "hide" hides parts of the visualizer, such as the terms, until
+// the lesson has explained them. "press" hands the next action to the user as a button, which is called a cue.
 //
 // g.staged means that the scenario has one of these lines. An experiment, or unscripted future, is a branch of the run
 // that the user has started by acting.

@@ -73,9 +73,9 @@ func (g *Guide) ShowHint() {
 	g.owner.Hinted()
 }
 
-// ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It extends
-// the current future beyond the playhead, because an action before the end of a future always forks.
-// A future is a branch of the run. Call ProtectStops before each action of the user.
+// ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It
+// extends the current future beyond the playhead, because an action before the end of a future always forks. Call
+// ProtectStops before each action of the user.
 func (g *Guide) ProtectStops() {
 	p := g.player
 	// Only a future with stops of its own needs protection. Waiting has each "when" that an action could still trigger.

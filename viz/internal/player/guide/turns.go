@@ -13,8 +13,8 @@ import (
 // in which one rule of Raft is off. In a replay, a list of moves plays by itself: the author's solution, or the user's
 // winning moves on real Raft, which has that rule.
 //
-// An attempt is one future, or branch, of the run. The guide reads it from the actions that the run has performed, and
-// keeps nothing of it that a link would lose.
+// An attempt is one future. The guide reads it from the actions that the run has performed, and keeps nothing of it
+// that a link would lose.
 
 // turnState has the caches and the pace of a task in turns.
 type turnState struct {

@@ -2,8 +2,8 @@ package guide
 
 import "raftarium/viz/internal/widget"
 
-// Variant is a caption that a stop can show. A stop is a note, a question or a task, and its caption depends on the user's
-// answer. The layout reserves the room of the largest variant, so that the picture does not jump.
+// Variant is a caption that a stop can show. The caption depends on the user's answer. The layout reserves the room of
+// the largest variant, so that the picture does not jump.
 type Variant struct {
 	Caption
 	Acts bool // the user can act on the run while it shows

@@ -6,8 +6,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// lanes collects the data that the timeline draws for each future, or branch, of the run. Package travel calls observe
-// whenever it has computed a new part of a future.
+// lanes collects the data that the timeline draws for each future. Package travel calls observe whenever it has
+// computed a new part of a future.
 type lanes struct {
 	of      map[*travel.Future]*scene.Timeline
 	view    cluster.View // a buffer of observe

@@ -16,7 +16,7 @@ import (
 // lesson of a rule, which is the scenario that shows what goes wrong without that rule. The verdict comes from a copy,
 // so that the run itself can continue.
 //
-// The two kinds share no state: r.final serves the first, and r.lesson the second. A future is a branch of the run.
+// The two kinds share no state: r.final serves the first, and r.lesson the second.
 
 // finalVerdict is the verdict at the end of a failing run.
 type finalVerdict struct {

@@ -24,7 +24,6 @@ type row struct {
 
 func (r *row) isHeading() bool { return r.value == "" }
 
-// addHeading adds a heading.
 func (ins *inspector) addHeading(label string) {
 	ins.rows = append(ins.rows, row{label: label})
 }

@@ -12,9 +12,8 @@ import (
 // a snapshot that is still arriving, and neighbouring entries whose cells would be too narrow. In each method, y is
 // the upper edge of the server's row.
 //
-// A future is one branch of a run. When two are compared, lt.lastShared is the last index up to which they agree. A
-// snapshot begins no earlier than from, the first visible index after that shared cell. lt.lastShown is the last
-// visible index.
+// When two futures are compared, lt.lastShared is the last index up to which they agree. A snapshot begins no earlier
+// than from, the first visible index after that shared cell. lt.lastShown is the last visible index.
 
 // drawSharedBlock draws the entries that two futures have in common as one cell. The cell is dashed, and reads
 // "behind", unless the server has the last of them in its snapshot or has the committed entry at that index.

@@ -10,9 +10,9 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The table of differences has a row for each fact in which the two futures differ, such as the leader or the
-// value of a key. Its three columns are the name of the fact, its value in future A (side 0), and its value in
-// future B (side 1). A future is one branch of a run.
+// The table of differences has a row for each fact in which the two futures differ, such as the leader or the value of
+// a key. Its three columns are the name of the fact, its value in future A (side 0), and its value in future B (side
+// 1).
 //
 // Lengths pass through Pt, which applies the user's text size, except for the small paddings.
 

@@ -12,8 +12,8 @@ import (
 // each future, and its second part is the table of differences.go. The methods that take a pointer to a rectangle
 // draw at its top, and then move it down, like a cursor.
 //
-// A future is one branch of a run, and a side is 0 for future A or 1 for future B. d.in.First has the first event that
-// differs, for each side. Its Event is 0 if that future has none.
+// A side is 0 for future A or 1 for future B. d.in.First has the first event that differs, for each side. Its Event is
+// 0 if that future has none.
 
 // drawTable draws the first event that differs and the differences into r. It returns the bottom of its content.
 func (d *pairPlot) drawTable(r draw.Rect) (bottom float32) {

@@ -29,7 +29,6 @@ const (
 	cueTip     = 0.5 // the gap that the tip bridges
 )
 
-// cuePlace is the place of a cue.
 type cuePlace struct {
 	rect    draw.Rect
 	size    float32    // the font size, at scale 1

@@ -100,7 +100,6 @@ func (st *stage) hasItsServers(g *Geometry, island *side) bool {
 	return true
 }
 
-// drawPartitionLine draws the line of a partition.
 func (st *stage) drawPartitionLine(opacity float32, points ...draw.Point) {
 	st.List.DashedLine(st.Theme.Danger.Fade(opacity), st.Pt(2), st.Pt(5), st.Pt(6), points...)
 }

@@ -27,7 +27,6 @@ const (
 	maxWithLetters = 90
 )
 
-// messagePlace is the place of a message.
 type messagePlace struct {
 	message         *cluster.MessageView
 	point           draw.Point

@@ -9,9 +9,8 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// A future is a branch of the run: the user went back in time and acted differently. Each other future is a thin
-// strip below the timeline, on the same time scale. It begins at the time at which it parts from the current
-// future, where a short vertical line leads upwards.
+// Each other future is a thin strip below the timeline, on the same time scale. It begins at the time at which it parts
+// from the current future, where a short vertical line leads upwards.
 
 // FutureHeight is the height of the strip of a future, at scale 1.
 const FutureHeight = 18
