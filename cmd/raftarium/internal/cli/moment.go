@@ -1,9 +1,7 @@
 package cli
 
 import (
-	"bytes"
 	"context"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -71,46 +69,69 @@ func parseViolation(flag, text string) (int, error) {
 // opening returns the run and the moment that an argument and --at name.
 func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening, error) {
 	out := Opening{Argument: o.scenario}
-	n, err := parseViolation("--at", o.at)
-	if err == nil && n == 0 {
+	violation, err := parseViolation("--at", o.at)
+	if err == nil && violation == 0 {
 		out.At, err = parseAt(o.at)
 	}
 	if err != nil {
 		return out, err
 	}
 	if isRecording(o.scenario) {
-		return recordedOpening(out, n)
+		return recordedOpening(out, violation)
 	}
-	if out.Scenario, err = checkedScenario(ctx, o.scenario, p, s); err != nil {
+
+	sc, err := checkedScenario(ctx, o.scenario, p, s)
+	if err != nil {
 		return out, err
 	}
-	if out.Scenario != nil {
-		out.Name = out.Scenario.Source.Name
+	if sc != nil {
+		out.Scenario = sc
+		out.Name = sc.Source.Name
 	}
-	var start link.Start
+
 	switch {
-	case n > 0:
-		sc := out.Scenario
-		start, err = guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, n) })
-		out.violation = n
+	case violation > 0:
+		start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
+		out.violation = violation
+		return openingAt(out, start), err
 	case isAddress(o.scenario):
-		start, err = parseAddress(o.scenario)
-		if o.at != "" {
-			start.At, start.Events, start.Digest, start.Step = out.At, 0, "", 0
-		}
-	case out.Scenario != nil && failedtest.Read(out.Scenario.Source.Text) != nil: // an address leads to the failure
-		out.Address = link.Start{Scenario: out.Scenario.Source.Text, At: out.At}.Encode()
-		return out, nil
-	default:
-		// By its name, a lesson has its place in the course and its saved progress.
-		if built, ok := builtIn(o.scenario); ok && slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {
-			out.Address = link.Start{Open: built.Name, At: out.At}.Encode()
-		}
-		return out, nil
+		return addressOpening(out, o.at)
+	case sc != nil && failedtest.Read(sc.Source.Text) != nil: // an address leads to the failure
+		out.Address = link.Start{Scenario: sc.Source.Text, At: out.At}.Encode()
+	case libraryName(o.scenario) != "": // by its name, a lesson has its place in the course and its saved progress
+		out.Address = link.Start{Open: libraryName(o.scenario), At: out.At}.Encode()
 	}
-	out.At, out.Address = start.At, start.Encode()
-	out.exact = o.at == ""
-	return out, err
+	return out, nil
+}
+
+// addressOpening completes the opening of a link. The flag --at replaces the link's moment: a link to event 90 at 2s
+// opens at 1s with --at 1s, and loses the event, the digest and the stop, which belong to 2s.
+func addressOpening(out Opening, atFlag string) (Opening, error) {
+	start, err := parseAddress(out.Argument)
+	if atFlag == "" {
+		out.exact = true // another command finds the same moment without --at
+	} else {
+		start.At = out.At
+		start.Events = 0
+		start.Digest = ""
+		start.Step = 0
+	}
+	return openingAt(out, start), err
+}
+
+func openingAt(out Opening, start link.Start) Opening {
+	out.At = start.At
+	out.Address = start.Encode()
+	return out
+}
+
+// libraryName returns the name under which the library lists the scenario of an argument, or "".
+func libraryName(arg string) string {
+	built, ok := builtIn(arg)
+	if !ok || !slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {
+		return ""
+	}
+	return built.Name
 }
 
 // beforeViolation runs a scenario as the command run does, and returns the moment before violation
@@ -119,8 +140,9 @@ func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int)
 	if sc == nil {
 		return link.Start{}, misusef("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
 	}
-	limit(sc)
-	extend(sc)
+
+	limit(sc)  // an endless scenario gets the default length
+	extend(sc) // a default length grows to include the last step
 	list, err := failure.Violations(ctx, p.Code, sc, func(list []check.Violation) bool { return len(list) >= n })
 	if err != nil {
 		return link.Start{}, err
@@ -134,60 +156,4 @@ func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int)
 		start.Name = filepath.Base(sc.Source.Name)
 	}
 	return start, err
-}
-
-// offer adds the command and the link that open a run before violation number n. If neither the
-// argument nor a link describes the run, it saves the run in a temporary file.
-func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.Scenario, n int, changed func(string) bool) error {
-	start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) {
-		return failure.Before(ctx, p.Code, sc, n, r.verdict.Violations[n-1])
-	})
-	if err != nil {
-		return err
-	}
-	r.program, r.Link = p.name(), failure.Link(start)
-	if r.Link != "" && !describesRun(o.scenario, changed) {
-		r.Open = fmt.Sprintf(`%s "%s"`, p.name(), r.Link) // double quotes work in sh, cmd and PowerShell
-		return nil
-	}
-	return r.offerFile(p, o, sc, n, changed)
-}
-
-// offerFile is offer without a link, which would fill a terminal.
-func (r *report) offerFile(p Program, o runOptions, sc *script.Scenario, n int, changed func(string) bool) error {
-	file := o.scenario
-	if !describesRun(file, changed) {
-		var text bytes.Buffer
-		_, err := sc.WriteTo(&text)
-		if err == nil {
-			file, err = keepTemporary("run", sc.Config.Seed, text.Bytes())
-		}
-		if err != nil {
-			return fmt.Errorf("cannot write the scenario of the run: %w", err)
-		}
-	}
-	if o.scenario != "" && !canReopen(o.scenario) {
-		r.replay = fmt.Sprintf("%s run %s", p.name(), Quote(file))
-	}
-	r.Open = openCommand(p.name(), file, n)
-	return nil
-}
-
-// describesRun reports whether an argument gives the same run in another command, without flags.
-func describesRun(arg string, changed func(string) bool) bool {
-	return canReopen(arg) && !slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return changed(h.Name) })
-}
-
-// canReopen reports whether an argument names a scenario that another command can read again.
-func canReopen(arg string) bool {
-	if arg == "" || arg == "-" || isAddress(arg) {
-		return false
-	}
-	info, err := os.Stat(arg)
-	return err != nil || info.Mode().IsRegular() // a built-in scenario has no file
-}
-
-// openCommand returns the command that opens a scenario before violation number n.
-func openCommand(program, file string, n int) string {
-	return fmt.Sprintf("%s %s --at %s", program, Quote(file), failure.At(n))
 }

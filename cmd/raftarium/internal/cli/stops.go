@@ -15,6 +15,15 @@ type lessonSummary struct {
 	stops, questions, tasks uint64
 	hints                   int
 	remarks                 []string
+	counted                 map[stopKey]bool // futures share the stops before their fork, which count once
+}
+
+// stopKey identifies a stop across futures.
+type stopKey struct {
+	content any // the result of [lecture.KeyOf]
+	event   netsim.EventID
+	// line is the highest line in the file of the stops up to this one. It tells apart two equal stops after a fork.
+	line int
 }
 
 // endsInStop reports whether the last action of a "when" is a note or a question.
@@ -26,43 +35,70 @@ func endsInStop(w script.When) bool {
 	return false
 }
 
-// addStops counts the stops of a finished future, and reports whether the last one is a task. It
-// follows [lecture.Stops], but does not play the future again. lines has the line of each step.
-func (o *outcomes) addStops(s *cluster.Session, future int, lines map[netsim.EventID]int) (task bool) {
-	l, stops := &o.lesson, s.Stops()
-	var note *cluster.Stop // the last plain note, unless an earlier future had it
-	line := 0              // of the latest stop that has one: two futures can have equal stops after their fork
-	for i, stop := range stops {
-		line = max(line, lines[stop.Event])
-		task = stop.Ask == nil && !stop.Triggered
-		if !o.isNew([2]any{lecture.KeyOf(stop), line}, stop.Event) {
+// isPlainNote reports whether a stop is a note that no "when" has triggered.
+func isPlainNote(stop cluster.Stop) bool { return stop.Ask == nil && !stop.Triggered }
+
+// endsInTask reports whether the last stop of a finished session is a task: a plain note, such as "Crash the leader",
+// with a "when" that still waits to show the next stop. It follows [lecture.Stops], but needs no replay.
+func endsInTask(s *cluster.Session) bool {
+	stops := s.Stops()
+	return len(stops) > 0 && isPlainNote(stops[len(stops)-1]) && slices.ContainsFunc(s.Waiting(), endsInStop)
+}
+
+// add counts the stops of a finished future, and remarks on its task.
+func (l *lessonSummary) add(f playedFuture) {
+	note := l.countNewStops(f)
+	if note == nil {
+		return
+	}
+
+	prefix := inFuture(f.number)
+	if f.endsInTask {
+		l.tasks++
+		l.remarks = append(l.remarks, fmt.Sprintf("%sthe task at %s waits for the student: %s", prefix, note.At, note.Text))
+	}
+	if t := prematureTrigger(f.session, note.At); t != nil {
+		l.remarks = append(l.remarks, fmt.Sprintf("note: %s`when %s` at %s holds %s, without the student: a task needs a fact that stays false",
+			prefix, t.When.Fact, t.Since, words(t.At == t.Since, "at once", "at "+t.At.String())))
+	}
+}
+
+// countNewStops counts the stops that no earlier future had. It returns the last plain note among them, or nil.
+func (l *lessonSummary) countNewStops(f playedFuture) (lastNote *cluster.Stop) {
+	if l.counted == nil {
+		l.counted = map[stopKey]bool{}
+	}
+	line := 0
+	for _, stop := range f.session.Stops() {
+		line = max(line, f.lines[stop.Event]) // a triggered stop has no line
+		key := stopKey{content: lecture.KeyOf(stop), event: stop.Event, line: line}
+		if l.counted[key] {
 			continue
 		}
-		if l.stops++; stop.Ask != nil {
+
+		l.counted[key] = true
+		l.stops++
+		if stop.Ask != nil {
 			l.questions++
-		} else if task {
-			note = &stops[i]
+		} else if isPlainNote(stop) {
+			lastNote = &stop
 		}
 	}
-	task = task && slices.ContainsFunc(s.Waiting(), endsInStop)
-	if note == nil {
-		return task
-	}
-	if task {
-		l.tasks++
-		l.remarks = append(l.remarks, fmt.Sprintf("%sthe task at %s waits for the student: %s", inFuture(future), note.At, note.Text))
-	}
-	if !slices.ContainsFunc(stops, func(praise cluster.Stop) bool { return praise.Triggered && praise.At >= note.At }) {
-		return task
+	return lastNote
+}
+
+// prematureTrigger returns the first "when" that began at the time of a note and has shown its stop, or nil.
+// No student acts in this run, so such a task solves itself.
+func prematureTrigger(s *cluster.Session, noteAt netsim.Time) *cluster.Trigger {
+	if !slices.ContainsFunc(s.Stops(), func(stop cluster.Stop) bool { return stop.Triggered && stop.At >= noteAt }) {
+		return nil
 	}
 	for _, t := range s.Triggers() {
-		if t.Event != 0 && t.Since == note.At && endsInStop(t.When) {
-			l.remarks = append(l.remarks, fmt.Sprintf("note: %s`when %s` at %s holds %s, without the student: a task needs a fact that stays false",
-				inFuture(future), t.When.Fact, t.Since, words(t.At == t.Since, "at once", "at "+t.At.String())))
-			break
+		if t.Event != 0 && t.Since == noteAt && endsInStop(t.When) {
+			return &t
 		}
 	}
-	return task
+	return nil
 }
 
 // lines returns the remarks and the counts, or nothing for a file without stops.
