@@ -11,6 +11,10 @@ import (
 )
 
 // opener brings submissions of all forms into one of the two layouts that can be graded.
+//
+// Its methods return a layout in which one of three fields is set: exercises or lab, which name a folder to grade, or
+// unusable, which gives a reason. Only findLayout can also return an empty layout. Loose files are Go files outside
+// the folder of an exercise.
 type opener struct {
 	root string // the root folder of the source
 	temp string // the folder for unpacked and copied files, which the caller removes
@@ -31,6 +35,8 @@ func (b *builder) newOpener(requested []string, d *download) opener {
 func unusable(format string, args ...any) layout {
 	return layout{unusable: fmt.Sprintf(format, args...)}
 }
+
+func (l layout) isEmpty() bool { return l == layout{} }
 
 // withAdvice continues the reason of an unusable layout with a text that only the teacher gets.
 func (l layout) withAdvice(text string) layout {
@@ -62,13 +68,15 @@ func (o opener) open(ctx context.Context, name string) layout {
 	return unusable("is not a folder, a zip file or a Go file: found %q", filepath.Base(name))
 }
 
+// openFolder prefers exercises or a lab, then a single zip file, then loose files. So in a folder with 01-election
+// and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
 func (o opener) openFolder(ctx context.Context, dir string) layout {
 	found := findLayout(dir)
 	archives, loose := archivesIn(dir), looseFolders(dir)
 	// The search for a lab also looks above dir, where it may find the teacher's own.
 	foreignLab := found.lab != "" && len(archives) > 0 && len(loose) == 0
 	switch {
-	case found != (layout{}) && !foreignLab:
+	case !found.isEmpty() && !foreignLab:
 		return found.besideArchivesIn(dir)
 	case len(archives) > 1:
 		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
@@ -77,13 +85,19 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 	case len(archives) == 0 || !isZip(archives[0]):
 		return o.openLoose(dir).besideArchivesIn(dir)
 	}
-	name := filepath.Join(dir, archives[0])
+	return o.openZipIn(ctx, dir, archives[0])
+}
+
+// openZipIn opens the only archive of a submitted folder. The reason of an unusable result names the archive.
+func (o opener) openZipIn(ctx context.Context, dir, archive string) layout {
+	name := filepath.Join(dir, archive)
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
-		return unusable("has %q, which is not a regular file; links are not followed", archives[0])
+		return unusable("has %q, which is not a regular file; links are not followed", archive)
 	}
-	found = o.openZip(ctx, name)
+
+	found := o.openZip(ctx, name)
 	if found.unusable != "" {
-		start := fmt.Sprintf("has the archive %q, which ", archives[0])
+		start := fmt.Sprintf("has the archive %q, which ", archive)
 		return layout{unusable: start + found.unusable, forStudent: start + cmp.Or(found.forStudent, found.unusable)}
 	}
 	return found
@@ -96,24 +110,11 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 	}
 	// The search for a lab also looks two folders up, and must find nothing there.
 	dir := filepath.Join(own, "unpacked")
-	var found layout
-	if err := unzip(ctx, name, dir); err != nil {
-		found = unusable("%v", err)
-		if errors.Is(err, errOnlyDeflate) {
-			found = found.withAdvice(": unpack it with another program")
-		}
-	} else {
-		found = findLayout(dir)
-		if found.exercises != "" {
-			found.stray = straySolution(dir, found.exercises)
-		}
-	}
-	if found == (layout{}) {
-		found = o.openLoose(dir)
-	}
-	if found.lab != "" {
+	found := o.unpack(ctx, name, dir)
+	if found.lab != "" { // a lab is graded in place
 		return found
 	}
+
 	// Only the exercises stay, because the handouts of a large class would fill the disk.
 	defer os.RemoveAll(own)
 	if found.exercises == "" {
@@ -125,6 +126,25 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 		return unusable("cannot be unpacked: %v", err)
 	}
 	found.exercises = kept
+	return found
+}
+
+// unpack unpacks a zip file into dir, and returns the layout of its contents.
+func (o opener) unpack(ctx context.Context, name, dir string) layout {
+	switch err := unzip(ctx, name, dir); {
+	case errors.Is(err, errOnlyDeflate):
+		return unusable("%v", err).withAdvice(": unpack it with another program")
+	case err != nil:
+		return unusable("%v", err)
+	}
+
+	found := findLayout(dir)
+	if found.isEmpty() {
+		return o.openLoose(dir)
+	}
+	if found.exercises != "" {
+		found.stray = straySolution(dir, found.exercises)
+	}
 	return found
 }
 
