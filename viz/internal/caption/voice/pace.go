@@ -106,7 +106,7 @@ func (v *Voice) activityRate(run *RunState, hop, untilNext time.Duration) float6
 	// No message has been sent yet. A recording does not have that counter.
 	case hasRecentNews && run.Stats.Messages == 0 && facts.CoversInternals(run.View):
 		return startRate
-	case hasRecentNews && electing && v.told[splitVoteTopic]: // the user has seen an election fail already
+	case hasRecentNews && electing && v.queue.told[splitVoteTopic]: // the user has seen an election fail already
 		return timerRate
 	// Follow the messages one by one. Under a workload they never end, so Auto then follows only elections.
 	case hasRecentNews && traffic != noTraffic && (electing || !run.HasWorkload()):
@@ -130,7 +130,7 @@ func (v *Voice) readingRate(run *RunState, hop, untilStep time.Duration) float64
 		holdingRate = hop.Seconds() * resumingHopsPerSecond
 	}
 	rate := highestRate
-	majorIsQueued := v.hasMajorNews()
+	majorIsQueued := v.queue.hasMajorNews()
 	if majorIsQueued {
 		rate = holdingRate
 	}
@@ -163,7 +163,7 @@ func (v *Voice) readingRate(run *RunState, hop, untilStep time.Duration) float64
 
 	// The next step of a scenario would end the caption about the last one.
 	readsAction := v.shown.topic == actionTopic && isReading
-	if untilStep > 0 && (readsAction || v.isQueued(actionTopic)) {
+	if untilStep > 0 && (readsAction || v.queue.has(actionTopic)) {
 		rate = min(rate, untilStep.Seconds()/marginSeconds)
 	}
 	return rate

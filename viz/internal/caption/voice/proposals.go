@@ -59,20 +59,22 @@ func (run *RunState) awaitsUser() bool {
 		return true
 	case leader == nil: // an election can still succeed
 		return false
-	case run.HasWorkload() && !run.HasObstacle(leader): // a workload never ends, so its operations do not count
-		return !run.operatorIsBusy(leader)
-	case run.HasWorkload():
-		return !run.isAboutToBeReplaced(leader)
-	case slices.ContainsFunc(run.Clients, run.hasJustBegun): // the user first sees how far the request gets
+	case !run.HasWorkload() && slices.ContainsFunc(run.Clients, run.hasJustBegun): // the user first sees how far the request gets
 		return false
 	case run.HasObstacle(leader):
 		return !run.isAboutToBeReplaced(leader)
+	case run.HasWorkload(): // a workload never ends, so its operations do not count
+		return !run.operatorIsBusy(leader)
 	}
+
 	old := run.OldLeader()
 	// The leader works. An old leader that is connected to it is about to hear of the later term.
 	aboutToStepDown := old != nil && run.Connected(leader, old)
-	logsChange := run.isServing() || run.overwriteIsNear() || run.followersCatchUp()
-	return !aboutToStepDown && !logsChange && !run.operatorIsBusy(leader)
+	return !aboutToStepDown && !run.logsWillChange() && !run.operatorIsBusy(leader)
+}
+
+func (run *RunState) logsWillChange() bool {
+	return run.isServing() || run.overwriteIsNear() || run.followersCatchUp()
 }
 
 // operatorIsBusy reports whether a change of membership or a transfer of leadership goes on without the user's help.
@@ -112,13 +114,17 @@ func (run *RunState) nextStep(f *fact) Step {
 	case !facts.AcceptsActions(run.View): // the user cannot act on a recording
 		return NoStep
 	// The caption gives the reason for its remedy, so the step need not wait. The wait after a partition and the
-	// obstacle of a blocked cluster take precedence, and the second switch handles them.
+	// obstacle of a blocked cluster take precedence, and stepAtRest handles them.
 	case f.remedy != NoStep && !run.WaitsAfterPartition && !run.IsBlocked():
 		return f.remedy
 	case !run.awaitsUser():
 		return NoStep
 	}
+	return run.stepAtRest(f)
+}
 
+// stepAtRest is nextStep for a run that awaits the user.
+func (run *RunState) stepAtRest(f *fact) Step {
 	leader := run.Leader()
 	switch {
 	case run.WaitsAfterPartition && run.Active > 0:
@@ -131,34 +137,47 @@ func (run *RunState) nextStep(f *fact) Step {
 	return run.nextExperiment(leader)
 }
 
-// nextExperiment is nextStep for a cluster whose leader works. It proposes an action that the user has yet to see. The
-// cases first finish an experiment that is under way, such as a partition or a crash, and only then begin a new one.
-// Without ProposesSteps, a proposal has no words and only highlights its button, and it is limited to Fire, Partition
-// and Heal.
+// nextExperiment is nextStep for a cluster whose leader works. An experiment has three parts: a fault, a request that
+// meets it, and the repair, as in Partition, Fire, Heal. One that is under way ends before the next begins.
+//
+// Without ProposesSteps, a proposal only highlights its button, and is limited to those three steps.
 func (run *RunState) nextExperiment(leader *cluster.ServerView) Step {
-	tried := &run.History
 	hasCuts := len(run.Network.Cuts) > 0
 	hasClients := run.Active > 0
+	requestMetCut := run.History.firedInCut || run.HasBusyClient()
+	hasNetworkFault := hasCuts || run.LosesReply
 	switch {
-	// The user has seen a request meet the partition, or has no client that could send one.
-	case hasCuts && (tried.firedInCut || run.HasBusyClient() || !hasClients):
+	case hasCuts && (requestMetCut || !hasClients):
 		return Heal
 	case run.cutOffCandidate().Text != "": // a cut-off voter has raised its term above the leader's
 		return Heal
-	case run.ProposesSteps && !hasCuts && !run.LosesReply && len(run.crashedMembers()) > 0:
+	case run.ProposesSteps && !hasNetworkFault && len(run.crashedMembers()) > 0:
 		return Restart
 	case !hasClients:
 		return NoStep
-	case hasCuts || run.LosesReply: // only a request shows the effect of this fault
+	case hasNetworkFault: // only a request shows its effect
 		return Fire
-	case run.ProposesSteps && tried.healed && !tried.crashed && !tried.lostReply && run.survivesCrash(leader):
-		return Crash
-	case run.ProposesSteps && tried.healed && !tried.lostReply:
-		return LoseReply
-	case run.ProposesSteps && tried.healed && run.Controls.Lesson != "":
-		return Lesson
-	case tried.fired && !tried.healed && len(run.Servers) > 1:
+	}
+	return run.newExperiment(leader)
+}
+
+// newExperiment returns the first step of an experiment that the user has yet to try, or else Fire.
+func (run *RunState) newExperiment(leader *cluster.ServerView) Step {
+	tried := &run.History
+	if tried.fired && !tried.healed && len(run.Servers) > 1 {
 		return Partition
+	}
+	if !tried.healed || !run.ProposesSteps {
+		return Fire
+	}
+
+	switch {
+	case !tried.crashed && !tried.lostReply && run.survivesCrash(leader):
+		return Crash
+	case !tried.lostReply:
+		return LoseReply
+	case run.Controls.Lesson != "":
+		return Lesson
 	}
 	return Fire
 }
@@ -181,106 +200,4 @@ func (run *RunState) crashedMembers() (ids []raft.ID) {
 		}
 	}
 	return ids
-}
-
-// targetOf returns the server on which a step acts. It returns None if the user has a choice, or if the
-// step acts on no single server.
-func (run *RunState) targetOf(step Step) raft.ID {
-	switch step {
-	case Restart:
-		if crashed := run.crashedMembers(); len(crashed) == 1 {
-			return crashed[0]
-		}
-	case TimeOut:
-		// awaitedTimeout may return nil, so propose TimeOut only in a state in which it has found a server.
-		return run.awaitedTimeout().ID
-	}
-	return raft.None
-}
-
-// reasonComesFirst reports whether news must show without a proposal, because only the later caption about the
-// state gives the reason for it. "Press Heal" makes sense after "S1 reaches only 2 of 5 servers", and not after a commit.
-func (run *RunState) reasonComesFirst(f *fact) bool {
-	hasReason := f.rank == rankState || f.lacksQuorum || f.remedy != NoStep
-	return !hasReason && !run.WaitsAfterPartition && (run.IsBlocked() || run.IsStalled() || run.describeState().remedy != NoStep)
-}
-
-// proposal returns the sentences that propose a step other than Play, the longest first.
-func (run *RunState) proposal(step Step, target raft.ID) []phrase {
-	switch {
-	case step == TimeOut:
-		return []phrase{compose("Press Time out %v.", target)}
-	case step == Restart && target != raft.None:
-		return []phrase{compose("Restart %v.", target)}
-	}
-	var proposals []phrase
-	for _, text := range run.untargetedProposal(step) {
-		proposals = append(proposals, phrase{text: text})
-	}
-	return proposals
-}
-
-// untargetedProposal is proposal for a step without a target.
-func (run *RunState) untargetedProposal(step Step) []string {
-	switch step {
-	case Fire:
-		if run.WaitsAfterPartition {
-			return []string{"Press " + run.Controls.Fire + ", or Play."}
-		}
-		return []string{"Press " + run.Controls.Fire + "."}
-	case Partition:
-		return []string{"Press Partition, or drag a server away.", "Press Partition."}
-	case Heal:
-		return []string{"Press Heal."}
-	case Crash:
-		return []string{"Press " + run.Controls.Crash + "."}
-	case LoseReply:
-		return []string{"Press " + run.Controls.LoseReply + "."}
-	case Lesson:
-		press := "Press " + run.Controls.Lesson
-		if len(run.History.singleOps) == 0 {
-			return []string{press + ", or select a client to write your own key.", press + ", or select a client.", press + "."}
-		}
-		return []string{press + "."}
-	case Restart:
-		return []string{"Restart a server."}
-	case Resume:
-		return []string{"Resume a server."}
-	case RepairNetwork:
-		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
-	case FreeDisks:
-		if run.Controls.NoKeys {
-			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
-		}
-		return []string{"Press / and enter free all."}
-	}
-	return nil
-}
-
-// withProposal returns s with the text of a wording and a proposal. It takes the first proposal that fits together
-// with any wording, and then the first such wording.
-func (s Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
-	for _, proposal := range proposals {
-		for _, wording := range wordings {
-			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
-				s.Text, s.Marks = whole.text, whole.marks
-				return s, true
-			}
-		}
-	}
-	return s, false
-}
-
-// proposingPlay returns the sentence of a fact with the proposal to press Play. No other sentence
-// follows in a pause, so it shortens the fact if necessary.
-func (f *fact) proposingPlay() Sentence {
-	const brief = "Press Play."
-	s, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
-	if !fits {
-		// Leave room for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
-		shortest := f.wordings[len(f.wordings)-1].shortened(Longest - len(brief) - 1)
-		s, _ = s.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
-	}
-	s.Next = Play
-	return s
 }

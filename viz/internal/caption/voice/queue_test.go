@@ -1,0 +1,30 @@
+package voice
+
+import (
+	"math/rand/v2"
+	"testing"
+)
+
+func TestQueueHasOneTextForEachTopic(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	topics := []topic{actionTopic, membershipTopic, summaryTopic, splitVoteTopic}
+	q := newsQueue{told: map[topic]bool{summaryTopic: true}}
+	for step := range 1000 {
+		news := fact{topic: topics[random.IntN(len(topics))], rank: rankMajor}
+		if random.IntN(4) > 0 {
+			news.Text = "News."
+		}
+		q.replace(news)
+		if want := news.Text != "" && news.topic != summaryTopic; q.has(news.topic) != want {
+			t.Fatalf("step %d: queued is %t, want %t", step, !want, want)
+		}
+
+		seen := map[topic]bool{}
+		for _, f := range q.facts {
+			if f.Text == "" || seen[f.topic] {
+				t.Fatalf("step %d: the fact of %v is empty or repeated", step, f.topic)
+			}
+			seen[f.topic] = true
+		}
+	}
+}
