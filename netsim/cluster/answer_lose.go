@@ -52,18 +52,27 @@ func (s *Session) isUncommittedOnMajority(e proof.Position) bool {
 }
 
 // loseEntry lets a server without an entry lead, and remove it from all logs.
+//
+// It writes the captions as it plays: addToNote collects sentences in search.nextNote, and note shows and clears them.
 func (search *exampleSearch) loseEntry(e proof.Position) bool {
 	holders := search.session.proofCluster().Holders(e)
 	search.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
-	if s := search.session.leader(); s != nil && search.tactics.gentle && !search.session.currentLog(s).Has(e) {
-		search.addToNote("%s leads term %d without the entry.", name(s.id), s.status.Term)
-		search.reason = search.nextNote[0] + " A leader overwrites entries that conflict with its log (§5.3)."
-		search.restartDown()
-		search.healLinks()
-		search.note("%s sends AppendEntries.", name(s.id))
-		return search.overwrite(s, e)
+	s := search.session.leader()
+	if s == nil || !search.tactics.gentle || search.session.currentLog(s).Has(e) {
+		return search.loseByElection(e)
 	}
 
+	situation := fmt.Sprintf("%s leads term %d without the entry.", name(s.id), s.status.Term)
+	search.reason = situation + " A leader overwrites entries that conflict with its log (§5.3)."
+	search.addToNote("%s", situation)
+	search.restartDown()
+	search.healLinks()
+	search.note("%s sends AppendEntries.", name(s.id))
+	return search.overwrite(s, e)
+}
+
+// loseByElection elects a rival, which then overwrites the entry.
+func (search *exampleSearch) loseByElection(e proof.Position) bool {
 	if len(search.rivals(e)) == 0 {
 		search.makeRival(e)
 	}
@@ -71,8 +80,10 @@ func (search *exampleSearch) loseEntry(e proof.Position) bool {
 	if len(rivals) == 0 {
 		return false
 	}
+
 	s := search.chooseCandidate(rivals)
 	search.addToNote("%s lacks the entry.", name(s.id))
+	// The reason repeats the caption so far, such as "The messages in flight arrive. S5 lacks the entry."
 	search.reason = strings.Join(search.nextNote, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
 	return search.elect(s.id) && search.overwrite(s, e)
 }

@@ -18,9 +18,12 @@ import (
 //	S1 replies NotLeader                Reply, ReplyArrives
 //	leader S2 gets #5 of session 40     Request and RequestArrives of try 2
 //	S2 replies OK                       Reply, ReplyArrives, Return
+//
+// So an operation has two names. Its real name, "#5 of session 40", is in the records, and serves to find it.
+// Its slot's name, such as "C1 #6", is in operation.Command, and identifies it to the judge and on the tape.
 
-// operationID identifies a write or a registration by its real numbers.
-type operationID struct {
+// realID identifies a write or a registration by its real numbers.
+type realID struct {
 	session raft.Index // the index of the registration's entry
 	seq     uint64     // only for a write
 	term    raft.Term  // only for a registration: the term of its entry
@@ -29,19 +32,19 @@ type operationID struct {
 // try is one request for an operation.
 type try struct {
 	*operation
-	number int    // among the tries of the operation, from 1
-	seq    uint64 // in the real request
-	server *server
-	reply  *kv.Reply // nil while the try is in server.waiting
+	number  int    // among the tries of the operation, from 1
+	realSeq uint64 // operation.Seq is that of the slot
+	server  *server
+	reply   *kv.Reply // nil while the try is in server.waiting
 }
 
 // clients is the merger's state of the clients. Its maps only grow.
 type clients struct {
-	slots      []*slot                    // by ID-1
-	sessions   map[raft.Index]*session    // by the index of the registration
-	operations map[operationID]*operation // writes and registrations
-	gets       map[string]*operation      // by name
-	entries    map[entryID]entry          // the translations so far
+	slots      []*slot                 // by ID-1
+	sessions   map[raft.Index]*session // by the index of the registration
+	operations map[realID]*operation   // writes and registrations
+	gets       map[string]*operation   // by name
+	entries    map[entryID]entry       // the translations so far
 
 	// The steps of one input collect their effects on clients here. settle then empties both lists.
 	replied []try
@@ -58,7 +61,7 @@ func (c *clients) lastSlot(session raft.Index) *slot {
 
 func newClients() clients {
 	return clients{
-		sessions: map[raft.Index]*session{}, operations: map[operationID]*operation{}, entries: map[entryID]entry{}, gets: map[string]*operation{},
+		sessions: map[raft.Index]*session{}, operations: map[realID]*operation{}, entries: map[entryID]entry{}, gets: map[string]*operation{},
 	}
 }
 
@@ -92,7 +95,7 @@ func (m *merger) stepService(s *server, step *record.Step) {
 	}
 
 	for _, r := range step.ServerEffects.Replies {
-		if t, ok := s.waiting[r.Client]; ok && t.seq == r.Seq {
+		if t, ok := s.waiting[r.Client]; ok && t.realSeq == r.Seq {
 			delete(s.waiting, r.Client)
 			t.reply = r
 			m.replied = append(m.replied, t)
@@ -124,12 +127,12 @@ func (m *merger) request(s *server, c *kv.Command) {
 	text := "session: none"
 	switch c.Op.Kind {
 	case kv.Get:
-		op = m.get(*c)
+		op = m.operationOfGet(*c)
 	case kv.Register: // its ClientID is the index of its entry
 		op = m.call(&session{kind: lasting}, c)
-		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
+		m.operations[realID{session: raft.Index(c.Client), term: s.status.Term}] = op
 	case kv.Put, kv.Append, kv.CompareAndSwap:
-		op = m.write(c, s.status.Role)
+		op = m.operationOfWrite(c, s.status.Role)
 		text = fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
 	default:
 		return
@@ -139,15 +142,15 @@ func (m *merger) request(s *server, c *kv.Command) {
 	if old, ok := s.waiting[c.Client]; ok && old.session.kind != lasting { // the service has ignored that try
 		m.release(old.session)
 	}
-	s.waiting[c.Client] = try{operation: op, number: op.tries, seq: c.Seq, server: s}
+	s.waiting[c.Client] = try{operation: op, number: op.tries, realSeq: c.Seq, server: s}
 
 	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.tries}
 	m.emit(s, tape.Event{Kind: tape.Request, Op: o, Text: text})
 	m.emit(s, tape.Event{Kind: tape.RequestArrives, Op: o})
 }
 
-// get finds or begins the operation of a Get. Its Value is the name that its tries share, or empty.
-func (m *merger) get(c kv.Command) *operation {
+// operationOfGet finds or begins the operation of a Get. Its Value is the name that its tries share, or empty.
+func (m *merger) operationOfGet(c kv.Command) *operation {
 	name := c.Op.Value
 	c.Op.Value = ""
 	if name == "" {
@@ -165,35 +168,43 @@ func (m *merger) get(c kv.Command) *operation {
 	return m.gets[name]
 }
 
-// write finds or begins the operation of a write. Requests carry no clock, so those at different
-// servers can appear out of order. Such a request gets a slot of its own.
-func (m *merger) write(c *kv.Command, receiver raft.Role) *operation {
-	sender := m.sessions[c.Session]
-	if sender == nil {
-		sender = &session{kind: lasting}
-		m.sessions[c.Session] = sender
+// operationOfWrite finds or begins the operation of a real write.
+func (m *merger) operationOfWrite(c *kv.Command, receiver raft.Role) *operation {
+	if m.sessions[c.Session] == nil {
+		m.sessions[c.Session] = &session{kind: lasting}
 	}
 
 	// A known number means a retry, unless the client reuses it for another write after a refusal.
-	id := operationID{session: c.Session, seq: c.Seq}
+	id := realID{session: c.Session, seq: c.Seq}
 	if op := m.operations[id]; op != nil && (op.Op == c.Op || op.logged) {
 		return op
 	}
 
-	busy := sender.ownsSlot() && sender.slot.open != nil
-	inOrder := !busy && c.Seq == sender.seq+1
-	if !inOrder && receiver != raft.Leader { // it gets no entry, so it need not disturb the session
-		return m.call(&session{kind: singleTry}, c)
+	op := m.call(m.sessions[c.Session].admitWrite(c.Seq, receiver), c)
+	if op.session.kind == lasting { // retries and log entries must find it
+		m.operations[id] = op
 	}
+	return op
+}
 
-	if c.Seq < sender.seq {
-		sender.disordered = true
-		m.operations[id] = m.call(&session{kind: lasting}, c)
-	} else {
-		sender.seq = c.Seq
-		m.operations[id] = m.call(sender, c)
+// admitWrite notes a new write of s, and returns the session in whose slot it runs. Requests carry no clock, so
+// those at different servers can appear out of order. If the last write of s was #5, and has its result:
+//
+//	#6 anywhere, or #7 at a leader   runs in s
+//	#4 or #7 at a follower           gets no entry, so it borrows a slot until the reply
+//	#4 at a leader                   may get an entry, so it keeps a slot of its own
+func (s *session) admitWrite(realSeq uint64, receiver raft.Role) (owner *session) {
+	busy := s.ownsSlot() && s.slot.open != nil
+	inOrder := !busy && realSeq == s.seq+1
+	switch {
+	case !inOrder && receiver != raft.Leader:
+		return &session{kind: singleTry}
+	case realSeq < s.seq:
+		s.disordered = true
+		return &session{kind: lasting}
 	}
-	return m.operations[id]
+	s.seq = realSeq
+	return s
 }
 
 // settle passes the replies of an input to their clients. An operation thus lasts from its first
@@ -201,6 +212,7 @@ func (m *merger) write(c *kv.Command, receiver raft.Role) *operation {
 func (m *merger) settle() {
 	for _, t := range m.replied {
 		m.receiveReply(t)
+		m.updateSlot(t)
 	}
 	for _, s := range m.ended {
 		m.release(s)
@@ -209,28 +221,28 @@ func (m *merger) settle() {
 	m.ended = m.ended[:0]
 }
 
-// receiveReply ends the operation of a try if the reply is its first result, and frees a slot that is no longer needed.
+// receiveReply shows the arrival of a reply. The first OK ends the operation.
 func (m *merger) receiveReply(t try) {
 	result, reply := t.result(), t.reply
-	client := m.slots[t.Client-1]
-	registers := t.Op.Kind == kv.Register
-
 	m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: result})
-	if client.open == t.operation && reply.Status == kv.OK {
-		client.open = nil
-		if !registers {
-			m.judge.Returned(client.id, &kv.Result{Seq: t.Seq, Value: reply.Value, Index: reply.Index, Swapped: reply.Swapped})
+	if t.isOpen() && reply.Status == kv.OK {
+		t.session.slot.open = nil
+		if t.Op.Kind != kv.Register { // the judge was not told of its call
+			m.judge.Returned(t.Client, &kv.Result{Seq: t.Seq, Value: reply.Value, Index: reply.Index, Swapped: reply.Swapped})
 		}
 		m.emit(nil, tape.Event{Kind: tape.Return, Op: result})
 	}
+}
 
-	switch {
-	case t.session.kind != lasting:
+// updateSlot frees the slot of an answered try, or gives up its operation, if no retry can follow.
+func (m *merger) updateSlot(t try) {
+	switch registers := t.Op.Kind == kv.Register; {
+	case t.session.kind != lasting: // a Get, or a write in a borrowed slot
 		m.endTry(t.operation)
-	case reply.Status == kv.Expired, registers && !t.logged: // the session does not exist
+	case t.reply.Status == kv.Expired, registers && !t.logged: // the session does not exist
 		m.release(t.session)
-	case registers && client.open == t.operation: // its entry may still commit, but a retry is a new operation
-		m.giveUp(client)
+	case registers && t.isOpen(): // its entry may still commit, but a retry is a new operation
+		m.giveUp(t.session.slot)
 	}
 }
 

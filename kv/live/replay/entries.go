@@ -11,7 +11,12 @@ import (
 )
 
 // The commands in real log entries have real ClientIDs. This file gives them the numbers of slots
-// (slots.go), and reports their execution to the judge and the tape.
+// (slots.go), and reports their execution to the judge and the tape. If session 40 has slot 1:
+//
+//	real entry                     translation
+//	#5 of session 40, a Put        the command of its operation, such as C1 #6
+//	the expiry of session 40       the same command, with the client C1
+//	a write without a request      a no-op with a label; the checks end here
 
 type entryID struct {
 	index raft.Index
@@ -42,14 +47,15 @@ func (m *merger) entry(e *raft.Entry) entry {
 	key := entryID{e.Index, e.Term, string(e.Data)}
 	translated, known := m.entries[key]
 	if !known {
-		translated = m.translateCommand(*e)
+		translated = m.admitCommand(*e)
 		m.entries[key] = translated
 	}
 	return translated
 }
 
-// translateCommand translates a new entry, and marks its operation as logged.
-func (m *merger) translateCommand(e raft.Entry) entry {
+// admitCommand handles the first appearance of a real entry, and returns its translation. It marks the entry's
+// operation as logged, or ends the checks if that operation is missing.
+func (m *merger) admitCommand(e raft.Entry) entry {
 	c, err := kv.DecodeCommand(e.Data)
 	if err != nil { // the driver binds a member to its data folder
 		return labelledNoOp(e, "member")
@@ -60,9 +66,9 @@ func (m *merger) translateCommand(e raft.Entry) entry {
 		return entry{Entry: e}
 	}
 
-	id := operationID{session: c.Session, seq: c.Seq}
+	id := realID{session: c.Session, seq: c.Seq}
 	if c.Op.Kind == kv.Register {
-		id = operationID{session: e.Index, term: e.Term}
+		id = realID{session: e.Index, term: e.Term}
 	}
 	if op := m.operations[id]; op != nil && op.Op == c.Op {
 		op.logged = true
@@ -70,10 +76,15 @@ func (m *merger) translateCommand(e raft.Entry) entry {
 		return entry{Entry: e, op: op}
 	}
 
-	if !m.checksEnded { // after a gap, entries without a recorded request are normal
-		m.gap("the checkers cannot follow entry %d: its client has used a sequence number for two writes", e.Index)
-	}
+	m.cannotFollow(e.Index, "its client has used a sequence number for two writes")
 	return labelledNoOp(e, script.Visible(fmt.Sprintf("%.40s", c.Op)))
+}
+
+// cannotFollow ends the checks at an entry. Once they have ended, such entries are normal, and get no report.
+func (m *merger) cannotFollow(index raft.Index, reason string) {
+	if !m.checksEnded {
+		m.gap("the checkers cannot follow entry %d: %s", index, reason)
+	}
 }
 
 // labelledNoOp replaces a command without a slot. The judge skips it, and the visualizer shows the label.
@@ -85,30 +96,30 @@ func labelledNoOp(e raft.Entry, label string) entry {
 
 // performed handles the report p of a service on its execution of the real entry e.
 func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
-	c, _ := kv.DecodeCommand(e.Data) // the service has decoded it
+	recorded, _ := kv.DecodeCommand(e.Data) // the service has decoded it
+	shown := recorded
+	shown.Client, shown.Seq = 0, 0 // unless it has a slot
 	if op := m.entry(e).op; op != nil {
-		m.noteExecution(op, m.sessions[c.Session], p)
-		c = op.Command
-		p.Client, p.Seq = op.Client, op.Seq
+		m.noteExecution(op, m.sessions[recorded.Session], p)
+		shown = op.Command
+		p.Client, p.Seq = shown.Client, shown.Seq // the judge knows only slots
 		m.judge.Performed(s.id, &p)
-	} else {
-		c.Client, c.Seq = 0, 0 // it has no slot
 	}
 
-	m.emit(s, tape.Event{Kind: tape.Execute, Op: executionOnTape(c, p)})
-	m.ended = append(m.ended, m.sessions[p.Ended])
+	m.emit(s, tape.Event{Kind: tape.Execute, Op: executionOnTape(shown, p)})
+	m.ended = append(m.ended, m.sessions[p.Ended]) // settle frees its slot after the replies
 }
 
 // noteExecution records that an entry of op was applied. sender is the session that the entry names, or nil.
+// The first execution of a registration adds its session to m.sessions.
 func (m *merger) noteExecution(op *operation, sender *session, p kv.Performed) {
-	if !p.Duplicate {
-		op.executed = true
-	}
+	op.executed = op.executed || !p.Duplicate
+
 	// The service skips a write that a later one has overtaken. The judge would expect its
 	// execution, because it sees the two in different slots.
 	overtaken := !op.executed && sender != nil && sender.disordered
-	if overtaken && !m.checksEnded {
-		m.gap("the checkers cannot follow entry %d: the requests of its session are out of order", p.Index)
+	if overtaken {
+		m.cannotFollow(p.Index, "the requests of its session are out of order")
 	}
 
 	if op.Op.Kind == kv.Register && m.sessions[p.Index] == nil {
@@ -148,7 +159,7 @@ func (m *merger) restored(s *server, ev *kv.Restored) {
 	for _, row := range st.Sessions {
 		if client := m.lastSlot(row.ID); client != nil {
 			o := &tape.Operation{Client: int(client.id) - 1, Method: tape.Register, Session: int(row.ID), Index: int(row.Used)}
-			if op := m.operations[operationID{session: row.ID, seq: row.Seq}]; op != nil {
+			if op := m.operations[realID{session: row.ID, seq: row.Seq}]; op != nil {
 				o.Seq = int(op.Seq)
 			}
 			m.emit(s, tape.Event{Kind: tape.Holds, Op: o})

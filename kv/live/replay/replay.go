@@ -68,9 +68,9 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 
 // merger orders the steps of all servers, and shows each to the judge and to the tape.
 type merger struct {
-	*Run // the result so far; its Length is the time of the current input
-	writer
-	clients
+	*Run             // the result so far; its Length is the time of the current input
+	writer           // the tape, to which emit adds (tape.go)
+	clients          // the inferred sessions and operations (clients.go)
 	servers []server // by ID-1, for all possible IDs
 	flying  inFlight
 
@@ -164,7 +164,7 @@ func (m *merger) play(s *server) {
 		m.endChecks()
 	}
 	if err != nil {
-		m.end(s, err)
+		m.endRecord(s, err)
 	}
 }
 
@@ -209,9 +209,10 @@ func isInput(s *record.Step) bool {
 	return request
 }
 
-// end handles the end of a record. The process counts as killed, unless the records show another reason.
-func (m *merger) end(s *server, err error) {
-	p := s.process
+// endRecord handles the end of a record. The process counts as killed, unless the records show another reason.
+// err is io.EOF if the record was read to its end.
+func (m *merger) endRecord(s *server, err error) {
+	p := s.process // nil if the record could not be opened
 	if p != nil && err == io.EOF {
 		var st kv.ServerStatus
 		p.service.Inspect(&st)
@@ -228,7 +229,7 @@ func (m *merger) end(s *server, err error) {
 		m.unrecorded(s, "record %d of %s reaches its size limit, and the server goes on", s.number, name(s.id))
 	case len(s.files) > 0 && s.files[0].Number != s.number+1:
 		m.unrecorded(s, "record %d of %s is missing", s.number+1, name(s.id))
-	case p.End == record.Stopped:
+	case p.End == record.Stopped: // a record begins with the start, so s was up, and has the Crash from above
 		s.tape.crash.N = tape.Stopped
 	}
 

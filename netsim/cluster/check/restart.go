@@ -3,7 +3,8 @@ package check
 import "raftarium/raft"
 
 // At a crash, the judge forgets the memory of a server. At a start, it reads the server's disk, checks it like newly
-// saved entries, and makes both of its logs for that server equal to it.
+// saved entries, and makes both of its logs for that server equal to it. These logs have a hash for each entry:
+// requested is the log that the server has asked to save, and durable is the log that its disk has.
 
 // Started records the start or restart of a server, and the contents of its disk. The
 // state in its memory is gone.
@@ -49,7 +50,11 @@ func (j *Judge) forgetMemory(id raft.ID, s *server) {
 }
 
 // restore records and checks the log that a server finds on its disk at a start. The log begins after
-// index base, and consists of shared and then rest. Entries in shared may need no check: see known.go.
+// index base, and consists of shared and then rest. There are two cases:
+//
+//	StartedFrom     base is the index of the snapshot, or 0; shared is empty, and each entry is checked
+//	StartedShared   base is 0; a committed prefix of shared is skipped if both logs have it already
+//
 // restore returns the last index up to which the log matches the committed one.
 func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, shared, rest []raft.Entry) (known int) {
 	oldTerm := s.state.Term
@@ -57,21 +62,28 @@ func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, s
 
 	s.state = state
 	s.term = state.Term
-	base = clampIndex(raft.Index(base))
+	known = j.rereadLog(id, s, clampIndex(raft.Index(base)), shared, rest)
+
+	j.checkDiskKeepsCommitted(id, s, oldTerm, oldCommitted)
+	j.progress.Started(id, s.term, j.record.requestedLog(s))
+	return known
+}
+
+// rereadLog is the part of restore that makes both logs equal to the disk. They first keep their old entries
+// after base. The scan replaces those that differ, and truncate drops the excess.
+func (j *Judge) rereadLog(id raft.ID, s *server, base int, shared, rest []raft.Entry) (known int) {
 	s.requested.restartAt(base)
 	s.durable.restartAt(base)
 
 	skipped := j.knownOnDisk(s, shared)
 	j.recordKnownConfigs(s, shared[:skipped])
-	last := base + skipped
-	scan := diskScan{last: last, chain: j.record.chain(&s.durable, last), committed: last}
+	trusted := base + skipped // the entries up to this index are committed, and need no check
+
+	scan := diskScan{last: trusted, chain: j.record.chain(&s.durable, trusted), committed: trusted}
 	scan = j.restoreEntries(id, s, scan, shared[skipped:])
 	scan = j.restoreEntries(id, s, scan, rest)
 	s.requested.truncate(scan.last)
 	s.durable.truncate(scan.last)
-
-	j.checkDiskKeepsCommitted(id, s, oldTerm, oldCommitted)
-	j.progress.Started(id, s.term, j.record.requestedLog(s))
 	return scan.committed
 }
 

@@ -16,6 +16,7 @@ import (
 //
 // The lasting faults are in place at s.end, and each client must be served in the rest of the run. The odds
 // only mix the variants, but exams rely on the run of each seed. So keep the draws and their order.
+// Each call of pick, oneIn, below or between is a draw. A value that pick gets twice is twice as likely.
 
 // lastingEvery selects the runs with lasting faults: their seeds are its multiples. It is a prime,
 // so that the usual numbers of shards get equal shares.
@@ -125,15 +126,19 @@ func (s *schedule) lastingSettings(o *Options) {
 	t.ElectionMin *= scale
 	t.ElectionMax *= scale
 
-	// Slower links would split votes too often, even more so in a large cluster.
-	divisor := pick(s.dice, 2, 2, 5, 20)
+	// The shortest election timeout has room for this many messages in a row for each server of a quorum, which
+	// counts as at least 3. Slower links would split votes too often. With 300 ms, 3 servers and 5 messages for
+	// each, a message takes up to 20 ms.
+	messagesPerVoter := pick(s.dice, 2, 2, 5, 20)
 	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections
-		divisor = 10
+		messagesPerVoter = 10
 	}
-	messagesPerTimeout := divisor * max(raft.Quorum(o.Servers), 3)
+	messagesPerTimeout := messagesPerVoter * max(raft.Quorum(o.Servers), 3)
 	cfg.Latency.Max = (t.ElectionMin / time.Duration(messagesPerTimeout)).Truncate(100 * time.Microsecond)
-	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4)
-	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, 1, 4)
+
+	const wideSpread, narrowSpread = 1, 4 // the least latency, in fifths of the greatest
+	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, wideSpread, narrowSpread)
+	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4) // a save adds little to a round trip
 	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
 
 	cfg.Uncommitted = 0

@@ -123,10 +123,6 @@ var electionExtensions = []string{rulename.LeaderStickiness, rulename.CheckQuoru
 // hasElectionExtensions reports whether the code has all of these rules, and they are on.
 func (o *Options) hasElectionExtensions() bool {
 	on := o.optionalRules()
-	for _, rule := range electionExtensions {
-		if !slices.Contains(on, rule) {
-			return false
-		}
-	}
-	return true
+	isOff := func(rule string) bool { return !slices.Contains(on, rule) }
+	return !slices.ContainsFunc(electionExtensions, isOff)
 }

@@ -13,17 +13,17 @@ import (
 type builder struct {
 	// The results, which finish puts together.
 	*Recording
-	timeline
+	timeline     // the steps and actions, and the clocks at and now
 	judged       []check.Property
 	playback     *cluster.Playback
 	executions   map[executed][]*tape.Operation // for the service
 	seed         uint64
 	sessionLimit int
 
-	budget
-	clients
-	commands
-	servers []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
+	budget            // limits the work for one file: spend and exhausted
+	clients           // the operations and the steps of clients (clients.go)
+	commands          // the data of log entries (commands.go)
+	servers  []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
 
 	highestApplied raft.Index               // of all servers so far
 	snapshotTerms  map[raft.Index]raft.Term // the term of the last entry of each snapshot
@@ -134,21 +134,27 @@ func (b *builder) isPossible(e *tape.Event, group eventGroup) bool {
 
 // advanceTo prepares for the next event of the tape. The Links events that follow each other in one instant
 // describe one change of the network, so its actions wait for the first other event.
+// relink adds them if linksChanged is set, and clears it.
 func (b *builder) advanceTo(e *tape.Event) {
-	newInstant := e.At != b.at
-	if b.justRestarted && newInstant {
+	if e.At != b.at {
+		b.linksChanged = b.linksChanged || b.justRestarted
 		b.justRestarted = false
-		b.linksChanged = true
-	}
-	if b.linksChanged && (e.Kind != tape.Links || newInstant) {
-		b.relink()
-	}
-	if newInstant {
+		b.relink() // its actions still belong to the old instant
 		b.at = e.At
 		b.closeStep()
+	} else if b.linksChanged && e.Kind != tape.Links {
+		b.relink()
 	}
 }
 
+// addServerEvent handles an event of the group serverEvent. The meaning of e.N depends on the kind:
+//
+//	Boot             the size of the cluster
+//	Crash            the reason
+//	Pause            1 for a pause, and 0 for its end
+//	Links            a bit for each unreachable server
+//	Deliver          the number of the message
+//	Apply, Restore   the last index
 func (b *builder) addServerEvent(e *tape.Event) {
 	switch s := &b.servers[e.Server]; e.Kind {
 	case tape.Boot:
@@ -173,7 +179,11 @@ func (b *builder) addServerEvent(e *tape.Event) {
 	case tape.Change:
 		b.change(s, e.State)
 	case tape.Apply:
-		b.apply(s, e)
+		if b.playback.Real() {
+			b.applyReal(s, toIndex(e.N))
+		} else {
+			b.applyLab(s, toIndex(e.N), b.label(e.Text))
+		}
 	case tape.Restore:
 		s.restored = executed{server: s.id, index: toIndex(e.N), snapshot: true}
 		delete(b.executions, s.restored)

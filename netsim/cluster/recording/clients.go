@@ -26,7 +26,7 @@ type clientStep struct {
 	cluster.ClientStep
 	at        netsim.Time
 	delivered bool             // a reply causes it
-	open      []kv.Outstanding // the outstanding operations; steps share the list, so change it only through edit
+	open      []kv.Outstanding // the outstanding operations; steps share the array, so each change makes a copy
 	latest    *operation       // the last one that the client has begun, or nil
 }
 
@@ -132,12 +132,11 @@ func (b *builder) addTimerStep(c kv.ClientID) *clientStep {
 
 // awaitsReaction reports whether the current event can become the reaction of a step.
 func (b *builder) awaitsReaction(s *clientStep) bool {
-	isNewest := s.at == b.now                // of all servers and clients
-	sameInstant := s.at >= netsim.Time(b.at) // b.at is the time of the event
-	return isNewest && sameInstant && s.Request == nil && s.Result == nil
+	return b.isCurrent(s.at) && s.Request == nil && s.Result == nil
 }
 
-// edit returns the state of an operation for changes. Those to a finished one have no effect.
+// edit gives the step its own copy of the open operations, and returns the element for op. For a finished
+// operation, it returns a dummy.
 func (s *clientStep) edit(op *operation) *kv.Outstanding {
 	i := s.find(op)
 	if i < 0 {

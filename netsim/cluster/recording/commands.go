@@ -13,7 +13,12 @@ import (
 // usually gets the label of that text. But if a Propose links the entry to a client's operation, it gets the
 // encoded kv.Command of that operation, so that explanations and highlights find it.
 //
-// All logs share these slices, and nobody changes them. So the address of the first byte identifies one.
+//	source           text on the tape             Data without a Propose
+//	a lab            the printed command          cluster.LabelData of that text
+//	a real process   a byte for the kind, data    the data
+//
+// All logs share these slices, and nobody changes them. Each Propose gets a slice of its own, and two with equal
+// bytes may have different texts. So the address of the first byte identifies a command, and its contents do not.
 type commands struct {
 	labels   map[string][]byte   // by the text on the tape
 	proposed map[proposal][]byte // encoded commands; nil if the operation is unknown or ambiguous
@@ -89,7 +94,8 @@ func (b *builder) entry(e tape.Entry, i raft.Index) raft.Entry {
 	return made
 }
 
-// label returns the data of an entry with a command. All logs share it.
+// label returns the shared bytes for a text of the tape, or nil if the budget is used up. Those of a real process
+// still begin with the kind of the entry.
 func (b *builder) label(command string) []byte {
 	b.spend(1, len(command))
 	if b.exhausted() {

@@ -10,6 +10,8 @@ import (
 
 // Each message on the tape gets one row of track.flights, so its number is its row. A message that the
 // visualizer cannot show gets an empty row. A flight counts as lost until its Deliver follows.
+//
+// The tape numbers servers from 0, as in Message.To and in a serverSet. A flight has their IDs, which begin at 1.
 
 // send adds a message of a lab.
 func (b *builder) send(s *server, e *tape.Event) {
@@ -89,6 +91,11 @@ func (b *builder) infer(s *server, m *tape.Message, request *flight) {
 }
 
 // impliedRole returns the role and the leader of a server that sends m. Without evidence, it returns the present ones.
+// Only messages of its present term are evidence:
+//
+//	a reply to entries or to a snapshot   it follows the receiver, unless it is known to lead
+//	entries or a snapshot                 it leads, if its role is unknown
+//	a request for a vote                  it is a candidate, if its role is unknown and it has no leader
 func (s *server) impliedRole(m *tape.Message, request *flight) (role raft.Role, leader raft.ID) {
 	st := s.state
 	replicates := m.RPC != tape.RequestVote // only a leader sends entries and snapshots
@@ -106,8 +113,10 @@ func (s *server) impliedRole(m *tape.Message, request *flight) (role raft.Role, 
 }
 
 // entries returns the entries of an AppendEntries, from the log of its sender if that has them.
-func (b *builder) entries(st *state, m *tape.Message) (list []raft.Entry) {
-	// m.Terms has pairs of a term and a number of entries.
+//
+// m.Index is the index before them, and m.Terms has at least one pair of a term and a count. So Index 7 with the
+// Terms 2, 1, 3, 2 means entry 8 of term 2, and 9 and 10 of term 3. After a snapshot up to 5, they are st.log[2:5].
+func (b *builder) entries(st *state, m *tape.Message) []raft.Entry {
 	n := m.Count()
 	from := m.Index - int(st.snapshot.Index) // position of the first entry in st.log
 	withinLog := from >= 0 && from <= len(st.log)-n
@@ -115,13 +124,16 @@ func (b *builder) entries(st *state, m *tape.Message) (list []raft.Entry) {
 	if withinLog && st.log[from+n-1].Term == lastTerm {
 		return slices.Clip(st.log[from : from+n])
 	}
+	return b.entriesWithoutData(m, n)
+}
 
-	// The tape has only the terms of these entries.
+// entriesWithoutData makes the n entries of an AppendEntries from their terms. It returns nil if they exceed the budget.
+func (b *builder) entriesWithoutData(m *tape.Message, n int) []raft.Entry {
 	b.spend(n, 0)
 	if b.exhausted() {
 		return nil
 	}
-	list = make([]raft.Entry, 0, n)
+	list := make([]raft.Entry, 0, n)
 	for i := 0; i < len(m.Terms); i += 2 {
 		for range m.Terms[i+1] {
 			list = append(list, raft.Entry{Term: toTerm(m.Terms[i]), Index: toIndex(m.Index) + raft.Index(len(list)) + 1})

@@ -11,6 +11,9 @@ import (
 // This file handles the events Change and Apply. The tape has only states, but the simulation needs
 // effects too: saves for the disk that it shows while a server is down, and applies for the service.
 // The builder derives them from the difference between two states.
+//
+// A tape comes either from real processes or from a lab, which is a student's Raft. The first kind is exact. The
+// second may lack fields and hide no-ops, so changeLab and applyLab infer what is missing.
 
 // toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
 func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
@@ -34,10 +37,12 @@ func (b *builder) change(s *server, to *tape.State) {
 	s.commitUnknown = to.Commit < 0
 
 	st := b.edit(s)
+	before := st.hardState()
 	if b.playback.Real() {
-		b.changeReal(s, st, to)
+		b.addSave(s, before, b.changeReal(s, st, to))
+		s.saveCounts = append(s.saveCounts, s.saved) // for the events tape.Synced
 	} else {
-		b.changeLab(s, st, to)
+		b.addSave(s, before, b.changeLab(s, st, to))
 	}
 
 	if !s.commitUnknown {
@@ -55,8 +60,8 @@ func (b *builder) change(s *server, to *tape.State) {
 }
 
 // changeLab sets the term, the role, the vote and the log in st, the new state of a lab's server.
-func (b *builder) changeLab(s *server, st *state, to *tape.State) {
-	before := st.hardState()
+// It returns the change of the log as a save.
+func (b *builder) changeLab(s *server, st *state, to *tape.State) raft.Save {
 	if !s.termUnknown {
 		st.enterTerm(toTerm(to.Term))
 	}
@@ -69,12 +74,11 @@ func (b *builder) changeLab(s *server, st *state, to *tape.State) {
 	if appliedNowhere && base <= st.last() {
 		b.addApply(st, base)
 	}
-	b.addSave(s, before, b.changeLog(st, to))
+	return b.changeLog(st, to)
 }
 
-// changeReal is changeLab for a real process. It also counts the saves, for the events tape.Synced.
-func (b *builder) changeReal(s *server, st *state, to *tape.State) {
-	before := st.hardState()
+// changeReal is changeLab for a real process.
+func (b *builder) changeReal(s *server, st *state, to *tape.State) raft.Save {
 	if !s.termUnknown {
 		st.term = toTerm(to.Term) // its leader and its votes are recorded, so they need no reset
 	}
@@ -86,8 +90,7 @@ func (b *builder) changeReal(s *server, st *state, to *tape.State) {
 		save = raft.Save{Snapshot: st.snapshot, From: st.snapshot.Index + 1, Entries: slices.Clip(st.log)}
 		*b.remarks.add() = remark{kind: tape.Synced, synced: 1}
 	}
-	b.addSave(s, before, save)
-	s.saveCounts = append(s.saveCounts, s.saved)
+	return save
 }
 
 func (b *builder) changeRoleAndVote(s *server, st *state, to *tape.State) {
@@ -170,25 +173,18 @@ func (b *builder) isSameEntry(have *raft.Entry, e tape.Entry) bool {
 	return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, b.entry(e, have.Index).Data)
 }
 
-// apply handles an Apply. It ignores one that matches no unapplied entry of the log.
-func (b *builder) apply(s *server, e *tape.Event) {
-	if b.playback.Real() {
-		st := b.edit(s)
-		if i := toIndex(e.N); i > st.lastAppliedOrCompacted() && i <= st.last() {
-			b.addApply(st, i)
-			st.applied = i
-		}
-	} else if i, found := b.findApplied(s, toIndex(e.N), b.label(e.Text)); found {
-		st := b.edit(s)
-		b.addApply(st, i)
-		st.applied = i
-		st.commit = max(st.commit, i)
+// applyReal handles an Apply of a real process. It ignores one that matches no unapplied entry of the log.
+func (b *builder) applyReal(s *server, index raft.Index) {
+	if st := b.edit(s); index > st.lastAppliedOrCompacted() && index <= st.last() {
+		b.addApply(st, index)
+		st.applied = index
 	}
 }
 
-// findApplied returns the index in a lab's log of an applied command. It is higher than the reported index
-// if the Raft hides no-ops from its service.
-func (b *builder) findApplied(s *server, reported raft.Index, label []byte) (index raft.Index, found bool) {
+// applyLab applies and commits a lab's log up to the next entry with a label, if there is one. If the Raft hides
+// no-ops from its service, that entry comes after the reported index: in the log no-op, x, y, the service
+// reports x at index 1, and the search finds it at index 2.
+func (b *builder) applyLab(s *server, reported raft.Index, label []byte) {
 	const maxNoOps = 1000
 	const comparisonsPerCopy, bytesPerCopy = 16, 1024 // the budget counts copies of entries, and a comparison costs less
 
@@ -202,13 +198,16 @@ func (b *builder) findApplied(s *server, reported raft.Index, label []byte) (ind
 
 	for i := first; i <= last; i++ {
 		if b.hasLabel(st.entryAt(i), label) {
-			return i, true
+			st = b.edit(s)
+			b.addApply(st, i)
+			st.applied = i
+			st.commit = max(st.commit, i)
+			return
 		}
 		if compared := i - first + 1; compared%comparisonsPerCopy == 0 {
 			b.spend(1+len(label)/bytesPerCopy, 0)
 		}
 	}
-	return 0, false
 }
 
 // addApply adds the effect that applies the next entries of a log, up to last. It does not change st.

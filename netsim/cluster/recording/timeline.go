@@ -33,6 +33,11 @@ type timeline struct {
 // closeStep keeps further events out of the newest step.
 func (t *timeline) closeStep() { t.openStep = raft.None }
 
+// isCurrent reports whether the step with this time is the newest, and not earlier than the current event of the tape.
+func (t *timeline) isCurrent(step netsim.Time) bool {
+	return step == t.now && step >= netsim.Time(t.at)
+}
+
 // nextTime closes the newest step, and returns the time for a new step or action.
 func (t *timeline) nextTime() netsim.Time {
 	t.closeStep()

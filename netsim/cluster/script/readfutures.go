@@ -46,7 +46,7 @@ func (f *file) readBranching(line string) (handled bool, err *Error) {
 	case word == "future":
 		err = f.readFuture(&p, first)
 	case word == "needs" && strings.HasPrefix(strings.ToLower(line[first.off:])+" ", formatWords): // without its quotes
-		first.text += " " + p.tail()
+		first.text += " " + p.tail() // readFormat expects the phrase in one token, as if it were quoted
 		err = f.readFormat(&p, first)
 	case strings.HasPrefix(strings.ToLower(first.text), formatWords):
 		err = f.readFormat(&p, first)
@@ -65,6 +65,8 @@ func (f *file) readBranching(line string) (handled bool, err *Error) {
 //
 //	typed:     > future 2:"plan: B" from 1 at 1.5 s
 //	standard:  future 2 "plan: B" from 1 at 1.5s
+//
+// All offsets count bytes of the typed line. The form keeps them, so that an error has the typed column.
 func branchingForm(line string) *form {
 	f := &form{typed: line}
 	chars := stripMarkup(appendCharacters(nil, line))
@@ -77,15 +79,12 @@ func branchingForm(line string) *form {
 	for i, c := range chars {
 		inName := nameStart <= c.at && c.at < nameEnd
 		separates := isGap(c.r) || c.r == ':'
-		if inName || !separates {
+		switch {
+		case inName || !separates:
 			f.add(line[c.at:c.end()], c.at)
-			continue
-		}
-		if invisible(c.r) {
-			continue
-		}
-		splitsTime := i > 0 && isDigit(chars[i-1].r) && startsWithUnit(line[c.end():])
-		if !splitsTime {
+		case invisible(c.r): // dropped
+		case i > 0 && isDigit(chars[i-1].r) && startsWithUnit(line[c.end():]): // dropped, as in "1.5 s"
+		default:
 			f.add(" ", c.at)
 		}
 	}

@@ -29,11 +29,9 @@ func isHeader(line string) bool {
 // An error means that the line is meant as a row, but has a mistake.
 func parseRow(line string) (row logrows.Row, isRow bool, err error) {
 	row, err = logrows.Line(line)
-	isRow = row.ID != raft.None
-	if err != nil {
-		isRow = isMeantAsRow(line, err)
-	}
-	if !isRow || isHeader(line) {
+	isValid := err == nil && row.ID != raft.None
+	isFaulty := err != nil && isMeantAsRow(line, err)
+	if (!isValid && !isFaulty) || isHeader(line) {
 		return logrows.Row{}, false, nil
 	}
 	return row, true, err
@@ -41,6 +39,8 @@ func parseRow(line string) (row logrows.Row, isRow bool, err error) {
 
 // isMeantAsRow decides who explains a line that package logrows refuses with err. That package has the
 // better error for "S1: 1 x", and the parser has it for "log s1 1 x".
+//
+// The sign of a row is its punctuation, or an empty cell before an entry (ErrHole). After "log", only a bracket counts.
 func isMeantAsRow(line string, err error) bool {
 	if errors.Is(err, logrows.ErrLabel) { // a heading, or a label that names no single server
 		return true

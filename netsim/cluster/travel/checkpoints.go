@@ -14,6 +14,7 @@ import (
 // a seek, so that the next step back is fast. All of them share one budget of memory. If they exceed it,
 // trimCheckpoints drops some, and a seek then replays more events.
 
+// keepEvery must be a multiple of nearEvery, or isCheckpointEvent would miss lasting checkpoints.
 const (
 	// keepEvery is the number of events between checkpoints, before any is dropped.
 	keepEvery = 4096
@@ -112,9 +113,16 @@ func (r *Run) restore(f *Future, from *checkpoint) *cursor {
 	return r.newCursor(f, s)
 }
 
-// takeCheckpoint takes a checkpoint at a cursor if one is due. It is a lasting one only if the future has
-// none that late. Otherwise the cursor is a replay, which has its own copy of all entries since its start.
-// Its checkpoints would keep that copy alive, so they are only nearby ones.
+// isCheckpointEvent reports whether an event on the way to t may get a checkpoint. Such events are denser just
+// before the target of a seek, because the user often steps back from there.
+func (r *Run) isCheckpointEvent(event netsim.EventID, t *target) bool {
+	closeToTarget := event%stepEvery == 0 && r.seek != nil && t.Events-event < nearEvery
+	return closeToTarget || event%nearEvery == 0
+}
+
+// takeCheckpoint runs after each event that isCheckpointEvent selects, and takes a checkpoint if one is due. It is
+// a lasting one only if the future has none that late. Otherwise the cursor is a replay, which has its own copy of
+// all entries since its start. Its checkpoints would keep that copy alive, so they are only nearby ones.
 func (r *Run) takeCheckpoint(c *cursor, t *target) {
 	if r.journalOnly() {
 		return
@@ -153,6 +161,7 @@ func (r *Run) newCheckpoint(c *cursor) *checkpoint {
 
 // wantsNearbyCheckpoint reports whether the cursor is the playhead, at an event that should have a
 // checkpoint and has none.
+// During a seek, these are the events near its target. Otherwise they are the multiples of keepEvery.
 func (r *Run) wantsNearbyCheckpoint(c *cursor, t *target) bool {
 	event := c.session.Events()
 	due := event%keepEvery == 0

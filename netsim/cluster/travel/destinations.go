@@ -21,9 +21,9 @@ func (r *Run) DragTo(t netsim.Time, events int) {
 		from = max(from, now)
 	}
 	end := r.End()
-	timePerEvent := end.At / netsim.Time(end.Events)
-	fitsBudget := t-from <= timePerEvent*netsim.Time(events)
-	if t >= end.At || fitsBudget {
+	timePerEvent := end.At / netsim.Time(end.Events) // on average; a run has at least one event
+	reach := timePerEvent * netsim.Time(events)      // the time that so many events cover
+	if t >= end.At || t-from <= reach {
 		r.SeekTime(t)
 		return
 	}
@@ -78,13 +78,21 @@ func (r *Run) Switch(f *Future) {
 	if r.seek != nil {
 		to = r.seek.Moment
 	}
+	r.enter(f, counterpart(to, r.Parting(f, r.Current()), f.newest()))
+}
 
-	// After the parting, an event number of the current future means nothing in f. Only the time counts.
-	if parting := r.Parting(f, r.Current()); to.At > parting.At || !to.Before(parting) {
-		to = afterAllEventsAt(to.At)
+// counterpart translates a moment into another future, which shares the events up to parting, and ends at end.
+// Later event numbers mean nothing there, so only the time counts. With the parting {40, 2s} and the end {90, 5s}:
+//
+//	{30, 1s}   stays
+//	{60, 3s}   becomes the moment after all events at 3s
+//	{80, 6s}   becomes the end
+func counterpart(m, parting, end Moment) Moment {
+	if isShared := m.At <= parting.At && m.Before(parting); !isShared {
+		m = afterAllEventsAt(m.At)
 	}
-	if end := f.newest(); end.earlierInTime(to) {
-		to = end
+	if end.earlierInTime(m) {
+		return end
 	}
-	r.enter(f, to)
+	return m
 }

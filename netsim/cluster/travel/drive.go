@@ -19,7 +19,7 @@ const (
 type trip struct {
 	run    *Run
 	cursor *cursor
-	target *target // belongs to the caller; after the start, only overshoot changes it
+	target *target // belongs to the caller; corrected for the next cursor whenever cursor.overshot is set
 	budget *int    // events that the caller may still spend
 
 	// future receives the new events. It is an ancestor of the cursor's future until their fork is found.
@@ -60,6 +60,7 @@ func (p *trip) findFuture() {
 }
 
 // advance moves the cursor by at most one event.
+// Of the things that are due at the cursor, a fork comes first, then a step of the plan, then an event of the world.
 func (p *trip) advance() outcome {
 	c, t := p.cursor, p.target
 	s := c.session
@@ -84,12 +85,11 @@ func (p *trip) advance() outcome {
 	}
 
 	stepIsDue := len(ahead) > 0 && s.Due(&ahead[0])
-	switch {
-	case hasAllEvents && s.Now() == t.At:
-		return arrived
-	case stepIsDue: // even with all events, because the session may skip the step, and the clock then goes on
+	atTarget := hasAllEvents && s.Now() == t.At
+	if stepIsDue && !atTarget { // even with all events, because the session may skip the step, and the clock then goes on
 		return p.performStep()
-	case hasAllEvents:
+	}
+	if hasAllEvents {
 		return arrived
 	}
 	return p.stepWorld()
@@ -104,10 +104,9 @@ func (p *trip) performStep() outcome {
 	if performed := s.Perform(); !performed {
 		return onTheWay
 	}
-	if passesTarget {
-		corrected := *p.target
-		corrected.At = s.Now()
-		p.overshoot(corrected)
+	if passesTarget { // afterEvent still records the event, and then returns needsNewCursor
+		p.target.At = s.Now()
+		p.cursor.overshot = true
 	}
 	const significant = true // like every action
 	return p.afterEvent(significant)
@@ -125,17 +124,12 @@ func (p *trip) stepWorld() outcome {
 
 	if p.target.atEvent {
 		// That event never comes. The search for it has consumed the timers of paused servers ahead of the clock.
-		p.overshoot(target{Moment: p.cursor.moment()})
+		*p.target = target{Moment: p.cursor.moment()}
+		p.cursor.overshot = true
 		return needsNewCursor
 	}
 	s.Wait(p.target.At)
 	return arrived
-}
-
-// overshoot gives up a cursor that has gone too far, and sets the target for the cursor that replaces it.
-func (p *trip) overshoot(corrected target) {
-	*p.target = corrected
-	p.cursor.overshot = true
 }
 
 // mustStop reports whether the cursor is at its target, or cannot get any nearer.
@@ -165,7 +159,7 @@ func (p *trip) afterEvent(significant bool) outcome {
 	if p.shouldObserve(significant) {
 		r.observe(c, p.future)
 	}
-	if p.shouldKeepCheckpoint() {
+	if r.isCheckpointEvent(c.session.Events(), p.target) {
 		r.takeCheckpoint(c, p.target)
 		if c.session.Events() == cloneTestEvent {
 			r.observe(c, p.future)
@@ -192,14 +186,4 @@ func (p *trip) shouldObserve(significant bool) bool {
 		return false
 	}
 	return significant || s.Events() >= known.Events+observeEvents || s.Now().Sub(known.At) >= observeTime
-}
-
-// shouldKeepCheckpoint reports whether a checkpoint is due. They are denser just before the target of a
-// jump, because the user often steps back from there.
-func (p *trip) shouldKeepCheckpoint() bool {
-	events := p.cursor.session.Events()
-	if events%nearEvery == 0 {
-		return true
-	}
-	return events%stepEvery == 0 && p.run.seek != nil && p.target.Events-events < nearEvery
 }

@@ -19,6 +19,9 @@ import (
 //
 // A future normally does not store random faults, because Run.plan adds them again at the end of their
 // instants. It stores those at the instant of the change, whose order with the action must stay fixed.
+//
+// Step.Event places a step within its instant: it waits for that many events, and 0 means the start of the instant.
+// A change renumbers all later events. So earlier steps keep their numbers, and later steps lose them.
 
 // origin is the source of a step in a plan.
 type origin uint8
@@ -70,8 +73,9 @@ func (r *Run) stepsWith(a script.Action) (earlier, later []plannedStep) {
 	isStored := func(st plannedStep) bool { return st.origin != fromSchedule || st.At == now.At }
 
 	earlier = stepsWhere(plan[:taken], isStored)
+	// A step from another run may name an event that this run has not reached. It must still precede the action.
 	for i := range earlier {
-		earlier[i].Event = min(earlier[i].Event, now.Events) // a step from another run may not have reached its event
+		earlier[i].Event = min(earlier[i].Event, now.Events)
 	}
 	action := script.Step{At: now.At, Event: now.Events, Action: r.head.session.Pin(a)}
 	earlier = append(earlier, plannedStep{action, fromUser})
@@ -85,7 +89,9 @@ func (r *Run) stepsWith(a script.Action) (earlier, later []plannedStep) {
 func (r *Run) stepsWithout(index int, at netsim.Time) (earlier, later []plannedStep) {
 	plan := r.planWithOrigins()
 	omitted := plan[index]
-	isStored := func(st plannedStep) bool { return st.origin != fromSchedule || (omitted.Event != 0 && st.At == at) }
+	// If it had a fixed place among the events of its instant, the random faults of that instant keep their order too.
+	hadFixedPlace := omitted.Event != 0
+	isStored := func(st plannedStep) bool { return st.origin != fromSchedule || (hadFixedPlace && st.At == at) }
 
 	earlier = stepsWhere(plan[:index], isStored)
 	later = stepsWhere(plan[index+1:], func(st plannedStep) bool { return isStored(st) && !script.Commentary(st.Action) })

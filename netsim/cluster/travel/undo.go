@@ -22,16 +22,19 @@ func (r *Run) Undo() bool {
 	return false
 }
 
-// omit enters a future without the step at a place of the plan, which happens at moment m. It prefers
-// an existing future, and returns false if there is no room for a new one.
+// omit enters a future without the step at a place of the plan, which happens at moment m. It takes the first of:
+//   - the parent, if ActAlone has made the current future with this step, because the parent has the steps that it dropped
+//   - another future that has the remaining steps
+//   - a new future that forks at m; omit returns false if there is no room for it
 func (r *Run) omit(place int, m Moment) bool {
 	old := r.Current()
 	next := newFuture(r.stepsWithout(place, m.At))
 	existing := slices.IndexFunc(r.futures, func(f *Future) bool {
 		return f != old && equalApartFromCommentary(f.steps, next.steps, m)
 	})
+	undoesActAlone := old.alone && old.fork == m && old.parent != nil
 	switch {
-	case old.alone && old.fork == m && old.parent != nil: // the step is that of ActAlone
+	case undoesActAlone:
 		next = old.parent
 	case existing >= 0:
 		next = r.futures[existing]
@@ -43,7 +46,8 @@ func (r *Run) omit(place int, m Moment) bool {
 	}
 	r.enter(next, m)
 
-	// Several calls in a row leave no empty futures behind.
+	// Several calls in a row leave no empty futures behind. A future is empty if it ends at its fork, and has
+	// nothing left to compute. One with a name or a child stays.
 	isEmpty := old.end == old.fork && !old.incomplete()
 	if isEmpty && old.name == "" && r.futures.latestChild(old) == nil {
 		r.futures = r.futures.without(old)
@@ -56,7 +60,8 @@ func (r *Run) omit(place int, m Moment) bool {
 func equalApartFromCommentary(steps, wanted []script.Step, m Moment) bool {
 	shared := script.SharedSteps(steps, wanted)
 	rest := slices.DeleteFunc(slices.Clone(steps[shared:]), func(st script.Step) bool {
-		return st.At >= m.At && st.Event == 0 && script.Commentary(st.Action)
+		ofScenario := st.Event == 0 // a step of the user has an event number
+		return ofScenario && st.At >= m.At && script.Commentary(st.Action)
 	})
 	return shared+len(rest) == len(wanted) && script.SharedSteps(rest, wanted[shared:]) == len(rest)
 }

@@ -24,7 +24,7 @@ import (
 //	round 1   The AppendEntries arrives. release starts the write, and holds the reply back.
 //	round 2   The write has ended. The node gets Saved, and release sends the reply.
 type loop struct {
-	*server
+	*server // the settings, and the state that other goroutines share (server.go)
 
 	// The machines, with the effects of their last steps.
 	node        core.Node
@@ -229,7 +229,7 @@ func (l *loop) deliver(m *message) {
 	if l.Record {
 		l.setClock(time.Now()) // the message may be younger than the round
 	}
-	acknowledged := l.acknowledged.Load() // only a notice from before the step proves a loss
+	earlierNotice := l.acknowledged.Load() // one that arrives during the step proves no loss
 	slow := l.saves.writing && l.now.Sub(l.saves.writeBegan) >= l.Timing.Heartbeat
 	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
 
@@ -239,7 +239,7 @@ func (l *loop) deliver(m *message) {
 	case *raft.AppendEntries:
 		l.leaderCommit = max(l.leaderCommit, msg.Commit)
 		for _, s := range l.out.Sends {
-			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && acknowledged != nil && acknowledged.provesLoss(msg, reply) {
+			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && earlierNotice != nil && earlierNotice.provesLoss(msg, reply) {
 				l.retire()
 			}
 		}
@@ -247,8 +247,10 @@ func (l *loop) deliver(m *message) {
 }
 
 // release lets the effects of a round leave the process.
+// Two orders matter:
+//   - The record is flushed first, so that it explains all effects even if the process is killed.
+//   - publish may replace links, so it precedes the messages.
 func (l *loop) release() {
-	// The record comes first, so that it explains all effects even if the process is killed.
 	if l.saves.canWrite() || len(l.sends)+len(l.responses) > 0 {
 		if err := l.record.Flush(); err != nil {
 			l.Log.Warn("the record ends here; the server continues", "reason", err)
@@ -260,9 +262,13 @@ func (l *loop) release() {
 		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.saves.waitingBytes>>20))
 	}
 
-	l.publish() // it may replace links, so it precedes the messages
+	l.publish()
 	l.watchFollower()
+	l.sendReady()
+}
 
+// sendReady sends the messages whose saves are durable, and all responses.
+func (l *loop) sendReady() {
 	isDurable := func(s send) bool { return s.After <= l.saves.durable }
 	for _, s := range l.sends {
 		if isDurable(s) {

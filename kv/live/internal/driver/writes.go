@@ -23,29 +23,25 @@ const superseded = "the session has already used a higher sequence number"
 // duplicate. For example, an Append fills the store, and its reply is lost. The retry no longer fits, but must
 // get OK. So update refuses a write only after the service has proposed it, and withdraws that proposal.
 func (l *loop) update(r *request) {
-	status, reason := l.checkStoreLimit(r)
-	if status == kv.OK && l.mayExceedValueLimit(r) {
-		size := kvserver.ValueSize(l.service, r.Key)
-		l.submit() // the exact check needs all earlier writes in the log
-		status, reason = l.checkValueLimit(r, size)
-	}
+	sizeStatus, sizeReason := l.checkSize(r)
 
 	client := clientOf(r.Session.Index())
 	old, hasOld := l.pending[client]
-	if hasOld {
-		switch {
-		case old.Session != r.Session: // rare: two sessions have the same ClientID
-			l.respond(r, kv.Busy, overloaded)
-			return
-		case old.Seq > r.Seq:
-			l.respond(r, wire.Superseded, superseded)
-			return
-		case old.conn != r.conn || old.Tag != r.Tag:
-			l.respond(&old, kv.Lost, "") // r takes its place
-		}
+	switch {
+	case !hasOld:
+	case old.Session != r.Session: // rare: two sessions have the same ClientID
+		l.respond(r, kv.Busy, overloaded)
+		return
+	case old.Seq > r.Seq:
+		l.respond(r, wire.Superseded, superseded)
+		return
+	case old.conn != r.conn || old.Tag != r.Tag:
+		l.respond(&old, kv.Lost, "") // r takes its place
 	}
 	inProgress := hasOld && old.Seq == r.Seq
 
+	// forward puts r into l.pending, and steps the service. It turns a reply of the service into a
+	// response, and adds a proposal to l.proposals.
 	out := l.forward(client, r)
 	switch ignored := len(out.Proposals) == 0; {
 	case len(out.Replies) > 0: // a duplicate; it has its response already
@@ -53,13 +49,23 @@ func (l *loop) update(r *request) {
 	case ignored:
 		delete(l.pending, client)
 		l.respond(r, wire.Superseded, superseded)
-	case status != kv.OK:
+	case sizeStatus != kv.OK:
 		delete(l.pending, client)
-		l.respond(r, status, reason)
+		l.respond(r, sizeStatus, sizeReason)
 		l.withdrawLastProposal()
 	default:
 		l.proposed += len(r.Value)
 	}
+}
+
+// checkSize returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
+func (l *loop) checkSize(r *request) (status kv.Status, reason string) {
+	if status, reason = l.checkStoreLimit(r); status != kv.OK || !l.mayExceedValueLimit(r) {
+		return status, reason
+	}
+	size := kvserver.ValueSize(l.service, r.Key)
+	l.submit() // the exact check needs all earlier writes in the log
+	return l.checkValueLimit(r, size)
 }
 
 // withdrawLastProposal drops a proposal before the node sees it, and tells the service that it was refused.

@@ -61,6 +61,12 @@ func newDriver() any {
 
 // call drives a client machine for one request. The machine chooses the servers and the
 // times of the tries. All methods in this file but notify run on the goroutine of Call.
+//
+// For example, with a follower S1 and a leader S2:
+//
+//	the machine gets   it asks for   the call
+//	Invoke             a try at S1   opens a connection, and sends after the event connected
+//	NotLeader, S2      a try at S2   sends, and returns the response OK, which the machine never sees
 type call struct {
 	*driver
 	ctx     context.Context // of the caller
@@ -251,7 +257,8 @@ func (k *call) step(ev kv.ClientEvent) {
 	}
 }
 
-// send sends the current try, or lets it wait for a connection.
+// send makes an endpoint the target, and sends the request there. It sends nothing while there is no connection,
+// or while an earlier try may still be answered. Only a try that leaves adds to inDoubt.
 func (k *call) send(to raft.ID) {
 	c := k.client
 	c.mu.Lock()
@@ -263,10 +270,13 @@ func (k *call) send(to raft.ID) {
 		return
 	}
 	e.conn.Shared.Store(len(c.calls) > 1)
-	if k.sentRecently(e) {
-		return
+	if !k.sentRecently(e) {
+		k.transmit(e)
 	}
+}
 
+// transmit queues the request on the connection of e, and counts the try. The caller holds Client.mu.
+func (k *call) transmit(e *endpoint) {
 	if queued := e.conn.Send(&k.request); queued { // otherwise the try times out
 		k.unanswered[e] = sentTry{e.conn, time.Now()}
 		k.inDoubt++
