@@ -32,7 +32,7 @@ func isSingleTest(name string) bool {
 }
 
 // interrupt lets c1 start an operation, and cuts it off with the loss of a request or a reply.
-func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).wait(105, 120) }
+func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).awaitFailedRPC() }
 
 func singleBasic(p *plan) {
 	p.complete(c1, job.Get, job.Stale, job.Get, job.Append, job.Get, job.Put, job.Append, job.Stale, job.Get)
@@ -50,12 +50,12 @@ func singleRetry(p *plan) {
 
 func singleConcurrent(p *plan) {
 	p.crowd(job.Append, job.Get, job.Append)
-	p.set(job.Stall, 40).set(job.Load, 20).wait(3000, 4000).set(job.Stall, 0).settle()
+	p.stallPercent(40).loadEvery(20*ms).wait(3000*ms, 4000*ms).stallPercent(off).settle()
 }
 
 func lockBasic(p *plan) {
-	p.complete(c1, job.Acquire).set(job.Acquire, c2).wait(500, 600).complete(c1, job.Unlock).complete(c2)
-	p.set(job.Acquire, c1).wait(500, 600).complete(c2, job.Unlock).complete(c1, job.Unlock).complete(c2, job.Acquire, job.Unlock)
+	p.complete(c1, job.Acquire).enqueue(c2, job.Acquire).wait(500*ms, 600*ms).complete(c1, job.Unlock).complete(c2)
+	p.enqueue(c1, job.Acquire).wait(500*ms, 600*ms).complete(c2, job.Unlock).complete(c1, job.Unlock).complete(c2, job.Acquire, job.Unlock)
 }
 
 func lockRetry(p *plan) {
@@ -64,11 +64,11 @@ func lockRetry(p *plan) {
 		p.interrupt(job.LoseReply, job.Acquire).reach(c1, everyone).complete(c1, job.Unlock)
 	}
 	// c1 gets ErrMaybe, but c2 has taken the lock.
-	p.interrupt(job.LoseRequest, job.Acquire).complete(c2, job.Acquire).reach(c1, everyone).wait(1000, 1200)
+	p.interrupt(job.LoseRequest, job.Acquire).complete(c2, job.Acquire).reach(c1, everyone).wait(1000*ms, 1200*ms)
 	p.complete(c2, job.Unlock).complete(c1, job.Unlock)
 	// c1 gets ErrMaybe for its release when c2 holds the lock, and must leave it to c2.
-	p.complete(c1, job.Acquire).interrupt(job.LoseReply, job.Unlock).complete(c2, job.Acquire).reach(c1, everyone).wait(1000, 1200)
-	p.set(job.Acquire, c3).wait(1000, 1200).complete(c2, job.Unlock).complete(c3, job.Unlock).complete(c1)
+	p.complete(c1, job.Acquire).interrupt(job.LoseReply, job.Unlock).complete(c2, job.Acquire).reach(c1, everyone).wait(1000*ms, 1200*ms)
+	p.enqueue(c3, job.Acquire).wait(1000*ms, 1200*ms).complete(c2, job.Unlock).complete(c3, job.Unlock).complete(c1)
 	for _, loss := range []job.Op{job.LoseReply, job.LoseRequest} {
 		p.complete(c1, job.Acquire).interrupt(loss, job.Unlock).reach(c1, everyone).complete(c1).complete(c2, job.Acquire, job.Unlock)
 	}

@@ -1,0 +1,94 @@
+package mitlab
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// randomTest is the run that --for, --loss and --faults describe.
+const randomTest = "random"
+
+// mostRandomCommands limits the load of that run, because a solution encodes its whole log for each command.
+const mostRandomCommands = 600
+
+// randomRun appends a steady load, and the faults that `raftarium run` would draw for the same settings.
+func (p *plan) randomRun(cfg script.Config) {
+	p.loadEvery(max(cfg.For, time.Minute) / mostRandomCommands)
+	p.set(job.Loss, int(cfg.Loss))
+
+	var now time.Duration
+	longestWait := max(cfg.For/30, time.Second) // a reduction can remove steps, but cannot shorten them
+	waitUntil := func(at time.Duration) {
+		for now < at {
+			length := min(at-now, longestWait)
+			p.add(job.Step{Op: job.Wait, Then: length})
+			now += length
+		}
+	}
+
+	faults := cluster.Schedule(cfg)
+	slices.SortStableFunc(faults, func(a, b script.Step) int { return cmp.Compare(a.At, b.At) })
+	for _, f := range faults {
+		waitUntil(f.At.Duration().Truncate(ms))
+		p.addFault(f.Action)
+	}
+	waitUntil(cfg.For)
+	p.expectCommit()
+}
+
+// addFault appends the steps for an action of cluster.Schedule.
+func (p *plan) addFault(a script.Action) {
+	switch a := a.(type) {
+	case script.Crash:
+		p.onTarget(job.Crash, a.Servers)
+	case script.Restart:
+		p.onTarget(job.Restart, a.Servers)
+	case script.Pause:
+		p.onTarget(job.Pause, a.Servers)
+	case script.Resume:
+		p.onTarget(job.Resume, a.Servers)
+	case script.Isolate:
+		p.onTarget(job.Split, a.Servers)
+	case script.Partition:
+		var side script.Target
+		for _, member := range a.Groups[0] {
+			side.IDs = append(side.IDs, member.Server)
+		}
+		p.onTarget(job.Split, side)
+	case script.Bridge:
+		// Two halves reach only the bridge. If that is S2 of five servers, they are S1 and S3, and S4 and S5.
+		others := slices.DeleteFunc(script.FirstServers(p.servers), func(id raft.ID) bool { return id == a.Server })
+		left, right := setOf(others[:p.servers/2]...), setOf(others[p.servers/2:]...)
+		p.add(cutStep(left, right), cutStep(right, left))
+	case script.Cut:
+		p.add(cutStep(setOf(a.From.Server), setOf(a.To.Server)))
+	case script.Heal:
+		p.heal()
+	case script.Loss: // the schedule only ends the loss
+		p.lossPercent(off)
+	}
+}
+
+// onTarget appends a step for some servers. If the target is the leader, it becomes bit 0 of a set that counts from there.
+func (p *plan) onTarget(op job.Op, t script.Target) {
+	const leaderID = 1
+	ids := t.Resolve(script.FirstServers(p.servers), leaderID)
+	p.add(job.Step{Op: op, Servers: setOf(ids...), FromLeader: t.Leader})
+}
+
+// cutStep cuts the links from one set of servers to another, in that direction.
+func cutStep(from, to int) job.Step { return job.Step{Op: job.Cut, Servers: from, N: to} }
+
+// setOf returns a set of servers in which S1 is bit 0.
+func setOf(ids ...raft.ID) (set int) {
+	for _, id := range ids {
+		set |= 1 << (id - 1)
+	}
+	return set
+}
