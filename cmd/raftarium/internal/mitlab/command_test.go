@@ -68,7 +68,7 @@ func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
 			must(0, os.WriteFile(name, []byte(strings.ReplaceAll(string(must(os.ReadFile(name))), "s.node.Snapshot(", "println(")), 0o666))
 		}
 		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
-		r.selectPackage()
+		r.setTarget(r.findTarget())
 		if r.skips(restoreTest) == written {
 			t.Errorf("with snapshots %v, skips is %v", written, written)
 		}

@@ -79,7 +79,7 @@ func TestATesterThatOurFilesDoNotFitIsNotBlamedOnTheStudent(t *testing.T) {
 func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestMove")
 	r.CoursePackage = "shardkv"
-	r.selectPackage()
+	r.setTarget(r.findTarget())
 	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress", "--seeds 20")
 	t.Setenv("BUG", "lost-reply")
 	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 4 (kvraft/", " of group 7 (kvraft/",
@@ -102,7 +102,7 @@ func TestAGroupWithTheGIDOfARemovedOneIsNew(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	r := variant(t, withVersions(t)+"/shardkv", "shardkv", "TestRejoin")
 	r.CoursePackage = "shardkv"
-	r.selectPackage()
+	r.setTarget(r.findTarget())
 	expectReport(t, r, 0, "checked 3 Raft groups", "linearizability")
 	t.Setenv("BUG", "restart")
 	expectReport(t, r, 3, "persistence", "in group 7, ")
@@ -149,7 +149,7 @@ func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
 func TestOurLatencySparesTheControllerAndIsReported(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestDeadline")
 	r.CoursePackage = "shardkv"
-	r.selectPackage()
+	r.setTarget(r.findTarget())
 	expectReport(t, r, 0)
 	t.Setenv("BUG", "hurried-clerk")
 	expectReport(t, r, 8, "the clerk is late", "latency  lab has delayed the requests of clients by up to 20ms")

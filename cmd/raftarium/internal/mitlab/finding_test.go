@@ -60,7 +60,7 @@ func TestTheWordsOfAFindingDecideNothing(t *testing.T) {
 func TestTheStackAndTheMessageOfAPanicDecideItsLayer(t *testing.T) {
 	tree := &build.Tree{Root: "/lab", Raft: "raft"}
 	service := &runner{Options: Options{Tree: tree}}
-	lock := &runner{Options: Options{Tree: tree}, single: "kvsrv/lock", service: build.Service{Package: "kvsrv"}}
+	lock := &runner{Options: Options{Tree: tree}, target: target{lockOnServer, "kvsrv/lock", build.Service{Package: "kvsrv"}}}
 	for _, c := range []struct {
 		r                    *runner
 		message, file, layer string

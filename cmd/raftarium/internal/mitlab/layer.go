@@ -3,119 +3,29 @@ package mitlab
 import (
 	"path"
 	"slices"
-	"strings"
 
-	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// inServiceFolder reports whether the user has named the folder of the service, or that of its
-// rsm after the clerk is written.
-func (o *Options) inServiceFolder() bool {
-	s := o.Tree.Service()
-	return o.Tree.Given != o.Tree.Raft && (o.Tree.Given == s.Package || path.Dir(o.Tree.Given) == s.Package && s.Written)
-}
+// A layer is a part of the student's code: the Raft, the service, or the lock. This file decides which layer a report
+// blames for a failure. In doubt, it blames none.
 
-// defaultTests returns our tests for the folder that the user has named.
-func (o *Options) defaultTests() []string {
-	switch server, lock := o.Tree.Single(); {
-	case o.Tree.Given == lock:
-		return NamesOf(lockSuite())
-	case o.Tree.Given == server || path.Dir(o.Tree.Given) == server:
-		return NamesOf(singleSuite())
-	case o.inServiceFolder():
-		return NamesOf(ServiceSuite())
-	}
-	return Names()
-}
+// noLayer omits the row "layer" from a report, whereas judge.UnknownLayer says there that lab cannot tell.
+const noLayer = ""
 
-// singlePackage returns the package of the single server or of its lock if the tests need it, and otherwise "".
-func (o *Options) singlePackage() string {
-	server, lock := o.Tree.Single()
-	tests := o.Tests
-	if slices.Contains(tests, randomTest) {
-		tests = o.defaultTests()
-	}
+// failedLayer returns the layer in which a run has failed.
+func (r *runner) failedLayer(o *outcome) string {
 	switch {
-	case o.CoursePackage != "" && o.CoursePackage != server && o.CoursePackage != lock:
-	case o.CoursePackage != "":
-		return o.CoursePackage
-	case slices.ContainsFunc(tests, isLockTest):
-		return lock
-	case slices.ContainsFunc(tests, isSingleTest):
-		return server
+	case resultOf(o) == NotJudged:
+		return noLayer
+	case r.target.withoutRaft():
+		return r.serverOrLock(o)
+	case r.runsOnlyRaft(o.spec):
+		return judge.RaftLayer
 	}
-	return ""
-}
-
-// testsService reports whether a test runs the key-value service, and observes its clerks.
-func (r *runner) testsService(test string) bool {
-	return r.single != "" || isServiceTest(test) || r.serviceSelected && !slices.Contains(Names(), test)
-}
-
-// testsLock reports whether a test uses the lock on the single server.
-func (r *runner) testsLock(test string) bool {
-	return isLockTest(test) || !isSingleTest(test) && r.single != "" && r.single != r.service.Package
-}
-
-// selectPackage returns the package that the tests need.
-func (r *runner) selectPackage() string {
-	if r.single = r.singlePackage(); r.single != "" {
-		r.service.Package, _ = r.Tree.Single()
-		r.Config.Servers = 1
-		return r.single
-	}
-	r.service = r.Tree.Service()
-	if r.CoursePackage != "" {
-		if r.sharded = r.Tree.IsSharded(r.CoursePackage); r.sharded {
-			r.service = build.Service{Package: r.CoursePackage}
-		}
-		r.serviceSelected = r.sharded || r.Tree.IsService(r.CoursePackage)
-		return r.CoursePackage
-	}
-	r.serviceSelected = r.inServiceFolder()
-	if slices.ContainsFunc(r.Tests, r.testsService) {
-		return r.service.Package
-	}
-	return r.Tree.Raft
-}
-
-// memoryTests begins the names of the course's tests that measure the memory of the single server.
-const memoryTests = "TestMem"
-
-// skips reports whether a test needs snapshots that the student has not written, or measures memory.
-func (r *runner) skips(test string) bool {
-	return test == snapshotTest && !r.Tree.Snapshots() || test == restoreTest && !r.service.Snapshots ||
-		r.single != "" && strings.HasPrefix(test, memoryTests)
-}
-
-// SkipReason explains the result Skipped of a test.
-func SkipReason(test string) string {
-	switch {
-	case test == restoreTest:
-		return "the service has no code for snapshots"
-	case strings.HasPrefix(test, memoryTests):
-		return "it would also measure the memory of our checks: use go test"
-	}
-	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots"
-}
-
-// singleLayer returns the layer in which a run of the single server has failed, or "" if that is unknown.
-func (r *runner) singleLayer(o *outcome) string {
-	f := o.Failure.Finding
-	named := positions(f.Lines)
-	beginsInLock := r.single != r.service.Package && len(named) > 0 && path.Dir(named[0].File) == r.single
-	switch {
-	case o.Layer != "":
-		return o.Layer
-	case f.Rule == job.CourseTest && r.testsLock(o.test):
-		return ""
-	case f.Rule != job.Progress && f.Rule != job.Deadlock && beginsInLock:
-		return judge.LockLayer
-	}
-	return judge.ServiceLayer
+	return r.raftOrService(o)
 }
 
 // runsOnlyRaft reports whether a run has no code of the student above the Raft.
@@ -123,31 +33,62 @@ func (r *runner) runsOnlyRaft(s spec) bool {
 	return !s.service && (!s.course || r.CoursePackage == r.Tree.Raft)
 }
 
-// failedLayer returns the layer in which a run has failed, or "" if it was not judged.
-func (r *runner) failedLayer(o *outcome) string {
+// serverOrLock is failedLayer for a run without Raft.
+func (r *runner) serverOrLock(o *outcome) string {
 	f := o.Failure.Finding
-	switch {
-	case status(f.Rule) == statusNotJudged:
-		return ""
-	case r.single != "":
-		return r.singleLayer(o)
-	case r.runsOnlyRaft(o.spec):
-		return judge.RaftLayer
-	case o.Warned && o.Layer == judge.ServiceLayer: // that diagnosis assumes a correct Raft
-		return judge.UnknownLayer
-	case o.Layer != "":
+	if o.Layer != noLayer { // the judge has a diagnosis
 		return o.Layer
-	case f.Rule == job.CourseTest:
+	}
+	if f.Rule == job.CourseTest && r.target.runsLock(o.test) {
+		return noLayer
+	}
+
+	named := positions(f.Lines)
+	beginsInLock := r.target.kind == lockOnServer && len(named) > 0 && path.Dir(named[0].File) == r.target.pkg
+	mayWaitForServer := f.Rule == job.Progress || f.Rule == job.Deadlock
+	if beginsInLock && !mayWaitForServer {
+		return judge.LockLayer
+	}
+	return judge.ServiceLayer
+}
+
+// raftOrService is failedLayer for a service on Raft. It takes the strongest evidence that the failure has: the
+// judge's diagnosis, then the broken rule, and then the source lines.
+func (r *runner) raftOrService(o *outcome) string {
+	if o.Layer == judge.ServiceLayer && o.Warned { // that diagnosis assumes a correct Raft, but --warn has hidden a finding
 		return judge.UnknownLayer
-	case f.Section != "":
+	}
+	if o.Layer != noLayer {
+		return o.Layer
+	}
+
+	f := o.Failure.Finding
+	if f.Rule == job.CourseTest {
+		return judge.UnknownLayer
+	}
+	if f.Section != "" { // a rule of the Raft paper
 		return judge.RaftLayer
 	}
-	// The lines of a deadlock or of a stack decide, if they are all in one layer.
-	var layers []string
+
+	layers := r.layersOfLines(f)
+	if len(layers) != 1 {
+		return judge.UnknownLayer
+	}
+	stoppedItself := f.Rule == job.Panic || f.Rule == job.Exit
+	if stoppedItself && o.mayHaveGotBadInput(layers[0]) {
+		return judge.UnknownLayer
+	}
+	return layers[0]
+}
+
+// layersOfLines returns the layers of the source lines in a stack or a deadlock, each once.
+//
+// In a deadlock, only held locks and the service's blocked sends count. For example, if the service never releases
+// its lock, Raft blocks in its send on applyCh. That is only a consequence, so the result has just the service.
+func (r *runner) layersOfLines(f *job.Finding) (layers []string) {
 	for _, line := range decisiveLines(f) {
-		// Raft's own sends wait for any stuck service.
-		blocks := line.Kind == job.HeldLock || line.Sending && !r.onlyInRaft(line)
-		if f.Rule == job.Deadlock && !blocks {
+		blocksOthers := line.Kind == job.HeldLock || (line.Sending && !r.onlyInRaft(line))
+		if f.Rule == job.Deadlock && !blocksOthers {
 			continue
 		}
 		for _, p := range line.Positions() {
@@ -158,22 +99,24 @@ func (r *runner) failedLayer(o *outcome) string {
 			layers = union(layers, []string{layer})
 		}
 	}
-	if len(layers) != 1 || (f.Rule == job.Panic || f.Rule == job.Exit) && o.mayBeMisled(layers[0]) {
-		return judge.UnknownLayer
-	}
-	return layers[0]
+	return layers
 }
 
-// mayBeMisled reports whether the layer that has stopped a run may have got bad input from the other.
-// A panic can precede the record of that input, so the tape cannot rule it out.
-func (o *outcome) mayBeMisled(layer string) bool {
+// mayHaveGotBadInput reports whether the other layer may have made a layer panic or exit. The process can end before
+// the probe has recorded that input, so the possibility suffices.
+func (o *outcome) mayHaveGotBadInput(layer string) bool {
+	events := o.events[:o.EventsUntilFailure]
 	if layer == judge.ServiceLayer { // a server reads applyCh, and a restarted one also its snapshot
-		return o.Failure.Server != tape.None || slices.ContainsFunc(o.events[:o.EventsUntilFailure], func(e tape.Event) bool { return e.Kind == tape.Crash })
+		isCrash := func(e tape.Event) bool { return e.Kind == tape.Crash }
+		return o.Failure.Server != tape.None || slices.ContainsFunc(events, isCrash)
 	}
 	// Raft encodes the commands of the service, and trusts the index of its snapshots.
-	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(o.events[:o.EventsUntilFailure], func(e tape.Event) bool {
-		return e.State != nil && e.State.Base > 0 || e.Message != nil && e.Message.RPC == tape.InstallSnapshot
-	})
+	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(events, showsSnapshot)
+}
+
+func showsSnapshot(e tape.Event) bool {
+	trimmedLog := e.State != nil && e.State.Base > 0
+	return trimmedLog || (e.Message != nil && e.Message.RPC == tape.InstallSnapshot)
 }
 
 // onlyInRaft reports whether all source positions in a line belong to the Raft.
@@ -186,26 +129,4 @@ func (r *runner) withoutIdleRaft(lines []job.Line) []job.Line {
 	return slices.DeleteFunc(slices.Clone(lines), func(line job.Line) bool {
 		return line.Kind == job.Goroutines && !line.Sending && r.onlyInRaft(line)
 	})
-}
-
-// single reports whether the runs have tested the single server.
-func (r *Report) single() bool { return !slices.Contains(r.Layers, judge.RaftLayer) }
-
-// layersText describes the tested layers, and names an untested service.
-func (r *Report) layersText() string {
-	switch {
-	case slices.Contains(r.Layers, judge.LockLayer):
-		return "tested layers: the lock in " + r.lock + ", and the single server under it"
-	case r.single() && r.lock != "":
-		return "tested layers: only the single server; for the lock, run lab in " + r.lock
-	case r.single():
-		return "tested layers: only the single server"
-	case slices.Contains(r.Layers, judge.ServiceLayer):
-		return "tested layers: the service in " + r.Service + ", and Raft under it"
-	case r.rsm != "":
-		return "tested layers: " + r.rsm + ", which only the lab's tests judge, and Raft under it"
-	case r.Service != "":
-		return "tested layers: only Raft; for the service, run lab in " + r.Service
-	}
-	return "tested layers: only Raft"
 }

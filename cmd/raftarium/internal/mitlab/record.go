@@ -49,7 +49,7 @@ func note(kind tape.Kind, text string) tape.Event {
 // header returns the first part of a recording.
 func (r *runner) header(o *outcome) []tape.Event {
 	events := []tape.Event{note(tape.Remark, o.test)}
-	if r.single != "" {
+	if r.target.withoutRaft() {
 		events = append(events, note(tape.Remark, "This lab has one server and no Raft, so the server has no log."))
 	}
 	if o.sharded {
@@ -201,7 +201,7 @@ const clientProgress = "client progress"
 
 // property returns the visualizer's name for the property that a finding violates, or "" if the run was not judged.
 func (r *runner) property(f *job.Finding) string {
-	aboutClient := f.Section == job.ClientSection || r.single != ""
+	aboutClient := f.Section == job.ClientSection || r.target.withoutRaft()
 	switch {
 	case status(f.Rule) == statusNotJudged:
 		return ""

@@ -32,7 +32,7 @@ func (r *runner) replayCommand(s spec, rule string, warn []string) string {
 	default:
 		flag("test", s.test)
 	}
-	if !s.course && r.single == "" {
+	if !s.course && !r.target.withoutRaft() {
 		flag("servers", s.config.Value("servers"))
 	}
 	flag("seed", s.config.Value("seed"))

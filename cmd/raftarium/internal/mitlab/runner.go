@@ -40,6 +40,19 @@ type spec struct {
 	inferred []job.Mapping
 }
 
+// plannedSteps returns the steps that the run performs. A test of the course has none.
+func (s spec) plannedSteps() (kept []job.Step) {
+	if s.course {
+		return nil
+	}
+	for i, step := range steps(s.test, s.config) {
+		if s.keep == nil || slices.Contains(s.keep, i+1) {
+			kept = append(kept, step)
+		}
+	}
+	return kept
+}
+
 // outcome is the result of a run.
 type outcome struct {
 	spec
@@ -62,20 +75,27 @@ func (o *outcome) rule() string {
 	return o.Failure.Finding.Rule
 }
 
-// runner starts runs of one program, from several goroutines.
+// runner makes runs of one test program. Each run is a process that writes its observations to a file, the tape,
+// which the runner then passes to package judge. Several goroutines may make runs at once.
 type runner struct {
+	// These fields do not change after the first run.
 	Options
-	program *build.Program
-	temp    string
-	service build.Service
-	// serviceSelected means that the random test and those of the course run the service.
-	serviceSelected bool
-	sharded         bool         // that service is the sharded one
-	single          string       // the package of the single server or of its lock, if the tests run one of them
-	alone           sync.RWMutex // a run that needs all memory locks it
-	inference       inference
-	used            atomic.Int64 // the processor time of all runs, in nanoseconds
-	changedHandlers bool         // see job.Job
+	target          target
+	program         *build.Program
+	temp            string // each run gets a folder in this one
+	changedHandlers bool   // see job.Job
+
+	alone     sync.RWMutex // each run holds it for reading, and one that needs all memory for writing
+	inference inference
+	used      atomic.Int64 // the processor time of all runs, in nanoseconds
+}
+
+// setTarget selects the tested code. Without Raft, there is only one server.
+func (r *runner) setTarget(t target) {
+	r.target = t
+	if t.withoutRaft() {
+		r.Config.Servers = 1
+	}
 }
 
 func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
@@ -94,22 +114,16 @@ func (r *runner) runWithinMemory(ctx context.Context, s spec) (*outcome, error) 
 	return r.start(ctx, s, r.Memory)
 }
 
+// job returns the input of the test program.
 func (r *runner) job(s spec, memory uint64) job.Job {
-	j := job.Job{
-		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Service: s.service,
-		Sharded: s.sharded, Single: r.single != "", Lock: r.testsLock(s.test),
-		Snapshots: s.test == snapshotTest || s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test),
-		Time:      r.Time, Memory: memory, Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred),
-		ChangedHandlers: r.changedHandlers,
+	serviceSnapshots := s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test)
+	return job.Job{
+		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Steps: s.plannedSteps(),
+		Service: s.service, Sharded: s.sharded, Single: r.target.withoutRaft(), Lock: r.target.runsLock(s.test),
+		Snapshots: s.test == snapshotTest || serviceSnapshots,
+		Time:      r.Time, Memory: memory,
+		Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred), ChangedHandlers: r.changedHandlers,
 	}
-	if !s.course {
-		for i, step := range steps(s.test, s.config) {
-			if s.keep == nil || slices.Contains(s.keep, i+1) {
-				j.Steps = append(j.Steps, step)
-			}
-		}
-	}
-	return j
 }
 
 func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, error) {
@@ -183,11 +197,15 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	all := o.events
 	o.addedLatency = addedLatency(all)
 	o.stepsBegun = stepsBegun(all)
-	place := o.judgeGroups(r.Warn)
+	groups := splitGroups(all, s.sharded)
+	verdict, shown := o.judgeGroups(groups, r.Warn)
+	o.Verdict = verdict
+	o.events = shown.events
+	o.groups = len(groups)
 	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
 	if o.Failure != nil && (s.course || r.SavePrints) {
 		o.transcript, err = readTranscript(dir, string(output), all)
-		o.transcript.prints = r.readPrints(o, string(output), all, place)
+		o.transcript.prints = r.readPrints(o, string(output), all, shown.countOnWholeTape(o.EventsUntilFailure))
 	}
 	for i := range o.events {
 		if e := &o.events[i]; e.Kind == tape.Print {

@@ -31,7 +31,8 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 			if rule != "" {
 				o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
 			}
-			if !s.add(i, o) {
+			s.add(i, o)
+			if s.stopsAfter(o) {
 				break
 			}
 		}

@@ -41,7 +41,7 @@ var services = map[string]func() (*build.Tree, *build.Program){
 func smallService(t *testing.T, pkg, bug string, seeds int) *runner {
 	r := small(t, bug, seeds, NamesOf(ServiceSuite())...)
 	r.Tree, r.program = services[pkg]()
-	r.selectPackage()
+	r.setTarget(r.findTarget())
 	return r
 }
 

@@ -23,11 +23,11 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 	var ours, theirs []spec
 	names := Names()
 	switch {
-	case r.testsLock(found.test):
+	case r.target.runsLock(found.test):
 		names = NamesOf(slices.Concat(singleSuite(), lockSuite()))
-	case r.sharded && r.failedLayer(found) != judge.RaftLayer:
+	case r.target.kind == shardedService && r.failedLayer(found) != judge.RaftLayer:
 		names = nil
-	case r.single != "":
+	case r.target.withoutRaft():
 		names = NamesOf(singleSuite())
 	case found.service && r.failedLayer(found) != judge.RaftLayer:
 		names = NamesOf(ServiceSuite())

@@ -25,7 +25,7 @@ func smallSingle(t *testing.T, pkg, bug string) *runner {
 		r.Tests = append(r.Tests, NamesOf(lockSuite())...)
 	}
 	r.Tree, r.program = services[pkg]()
-	r.selectPackage()
+	r.setTarget(r.findTarget())
 	return r
 }
 

@@ -66,7 +66,7 @@ func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 
 func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 	s = newSearch(r)
-	if err := s.all(t.Context()); err != nil {
+	if err := s.runAll(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if i := slices.IndexFunc(s.failed, func(o *outcome) bool { return o != nil }); i >= 0 {
@@ -284,7 +284,7 @@ func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 func TestTheProcessorTimeOfAllRunsHasALimit(t *testing.T) {
 	r := small(t, "", 1, "election")
 	r.Total = 1
-	if err := newSearch(r).all(t.Context()); err == nil || !strings.Contains(err.Error(), "more than 1ns of processor time") {
+	if err := newSearch(r).runAll(t.Context()); err == nil || !strings.Contains(err.Error(), "more than 1ns of processor time") {
 		t.Errorf("got %v, want the limit", err)
 	}
 }
