@@ -72,17 +72,18 @@ func Offer[T any](ch chan<- T) func(T) T {
 func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	mu.Lock()
 	defer mu.Unlock()
-	inc.applySite = at
 	inc.recordSenders(m)
 	inc.noteReplacedSubmissions(m)
 
 	switch {
-	case m.isCommand && (thisJob.Course || thisJob.Service):
+	case !thisJob.Course && !thisJob.Service:
+		inc.applySites.add(m, at)
+	case m.isCommand:
 		inc.lastSentIndex = m.index
 		pacing.highestApplied = max(pacing.highestApplied, m.index)
-		inc.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, at)
 	case m.isSnapshot && thisJob.Service && m.index > 0:
-		inc.recordOnApplyCh(snapshotRemark(inc.globalID, m.snapshot))
-		inc.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: m.index})
+		inc.recordOnApplyCh(snapshotRemark(inc.globalID, m.snapshot), at)
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: m.index}, at)
 	}
 }

@@ -42,7 +42,7 @@ type incarnation struct {
 	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is the result of a reply
 	firstLogWrite site              // since the last read of the log: often one line truncates, and another appends
 	writesInMake  []write           // they wait for the result of Make, which shows whether they are to the Raft
-	applySite     site              // of the last send on applyCh
+	applySites    applySites        // only in our tests of Raft alone
 	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
 
 	nextIndexWrites  []nextIndexWrite  // by peer
@@ -139,9 +139,9 @@ func (inc *incarnation) recordChange(state tape.State) {
 
 // recordOnApplyCh records the event for a message on applyCh at the end of the step, so that it follows
 // the state with the new commitIndex. The caller holds mu.
-func (inc *incarnation) recordOnApplyCh(e tape.Event) {
+func (inc *incarnation) recordOnApplyCh(e tape.Event, sentAt site) {
 	e.Server = inc.globalID
-	e.Site = inc.applySite.String()
+	e.Site = sentAt.String()
 	inc.mayHaveChanged.Store(true)
 	inc.highestOnApplyCh = max(inc.highestOnApplyCh, e.N)
 	afterStep(func() {

@@ -111,7 +111,7 @@ func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte)
 	<-made
 
 	if index, newestCommand, ok := decodeSnapshot(snapshot); ok {
-		n.restore(index, newestCommand)
+		n.restore(index, newestCommand, site{})
 	}
 	for _, m := range early {
 		n.apply(m)
@@ -130,6 +130,10 @@ func (n *node) apply(m applyMsg) {
 	if n.crashed.Load() {
 		return
 	}
+	mu.Lock()
+	m.sentAt = n.applySites.take(m)
+	mu.Unlock()
+
 	if m.isSnapshot {
 		n.install(m)
 	} else if m.isCommand {
@@ -137,14 +141,14 @@ func (n *node) apply(m applyMsg) {
 	}
 }
 
-// restore sets the service to the state of a snapshot.
-func (n *node) restore(index, newestCommand int) {
+// restore sets the service to the state of a snapshot. sentAt is empty for the one in the Persister.
+func (n *node) restore(index, newestCommand int, sentAt site) {
 	mu.Lock()
 	defer mu.Unlock()
 	n.applied = index
 	n.newestCommand = newestCommand
 	n.unreadableSnapshot = false
-	n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: index})
+	n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: index}, sentAt)
 }
 
 // install handles a snapshot from applyCh. It ends the run if the data does not belong to the index of the message.
@@ -160,7 +164,7 @@ func (n *node) install(m applyMsg) {
 	}
 	index, newestCommand, ok := decodeSnapshot(m.snapshot)
 	if ok && index == m.index {
-		n.restore(index, newestCommand)
+		n.restore(index, newestCommand, m.sentAt)
 		return
 	}
 
@@ -169,7 +173,7 @@ func (n *node) install(m applyMsg) {
 		content = fmt.Sprintf("its %d bytes are not a snapshot that the service made", len(m.snapshot))
 	}
 	mu.Lock()
-	evidence := append(n.originOf(m), sentOnApplyCh(n.applySite)...)
+	evidence := append(n.originOf(m), sentOnApplyCh(m.sentAt)...)
 	mu.Unlock()
 	n.fail(job.Finding{
 		Rule:        "state machine safety",
@@ -188,7 +192,7 @@ func (n *node) execute(m applyMsg) {
 
 	mu.Lock()
 	n.skipUnreadableSnapshot(m.index)
-	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
+	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, m.sentAt)
 	inOrder := m.index == n.applied+1
 	fromDriver := err == nil && command <= commands.last // any other command is a no-op of the Raft itself
 	if inOrder {
@@ -198,7 +202,6 @@ func (n *node) execute(m applyMsg) {
 		n.newestCommand = max(n.newestCommand, command)
 	}
 	newestCommand := n.newestCommand
-	at := n.applySite
 	// Only the first server that applies a command needs this check. The judge compares the others with that one.
 	start, firstApply := commands.unapplied[command]
 	delete(commands.unapplied, command)
@@ -209,7 +212,7 @@ func (n *node) execute(m applyMsg) {
 			Rule: job.Contract,
 			Text: fmt.Sprintf("%s applies the command %d at index %d, but Start on %s has returned index %d for it.",
 				job.Name(n.id), command, m.index, job.Name(start.server), start.index),
-			Lines:       sentOnApplyCh(at),
+			Lines:       sentOnApplyCh(m.sentAt),
 			NamesServer: true,
 		})
 	}
@@ -230,7 +233,7 @@ func (n *node) skipUnreadableSnapshot(index int) {
 		warn(job.NotJudged, "the apply order at a restart, because the Persister has the snapshot in an encoding of your own, "+
 			"and our service cannot read its index. The course's newer testers also need the unchanged bytes.")
 		n.applied = index - 1
-		n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: n.applied})
+		n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: n.applied}, site{})
 	}
 	n.unreadableSnapshot = false
 }
