@@ -13,6 +13,8 @@ import (
 // has sent before its crash. A server may lose a value that nobody has relied on. The judge accuses it only of losing
 // a value that the probe has read from the same field before the crash, so that a misread field accuses nobody.
 
+const forgottenVote = "forgotten vote"
+
 // checkRestart checks the first Change of a server after a restart.
 func (j *judge) checkRestart(e *tape.Event) {
 	j.restarts++
@@ -47,17 +49,27 @@ func (j *judge) checkTermSaved(e *tape.Event) {
 // checkVoteSaved warns of a server that restarts in the term of its vote, but with an empty votedFor. That is safe in
 // a Raft that votes only at the moment at which its term rises. So it becomes a failure only if the server then votes
 // again, which checkVote notices.
+//
+// The server may have been in a later term at its crash. For example, it votes in term 3, hears of term 4, and saves
+// its emptied votedFor before it raises its term. If it saves nothing then, it restarts with its vote, which is safe.
 func (j *judge) checkVoteSaved(e *tape.Event) {
-	s := &j.servers[e.Server]
-	vote := j.votes[serverTerm{e.Server, e.State.Term}]
-	if vote == nil {
+	term := e.State.Term
+	key := serverTerm{e.Server, term}
+	if !j.holdsVote[key] || e.State.Vote != tape.None {
 		return
 	}
-	hadVote := s.stateBeforeCrash.Term == e.State.Term && s.stateBeforeCrash.Vote == vote.Message.To
-	if hadVote && e.State.Vote == tape.None {
+
+	const text = "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2)."
+	s := &j.servers[e.Server]
+	restart := j.restartFact(s)
+	if s.stateBeforeCrash.Term > term {
+		restart.Text += fmt.Sprintf(" in term %d, and is back in term %d with an empty votedFor", s.stateBeforeCrash.Term, term)
+	}
+	if vote := j.votes[key]; vote != nil {
 		s.voteLostInRestart = vote
-		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).",
-			j.acceptanceFact(vote), j.restartFact(s))
+		j.warn(forgottenVote, text, j.voteFact(vote), restart)
+	} else if j.hasWon(e.Server, term) { // only then does its vote for itself count
+		j.warn(forgottenVote, text, j.leaderFact(j.leaders[term]), restart)
 	}
 }
 
