@@ -20,7 +20,7 @@ import (
 //	commitIndex   leaderCommit                          unless some messages agree and none differs
 //	log           the last entry of an AppendEntries    unless some messages agree and none differs
 //	currentTerm   the term of a request                 if any message differs
-//	votedFor      the receiver of a granted vote        if any differs, or if it is empty after all votes
+//	votedFor      the receiver of a granted vote        if any differs, or if no vote ever shows in it
 //	role          the sending of an AppendEntries       if most messages differ
 //	nextIndex     prevLogIndex                          if most messages differ
 //	matchIndex    nothing; it only serves as evidence   together with nextIndex
@@ -66,6 +66,8 @@ type fieldAgreement struct {
 
 	// unrecordedVotes is the number of granted votes after which votedFor was empty.
 	unrecordedVotes int
+	// ownVoteRecorded means that a candidate has had itself in votedFor when it asked for a vote.
+	ownVoteRecorded bool
 	// logConflict describes the first request that contradicts the log of its sender, or is "".
 	logConflict string
 	// offsetUnread means that a state has had a log whose first index is unknown. The probe notices a snapshot only
@@ -116,9 +118,9 @@ func (f *fieldAgreement) addVote(vote *tape.Message, s *tape.State) {
 
 // voteTrusted reports whether votedFor can be trusted. Another convention, such as counting from 1, shows as a
 // different number. If the field is empty after a vote, it is either unused or the Raft has a bug. It counts as a
-// bug, which the checks must see, if the field has recorded other votes.
+// bug, which the checks must see, if the field has recorded other votes, even if only those of candidates for themselves.
 func (f *fieldAgreement) voteTrusted() bool {
-	neverUsed := f.unrecordedVotes > 0 && f.vote.agree == 0
+	neverUsed := f.unrecordedVotes > 0 && f.vote.agree == 0 && !f.ownVoteRecorded
 	return !f.vote.contradicted() && !neverUsed
 }
 
@@ -126,6 +128,9 @@ func (f *fieldAgreement) voteTrusted() bool {
 func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
 	f.term.addGrowing(s.Term, m.Term)
+	if m.RPC == tape.RequestVote && s.Term == m.Term && s.Vote == send.Server {
+		f.ownVoteRecorded = true
+	}
 	if m.RPC != tape.AppendEntries || s.Term != m.Term {
 		return
 	}

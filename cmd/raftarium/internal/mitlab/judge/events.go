@@ -208,7 +208,7 @@ func (j *judge) onChange(e *tape.Event) {
 	if before == nil && s.stateBeforeCrash != nil {
 		j.checkRestart(e)
 	}
-j.holdsVote[serverTerm{e.Server, after.Term}] = hasVoted(after)
+	j.holdsVote[serverTerm{e.Server, after.Term}] = hasVoted(after)
 	if s.highestAck != nil && !hasLastEntry(&s.log, j.requestOf(s.highestAck)) {
 		j.checkRemovedAck(e, before)
 		s.highestAck = nil

@@ -136,6 +136,9 @@ func (c *call) send(at site, duplicate bool) {
 // noteRequest notes the facts about a request between two servers that can later explain a failure. The caller holds mu.
 func (c *call) noteRequest(at site) {
 	c.noteTiming(at)
+	if c.mayBePreVote() {
+		emit(tape.Event{Kind: tape.Remark, Server: c.sender.globalID, Text: job.ExtraRemark})
+	}
 	switch c.request.RPC {
 	case tape.AppendEntries:
 		c.sender.recordNextIndexSite(c.receiverID)

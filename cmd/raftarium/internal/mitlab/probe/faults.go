@@ -154,6 +154,10 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 		if c.request.RPC != rpc || isHeartbeat {
 			return
 		}
+		voter := incarnationAt(c.address())
+		if c.mayBePreVote() && !voter.hasVotedFor(c.sender.id, c.request.Term) { // a pre-vote leaves nothing to save
+			return
+		}
 		d.net.onAcceptedRequest = nil
 		repeatRequest = func() { c.roundTrip(c.method, c.args.Interface(), reflect.New(replyType).Interface(), site{}, true) }
 		afterDelay(time.Microsecond, func() { replier <- c.receiverID })
@@ -174,4 +178,9 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 		}
 	case <-time.After(3 * time.Second):
 	}
+}
+
+// hasVotedFor reports whether the last recorded state of a server has a vote. inc may be nil. The caller holds mu.
+func (inc *incarnation) hasVotedFor(candidate, term int) bool {
+	return inc != nil && inc.reader.last != nil && inc.reader.last.Vote == candidate && inc.reader.last.Term == term
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -16,11 +15,6 @@ import (
 
 // resultMeanings has the name of the result of each RPC that has one, as --field takes it.
 var resultMeanings = map[tape.RPC]string{tape.RequestVote: job.VoteGranted, tape.AppendEntries: job.Success}
-
-// isMapped reports whether the job has a --field for a meaning.
-func isMapped(meaning string) bool {
-	return slices.ContainsFunc(thisJob.Fields, func(m job.Mapping) bool { return m.Meaning == meaning })
-}
 
 // readReply returns the message for a reply of inc. rpc and request are the kind and the number of the request.
 // If the result cannot be read, the message has the kind tape.Other. The caller holds mu.

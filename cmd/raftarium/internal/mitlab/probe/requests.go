@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"fmt"
 	"reflect"
 	"strings"
 
@@ -48,12 +47,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	case l.has(job.OK):
 		// A request with a result is also an answer.
 	case named("vote"):
-		if isPlainVote(t, preVoteFlag.IsValid()) {
-			m.RPC = tape.RequestVote
-		} else {
-			warn(job.NotJudged, fmt.Sprintf("checks of votes, because %s has more fields than in Figure 2, and one could mark a pre-vote. "+
-				"If none does, name the result of the reply: --field voteGranted=NAME", t.Name()))
-		}
+		m.RPC = tape.RequestVote
 	case named("append") || named("heartbeat"):
 		m.RPC = tape.AppendEntries
 		readEntries(&m, l.get(args, job.Log))
@@ -65,11 +59,23 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	return m
 }
 
-// isPlainVote reports whether a vote request surely asks for a real vote, and not for a pre-vote, which does not bind
-// the voter. That is so if it has at most four fields, as in Figure 2, because a fifth one could mark a pre-vote.
-// It is also so if the probe has found that mark, or if the student has settled the question with --field voteGranted.
-func isPlainVote(t reflect.Type, hasPreVoteFlag bool) bool {
-	return t.NumField() <= 4 || hasPreVoteFlag || isMapped(job.VoteGranted)
+// mayBePreVote reports whether a RequestVote has more than the four fields of Figure 2, and none with a usual name for
+// the mark of a pre-vote. judge/prevotes.go then decides from the behaviour of the servers. The caller holds mu.
+func (c *call) mayBePreVote() bool {
+	t := pointee(c.args.Type())
+	return c.request.RPC == tape.RequestVote && countFields(t) > 4 && !layoutOf(t).has(job.PreVote)
+}
+
+// countFields returns the number of fields of a struct, in which a nested struct counts with its own fields.
+func countFields(t reflect.Type) (count int) {
+	for field := range t.Fields() {
+		if inner := pointee(field.Type); inner.Kind() == reflect.Struct {
+			count += inner.NumField()
+		} else {
+			count++
+		}
+	}
+	return count
 }
 
 // readEntries stores the terms of a request's entries in m, and the command of the last entry. entries may be the

@@ -1,0 +1,99 @@
+package judge
+
+import (
+	"slices"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// A RequestVote can have more fields than in Figure 2. Such a field may be an ID for debugging, or it may mark a
+// pre-vote (dissertation 9.6), which a server can grant to several candidates. Its name and its type do not tell, so
+// this file decides from the behaviour of the servers, before any check:
+//
+//   - If all senders have started an election for the term of their request, the run has no pre-votes.
+//   - Otherwise, only a request that changes the votedFor of its receiver is surely a real one.
+
+const preVoteReason = "some checks of votes, because your RequestVote has more fields than in Figure 2, and may be a pre-vote. " +
+	"A vote then counts only if lab sees it in votedFor."
+
+// hidePreVotes gives the kind tape.Other to each possible pre-vote and its reply. It reports whether the run may have any.
+func hidePreVotes(events []tape.Event) bool {
+	isExtraRemark := func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.ExtraRemark }
+	if !slices.ContainsFunc(events, isExtraRemark) {
+		return false
+	}
+
+	b := ballots{elections: map[serverTerm]serverSet{}, stateAtDelivery: map[int]*tape.State{}, recorded: map[*tape.Message]bool{}}
+	for i := range events {
+		b.add(&events[i])
+	}
+	if !b.outsideElection {
+		return false
+	}
+	for _, send := range b.sent {
+		if m := send.Message; m.RPC == tape.RequestVote && !b.recorded[m] {
+			m.RPC = tape.Other
+		}
+	}
+	return true
+}
+
+// ballots follows the vote requests of a tape.
+type ballots struct {
+	states          [tape.MaxServers]*tape.State // nil until the first state after a start
+	sent            []*tape.Event                // by the number of the message
+	stateAtDelivery map[int]*tape.State          // of the receiver, by the same number
+
+	// elections has an entry for each server that has raised its term as a candidate, with the voters whose votes
+	// have reached it.
+	elections map[serverTerm]serverSet
+	// outsideElection means that a server has asked for a vote without such an entry, or for one that it already had.
+	outsideElection bool
+	// recorded has the requests and the replies of the votes that have changed votedFor.
+	recorded map[*tape.Message]bool
+}
+
+func (b *ballots) add(e *tape.Event) {
+	switch e.Kind {
+	case tape.Boot:
+		b.states[e.Server] = nil
+
+	case tape.Change:
+		before, after := b.states[e.Server], e.State
+		isCandidate := after.Vote == e.Server || after.Role == tape.Candidate
+		if hasTerm(before) && after.Term > before.Term && isCandidate {
+			b.elections[serverTerm{e.Server, after.Term}] = 0
+		}
+		b.states[e.Server] = after
+
+	case tape.Send:
+		b.sent = append(b.sent, e)
+		if e.Message.RPC == tape.RequestVote && e.Site != tape.Copy {
+			b.addSend(e.Server, e.Message)
+		}
+
+	case tape.Deliver:
+		b.stateAtDelivery[e.N] = b.states[e.Server]
+		if send := b.sent[e.N]; send.Message.RPC == tape.RequestVote && send.Message.OK {
+			key := serverTerm{e.Server, b.sent[send.Message.Request].Message.Term}
+			b.elections[key] = b.elections[key].with(send.Server)
+		}
+	}
+}
+
+// addSend adds a vote request, or the reply to one.
+func (b *ballots) addSend(sender int, m *tape.Message) {
+	if isRequest(m) {
+		voters, started := b.elections[serverTerm{sender, m.Term}]
+		b.outsideElection = b.outsideElection || !started || voters.has(m.To)
+		return
+	}
+
+	request := b.sent[m.Request].Message
+	hasVote := func(s *tape.State) bool { return inTerm(s, request.Term) && s.Vote == m.To }
+	if m.OK && m.Fresh && hasVote(b.states[sender]) && !hasVote(b.stateAtDelivery[m.Request]) {
+		b.recorded[request] = true
+		b.recorded[m] = true
+	}
+}
