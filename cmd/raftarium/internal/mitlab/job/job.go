@@ -143,6 +143,7 @@ const (
 	LeaderRemark   = "leader"      // GetState of this server and of another one has reported a leader of term N
 	HandlerRemark  = "handler "    // precedes the Deliver of a request with a newer term than the server's; the site of its handler follows
 	ExtraRemark    = "extra"       // precedes a RequestVote with an extra field, which may mark a pre-vote
+	OffsetRemark   = "offset "     // a server has a snapshot, and a field gives the indexes of its log; a Mapping for each other field that could do so follows
 	StepRemark     = "step"        // the next Step of one of our tests begins
 	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
 	RedirectRemark = "redirect "   // the student's code gives a logger another destination than the terminal; the site follows

@@ -3,7 +3,9 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -24,6 +26,9 @@ import (
 //	role          the sending of an AppendEntries       if most messages differ
 //	nextIndex     prevLogIndex                          if most messages differ
 //	matchIndex    nothing; it only serves as evidence   together with nextIndex
+//
+// A field can agree with these messages and still be misread. So commitIsAhead and offset.go also compare commitIndex and
+// the log with applyCh, and currentTerm is erased if a restarted server replies with a term that the field has lost.
 
 // agreement counts how often the probe's reading of a field agrees with the messages.
 type agreement struct{ agree, differ int }
@@ -76,26 +81,38 @@ type fieldAgreement struct {
 	offsetUnread bool
 }
 
-// compareWithMessages compares all messages of a tape with the states of their senders.
-func compareWithMessages(events []tape.Event) *fieldAgreement {
+// compareWithMessages compares all messages of a tape with the states of their senders. misplaced is the result of
+// doubtOffsets.
+func compareWithMessages(events []tape.Event, misplaced map[*tape.State]bool) *fieldAgreement {
 	f := new(fieldAgreement)
 	var states [tape.MaxServers]*tape.State
 	var logs [tape.MaxServers]tape.Log
 	var sent []*tape.Message
+	var lostTerms [tape.MaxServers]int // the term before the last crash, until the field changes after the restart
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case tape.Boot:
+			if state := states[e.Server]; state != nil {
+				lostTerms[e.Server] = state.Term
+			}
 			states[e.Server] = nil
 		case tape.Change:
+			if state := states[e.Server]; state != nil && state.Term != e.State.Term {
+				lostTerms[e.Server] = 0
+			}
 			states[e.Server] = e.State
 			logs[e.Server].Follow(e.State)
-			f.offsetUnread = f.offsetUnread || e.State.Base == tape.Unknown
+			snapshotMissed := misplaced[e.State] && e.State.Base == 0
+			f.offsetUnread = f.offsetUnread || e.State.Base == tape.Unknown || snapshotMissed
 		case tape.Send:
 			m := e.Message
 			sent = append(sent, m)
 			state := states[e.Server]
 			if state == nil || !m.Fresh || m.RPC == tape.Other {
 				continue
+			}
+			if state.Term < m.Term && m.Term == lostTerms[e.Server] {
+				f.term.add(false)
 			}
 			if isRequest(m) {
 				f.addRequest(e, state, &logs[e.Server])
@@ -200,14 +217,54 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	return fact
 }
 
-// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above. It returns the
-// names of the fields that are Unknown in any state, and the observation that has made the log unreadable, or "".
-func eraseDoubtfulFields(events []tape.Event) (unread []string, unreadLog string) {
-	f := compareWithMessages(events)
+const commitAheadReason = "checks that need commitIndex, because yours runs ahead of all logs, and applyCh never reaches it.\n" +
+	"  lab needs the index of the last committed entry, as in Figure 2."
+
+// commitIsAhead reports whether commitIndex seems to lie past the last committed entry, such as at the next one. The
+// messages do not show that, because leaderCommit is a copy of the field. Both of these must hold:
+//
+//   - The field has named an entry that no server has had so far. A late applyCh cannot explain that.
+//   - No server has ever applied the highest entry that the field has named. A Raft that really commits too much does.
+func commitIsAhead(events []tape.Event) (ahead bool) {
+	var highestEntry, highestCommit int
+	var outdated serverSet // the tape lacks the present commitIndex of these servers
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Change:
+			s := e.State
+			highestEntry = max(highestEntry, s.Base+s.Keep+len(s.Entries))
+			highestCommit = max(highestCommit, s.Commit)
+			ahead = ahead || (hasLog(s) && s.Commit > highestEntry)
+		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OutdatedRemark):
+			outdated = outdated.with(e.Server)
+		case e.Kind == tape.Boot || (e.Kind == tape.Remark && e.Text == job.UpToDateRemark):
+			outdated = outdated.without(e.Server)
+		case e.Kind == tape.Apply && e.N >= highestCommit && !outdated.has(e.Server):
+			return false
+		}
+	}
+	return ahead
+}
+
+// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above. It sets Unread to
+// the names of the fields that are Unknown in any state, and UnreadLog.
+func (v *Verdict) eraseDoubtfulFields(events []tape.Event) {
+	misplaced := v.doubtOffsets(events)
+	f := compareWithMessages(events, misplaced)
+	v.UnreadLog = f.logConflict
+	if commitIsAhead(events) {
+		f.commit.add(false)
+		f.relativeCommit.add(false)
+		v.omit(commitAheadReason)
+	}
+
 	var states []*tape.State
 	judgeable := 0 // the number of states that were not read behind a held lock
 	for i := range events {
 		if s := events[i].State; s != nil {
+			if misplaced[s] {
+				eraseLog(s)
+			}
 			f.adjustState(s)
 			states = append(states, s)
 			judgeable++
@@ -219,10 +276,9 @@ func eraseDoubtfulFields(events []tape.Event) (unread []string, unreadLog string
 	for _, field := range stateFields {
 		isUnknown := func(s *tape.State) bool { return field.value(s) == tape.Unknown }
 		if judgeable == 0 || slices.ContainsFunc(states, isUnknown) {
-			unread = append(unread, field.name)
+			v.Unread = append(v.Unread, field.name)
 		}
 	}
-	return unread, f.logConflict
 }
 
 // stateFields has the fields that Verdict.Unread can name.

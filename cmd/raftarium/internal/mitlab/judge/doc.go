@@ -11,12 +11,13 @@
 //	commits.go    a leader commits only entries that are safe
 //	applies.go    all servers apply the same commands; in our tests, also in order
 //	restarts.go   a server keeps its term, its vote and its entries in a crash
-//	sentlogs.go   some of these rules again, from the requests alone, if the log is unreadable
+//	sentlogs.go   some of these rules again, from the requests alone, if the log or commitIndex is unreadable
 //
 // The simulator's checkers (package check) can rely on exact states and explicit saves. A tape has neither, because
 // the probe guesses the meaning of the student's fields from their names. So the judge first compares the fields
-// with the messages, and erases the doubtful ones (confirm.go). It then reports only contradictions between
-// observed facts, and skips each check that needs an unreadable field. In doubt, it does not accuse the student.
+// with the messages and with applyCh, and erases the doubtful ones (confirm.go, offset.go). It also hides the requests
+// that may be pre-votes (prevotes.go). It then reports only contradictions between observed facts, and skips each check
+// that needs an unreadable field. In doubt, it does not accuse the student.
 //
 // The probe finds other failures by itself, such as a deadlock or a lack of progress. Check adds evidence to
 // these (progress.go), unless it finds an earlier violation. causes.go and keptterm.go add a likely cause to a

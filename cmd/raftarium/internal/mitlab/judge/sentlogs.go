@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// If the probe cannot read the log in the student's struct, the requests of each leader still show parts of its
+// If the probe cannot read the student's log or commitIndex, the requests of each leader still show parts of its
 // log, and its applyCh shows which of these entries it has committed. This file checks leader append-only, leader
 // completeness, log matching and the majority of a commit on this partial knowledge.
 

@@ -13,9 +13,10 @@ import (
 
 // structGuesses has the probe's knowledge of the student's types.
 type structGuesses struct {
-	layouts   map[reflect.Type]*layout // the cache of layoutOf
-	roleNames map[string]int           // the cache of readRole
-	reported  map[missingField]bool    // the missing fields of which require has warned
+	layouts      map[reflect.Type]*layout // the cache of layoutOf
+	roleNames    map[string]int           // the cache of readRole
+	reported     map[missingField]bool    // the missing fields of which require has warned
+	offsetRemark string                   // the cache of recordOtherOffsets
 	// dummyEntries is the length of the first log that the probe has read, or Unknown before that. It is 1 if the
 	// student begins the log with a dummy entry, and 0 if it begins empty. A higher number means a log with unused
 	// slots, which the probe cannot read.

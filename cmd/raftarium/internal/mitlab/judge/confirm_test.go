@@ -1,0 +1,64 @@
+package judge
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+func (r *run) add(events ...tape.Event) *run {
+	r.events = append(r.events, events...)
+	return r
+}
+
+func (r *run) reboot(server int, s tape.State) *run {
+	return r.add(tape.Event{Kind: tape.Boot, Server: server, N: 3}, tape.Event{Kind: tape.Change, Server: server, State: &s})
+}
+
+func TestCommitIndexIsDoubtedForItsConventionAndNeverForALateApply(t *testing.T) {
+	for seed := range uint64(200) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		past := random.IntN(2)
+		lag := random.IntN(4)
+		r := newRun()
+		for i := range 1 + random.IntN(10) {
+			last := i + 1
+			r.add(tape.Event{Kind: tape.Change, State: &tape.State{Keep: i, Entries: []tape.Entry{{Term: 1}}, Commit: last + past}})
+			if last > lag {
+				r.add(tape.Event{Kind: tape.Apply, N: last - lag})
+			}
+		}
+		if got, want := commitIsAhead(r.events), past > 0; got != want {
+			t.Errorf("seed %d, %d past the entry, applyCh %d behind: got %v, want %v", seed, past, lag, got, want)
+		}
+	}
+}
+
+func TestALostTermIsBlamedOnlyIfTheRepliesLackItToo(t *testing.T) {
+	for field, wantFailure := range map[int]bool{0: false, 3: true} {
+		r := newRun().voteWith(0, 2, 0, 3).reboot(2, tape.State{})
+		r.change(2, tape.Follower, field, "").vote(tape.RequestVote, 2, 0, 3)
+		if got := Check(r.events, true, nil).Failure; (got != nil) != wantFailure {
+			t.Errorf("a reply of term 3 with the field at %d: got %+v, want a failure %v", field, got, wantFailure)
+		}
+	}
+}
+
+func TestAVoteIsForgottenOnlyIfItsTermComesBackWithoutIt(t *testing.T) {
+	for _, c := range []struct {
+		saved  tape.State
+		warned bool
+	}{
+		{tape.State{Term: 1, Vote: tape.None}, true},
+		{tape.State{Term: 1, Vote: 0}, false},
+		{tape.State{Term: 2, Vote: tape.None}, false},
+	} {
+		r := newRun().voteWith(0, 2, 0, 1)
+		r.add(tape.Event{Kind: tape.Change, Server: 2, State: &tape.State{Term: 2, Vote: tape.None}})
+		v := Check(r.reboot(2, c.saved).events, true, nil)
+		if v.Failure != nil || hasWarning(v.Warnings, forgottenVote) != c.warned {
+			t.Errorf("saved %+v: got %+v and %v, want no failure and a warning %v", c.saved, v.Failure, v.Warnings, c.warned)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// The probe numbers the entries of a log from the field that it takes for lastIncludedIndex. That field can be a stale
+// copy, which a restart or an InstallSnapshot does not update. With a snapshot up to 40 and a copy of 0, the entries
+// 41 and 42 then look like 1 and 2, and the server seems to have lost entries. Only a leader's requests would show
+// that directly, so this file compares the logs of all servers with the indexes in the requests and on applyCh.
+//
+// A Raft that has really lost its offset goes on to send or apply these commands at the indexes 1 and 2. The run then
+// confirms the probe's reading, and the checks see the loss.
+
+// doubtOffsets returns the states whose logs may have the wrong indexes. If there are any, it tells the student.
+func (v *Verdict) doubtOffsets(events []tape.Event) map[*tape.State]bool {
+	remark := slices.IndexFunc(events, func(e tape.Event) bool {
+		return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OffsetRemark)
+	})
+	if remark < 0 { // there is no snapshot, or each entry has its own index
+		return nil
+	}
+	doubtful := misplacedLogs(events)
+	if len(doubtful) == 0 {
+		return nil
+	}
+
+	reason := "some checks of your log, because its indexes after a snapshot disagree with your messages or applyCh.\n" +
+		"  Your lastIncludedIndex may be wrong, or lab may read the wrong field."
+	mappings := strings.Fields(strings.TrimPrefix(events[remark].Text, job.OffsetRemark))
+	var names []string
+	for _, text := range mappings {
+		m, _ := job.ParseMapping(text) // the probe wrote it
+		names = append(names, m.Name)
+	}
+	if len(names) > 0 {
+		reason += "\n  These could fit: " + strings.Join(names, ", ") + "."
+	}
+	v.omit(reason, mappings...)
+	return doubtful
+}
+
+func misplacedLogs(events []tape.Event) map[*tape.State]bool {
+	indexes := indexesOfCommands(events)
+	doubtful := map[*tape.State]bool{}
+	var servers [tape.MaxServers]logReading
+	var sent []*tape.Message
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Send:
+			sent = append(sent, e.Message)
+		case e.Kind == tape.Boot:
+			servers[e.Server].snapshotEnd = servers[e.Server].log.Base
+		case e.Kind == tape.Deliver && sent[e.N].RPC == tape.InstallSnapshot && isRequest(sent[e.N]):
+			servers[e.Server].snapshotEnd = sent[e.N].Index
+		case e.Kind == tape.Change:
+			servers[e.Server].follow(e.State, indexes)
+			if servers[e.Server].doubtful {
+				doubtful[e.State] = true
+			}
+		}
+	}
+	return doubtful
+}
+
+// commandIndexes has the indexes at which any server has sent or applied each command.
+type commandIndexes map[string][]int
+
+func indexesOfCommands(events []tape.Event) commandIndexes {
+	indexes := commandIndexes{}
+	add := func(command string, index int) {
+		identifiesEntry := command != "" && command != "?" // neither a no-op nor unreadable
+		if identifiesEntry && !slices.Contains(indexes[command], index) {
+			indexes[command] = append(indexes[command], index)
+		}
+	}
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Apply:
+			add(e.Text, e.N)
+		case e.Kind == tape.Propose: // a clerk's retry gets another index, at which it may never be sent
+			add(e.Text, e.Op.Index)
+		case carriesEntries(e.Message) && hasIndex(e.Message):
+			add(e.Message.Last, lastIndex(e.Message))
+		}
+	}
+	return indexes
+}
+
+// logReading is the log of one server as the probe reads it. It outlasts restarts.
+type logReading struct {
+	log      tape.Log
+	doubtful bool
+	// snapshotEnd is the last index of the snapshot with which the server has last crashed, or which it has last received.
+	snapshotEnd int
+}
+
+// follow moves on to the server's next state. One command at a known index confirms the offset. A log
+// without known commands is doubtful if it has shrunk and does not begin after the snapshot, and stays so with this offset.
+func (r *logReading) follow(s *tape.State, indexes commandIndexes) {
+	before := r.log
+	r.log.Follow(s)
+	misplaced := false
+	for i, entry := range r.log.Entries {
+		known := indexes[entry.Command]
+		if slices.Contains(known, s.Base+1+i) {
+			r.doubtful = false
+			return
+		}
+		misplaced = misplaced || len(known) > 0
+	}
+
+	missesSnapshot := hasLog(s) && r.log.Last() < before.Last() && s.Base < r.snapshotEnd
+	r.doubtful = misplaced || missesSnapshot || (r.doubtful && s.Base == before.Base)
+}
