@@ -81,6 +81,11 @@ func (p *plan) wait(least, most time.Duration) *plan {
 func (p *plan) expectLeader() *plan { return p.do(job.Elect) }
 func (p *plan) expectCommit() *plan { return p.do(job.Agree) }
 
+// These steps wait in the same way, but the test goes on if they time out.
+
+func (p *plan) awaitLeader() *plan { return p.add(job.Step{Op: job.Elect, Optional: true}) }
+func (p *plan) awaitCommit() *plan { return p.add(job.Step{Op: job.Agree, Optional: true}) }
+
 // These steps take no time. cutOff separates some servers from the others until heal.
 
 func (p *plan) submit(commands int) *plan { return p.set(job.Submit, commands) }

@@ -93,6 +93,7 @@ type Step struct {
 	Servers    int
 	FromLeader bool
 	N          int
+	Optional   bool          // an Elect or an Agree of Raft alone only prepares later steps, and cannot fail the test
 	Then       time.Duration // pause after the step
 }
 

@@ -139,9 +139,9 @@ func (d *driver) perform(step job.Step) {
 	millis := time.Duration(step.N) * time.Millisecond
 	switch step.Op {
 	case job.Elect:
-		d.expectProgress(leaderOnly)
+		d.performProgress(step, leaderOnly)
 	case job.Agree:
-		d.expectProgress(leaderAndCommit)
+		d.performProgress(step, leaderAndCommit)
 	case job.Stay:
 		d.expectStableLeader(millis)
 	case job.Trimmed:

@@ -97,6 +97,15 @@ func (d *driver) expectProgress(goal progressGoal) {
 	}
 }
 
+// performProgress performs job.Elect or job.Agree.
+func (d *driver) performProgress(step job.Step, goal progressGoal) {
+	if !step.Optional {
+		d.expectProgress(goal)
+	} else if group := d.connectedMajority(); group != nil {
+		d.awaitProgress(&progressWait{group: group, began: now(), oldCommand: commands.last}, goal)
+	}
+}
+
 // awaitProgress polls the group until it reaches the goal or the deadline passes, and reports whether it has reached
 // the goal. For a commit, it submits a new command every two seconds, because a deposed leader may lose one.
 //
