@@ -46,6 +46,13 @@ func (s *search) adviseFields(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if reason == judge.OffsetReason { // the field may be the right one, so only a trial justifies advice
+			if len(confirmed) > 0 {
+				s.report.Reasons[i] += fmt.Sprintf("\n  A trial run agrees with another field. Try --field %s", confirmed[0])
+			}
+			continue
+		}
+
 		advice := fmt.Sprintf("If one of them is right, name it: --field %s=NAME", field.candidates[0].Meaning)
 		if len(confirmed) == 1 {
 			advice = fmt.Sprintf("A trial run could read one of them. Try --field %s", confirmed[0])

@@ -16,6 +16,9 @@ import (
 // A Raft that has really lost its offset goes on to send or apply these commands at the indexes 1 and 2. The run then
 // confirms the probe's reading, and the checks see the loss.
 
+// OffsetReason is the text of the warning job.NotJudged for such a log.
+const OffsetReason = "some checks of your log, because the indexes that lab derives from your lastIncludedIndex disagree with your messages or applyCh."
+
 // doubtOffsets returns the states whose logs may have the wrong indexes. If there are any, it tells the student.
 func (v *Verdict) doubtOffsets(events []tape.Event) map[*tape.State]bool {
 	remark := slices.IndexFunc(events, func(e tape.Event) bool {
@@ -25,22 +28,10 @@ func (v *Verdict) doubtOffsets(events []tape.Event) map[*tape.State]bool {
 		return nil
 	}
 	doubtful := misplacedLogs(events)
-	if len(doubtful) == 0 {
-		return nil
+	if len(doubtful) > 0 {
+		mappings := strings.Fields(strings.TrimPrefix(events[remark].Text, job.OffsetRemark))
+		v.omit(OffsetReason, mappings...)
 	}
-
-	reason := "some checks of your log, because its indexes after a snapshot disagree with your messages or applyCh.\n" +
-		"  Your lastIncludedIndex may be wrong, or lab may read the wrong field."
-	mappings := strings.Fields(strings.TrimPrefix(events[remark].Text, job.OffsetRemark))
-	var names []string
-	for _, text := range mappings {
-		m, _ := job.ParseMapping(text) // the probe wrote it
-		names = append(names, m.Name)
-	}
-	if len(names) > 0 {
-		reason += "\n  These could fit: " + strings.Join(names, ", ") + "."
-	}
-	v.omit(reason, mappings...)
 	return doubtful
 }
 
