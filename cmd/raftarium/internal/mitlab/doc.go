@@ -70,7 +70,7 @@
 //
 //	what the course defines                       where we know it                      if it changes
 //	folders, and the files of the tester          build/tree.go, job/stack.go           error, or wrong lines
-//	methods that get hooks                        build/rewrite.go, build/service.go    often silent
+//	methods that get hooks                        build/rafthooks.go, wrappers.go       often silent
 //	the interface of labrpc                       probe/network.go, rpcserver.go        compile error
 //	a process for each server (2026)              build/tester*, probe/rpcserver.go     unknown tester
 //	the Raft's methods, the tester's snapshots    probe/node.go                         often silent

@@ -2,7 +2,6 @@ package build
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -19,6 +18,17 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
+// The Go runtime chooses the next goroutine, the case of a select and the order of a map. Package turn makes these
+// choices by the seed, so that a run repeats. This file rewrites code to call that package:
+//
+//	time.Sleep(d)    turn.Sleep(d)
+//	v := <-ch        v := turn.Receive(ch)
+//	v, ok := <-ch    v, ok := turn.ReceiveOK(ch)
+//	ch <- v          turn.Send(ch)(v)
+//	go f(x)          go turn.Go1(f)(x)
+//
+// selectStmt and rangeStmt have their own examples. All examples leave out job.Prefix.
+
 // The names of package turn and of two variables in rewritten files.
 const (
 	turn      = job.Prefix + "turn"
@@ -33,7 +43,7 @@ var (
 		"time.Sleep", "time.After", "time.AfterFunc", "time.NewTimer", "time.NewTicker", "time.Tick",
 		"sync.NewCond", "runtime.Gosched", "reflect.Select",
 	}
-	// turnGenerics has type arguments for each function.
+	// turnGenerics has any valid type arguments for each function, so that a declaration can mention it.
 	turnGenerics = map[string]string{"maps.All": "[map[int]int]", "maps.Keys": "[map[int]int]", "maps.Values": "[map[int]int]", "math/rand/v2.N": "[int]"}
 )
 
@@ -43,24 +53,19 @@ var withoutTurns = []string{
 	"labrpc/" + job.Prefix + "watchdog.go", "labrpc/" + job.Prefix + "schedule.go",
 }
 
-// outlines declares the members of the standard library from which programs get channels and maps.
-var outlines = map[string]string{
-	"time": `type Time struct{}; type Timer struct{ C <-chan Time }; type Ticker Timer
-		var (Tick, After func(any) <-chan Time; NewTimer func(any) *Timer; NewTicker func(any) *Ticker)`,
-	"maps": `func Clone[M any](m M) M { return m }`,
-}
-
 // addTurns rewrites the files of an overlay, those of the probe too, to use package turn.
 func (t *Tree) addTurns(overlay map[string]string) {
 	c := t.newChecker()
 	for _, name := range slices.Sorted(maps.Keys(overlay)) {
 		rel, _ := filepath.Rel(t.Root, name) // both are absolute
 		f := &file{path: filepath.ToSlash(rel), text: overlay[name]}
-		if f.ast, f.err = parser.ParseFile(t.set, f.path, f.text, 0); f.err == nil {
+		f.ast, f.err = parser.ParseFile(t.set, f.path, f.text, 0)
+		if f.err == nil {
 			pkg := path.Join(t.prefix, path.Dir(f.path))
 			c.files[pkg] = append(c.files[pkg], f)
 		}
 	}
+
 	for pkg, files := range c.files {
 		c.check(pkg)
 		for _, f := range files {
@@ -71,157 +76,158 @@ func (t *Tree) addTurns(overlay map[string]string) {
 	}
 }
 
-// checker finds the types that the tree itself declares. Reading the standard library would take
-// seconds, and tie raftarium to one version of Go.
-type checker struct {
-	tree    *Tree
-	files   map[string][]*file // by import path
-	checked map[string]*types.Package
-	info    types.Info
-}
-
-func (t *Tree) newChecker() *checker {
-	c := &checker{tree: t, files: map[string][]*file{}, checked: map[string]*types.Package{}, info: types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{},
-	}}
-	for pkg, text := range outlines {
-		parsed, _ := parser.ParseFile(t.set, pkg, "package "+pkg+";"+text, 0) // the outlines are valid
-		c.checked[pkg], _ = new(types.Config).Check(pkg, t.set, []*ast.File{parsed}, nil)
-	}
-	return c
-}
-
-func (c *checker) check(pkg string) *types.Package {
-	if _, begun := c.checked[pkg]; !begun && c.files[pkg] != nil {
-		c.checked[pkg] = nil // this ends an import cycle
-		var list []*ast.File
-		for _, f := range c.files[pkg] {
-			list = append(list, f.ast)
-		}
-		config := types.Config{Importer: c, Error: func(error) {}}
-		c.checked[pkg], _ = config.Check(pkg, c.tree.set, list, &c.info) // the compiler reports the real errors
-	}
-	return c.checked[pkg]
-}
-
-// Import implements types.Importer.
-func (c *checker) Import(pkg string) (*types.Package, error) {
-	if p := c.check(pkg); p != nil {
-		return p, nil
-	}
-	return nil, errors.ErrUnsupported
-}
-
 // turnRewriter replaces the operations of one file that block or have a random order.
 type turnRewriter struct {
 	*rewriter
 	info *types.Info
-	// forms has the channel operations that are cases of a select or have two results, with the
-	// beginning of their calls.
-	forms map[ast.Node]string
+	uses map[ast.Node]channelUse // read-only
 }
 
-func (c *checker) rewrite(f *file) string {
-	r := turnRewriter{c.tree.newRewriter(path.Dir(f.path), f), &c.info, map[ast.Node]string{}}
-	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", turn, c.tree.prefix+"/labrpc/turn"))
-	r.tail["var _ "+turn+".Timer"] = true
-	for _, pkg := range r.imports {
-		if host, _, _ := strings.Cut(pkg, "/"); strings.Contains(host, ".") && c.files[pkg] == nil && randomSources[pkg] == "" && !job.OfCourse(f.path) {
-			r.doubt("the package " + pkg)
+// channelUse is the context of a send or a receive.
+type channelUse int
+
+const (
+	plainUse   channelUse = iota
+	twoResults            // v, ok := <-ch
+	selectCase            // with any number of results
+)
+
+// The beginnings of the calls that replace a receive and a send. The channel follows as the last argument.
+var (
+	receiveCalls = map[channelUse]string{
+		plainUse:   turn + ".Receive(",
+		twoResults: turn + ".ReceiveOK(",
+		selectCase: "<-" + turn + ".ReceiveCase(" + selection + ", ",
+	}
+	sendCalls = map[channelUse]string{plainUse: turn + ".Send(", selectCase: "<-" + turn + ".SendCase(" + selection + ", "}
+)
+
+// channelUses returns the context of each channel operation in a file. Those with plainUse have no entry.
+func channelUses(f *ast.File) map[ast.Node]channelUse {
+	uses := map[ast.Node]channelUse{}
+	noteAssignment := func(variables int, values []ast.Expr) {
+		if variables == 2 && len(values) == 1 {
+			value := ast.Unparen(values[0])
+			uses[value] = cmp.Or(uses[value], twoResults) // a selectCase stays one
 		}
 	}
-	var ends []edit // an inner operation must end before the outer one
+	for n := range ast.Preorder(f) {
+		switch n := n.(type) {
+		case *ast.CommClause:
+			uses[operationOf(n)] = selectCase
+		case *ast.AssignStmt:
+			noteAssignment(len(n.Lhs), n.Rhs)
+		case *ast.ValueSpec:
+			noteAssignment(len(n.Names), n.Values)
+		}
+	}
+	return uses
+}
+
+// operationOf returns the receive or the send of a case, or nil for the default.
+func operationOf(clause *ast.CommClause) ast.Node {
+	switch s := clause.Comm.(type) {
+	case *ast.ExprStmt:
+		return ast.Unparen(s.X)
+	case *ast.AssignStmt:
+		return ast.Unparen(s.Rhs[0])
+	}
+	return clause.Comm
+}
+
+// closing is a text to insert after the children of a node are rewritten. In `a <- <-b`, two calls end at one
+// position, and the inner one must close first. The zero value inserts nothing.
+type closing struct {
+	at   token.Pos
+	text string
+}
+
+// rewrite returns the new text of a file whose package is checked.
+func (c *checker) rewrite(f *file) string {
+	r := turnRewriter{c.tree.newRewriter(path.Dir(f.path), f), &c.info, channelUses(f.ast)}
+	r.addImport(turn, "labrpc/turn", "Timer")
+	for _, pkg := range r.imports {
+		host, _, _ := strings.Cut(pkg, "/")
+		ofOtherModule := strings.Contains(host, ".") && c.files[pkg] == nil
+		if ofOtherModule && randomSources[pkg] == "" && !job.OfCourse(f.path) {
+			r.warnUnrepeatable("the package " + pkg)
+		}
+	}
+
+	var stack []closing // one for each node on the path from the root
 	ast.Inspect(f.ast, func(n ast.Node) bool {
 		if n != nil {
-			ends = append(ends, r.begin(n))
+			stack = append(stack, r.open(n))
 			return true
 		}
-		if e := ends[len(ends)-1]; e.text != "" {
-			r.edits = append(r.edits, e)
+		if top := stack[len(stack)-1]; top.text != "" {
+			r.insert(top.at, top.text)
 		}
-		ends = ends[:len(ends)-1]
+		stack = stack[:len(stack)-1]
 		return true
 	})
 	return r.text()
 }
 
-func (r turnRewriter) doubt(reason string) {
-	r.tail[fmt.Sprintf("func init() { %s.Doubt(%q) }", turn, reason)] = true
-}
+// warnUnrepeatable lets each run warn that the seed does not control something.
+func (r turnRewriter) warnUnrepeatable(subject string) { r.atInit("%s.Doubt(%q)", turn, subject) }
 
 func (r turnRewriter) place(n ast.Node) string {
 	return r.file.path + ":" + strconv.Itoa(r.line(n.Pos()))
 }
 
-func (r turnRewriter) line(p token.Pos) int { return r.tree.set.Position(p).Line }
-
-func (r turnRewriter) at(p token.Pos, text string) edit { return edit{r.offset(p), r.offset(p), text} }
-
-// overwrite replaces a part of the text, and keeps its line breaks.
-func (r turnRewriter) overwrite(from, to token.Pos, text string) {
-	a, b := r.offset(from), r.offset(to)
-	r.edits = append(r.edits, edit{a, b, text + strings.Repeat("\n", strings.Count(r.file.text[a:b], "\n"))})
-}
-
-// begin makes the edits at the start of a node, and returns the one at its end.
-func (r turnRewriter) begin(n ast.Node) (end edit) {
+// open rewrites the start of a node.
+func (r turnRewriter) open(n ast.Node) closing {
 	switch n := n.(type) {
 	case *ast.SelectorExpr:
 		r.member(n)
-	case *ast.AssignStmt:
-		r.assigns(len(n.Lhs), n.Rhs)
-	case *ast.ValueSpec:
-		r.assigns(len(n.Names), n.Values)
 	case *ast.UnaryExpr:
 		if n.Op == token.ARROW {
-			r.overwrite(n.OpPos, n.X.Pos(), " "+cmp.Or(r.forms[n], turn+".Receive("))
-			return r.at(n.End(), ")")
+			r.overwrite(n.OpPos, n.X.Pos(), " "+receiveCalls[r.uses[n]])
+			return closing{n.End(), ")"}
 		}
 	case *ast.SendStmt:
-		r.insert(n.Pos(), cmp.Or(r.forms[n], turn+".Send("))
+		r.insert(n.Pos(), sendCalls[r.uses[n]])
 		r.overwrite(n.Arrow, n.Value.Pos(), ")(")
-		return r.at(n.End(), ")")
+		return closing{n.End(), ")"}
 	case *ast.GoStmt:
 		if r.isValue(n.Call.Fun) {
 			r.insert(n.Call.Pos(), " "+turn+"."+r.goWrapper(n.Call.Fun)+"(")
-			return r.at(n.Call.Lparen, ")")
+			return closing{n.Call.Lparen, ")"}
 		}
-		r.doubt("the start of the goroutine at " + r.place(n))
+		r.warnUnrepeatable("the start of the goroutine at " + r.place(n))
 	case *ast.SelectStmt:
 		return r.selectStmt(n)
 	case *ast.RangeStmt:
 		return r.rangeStmt(n)
 	}
-	return edit{}
+	return closing{}
 }
 
-// member replaces a member of a package. The added declaration keeps the import in use.
+// member replaces a member of the standard library, if package turn has its own.
 func (r turnRewriter) member(n *ast.SelectorExpr) {
 	switch name := r.qualified(n); {
 	case slices.Contains(turnTypes, name):
+		r.redirectType(n, turn)
+	case slices.Contains(turnFuncs, name):
+		r.redirectFunc(n, turn)
+	case turnGenerics[name] != "":
 		r.replace(n.X, turn)
-		r.tail["var _ "+r.source(n)] = true
-	case slices.Contains(turnFuncs, name) || turnGenerics[name] != "":
-		r.replace(n.X, turn)
-		r.tail["var _ = "+r.source(n)+turnGenerics[name]] = true
+		r.declare("var _ = %s%s", r.source(n), turnGenerics[name]) // keeps the import in use
 	case strings.HasPrefix(name, "math/rand/v2.") && drawing.MatchString(n.Sel.Name):
-		r.replace(n.X, turn+".Rand")
-		r.tail["var _ = "+r.source(n)] = true
+		r.redirectFunc(n, turn+".Rand")
 	}
 }
 
 // drawing matches the functions of math/rand/v2 that use its global source.
 var drawing = regexp.MustCompile(`^(Int|Uint|Perm|Shuffle)|Float`)
 
-func (r turnRewriter) assigns(variables int, values []ast.Expr) {
-	if variables == 2 && len(values) == 1 {
-		v := ast.Unparen(values[0])
-		r.forms[v] = cmp.Or(r.forms[v], turn+".ReceiveOK(")
-	}
-}
-
+// goWrapper returns the function of package turn that lets a goroutine with f wait for its turn. Go accepts any
+// function. Go1 to Go3 avoid slow reflection, but only take one with so many parameters and no result.
 func (r turnRewriter) goWrapper(f ast.Expr) string {
-	if s, ok := r.typeOf(f).(*types.Signature); ok && !s.Variadic() && s.Results().Len() == 0 && s.Params().Len() > 0 && s.Params().Len() <= 3 {
+	s, known := r.typeOf(f).(*types.Signature)
+	isPlain := known && !s.Variadic() && s.Results().Len() == 0
+	if isPlain && 1 <= s.Params().Len() && s.Params().Len() <= 3 {
 		return "Go" + strconv.Itoa(s.Params().Len())
 	}
 	return "Go"
@@ -242,65 +248,75 @@ func (r turnRewriter) isValue(f ast.Expr) bool {
 	return true
 }
 
-// selectStmt declares the turn.Selection in a switch, which can take over the label of the select.
-// The added case ends in a loop, so that the statement can still be the last of a function.
-func (r turnRewriter) selectStmt(n *ast.SelectStmt) edit {
+// selectStmt adds the first line and the last case below. open rewrites the other cases.
+//
+//	                   switch s := (&turn.Selection{}); { default:
+//	select {           select {
+//	case v := <-in:    case v := <-turn.ReceiveCase(s, in):
+//	case out <- 1:     case <-turn.SendCase(s, out)(1):
+//	}                  case <-s.Choose(false): for {} }}
+//
+// Go evaluates the operands in order. Each case registers its operation in s, and gets a proxy channel. Choose then
+// performs one operation, and makes only that proxy ready, so its own case never runs. A switch, unlike a block, can
+// take over the label of the select. With the endless loop, the statement can still be the last of a function.
+func (r turnRewriter) selectStmt(n *ast.SelectStmt) closing {
 	if len(n.Body.List) == 0 {
-		return edit{}
-	}
-	hasDefault := false
-	for _, clause := range n.Body.List {
-		receive := "<-" + turn + ".ReceiveCase(" + selection + ", "
-		switch s := clause.(*ast.CommClause).Comm.(type) {
-		case *ast.SendStmt:
-			r.forms[s] = "<-" + turn + ".SendCase(" + selection + ", "
-		case *ast.ExprStmt:
-			r.forms[ast.Unparen(s.X)] = receive
-		case *ast.AssignStmt:
-			r.forms[ast.Unparen(s.Rhs[0])] = receive
-		default:
-			hasDefault = true
-		}
+		return closing{}
 	}
 	r.insert(n.Pos(), fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turn))
-	// A blocked goroutine must have the line of the keyword.
-	return r.at(n.Body.Rbrace, fmt.Sprintf("; case /*line :%d:1*/ <-%s.Choose(%v): for {} /*line :%d:1*/ }", r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace)))
+
+	// A goroutine blocks in Choose. The directives give that call the line of the keyword, and then restore the line.
+	const lastCase = "; case /*line :%d:1*/ <-%s.Choose(%v): for {} /*line :%d:1*/ }"
+	hasDefault := slices.ContainsFunc(n.Body.List, func(s ast.Stmt) bool { return s.(*ast.CommClause).Comm == nil })
+	return closing{n.Body.Rbrace, fmt.Sprintf(lastCase, r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace))}
 }
 
-// rangeStmt turns a loop over a map or a channel into one with three clauses. Its variables are
-// then shared between iterations in the same versions of Go as before.
-func (r turnRewriter) rangeStmt(n *ast.RangeStmt) edit {
-	begin, variables := "RangeChan", []ast.Expr{n.Key}
+// rangeStmt rewrites a loop over a channel or a map. If the type is unknown, turn.RangeUnknown examines the value in the run.
+func (r turnRewriter) rangeStmt(n *ast.RangeStmt) closing {
 	switch t := r.typeOf(n.X).(type) {
 	case *types.Chan:
+		return r.loopWith("RangeChan", n, n.Key)
 	case *types.Map:
-		if _, ok := t.Key().(*types.Pointer); ok && job.OfCourse(r.file.path) {
-			return edit{} // the tester removes its clerks, whose order has no effect
+		_, pointerKeys := t.Key().(*types.Pointer)
+		if pointerKeys && job.OfCourse(r.file.path) {
+			return closing{} // the tester removes its clerks, whose order has no effect
 		}
-		begin, variables = "RangeMap", append(variables, n.Value)
+		return r.loopWith("RangeMap", n, n.Key, n.Value)
 	default:
 		if t != types.Typ[types.Invalid] && !types.IsInterface(t) {
-			return edit{}
+			return closing{}
 		}
 		r.insert(n.X.Pos(), fmt.Sprintf(" %s.RangeUnknown(%q, ", turn, r.place(n)))
-		return r.at(n.X.End(), ")")
+		return closing{n.X.End(), ")"}
 	}
-	declared, pointers := loopNext, ""
+}
+
+// loopWith turns a range loop into one with three clauses, whose variables are shared between iterations in the same
+// versions of Go as before. The function of package turn returns next, and a zero value for each variable.
+//
+//	for k := range m {      for next, k, _ := turn.RangeMap(m); next(&k, nil); {
+//	for s.v = range ch {    for next, _ := turn.RangeChan(ch); next(&s.v); {
+func (r turnRewriter) loopWith(function string, n *ast.RangeStmt, variables ...ast.Expr) closing {
+	declared := loopNext
+	pointers := ""
 	for _, v := range variables {
 		switch {
 		case v == nil || r.source(v) == "_":
-			declared, pointers = declared+", _", pointers+"nil,"
+			declared += ", _"
+			pointers += "nil,"
 		case n.Tok == token.DEFINE:
-			declared, pointers = declared+", "+r.source(v), pointers+"&"+r.source(v)+","
+			declared += ", " + r.source(v)
+			pointers += "&" + r.source(v) + ","
 		case isPath(v) && !types.IsInterface(r.typeOf(v)):
-			declared, pointers = declared+", _", pointers+"&"+r.source(v)+","
+			declared += ", _"
+			pointers += "&" + r.source(v) + ","
 		default: // it has no address, or perhaps another type
-			r.doubt("the order of the loop at " + r.place(n))
-			return edit{}
+			r.warnUnrepeatable("the order of the loop at " + r.place(n))
+			return closing{}
 		}
 	}
-	r.overwrite(n.For, n.X.Pos(), fmt.Sprintf("for %s := %s.%s(", declared, turn, begin))
-	return r.at(n.X.End(), fmt.Sprintf("); %s(%s);", loopNext, pointers))
+	r.overwrite(n.For, n.X.Pos(), fmt.Sprintf("for %s := %s.%s(", declared, turn, function))
+	return closing{n.X.End(), fmt.Sprintf("); %s(%s);", loopNext, pointers)}
 }
 
 // typeOf returns the underlying type of an expression, which may be the invalid type.

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the hooks within the package of the student's Raft. build/rewrite.go inserts them. Those for
+// This file has the hooks within the package of the student's Raft. build/rafthooks.go inserts them. Those for
 // assignments are in writes.go.
 
 // ignoreResults is the result of a hook that has nothing to do after the student's function.

@@ -1,0 +1,110 @@
+package build
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// CompileError has the compiler's messages, with file names relative to the root of the tree.
+type CompileError struct {
+	Messages string
+	// Ours means that the replacements of raftarium cause the error, and not the student's code.
+	Ours bool
+
+	unknownTester bool // these replacements do not fit the course's own files
+}
+
+// Error returns the messages below a heading, without the control characters of quoted code.
+func (e *CompileError) Error() string {
+	heading := "the code does not compile:\n"
+	if e.unknownTester {
+		heading = "lab does not know this version of the course's tester:\n"
+	} else if e.Ours {
+		heading = "your code compiles with go test, but not with the parts that raftarium replaces:\n"
+	}
+	return heading + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
+}
+
+// explain turns the output of a failed build into an error. backing is from writeOverlay. compilesUnchanged makes a
+// second build without our changes, so explain calls it only if the output does not show who is at fault.
+func (t *Tree) explain(out string, backing map[string]string, compilesUnchanged func() bool) error {
+	text, files := t.readMessages(out, backing)
+
+	// The go command has not got as far as the compiler.
+	switch {
+	case strings.Contains(out, "requires cgo") || strings.Contains(out, "C compiler"):
+		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
+	case strings.Contains(out, "GOPROXY=off") || strings.Contains(out, "missing go.sum entry"):
+		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", t.Root, text)
+	case strings.Contains(out, "no required module provides"):
+		return &CompileError{Messages: text + "\n" + t.downloadAdvice(out)}
+	case strings.Contains(out, "inconsistent vendoring"):
+		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
+	case len(files) == 0:
+		return fmt.Errorf("the go command fails:\n%s", text)
+	}
+
+	// The compiler has refused our files, our changes to the student's files, or these files themselves.
+	switch {
+	case all(files, isAddedToTester):
+		return unknownTester(text)
+	case compilesUnchanged():
+		if all(files, isInTester) {
+			return unknownTester(text)
+		}
+		return &CompileError{Messages: text + "\n" + replacementAdvice(out), Ours: true}
+	case all(files, job.OfCourse) || strings.Contains(out, "labrpc."):
+		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
+	}
+	return &CompileError{Messages: text}
+}
+
+// sourcePosition matches a position in a message. Its groups are the text before it, the file, and the line.
+var sourcePosition = regexp.MustCompile(`(^\s*| at )(.+?\.go):(\d+)(?::\d+)?`)
+
+// goCommandLine matches the lines with which the go command surrounds the messages.
+var goCommandLine = regexp.MustCompile(`^(#|FAIL|go: downloading)`)
+
+const mostMessageLines = 20
+
+// readMessages returns the first messages of a build in the student's terms, and the files that any message names.
+// It omits the columns, which the hooks have shifted:
+//
+//	/tmp/overlay3.go:36:71: r.vtoes undefined   becomes   raft/election.go:36: r.vtoes undefined
+func (t *Tree) readMessages(out string, backing map[string]string) (text string, files []string) {
+	hideOurNames := strings.NewReplacer(hook+".", "", turn+".", "", job.Prefix+"Make", "Make")
+	var lines []string
+	for line := range strings.Lines(out) {
+		for _, match := range sourcePosition.FindAllStringSubmatch(line, -1) {
+			original := cmp.Or(backing[filepath.Base(match[2])], match[2])
+			name := filepath.ToSlash(strings.TrimPrefix(original, t.Root+string(filepath.Separator)))
+			line = strings.Replace(line, match[0], match[1]+name+":"+match[3], 1)
+			files = append(files, name)
+		}
+		if !goCommandLine.MatchString(line) && len(lines) < mostMessageLines {
+			lines = append(lines, hideOurNames.Replace(line))
+		}
+	}
+	return strings.TrimSpace(strings.Join(lines, "")), files
+}
+
+// downloadAdvice returns the commands that add the modules which the output of a build misses.
+func (t *Tree) downloadAdvice(out string) string {
+	var missing []string
+	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(out, -1) {
+		missing = append(missing, m[1])
+	}
+	slices.Sort(missing)
+	commands := "`go get " + strings.Join(slices.Compact(missing), " ") + "`"
+	if t.modFile == "" {
+		commands = "`go mod init " + t.prefix + "` and " + commands
+	}
+	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, t.Root)
+}
