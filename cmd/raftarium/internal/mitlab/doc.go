@@ -17,7 +17,7 @@
 //     The overlay has the source of the probe in the place of the course's package labrpc. So this Call is
 //     the probe's ClientEnd.Call. The overlay also inserts hooks, for example around Make, from which the
 //     probe knows the server of each goroutine.
-//  2. For each test and seed, runner.start writes a job.Job to a file, and starts the program as a new process.
+//  2. For each test and seed, runner.runOnce writes a job.Job to a file, and starts the program as a new process.
 //  3. In that process, Call copies the arguments through gob. It recognizes a RequestVote and its term by
 //     the names of the method and the fields, and then blocks.
 //  4. When all goroutines are blocked, the probe's scheduler reads the sender's Raft struct. It writes a
@@ -26,7 +26,7 @@
 //  5. At that virtual time, the scheduler writes a Deliver event, and starts the receiver's handler. The
 //     reply returns in the same way: a Change with the receiver's new votedFor, a Send, and a Deliver.
 //     Then Call returns.
-//  6. When the process has ended, runner.start decodes the tape, and passes the events of each Raft group
+//  6. When the process has ended, runner.runOnce decodes the tape, and passes the events of each Raft group
 //     to judge.Check.
 //  7. The judge first tests the probe's guesses: does votedFor name the candidate that has got the vote? Then
 //     it checks the events in order. At the Send of the reply, it checks that the server has not voted for

@@ -1,15 +1,10 @@
 package mitlab
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"embed"
-	"encoding/gob"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -27,17 +22,15 @@ import (
 //go:embed probe/*.go job/*.go turn/*.go
 var probeSource embed.FS
 
-var errInterrupted = errors.New("interrupted: there is no verdict")
-
 // spec identifies a run.
 type spec struct {
 	test     string
-	course   bool
+	course   bool // test is a test function of the course, and not one of ours
 	service  bool // the test runs the key-value service
 	sharded  bool // that service is the sharded one
 	config   script.Config
-	keep     []int // the numbers of the steps to perform, from 1; nil for all
-	inferred []job.Mapping
+	keep     []int         // the numbers of the steps to perform, from 1; nil for all
+	inferred []job.Mapping // meanings of fields, in addition to those of --field
 }
 
 // plannedSteps returns the steps that the run performs. A test of the course has none.
@@ -57,9 +50,9 @@ func (s spec) plannedSteps() (kept []job.Step) {
 type outcome struct {
 	spec
 	judge.Verdict
-	events       []tape.Event
-	reported     *job.Finding // the failure that ends the tape, or nil; the judge may find an earlier one
-	virtual      time.Duration
+	events       []tape.Event  // of the Raft group that the report shows
+	reported     *job.Finding  // the failure that ends the tape, or nil; the judge may find an earlier one
+	virtual      time.Duration // the simulated length of the run
 	cpu          time.Duration
 	addedLatency time.Duration // the longest delay that the probe has added to a client's request
 	stepsBegun   int           // in one of our tests
@@ -104,14 +97,14 @@ func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tre
 // run alone.
 func (r *runner) runWithinMemory(ctx context.Context, s spec) (*outcome, error) {
 	r.alone.RLock()
-	o, err := r.start(ctx, s, r.Memory/uint64(r.Jobs))
+	o, err := r.runOnce(ctx, s, r.Memory/uint64(r.Jobs))
 	r.alone.RUnlock()
 	if err != nil || o.rule() != job.MemoryLimit || r.Jobs == 1 {
 		return o, err
 	}
 	r.alone.Lock()
 	defer r.alone.Unlock()
-	return r.start(ctx, s, r.Memory)
+	return r.runOnce(ctx, s, r.Memory)
 }
 
 // job returns the input of the test program.
@@ -126,94 +119,94 @@ func (r *runner) job(s spec, memory uint64) job.Job {
 	}
 }
 
-func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, error) {
+// runOnce makes a run with a limit of memory in bytes, and judges it.
+func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, error) {
 	dir, err := os.MkdirTemp(r.temp, "run")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	var input bytes.Buffer
-	if err := cmp.Or(gob.NewEncoder(&input).Encode(r.job(s, memory)), os.WriteFile(filepath.Join(dir, job.File), input.Bytes(), 0o600)); err != nil {
+
+	p, err := runProcess(ctx, r.program, r.job(s, memory), dir)
+	if err != nil {
 		return nil, err
 	}
-	// The program enforces r.Time itself, and can then name the running line.
-	limited, cancel := context.WithTimeout(ctx, cpu.ClockLimit(r.Time))
-	defer cancel()
-	cmd := exec.CommandContext(limited, r.program.Path, "-test.run=^"+build.EntryPoint+"$", "-test.v")
-	var output tail
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = dir, &output, &output, time.Second
-	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GODEBUG=asynctimerchan=0,randseednop=0,tracebacklabels=1", "GOTRACEBACK=single",
-		"GORACE=halt_on_error=1 atexit_sleep_ms=0", "TMPDIR="+dir, "TMP="+dir, "VIS_ENABLE=", "VIS_FILE=")
-	if err := cmd.Run(); cmd.ProcessState == nil || ctx.Err() != nil {
-		return nil, cmp.Or(context.Cause(ctx), err)
-	}
-	// Ctrl+C can reach it before this process. The second form is that of Windows.
-	if end := cmd.ProcessState.String(); end == "signal: interrupt" || end == "exit status 0xc000013a" {
-		return nil, errInterrupted
-	}
-	// A process that dies leaves an incomplete tape, or none. Its output then has the reason.
-	data, _ := os.ReadFile(filepath.Join(dir, job.TapeFile))
-	o := &outcome{spec: s, cpu: cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()}
-	if used := r.used.Add(int64(o.cpu)); r.Total > 0 && time.Duration(used) > r.Total {
+	used := time.Duration(r.used.Add(int64(p.cpu)))
+	if r.Total > 0 && used > r.Total {
 		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
 	}
-	o.events, _ = tape.Decode(data)
-	end := slices.IndexFunc(o.events, func(e tape.Event) bool {
-		return e.Kind == tape.Finished || e.Kind == tape.Found && !e.Finding.Warning
-	})
-	if end >= 0 {
-		// The program then only waits for leaked goroutines. A clerk that gives up there is no failure.
-		o.events = append(o.events[:end+1], slices.DeleteFunc(o.events[end+1:], func(e tape.Event) bool { return e.Finding == nil || !e.Finding.Warning })...)
-		o.virtual = o.events[end].At
-	} else if n := len(o.events); n > 0 {
-		o.virtual = o.events[n-1].At
+	o, err := r.readOutcome(s, p)
+	if err != nil {
+		return nil, err
 	}
-	if end >= 0 && o.events[end].Kind == tape.Found {
-		o.reported, err = job.DecodeFinding(&o.events[end])
-		if err != nil {
-			return nil, err
-		}
-	}
-	var f *job.Finding
-	switch {
-	case end < 0 && limited.Err() != nil:
-		f = &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(
-			"The run has got too little processor time within %v by the clock. The machine may be overloaded or paused.", cpu.ClockLimit(r.Time))}
-	case end < 0:
-		f = r.death(string(output), cmd.ProcessState.String())
-		f.InUnrecordedStep = !o.hasStatesOfPanic()
-	case o.reported != nil && o.reported.Rule == job.EndlessLoop && o.cpu < r.Time/30:
-		o.reported = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
-	case o.events[end].N != 0:
-		f = &job.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation.", FromTest: true}
-		if len(r.Warn) > 0 {
-			f.Text = "The test fails. Our checks have found no violation that --warn does not name."
-		}
-		f.Lines = job.ReadLines(testerMessages(string(output), o.events))
-	}
-	if f != nil {
-		o.addFailure(f, string(output))
-	}
-	all := o.events
-	o.addedLatency = addedLatency(all)
-	o.stepsBegun = stepsBegun(all)
-	groups := splitGroups(all, s.sharded)
+
+	whole := o.events
+	groups := splitGroups(whole, s.sharded)
 	verdict, shown := o.judgeGroups(groups, r.Warn)
 	o.Verdict = verdict
 	o.events = shown.events
 	o.groups = len(groups)
-	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
+	o.Warnings = append(o.Warnings, testerWarnings(p.output, whole)...)
+
 	if o.Failure != nil && (s.course || r.SavePrints) {
-		o.transcript, err = readTranscript(dir, string(output), all)
-		o.transcript.prints = r.readPrints(o, string(output), all, shown.countOnWholeTape(o.EventsUntilFailure))
+		o.transcript, err = readTranscript(dir, p.output, whole)
+		o.transcript.prints = r.readPrints(o, p.output, whole, shown.countOnWholeTape(o.EventsUntilFailure))
 	}
-	for i := range o.events {
-		if e := &o.events[i]; e.Kind == tape.Print {
-			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
-			e.N = 0 // a recording does not have the author
+	shortenPrints(o.events)
+	return o, err
+}
+
+// readOutcome returns an outcome with the events of all groups, and no verdict yet. If the process has failed in any
+// way, reported describes that, and the events have a Found for it.
+func (r *runner) readOutcome(s spec, p *process) (o *outcome, err error) {
+	events, end := p.events()
+	o = &outcome{spec: s, events: events, cpu: p.cpu, addedLatency: addedLatency(events), stepsBegun: stepsBegun(events)}
+	if end == nil {
+		if len(events) > 0 {
+			o.virtual = events[len(events)-1].At
 		}
+		o.addFailure(r.failureOfProcess(o, p), p.output)
+		return o, nil
+	}
+
+	o.virtual = end.At
+	if end.Kind == tape.Found {
+		o.reported, err = r.failureOfProbe(end, p)
+	} else if testFailed := end.N != 0; testFailed {
+		o.addFailure(r.failureOfCourseTest(events, p), p.output)
 	}
 	return o, err
+}
+
+// failureOfProcess explains a process that has died before the end of its test.
+func (r *runner) failureOfProcess(o *outcome, p *process) *job.Finding {
+	if p.timedOut {
+		const text = "The run has got too little processor time within %v by the clock. The machine may be overloaded or paused."
+		return &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(text, cpu.ClockLimit(r.Time))}
+	}
+	f := r.death(p.output, p.exit)
+	f.InUnrecordedStep = !o.hasStatesOfPanic()
+	return f
+}
+
+// failureOfProbe decodes the failure with which the probe has ended a run. The probe reports an endless loop whenever
+// virtual time stands still, but a real loop would have used the processor.
+func (r *runner) failureOfProbe(found *tape.Event, p *process) (*job.Finding, error) {
+	f, err := job.DecodeFinding(found)
+	nearlyIdle := p.cpu < r.Time/30 // less than a second, with the default limit
+	if err == nil && f.Rule == job.EndlessLoop && nearlyIdle {
+		f = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
+	}
+	return f, err
+}
+
+// failureOfCourseTest quotes a failed test of the course. A report shows it only if the judge finds no earlier failure.
+func (r *runner) failureOfCourseTest(events []tape.Event, p *process) *job.Finding {
+	text := "The test fails. Our checks have found no violation."
+	if len(r.Warn) > 0 {
+		text = "The test fails. Our checks have found no violation that --warn does not name."
+	}
+	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
 }
 
 // hasStatesOfPanic reports whether the probe has recorded the states of the servers at a panic.
@@ -224,17 +217,29 @@ func (o *outcome) hasStatesOfPanic() bool {
 // maxRecordedLine limits a line of output in a recording, in bytes.
 const maxRecordedLine = 300
 
+// shortenPrints prepares the prints among some events for a recording.
+func shortenPrints(events []tape.Event) {
+	for i := range events {
+		if e := &events[i]; e.Kind == tape.Print {
+			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
+			e.N = 0 // a recording does not have the author
+		}
+	}
+}
+
 // addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
 func (o *outcome) addFailure(f *job.Finding, output string) {
 	e := tape.Event{Kind: tape.Found, At: o.virtual, Server: tape.None, Finding: new(tape.Finding)}
 	o.reported = f
+
 	_, stack := crash(output)
-	if member, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
-		e.Server = member % tape.MaxServers
+	if globalID, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
+		group, server := globalID/tape.MaxServers, globalID%tape.MaxServers
+		e.Server = server
 		f.Text = job.Name(e.Server) + " panics: " + f.Text
 		f.NamesServer = true
-		if slices.ContainsFunc(o.events, isGroupRemark) {
-			o.events = append(o.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: member / tape.MaxServers, Text: job.GroupRemark})
+		if slices.ContainsFunc(o.events, isGroupRemark) { // the next event belongs to the group that this remark names
+			o.events = append(o.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: group, Text: job.GroupRemark})
 		}
 	}
 	o.events = append(o.events, e)
