@@ -29,23 +29,20 @@ func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
 	}
 }
 
-// performed reports that a service has applied a command.
+// performed reports that a service has applied a command. Each server applies it, but only the first one counts.
+// The world raises w.committed after that server's calls, so only they have an index above it.
 func (o *observer) performed(s *server, p *kv.Performed) {
 	if o.narrator != nil {
 		o.keepExecution(s, p)
 		o.keepDeviation(s, p)
 	}
-	if p.Duplicate || p.Expired || p.Ended != 0 || p.Seq == o.lostReply.Seq {
-		o.sessionDecided(s, p)
-	}
-}
 
-// sessionDecided handles a duplicate, the end of a session or the retry after a lost reply, for the
-// first server that applies it.
-func (o *observer) sessionDecided(s *server, p *kv.Performed) {
-	if p.Index <= o.w.committed {
+	concernsSession := p.Duplicate || p.Expired || p.Ended != 0
+	mayBeRetry := p.Seq == o.lostReply.Seq // recordExecution also compares the client
+	if p.Index <= o.w.committed || (!concernsSession && !mayBeRetry) {
 		return
 	}
+
 	if p.Duplicate {
 		o.stats.DuplicatesSuppressed++
 		o.recordDuplicate(s, p.Client, p.Seq, p.Index)
@@ -74,23 +71,17 @@ func (o *observer) recordDuplicate(s *server, c kv.ClientID, seq uint64, skipped
 		return
 	}
 	o.lastDuplicate[c-1] = seq
-	if o.lostReply.concerns(c, seq) {
-		o.lostReply.recordRecognition(o.w.event, s.id, skipped)
-	}
-}
 
-// repeatsLostWrite reports whether a command executes the write of the lost reply in a further entry.
-func (l *LostReply) concerns(c kv.ClientID, seq uint64) bool { return l.Client == c && l.Seq == seq }
-
-// recordRecognition records the first event in which a session table recognizes the retry. skipped is the
-// retry's log entry, or 0.
-func (l *LostReply) recordRecognition(event netsim.EventID, by raft.ID, skipped raft.Index) {
-	if l.Recognized == 0 {
-		l.Recognized = event
-		l.By = by
+	// The lost reply keeps the first event that recognizes its retry.
+	if l := &o.lostReply; l.concerns(c, seq) && l.Recognized == 0 {
+		l.Recognized = o.w.event
+		l.By = s.id
 		l.Skipped = skipped
 	}
 }
+
+// concerns reports whether the lost reply answered the given request.
+func (l *LostReply) concerns(c kv.ClientID, seq uint64) bool { return l.Client == c && l.Seq == seq }
 
 // recordExecution records the first event that executes the write of the lost reply in a further entry.
 func (l *LostReply) recordExecution(event netsim.EventID, p *kv.Performed) {

@@ -7,7 +7,16 @@ import (
 
 // A short form is an operation in one word: "Wx1" writes 1 to x, "Rx1" reads 1 from x, and "Ax1" appends 1. In a
 // history without keys, they are "W1", "R1" and "A1". Many ordinary words begin with these letters too, so this
-// file accepts only shapes that are unlike a word.
+// file accepts only shapes that are unlike a word. expandWord reads them. The predicates also help other files to
+// guess the kind of a line, before it is known whether the history has keys:
+//
+//	                          Wx1   W1    Rab   wait
+//	expandShortForm           yes   no    yes   no
+//	isKeylessShortForm        no    yes   yes   no
+//	isUnmistakableShortForm   yes   no    no    no
+
+// isPlainValue reports whether a text is a value in both kinds of short forms, such as "1", "?" or "nil".
+func isPlainValue(text string) bool { return isDigits(text) || text == "?" || oneOf(text, emptyWords) }
 
 // cutVerbLetter splits a word that begins with W, R or A into this verb and the rest. ok is false for other
 // words, and for whole verbs such as "Read".
@@ -34,7 +43,7 @@ func expandShortForm(w word) []word {
 	switch {
 	case value == "":
 		return words
-	case isDigits(value), value == "?", oneOf(value, emptyWords), unlikeWord:
+	case isPlainValue(value), unlikeWord:
 		return append(words, word{text: value})
 	}
 	return nil
@@ -52,55 +61,50 @@ func isKeylessShortForm(w word) bool {
 	value := string(rest)
 	capital := strings.ToUpper(verb.text) == verb.text // unlike "wait"
 	namedValue := capital && isLettersOnly(value)
-	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || namedValue)
+	return ok && (isPlainValue(value) || namedValue)
 }
 
-// expandFirstWord replaces a short form at the start of an operation with separate words. It returns other
-// words unchanged.
+// expandWord returns the parts of a short form, or nil for another word. alone means that no word follows it.
 //
 //	word   with keys   without keys   after the line `keys none`
-//	Wx1    W x 1       unchanged      W x1
-//	W1     unchanged   W 1            W 1
+//	Wx1    W x 1       nil            W x1
+//	W1     nil         W 1            W 1
 //	Rab    R a b       R ab           R ab
 //	Rxab   R x ab      R xab          R xab
-func (r *reader) expandFirstWord(words []word) []word {
-	first, others := words[0], words[1:]
-	verb, rest, ok := cutVerbLetter(first)
-	if !ok {
-		return words
-	}
-
+func (r *reader) expandWord(w word, alone bool) []word {
+	verb, rest, ok := cutVerbLetter(w)
 	if r.keyless {
-		if r.declared || isKeylessShortForm(first) {
-			return append([]word{verb, {text: string(rest)}}, others...)
+		if ok && (r.declared || isKeylessShortForm(w)) {
+			return []word{verb, {text: string(rest)}}
 		}
-		return words
+		return nil
 	}
 
-	if parts := expandShortForm(first); parts != nil {
-		return append(parts, others...)
-	}
+	parts := expandShortForm(w)
 	// Alone, "Rxab" is no misspelt verb, because a verb has arguments. But "Abort" has the same shape, so
 	// checkWordlikeForms later looks for the key in the other operations.
-	if len(others) == 0 && isLettersOnly(first.text) && isKeylessShortForm(first) {
-		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{op: len(r.Ops), text: first.text})
+	if parts == nil && alone && isLettersOnly(w.text) && isKeylessShortForm(w) {
+		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{op: len(r.Ops), text: w.text})
 		key, value := string(rest[0]), string(rest[1:])
 		return []word{verb, {text: key}, {text: value}}
 	}
-	return words
+	return parts
 }
 
-// expandSentence is like expandFirstWord, but also accepts a full stop after a short form, as in "Rx1.".
+// expandSentence replaces a short form at the start of an operation with separate words. It drops a full stop
+// after it, as in "Rx1.", except in quotes and after `keys none`, where a value can have any characters.
 func (r *reader) expandSentence(line int, words []word) []word {
-	expanded := r.expandFirstWord(words)
-	form := strings.TrimRight(words[0].text, ".!")
-	if isVerb(expanded[0]) || form == words[0].text || words[0].quoted {
-		return expanded
+	form := words[0]
+	if isLiteral := form.quoted || (r.keyless && r.declared); !isLiteral {
+		form.text = strings.TrimRight(form.text, ".!")
 	}
-	without := r.expandFirstWord(append([]word{{text: form}}, words[1:]...))
-	if len(without) == len(words) {
-		return expanded
+
+	parts := r.expandWord(form, len(words) == 1)
+	if parts == nil {
+		return words
 	}
-	r.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
-	return without
+	if form.text != words[0].text {
+		r.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
+	}
+	return append(parts, words[1:]...)
 }

@@ -30,25 +30,29 @@ func cells(line string) (words []word, closed bool) {
 	}
 	words = joinClientName(words)
 
+	// A spreadsheet quotes the operation or the whole row. Other quotes belong to a key or a value.
 	quotesOperation := wordAt(words, operationColumn).quoted && !words[clientColumn].is(initialWords)
 	quotesAll := len(words) > 0 && !slices.ContainsFunc(words, func(w word) bool { return !w.quoted })
 	switch {
 	case quotesOperation:
-		operation, closed := splitQuotedCells(words[operationColumn:])
-		return joinClientName(slices.Concat(words[:operationColumn], operation)), closed
+		return unquoteFrom(words, operationColumn)
 	case quotesAll:
-		words, closed = splitQuotedCells(words)
-		return joinClientName(words), closed
+		return unquoteFrom(words, clientColumn)
 	}
 	return words, true
 }
 
-// splitQuotedCells returns the words inside some cells. If the verb has a cell of its own, as in
-// "put","x","a b", each later cell stays one key or value, whatever it contains.
-func splitQuotedCells(cells []word) (words []word, closed bool) {
-	_, verbAlone := verbs[strings.ToLower(cells[0].text)]
+// unquoteFrom replaces the cells of a row, from the column first on, with the words inside them. If the first
+// of these cells is only a verb, each later one is a single argument:
+//
+//	"put x 1"         put, x, 1
+//	"put","x","a b"   put, x, "a b"
+//	"get","x","","?"  get, x, ?       an empty cell is unused, and ? keeps its special meaning
+func unquoteFrom(row []word, first int) (words []word, closed bool) {
+	_, verbAlone := verbs[strings.ToLower(row[first].text)]
+	words = append(words, row[:first]...)
 	closed = true
-	for i, cell := range cells {
+	for i, cell := range row[first:] {
 		isArgument := verbAlone && i > 0 && cell.text != "" && cell.text != "?"
 		if isArgument {
 			words = append(words, cell)
@@ -58,7 +62,7 @@ func splitQuotedCells(cells []word) (words []word, closed bool) {
 		words = append(words, inner...)
 		closed = closed && innerClosed
 	}
-	return words, closed
+	return joinClientName(words), closed
 }
 
 // wordAt returns words[i], or an empty word if the row is shorter.
@@ -116,7 +120,12 @@ func isHalfOpen(line string) bool {
 }
 
 // checkTimeFormat refuses clock times and decimal commas. Colons and commas separate words, so such a time
-// leaves a number or the end in the place of the operation.
+// leaves a number or the end in the place of the operation. Only the line shows which sign stood between two numbers:
+//
+//	c1 9:30 9:45 put x 1   a clock time
+//	c1 0,5 2 put x 1       a decimal comma
+//	c1,0,5,2,put x 1       neither, because commas separate all columns
+//	c1 [0,5] 2 put x 1     neither, because the comma is that of an interval
 func checkTimeFormat(line string, words []word) error {
 	surplus := wordAt(words, operationColumn)
 	if !isEnd(surplus) {
@@ -129,7 +138,7 @@ func checkTimeFormat(line string, words []word) error {
 		decimal := words[i].text + "," + words[i+1].text
 		isInterval := strings.Contains(line, "["+decimal+"]") || strings.Contains(line, "("+decimal+")")
 		switch {
-		case !isTime(words[i]) || !isTime(words[i+1]):
+		case !isTime(words[i]) || !isTime(words[i+1]): // not the two halves of one time
 		case strings.Contains(line, clock):
 			return fmt.Errorf("%s is a clock time: write each time as one number in any unit, like `c1 0 5 put x 1`", quoteStart(clock))
 		case strings.Contains(line, decimal) && !commasSeparate && !isInterval:

@@ -46,42 +46,52 @@ func tellProposal(t *Teller, r *netsim.Record, leader raft.ID, proposed raft.Ent
 	t.completeView() // after an event, the view has only the clients and the status of each node
 	e := &entry{index: proposed.Index, term: proposed.Term, data: proposed.Data}
 	e.before.skipped = t.view.Stats.DuplicatesSuppressed
-	l := t.tell(r, Proposed, leader, fmt.Sprintf("%s proposes entry %d in term %d", words.Upper(leader), e.index, e.term))
-	t.firstRepeatable = len(t.lines)
-	if s := t.view.Server(leader); t.view.Playback != nil && (s == nil || !leads(s)) {
-		// A wrong follower can put an entry at an index where no leader has it.
-		l.Text = fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, words.Upper(leader))
-		return e
+
+	// In a recording, a wrong follower can put an entry at an index where no leader has it.
+	s := t.view.Server(leader)
+	onFollower := t.view.Playback != nil && (s == nil || !leads(s))
+	if c, ok := command(&proposed); ok && !onFollower {
+		e.Command = c
 	}
 
-	switch c, ok := command(&proposed); {
-	case ok && c.Client == cluster.GivenClient:
-		e.Command = c
-		l.Text = fmt.Sprintf("entry %d of term %d is in the given logs", e.index, e.term)
+	switch {
+	case onFollower:
+		t.tell(r, Proposed, leader, fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, words.Upper(leader)))
+	case e.Client == cluster.GivenClient:
+		l := t.tell(r, Proposed, leader, fmt.Sprintf("entry %d of term %d is in the given logs", e.index, e.term))
 		if t.view.Ledger.CommittedTerm(e.index) == e.term {
 			e.fate.committed = true
 			l.explain("It is committed.")
 		}
-		return e
-	case ok:
-		e.Command = c
-		if t.view.Playback.Lab() {
-			l.explain("Its command is " + t.view.Playback.Texts[&proposed.Data[0]] + ".")
-		}
-	case proposed.Kind == raft.EntryConfig:
+	default:
+		l := t.tell(r, Proposed, leader, fmt.Sprintf("%s proposes entry %d in term %d", words.Upper(leader), e.index, e.term))
+		e.explainProposal(&t.view, l, leader, proposed.Kind)
+	}
+	t.firstRepeatable = len(t.lines)
+	return e
+}
+
+// explainProposal says what the entry contains, and why its leader may fail to commit it.
+func (e *entry) explainProposal(v *cluster.View, l *Line, leader raft.ID, kind raft.EntryKind) {
+	switch {
+	case kind == raft.EntryConfig:
 		l.explain("It is a new configuration.")
-	case proposed.Kind != raft.EntryCommand:
+	case kind != raft.EntryCommand:
 		l.explain("It is the new leader's no-op: its commit also commits the entries of earlier terms.")
-	case c.Op.Kind == kv.Expire:
-		l.explain("It ends a session.")
+	case e.Client == 0: // the command is no operation of a client
+		if c, _ := kv.DecodeCommand(e.data); c.Op.Kind == kv.Expire {
+			l.explain("It ends a session.")
+		}
+	case v.Playback.Lab():
+		// All copies of an entry share its data, so a recording finds its text by that address.
+		l.explain("Its command is " + v.Playback.Texts[&e.data[0]] + ".")
 	}
 
-	if newest := t.view.Leader(); newest != nil && newest.Raft.Term > e.term {
+	if newest := v.Leader(); newest != nil && newest.Raft.Term > e.term {
 		l.explain(fmt.Sprintf("%s does not know that %s leads term %d.", words.Upper(leader), words.Upper(newest.ID), newest.Raft.Term))
-	} else if s := t.view.Server(leader); s != nil && !s.Quorum {
-		l.explain(words.Upper(leader) + " cannot reach a majority." + absentServers(&t.view))
+	} else if s := v.Server(leader); s != nil && !s.Quorum {
+		l.explain(words.Upper(leader) + " cannot reach a majority." + absentServers(v))
 	}
-	return e
 }
 
 // observe compares the servers with their state before the event.

@@ -19,10 +19,18 @@ import (
 //	applied on all 4 servers that run
 //	stored and applied on S5
 type applies struct {
-	on        [script.MaxServers + 1]applyStage // by ID
-	toldFirst bool
-	toldAll   bool // all running servers have finished at some time, so each later one gets a line
+	on   [script.MaxServers + 1]applyStage // by ID
+	next applyLine
 }
+
+// applyLine is the kind of line for which the story waits. It never goes back.
+type applyLine uint8
+
+const (
+	firstServer applyLine = iota // some server applies the entry, even if its disk still writes it
+	allRunning                   // the last running server finishes
+	lateServer                   // any further server finishes
+)
 
 // applyStage is the progress of a server with the entry. It never goes back.
 type applyStage uint8
@@ -63,47 +71,50 @@ func (a *applies) countRunning(v *cluster.View) (done, behind int) {
 	return done, behind
 }
 
-// watchApplies updates the stage of each server, and adds at most one line.
-func (e *entry) watchApplies(t *Teller, r *netsim.Record) {
-	var subject *cluster.ServerView
-	verb := "applied"
-	for i := range t.view.Servers {
-		s := &t.view.Servers[i]
+// advanceStages updates the stage of each server. It returns the last server whose step may get a line, or
+// nil, and whether some server has ceased to wait for its disk.
+func (e *entry) advanceStages(v *cluster.View) (advanced *cluster.ServerView, stored bool) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
 		old := e.applies.on[s.ID]
 		now := e.stageOf(s, old)
-		if now == old {
-			continue
-		}
-
 		e.applies.on[s.ID] = now
-		if now == finished || !e.applies.toldFirst { // the first line waits for no disk
-			subject = s
-		}
-		if old == awaitsDisk {
-			verb = "stored and applied"
+
+		if now != old && (now == finished || e.applies.next == firstServer) {
+			advanced = s
+			stored = stored || old == awaitsDisk
 		}
 	}
-	if subject != nil {
-		e.tellApply(t, r, subject, verb)
-	}
+	return advanced, stored
 }
 
-// tellApply adds a line for s if it is the first server, the last running one, or one that comes later.
-func (e *entry) tellApply(t *Teller, r *netsim.Record, s *cluster.ServerView, verb string) {
+// watchApplies adds at most one line for an event.
+func (e *entry) watchApplies(t *Teller, r *netsim.Record) {
+	s, stored := e.advanceStages(&t.view)
+	if s == nil {
+		return
+	}
+	verb := "applied"
+	if stored {
+		verb = "stored and applied"
+	}
+
 	a := &e.applies
 	done, behind := a.countRunning(&t.view)
 	isAlone := behind == 0 && done < 2
 	switch {
-	case !a.toldFirst:
+	case a.next == firstServer:
 		l := t.tell(r, Applied, s.ID, e.label+"applied on "+words.Upper(s.ID))
 		e.addResult(t, l, s)
-	case a.toldAll || isAlone:
+		a.next = allRunning
+	case a.next == lateServer || isAlone:
 		t.tell(r, Applied, s.ID, e.label+verb+" on "+words.Upper(s.ID))
 	case behind == 0:
 		t.tell(r, Applied, s.ID, fmt.Sprintf("%s%s on all %d servers that run", e.label, verb, done))
 	}
-	a.toldFirst = true
-	a.toldAll = a.toldAll || behind == 0
+	if behind == 0 {
+		a.next = lateServer
+	}
 }
 
 // addResult adds the outcome of a write to the line of the first server that applies it.
@@ -129,19 +140,20 @@ func (e *entry) addResult(t *Teller, l *Line, s *cluster.ServerView) {
 // explainDuplicate says whether the session table has skipped the entry. first is the entry in which its
 // operation first took effect, or 0.
 func (e *entry) explainDuplicate(v *cluster.View, l *Line, first raft.Index) {
-	// The run counts skipped duplicates, but does not say which entries they are. So if this event has applied
-	// several entries, the count tells about this one only if it covers all of them or none.
+	// The run counts skipped duplicates, but does not say which entries they are. Suppose that this event has applied
+	// three entries. If it has skipped three, this one is among them. If it has skipped none, this one was
+	// executed. Otherwise only the verdict helps: while ExactlyOnce holds, no duplicate has taken effect.
 	applied := uint64(v.Stats.Committed - e.before.applied)
 	skipped := v.Stats.DuplicatesSuppressed - e.before.skipped
 	repeatsWrite := func(x check.Violation) bool { return x.Event == l.Event && x.Property == check.ExactlyOnce }
+
+	isDuplicate := first != 0 && first < e.index
 	switch {
-	case first == 0 || first >= e.index:
-		if applied > 0 && skipped == applied {
-			l.explain("The session table skips the entry.")
-		}
-	case v.Verdict.ExactlyOnce || skipped == applied:
+	case !isDuplicate && skipped == applied && applied > 0:
+		l.explain("The session table skips the entry.")
+	case isDuplicate && (skipped == applied || v.Verdict.ExactlyOnce):
 		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d and changes nothing.", first))
-	case skipped == 0 && slices.ContainsFunc(v.Verdict.Violations, repeatsWrite):
+	case isDuplicate && skipped == 0 && slices.ContainsFunc(v.Verdict.Violations, repeatsWrite):
 		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d, but it is not skipped.", first))
 	}
 }

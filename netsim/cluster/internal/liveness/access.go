@@ -2,7 +2,9 @@ package liveness
 
 import (
 	"cmp"
+	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
@@ -52,73 +54,82 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 	}
 }
 
-// accessOf returns the bounds of a client. It prefers the bound that allows for elections, unless that of
+// promise says that a majority must serve a client within a bound.
+type promise struct {
+	majority Set           // healthy, connected and reached by the client, or empty
+	bound    time.Duration // 0 if nothing is required
+	from     netsim.Time   // the bound starts no earlier
+	obstacle string        // why the bound is 0 or long
+}
+
+// accessOf returns the bounds of a client. It prefers the promise that allows for elections, unless that of
 // the present leader is much shorter. Each new leader restarts the latter, so it would miss a cluster that keeps
 // changing leaders.
 func (m *Monitor) accessOf(o *observation, c linkedClient, possibleLeaders Set, obstacle string) check.Access {
-	a := m.accessToMajority(o, c, possibleLeaders, obstacle)
-	if direct, ok := m.accessToLeader(o, c, a); ok {
-		isSimilar := a.Bound > 0 && a.From.Add(a.Bound) < direct.From.Add(2*direct.Bound)
-		if !isSimilar {
-			a = direct
-		}
+	p, steady := m.promiseWithElections(o, c, possibleLeaders, obstacle)
+	direct, hasLeader := m.promiseOfLeader(o, c, p)
+	isSoonEnough := p.bound > 0 && p.from.Add(p.bound) < direct.from.Add(2*direct.bound)
+	if hasLeader && !isSoonEnough {
+		p = direct
 	}
 
-	a.UsualBound, a.Takeover = o.usualBound(c, &m.leader)
-	if a.Bound > 0 {
-		a.UsualBound = min(a.UsualBound, a.Bound)
+	usual, takeover := o.usualBound(c, &m.leader)
+	if p.bound > 0 {
+		usual = min(usual, p.bound)
 	}
 
-	a.Obstacle = m.withCongestion(o, joinObstacles(o.slowLinkObstacle(c.Client), a.Obstacle))
-	a.Majority = uint32(o.votersAmong(Set(a.Majority)))
-	return a
+	return check.Access{
+		Majority: uint32(o.votersAmong(p.majority)),
+		Obstacle: m.withCongestion(o, joinObstacles(o.slowLinkObstacle(c.Client), p.obstacle)),
+		// A wait beyond these bounds is a violation.
+		Bound: p.bound, SteadyBound: steady, From: p.from,
+		// A wait beyond this one only rules out the verdict Yes.
+		UsualBound: usual, Takeover: takeover,
+	}
 }
 
-// accessToMajority returns the bounds of a client that may have to wait for an election, or the
-// obstacle to such bounds.
-func (m *Monitor) accessToMajority(o *observation, c linkedClient, possibleLeaders Set, obstacle string) check.Access {
-	majority := o.majorityAmong(c.reached.intersect(o.responsive))
+// promiseWithElections returns the promise to a client that may have to wait for an election. steady is a
+// shorter bound that applies while the cluster keeps committing, or 0.
+func (m *Monitor) promiseWithElections(o *observation, c linkedClient, possibleLeaders Set, obstacle string) (p promise, steady time.Duration) {
+	p = promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: m.settledAt}
 	unreachedLeaders := possibleLeaders.minus(c.reached)
-	a := check.Access{Majority: uint32(majority), From: m.settledAt}
 	switch {
-	case majority.isEmpty():
-		a.Majority = uint32(o.majorityAmong(c.reached.intersect(o.healthy)))
-		a.Obstacle = cmp.Or(o.majorityObstacle(), "it reaches no healthy, connected majority")
+	case p.majority.isEmpty():
+		p.majority = o.majorityAmong(c.reached.intersect(o.healthy))
+		p.obstacle = cmp.Or(o.majorityObstacle(), "it reaches no healthy, connected majority")
 	case !unreachedLeaders.isEmpty():
-		a.Obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
+		p.obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
-		a.Obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
+		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
 	case obstacle != "":
-		a.Obstacle = obstacle
+		p.obstacle = obstacle
 	case o.isReliable():
-		a.From = max(a.From, m.staleHeartbeatsUntil)
-		a.Bound, a.SteadyBound = o.clientBounds(o.latencyBetween(c.Node, possibleLeaders))
+		p.from = max(m.settledAt, m.staleHeartbeatsUntil)
+		p.bound, steady = o.clientBounds(o.latencyBetween(c.Node, possibleLeaders))
 	}
-	return a
+	return p, steady
 }
 
-// accessToLeader returns a copy of withElections whose bound counts on the stable leader. ok is false unless
-// there is such a leader, and it must serve the client.
-func (m *Monitor) accessToLeader(o *observation, c linkedClient, withElections check.Access) (a check.Access, ok bool) {
+// promiseOfLeader returns the promise that counts on the present leader. ok is false unless a leader is linked
+// to a majority, and must serve the client.
+func (m *Monitor) promiseOfLeader(o *observation, c linkedClient, withElections promise) (p promise, ok bool) {
 	leader := &m.leader
-	reachesLeader := leader.exists() && c.reached.Has(leader.id)
 	needsFullDisk := leader.timing.disk == forever
-	if !reachesLeader || needsFullDisk || !o.isReliable() || o.starvationObstacle() != "" {
-		return check.Access{}, false
+	if !leader.isAmong(c.reached) || needsFullDisk || !o.isReliable() || o.starvationObstacle() != "" {
+		return promise{}, false
 	}
 
 	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
-	a = withElections
-	a.Majority = cmp.Or(a.Majority, uint32(leader.group.intersect(o.healthy)))
-	a.From = max(leader.since, m.settledAt)
-	a.Bound = roundUp(t.timeoutAllowance() + o.serviceTime(t))
+	p.majority = cmp.Or(withElections.majority, leader.group.intersect(o.healthy))
+	p.from = max(leader.since, m.settledAt)
+	p.bound = roundUp(t.timeoutAllowance() + o.serviceTime(t))
 
-	electedSinceLastFault := leader.since > m.changedAt
 	switch {
-	case t.meetsRequirement():
-		a.Obstacle = ""
-	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
-		a.Obstacle = leader.timing.leaderObstacle()
+	case t.meetsRequirement(): // links and disks are quick, so there is no obstacle
+	case leader.since > m.changedAt: // it was elected after the last fault, so the election explains the wait
+		p.obstacle = withElections.obstacle
+	default:
+		p.obstacle = leader.timing.leaderObstacle()
 	}
-	return a, true
+	return p, true
 }

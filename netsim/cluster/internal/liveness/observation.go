@@ -27,7 +27,7 @@ type observation struct {
 	// links for each client.
 	uniformLatency time.Duration
 	blockedLinks   []blockedLink // the links whose messages wait behind a slow one
-	slowPairs      []slowLink    // the cache of slowServerLinks
+	slowPairs      []slowLink    // see findSlowPairs; only the bounds of clients need them
 
 	// Each of these three sets is a subset of the one before it.
 	running    Set // the servers that are up and not paused
@@ -61,6 +61,7 @@ func observe(c *Cluster, disks *writeTimes) *observation {
 	if o.maxLatency(everyLink) == o.ordinaryLatency {
 		o.uniformLatency = o.ordinaryLatency
 	}
+	o.slowPairs = o.findSlowPairs()
 
 	o.healthy = o.running.minus(o.running.where(c.hasFullDisk))
 	o.isolatedMajority = o.findIsolatedMajority()

@@ -90,7 +90,7 @@ func (o *observation) slowLinkObstacle(c *Client) string {
 	if o.Leader == raft.None || o.uniformLatency > 0 {
 		return ""
 	}
-	near := o.healthy.where(func(id raft.ID) bool { return o.usualLatency(c.Node, id) <= kv.DefaultClientTiming.Timeout })
+	near := o.healthy.where(func(id raft.ID) bool { return o.weightedLatencyTo(c.Node, id) <= kv.DefaultClientTiming.Timeout })
 	if near.Has(o.Leader) || !o.healthy.Has(o.Leader) || !o.isMajority(near) {
 		return ""
 	}

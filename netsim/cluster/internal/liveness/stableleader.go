@@ -9,6 +9,9 @@ import (
 	"raftarium/raft"
 )
 
+// A bound is a time within which the cluster must make progress. A timing has the timeouts of some servers, and
+// their slowest link and disk. It meets the requirement (§5.6) if votes and heartbeats arrive before the timeouts.
+
 // stableLeader follows the period in which a leader is linked to a majority. The cluster needs no
 // election then, so its bounds depend only on the leader's links and on its fastest majority.
 //
@@ -37,17 +40,25 @@ type stableLeader struct {
 
 func (l *stableLeader) exists() bool { return l.id != raft.None }
 
+func (l *stableLeader) isAmong(servers Set) bool { return l.exists() && servers.Has(l.id) }
+
 // update begins, continues or ends the period. changed has the events since the last call.
+//
+//	a majority is linked to   replaceable           pinned
+//	the same leader           the period goes on    the period goes on
+//	a new leader              a new period begins   the new leader inherits the period
+//	no leader                 the period ends       all fields stay, so the bounds run out
 func (l *stableLeader) update(o *observation, changed changes) {
 	pinned := l.mustStay && o.now >= l.mustStayFrom && !changed.any()
-	group, found := o.leaderGroup()
-	if !found {
-		if !pinned {
-			*l = stableLeader{}
-		}
-		return
+	if group, isMajority := o.leaderGroup(); isMajority {
+		l.follow(o, group, changed, pinned)
+	} else if !pinned {
+		*l = stableLeader{}
 	}
+}
 
+// follow records the present leader, whose group is a majority.
+func (l *stableLeader) follow(o *observation, group Set, changed changes, pinned bool) {
 	groupTiming := o.timingOf(group)
 	replaced := o.Leader != l.id || o.LeaderTerm != l.term
 	newPeriod := replaced && !pinned
@@ -136,7 +147,8 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 	for _, r := range replicas {
 		t = t.withLatency(r.timing.latency).withDisk(r.timing.disk)
 		stored = stored.With(r.id)
-		// The leader's log may have a configuration that the others lack, and that needs more servers.
+		// isMajority also obeys the uncommitted configurations of the given servers. So a majority can cease
+		// to be one with the leader, whose log may have a newer configuration that needs more servers.
 		if o.isMajority(stored) && o.isMajority(stored.With(leader)) {
 			break
 		}

@@ -12,7 +12,9 @@ import (
 // timing requirement holds. A majority is isolated if no other running voter can reach it.
 type stableMajority struct {
 	exists bool // otherwise all fields are zero
-	// unchangedSince is the time from which a stall at the end of the run counts. It never decreases.
+	// unchangedSince serves the last check of a run, which reports a stall even if mustElect is false. The
+	// stall counts from this time. While the timing allows no election, a fault moves it only through stale
+	// heartbeats, because the cluster would stall without the fault too.
 	unchangedSince netsim.Time
 	timing         timing
 
@@ -37,34 +39,26 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		*m = stableMajority{}
 		return
 	}
-	if !m.exists {
-		m.exists = true
-		m.unchangedSince = o.now
-	}
 
 	m.timing = o.timingOf(o.isolatedMajority)
 	canElect := m.timing.meetsRequirement() && !m.timing.hasLongTimeouts()
 	boundIsRunning := m.mustElect && fault == noFault
-	switch {
-	case !boundIsRunning:
+	if !boundIsRunning {
 		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
-		m.postpone(staleHeartbeatsUntil)
-		if canElect { // a new bound starts
-			m.postpone(o.now)
-		}
-	case !canElect: // the bound ends without a fault
-		m.postpone(o.now)
+		m.unchangedSince = max(m.unchangedSince, staleHeartbeatsUntil)
+	}
+	boundStartsOrEnds := canElect != boundIsRunning
+	if !m.exists || boundStartsOrEnds {
+		m.unchangedSince = max(m.unchangedSince, o.now)
 	}
 
+	m.exists = true
 	m.mustElect = canElect
 	if canElect {
 		election := m.timing.electionTime(o.isolatedMajority.size(), o.Voters.size())
 		m.splitVoteTime = max(election-Bound, 0)
 	}
 }
-
-// postpone makes a stall at the end of the run count from no earlier than t.
-func (m *stableMajority) postpone(t netsim.Time) { m.unchangedSince = max(m.unchangedSince, t) }
 
 // lastStaleHeartbeat returns the time until which delayed messages of a leader can prevent an
 // election, or 0 if a majority awaits no such message.

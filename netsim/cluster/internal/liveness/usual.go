@@ -6,9 +6,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file sets the usual bound: the longest wait of a client that still allows the verdict Yes.
-// check/internal/progress/longwait.go checks it. It also sets the election bound, which
-// check/internal/progress/leaderless.go checks.
+// This file sets two limits: the usual bound for the wait of a client, and the election bound for the time without
+// a leader. Exceeding one is no violation, but it rules out the verdict Yes for progress.
+// The package check/internal/progress checks both.
 //
 // The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
@@ -24,16 +24,16 @@ import (
 // minIOTime is the smallest part of the usual bound for messages and writes.
 const minIOTime = 250 * time.Millisecond
 
-// usualBound returns the usual bound of a client. By default it is 4.5 s: 2 s for timers, 2.25 s to find the
-// leader, and minIOTime. With a leader and writes of 1 s, it is 8.4 s.
+// usualBound returns the usual bound of a client. It is the sum of three parts, with these defaults:
+//
+//	timeoutAllowance   2 s      the servers wait for their timers
+//	searchTime         2.25 s   the client tries the servers until it finds the leader
+//	ioTime             0.25 s   messages and writes; about 4.1 s with a leader and writes of 1 s
 //
 // takeover is a further wait that does not count, while the leader's writes hang and a quicker majority exists.
 func (o *observation) usualBound(c linkedClient, leader *stableLeader) (bound, takeover time.Duration) {
-	majorityDelay := o.quickestMajorityDelay(c)
-	ioTime, served := o.ioTimeWithLeader(c, leader, majorityDelay)
-	if !served {
-		ioTime = o.ioTimeWithElection(majorityDelay)
-	}
+	majorityDelay := o.quickestMajorityDelay(c) // of its slowest message or write
+	ioTime := o.ioTime(c, leader, majorityDelay)
 	timers := o.usualTimers()
 	bound = roundUp(timers.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
 
@@ -52,17 +52,19 @@ func (o *observation) roundTripOf(delay time.Duration) time.Duration {
 	return timing{network: o.network, latency: delay}.roundTrip()
 }
 
-// ioTimeWithLeader returns the time for the messages and writes with which the present leader serves a client.
-// ok is false unless the client reaches a leader that is as quick as its quickest majority.
-func (o *observation) ioTimeWithLeader(c linkedClient, leader *stableLeader, majorityDelay time.Duration) (ioTime time.Duration, ok bool) {
-	replication := leader.timing
+// ioTime returns the time for the messages and writes that serve a client. The present leader counts only if
+// the client reaches it, and it is as quick as the client's quickest majority. Otherwise that majority should
+// elect another one.
+func (o *observation) ioTime(c linkedClient, leader *stableLeader, majorityDelay time.Duration) time.Duration {
+	replication := leader.timing // the slowest link and disk that the leader needs for a commit
 	replication.latency = o.weightedLatency(replication.latency)
 	isAsQuick := max(replication.latency, replication.disk) <= majorityDelay
-	if !leader.exists() || !c.reached.Has(leader.id) || !isAsQuick {
-		return 0, false
+	if !leader.isAmong(c.reached) || !isAsQuick {
+		return o.ioTimeWithElection(majorityDelay)
 	}
-	clientLatency := min(o.usualLatency(c.Node, leader.id), majorityDelay)
-	return o.operationTime(o.roundTripOf(clientLatency), replication.roundTrip()), true
+
+	clientLatency := min(o.weightedLatencyTo(c.Node, leader.id), majorityDelay)
+	return o.operationTime(o.roundTripOf(clientLatency), replication.roundTrip())
 }
 
 // ioTimeWithElection returns the time for the messages and writes with which a majority elects a leader and

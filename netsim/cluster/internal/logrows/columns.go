@@ -6,7 +6,14 @@ import (
 )
 
 // If only blanks separate the entries, an empty cell shows only in the alignment of the rows. This file
-// compares each row with the columns of the table.
+// compares each row with the columns of the table. It uses three forms of a row:
+//
+//	r.whole   "S2 (down): 1   2"   as typed
+//	r.text    "s2       : 1   2"   normalized, with a blank for each character of a remark
+//	r.cells             " 1   2"   the end of r.text; r.words() splits it
+//
+// All offsets count the characters of r.text. They fit r.whole once that is normalized too, which drops
+// the marks of Markdown.
 
 // span is the position of a word in its line. It covers the characters from the offset from to before the
 // offset to.
@@ -17,6 +24,8 @@ func (r *row) spans() (spans []span) {
 	if strings.ContainsAny(r.cells, ",;|([") || strings.Contains(r.text, "\t") {
 		return nil
 	}
+
+	// The words are the last ones of r.text, so walk backwards from its end.
 	text := []rune(r.text)
 	end := len(text)
 	for _, word := range slices.Backward(r.words()) {
@@ -92,7 +101,7 @@ func (r *row) findHole(columns []span) (index int, found bool) {
 // labelEnd returns the offset after the label and its remarks. A row without a label needs no blank before
 // its first entry, so it counts as having a label that ends at -1.
 func (r *row) labelEnd(firstEntry span) int {
-	line := []rune(strings.Map(normalize, r.whole))
+	line := []rune(strings.Map(normalize, r.whole)) // in r.text, a remark would look like a hole
 	label := strings.TrimRight(string(line[:firstEntry.from]), " ")
 	if label == "" {
 		return -1

@@ -6,6 +6,13 @@ import (
 	"strings"
 )
 
+// Each line is a row, even a sentence, whose first word then counts as its label:
+//
+//	typed        name       kind         punctuated   words()
+//	S1: 1 2      s1         numbered     yes          1 2
+//	Question 3   question   other        no           3
+//	1 1 2                   unlabelled   no           1 1 2
+
 // layout divides the lines of a text by their purpose:
 //
 //	Consider these three logs.     around
@@ -41,27 +48,33 @@ func findLayout(rows []row) (layout, error) {
 
 // trimText cuts the titles and questions from both ends of rows. below is in reverse order.
 func trimText(rows []row) (above, table, below []row) {
-	// A short line such as "Question 3" is a title, unless the servers have free names too, as in "Alice 3".
 	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !r.isProse() })
-	isText := func(r *row) bool {
-		if _, isStatement := parseStatement(r.typed); isStatement || r.listsServers() {
-			return true
-		}
-		if r.isLabelWithTerms() {
-			return false
-		}
-		return r.isProse() || (hasUsualLabels && r.mayBeTitle())
-	}
-
 	start, end := 0, len(rows)
-	for start < end && isText(&rows[start]) {
+	for start < end && rows[start].isText(hasUsualLabels) {
 		start++
 	}
-	for start < end && isText(&rows[end-1]) {
+	for start < end && rows[end-1].isText(hasUsualLabels) {
 		end--
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
+}
+
+// isText reports whether a row is no part of the table. The first case that fits decides. hasUsualLabels is false
+// if the servers have free names, so that "Alice 3" is a log.
+func (r *row) isText(hasUsualLabels bool) bool {
+	words := r.words()
+	_, isStatement := parseStatement(r.typed)
+	listsServers := r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0
+	switch {
+	case isStatement, listsServers && !strings.Contains(r.text, ":"): // a fact about a server, or "S1 S2 S3"
+		return true
+	case r.punctuated && r.numeric(1) && !hasAny(r.name, "commit", "question", "points"): // "Others: 1"
+		return false
+	case r.kind == other && hasUsualLabels: // "Question 3" or "Raft logs", but not "index 1 2"
+		return len(words) < 2 || slices.ContainsFunc(words, hasLetter)
+	}
+	return r.isProse()
 }
 
 // isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
@@ -70,24 +83,6 @@ func (r *row) isProse() bool {
 	textWords := slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })
 	hasServerLabel := r.kind == numbered && r.punctuated
 	return len(textWords) >= minWords && hasLetter(r.words()[0]) && !hasServerLabel
-}
-
-// listsServers reports whether a row is like "S1 S2 S3".
-func (r *row) listsServers() bool {
-	words := r.words()
-	secondIsServer := len(words) > 0 && highestServer(words[0]) > 0
-	return r.kind == numbered && secondIsServer && !strings.Contains(r.text, ":")
-}
-
-// isLabelWithTerms reports whether a row is like "Others: 1", and unlike "Points: 5".
-func (r *row) isLabelWithTerms() bool {
-	return r.punctuated && r.numeric(1) && !hasAny(r.name, "commit", "question", "points")
-}
-
-// mayBeTitle reports whether a row is like "Question 3" or "Raft logs".
-func (r *row) mayBeTitle() bool {
-	words := r.words()
-	return r.kind == other && (len(words) < 2 || slices.ContainsFunc(words, hasLetter))
 }
 
 // checkUnlabelled refuses logs without labels if the servers may be named elsewhere: in the line head
@@ -125,16 +120,15 @@ func split(text string) (rows, empty []row, err error) {
 		return rows, nil, err
 	}
 
-	lineNumber := 0
-	for line := range strings.Lines(text) {
-		lineNumber++
+	for i, line := range slices.Collect(strings.Lines(text)) {
 		r := newRow(line)
-		r.line = lineNumber
+		r.line = i + 1
+		onlyComment := r.typed == "" && !isEmpty(line) // r.typed lacks the comment
 		switch {
-		case r.typed == "" && !isEmpty(line), strings.HasPrefix(r.typed, "```"): // a comment or a fence
+		case onlyComment, strings.HasPrefix(r.typed, "```"): // dropped, like the fence of a Markdown block
 		case isEmpty(r.typed):
 			empty = append(empty, r)
-		case isTableRule(r.typed, len(rows)):
+		case isTableRule(r.typed, len(rows)): // "|---|---|" marks the first row as a possible heading
 			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
 				rows[0].aboveTableRule = true
 			}

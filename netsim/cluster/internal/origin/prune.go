@@ -11,8 +11,15 @@ import (
 // optimistic estimate of the remaining terms cannot reach the picture. Each test may miss a hopeless
 // branch, which only costs time. It must never end a branch that a run needs.
 //
-// A state has a set of possible logs for each server, and a level is a position in s.spans, the list of
-// terms. An entry survives if the picture has it.
+// A level is a position in s.spans, the list of terms. An entry survives if the picture has it, and is
+// overwritten otherwise. The rest of a search depends only on its level and on three fields of its state:
+//
+//	logs        for each server, the set of logs that it can have
+//	created     the logs with overwritten entries that leaders have created, and so may send again
+//	committed   whether the commit that the picture demands has happened
+//
+// The tests are sound because a larger set, or a commit that has happened, never takes a choice away.
+// s.budget only limits the work, and a search that uses it up proves nothing.
 
 // holderCounts has at index k the logs that more than k servers can have. If three servers can have
 // {a, b}, {a} and {a, c}, it begins with {a, b, c}, {a}, {a}, {}. Its length affects only the speed.
@@ -92,6 +99,7 @@ func (s *search) dominates(a, b *state) bool {
 	if !b.holders.atMost(&a.holders) {
 		return false
 	}
+	// Pair each server of b with one of a that has the same current term, and at least its logs.
 	return s.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
 }
 
@@ -104,7 +112,9 @@ func (s *search) isDeadEnd(level int, st *state) bool {
 }
 
 // reachableLogs returns for each server all logs that it can still get, and perhaps more. It elects every
-// log that may win, and lets every server receive from it, until no server gains a log.
+// log that may win, and lets every server receive from it, until no server gains a log. It ignores the order
+// of the terms and never removes a log, so it covers each order of elections. No term from level on may
+// have surviving entries.
 func (s *search) reachableLogs(level int, st *state) []set {
 	logs := slices.Clone(st.logs)
 	var elected set // the logs with which a server may win
@@ -133,13 +143,15 @@ func (s *search) reachableLogs(level int, st *state) []set {
 // again, so two servers keep them at all times. Both refuse a candidate with "1", which therefore cannot win.
 func (s *search) mayBeElected(candidate logID, logs []set) bool {
 	s.budget -= len(logs)
-	voterLogs := s.tree[candidate].voterLogs
+	voterLogs := s.tree[candidate].voterLogs // those that are not more up-to-date
 	votes := 0
 	for _, possible := range logs {
 		if possible.intersects(voterLogs) {
 			votes++
 		}
 	}
+
+	// A leaf is a log of the picture that is no prefix of another one, so each needs a server of its own.
 	refusals := (s.leaves &^ voterLogs).size()
 	return min(votes, len(logs)-refusals) >= raft.Quorum(len(logs))
 }

@@ -11,32 +11,39 @@ import (
 
 // This file turns a finished search into a run or a reason, and a run into sentences.
 
-// rounds turns the elections of a successful search into a run. It goes backwards from the picture,
-// and lets each server receive its entries as early as possible.
+// rounds turns the elections of a successful search into a run. The search knows only the logs that a server can
+// have at each election. So rounds starts with the picture, and undoes one term after the other. It leaves
+// out the terms that change no log.
 func (s *search) rounds() (run []Round) {
-	current := make([]int, len(s.serverOfSlot)) // the log of each slot after the election
-	for slot, server := range s.serverOfSlot {
-		current[slot] = s.finalLogs[server]
-	}
+	after := s.finalLogs // by server ID-1, like before and logs
 	for _, el := range slices.Backward(s.run) {
-		r := Round{Term: el.term, Leader: raft.ID(s.serverOfSlot[el.leader] + 1), Logs: make([][]raft.Term, len(current))}
-		changed := false
-		for slot, log := range current {
-			r.Logs[s.serverOfSlot[slot]] = s.tree[log].log
-			if slot == el.leader {
-				current[slot] = el.electedWith
-			} else if receivedIt := !el.before[slot].has(log); receivedIt {
-				// An extension of the log would not have been truncated to it.
-				current[slot] = (el.before[slot] &^ s.tree[log].extensions).first()
-			}
-			changed = changed || current[slot] != log
+		before := make([]logID, len(after))
+		logs := make([][]raft.Term, len(after))
+		for slot, server := range s.serverOfSlot { // a slot is the number of a server during the search
+			before[server] = s.logBefore(el, slot, after[server])
+			logs[server] = s.tree[after[server]].log
 		}
-		if changed {
-			run = append(run, r)
+
+		if !slices.Equal(before, after) {
+			run = append(run, Round{Term: el.term, Leader: raft.ID(s.serverOfSlot[el.leader] + 1), Logs: logs})
 		}
+		after = before
 	}
 	slices.Reverse(run)
 	return run
+}
+
+// logBefore chooses the log of a server at an election, given its log at the end of that term.
+func (s *search) logBefore(el election, slot int, after logID) logID {
+	switch {
+	case slot == el.leader:
+		return el.electedWith
+	case el.before[slot].has(after): // let it receive its entries as early as possible
+		return after
+	}
+	// It has received the log in this term. Any possible log will do that does not extend it: a follower
+	// with "1 1" that receives "1" would keep both entries.
+	return (el.before[slot] &^ s.tree[after].extensions).first()
 }
 
 // impossible explains a complete search without a run, by the furthest point that it has reached.

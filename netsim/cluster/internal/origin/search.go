@@ -15,8 +15,15 @@ import (
 //	tryVoters    which majority elects it?
 //	tryCommit    which majority stores the committed entries, if any? Then visit the next level.
 //
-// A change must keep two rules. The mode superset must miss no real run, or a "no" would be wrong. The
-// other modes must find only real runs, or a "yes" would be wrong.
+// The search has three modes, and a change must keep the rule of each:
+//
+//	mode               overwritten entries in a log   rule
+//	noOverwrites       none                           find only real runs, or a "yes" would be wrong
+//	singleOverwrites   at most one                    the same
+//	superset           any number                     miss no real run, or a "no" would be wrong
+//
+// Of the choices, only tryAppends reads the mode. The extra runs that superset needs are in superset.go.
+// A set has a bit for each log of s.tree, or for each server: | is the union, and & the intersection.
 
 // state has the logs that each server can have after some spans. Once the leaders and their voters
 // are chosen, the servers are independent of each other. So one state stands for every combination of
@@ -100,8 +107,7 @@ func (s *search) visit(level int, st state) bool {
 	if s.isUnboundedEnd(level) {
 		st.created = everything
 	}
-	isNew := s.remember(level, &st)
-	if !isNew {
+	if isNew := s.remember(level, &st); !isNew {
 		return false
 	}
 	if s.isDeadEnd(level, &st) {
@@ -145,34 +151,25 @@ func (s *search) tryLeaders(level int, st *state) bool {
 // tryAppends tries an election whose leader appends only the entries that survive, and then one whose
 // leader also appends an entry that does not.
 func (s *search) tryAppends(level int, st state, el election) bool {
-	if !s.isUnboundedEnd(level) && s.tryVoters(level, st, el) {
+	if s.isUnboundedEnd(level) {
+		return s.tryUnboundedEnd(level, st, el)
+	}
+	if s.tryVoters(level, st, el, s.logsAfter(el, st)) {
 		return true
 	}
 
-	// An overwritten log of the tree is exact only with a single entry after its surviving prefix.
-	wouldBeInexact := s.tree[el.electedWith].overwritten
-	if s.mode == noOverwrites {
+	hasOverwritten := s.tree[el.electedWith].overwritten
+	if s.mode == noOverwrites || (s.mode == singleOverwrites && hasOverwritten) {
 		return false
 	}
-	if s.mode == singleOverwrites && wouldBeInexact {
-		return false
-	}
-
 	el.appendedTo = s.tree.findOverwritten(s.tree[el.appendedTo].survivingPrefix, el.term)
 	st.created |= singleton(el.appendedTo)
-	return s.tryVoters(level, st, el)
+	return s.tryVoters(level, st, el, s.logsAfter(el, st))
 }
 
 // tryVoters tries an election with each majority of voters, and the levels after it.
-func (s *search) tryVoters(level int, st state, el election) bool {
-	choice := s.logsAfter(el, st)
-	if s.isUnboundedEnd(level) {
-		choice.ifFree[el.leader] |= singleton(el.electedWith)
-		if noNewLog := slices.EqualFunc(choice.ifFree, st.logs, set.subsetOf); noNewLog {
-			return false
-		}
-	}
-
+// choice has the logs that each server can have afterwards, as a voter and otherwise.
+func (s *search) tryVoters(level int, st state, el election, choice majorityChoice) bool {
 	next := level + 1
 	if s.spans[level].unbounded {
 		next = level // there are finitely many states, and visit refuses one that it has seen
@@ -229,28 +226,4 @@ func (s *search) tryCommit(level int, st state, leader int) bool {
 	return s.tryMajorities(choice, func(storing set) bool {
 		return s.visit(level+1, state{logs: choice.logs(storing), created: st.created, committed: true})
 	})
-}
-
-// leaderPrefixes returns the logs that a leader can send. The tree does not know the entries between an
-// overwritten log's surviving prefix and its last one. So the mode superset assumes that each older
-// overwritten log of this branch is a prefix too.
-func (s *search) leaderPrefixes(leaderLog logID, created set) set {
-	l := &s.tree[leaderLog]
-	prefixes := l.prefixes
-	if s.mode != superset || !l.overwritten {
-		return prefixes
-	}
-	for older := range (created & l.voterLogs).all() {
-		if s.tree[older].survivingPrefix == l.survivingPrefix {
-			prefixes |= singleton(older)
-		}
-	}
-	return prefixes
-}
-
-// isUnboundedEnd reports whether a level stands for all terms after the picture's entries. To keep its
-// states few, the search allows more runs there: any overwritten log may have been created, and each
-// leader sends an overwritten entry, whether it keeps it or not.
-func (s *search) isUnboundedEnd(level int) bool {
-	return level == len(s.spans)-1 && s.spans[level].unbounded
 }

@@ -7,7 +7,12 @@ import (
 	"raftarium/raft"
 )
 
-// This file finds out which configurations the servers use, or may come to use (§6).
+// This file finds out which configurations the servers use, or may come to use (§6). The proofs of this package
+// count majorities of fixed voters, and the predicates here tell them when that is not sound. So in doubt, a
+// predicate must return true: that only costs a proof, while a wrong false could prove something untrue.
+
+// hasReconfigured reports whether the membership may have changed in this run.
+func (c *Cluster) hasReconfigured() bool { return c.Judge.Reconfigured() > 0 }
 
 // configOf returns the configuration of a server, and whether it is committed. For a server that is down
 // or reports none, it is the last one on the disk: in the log, in the snapshot, or else the initial one.
@@ -18,7 +23,7 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	}
 
 	// If the membership has never changed, the log has no configuration and needs no search.
-	for i := s.Stored; i > s.base() && c.Judge.Reconfigured() > 0; i-- {
+	for i := s.Stored; i > s.base() && c.hasReconfigured(); i-- {
 		if e := s.Disk.Entry(i); e.Kind == raft.EntryConfig {
 			if config, err := raft.DecodeConfig(e.Data); err == nil {
 				return config, e.Term == c.Judge.CommittedTerm(i)
@@ -53,32 +58,32 @@ func (c *Cluster) wasVoter(s *Server) bool {
 	return isFounder || inSnapshot || slices.ContainsFunc(s.Saves, mayListAsVoter)
 }
 
-// mayReconfigureWithout reports whether a log without the anchor may get an uncommitted
-// configuration: from the leader of an earlier term, from a message, or from its own disk. The
-// majorities of that configuration overlap each present majority, but not each half.
-func (c *Cluster) mayReconfigureWithout(anchor Position) bool {
-	return c.Judge.Reconfigured() > 0 || slices.ContainsFunc(c.onNetwork(), func(id raft.ID) bool {
+// mayReconfigureWithout reports whether a log that lacks an entry may get an uncommitted configuration.
+//
+// This matters for an entry on exactly half of the voters. If S1 and S2 of four servers have it, each majority
+// includes one of them. But with a configuration that removes S1, the servers S3 and S4 are a majority.
+func (c *Cluster) mayReconfigureWithout(entry Position) bool {
+	leadsEarlierTerm := func(id raft.ID) bool {
 		s := c.server(id)
-		return s.leading() && s.Status.Term < anchor.Term
-	})
+		return s.leading() && s.Status.Term < entry.Term
+	}
+	// Such a configuration may already be in a message or on a disk, or an old leader may still append one.
+	return c.hasReconfigured() || slices.ContainsFunc(c.onNetwork(), leadsEarlierTerm)
 }
 
-// configsApplyLate reports whether a configuration can change while all logs stay as they are.
+// configsApplyLate reports whether a configuration can change while all logs stay as they are. It can if a
+// server adopts a configuration only when it applies the entry, and not when it appends it.
 func (c *Cluster) configsApplyLate() bool {
-	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
-		return c.server(id).ConfigOnApply
-	})
+	adoptsOnApply := func(id raft.ID) bool { return c.server(id).ConfigOnApply }
+	return c.hasReconfigured() && slices.ContainsFunc(c.everJoined(), adoptsOnApply)
 }
 
 // membershipIsChanging reports whether servers may count majorities in different ways.
 func (c *Cluster) membershipIsChanging() bool {
-	if c.configsApplyLate() {
-		return true
-	}
-	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
+	return c.hasReconfigured() && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
 		s := c.server(id)
 		config, committed := c.configOf(s)
 		inJointConsensus := !s.Away && len(config.Outgoing) > 0
-		return !committed || inJointConsensus
+		return s.ConfigOnApply || !committed || inJointConsensus
 	})
 }
