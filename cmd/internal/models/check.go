@@ -108,9 +108,9 @@ func drawCheck(p *picture, at position) {
 		style, reply = "", "S2 refuses, and changes nothing"
 		p.say("S1 names entry %d, from term %d. That of S2 is from term %d, so S2 refuses, and S1 must try further back.", named, term, before[named-1].Term)
 	case at[ruleKnob] == wrongRule:
-		p.say("S2 accepts without looking, and replaces its %s. Luckily, the logs agreed up to entry %d.", entries(shared+1, checkEntries), named)
+		p.say("S2 accepts without looking, and is lucky: the logs agreed up to entry %d, and the message replaces everything after that.", shared)
 	default:
-		p.say("Entry %d is from term %d in both logs, so they agree up to there. S2 accepts, and replaces its %s.", named, term, entries(shared+1, checkEntries))
+		p.say("Entry %d is from term %d in both logs, so all entries up to it agree. S2 accepts, and replaces its %s.", named, term, entries(shared+1, checkEntries))
 	}
 	p.text("reply", "start "+style, point{g.left + p.em/4, replyY}, reply)
 }

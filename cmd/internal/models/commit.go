@@ -77,9 +77,9 @@ func drawCommit(p *picture, at position) {
 
 	switch {
 	case p.won:
-		p.say("S1 has committed `v=a`, but S5 could still win, and overwrite it with `v=b`. A confirmed write would be lost.")
+		p.say("S1 has committed `v=a`, and told its followers. But S5 could still win, and overwrite this confirmed write with `v=b`.")
 	case now.committed == ownEntry:
-		p.say("Entry 3, from term 4, is on a majority, so it is committed, and `v=a` with it. That same majority refuses S5, whose log ends in term 3.")
+		p.say("A majority has entry 3, from term 4. So S1 has committed it together with `v=a`, and told its followers. That same majority refuses S5.")
 	case copies[oldEntry] >= raft.Quorum(5):
 		p.say("`v=a` is on %d of 5, but it is from an earlier term, so S1 does not commit it. That is wise, because S5 could still win.", copies[oldEntry])
 	default:

@@ -57,7 +57,7 @@ func drawLists(p *picture, at position) {
 	case r.leads(5):
 		p.say("S5 leads with a majority of the new list. S2 knows only the old list, in which two votes are enough.")
 	case len(r.servers[3].refused) > 0:
-		p.say("Both candidates need two of the three old voters, so both need S3. It has voted for S2, and refuses S5.")
+		p.say("S1 will not vote for S2, whose log lacks entry 3. So both candidates need S3 as their second old voter, and S3 votes only once.")
 	case r.votes(5, newList...) >= raft.Quorum(len(newList)):
 		p.say("S5 has a majority of the new list. But the joint list also demands two of the old voters, and S5 has only S1.")
 	case len(r.servers[1].refused) > 0:

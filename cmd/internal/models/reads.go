@@ -55,13 +55,13 @@ func drawReads(p *picture, at position) {
 	case newRead.to < write.from:
 		newStyle, limit = "bad", point{write.from, writeY}
 		fact = "x is still old"
-		p.say("C3 has its answer before C2 has even asked to write `new`. No server could know that value yet.")
+		p.say("You have found an impossible read. C3 gets `new` before C2 has even asked to write it.")
 	case oldRead.from > write.to:
 		oldStyle, limit = "bad", point{write.to, writeY}
-		p.say("C1 asks after C2 has heard “done”, and still gets `old`. This is a stale read.")
+		p.say("You have found a stale read. C1 asks after C2 has heard “done”, so a correct service must not answer `old`.")
 	default:
 		oldStyle, limit = "bad", point{newRead.to, newReadY}
-		p.say("C2 has not heard “done” yet. But C3 has read `new`, so the write has taken effect. C1 asks after that, so `old` is stale.")
+		p.say("You have found a stale read, although C2 still waits when C1 asks. C3 has already read `new`, so the write has taken effect.")
 	}
 
 	p.text("time", "small dim end", point{axis.to, writeY + p.em}, "time →")
@@ -71,7 +71,7 @@ func drawReads(p *picture, at position) {
 	} else {
 		p.line("limit", "dotted bad", limit, point{limit.x, oldReadY + barHeight - 8})
 		p.text("fact", "small bad", point{limit.x, (oldReadY + valueY) / 2}, fact)
-		p.box("impossible", "operation bad", axis, around(valueY, barHeight), "no order gives these answers")
+		p.box("impossible", "operation bad", axis, around(valueY, barHeight), "no correct service does this")
 	}
 	drawOperation(p, "C2", "violet", axis, write, writeY, "sets x to new")
 	p.text("asks", "small dim", point{write.from, writeY - barHeight + 6}, "asks")

@@ -100,6 +100,7 @@ func (r rivals) drawVoters(p *picture) {
 		s := r.servers[id]
 		style, text := "small dim", "not\nreached"
 		switch {
+		case s.state.Term < r.status(r.order[0]).Term: // any vote that it has given belongs to an earlier election
 		case colours[id] != "":
 			style, text = colours[id], fmt.Sprintf("for S%d\nitself", id)
 		case len(s.granted) == 2:

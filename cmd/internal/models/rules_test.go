@@ -104,6 +104,7 @@ func TestTheCheckFollowsThePaper(t *testing.T) {
 		}
 		c.shows(key("sign", named), "≠", named > shared)
 		c.says("accepts", accepts)
+		c.says(fmt.Sprint("agreed up to entry ", shared), !isRaft && named <= shared)
 		c.wins(accepts && !slices.Equal(after, leader))
 	})
 }
@@ -150,6 +151,7 @@ func TestCommitsFollowThePaper(t *testing.T) {
 			c.shows(key("cell", 1, 1), "solid", ownCommitted)
 		}
 		c.shows(key("note", 5), "could win", rivalWins)
+		c.says("told its followers", oldCommitted)
 		c.wins(oldCommitted && rivalWins)
 	})
 }
@@ -164,7 +166,7 @@ func TestReadsFollowThePaper(t *testing.T) {
 		}
 		c.says("One server could", fits)
 		c.says("stale", !fits && newEnd > writeStart)
-		c.shows("impossible", "no order", !fits)
+		c.shows("impossible", "no correct service", !fits)
 		c.wins(fits && oldStart > newEnd)
 	})
 }
@@ -180,6 +182,9 @@ func TestListsFollowThePaper(t *testing.T) {
 		c.shows(key("server", 5), "leader", s5Wins)
 		c.shows(key("tally", 5), fmt.Sprintf("%d of 5", newForS5), true)
 		c.shows(key("vote", 1), "refuses", c.at[1] == 3)
+		for column, id := range map[int]int{2: 3, 3: 1, 4: 4} {
+			c.shows(key("vote", id), "reached", c.at[1] < column && column < c.at[2]) // "not reached"
+		}
 		c.wins(s3ForS2 && s5Wins)
 	})
 }

@@ -104,6 +104,7 @@ func useAModel(t *testing.T, r *rig) {
 	r.tapElement(".rules button:last-child")
 	r.untilPosition("1 6 4")
 	r.untilIs(hasWon, "false")
+	r.untilIs(element(".answer")+`.open`, "true")
 	r.ok(r.Key(kb.Tab, kb.End, kb.ArrowRight, kb.Tab, kb.ArrowLeft, kb.ArrowLeft))
 	r.untilPosition("1 7 2")
 	r.untilIs(`[document.activeElement.role, document.activeElement.ariaValueText]`, "slider,entry 2")

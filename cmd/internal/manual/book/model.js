@@ -40,6 +40,7 @@
   class Model {
     table = null; // until it has loaded, and for good if it does not
     position = '';
+    hasWon = false; // by the reader's own hand
     timer = 0; // of the position that follows by itself
     drag = null; // see press
     step = 0; // of the tour, on a slide
@@ -49,12 +50,12 @@
       this.figure = figure;
       this.svg = figure.querySelector('svg.live');
       this.sentence = figure.querySelector('.outcome .live');
+      this.answer = figure.nextElementSibling;
       this.loaded = this.load();
     }
 
     async load() {
-      const answer = this.figure.nextElementSibling;
-      answer.open = false;
+      this.answer.open = false;
       const script = document.createElement('script');
       script.src = this.figure.dataset.table;
       await new Promise((resolve) => {
@@ -63,7 +64,7 @@
       });
       if (!script.table) {
         this.figure.classList.add('unloaded');
-        answer.open = true;
+        this.answer.open = true;
         return;
       }
       this.table = script.table;
@@ -131,6 +132,8 @@
       if (position === this.position) return;
       this.figure.classList.add('touched');
       this.play(position);
+      this.hasWon ||= Boolean(this.table.rows[position].won);
+      if (this.hasWon && switchKnob in changes) this.answer.open = true;
     }
 
     // press begins a drag on a grip, or in its lane. The lane has a column for each value of the knob.
