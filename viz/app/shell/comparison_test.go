@@ -26,7 +26,7 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 		id := r.view.InFlight[at].ID
 		r.pressNodes(scene.ThingMessage(id).ID())
 		r.settle()
-		r.find("card/comparison", "term 3 is less than term 4. Vote for S7? No answer yet.")
+		r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No answer yet.")
 		place := r.node("card/comparison").Rect
 
 		for i := 0; i < 20 && r.view.Message(id) != nil; i++ {
@@ -36,7 +36,7 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 				r.key("ArrowRight")
 			}
 		}
-		after := r.find("card/comparison", "term 3 is less than term 4. Vote for S7? No.")
+		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
 		if after.Rect != place || !r.node(cards.DropID).Disabled {
 			t.Errorf("got the comparison at %v, want it to stay at %v beside a disabled Drop", after.Rect, place)
 		}
@@ -91,10 +91,11 @@ func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
 	for lesson, wants := range map[string]map[int]string{
 		"lesson-3": {6: "term 1 is less than term 2. Does S3 accept? No."},
 		"lesson-4": {4: "term 6 equals term 6. Does S5 accept? Yes.", 6: "S7's entry 3: term 1; term 1 equals term 1. Does S7 accept? Yes."},
-		"lesson-5": {4: "less than term 4. Vote for S7? No.", 5: "greater than term 3. Vote for S2? Yes.", 8: "index 7 is greater than index 4"},
+		"lesson-5": {4: "less than term 4. S3 votes for S7? No.", 5: "greater than term 3. S7 votes for S2? Yes.", 8: "term 6. S2 votes for S6? No."},
 		"lesson-6": {
-			1: "2 of 5, no majority", 3: "term 2 differs from term 4. Has S1 committed v=a? No.", 5: "term 2. Vote for S5? Yes.",
-			8: "term 4. Vote for S5? No.", 9: "3 of 5, a majority: S1 S2 S3. Has S1 committed entry 3? Yes.",
+			1: "2 of 5, no majority", 5: "S2's last entry was: term 2, index 2; term 3 is greater than term 2. S2 votes for S5? Yes.",
+			6: "term 3 differs from term 5. Has S5 committed v=b? No.",
+			8: "term 4. S2 votes for S5? No.", 9: "3 of 5, a majority: S1 S2 S3. Has S1 committed entry 3? Yes.",
 		},
 		"lesson-11": {4: "S3's entry 2", 6: "a majority", 9: "S1 S3"},
 	} {

@@ -328,8 +328,8 @@ func TestALostReplyEndsWithTheRowOfTheSessionTable(t *testing.T) {
 		if got := r.textsIn(row.Rect); !slices.Contains(got, "#2") {
 			t.Errorf("%v: the row shows %q, want #2", size, got)
 		}
-		if got := r.node("tip/text").Label; strings.Contains(got, "need not lead") != (by != r.leader()) {
-			t.Errorf("got %q while S%d leads, want a reason only for a follower", got, r.leader())
+		if got := r.node("tip/text").Label; strings.Contains(got, "Followers have") != (by != r.leader()) || !strings.Contains(got, "request #2") {
+			t.Errorf("got %q while S%d leads, want the request, and a reason only for a follower", got, r.leader())
 		}
 		r.checkCardTextFits("tip")
 	}

@@ -79,9 +79,9 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 	c = &Comparison{Name: "Vote"}
 	switch d.Kind {
 	case raft.KindRequestVote:
-		c.Question = Heading{"Vote for " + from + "?", "Vote?"}
+		c.Question = Heading{server + " votes for " + from + "?", "Vote?"}
 	case raft.KindPreVote:
-		c.Question = Heading{"Pre-vote for " + from + "?", "Pre-vote?"}
+		c.Question = Heading{server + " pre-votes for " + from + "?", "Pre-vote?"}
 	default:
 		c.Name = "Check"
 		c.Question = Heading{"Does " + server + " accept?", "Accepts?"}
@@ -106,20 +106,23 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 		return c, "In Raft, a server has only one vote in each term."
 	}
 
-	c.frame(v, Subject{d.From, d.Index, d.LogTerm})
-	c.frame(v, Subject{d.Server, d.OwnIndex, d.OwnLogTerm})
 	if d.Kind == raft.KindAppendEntries {
-		return c, c.addPreviousEntries(d)
+		return c, c.addPreviousEntries(v, d)
 	}
-	return c, c.addLastEntries(d)
+	return c, c.addLastEntries(v, d)
 }
 
 // addLastEntries adds the sides and the signs of the election restriction (§5.4.1), and returns its rule.
-func (c *Comparison) addLastEntries(d *cluster.RequestDecision) (rule string) {
+func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
 	add := func(id raft.ID, index raft.Index, term raft.Term) {
 		name := names.Server(id)
-		side := termSide(name+either(index == 0, "'s empty log", "'s last entry"), name+"'s last", term)
+		unchanged := c.frame(v, Subject{id, index, term}) || index == 0
+		tense := either(unchanged && v.Server(id).Raft.Last() == index, "", " was")
+		side := termSide(name+"'s last entry"+tense, name+"'s last"+tense, term)
 		side.Lines = append(side.Lines, fmt.Sprint("index ", index))
+		if index == 0 {
+			side = Side{Heading{name + "'s log" + tense, name + "'s log" + tense}, []string{"empty"}, 0}
+		}
 		c.Sides = append(c.Sides, side)
 	}
 	add(d.From, d.Index, d.LogTerm)
@@ -127,6 +130,9 @@ func (c *Comparison) addLastEntries(d *cluster.RequestDecision) (rule string) {
 
 	signs := [...]string{"<", "=", ">"}
 	c.Signs = []string{signs[1+cmp.Compare(d.LogTerm, d.OwnLogTerm)]}
+	if d.Index == 0 || d.OwnIndex == 0 {
+		return either(d.Index == d.OwnIndex, "In Raft, two empty logs are equally up to date.", "In Raft, an empty log loses to one with entries.")
+	}
 	if d.LogTerm != d.OwnLogTerm {
 		return "In Raft, the log that ends in the later term wins."
 	}
@@ -138,10 +144,11 @@ func (c *Comparison) addLastEntries(d *cluster.RequestDecision) (rule string) {
 }
 
 // addPreviousEntries adds the sides and the sign of the consistency check (§5.3), and returns its rule.
-func (c *Comparison) addPreviousEntries(d *cluster.RequestDecision) (rule string) {
+func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
 	add := func(id raft.ID, term raft.Term) {
 		name := names.Server(id)
-		side := termSide(fmt.Sprintf("%s's entry %d", name, d.Index), fmt.Sprintf("%s at %d", name, d.Index), term)
+		tense := either(c.frame(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
+		side := termSide(fmt.Sprint(name, "'s entry ", d.Index, tense), fmt.Sprint(name, " at ", d.Index, tense), term)
 		if term == 0 {
 			side.Lines[0] = either(d.Index == 0, "log start", "no entry")
 		}
@@ -211,14 +218,16 @@ func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
 	return g
 }
 
-// frame adds the cell of a compared entry, unless that cell has changed since. A missing entry has the term 0.
-func (c *Comparison) frame(v *cluster.View, entry Subject) {
+// frame adds the cell of a compared entry, if the logs still show it, even as overwritten. It reports whether the
+// log is unchanged at that index. A missing entry has the term 0.
+func (c *Comparison) frame(v *cluster.View, entry Subject) (unchanged bool) {
 	s := v.Server(entry.Server)
 	shown, _ := entry.Find(v)
 	stillMissing := entry.Term == 0 && s != nil && entry.Index > s.Raft.Last()
 	if shown != nil || stillMissing {
 		c.Cells = append(c.Cells, scene.Cells{Server: entry.Server, From: entry.Index, To: entry.Index})
 	}
+	return stillMissing || (shown != nil && facts.Stores(s, shown))
 }
 
 func termSide(full, short string, term raft.Term) Side {

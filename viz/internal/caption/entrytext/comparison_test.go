@@ -41,6 +41,9 @@ func wantedFacts(st *raft.Status, from raft.ID, payload any) string {
 		if e := st.Entry(st.Last()); e != nil {
 			own = e.Term
 		}
+		if index == 0 || st.Last() == 0 {
+			return strings.ReplaceAll(fmt.Sprintf("term %d %s term %d", term, order(term, own), own), "term 0", "empty")
+		}
 		if term == own {
 			return fmt.Sprintf("term %d =%s term %d", term, order(index, st.Last()), own)
 		}

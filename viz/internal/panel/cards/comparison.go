@@ -13,7 +13,7 @@ import (
 // This file draws the evidence beside the text of a card: a comparison, or a row of a session table. Both are a
 // strip of columns, each with a heading above a body:
 //
-//	S7's last entry       S3's last entry  |  Vote for S7?
+//	S7's last entry       S3's last entry  |  S3 votes for S7?
 //	[    term 3    ]  <  [    term 4    ]  |      No
 
 // StopHeight is the height that a lesson keeps free for its comparisons, at scale 1.
@@ -21,7 +21,7 @@ const StopHeight = 65
 
 // The heights of a strip and of its headings, at scale 1.
 const (
-	stripHeight   = 52
+	stripHeight   = 50
 	headingHeight = 17
 )
 

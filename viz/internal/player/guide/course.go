@@ -104,7 +104,7 @@ var lessonStyles = map[string]lessonStyle{
 		decisions: map[int]decision{
 			4: {server: 3, request: raft.KindRequestVote, from: 7},
 			5: {server: 7, request: raft.KindRequestVote, from: 2},
-			8: {server: 3, request: raft.KindRequestVote, from: 6},
+			8: {server: 2, request: raft.KindRequestVote, from: 6},
 		},
 		watch: map[int]string{
 			4: "Watch S2 ask for votes.",
@@ -116,12 +116,13 @@ var lessonStyles = map[string]lessonStyle{
 		details: scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
 		cells: map[int][]scene.Cells{
 			4: {{Server: 1, From: 2, To: 2}, {Server: 2, From: 2, To: 2}, {Server: 3, From: 2, To: 2}},
+			6: {{Server: 1, From: 2, To: 2}},
 			7: {{Server: 1, From: 3, To: 3}},
 		},
 		decisions: map[int]decision{
 			1: {server: 1, counted: 2},
-			3: {server: 1, counted: 2},
 			5: {server: 2, request: raft.KindRequestVote, from: 5},
+			6: {server: 5, counted: 2},
 			8: {server: 2, request: raft.KindRequestVote, from: 5},
 			9: {server: 1, counted: 2},
 		},
