@@ -3,6 +3,7 @@ package postmortem
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -23,8 +24,7 @@ const (
 	fewFaults = 3
 )
 
-// selection is a list of events in which each event appears once, at the place where it was first added.
-// It ignores an Event without a text, which the functions below return for "none".
+// selection is a list of events in which each event appears once.
 type selection []Event
 
 func (s *selection) add(events ...Event) {
@@ -40,35 +40,19 @@ func (r *replay) events() []Event {
 	var list selection
 	list.add(r.disabledRule())
 	list.add(r.wrongResult()...)
-	switch {
-	case r.Remark != "":
-		r.addCommitEvents(&list)
-	case r.stalled():
-		r.addStallEvents(&list)
-	default:
-		r.addViolationEvents(&list)
+	if r.Remark != "" {
+		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit && n.Index == r.Violation.Index })...)
+		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+		list.add(r.latest(fewFaults, isFault)...)
+		return list
 	}
-	return list
-}
-
-// addCommitEvents is for a failure whose caller has marked an entry with a remark of its own.
-func (r *replay) addCommitEvents(list *selection) {
-	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit && n.Index == r.Violation.Index })...)
-	list.add(r.latest(1, isWin)...)
-	list.add(r.latest(fewFaults, isFault)...)
-}
-
-// addStallEvents adds the last thing that happened, the actions that may have caused the stall, and earlier notes.
-func (r *replay) addStallEvents(list *selection) {
-	last := r.latest(stallNotes, r.concernsStall)
-	list.add(last[:min(len(last), 1)]...)
-	list.add(r.decisiveActions()...)
-	list.add(last...)
-}
-
-// addViolationEvents adds the two events that contradict each other, and then their background. For a command that ran
-// twice, that is the lost reply and the retry. Otherwise it is the last election.
-func (r *replay) addViolationEvents(list *selection) {
+	if r.stalled() {
+		last := r.latest(stallNotes, r.concernsStall)
+		list.add(last[:min(len(last), 1)]...)
+		list.add(r.decisiveActions()...)
+		list.add(last...)
+		return list
+	}
 	list.add(r.event(r.Violation.Event), r.contradicted())
 	list.add(r.event(r.beforeWrite(r.Violation.Event)))
 	list.add(r.decisiveActions()...)
@@ -78,12 +62,11 @@ func (r *replay) addViolationEvents(list *selection) {
 		})...)
 		list.add(r.retry(repeat))
 	} else {
-		list.add(r.latest(1, isWin)...)
+		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
 	}
 	list.add(r.latest(2, isFault)...)
+	return list
 }
-
-func isWin(n *cluster.Note) bool { return n.Says == cluster.SaysWin }
 
 // decisiveActions returns the actions without which a reader cannot understand the failure. If a run has
 // few faults, as a reduced one does, each of them is a cause. Otherwise the result is the last change of
@@ -152,7 +135,7 @@ func noted(n *cluster.Note) Event {
 func (r *replay) note(id netsim.EventID) (best *cluster.Note) {
 	for i := range r.notes {
 		n := &r.notes[i]
-		if n.ID == id && tellsEvent(n) && (best == nil || (n.Notable() && !best.Notable())) {
+		if n.ID == id && tellsEvent(n) && (best == nil || n.Notable() && !best.Notable()) {
 			best = n
 		}
 	}
@@ -181,31 +164,21 @@ func described(record *netsim.Record) Event {
 // contradicted returns the earlier event that the violation contradicts.
 func (r *replay) contradicted() Event {
 	a := &r.Violation.Against
-	if n := r.note(a.Event); n != nil && r.namesContradiction(n) {
-		return noted(n)
+	index := r.Violation.Index
+	if repeat := repeatAt(&r.view, &r.Violation); repeat != nil {
+		index = repeat.First
 	}
-
+	if n := r.note(a.Event); n != nil { // the note of a commit names only the last of several entries
+		agrees := n.Says == cluster.SaysCommit && n.Index == index || n.Says == cluster.SaysWin && index == 0
+		if agrees || n.Says == cluster.SaysResult {
+			return noted(n)
+		}
+	}
 	text := a.Text
 	if decided := r.beforeWrite(a.Event); decided != 0 && r.Violation.Property == check.ElectionSafety {
 		text += fmt.Sprintf(" (decided at #%d, and saved now)", decided)
 	}
 	return Event{At: a.At, ID: a.Event, Text: text}
-}
-
-// namesContradiction reports whether a note of the contradicted event can replace the checker's text. If one event
-// commits the entries 4 to 6, its note names only entry 6, and would mislead in a violation about entry 5.
-func (r *replay) namesContradiction(n *cluster.Note) bool {
-	index := r.Violation.Index
-	if repeat := repeatAt(&r.view, &r.Violation); repeat != nil {
-		index = repeat.First
-	}
-	switch n.Says {
-	case cluster.SaysCommit:
-		return n.Index == index
-	case cluster.SaysWin:
-		return index == 0 // the violation is about no entry
-	}
-	return n.Says == cluster.SaysResult
 }
 
 // retry returns the request that has put an operation into the log again.
@@ -216,4 +189,82 @@ func (r *replay) retry(repeat *cluster.Execution) Event {
 		}
 	}
 	return Event{}
+}
+
+// disabledRule returns the cause that a disabled rule of safety or liveness would have changed.
+func (r *replay) disabledRule() Event {
+	rules := map[string]raft.Rule{}
+	for _, rule := range r.Code.Rules() {
+		rules[rule.Name] = rule
+	}
+	found := slices.DeleteFunc(slices.Clone(r.session.Differences()), func(d cluster.Difference) bool {
+		kind := rules[d.Rule].Kind
+		return kind != raft.Safety && (kind != raft.Liveness || !r.stalled()) // a rule of liveness causes no wrong result
+	})
+	marks, _ := story.Mark(r.Scenario.Config, found)
+	id := r.cause(marks)
+	if id == 0 {
+		return Event{}
+	}
+	e, rule := r.event(id), rules[marks[id][0]]
+	summary, _, _ := strings.Cut(strings.TrimSuffix(rule.Summary, "."), "; without the rule")
+	e.Remark = rule.Name + " is off."
+	if summary != "" {
+		e.Remark += fmt.Sprintf(" With it, %s.", lowerFirst(summary))
+	}
+	return e
+}
+
+// cause selects one of the events that a disabled rule would have changed, or returns 0.
+func (r *replay) cause(marks story.Marks) netsim.EventID {
+	v := &r.Violation
+	if v.Property == check.ExactlyOnce && marks[v.Event] != nil {
+		return v.Event // a retry in the log is legal: the fault is its second execution
+	}
+	var inChains []netsim.Record
+	if !r.stalled() { // the event of a stall is only the one that happened to come next
+		chains := append(r.session.Causes(v.Event, story.ChainReach), r.session.Causes(v.Against.Event, story.ChainReach)...)
+		inChains = slices.DeleteFunc(chains, func(record netsim.Record) bool { return marks[record.ID] == nil })
+	}
+	if len(inChains) == 0 { // if the missing rule prevents an event, no chain leads through its effect
+		var marked []netsim.Record
+		for _, id := range slices.Sorted(maps.Keys(marks)) {
+			if record, ok := r.session.Trace(id); ok {
+				marked = append(marked, *record)
+			}
+		}
+		return cmp.Or(r.lastAtOffender(marked), lastID(marked))
+	}
+	// An early difference is often harmless. So the offender's last one counts, or one that follows
+	// the start of the wrong operation.
+	first := 0
+	if r.proof != nil {
+		began := r.proof.operations[r.proof.wrong].Call
+		first = max(slices.IndexFunc(inChains, func(record netsim.Record) bool { return record.At >= began }), 0)
+	}
+	return cmp.Or(r.lastAtOffender(inChains), inChains[first].ID)
+}
+
+// lastAtOffender returns the last of the events that the server of the violation has handled, or 0.
+func (r *replay) lastAtOffender(records []netsim.Record) netsim.EventID {
+	offender := netsim.NodeID(r.Violation.Server)
+	return lastID(slices.DeleteFunc(slices.Clone(records), func(record netsim.Record) bool {
+		return offender == 0 || record.Node != offender
+	}))
+}
+
+func lastID(records []netsim.Record) (last netsim.EventID) {
+	for i := range records {
+		last = max(last, records[i].ID)
+	}
+	return last
+}
+
+// lowerFirst adapts a sentence to the middle of another. A name like AppendEntries keeps its capitals.
+func lowerFirst(sentence string) string {
+	word, _, _ := strings.Cut(sentence, " ")
+	if len(word) == 0 || word[1:] != strings.ToLower(word[1:]) {
+		return sentence
+	}
+	return strings.ToLower(word) + sentence[len(word):]
 }

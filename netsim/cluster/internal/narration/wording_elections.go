@@ -103,7 +103,7 @@ func voteIgnoredText(n *Note) string {
 	case BecauseLeading:
 		return fmt.Sprintf("%s leads term %d and ignores %s", n.server(), n.Term, request)
 	case becauseLeaderHeard:
-		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.heardLeader), request)
+		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.third), request)
 	}
 	return fmt.Sprintf("%s may have heard from a leader recently and ignores %s", n.server(), request)
 }
@@ -115,8 +115,8 @@ func winText(n *Note) string {
 		return fmt.Sprintf("%s becomes leader of term %d", n.server(), n.Term)
 	}
 	text := winBrief(n) + votesText(n.Server, n.servers)
-	if n.staleVoter != raft.None {
-		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.staleVoter), n.otherTerm)
+	if n.third != raft.None {
+		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.third), n.otherTerm)
 	}
 	return text
 }

@@ -1,6 +1,7 @@
 package stall
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -8,6 +9,40 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
+
+// campaign has the requests of one server for votes, or for pre-votes.
+type campaign struct {
+	server  *cluster.ServerView
+	preVote bool
+	rounds  []message // see analysis.rounds
+	// elections is the number of steps in which it asked for real votes.
+	elections int
+}
+
+// campaign returns the campaign of a server since a time. It has either the pre-votes or the elections: the
+// pre-votes if more of them have failed in a row at the end than there were elections.
+func (a *analysis) campaign(s *cluster.ServerView, from netsim.Time) campaign {
+	votes, preVotes := a.rounds(s.ID, from, is[*raft.RequestVote]), a.rounds(s.ID, from, is[*raft.PreVote])
+	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
+	if len(failed) > len(votes) {
+		return campaign{server: s, preVote: true, rounds: preVotes, elections: len(votes)}
+	}
+	return campaign{server: s, rounds: votes, elections: len(votes)}
+}
+
+// rounds returns one request for each step in which a server has sent such requests since a time.
+func (a *analysis) rounds(id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
+	requests := filter(a.messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
+	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })
+	return slices.CompactFunc(requests, func(x, y message) bool { return x.Cause == y.Cause })
+}
+
+func (c *campaign) noun() string {
+	if c.preVote {
+		return "pre-vote"
+	}
+	return "vote"
+}
 
 // noLeader describes the time since the last leader.
 func (a *analysis) noLeader() Section {
@@ -20,7 +55,7 @@ func (a *analysis) noLeader() Section {
 }
 
 // election describes the attempts to become leader since a time. Its heading begins with the sentence lead, which
-// ends with the time named. If the sentence has no time, named is the constant never.
+// ends with the time named. That is never if the sentence has no time.
 func (a *analysis) election(lead string, from, named netsim.Time) Section {
 	period := countedSince(from, named)
 	c := a.bestCampaign(from)
@@ -43,7 +78,7 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 	wasRefused := false
 	for _, id := range a.otherVoters(candidate) {
 		e := a.voteExchange(c, id, from)
-		wasRefused = wasRefused || e.hasRefusal()
+		wasRefused = wasRefused || len(filter(e.replies, isGrant)) < len(e.replies)
 		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
 		statements = append(statements, a.voter(c, id, &e, from))
 	}
@@ -99,6 +134,39 @@ func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (s
 	return statements
 }
 
+// bestCampaign returns the campaign that should have succeeded: that of a server that reaches a majority,
+// with the most up-to-date log. It returns nil if no running server has asked.
+func (a *analysis) bestCampaign(from netsim.Time) (best *campaign) {
+	for i := range a.view.Servers {
+		s := &a.view.Servers[i]
+		c := a.campaign(s, from)
+		if !runs(s) || len(c.rounds) == 0 {
+			continue
+		}
+		switch {
+		case best == nil, s.Quorum && !best.server.Quorum:
+			best = &c
+		case s.Quorum != best.server.Quorum:
+		case cmp.Or(compareLogs(s, best.server), cmp.Compare(len(c.rounds), len(best.rounds))) > 0:
+			best = &c
+		}
+	}
+	return best
+}
+
+// compareLogs is positive if the first log is more up to date (§5.4.1).
+func compareLogs(x, y *cluster.ServerView) int {
+	return cmp.Or(cmp.Compare(lastTerm(&x.Raft), lastTerm(&y.Raft)), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
+}
+
+// lastTerm returns the term of the last entry, which may be in the snapshot.
+func lastTerm(st *raft.Status) raft.Term {
+	if e := st.Entry(st.Last()); e != nil {
+		return e.Term
+	}
+	return st.Snapshot.Term
+}
+
 // candidateState describes the candidate itself, if its disk is slow or it has stopped asking.
 func (a *analysis) candidateState(c *campaign) statement {
 	s := c.server
@@ -114,6 +182,24 @@ func (a *analysis) candidateState(c *campaign) statement {
 	}
 	st.addDisk(s)
 	return st
+}
+
+func (a *analysis) voteExchange(c *campaign, voter raft.ID, from netsim.Time) exchange {
+	isRequest, isReply := is[*raft.RequestVote], is[*raft.RequestVoteReply]
+	if c.preVote {
+		isRequest, isReply = is[*raft.PreVote], is[*raft.PreVoteReply]
+	}
+	return a.exchange(serverNode(c.server.ID), serverNode(voter), func(m *message) bool { return m.Sent >= from && isRequest(m) }, isReply)
+}
+
+func isGrant(m *message) bool {
+	switch reply := m.Payload.(type) {
+	case *raft.RequestVoteReply:
+		return reply.Granted
+	case *raft.PreVoteReply:
+		return reply.Granted
+	}
+	return false
 }
 
 // voter describes how a voter has treated the requests of a campaign.
@@ -134,31 +220,25 @@ func (a *analysis) voter(c *campaign, id raft.ID, e *exchange, from netsim.Time)
 	// A later leader has changed the state in which the voter decided.
 	hadLeader := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.won > from })
 	if withholds && !hadLeader {
-		if e.hasRefusal() {
-			a.explainRefusal(&st, s, c, from)
-		} else {
-			explainMissingVote(&st, &s.Raft)
-		}
+		a.addVoterState(&st, s, c, e, from)
 	}
 	a.addOwnAttempts(&st, s, from)
 	return st
 }
 
-// explainMissingVote adds the state that may have kept a voter from replying.
-func explainMissingVote(st *statement, voter *raft.Status) {
-	switch {
-	case voter.Role == raft.Follower && voter.Leader != raft.None:
-		st.add("takes %s for the leader", name(voter.Leader))
-	case voter.Sticky && voter.Role != raft.Leader:
-		st.add("reports that it ignores requests for votes")
-	}
-}
-
-// explainRefusal adds the fact that bears most on the refusal of a voter.
-func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campaign, from netsim.Time) {
+// addVoterState adds the fact that bears most on the vote of a server that has not granted each request.
+func (a *analysis) addVoterState(st *statement, s *cluster.ServerView, c *campaign, e *exchange, from netsim.Time) {
 	voter, candidate := &s.Raft, &c.server.Raft
-	sharedTerms := a.contestedTerms(c, s.ID, from)
+	refuses := len(filter(e.replies, isGrant)) < len(e.replies)
+	rivalTerms, _ := tally(a.rounds(s.ID, from, is[*raft.RequestVote]), termOf)
+	askedTerms, _ := tally(c.rounds, termOf)
+	sharedTerms := slices.DeleteFunc(askedTerms, func(t raft.Term) bool { return c.preVote || !slices.Contains(rivalTerms, t) })
 	switch {
+	case !refuses && voter.Role == raft.Follower && voter.Leader != raft.None:
+		st.add("takes %s for the leader", name(voter.Leader))
+	case !refuses && voter.Sticky && voter.Role != raft.Leader:
+		st.add("reports that it ignores requests for votes")
+	case !refuses:
 	case compareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
 	case len(sharedTerms) == 1:
@@ -171,6 +251,8 @@ func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campa
 		st.add("its log is not more up to date")
 	}
 }
+
+func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
 // addOwnAttempts says how often a running server has asked for votes, or else what its election timer did.
 func (a *analysis) addOwnAttempts(st *statement, s *cluster.ServerView, from netsim.Time) {
@@ -227,8 +309,12 @@ func (a *analysis) remarkOnGrants(section *Section, c *campaign, grants []messag
 	}
 
 	won := 0
-	for i := range c.rounds {
-		if areEnough(c.grantsInRound(i, grants)) {
+	for i, round := range c.rounds {
+		inTime := filter(grants, func(m *message) bool {
+			beforeNextRound := i == len(c.rounds)-1 || m.ID <= c.rounds[i+1].Cause
+			return m.ID > round.Cause && beforeNextRound && grantedTerm(m) == termOf(&round)
+		})
+		if areEnough(inTime) {
 			won++
 		}
 	}
@@ -253,4 +339,12 @@ func (a *analysis) consequence(c *campaign) string {
 		return fmt.Sprintf(", but %s asked for no real vote", name(c.server.ID))
 	}
 	return fmt.Sprintf(", but %s did not become leader", name(c.server.ID))
+}
+
+// grantedTerm returns the term of the request that a grant is for.
+func grantedTerm(m *message) raft.Term {
+	if reply, ok := m.Payload.(*raft.PreVoteReply); ok {
+		return reply.Asked
+	}
+	return termOf(m)
 }
