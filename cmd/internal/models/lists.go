@@ -51,7 +51,7 @@ func drawLists(p *picture, at position) {
 
 	switch {
 	case p.won:
-		p.say("S2 has a majority of the old list, and S5 one of the new list. Nobody has voted twice, yet both lead.")
+		p.say("S2 has a majority of the old list, and S5 a majority of the new. Nobody has voted twice, yet both lead.")
 	case r.leads(5) && at[ruleKnob] == raftRule:
 		p.say("S5 leads with a majority of each list. That takes two of the three old voters, so too few are left for S2.")
 	case r.leads(5):
