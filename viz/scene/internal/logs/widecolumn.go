@@ -107,7 +107,12 @@ func (lt *table) widenColumn(base raft.Index, scroll Scroll) {
 
 	inView := wide.index >= lt.firstShown && wide.index <= lt.lastShown
 	scrollsSeries := lt.in.Series != nil && columns < entries
-	if !inView || columns < 2 || scrollsSeries {
+	// The user has scrolled back, but equal columns would show the end. The logs would then follow again, and jump.
+	leavesEnd := !scroll.Follow && lt.First < lt.MaxFirst() && equal.First >= equal.MaxFirst()
+	if !inView && leavesEnd {
+		lt.wide = wideColumn{}
+		lt.setPitch(columns)
+	} else if !inView || columns < 2 || scrollsSeries {
 		lt.layout = equal
 	}
 }
