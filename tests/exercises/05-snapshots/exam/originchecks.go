@@ -73,7 +73,7 @@ func matchedOrigin(r *lab.T) spy.Origin {
 			Got:     "InstallSnapshot of term 4, with LastIndex 2 and LastTerm 2",
 			Rule:    "If its entry at LastIndex has the term LastTerm, a follower keeps the entries after it, because they may be committed.",
 		}
-		m.Compare("", spy.Is("the last index", p.Status().Last(), 6))
+		m.Compare("", spy.Is("the last index", p.LastIndex(), 6))
 		return p
 	}}
 }

@@ -42,9 +42,21 @@ type storedLog struct {
 	entries       []raft.Entry
 }
 
-func logInMemory(st *raft.Status) storedLog {
-	return storedLog{snapshotIndex: st.FirstIndex() - 1, entries: st.Log}
+// logInMemory returns the log that Inspect shows. If it shows neither entries nor their first index, the saves stand
+// in for it, so that an incomplete Inspect is not reported as a loss of entries.
+func (p *Probe) logInMemory() storedLog {
+	st := p.Status()
+	switch {
+	case len(st.Log) > 0:
+		return storedLog{snapshotIndex: max(st.Log[0].Index, 1) - 1, entries: st.Log}
+	case st.First > 1:
+		return storedLog{snapshotIndex: st.First - 1}
+	}
+	return logOnDisk(p.diskAfter(raft.SaveSeq(len(p.total.Saves))))
 }
+
+// LastIndex returns the index at which the node's log ends. It does not need Status.First.
+func (p *Probe) LastIndex() raft.Index { return p.logInMemory().last() }
 
 func logOnDisk(disk raft.Start) storedLog {
 	if disk.Snapshot == nil {
@@ -70,13 +82,14 @@ func (l storedLog) sharedWith(other []raft.Entry) raft.Index {
 	return shared
 }
 
-func (l storedLog) isPrefixOf(other []raft.Entry) bool {
-	last := l.snapshotIndex
+func (l storedLog) last() raft.Index {
 	if n := len(l.entries); n > 0 {
-		last = l.entries[n-1].Index
+		return l.entries[n-1].Index
 	}
-	return l.sharedWith(other) == last
+	return l.snapshotIndex
 }
+
+func (l storedLog) isPrefixOf(other []raft.Entry) bool { return l.sharedWith(other) == l.last() }
 
 func (l storedLog) String() string {
 	text := describeEntries(l.entries)

@@ -78,7 +78,7 @@ func (c repair) check(p *Probe, m Mismatch, step func()) {
 	sends, saves := len(p.total.Sends), len(p.total.Saves)
 	step()
 	st := p.Status()
-	memory := logInMemory(st)
+	memory := p.logInMemory()
 	c.checkLog(memory, "in its memory", m)
 	if c.taught >= Saving {
 		for _, s := range p.total.Saves[saves:] {
