@@ -58,12 +58,7 @@ type Key struct {
 
 // KeyPressed reports whether the key went down without a modifier and without being a repetition.
 func (in *Input) KeyPressed(name string) bool {
-	for _, k := range in.Keys {
-		if k == (Key{Name: name}) {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(in.Keys, Key{Name: name})
 }
 
 // Finger is one touch.

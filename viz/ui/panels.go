@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"unicode/utf8"
 
 	"raftarium/viz/draw"
@@ -82,10 +83,7 @@ func (c *Context) BadgeWidth(b Badge) float32 {
 
 // Badge draws a badge that fills r and adds its node as a status or a button.
 func (c *Context) Badge(r draw.Rect, b Badge) {
-	col := b.Color
-	if col == 0 {
-		col = c.Theme.Dim
-	}
+	col := cmp.Or(b.Color, c.Theme.Dim)
 	fill := c.Theme.Panel.Mix(col, 0.08)
 	if b.Button {
 		fill = c.Surface(b.ID, fill, false)

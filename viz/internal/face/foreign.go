@@ -66,12 +66,7 @@ func (m *Face) lacks(r rune) bool {
 
 // Foreign reports whether a line needs another font.
 func (m *Face) Foreign(line string) bool {
-	for _, r := range line {
-		if m.Lacks(r) {
-			return true
-		}
-	}
-	return false
+	return strings.ContainsFunc(line, m.Lacks)
 }
 
 // ForeignWidth returns the width of a foreign line at size 1. If the System cannot set the line, ok
