@@ -10,7 +10,8 @@ import (
 )
 
 // This file is the main loop of a world. It takes the next event from the network, and passes it to the
-// server or the client at which it happens. There are three ways to drive it, and all end in executeCurrent:
+// server or the client at which it happens. There are three ways to drive it, and each passes the network's
+// events to executeCurrent:
 //
 //	Step   the next event by time, or an action that a "when" has triggered
 //	Take   an event of the caller's choice, for a search of all orders

@@ -7,7 +7,7 @@ import (
 )
 
 // The judge keeps a list of the configurations in each server's log, and one for the committed log. No list is empty:
-// it begins with the initial configuration, or with that of the server's snapshot. Each change of a list increments
+// it begins with the initial configuration, or with that of the server's snapshot. Adding or cutting one increments
 // record.configChanges, so that the simulation asks for the majorities again.
 
 func (s *server) latestConfig() *configuration { return &s.configs[len(s.configs)-1] }

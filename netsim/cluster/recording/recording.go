@@ -129,12 +129,14 @@ var errTooLarge = errors.New("it is too large")
 
 // budget counts the cost of reading a file.
 type budget struct {
-	work        int // see maxWork
-	annotations int // see maxAnnotations
+	work        int64 // see maxWork
+	annotations int   // see maxAnnotations
 }
 
 // spend counts work on entries, and on bytes of text.
-func (b *budget) spend(entries, textBytes int) { b.work += entries + textBytes/textPerEntry }
+func (b *budget) spend(entries, textBytes int) {
+	b.work += int64(entries) + int64(textBytes/textPerEntry)
+}
 
 // exhausted reports whether the file is too large. It is then refused, so the rest of the current event may be skipped.
 func (b *budget) exhausted() bool { return b.work > maxWork || b.annotations > maxAnnotations }

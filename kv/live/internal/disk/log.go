@@ -138,7 +138,7 @@ type arena struct {
 
 func (a *arena) reset() { a.used = 0 }
 
-// take returns an empty slice with room for size bytes. It allocates only if the buffer is full.
+// take returns an empty slice with room for size bytes. It allocates only if the rest of the buffer is too small.
 func (a *arena) take(size int) []byte {
 	start, end := a.used, a.used+size
 	if end > len(a.buffer) {

@@ -50,7 +50,7 @@ func (s *server) adopt(stored *identity.Identity) error {
 	return s.setIdentity(stored.StartedAt(address))
 }
 
-// setIdentity stores and publishes an identity. Once the server has joined a cluster, the caller must hold identityMu.
+// setIdentity stores and publishes an identity. The caller must hold identityMu, except in adopt and join.
 func (s *server) setIdentity(me *identity.Identity) error {
 	err := s.disk.SetIdentity(me)
 	if err == nil {

@@ -18,7 +18,8 @@ import (
 	"raftarium/raft/core"
 )
 
-// loop owns the machines, and only its goroutine uses its fields. It works in rounds: it steps the machines
+// loop owns the machines, and only its goroutine uses its fields, apart from server and the channels of saves.
+// It works in rounds: it steps the machines
 // with all waiting events, and then releases their effects together. A follower stores an entry in two rounds:
 //
 //	round 1   The AppendEntries arrives. release starts the write, and holds the reply back.
