@@ -161,7 +161,7 @@ func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message
 func (o *observer) termInMemory(s *server, i raft.Index) raft.Term {
 	logIsAtHand := len(s.status.Log) > 0
 	if !logIsAtHand && o.savesShowLogs() {
-		if term := o.w.judge.TermAt(s.id, i); term != 0 || s.sharesLog {
+		if term := o.w.judge.TermAt(s.id, i); term != 0 {
 			return term
 		}
 	}
