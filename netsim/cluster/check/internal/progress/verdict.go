@@ -60,10 +60,13 @@ func (m *Monitor) DescribeOpenChange(e *Ending) string {
 // ExpiringBound returns the violation of a bound that expires exactly now. At reports it only at a later time,
 // which a run that ends now never has.
 func (m *Monitor) ExpiringBound() (stall Stall, ok bool) {
-	if m.now < min(m.commit.deadline, m.joint.deadline) {
-		return Stall{}, false
+	if m.now >= m.joint.deadline {
+		return m.jointStall(), true
 	}
-	return m.expiredBound(m.now), true
+	if m.now >= m.commit.deadline {
+		return m.commitStall(), true
+	}
+	return Stall{}, false
 }
 
 // StallAtEnd returns a violation if a connected majority has not served its clients for a whole bound at

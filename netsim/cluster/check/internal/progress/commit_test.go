@@ -1,0 +1,37 @@
+package progress
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// idleRun is a run with one server, which does nothing.
+type idleRun struct{ stalls []Stall }
+
+func (*idleRun) Committed() int                { return 0 }
+func (*idleRun) CommittedAt(int) netsim.Time   { return 0 }
+func (*idleRun) Members() (voters, all uint32) { return 1, 1 }
+func (*idleRun) LatestLeaderTerm() raft.Term   { return 0 }
+func (*idleRun) Server(raft.ID) Server         { return Server{Up: true} }
+func (*idleRun) Client(kv.ClientID) Client     { return Client{} }
+func (r *idleRun) Report(s Stall)              { r.stalls = append(r.stalls, s) }
+func (r *idleRun) Stalled() bool               { return len(r.stalls) > 0 }
+
+func TestLateCommitIsNotBlamedOnJointConsensus(t *testing.T) {
+	const second = netsim.Time(time.Second)
+	var run idleRun
+	m := New(&run, 1, 2*time.Second)
+	m.RequireUsual(0, 1)
+	m.Invoked(1)
+	m.At(second)
+	m.ConfigCommitted(true)
+
+	m.At(3 * second) // the event at this time may still end joint consensus
+	if len(run.stalls) != 1 || run.stalls[0].InJointConsensus || run.stalls[0].At != 2*second {
+		t.Errorf("got %+v, want only a late commit at 2s", run.stalls)
+	}
+}
