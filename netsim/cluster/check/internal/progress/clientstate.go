@@ -10,7 +10,11 @@ import (
 
 // This file follows each client's connection and operations, and so knows since when the client waits.
 
-// Access describes the connection of a client to the cluster. It must have the same fields as check.Access.
+// Access describes the connection of a client to the cluster. The judge converts a check.Access to it, which compiles
+// only if both have the same fields.
+//
+// Example: Bound is 6 s, SteadyBound 2 s, and UsualBound 4 s. A wait of 5 s without commits makes the verdict Unknown,
+// and one of 7 s is a violation. While the cluster keeps committing other entries, a wait of 3 s is a violation.
 type Access struct {
 	Majority    uint32        // a healthy, connected majority that the client reaches, or 0
 	Bound       time.Duration // a longer wait is a violation; 0 if nothing is required
@@ -30,7 +34,7 @@ type client struct {
 	meter         waitMeter
 	backlog       backlog
 	pauses        clientPauses
-	registeredAt  netsim.Time // see Registered
+	registeredAt  netsim.Time // the first registration of a session in its bound
 	expiries      expiries
 }
 
@@ -48,11 +52,16 @@ func (m *Monitor) SetAccess(id kv.ClientID, a Access) {
 	if c.Majority == 0 {
 		c.majoritySince = m.now
 	}
+
+	// If Distant changes, withdraw the client's operations under the old access, and add them under the new one.
+	moved := 0
 	if a.Distant != c.Distant {
-		m.toggleDistant(c)
+		moved = m.run.Client(id).Awaited
 	}
+	m.countOperations(c, -moved)
 	c.Access = a
-	c.UsualBound = cmp.Or(a.UsualBound, max(a.Bound, m.bound))
+	c.UsualBound = cmp.Or(a.UsualBound, max(a.Bound, m.baseBound))
+	m.countOperations(c, moved)
 
 	if m.nextClientCheckAt == never {
 		m.nextClientCheckAt = m.now
@@ -60,27 +69,18 @@ func (m *Monitor) SetAccess(id kv.ClientID, a Access) {
 	}
 }
 
-// toggleDistant lets the operations of a client begin or cease to count for the bound of a commit.
-func (m *Monitor) toggleDistant(c *client) {
-	awaited := m.run.Client(c.id).Awaited
-	if c.Distant {
-		c.Distant = false
-		for range awaited {
-			m.addOutstanding(c, 1)
-		}
-		return
+// countOperations changes the number of operations that demand a commit by n. Those of a distant client do not count.
+func (m *Monitor) countOperations(c *client, n int) {
+	if !c.Distant && n != 0 {
+		m.addOutstanding(n)
 	}
-	for range awaited {
-		m.addOutstanding(c, -1)
-	}
-	c.Distant = true
 }
 
 // Invoked records that a client starts an operation.
-func (m *Monitor) Invoked(id kv.ClientID) { m.addOutstanding(m.client(id), 1) }
+func (m *Monitor) Invoked(id kv.ClientID) { m.countOperations(m.client(id), 1) }
 
 // GaveUp records that a client stops waiting for an operation that has no result.
-func (m *Monitor) GaveUp(id kv.ClientID) { m.addOutstanding(&m.clients[id-1], -1) }
+func (m *Monitor) GaveUp(id kv.ClientID) { m.countOperations(&m.clients[id-1], -1) }
 
 // Operation describes an operation that ends.
 type Operation struct {
@@ -97,8 +97,8 @@ func (m *Monitor) Served(id kv.ClientID, o Operation) {
 		m.madeProgress = true
 	}
 	if o.WasAwaited {
-		m.Progressed()
-		m.addOutstanding(c, -1)
+		m.Progressed() // while the operation still counts, so that its result can earn the verdict Yes
+		m.countOperations(c, -1)
 	}
 }
 
@@ -108,8 +108,8 @@ func (m *Monitor) Expired(id kv.ClientID, o Operation) {
 	m.endWait(c, o)
 	c.expiries = expiries{ongoing: true, from: c.waitStart(o.CallAt), to: m.now}
 	if o.WasAwaited {
-		m.addOutstanding(c, -1)
-		m.Progressed()
+		m.countOperations(c, -1)
+		m.Progressed() // after the operation has ceased to count, because an expiry alone must not earn a Yes
 	}
 }
 
@@ -127,9 +127,5 @@ func (c *client) waitStart(callAt netsim.Time) netsim.Time {
 
 // waitsSince returns the start of a client's longest current wait, or never.
 func (m *Monitor) waitsSince(c *client) netsim.Time {
-	operations := m.run.Client(c.id)
-	if operations.Awaited == 0 {
-		return never
-	}
-	return c.waitStart(operations.OldestCall)
+	return c.waitStart(m.run.Client(c.id).OldestCall)
 }

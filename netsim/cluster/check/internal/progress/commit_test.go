@@ -17,7 +17,7 @@ func (*idleRun) CommittedAt(int) netsim.Time   { return 0 }
 func (*idleRun) Members() (voters, all uint32) { return 1, 1 }
 func (*idleRun) LatestLeaderTerm() raft.Term   { return 0 }
 func (*idleRun) Server(raft.ID) Server         { return Server{Up: true} }
-func (*idleRun) Client(kv.ClientID) Client     { return Client{} }
+func (*idleRun) Client(kv.ClientID) Client     { return Client{OldestCall: never} }
 func (r *idleRun) Report(s Stall)              { r.stalls = append(r.stalls, s) }
 func (r *idleRun) Stalled() bool               { return len(r.stalls) > 0 }
 

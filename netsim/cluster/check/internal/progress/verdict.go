@@ -2,36 +2,14 @@ package progress
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	"raftarium/netsim"
 )
 
-// The methods in this file do not change the monitor, so a run can go on after a verdict.
-
-// Ending describes the network and the clients at the end of a run. It must have the same fields as check.Ending.
-type Ending struct {
-	Majority       bool // a majority is up and connected
-	Healed         bool // in addition, nothing has disturbed it since HealedAt
-	HealedAt       netsim.Time
-	Slow           string        // why the network is too slow for the timeouts (§5.6), or ""
-	Delay          time.Duration // the longest time for one message and one durable write
-	Bound          time.Duration // the bound that the election timeouts need
-	Served         netsim.Time   // the last commit or read without the log, or 0
-	Waited         time.Duration // the age of the oldest outstanding operation, or 0
-	ChangeWaited   time.Duration // the age of the oldest open change of membership, or 0
-	ChangeObstacle string        // the reason for its wait
-}
-
-// stallBound returns the time for which the cluster may have served nobody at the end of the run.
-func (e *Ending) stallBound(usual time.Duration) time.Duration {
-	if e.Served <= 0 {
-		return max(usual, e.Bound)
-	}
-	// A cluster that has served before may only have become slow.
-	const messagesPerOperation = 4 // a request, an AppendEntries, and their replies
-	return max(usual+messagesPerOperation*e.Delay, e.Bound)
-}
+// A run without a violation gets the verdict Yes or Unknown. This file chooses between them, and words the reason for
+// Unknown. It does not change the monitor, so a run can go on after a verdict.
 
 // Proven reports whether the run so far earns the verdict Yes, unless it has a violation. That needs some progress
 // while it was required, and no client, duty or election that has taken unusually long.
@@ -39,7 +17,7 @@ func (m *Monitor) Proven() bool {
 	if !m.madeProgress {
 		return false
 	}
-	lateClient := m.longestWait.length > 0 || m.clientStalls()
+	lateClient := m.longestWait.length > 0 || m.longestWaiting() != nil
 	lateMajority := m.delays.current.exists() || m.delays.overdue.exists()
 	return !lateClient && !lateMajority && !m.lateElection().exists()
 }
@@ -49,49 +27,62 @@ func (m *Monitor) DescribeDelay() string {
 	return cmp.Or(m.describeLongestWait(), m.delays.overdue.String(), m.delays.current.String(), m.lateElection().String())
 }
 
-// DescribeOpenChange describes a change of membership that has waited too long at the end of a run, or returns "".
-func (m *Monitor) DescribeOpenChange(e *Ending) string {
-	if m.duties.Group == 0 || e.ChangeWaited <= m.bound {
+// describeLongestWait returns "" if no wait rules out the verdict Yes, and otherwise a text such as "C1 waited for
+// a result from 1s to 9s: a majority with these links and disks usually needs at most 2s".
+func (m *Monitor) describeLongestWait() string {
+	wait := m.longestWait
+	waiting := m.longestWaiting()
+	if waiting != nil {
+		wait = m.openWait(*waiting)
+	}
+	if wait.length == 0 {
 		return ""
 	}
-	return delay{duty: changeWaited, from: m.now.Add(-e.ChangeWaited), to: m.now, cause: e.ChangeObstacle}.String()
+
+	text := fmt.Sprintf("C%d waited for a result from %v to %v", wait.client, rounded(wait.from), rounded(wait.from.Add(wait.length)))
+	if wait.silence > 0 {
+		text += fmt.Sprintf(", and sent no request for %v of this time", wait.silence)
+	}
+	if explanation := m.explainWait(&wait, waiting); explanation != "" {
+		text += ": " + explanation
+	}
+	return text
 }
 
-// ExpiringBound returns the violation of a bound that expires exactly now. At reports it only at a later time,
-// which a run that ends now never has.
-func (m *Monitor) ExpiringBound() (stall Stall, ok bool) {
-	if m.now >= m.joint.deadline {
-		return m.jointStall(), true
+// explainWait prefers a cause of a wait to a remark about the bounds, and returns "" if it has neither. waiting is the
+// client of an open wait, or nil for a recorded one.
+func (m *Monitor) explainWait(wait *longWait, waiting *client) string {
+	switch obstacle := wait.meter.mainObstacle(wait.from, wait.length); {
+	case obstacle != "":
+		return obstacle
+	case waiting != nil && waiting.pauses.mayStillRetry(m.now):
+		return fmt.Sprintf("the run ended while its timer was running, and a client may pause for up to %v", MaxSilence)
+	case wait.silence > 0:
+		return "" // the description already names this cause
+	case wait.meter.exceedsBound():
+		return wait.describeUsualBound()
+	case waiting == nil || waiting.Bound == 0:
+		return ""
+	case wait.length < waiting.Bound:
+		return fmt.Sprintf("with these settings it may wait %v after the last fault", waiting.Bound)
 	}
-	if m.now >= m.commit.deadline {
-		return m.commitStall(), true
-	}
-	return Stall{}, false
+	return fmt.Sprintf("its bound of %v counts only from %v", waiting.Bound, rounded(m.lastRestart(waiting)))
 }
 
-// StallAtEnd returns a violation if a connected majority has not served its clients for a whole bound at
-// the end of the run, although no deadline applied. Example: messages take 200 ms and election timeouts 150 to
-// 300 ms, so each candidate times out before its votes arrive. The code may be correct, but the user must learn
-// that this cluster never works.
-func (m *Monitor) StallAtEnd(e *Ending) (stall Stall, ok bool) {
-	coveredByDeadlines := m.duties.Judged && m.madeProgress && e.Slow == ""
-	if !e.Healed || coveredByDeadlines {
-		return Stall{}, false
+// describeUsualBound states the bound that the wait has exceeded. It gives no figure if a bound
+// longer than the wait has applied for a part of the time.
+func (l *longWait) describeUsualBound() string {
+	const majority = "a majority with these links and disks usually needs "
+	m := &l.meter
+	if m.longestBound+m.takeover > l.length {
+		return majority + "less time"
 	}
-
-	// The bound runs while the cluster is idle and a client waits. If the network healed at 5 s, the last commit
-	// was at 6 s and the oldest operation began at 7 s, it starts at 7 s.
-	idleSince := max(e.HealedAt, e.Served, m.repair.stepAt)
-	waitsSince := m.now.Add(-e.Waited)
-	start := max(idleSince, waitsSince)
-	if m.now < m.deadlineWithPauses(start, e.stallBound(m.bound)) {
-		return Stall{}, false
+	text := majority + "at most " + m.longestBound.String()
+	if m.takeover > 0 {
+		text += fmt.Sprintf(", and %v to replace a leader whose writes hang", m.takeover.Round(time.Millisecond))
 	}
-
-	text := "nothing was committed for " + m.now.Sub(idleSince).String() + " though a majority is up and connected and clients wait"
-	text += m.describeLongestPause(start, m.now)
-	if e.Slow != "" {
-		text += "; " + e.Slow
-	}
-	return Stall{At: m.now, Text: text}, true
+	return text
 }
+
+// rounded returns a time for a sentence.
+func rounded(t netsim.Time) time.Duration { return t.Duration().Round(time.Millisecond) }

@@ -32,6 +32,14 @@ func (m *waitMeter) hasCounted() bool { return m.longestBound > 0 }
 
 func (m *waitMeter) exceedsBound() bool { return m.used >= wholeBound }
 
+// mainObstacle returns the obstacle that has prevailed since from, or "". from must be start or countedFrom.
+func (m *waitMeter) mainObstacle(from netsim.Time, length time.Duration) string {
+	if from == m.start {
+		return m.sinceStart.prevailing(length)
+	}
+	return m.sinceCounted.prevailing(length)
+}
+
 // shareOf returns the millionths of a bound that a duration uses up.
 func shareOf(d, bound time.Duration) int64 { return int64(d / max(bound/wholeBound, 1)) }
 
