@@ -57,14 +57,3 @@ func (o *observation) isHeldUp(f *netsim.Flight) bool {
 	}
 	return remaining > latency
 }
-
-// nextUnblocking returns the time at which the first blocked link becomes free, or 0.
-func (o *observation) nextUnblocking() netsim.Time {
-	var first netsim.Time
-	for _, l := range o.blockedLinks {
-		if first == 0 || l.until < first {
-			first = l.until
-		}
-	}
-	return first
-}

@@ -11,19 +11,38 @@ import (
 // need more than the bandwidth. Raft promises nothing then, so the queue acts like a repeated
 // fault. It is no excuse if the sender fills it with copies of snapshot chunks.
 
+// congestion follows the queues of the links.
+type congestion struct {
+	lastAt      netsim.Time // the last fault of the kind Congestion, or 0
+	nextCheckAt netsim.Time // Congested does not look at the queues before then
+	unblocksAt  netsim.Time // when the next link ceases to wait behind a slow message, or 0
+}
+
+func (c *congestion) update(o *observation, fault Fault) {
+	c.unblocksAt = 0
+	for _, l := range o.blockedLinks {
+		if c.unblocksAt == 0 || l.until < c.unblocksAt {
+			c.unblocksAt = l.until
+		}
+	}
+	if fault == Congestion {
+		c.lastAt = o.now
+	}
+}
+
 // Congested reports whether a queue must restart the bounds, after a delivery on a link. This link
 // may have a long queue, or a blocked link may have become free. It examines a long queue at most
 // eight times in each Bound, because it must read all messages in flight.
 func (m *Monitor) Congested(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
-	if m.nextUnblockingAt != 0 && net.Now() >= m.nextUnblockingAt {
+	if m.congestion.unblocksAt != 0 && net.Now() >= m.congestion.unblocksAt {
 		return true
 	}
 	backlog := net.Backlog(from, to)
 	negligible := min(timeouts.ElectionMin/2, Bound/16)
-	if backlog <= negligible || net.Now() < m.nextCongestionCheckAt {
+	if backlog <= negligible || net.Now() < m.congestion.nextCheckAt {
 		return false
 	}
-	m.nextCongestionCheckAt = net.Now().Add(Bound / 8)
+	m.congestion.nextCheckAt = net.Now().Add(Bound / 8)
 	mostlyCopies := 2*repeatedChunksTime(net, from, to) >= backlog
 	return !mostlyCopies
 }
@@ -56,7 +75,7 @@ func repeatedChunksTime(net Network, from, to netsim.NodeID) time.Duration {
 // withCongestion adds the bandwidth to an obstacle, which may be "", if a queue has restarted the
 // bounds recently.
 func (m *Monitor) withCongestion(o *observation, obstacle string) string {
-	recent := m.congestedAt != 0 && o.now.Sub(m.congestedAt) < Bound
+	recent := m.congestion.lastAt != 0 && o.now.Sub(m.congestion.lastAt) < Bound
 	if !recent {
 		return obstacle
 	}

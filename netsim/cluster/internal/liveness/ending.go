@@ -1,6 +1,9 @@
 package liveness
 
 import (
+	"fmt"
+	"time"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 )
@@ -27,7 +30,7 @@ func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 
 	e := check.Ending{
 		Healed:   m.majority.exists && !hasLastingLeader,
-		HealedAt: max(m.majority.unchangedSince, m.congestedAt),
+		HealedAt: max(m.majority.unchangedSince, m.congestion.lastAt),
 		Served:   served,
 		Delay:    withClients.latency + withClients.disk,
 	}
@@ -46,4 +49,42 @@ func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 		}
 	}
 	return e
+}
+
+// timeoutAdvice explains why the timing requirement does not hold for a number of voters, and suggests
+// election timeouts.
+func (t timing) timeoutAdvice(voters int) string {
+	voteTime := t.roundTrip()
+	suggested := t.suggestedTimeout()
+
+	timeouts := fmt.Sprintf("Election timeouts of %v..%v", t.ElectionMin, t.ElectionMax)
+	if t.fastestClock > 0 {
+		timeouts += fmt.Sprintf(", which last %v..%v on the fastest clock,",
+			t.shortestTimeout().Round(time.Microsecond), t.onFastestClock(t.ElectionMax).Round(time.Microsecond))
+	}
+	var cause string
+	switch {
+	case t.electionsFit(voteTime): // so the heartbeats are at fault
+		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
+	case voters == 1:
+		cause = fmt.Sprintf("A sole voter waits up to %v for the write of its vote. %s are too short for that", t.disk, timeouts)
+	default:
+		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short, or too much alike, for that",
+			voteTime, timeouts)
+	}
+	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
+}
+
+// suggestedTimeout returns a minimum election timeout that suits the timing. With messages of 200 ms and no
+// time for writes, a vote takes 400 ms, and the result is 800 ms.
+func (t timing) suggestedTimeout() time.Duration {
+	forElection := 2 * t.roundTrip()
+	forHeartbeat := t.onSlowestClock(t.Heartbeat) + t.roundTrip()
+	needed := max(forElection, forHeartbeat)
+
+	// A timer on a fast clock expires early, so it must be longer by the same percentage. fastestClock is
+	// in parts per million, and 0 if no clock is fast.
+	percentFast := time.Duration(t.fastestClock / netsim.Drift(netsim.Percent(1)))
+	needed += needed / 100 * percentFast
+	return max(t.ElectionMin, roundUp(needed))
 }

@@ -92,7 +92,7 @@ func (o *observation) findResponsive() Set {
 	quick := o.healthy.where(func(id raft.ID) bool {
 		t := o.election
 		t.disk = o.disks.of(id)
-		return t.electionsFitWell(o.Servers)
+		return t.electionsFitWithMargin(o.Servers)
 	})
 	if o.majorityAmong(quick).isEmpty() {
 		return o.healthy

@@ -101,9 +101,9 @@ func (t timing) electionsFit(voteTime time.Duration) bool {
 	return arriveBeforeTimeout && timeoutsDifferEnough
 }
 
-// electionsFitWell is electionsFit with a margin, because votes split often at the limit. The
+// electionsFitWithMargin is electionsFit with a margin, because votes split often at the limit. The
 // margin grows with the cluster, which has more timers that can expire together.
-func (t timing) electionsFitWell(servers int) bool {
+func (t timing) electionsFitWithMargin(servers int) bool {
 	margin := time.Duration(max(raft.Quorum(servers), 3))
 	return t.electionsFit(t.roundTrip() / 2 * margin)
 }

@@ -2,27 +2,26 @@ package liveness
 
 import (
 	"fmt"
-	"time"
 
-	"raftarium/netsim"
 	"raftarium/raft"
 )
 
 // This file words the ways in which a cluster misses the timing requirement (§5.6), which has two parts:
 //
 //   - Elections fit if the votes arrive before the shortest election timeout, and sooner than the timeouts
-//     differ. They fit well if this holds with a margin.
+//     differ. Votes often split at this limit, so the texts here demand a margin.
 //   - Heartbeats fit if each arrives before the shortest election timeout.
 //
 // A timing prints as "messages take up to 10ms, and durable writes up to 200µs".
 
 // timingObstacle describes timeouts that do not fit the links, disks and clocks.
 func (o *observation) timingObstacle() string {
-	t := o.election
+	t := o.election // of the servers that can take part in an election
+	tooTight := !t.electionsFitWithMargin(o.Servers)
 	switch {
-	case !t.electionsFitWell(o.Servers) && t.withAllClocksSlow().electionsFitWell(o.Servers):
+	case tooTight && t.withAllClocksSlow().electionsFitWithMargin(o.Servers):
 		return t.slowClockObstacle()
-	case !t.electionsFitWell(o.Servers):
+	case tooTight:
 		return o.electionObstacle()
 	case !t.heartbeatsFit():
 		return t.heartbeatObstacle()
@@ -38,7 +37,7 @@ func (o *observation) electionObstacle() string {
 	text := fmt.Sprintf("election timeouts of %v..%v are too tight", t.ElectionMin, t.ElectionMax)
 	majority := o.votersAmong(o.majorityWithQuickestDisks())
 	quickest := o.timingOf(majority)
-	if !majority.isEmpty() && quickest.disk < t.disk && !quickest.electionsFitWell(o.Servers) {
+	if !majority.isEmpty() && quickest.disk < t.disk && !quickest.electionsFitWithMargin(o.Servers) {
 		return fmt.Sprintf("%s for %v while %v (§5.6)", text, majority, quickest)
 	}
 	return fmt.Sprintf("%s while %v (§5.6)", text, t)
@@ -56,10 +55,10 @@ func (o *observation) majorityWithQuickestDisks() Set {
 	return quickest
 }
 
-// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. The range
-// of a timing's clocks always includes 0, so a fastestClock of 0 means only that no clock is fast.
+// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
+// has the range of its clocks' errors, which always includes 0: -50%..0 becomes -50%..-50%, and -50%..+10% stays.
 func (t timing) withAllClocksSlow() timing {
-	if t.fastestClock == 0 {
+	if noneIsFast := t.fastestClock == 0; noneIsFast {
 		t.fastestClock = t.slowestClock
 	}
 	return t
@@ -89,41 +88,4 @@ func (t timing) leaderObstacle() string {
 		return t.heartbeatObstacle()
 	}
 	return ""
-}
-
-// timeoutAdvice explains why the timing requirement does not hold for a number of voters, and suggests
-// election timeouts.
-func (t timing) timeoutAdvice(voters int) string {
-	voteTime := t.roundTrip()
-	suggested := t.suggestedTimeout()
-
-	timeouts := fmt.Sprintf("Election timeouts of %v..%v", t.ElectionMin, t.ElectionMax)
-	if t.fastestClock > 0 {
-		timeouts += fmt.Sprintf(", which last %v..%v on the fastest clock,",
-			t.shortestTimeout().Round(time.Microsecond), t.onFastestClock(t.ElectionMax).Round(time.Microsecond))
-	}
-	var cause string
-	switch {
-	case t.electionsFit(voteTime):
-		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
-	case voters == 1:
-		cause = fmt.Sprintf("A sole voter waits up to %v for the write of its vote. %s are too short for that", t.disk, timeouts)
-	default:
-		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short, or too much alike, for that",
-			voteTime, timeouts)
-	}
-	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
-}
-
-// suggestedTimeout returns a minimum election timeout that suits the timing. With messages of 200 ms and no
-// time for writes, a vote takes 400 ms, and the result is 800 ms.
-func (t timing) suggestedTimeout() time.Duration {
-	forElection := 2 * t.roundTrip()
-	forHeartbeat := t.onSlowestClock(t.Heartbeat) + t.roundTrip()
-	needed := max(forElection, forHeartbeat)
-
-	// A timer on a fast clock expires early, so it must be longer by the same percentage.
-	percentFast := time.Duration(t.fastestClock / netsim.Drift(netsim.Percent(1)))
-	needed += needed / 100 * percentFast
-	return max(t.ElectionMin, roundUp(needed))
 }

@@ -6,20 +6,12 @@ import (
 	"raftarium/raft"
 )
 
-// This file sets two limits: the usual bound for the wait of a client, and the election bound for the time without
-// a leader. Exceeding one is no violation, but it rules out the verdict Yes for progress.
-// The package check/internal/progress checks both.
+// This file sets the usual times for the wait of a client and for an election. Exceeding one is no violation, but
+// it rules out the verdict Yes for progress.
 //
-// The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
-// so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
-// that it has not caused. The usual bound depends only on the quickest majority of the client.
-//
-// Example: a leader with a hanging disk blocks three healthy servers for 44 s. The fifth server has a slow disk
-// and could become leader, so it extends the client bound, and there is no violation. It does not extend the
-// usual bound, because the three are a majority without it. So the run is not judged.
-//
-// While a client has no client bound, for example because messages are lost, 2 s of continuous waiting beside
-// a majority rule out Yes, whatever the links and disks.
+// A fault must not excuse a stall that it has not caused, so only the quickest majority of a client earns time.
+// Example: a leader with a hanging disk blocks three healthy servers for 44 s, and the fifth server has a slow disk.
+// The three are a majority without it, so its disk does not count, and the run gets no Yes.
 
 // minIOTime is the smallest part of the usual bound for messages and writes.
 const minIOTime = 250 * time.Millisecond
@@ -32,7 +24,8 @@ const minIOTime = 250 * time.Millisecond
 //
 // takeover is a further wait that does not count, while the leader's writes hang and a quicker majority exists.
 func (o *observation) usualBound(c linkedClient, leader *stableLeader) (bound, takeover time.Duration) {
-	majorityDelay := o.quickestMajorityDelay(c) // of its slowest message or write
+	// Some majority needs no longer than this for any one message or write.
+	majorityDelay := o.quickestMajorityDelay(c)
 	ioTime := o.ioTime(c, leader, majorityDelay)
 	timers := o.usualTimers()
 	bound = roundUp(timers.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
@@ -52,19 +45,18 @@ func (o *observation) roundTripOf(delay time.Duration) time.Duration {
 	return timing{network: o.network, latency: delay}.roundTrip()
 }
 
-// ioTime returns the time for the messages and writes that serve a client. The present leader counts only if
-// the client reaches it, and it is as quick as the client's quickest majority. Otherwise that majority should
-// elect another one.
-func (o *observation) ioTime(c linkedClient, leader *stableLeader, majorityDelay time.Duration) time.Duration {
-	replication := leader.timing // the slowest link and disk that the leader needs for a commit
-	replication.latency = o.weightedLatency(replication.latency)
-	isAsQuick := max(replication.latency, replication.disk) <= majorityDelay
-	if !leader.isAmong(c.reached) || !isAsQuick {
-		return o.ioTimeWithElection(majorityDelay)
+// ioTime returns the time for the messages and writes that serve a client. None of them counts for more than limit.
+//
+// Example: with messages of 10 ms and writes of 1 s, a round trip to the leader takes 20 ms. A commit takes 2.02 s,
+// with a write on each side. An operation needs two of each, which is 4.08 s.
+func (o *observation) ioTime(c linkedClient, leader *stableLeader, limit time.Duration) time.Duration {
+	commit := leader.timing                            // the slowest link and disk that a commit needs
+	commit.latency = o.weightedLatency(commit.latency) // a rare delay counts only with its probability
+	if !leader.isAmong(c.reached) || max(commit.latency, commit.disk) > limit {
+		return o.ioTimeWithElection(limit) // the client's quickest majority should elect a leader of its own
 	}
-
-	clientLatency := min(o.weightedLatencyTo(c.Node, leader.id), majorityDelay)
-	return o.operationTime(o.roundTripOf(clientLatency), replication.roundTrip())
+	toLeader := min(o.weightedLatencyTo(c.Node, leader.id), limit)
+	return o.operationTime(o.roundTripOf(toLeader), commit.roundTrip())
 }
 
 // ioTimeWithElection returns the time for the messages and writes with which a majority elects a leader and
