@@ -62,8 +62,8 @@ func (m *Monitor) restartForNeededStep(followerTerm raft.Term, check *serverChec
 	}
 }
 
-// restartMajorityBounds restarts the bounds for a commit and for joint consensus, unless the leader's term exceeds
-// the limit of maxRepairTerms.
+// restartMajorityBounds restarts the bounds for a commit and for joint consensus, unless more than maxRepairTerms
+// terms have had such steps since resetLimit.
 func (m *Monitor) restartMajorityBounds(term raft.Term) (restarted bool) {
 	r := &m.restarts
 	if term > r.latestTerm {
