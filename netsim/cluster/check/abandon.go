@@ -13,10 +13,9 @@ import (
 
 // abandon records that a client gives up an operation, which stays in the history without a result.
 func (svc *service) abandon(id kv.ClientID, c *client, o *operation) {
-	o.open = false
 	c.abandoned = append(c.abandoned, o.number)
-	svc.model.hasAbandoned = true
-	svc.leaveOpen(id, o)
+	svc.anyAbandoned = true
+	svc.endWithoutResult(id, o)
 }
 
 // skipIfObsolete reports whether the model must skip an entry, because it has an abandoned operation
@@ -43,9 +42,7 @@ func (svc *service) skipIfObsolete(e *raft.Entry) bool {
 		return false
 	}
 
-	if svc.sessionLimit > 0 {
-		svc.sessions.use(cmd.Session, e.Index)
-	}
+	svc.useSession(cmd.Session, e.Index)
 	if cmd.Op.Kind != kv.Get {
 		svc.skipWrite()
 	}

@@ -45,13 +45,6 @@ func (j *Judge) AdoptProof(operations []kv.Command, reason string) {
 // reason has no such effect.
 func (j *Judge) OmitOrders(reason string) { j.service.recordedVerdict.unordered = reason }
 
-// hides reports whether a KeyHistory omits a record, because it is a recorded Get without a result. A
-// real client leaves such a Get behind each time that a server redirects it, and the Get says nothing
-// about the key.
-func (recording *recordedVerdict) hides(r *historyOp) bool {
-	return recording.recorded && r.kind == kv.Get && r.pending()
-}
-
 // refutes reports whether the recording has a proof that the history of a key is not linearizable.
 func (recording *recordedVerdict) refutes(key string) bool {
 	return len(recording.proof) > 0 && recording.proof[len(recording.proof)-1].Op.Key == key

@@ -13,7 +13,7 @@ import "raftarium/raft"
 // includes the Save. Before it, the log ended at index last, with the chain hash end.
 func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
 	term := save.State.Term
-	leads := s.leaderTerm == term || s.statusLeaderTerm == term
+	leads := s.sentLeaderTerm == term || s.statusLeaderTerm == term
 	if term == 0 || !leads {
 		return
 	}

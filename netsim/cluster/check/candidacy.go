@@ -13,13 +13,18 @@ import (
 // S2, which makes 2 of 3. While its first AppendEntries waits, the leader of term 3 overwrites entry 2. The log of
 // S1 now names four voters, but its two votes were enough.
 
-// candidacy has the facts about a server that decide its election in a term.
+// candidacy has the facts about a server that decide its election in a term. A server has at most one for each term:
+//
+//	it asks for votes              recordCandidacy adds it
+//	it saves in that term          completeCandidacy updates its configurations
+//	it first sends as the leader   the judge checks its votes, and endCandidacy drops it
+//	it campaigns in a later term   recordCandidacy drops it, unless it may have won
 type candidacy struct {
-	term      raft.Term
-	lastIndex raft.Index // of its log
-	applied   raft.Index
+	term           raft.Term
+	lastIndex      raft.Index // of its log
+	appliedAtStart raft.Index // its applied index when the candidacy began
 	// config is the latest configuration in its log, and previous is the one before it. They are equal if the log
-	// has only one.
+	// has only one. previous can count only in etcd's variant, where a configuration must be applied first.
 	config, previous configuration
 }
 
@@ -32,12 +37,14 @@ func (rec *record) recordCandidacy(id raft.ID, s *server, term raft.Term) *candi
 		}
 	}
 
-	// The server has left its earlier terms, so it can no longer win them.
+	// The server can no longer win its earlier terms. But it may have won one, whose first message still waits.
 	s.candidacies = slices.DeleteFunc(s.candidacies, func(c candidacy) bool {
 		votes := rec.votesFor(id, c.term)
-		return c.term < term && !c.config.isQuorum(votes) && !c.previous.isQuorum(votes)
+		mayHaveWon := c.config.isQuorum(votes) || c.previous.isQuorum(votes)
+		return c.term < term && !mayHaveWon
 	})
-	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), applied: s.applied}
+
+	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), appliedAtStart: s.applied}
 	c.setConfigs(s.configs)
 	s.candidacies = append(s.candidacies, c)
 	return &s.candidacies[len(s.candidacies)-1]
@@ -72,30 +79,4 @@ func (c *candidacy) setConfigs(configs []configuration) {
 	}
 	c.config = configs[n]
 	c.previous = configs[max(n-1, 0)]
-}
-
-// electionConfig returns the configuration by which the votes for a candidacy count. applied is the candidate's applied
-// index now, and committedBefore the length of the committed log when its leadership began.
-//
-// In the paper, that is always the latest configuration in its log. In etcd's variant (onapply.go), the candidate uses
-// the previous one until it has applied the latest.
-func (rec *record) electionConfig(c *candidacy, applied raft.Index, committedBefore int, votes uint32) configuration {
-	switch {
-	case !rec.configOnApply:
-		return c.config
-	case c.config.index > committedBefore:
-		// It cannot have applied the entry before its win. Its applied index does not show this, because a sole
-		// voter can win, commit and apply before it sends any message.
-		return c.previous
-	case c.config.index <= clampIndex(c.applied): // it had applied the entry when it became a candidate
-		return c.config
-	case c.config.index > clampIndex(applied): // it has still not applied the entry
-		return c.previous
-	}
-
-	// It has applied the entry in between, either before or after its win. So either majority is enough.
-	if c.previous.isQuorum(votes) {
-		return c.previous
-	}
-	return c.config
 }

@@ -56,36 +56,35 @@ func (rec *record) recordCommittedConfig(e *raft.Entry) *configuration {
 
 // cutConfigs drops the configurations of removed entries, at index from and above.
 func (rec *record) cutConfigs(s *server, from int) {
-	if kept := inForceAt(s.configs, from-1) + 1; kept < len(s.configs) {
-		s.configs = s.configs[:kept]
+	oldLength := len(s.configs)
+	for len(s.configs) > 1 && s.latestConfig().index >= from {
+		s.configs = s.configs[:len(s.configs)-1]
+	}
+	if len(s.configs) < oldLength {
 		rec.configChanges++
 	}
 }
 
-// configsAfter returns the end of a server's list that a snapshot of an index does not cover. It never includes the
-// first configuration.
-func (s *server) configsAfter(index int) []configuration {
-	later := s.configs[1:]
-	for len(later) > 0 && later[0].index <= index {
-		later = later[1:]
-	}
-	return later
-}
-
-// compactConfigs replaces the list of a server that stores a snapshot. The new list has the snapshot's configuration,
-// and then kept, which are those of the entries that stay in the log.
-func (rec *record) compactConfigs(s *server, snapshot *raft.Snapshot, kept []configuration) {
+// compactConfigs updates the list of a server whose requested log is about to be compacted. If the list has the indexes
+// 0, 5 and 9, a snapshot of index 7 leaves its own configuration and that of index 9.
+func (rec *record) compactConfigs(s *server, snapshot *raft.Snapshot) {
 	index := clampIndex(snapshot.Index)
-	first := configurationOf(index, snapshot.Term, &snapshot.Config)
-	if snapshot.Config.Check() != nil { // a Raft without membership changes may leave it empty
-		covered := len(s.configs) - len(s.configsAfter(index))
-		first = s.configs[covered-1]
+	first, later := s.configs[0], s.configs[1:] // first becomes the one in force at index
+	for len(later) > 0 && later[0].index <= index {
+		first, later = later[0], later[1:]
+	}
+	if snapshot.Config.Check() == nil { // a Raft without membership changes may leave it empty
+		first = configurationOf(index, snapshot.Term, &snapshot.Config)
+	}
+	if !s.requested.reaches(index) { // the snapshot replaces the whole log
+		later = nil
 	}
 
-	if len(s.configs) > 1 || !first.hasSameServers(&s.configs[0]) {
+	sameMajorities := len(s.configs) == 1 && first.hasSameServers(&s.configs[0])
+	if !sameMajorities {
 		rec.configChanges++
 	}
-	s.configs = slices.Concat([]configuration{first}, kept)
+	s.configs = slices.Concat([]configuration{first}, later)
 }
 
 // hasCommittedConfig reports whether a snapshot contains the configuration that was committed at its

@@ -15,7 +15,7 @@
 //	completeness.go  Leader Completeness, Figure 3
 //	statemachine.go  State Machine Safety, Figure 3
 //	commit.go        the commit index never decreases
-//	durable.go       a server acknowledges only what is on its disk
+//	durable.go       a server acknowledges only what is on its disk; keepcommitted.go keeps it there
 //	leadertruth.go   a leader's matchIndex is true
 //	snapshots.go     snapshots, section 7
 //	members.go       majorities while the membership changes, section 6; onapply.go has etcd's variant
@@ -27,7 +27,8 @@
 //	witness.go       linearizability, by the order of the log; linear.go tries all other orders
 //	progress.go      the cluster does not stall; the rules are in internal/progress
 //
-// The judge (judge.go, restart.go, saving.go, operations.go, verdict.go) has four parts, each with its own state and its own clone:
+// The judge (judge.go, restart.go, saving.go, saved.go, operations.go, verdict.go) has four parts, each with its own
+// state and its own clone:
 //
 //	record.go          the logs, terms and votes of the servers, the committed log, and the leaders
 //	service.go         the operations of the clients, and a model of the store; it reads the record

@@ -22,10 +22,12 @@ type historyOp struct {
 	callAt, retAt netsim.Time
 	event         netsim.EventID // event of the return
 	resultDigest  digest         // result of a read
-	tail          [24]byte       // end of a read's result
+	tail          [tailSize]byte // end of a read's result
 	appliedTick   uint64         // see operation
 	appliedAt     netsim.Time
 }
+
+const tailSize = 24
 
 // noReturn is the ret of an operation without a result, and never is its retAt.
 const (
@@ -57,8 +59,32 @@ func (r *historyOp) op(key string) kv.Op {
 
 // setTail keeps the last bytes of a Get's result.
 func (r *historyOp) setTail(b []byte) {
-	if len(b) > len(r.tail) {
-		b = b[len(b)-len(r.tail):]
-	}
+	b = b[max(len(b)-tailSize, 0):]
 	r.tailLen = uint8(copy(r.tail[:], b))
+}
+
+// setCall copies the fields that do not depend on a result.
+func (r *historyOp) setCall(id kv.ClientID, o *operation) {
+	r.client = id
+	r.number = o.number
+	r.kind = o.kind
+	r.key = int32(o.key)
+	r.value = o.value
+	r.call, r.callAt = o.callTick, o.callAt
+	r.appliedTick, r.appliedAt = o.appliedTick, o.appliedAt
+}
+
+// pendingRecord returns the record of an operation without a result.
+func pendingRecord(id kv.ClientID, o *operation) historyOp {
+	r := historyOp{old: o.old, swapped: o.swapped, ret: noReturn, retAt: never}
+	r.setCall(id, o)
+	return r
+}
+
+// operation returns the public form of a record, on a key of this name.
+func (r *historyOp) operation(key string) Operation {
+	return Operation{
+		Client: r.client, Op: r.op(key), Call: r.callAt, Return: r.retAt, Pending: r.pending(),
+		ResultLen: r.resultDigest.n, ResultTail: string(r.tail[:r.tailLen]), Swapped: r.swapped && !r.pending(),
+	}
 }

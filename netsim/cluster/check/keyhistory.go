@@ -19,6 +19,9 @@ const (
 	reducing                // there is neither, so it looks for a small set of operations without an order
 )
 
+// undecided is the Answer of a search that has not ended.
+const undecided Answer = ""
+
 // KeyHistory has the operations on one key with the order that explains their results, or with the
 // reason why there is none. Its fields are valid once Work has returned true.
 type KeyHistory struct {
@@ -48,8 +51,10 @@ type KeyHistory struct {
 	reduction   *reduction // set when reducing begins
 }
 
-// keys implements [Judge.Keys].
-func (svc *service) keys() (all, suspect []string) {
+// Keys returns the keys in the order of their first use, and those of them whose results the order of
+// the log does not explain.
+func (j *Judge) Keys() (all, suspect []string) {
+	svc := &j.service
 	for i := range svc.model.keys {
 		k := &svc.model.keys[i]
 		all = append(all, k.name)
@@ -62,21 +67,23 @@ func (svc *service) keys() (all, suspect []string) {
 	return all, suspect
 }
 
-// keyHistory implements [Judge.KeyHistory].
-func (svc *service) keyHistory(key string) *KeyHistory {
+// KeyHistory starts the history of a key. The judge must get no further event until Work has returned
+// true. It needs Config.KeepHistory.
+func (j *Judge) KeyHistory(key string) *KeyHistory {
+	svc := &j.service
 	k, used := svc.model.names[key]
 	if !used {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
 	state := &svc.model.keys[k]
 	calls := make([]Call, 0, state.records+len(svc.clients))
-	return &KeyHistory{Key: key, Truncated: state.isFull(), Calls: calls, service: svc, key: k}
+	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, key: k}
 }
 
 // Work continues the computation for about the given number of steps, and reports whether the history is
 // complete.
 func (h *KeyHistory) Work(steps int) (done bool) {
-	for steps > 0 && h.Linearizable == "" {
+	for steps > 0 && h.Linearizable == undecided {
 		switch h.phase {
 		case collecting:
 			steps -= h.collect()
@@ -86,32 +93,39 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 			steps -= h.reduce()
 		}
 	}
-	if h.Linearizable != "" {
+	if h.Linearizable != undecided {
 		h.search, h.reduction = nil, nil // frees their memory
 	}
-	return h.Linearizable != ""
+	return h.Linearizable != undecided
 }
 
-// collect takes the next record of the judge, or starts the search. It returns its cost.
+// collect takes the next record of the judge, or starts the search. Like the other phases, it returns its cost in steps.
 func (h *KeyHistory) collect() int {
 	svc := h.service
-	if h.recordsRead < svc.history.n {
-		r := tableRef(&svc.history, h.recordsRead)
-		h.recordsRead++
-		if int(r.key) == h.key && !svc.recordedVerdict.hides(r) {
-			h.insert(r)
-		}
-		return 1
+	if h.recordsRead == svc.history.n {
+		return h.startSearch()
 	}
+	r := tableRef(&svc.history, h.recordsRead)
+	h.recordsRead++
 
-	for _, r := range svc.outstandingRecords() {
-		if int(r.key) == h.key && h.keyState().keptCall(r.call) {
+	// In a recording, each redirect leaves a Get without a result behind, which says nothing about the key.
+	isRedirectedGet := svc.recordedVerdict.recorded && r.kind == kv.Get && r.pending()
+	if int(r.key) == h.key && !isRedirectedGet {
+		h.insert(r)
+	}
+	return 1
+}
+
+// startSearch adds the operations that have not ended, unless the history of the key was cut off before them.
+func (h *KeyHistory) startSearch() int {
+	for _, r := range h.service.outstandingRecords() {
+		if int(r.key) == h.key && r.call < h.keyState().cutoff {
 			h.insert(r)
 		}
 	}
 	h.phase = searching
 	h.search = newOrdering(h.Calls)
-	h.useRecordedVerdict()
+	h.useRecordedVerdict() // a recording may have the answer already
 	return len(h.Calls)
 }
 
@@ -123,7 +137,7 @@ func (h *KeyHistory) insert(r *historyOp) {
 	for i > 0 && h.Calls[i-1].r.call > r.call {
 		i--
 	}
-	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().corrected(r)})
+	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().withLaterFacts(r)})
 }
 
 // maxEarlyProofs limits the attempts to end a search with a proof, because each reads all calls.
@@ -186,42 +200,4 @@ func (h *KeyHistory) accept(path []move) {
 		h.Calls[m.call].Rank = k + 1
 	}
 	placePoints(h.Calls, h.Order)
-}
-
-// Operation returns the operation of Calls[i].
-func (h *KeyHistory) Operation(i int) Operation {
-	r := h.Calls[i].r
-	return Operation{
-		Client: r.client, Op: r.op(h.Key), Call: r.callAt, Return: r.retAt, Pending: r.pending(),
-		ResultLen: r.resultDigest.n, ResultTail: string(r.tail[:r.tailLen]), Swapped: r.swapped && !r.pending(),
-	}
-}
-
-// Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
-func (h *KeyHistory) Seq(i int) uint64 {
-	r := h.Calls[i].r
-	if r.client == h.service.givenClient {
-		return uint64(r.number)
-	}
-	return h.service.clients[r.client-1].seqs.firstOf(r.number, h.service.window)
-}
-
-// ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
-// returns the last 24 bytes.
-func (h *KeyHistory) ValueAfter(rank int) (end string) {
-	// Go back through the Appends, to an operation that shows or replaces the whole value.
-	for _, i := range slices.Backward(h.Order[:rank]) {
-		r := h.Calls[i].r
-		if r.kind == kv.Get {
-			return tailOf(string(r.tail[:r.tailLen]) + end)
-		}
-		if r.reads() {
-			continue
-		}
-		end = tailOf(r.value) + end
-		if r.replaces() || len(end) >= len(r.tail) {
-			break
-		}
-	}
-	return tailOf(end)
 }

@@ -35,9 +35,6 @@ func (j *Judge) checkMatchIndex(id raft.ID, leader *server, term raft.Term, peer
 	for int(peer.ID) > len(leader.checkedMatch) {
 		leader.checkedMatch = append(leader.checkedMatch, 0)
 	}
-	if peer.Match == leader.checkedMatch[peer.ID-1] {
-		return
-	}
 	leader.checkedMatch[peer.ID-1] = peer.Match
 	follower := &j.record.servers[peer.ID-1]
 	if peer.Match == 0 || follower.state.Term > term {

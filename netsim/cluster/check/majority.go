@@ -1,10 +1,6 @@
 package check
 
-import (
-	"slices"
-
-	"raftarium/raft"
-)
+import "raftarium/raft"
 
 // The judge demands progress only from servers that can elect a leader. While the membership changes, this depends
 // on the configurations in all their logs. A set of servers is a uint32 with bit 0 for S1.
@@ -24,23 +20,31 @@ import (
 // For a [raft.ConfigOnApply], the set also needs a majority of the previous configuration, as long as
 // one of its servers stores the committed one and has not applied it.
 func (j *Judge) Majority(set uint32) bool {
-	committed := j.record.committedConfig()
-	if !committed.isQuorum(set) || !j.record.electsBeforeApplying(set) {
+	rec := &j.record
+	if !rec.committedConfig().isQuorum(set) {
 		return false
 	}
-	for k := range j.record.servers {
+	if rec.configOnApply && !rec.electsBeforeApplying(set) {
+		return false
+	}
+	lacksMajority := func(c *configuration) bool { return !c.isQuorum(rec.supporters(c, set)) }
+	return !rec.anyUncommittedConfig(set, lacksMajority)
+}
+
+// anyUncommittedConfig reports whether a server of a set stores an uncommitted configuration that meets a condition.
+func (rec *record) anyUncommittedConfig(set uint32, meets func(*configuration) bool) bool {
+	committed := rec.committedConfig().index
+	for k := range rec.servers {
 		if set>>k&1 == 0 {
 			continue
 		}
-		for i := range j.record.servers[k].configs {
-			c := &j.record.servers[k].configs[i]
-			uncommitted := c.index > committed.index
-			if uncommitted && !c.isQuorum(j.record.supporters(c, set)) {
-				return false
+		for i := range rec.servers[k].configs {
+			if c := &rec.servers[k].configs[i]; c.index > committed && meets(c) {
+				return true
 			}
 		}
 	}
-	return true
+	return false
 }
 
 // supporters returns the servers of a set that count for a majority of the uncommitted configuration c.
@@ -68,21 +72,16 @@ func (rec *record) nonvoterLastTerm(id raft.ID) raft.Term {
 	if s.latestConfig().allVoters()&bit(id) != 0 {
 		return 0
 	}
-	last := s.requested.len()
-	return rec.termAt(last, rec.chain(&s.requested, last))
+	return rec.termIn(&s.requested, s.requested.len())
 }
 
-// hasPendingConfigBefore reports whether some log has an uncommitted configuration entry whose term is
-// below the given one.
-func (rec *record) hasPendingConfigBefore(term raft.Term) bool {
-	committed := rec.committedConfig().index
-	isEarlier := func(c configuration) bool { return c.index > committed && c.term < term }
-	for k := range rec.servers {
-		if slices.ContainsFunc(rec.servers[k].configs, isEarlier) {
-			return true
-		}
+// recordNonvoterChange handles a new result of nonvoterLastTerm. If that can change the supporters of some
+// configuration, it tells the simulation to ask Majority again.
+func (rec *record) recordNonvoterChange(before, after raft.Term) {
+	const allServers = ^uint32(0)
+	if rec.anyUncommittedConfig(allServers, func(c *configuration) bool { return c.term < max(before, after) }) {
+		rec.configChanges++
 	}
-	return false
 }
 
 // Members returns the set of servers in the committed configuration and in all later ones

@@ -1,30 +1,11 @@
 package check
 
-import (
-	"maps"
-	"slices"
-)
-
-// model is the judge's own key-value store. It keeps a hash of each value in place of the value.
-type model struct {
-	keys         []keyState     // in the order of their first use; an int that stands for a key is its position here
-	names        map[string]int // the position of each key
-	recent       [32]int        // a cache of names, by the last byte of the key; an element may be outdated
-	digest       uint64         // of the whole store: the sum of the keys' digestPart
-	rejectedKeys int            // number of keys that are rejected
-	versions     versionRing
-
-	// None of these flags is ever cleared.
-
-	// unknownEffect is set when the log has a command that the judge cannot decode, or that no client has
-	// sent. The model's values may then be wrong, so the checks that use them end.
-	unknownEffect bool
-	// storesMayDiffer is set when a write is applied after its result and after a later write of its
-	// client. Servers may execute or skip it, so their stores are no longer compared with the model.
-	storesMayDiffer bool
-	hasAbandoned    bool // a client has given up an operation
-	readsWithoutLog bool // a Get may have no log entry
-	atLeastOnce     bool // the servers do not detect duplicates
+// modelStore has the keys of the model. It keeps a hash of each value in place of the value.
+type modelStore struct {
+	keys   []keyState     // in the order of their first use; an int that stands for a key is its position here
+	names  map[string]int // the position of each key
+	recent [32]int        // a cache of names, by the last byte of the key; an element may be outdated
+	digest uint64         // of the whole store: the sum of the keys' digestPart
 }
 
 // keyState is a key with its value in the model.
@@ -41,18 +22,8 @@ type keyState struct {
 	keyRecords
 }
 
-func (m *model) init() { m.names = make(map[string]int) }
-
-func (m *model) clone() model {
-	c := *m
-	c.names = maps.Clone(m.names)
-	c.keys = append([]keyState(nil), m.keys...)
-	c.versions.ring = slices.Clone(m.versions.ring)
-	return c
-}
-
 // key returns the position of a key, and adds the key if it is new.
-func (m *model) key(name string) int {
+func (m *modelStore) key(name string) int {
 	if name == "" {
 		return m.lookUp(name)
 	}
@@ -64,15 +35,26 @@ func (m *model) key(name string) int {
 }
 
 // lookUp implements key with a map, which is several times slower.
-func (m *model) lookUp(name string) int {
+func (m *modelStore) lookUp(name string) int {
 	k, ok := m.names[name]
 	if !ok {
 		k = len(m.keys)
 		m.names[name] = k
-		m.keys = append(m.keys, keyState{name: name, hash: hashName(name)})
+		m.keys = append(m.keys, keyState{name: name, hash: hashName(name), keyRecords: keyRecords{cutoff: noCutoff}})
 	}
 	return k
 }
+
+// digestPartOf returns a key's contribution to the digest of a store. A key without a value
+// contributes nothing, like an absent key.
+func digestPartOf(name uint64, d digest) uint64 {
+	if d.n == 0 {
+		return 0
+	}
+	return finishHash(mixHash(mixHash(name, d.hash), d.n))
+}
+
+func hashName(name string) uint64 { return valueOf(name).digest().hash }
 
 // longResult is the length, in bytes, from which a resultHasher remembers a value.
 const longResult = 4096

@@ -47,14 +47,14 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		return
 	}
 
-	ended := progress.Operation{CallAt: o.callAt, WasAwaited: o.isAwaited()}
+	wait := progress.Operation{CallAt: o.callAt, WasAwaited: o.isAwaited()}
 	if r.Expired {
-		j.service.checkExpiry(id, o)
-		j.progress.Expired(id, ended)
+		j.service.endExpired(id, o)
+		j.progress.Expired(id, wait)
 		return
 	}
 	j.service.checkResult(id, c, o, r)
-	j.progress.Served(id, ended)
+	j.progress.Served(id, wait)
 }
 
 // Abandoned records that a client gives up the operation with a sequence number, and goes on with other
@@ -81,8 +81,11 @@ func (j *Judge) Stopped(id kv.ClientID) {
 	if c == nil {
 		return
 	}
-	for range c.stop() {
-		j.progress.GaveUp(id)
+	for k := range c.ops {
+		if o := &c.ops[k]; o.isAwaited() {
+			o.state = clientStopped
+			j.progress.GaveUp(id)
+		}
 	}
 }
 
@@ -125,17 +128,9 @@ func (j *Judge) Operations() int { return j.service.operations }
 // FirstEntry returns the index of the first applied entry with an operation, or 0. The operation may
 // have had another sequence number there.
 func (j *Judge) FirstEntry(id kv.ClientID, seq uint64) raft.Index {
-	return j.service.firstEntry(id, seq)
+	if !j.service.hasInvoked(id) {
+		return 0
+	}
+	c := &j.service.clients[id-1]
+	return raft.Index(c.firstIndexOf(c.seqs.numberOf(seq)))
 }
-
-// History returns the operations so far. It is empty unless Config.KeepHistory is set.
-// Later events do not change it.
-func (j *Judge) History() *History { return j.service.wholeHistory() }
-
-// Keys returns the keys in the order of their first use, and those of them whose results the order of
-// the log does not explain.
-func (j *Judge) Keys() (all, suspect []string) { return j.service.keys() }
-
-// KeyHistory starts the history of a key. The judge must get no further event until Work has returned
-// true. It needs Config.KeepHistory.
-func (j *Judge) KeyHistory(key string) *KeyHistory { return j.service.keyHistory(key) }

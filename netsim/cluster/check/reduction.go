@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -28,7 +27,7 @@ type reduction struct {
 	calls          []Call
 	last           int             // the operation at whose return the history has no order
 	pool           []int           // the candidates, and the writes that may explain their results
-	resultPrefixes map[digest]bool // see ordering; nil if the key has a CompareAndSwap
+	resultPrefixes map[digest]bool // the values that a write without a return may produce; nil allows all
 
 	kept   []int // the smallest proof so far; nil until a trial has had no order
 	needed int   // kept[:needed] have proved necessary
@@ -50,18 +49,20 @@ func (h *KeyHistory) newReduction(blocked int) *reduction {
 	candidates, results := h.candidatesUpTo(last)
 	red := &reduction{calls: h.Calls, last: last}
 
-	// A write matters only if a result contains it. But a comparison can depend on a write that no Get sees.
-	allWritesMatter := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
-	if !allWritesMatter {
+	// A write that is no candidate has no return in any trial, so it matters only if a Get has seen it. If the only
+	// result is "ab", such an Append of "c" is not in the pool, and one of "b" is tried only on the value "a". But a
+	// CompareAndSwap can depend on any write.
+	hasSwap := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	if !hasSwap {
 		red.resultPrefixes = prefixesOf(results)
 	}
 	for i, c := range h.Calls {
 		if c.r.call >= h.Calls[last].r.ret {
-			break
+			break // this call and all later ones began after the failure
 		}
-		mattersTo := func(candidate int) bool { return allWritesMatter || strings.Contains(results[candidate], c.r.value) }
-		isRelevantWrite := c.r.kind != kv.Get && slices.ContainsFunc(candidates, mattersTo)
-		if isRelevantWrite || slices.Contains(candidates, i) {
+		mayHaveSeen := func(candidate int) bool { return hasSwap || strings.Contains(results[candidate], c.r.value) }
+		isSeenWrite := c.r.kind != kv.Get && slices.ContainsFunc(candidates, mayHaveSeen)
+		if isSeenWrite || slices.Contains(candidates, i) {
 			red.pool = append(red.pool, i)
 		}
 	}
@@ -139,14 +140,14 @@ func (red *reduction) startTrial(trial []int) {
 // step continues the present trial. If that ends, it starts the next one.
 func (red *reduction) step() (done bool, cost int) {
 	answer, cost := red.search.step()
-	if answer == "" && red.search.steps < trialSteps {
+	if answer == undecided && red.search.steps < trialSteps {
 		return false, cost
 	}
 
 	if answer == No {
 		red.kept = red.trial // still no order, so the proof needs only these operations
 	} else {
-		red.needed++ // an order may exist without this return, so the operation stays
+		red.needed++ // the trial has an order, or took too long to tell, so the operation stays
 	}
 	if red.needed >= len(red.kept) {
 		return true, cost
@@ -155,34 +156,4 @@ func (red *reduction) step() (done bool, cost int) {
 	withoutNext := slices.Concat(red.kept[:red.needed], red.kept[red.needed+1:])
 	red.startTrial(withoutNext)
 	return false, cost + len(red.pool)
-}
-
-// proofOf returns the result of a reduction that is done.
-func (h *KeyHistory) proofOf(red *reduction) *proof {
-	if red.kept == nil { // even all candidates together may have an order
-		return h.describeNeighbors(red.last)
-	}
-	what := "this together with the other marked operations"
-	if len(red.kept) == 1 {
-		what = "this"
-	}
-	last := slices.MaxFunc(red.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
-	return newProof(red.kept, "%s. No order explains %s, even if each unmarked write may take effect late or never.", h.outcome(last), what)
-}
-
-// describeNeighbors describes a failed search without a small proof: the first operation that no order
-// explains, and the nearest ones before its return.
-func (h *KeyHistory) describeNeighbors(failed int) *proof {
-	const maxNeighbors = 6
-	end := h.Calls[failed].r.ret
-	var neighbors []int
-	for i, c := range slices.Backward(h.Calls) {
-		isUnfinishedGet := c.r.kind == kv.Get && c.r.ret >= end
-		isNeighbor := i != failed && c.r.call < end && !isUnfinishedGet
-		if isNeighbor && len(neighbors) < maxNeighbors {
-			neighbors = append(neighbors, i)
-		}
-	}
-	return newProof(append(neighbors, failed),
-		"%s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.", h.outcome(failed))
 }

@@ -48,7 +48,7 @@ func (svc *service) isFirstRequest(c *client, r *kv.Request) bool {
 		return false
 	}
 	o := &c.ops[0]
-	return o.open && !o.requested && c.seqs.allBelow(r.Seq) && svc.equalsOp(o, &r.Op)
+	return o.isOpen() && !o.requested && c.seqs.allBelow(r.Seq) && svc.equalsOp(o, &r.Op)
 }
 
 // checkNewSeq checks a request with a sequence number that the client has not used before.
@@ -99,7 +99,7 @@ func (svc *service) failWrongOperation(r *kv.Request, asked *operation) {
 func (svc *service) matchingOperation(c *client, op *kv.Op) (found *operation) {
 	for k := range c.ops {
 		o := &c.ops[k]
-		matches := o.open && svc.equalsOp(o, op)
+		matches := o.isOpen() && svc.equalsOp(o, op)
 		if matches && (found == nil || o.isDueBefore(found)) {
 			found = o
 		}

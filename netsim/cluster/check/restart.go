@@ -6,34 +6,6 @@ import "raftarium/raft"
 // saved entries, and makes both of its logs for that server equal to it. These logs have a hash for each entry:
 // requested is the log that the server has asked to save, and durable is the log that its disk has.
 
-// Started records the start or restart of a server, and the contents of its disk. The
-// state in its memory is gone.
-func (j *Judge) Started(id raft.ID, state raft.HardState, log []raft.Entry) {
-	j.StartedFrom(id, state, nil, log)
-}
-
-// StartedFrom implements Started for a disk with a snapshot and the log after it.
-func (j *Judge) StartedFrom(id raft.ID, state raft.HardState, snapshot *raft.Snapshot, log []raft.Entry) {
-	s := j.server(id)
-	if s == nil {
-		return
-	}
-	j.beginStart(id, s)
-	base := 0
-	if snapshot != nil {
-		base = int(snapshot.Index)
-		j.record.compactConfigs(s, snapshot, nil)
-	}
-	j.restore(id, s, state, base, nil, log)
-}
-
-// beginStart records that a server is up, and has nothing in its memory yet.
-func (j *Judge) beginStart(id raft.ID, s *server) {
-	j.forgetMemory(id, s)
-	s.up = true
-	s.configs = append(s.configs[:0], j.record.initialConfig())
-}
-
 // Crashed records the crash of a server. Its Saves in progress count as lost, unless the
 // next Started shows otherwise.
 func (j *Judge) Crashed(id raft.ID) {
@@ -44,58 +16,66 @@ func (j *Judge) Crashed(id raft.ID) {
 
 // forgetMemory clears all that the parts know about a server's memory.
 func (j *Judge) forgetMemory(id raft.ID, s *server) {
-	s.clearVolatile()
+	s.process.reset()
 	j.service.forgetPerformed(id)
 	j.progress.ResetServer(id)
 }
 
-// restore records and checks the log that a server finds on its disk at a start. The log begins after
-// index base, and consists of shared and then rest. There are two cases:
-//
-//	StartedFrom     base is the index of the snapshot, or 0; shared is empty, and each entry is checked
-//	StartedShared   base is 0; a committed prefix of shared is skipped if both logs have it already
-//
-// restore returns the last index up to which the log matches the committed one.
-func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, shared, rest []raft.Entry) (known int) {
-	oldTerm := s.state.Term
-	oldCommitted := j.record.committedOnDisk(s)
-
-	s.state = state
-	s.term = state.Term
-	known = j.rereadLog(id, s, clampIndex(raft.Index(base)), shared, rest)
-
-	j.checkDiskKeepsCommitted(id, s, oldTerm, oldCommitted)
-	j.progress.Started(id, s.term, j.record.requestedLog(s))
-	return known
+// Started records the start or restart of a server, and the contents of its disk. The
+// state in its memory is gone.
+func (j *Judge) Started(id raft.ID, state raft.HardState, log []raft.Entry) {
+	j.StartedFrom(id, state, nil, log)
 }
 
-// rereadLog is the part of restore that makes both logs equal to the disk. They first keep their old entries
-// after base. The scan replaces those that differ, and truncate drops the excess.
-func (j *Judge) rereadLog(id raft.ID, s *server, base int, shared, rest []raft.Entry) (known int) {
-	s.requested.restartAt(base)
-	s.durable.restartAt(base)
-
-	skipped := j.knownOnDisk(s, shared)
-	j.recordKnownConfigs(s, shared[:skipped])
-	trusted := base + skipped // the entries up to this index are committed, and need no check
-
-	scan := diskScan{last: trusted, chain: j.record.chain(&s.durable, trusted), committed: trusted}
-	scan = j.restoreEntries(id, s, scan, shared[skipped:])
-	scan = j.restoreEntries(id, s, scan, rest)
-	s.requested.truncate(scan.last)
-	s.durable.truncate(scan.last)
-	return scan.committed
+// StartedFrom implements Started for a disk with a snapshot and the log after it.
+func (j *Judge) StartedFrom(id raft.ID, state raft.HardState, snapshot *raft.Snapshot, log []raft.Entry) {
+	if s := j.server(id); s != nil {
+		scan := j.beginStart(id, s, snapshot)
+		j.readDisk(id, s, &scan, log)
+		j.finishStart(id, s, &scan, state)
+	}
 }
 
-// diskScan says how far the judge has read the log of a starting server.
+// diskScan says how far the judge has read the disk of a starting server. Both logs equal the disk up to last. After
+// that index, they may still have entries from before the crash.
+//
+// Example: S2 has asked to save 9 entries, and crashes with 7 on its disk. The scan ends with last = 7, and
+// finishStart drops the entries 8 and 9 from the requested log.
 type diskScan struct {
-	last      int    // index of the last entry that it has read
-	chain     uint64 // the chain hash there
+	last      int    // index of the last entry that it has read, or of the snapshot
+	chain     uint64 // the hash of the log up to there
 	committed int    // the log equals the committed one up to this index, which is at most last
+
+	committedBefore int // number of committed entries on the disk before this start
 }
 
-// restoreEntries checks and records the next entries of a disk, and returns the scan after them.
-func (j *Judge) restoreEntries(id raft.ID, s *server, scan diskScan, entries []raft.Entry) diskScan {
+// skipCommitted continues a scan after an index up to which both logs equal the committed log.
+func (scan *diskScan) skipCommitted(rec *record, index int) {
+	scan.last = index
+	scan.chain = rec.committedChain(index)
+	scan.committed = index
+}
+
+// beginStart records that a server is up, and returns a scan that has read its snapshot, which may be nil.
+func (j *Judge) beginStart(id raft.ID, s *server, snapshot *raft.Snapshot) diskScan {
+	scan := diskScan{committedBefore: j.record.committedOnDisk(s)}
+	j.forgetMemory(id, s)
+	s.up = true
+	s.configs = append(s.configs[:0], j.record.initialConfig())
+
+	snapshotIndex := 0
+	if snapshot != nil {
+		snapshotIndex = clampIndex(snapshot.Index)
+		j.record.compactConfigs(s, snapshot)
+	}
+	s.requested.compact(snapshotIndex)
+	s.durable.compact(snapshotIndex)
+	scan.skipCommitted(&j.record, snapshotIndex)
+	return scan
+}
+
+// readDisk checks the next entries of a disk, and puts them into both logs.
+func (j *Judge) readDisk(id raft.ID, s *server, scan *diskScan, entries []raft.Entry) {
 	for k := range entries {
 		e := &entries[k]
 		scan.last++
@@ -115,14 +95,15 @@ func (j *Judge) restoreEntries(id raft.ID, s *server, scan diskScan, entries []r
 		j.record.replaceChain(&s.requested, scan.last, scan.chain)
 		j.record.replaceChain(&s.durable, scan.last, scan.chain)
 	}
-	return scan
 }
 
-// replaceChain sets the chain hash of a log at index at. If it differs, the later entries are dropped.
-func (rec *record) replaceChain(m *hashedLog, at int, chain uint64) {
-	if at <= m.len() && rec.chain(m, at) == chain {
-		return // a write would copy a chunk that clones share
-	}
-	m.truncate(at - 1)
-	tableAdd(&m.tail, chain)
+// finishStart ends both logs where the disk ends, and checks that the disk has lost no committed entry.
+func (j *Judge) finishStart(id raft.ID, s *server, scan *diskScan, state raft.HardState) {
+	s.requested.truncate(scan.last)
+	s.durable.truncate(scan.last)
+	j.checkDiskKeepsCommitted(id, s, s.state.Term, scan.committedBefore)
+
+	s.state = state
+	s.term = state.Term
+	j.progress.Started(id, s.term, j.record.requestedLog(s))
 }

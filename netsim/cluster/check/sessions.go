@@ -86,9 +86,14 @@ func (t *sessions) use(id, index raft.Index) bool {
 	return false
 }
 
-// inSession checks a server's decision about a command's session, and reports whether the
+// useSession is sessions.use for any run. If clients do not register, each command counts as alive.
+func (svc *service) useSession(session, index raft.Index) (alive bool) {
+	return svc.sessionLimit == 0 || svc.sessions.use(session, index)
+}
+
+// checkSession checks a server's decision about a command's session, and reports whether the
 // command should take effect.
-func (svc *service) inSession(id raft.ID, p *kv.Performed) bool {
+func (svc *service) checkSession(id raft.ID, p *kv.Performed) bool {
 	_, expired := slices.BinarySearch(svc.sessions.expired, p.Index)
 	switch {
 	case expired && !p.Expired:

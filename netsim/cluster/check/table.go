@@ -5,15 +5,14 @@ import "slices"
 const (
 	chunkBits = 7
 	chunkLen  = 1 << chunkBits
-	// maxChunksAhead is the maximum number of chunks in one allocation.
-	maxChunksAhead = 16
 	// recentChunks is the number of last chunks that a clone expects to be written.
 	recentChunks = 3
 )
 
 // table is a list that can be cloned quickly, because a clone of the judge must not copy lists that
 // grow with the run. The elements are in chunks of chunkLen. Clones share a chunk until one of them
-// writes to it, and thereby gets its own copy (copy on write).
+// writes to it, and thereby gets its own copy (copy on write). So each write must get its chunk from
+// writableChunk.
 //
 // It has functions in place of methods. Go compiles the methods of a generic type again in every
 // package that can reach the type, and nearly all packages reach a [Judge].
@@ -36,9 +35,9 @@ type table[T any] struct {
 	// the chunk for element n, and that chunk is not shared.
 	last []T
 
-	// Free memory, which belongs to this table alone: see allocateChunk.
-	spare []T           // a chunk that share has released, or nil
-	ahead [][chunkLen]T // the rest of the last allocation
+	// Unused memory for allocateChunk. A clone gets none.
+	spare []T
+	ahead [][chunkLen]T
 }
 
 type tableChunk[T any] struct {
@@ -83,20 +82,6 @@ func ensureRoom[T any](t *table[T]) {
 	t.last = writableChunk(t, k)
 }
 
-// allocateChunk returns the memory for a new chunk. A long table allocates several at once.
-func allocateChunk[T any](t *table[T]) []T {
-	if chunk := t.spare; chunk != nil {
-		t.spare = nil
-		return chunk
-	}
-	if len(t.ahead) == 0 {
-		t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
-	}
-	chunk := t.ahead[0][:]
-	t.ahead = t.ahead[1:]
-	return chunk
-}
-
 // writableChunk returns chunk k for writing. It first copies a shared chunk.
 func writableChunk[T any](t *table[T], k int) []T {
 	if k < len(t.frozen) {
@@ -119,30 +104,7 @@ func thawFrom[T any](t *table[T], k int) {
 	t.frozen = slices.Clip(t.frozen[:k]) // the next append must not overwrite the list of a clone
 }
 
-// fullChunk returns chunk k if it is full and not frozen, and otherwise nil.
-func fullChunk[T any](t *table[T], k int) *tableChunk[T] {
-	if k < len(t.frozen) || (k+1)*chunkLen > t.n {
-		return nil
-	}
-	return &t.chunks[k-len(t.frozen)]
-}
-
 func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.at) }
-
-// share lets chunk k of a table use the memory of chunk ofK of another one, if both are
-// full and equal. It keeps the freed memory for a later chunk.
-func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
-	own, kept := fullChunk(t, k), fullChunk(of, ofK)
-	if own == nil || kept == nil || own.shared {
-		return
-	}
-	isEqualCopy := chunkArray(own) != chunkArray(kept) && *chunkArray(own) == *chunkArray(kept)
-	if isEqualCopy {
-		t.spare = own.at
-		kept.shared = true
-		*own = *kept
-	}
-}
 
 // tableTruncate truncates the table to n elements.
 func tableTruncate[T any](t *table[T], n int) {
@@ -164,7 +126,7 @@ func tableClone[T any](t *table[T]) table[T] {
 	for i := range t.chunks {
 		t.chunks[i].shared = true
 	}
-	t.last = nil
+	t.last = nil // the next append must copy its chunk
 
 	recent := t.chunks[:max(used-len(t.frozen), 0)]
 	return table[T]{n: t.n, frozen: slices.Clip(t.frozen), chunks: slices.Clone(recent)}
