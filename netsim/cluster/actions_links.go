@@ -33,14 +33,11 @@ func partition(w *World, groups [][]script.Endpoint) {
 		}
 	}
 
-	for i := range w.servers {
-		if w.servers[i].offNetwork {
-			continue
-		}
-		node := w.servers[i].node
-		for j := range w.servers {
-			other := w.servers[j].node
-			if other != node && !w.servers[j].offNetwork {
+	servers := w.serverIDs()
+	for _, id := range servers {
+		node := serverNode(id)
+		for _, otherID := range servers {
+			if other := serverNode(otherID); other != node {
 				separated := group[node] != group[other]
 				w.sim.Cut(node, other, separated)
 			}
@@ -94,20 +91,13 @@ func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 	}
 	return func() string {
 		w.obs.actsOn(ids)
-		isolate(w, ids)
-		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
-	}, err
-}
-
-// isolate cuts a group of servers from all others, and leaves other links alone.
-func isolate(w *World, ids []raft.ID) {
-	for i := range w.servers {
-		for _, id := range ids {
-			if other := w.servers[i].id; !w.servers[i].offNetwork && !slices.Contains(ids, other) {
+		for _, other := range except(w.serverIDs(), ids...) {
+			for _, id := range ids {
 				w.cutBothWays(serverNode(id), serverNode(other), true)
 			}
 		}
-	}
+		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
+	}, err
 }
 
 func planBridge(w *World, a script.Bridge) (actionFunc, error) {

@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
@@ -33,7 +32,7 @@ func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 
 	found := s.findExample(exampleGoal{
 		title:        fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term),
-		play:         func(search *exampleSearch) bool { return search.loseEntry(e) },
+		play:         func(search *exampleSearch) (string, bool) { return search.loseEntry(e) },
 		needsRestart: s.proofCluster().SafeWhileDown(e),
 	})
 	if found == nil {
@@ -47,100 +46,59 @@ func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 
 // isUncommittedOnMajority reports whether a majority stores an entry, although its index is not committed.
 func (s *Session) isUncommittedOnMajority(e proof.Position) bool {
-	voters := s.leaderlessConfig.Voters
+	voters := s.lastKnownConfig.Voters
 	return s.judge.CommittedTerm(e.Index) == 0 && len(s.proofCluster().Keepers(e, voters)) >= raft.Quorum(len(voters))
 }
 
-// loseEntry lets a server without an entry lead, and remove it from all logs.
-//
-// It writes the captions as it plays: addToNote collects sentences in search.nextNote, and note shows and clears them.
-func (search *exampleSearch) loseEntry(e proof.Position) bool {
+// loseEntry steers a copy of the run until an entry is lost, with a caption for each stage.
+func (search *exampleSearch) loseEntry(e proof.Position) (reason string, lost bool) {
 	holders := search.session.proofCluster().Holders(e)
-	search.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
-	s := search.session.leader()
-	if s == nil || !search.tactics.gentle || search.session.currentLog(s).Has(e) {
-		return search.loseByElection(e)
-	}
+	search.endCaption("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
 
-	situation := fmt.Sprintf("%s leads term %d without the entry.", name(s.id), s.status.Term)
-	search.reason = situation + " A leader overwrites entries that conflict with its log (§5.3)."
-	search.addToNote("%s", situation)
+	if leader := search.usableLeader(); leader != nil && !search.has(leader, e) {
+		return search.loseToLeader(leader, e)
+	}
+	return search.loseByElection(e)
+}
+
+// loseToLeader lets a leader that lacks the entry overwrite it.
+func (search *exampleSearch) loseToLeader(leader *server, e proof.Position) (reason string, lost bool) {
+	situation := fmt.Sprintf("%s leads term %d without the entry.", name(leader.id), leader.status.Term)
+	search.addToCaption("%s", situation)
 	search.restartDown()
 	search.healLinks()
-	search.note("%s sends AppendEntries.", name(s.id))
-	return search.overwrite(s, e)
+	search.endCaption("%s sends AppendEntries.", name(leader.id))
+	return situation + " A leader overwrites entries that conflict with its log (§5.3).", search.overwrite(leader, e)
 }
 
 // loseByElection elects a rival, which then overwrites the entry.
-func (search *exampleSearch) loseByElection(e proof.Position) bool {
-	if len(search.rivals(e)) == 0 {
-		search.makeRival(e)
+func (search *exampleSearch) loseByElection(e proof.Position) (reason string, lost bool) {
+	rival, situation := search.provideRival(e)
+	if rival == nil {
+		return "", false
 	}
-	rivals := search.rivals(e)
-	if len(rivals) == 0 {
-		return false
-	}
-
-	s := search.chooseCandidate(rivals)
-	search.addToNote("%s lacks the entry.", name(s.id))
-	// The reason repeats the caption so far, such as "The messages in flight arrive. S5 lacks the entry."
-	search.reason = strings.Join(search.nextNote, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
-	return search.elect(s.id) && search.overwrite(s, e)
+	reason = situation + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
+	return reason, search.elect(rival.id) && search.overwrite(rival, e)
 }
 
-// rivals returns the servers that can win without an entry.
-func (search *exampleSearch) rivals(e proof.Position) []raft.ID {
-	return search.serversThat(func(s *server) bool { return !search.session.currentLog(s).Has(e) && search.ballot(s.id).Wins })
-}
-
-// rivalry is a way to get a rival if the present logs have none.
-type rivalry int
-
-const (
-	byCrash       rivalry = iota // servers lose their unsaved entries
-	byStaleLeader                // a leader without the entry appends one of its own term; byCrash if there is no such leader
-	byDelivery                   // the messages in flight change the logs
-
-	rivalries = 3
-)
-
-// makeRival tries to change the logs so that a server can win without an entry.
-func (search *exampleSearch) makeRival(e proof.Position) {
-	staleLeaders := search.serversThat(func(s *server) bool { return s.leading() && !search.session.currentLog(s).Has(e) })
-	switch {
-	case search.tactics.rivalry == byDelivery:
-		search.addToNote("The messages in flight arrive.")
-		search.runUntil(search.roundTrip(), func() bool { return len(search.rivals(e)) > 0 })
-	case search.tactics.rivalry == byStaleLeader && len(staleLeaders) > 0:
-		search.cutLinks()
-		search.addToNote("%s still acts as leader.", name(staleLeaders[0]))
-		search.storeOwnEntry(search.session.serverByID(staleLeaders[0]))
-	default:
-		search.applyVerb("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", search.hasUnsavedLog)
-	}
-}
-
-func (search *exampleSearch) hasUnsavedLog(s *server) bool {
-	return search.session.currentLog(s).End() != search.session.durableLog(s).End()
-}
-
-// overwrite runs until no server has an entry, and a leader without it has committed one of its own.
+// overwrite runs until no server has an entry, and a leader without it has committed one of its own. Servers that
+// must stay down in this example may keep the entry.
 func (search *exampleSearch) overwrite(s *server, e proof.Position) bool {
 	search.healLinks()
 	term := s.status.Term
 	lost := func() bool {
 		hasCommittedOwnEntry := search.session.currentLog(s).TermAt(s.status.Commit) == term
-		return hasCommittedOwnEntry && !slices.ContainsFunc(search.session.proofCluster().Holders(e), search.mayRestart)
+		return hasCommittedOwnEntry && !slices.ContainsFunc(search.session.proofCluster().Holders(e), search.takesPart)
 	}
 	if !search.replicateUntil(s, lost) {
 		return false
 	}
 
-	search.addToNote("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
+	search.addToCaption("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
 	if len(search.session.proofCluster().Holders(e)) > 0 {
-		search.note("No running server has %v, and no later leader can have it.", e)
+		search.endCaption("No running server has %v, and no later leader can have it.", e)
 	} else {
-		search.note("No server has %v any more.", e)
+		search.endCaption("No server has %v any more.", e)
 	}
 	return true
 }

@@ -11,22 +11,27 @@ import (
 	"raftarium/raft"
 )
 
-// changeRequest is a change of membership that an action has asked for, with the state of the operator's attempts.
+// changeState is the state of a changeRequest. It never goes back.
+type changeState uint8
+
+const (
+	changePending   changeState = iota // the operator makes attempts
+	changeSucceeded                    // a leader has reported success; the end of this event closes it
+	changeClosed                       // it is completed, impossible, rejected, cancelled or out of attempts
+)
+
+// changeRequest is a change of membership that an action has asked for. While it is pending, each attempt has up to
+// three stages:
 //
-// A request that succeeds goes through these states:
+//	           handle   appended   it ends with
+//	waiting    0        false      a retry that finds a leader
+//	asked      set      false      the answer Accepted
+//	appended   set      true       the answer Done
 //
-//	state       handle   flags       it ends with
-//	waiting     0                    an attempt that finds a leader
-//	asked       set                  the answer Accepted
-//	appended    set      appended    the answer Done
-//	succeeded   0        succeeded   finishChanges, at the end of that event
-//	closed      0        closed
-//
-// A refusal, the answer Lost or a new leader takes it back to waiting. It is closed early if it is impossible,
-// cancelled or out of attempts.
+// A refusal, the answer Lost or a new leader takes it back to waiting.
 type changeRequest struct {
 	// The change.
-	*changeKind
+	kind   *changeKind // adding, promoting, demoting or removing
 	action script.Action
 	ids    []raft.ID // its servers; immutable
 	joint  bool
@@ -46,13 +51,11 @@ type changeRequest struct {
 	refusal  raft.Outcome // of the last refusal
 
 	// The result.
-	succeeded     bool   // the leader reported success: see finishChanges
-	closed        bool   // the next retry deletes it, unless it timed out
-	timeoutReason string // a request that timed out stays, for Unfinished
+	state         changeState
+	timeoutReason string // "" unless it was closed for lack of attempts
 }
 
-// isUnresolved reports whether the request has neither succeeded nor been closed.
-func (r *changeRequest) isUnresolved() bool { return !r.closed && !r.succeeded }
+func (r *changeRequest) isOpen() bool { return r.state != changeClosed }
 
 // awaitsAnswerOf reports whether a leader has received the request in its present term, and owes its last answer.
 func (r *changeRequest) awaitsAnswerOf(leader *server) bool {
@@ -62,10 +65,12 @@ func (r *changeRequest) awaitsAnswerOf(leader *server) bool {
 // yieldTo gives up the servers for which a newer request asks the contrary, unless the change is in the log already.
 // For example, "remove s4" turns a waiting "add s4 s5" into "add s5".
 func (r *changeRequest) yieldTo(newer *changeRequest) {
-	contrary := slices.Contains(newer.cancels, r.action.Verb())
-	if contrary && !r.appended && !r.closed {
+	contrary := slices.Contains(newer.kind.cancels, r.action.Verb())
+	if contrary && !r.appended && r.isOpen() {
 		r.ids = except(r.ids, newer.ids...)
-		r.closed = len(r.ids) == 0
+		if len(r.ids) == 0 {
+			r.state = changeClosed
+		}
 	}
 }
 
@@ -79,30 +84,28 @@ func (r *changeRequest) names(id raft.ID) bool { return slices.Contains(r.ids, i
 
 // appendState appends all of the request that affects later steps.
 func (r *changeRequest) appendState(b []byte) []byte {
-	b = append(append(b, r.action.Verb()...), 0)
+	const end = 0 // of a list: no letter, ID or number of a flag is 0
+	b = append(append(b, r.action.Verb()...), end)
 	for _, id := range r.ids {
 		b = append(b, byte(id))
 	}
-	for _, v := range [...]uint64{0, uint64(r.tries), uint64(r.handle), uint64(r.leader), uint64(r.term)} {
+	b = append(b, end)
+	for _, v := range [...]uint64{uint64(r.tries), uint64(r.handle), uint64(r.leader), uint64(r.term)} {
 		b = binary.AppendUvarint(b, v)
 	}
-	if r.joint {
-		b = append(b, 1)
+	for i, isSet := range [...]bool{r.joint, r.appended, r.force} {
+		if isSet {
+			b = append(b, byte(i+1))
+		}
 	}
-	if r.appended {
-		b = append(b, 2)
-	}
-	if r.force {
-		b = append(b, 3)
-	}
-	return append(b, 0)
+	return append(b, end)
 }
 
 // apply returns the configuration after the change, or the reason why there is none.
 func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	next = raft.Config{Voters: slices.Clone(now.Voters), Learners: slices.Clone(now.Learners)}
 	for _, id := range r.ids {
-		if why := r.edit(&next, id); why != "" {
+		if why := r.kind.edit(&next, id); why != "" {
 			return next, name(id) + " " + why
 		}
 	}
@@ -178,7 +181,7 @@ func (o *operator) request(r *changeRequest, leader *server) {
 // quorum. The leader detects a silent server only after an election timeout; the operator sees
 // it at once. It returns nil for a forced change.
 func (o *operator) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
-	if !r.removesVoters || r.force {
+	if !r.kind.removesVoters || r.force {
 		return nil
 	}
 	for _, id := range r.want.Voters {
@@ -207,7 +210,9 @@ func (o *operator) handleChangeAnswer(s *server, a *raft.Answer) {
 		obs.changeStage(r, s, narration.Appended)
 	case raft.Done:
 		r.endAttempt()
-		r.succeeded = true // finishChanges closes it, so that the narration has the commit first
+		if r.isOpen() {
+			r.state = changeSucceeded // finishChanges closes it, so that the narration has the commit first
+		}
 	case raft.Lost:
 		r.endAttempt()
 		obs.changeStage(r, s, narration.Uncertain)
@@ -232,5 +237,5 @@ func (o *operator) giveUp(r *changeRequest, leader *server) {
 func (o *operator) close(r *changeRequest, leader *server, last narration.Stage) {
 	o.world.obs.changeStage(r, leader, last)
 	r.endAttempt()
-	r.closed = true
+	r.state = changeClosed
 }

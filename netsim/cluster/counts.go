@@ -1,9 +1,9 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -27,35 +27,6 @@ type Count struct {
 // has reached it. So a copy whose reply is in flight does not count.
 func (c *Count) Confirmed(id raft.ID) bool { return c.confirmed&(1<<id) != 0 }
 
-// takeover has the latest commit with which a server, as a leader, has committed entries of earlier terms. The later
-// state does not show which entry it has counted for them.
-type takeover struct {
-	count *Count     // immutable; nil if there is no such commit
-	after raft.Index // the commit has covered the entries after this index, up to count.Index
-
-	commit  raft.Index // the server's commit index after its last step
-	settled raft.Term  // it has committed an entry of its own in this term, so no earlier entry waits any more
-}
-
-// keepTakeover updates the takeover of a server after its step.
-func (o *observer) keepTakeover(s *server) {
-	t := &o.takeovers[s.id-1]
-	st := &s.status
-	before := t.commit
-	t.commit = st.Commit
-	if st.Role != raft.Leader || st.Commit <= before || t.settled == st.Term {
-		return
-	}
-
-	if count, ok := o.countNow(s, st.Commit); ok {
-		t.count = &count
-		t.after = before
-		if count.LogTerm == st.Term {
-			t.settled = st.Term
-		}
-	}
-}
-
 // CountOf returns the count that decides about an entry in the log of a server. While the server leads, that is the
 // present count of the entry. But an entry of an earlier term commits together with a later one (§5.4.2). From then
 // on, the result is the count of that later entry at its commit, even after a crash of the server.
@@ -70,41 +41,49 @@ func (v *View) CountOf(id raft.ID, index raft.Index) (c Count, ok bool) {
 
 	st := &shown.Raft
 	leads := shown.Up && st.Role == raft.Leader
-	if leads && (index > st.Commit || st.Entry(index).Term == st.Term) {
-		return w.obs.countNow(&w.servers[id-1], index)
+	committedIndirectly := index <= st.Commit && st.Entry(index).Term != st.Term
+	if leads && !committedIndirectly {
+		if leader := &w.servers[id-1]; w.obs.canCount(leader, index) {
+			return w.obs.countNow(leader, index), true
+		}
+	} else if t := &w.obs.takeovers[id-1]; t.covers(index) {
+		counted := st.Entry(t.count.Index)
+		stillInLog := counted != nil && counted.Term == t.count.LogTerm
+		return *t.count, stillInLog
 	}
-	t := &w.obs.takeovers[id-1]
-	if t.count == nil || index <= t.after || index > t.count.Index {
-		return Count{}, false
-	}
-	counted := st.Entry(t.count.Index)
-	return *t.count, counted != nil && counted.Term == t.count.LogTerm
+	return Count{}, false
 }
 
-// countNow returns the present count of a leader's entry. ok is false if the node reports no matchIndex, or if
-// other voters than the present ones may have committed the entry.
-func (o *observer) countNow(s *server, index raft.Index) (c Count, ok bool) {
-	w := o.w
-	st := &s.status
-	_, adoptsLate := s.raft.(raft.ConfigOnApply)
-	votersChanged := st.ConfigIndex > index || (adoptsLate && st.ConfigIndex > 0)
-	c = Count{Leader: s.id, Term: st.Term, Index: index, Committed: index <= st.Commit}
-	if w.code.Playback != nil || (c.Committed && votersChanged) {
-		return Count{}, false
+// canCount reports whether the status of a leader shows the count of an entry.
+func (o *observer) canCount(leader *server, index raft.Index) bool {
+	st := &leader.status
+	voters := cmp.Or(len(st.Config.Voters), o.w.cfg.Servers)
+	omitsMatchIndex := len(st.Peers) == 0 && voters > 1
+	isRecording := o.w.code.Playback != nil
+	if omitsMatchIndex || isRecording {
+		return false
 	}
 
+	// A committed entry may have had other voters than the present ones. If a Raft uses a configuration only after
+	// applying it, that holds even for the entries after the change.
+	votersChanged := st.ConfigIndex > index || (leader.usesConfigOnApply() && st.ConfigIndex > 0)
+	return index > st.Commit || !votersChanged
+}
+
+// countNow returns the present count of an entry for which canCount holds.
+func (o *observer) countNow(s *server, index raft.Index) Count {
+	w := o.w
+	st := &s.status
+	c := Count{Leader: s.id, Term: st.Term, Index: index, Committed: index <= st.Commit}
+	c.LogTerm = o.termInMemory(s, index)
 	c.Voters = slices.Clone(st.Config.Voters)
 	c.Outgoing = slices.Clone(st.Config.Outgoing)
 	if len(c.Voters) == 0 { // this Raft has no changes of membership
 		c.Voters = script.FirstServers(w.cfg.Servers)
 	}
-	if len(st.Peers) == 0 && len(c.Voters) > 1 {
-		return Count{}, false
-	}
 
-	c.LogTerm = o.termInMemory(s, index)
-	needsNoDisk := w.code.Judged != nil && !slices.Contains(w.code.Judged, check.AckDurable) // as in an early exercise
-	if needsNoDisk || (narratedWorld{w}).Stores(s.id, index, c.LogTerm) {
+	// The Raft of an early exercise saves nothing, so its own copy always counts.
+	if !w.code.needsDisks() || (narratedWorld{w}).Stores(s.id, index, c.LogTerm) {
 		c.confirmed = 1 << s.id
 	}
 	for i := range st.Peers {
@@ -112,5 +91,5 @@ func (o *observer) countNow(s *server, index raft.Index) (c Count, ok bool) {
 			c.confirmed |= 1 << peer.ID
 		}
 	}
-	return c, true
+	return c
 }

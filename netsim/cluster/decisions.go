@@ -44,8 +44,6 @@ const decisionsKept = 256
 type decisions struct {
 	ring  []RequestDecision // decision n of the run, from 0, is at n%decisionsKept
 	count int
-	// open is the request of the newest decision until its receiver has made its step, and otherwise nil.
-	open raft.Message
 }
 
 // at returns a decision by its age. The newest has the age 0.
@@ -86,13 +84,12 @@ func (v *View) DecisionOf(m *MessageView) (d RequestDecision, ok bool) {
 	}
 
 	for d := range v.Decisions() {
-		_, isReply := answerIn(message, d.Kind)
-		answersIt := isReply && m.Cause == d.Event && m.To.Server == d.From && d.Replied && !d.Unmatched
-		if d.Request == m.ID || answersIt {
+		if d.Request == m.ID || d.hasReply(m, message) {
 			return *d, true
 		}
 	}
 
+	// Without a kept decision, there are facts only for a request that can still arrive.
 	now := v.Message(m.ID)
 	s := &w.servers[m.To.Server-1]
 	if now == nil || now.Lost || !s.up || !w.obs.needsDecision(message) {
@@ -103,6 +100,13 @@ func (v *View) DecisionOf(m *MessageView) (d RequestDecision, ok bool) {
 	return d, failure == ""
 }
 
+// hasReply reports whether a message with the given payload is certain to be the reply of a decision.
+func (d *RequestDecision) hasReply(m *MessageView, payload raft.Message) bool {
+	_, fitsKind := answerIn(payload, d.Kind)
+	sentBack := m.Cause == d.Event && m.To.Server == d.From
+	return fitsKind && sentBack && d.Replied && !d.Unmatched
+}
+
 // needsDecision reports whether a message is a request whose facts are known. A recording may lack the logs.
 func (o *observer) needsDecision(m raft.Message) bool {
 	switch m.(type) {
@@ -110,17 +114,6 @@ func (o *observer) needsDecision(m raft.Message) bool {
 		return o.w.code.Playback == nil
 	}
 	return false
-}
-
-// beginDecision records the facts of a message that a server is about to handle, if it is a request.
-func (o *observer) beginDecision(s *server, from raft.ID, m raft.Message) {
-	if !o.needsDecision(m) {
-		return
-	}
-	d := o.decisions.add()
-	*d = RequestDecision{Event: o.w.event, Request: o.w.currentEvent.Number, From: from}
-	o.readFacts(d, s, m)
-	o.decisions.open = m
 }
 
 // readFacts adds a request and the present state of its receiver to a decision that has only its sender.
@@ -156,39 +149,10 @@ func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message
 	}
 }
 
-// termInMemory returns the term of an entry in the log that a running server uses, or 0 if that ends earlier.
-// Asking the node can take linear time, so the judge's copy stands in for that log where it is reliable.
-func (o *observer) termInMemory(s *server, i raft.Index) raft.Term {
-	logIsAtHand := len(s.status.Log) > 0
-	if !logIsAtHand && o.savesShowLogs() {
-		if term := o.w.judge.TermAt(s.id, i); term != 0 {
-			return term
-		}
-	}
-	if e := s.statusWithLog().Entry(i); e != nil {
-		return e.Term
-	}
-	return 0
-}
-
-// savesShowLogs reports whether the logs can be read from the saves of the nodes. A faulty node may not save its log,
-// and the judge does not keep the terms of logs that break Log Matching.
-func (o *observer) savesShowLogs() bool {
-	return o.w.rules.wasOff == "" && o.w.rules.bug == "" && o.violations == 0
-}
-
-// endDecision adds the answer to the open decision. It must directly follow the receiver's step, because a further
-// step in the same event, such as a compaction, overwrites the effects.
-func (o *observer) endDecision(s *server) {
-	request := o.decisions.open
-	o.decisions.open = nil
-	d := o.decisions.at(0)
-	if d.Event != o.w.event || d.Server != s.id { // the step has stopped the receiver
-		return
-	}
-
-	for i := range o.w.raftOut.Sends {
-		send := &o.w.raftOut.Sends[i]
+// readAnswer sets Replied, Yes and Unmatched from the messages that a server has sent when it handled a request.
+func (d *RequestDecision) readAnswer(request raft.Message, sends []raft.Send) {
+	for i := range sends {
+		send := &sends[i]
 		yes, isReply := answerIn(send.Msg, d.Kind)
 		if !isReply || send.To != d.From {
 			continue
@@ -198,7 +162,6 @@ func (o *observer) endDecision(s *server) {
 		d.Replied = true
 		d.Yes = yes
 	}
-	o.keepRefusal(s, d)
 }
 
 // answerIn returns the answer in a message. isReply is false if its type does not answer that kind of request.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -14,13 +15,13 @@ import (
 // between the actions explain them:
 //
 //	run.do("heal")
-//	run.addToNote("The network heals.")
-//	run.note("S2 times out.") // shows both sentences in one caption
+//	run.addToCaption("The network heals.")
+//	run.endCaption("S2 times out.") // shows both sentences in one caption
 type demoRun struct {
-	session  *Session
-	budget   *int // number of events left; several runs may share it
-	steps    []script.Step
-	nextNote []string // sentences for the next note
+	session     *Session
+	budget      *int // number of events left; several runs may share it
+	steps       []script.Step
+	nextCaption []string // sentences for the next caption
 
 	// failed is set for good when an action is refused, or a required condition does not come true. No further time
 	// passes then, so a caller can go on, and check it once at the end.
@@ -45,35 +46,45 @@ func (run *demoRun) do(format string, args ...any) {
 	run.act(a)
 }
 
-func (run *demoRun) addToNote(format string, args ...any) {
-	run.nextNote = append(run.nextNote, fmt.Sprintf(format, args...))
+func (run *demoRun) addToCaption(format string, args ...any) {
+	run.nextCaption = append(run.nextCaption, fmt.Sprintf(format, args...))
 }
 
-// note adds a caption, which begins with the sentences of addToNote since the last one.
-func (run *demoRun) note(format string, args ...any) {
-	run.addToNote(format, args...)
-	run.act(script.Note{Text: strings.Join(run.nextNote, " ")})
-	run.nextNote = nil
+func (run *demoRun) captionSoFar() string { return strings.Join(run.nextCaption, " ") }
+
+// endCaption adds a caption, which begins with the sentences of addToCaption since the last one.
+func (run *demoRun) endCaption(format string, args ...any) {
+	run.addToCaption(format, args...)
+	run.act(script.Note{Text: run.captionSoFar()})
+	run.nextCaption = nil
 }
 
 // runUntil runs until a condition holds, for a limited time, and reports whether it holds.
 func (run *demoRun) runUntil(limit time.Duration, holds func() bool) bool {
 	end := run.session.Now().Add(limit)
 	for !holds() {
-		if run.failed || *run.budget <= 0 {
+		if stepped := run.step(end); !stepped {
 			return false
 		}
-		if !run.session.step(end) {
-			run.session.Wait(end)
-			return false
-		}
-		*run.budget--
 	}
 	return true
 }
 
-// must is runUntil for a condition without which the demonstration fails.
-func (run *demoRun) must(limit time.Duration, holds func() bool) {
+// step makes the next event happen, unless the time, the budget or the run has ended.
+func (run *demoRun) step(end netsim.Time) bool {
+	if run.failed || *run.budget <= 0 {
+		return false
+	}
+	if !run.session.step(end) {
+		run.session.Wait(end)
+		return false
+	}
+	*run.budget--
+	return true
+}
+
+// runUntilOrFail is runUntil for a condition without which the demonstration fails.
+func (run *demoRun) runUntilOrFail(limit time.Duration, holds func() bool) {
 	if !run.runUntil(limit, holds) {
 		run.failed = true
 	}
@@ -105,14 +116,14 @@ func joinIDs(ids []raft.ID, separator string) string {
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
 	if ids := run.serversThat(meets); len(ids) > 0 {
 		run.do("%s %s", verb, joinIDs(ids, " "))
-		run.addToNote(byCount(len(ids), one, many), names(ids))
+		run.addToCaption(byCount(len(ids), one, many), names(ids))
 	}
 }
 
 func (run *demoRun) healLinks() {
 	if len(run.session.Cuts()) > 0 {
 		run.do("heal")
-		run.addToNote("The network heals.")
+		run.addToCaption("The network heals.")
 	}
 }
 
@@ -120,7 +131,7 @@ func (run *demoRun) healLinks() {
 func (run *demoRun) cutLinks() {
 	if len(run.session.serverIDs()) > 1 {
 		run.do("partition %s", joinIDs(run.session.serverIDs(), " | "))
-		run.addToNote("The links between the servers fail.")
+		run.addToCaption("The links between the servers fail.")
 	}
 }
 
@@ -140,11 +151,25 @@ func (run *demoRun) connectOnly(group []raft.ID) {
 	}
 }
 
-// replays reports whether the steps, as the plan of a scenario, give the same run.
-func (run *demoRun) replays(from *Session, faults []script.Step) bool {
+// isReproducible reports whether the steps, as the plan of a scenario, give the same run.
+func (run *demoRun) isReproducible(from *Session, faults []script.Step) bool {
 	s := from.Checkpoint()
 	s.plan.ahead, _ = Plan(run.steps, faults)
 	for s.Events() < run.session.Events() && s.Step() {
 	}
 	return s.Digest() == run.session.Digest()
+}
+
+// demo returns the steps so far as a Demo. earlierStops is the number of the session's stops before them.
+func (run *demoRun) demo(title string, earlierStops int) *Demo {
+	s := run.session
+	sc := s.Scenario()
+	length := s.Now().Duration()
+	if sc.Config.Loss == 0 {
+		sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond // it ends just after the last step
+	} else {
+		// A run ends its random loss at HealAt(For), which is at least half of this length. So the loss lasts for all steps.
+		sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound)
+	}
+	return &Demo{Title: title, Steps: run.steps, Stops: s.Stops()[earlierStops:], Scenario: sc, Digest: s.Digest()}
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"bytes"
-	"iter"
 	"slices"
 
 	"raftarium/raft"
@@ -152,25 +151,14 @@ func (l *diskLog) at(n int) *raft.Entry {
 	return &l.chunks[l.chunkIndex(n)].entries[l.place(n)]
 }
 
-// each yields the entries in order.
-func (l *diskLog) each() iter.Seq[*raft.Entry] {
-	return func(yield func(*raft.Entry) bool) {
-		for n := range l.n {
-			if !yield(l.at(n)) {
-				return
-			}
-		}
-	}
-}
-
 // all returns a copy of all entries without spare capacity, or nil if there are none.
 func (l *diskLog) all() []raft.Entry {
 	if l.n == 0 {
 		return nil
 	}
-	all := make([]raft.Entry, 0, l.n)
-	for e := range l.each() {
-		all = append(all, *e)
+	all := make([]raft.Entry, l.n)
+	for n := range all {
+		all[n] = *l.at(n)
 	}
 	return all
 }

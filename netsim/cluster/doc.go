@@ -48,12 +48,12 @@
 //   - membership: membership.go, operator.go, changekinds.go, changerequest.go, changewait.go, lastconfig.go
 //   - facts for conditions and tasks: facts.go, facttext.go, committedstore.go, goalfacts.go
 //   - the verdict: progress.go, final.go, culprit.go; limit.go ends a run that needs too much memory
-//   - the observer and its records: observer*.go, output.go, records.go, ledger.go, executions.go,
-//     overwritten.go, decisions.go, counts.go, refusals.go
+//   - the observer and its records: observer*.go, output.go, records.go, executions.go,
+//     overwritten.go, decisions.go, counts.go, takeover.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
 //   - the view: view.go, fillview*.go, refresh.go, viewlog.go, lookup.go, glance.go
 //   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go
-//   - the examples for their answers: example.go, examplesearch.go, exampleelection.go, demorun.go
+//   - the examples for their answers: example.go, examplesearch.go, exampleelection.go, examplerival.go, demorun.go
 //   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go, swap.go
 //   - recordings: playback.go, playback_servers.go, playback_clients.go
 package cluster

@@ -96,8 +96,9 @@ func (w *World) refuseTimer(s *server, t *raft.Timer) {
 //go:noinline
 func (w *World) passToService(s *server, out *raft.Effects) bool {
 	applies := out.Applies
-	if len(applies) > 1 && s.sharesLog {
-		applies = w.applyShared(s, applies)
+	if len(applies) > 1 && s.sharesLog && s.canApplyTogether(&applies[0], &applies[1]) {
+		w.applyTogether(s, applies[0].Entries, applies[1].Entries)
+		applies = applies[2:]
 	}
 	for i := range applies {
 		a := &applies[i]

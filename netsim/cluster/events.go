@@ -11,11 +11,12 @@ import (
 
 // This file is the main loop of a world. It takes the next event from the network, and passes it to the
 // server or the client at which it happens. There are three ways to drive it, and each passes the network's
-// events to executeCurrent:
+// events to executeCurrent. They differ in how they treat a trigger, which is an action that waits for a fact ("when"):
 //
-//	Step   the next event by time, or an action that a "when" has triggered
-//	Take   an event of the caller's choice, for a search of all orders
-//	run    many events by time, as fast as possible
+//	       takes                                     the action of a trigger
+//	Step   the next event by time                    is the next Step
+//	Take   an event of the caller's choice           follows in the same call
+//	run    many events by time, as fast as it can    never happens, so the caller must have no triggers
 //
 // A machine under test may panic. That ends the event and stops this machine, but the world goes on.
 
@@ -72,7 +73,7 @@ func (w *World) Take(c netsim.Choice) {
 // run carries out events until none is due by limit, and then returns true. It returns false
 // after a new violation, the event last, or a panic of a machine. It is faster than repeated
 // Steps, because it defers only one call. It does not watch the facts of "when".
-func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
+func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) (reachedLimit bool) {
 	defer w.recoverEvent()
 	for !w.outOfMemory && w.sim.Next(limit, &w.currentEvent) {
 		w.executeCurrent()
@@ -98,33 +99,30 @@ func (w *World) executeCurrent() {
 		ev.Lose(netsim.LostDown, w.sim.Now())
 	}
 
-	// A clone keeps chunks of the trace alive, and with them each allocation that holds one of their messages. So the
-	// messages of a new chunk get new allocations.
-	beginsTraceChunk := w.event%recordsInChunk == 0 && w.opt.Trace >= 0
-	if beginsTraceChunk && w.cloned {
-		w.renewEffects()
-	}
-
-	// An event has a key or a digest, and the other one is 0.
-	w.beginEvent(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest)
+	w.renewEffectsIfDue()
+	w.beginEvent(ev)
 	w.obs.event(ev)
 	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
 		w.verifyMessage(ev)
 	}
 	w.dispatch(ev)
 
-	hasNewViolation := w.obs.violations < len(w.judge.Violations())
-	if hasNewViolation || len(w.operator.changes) > 0 || w.hasUnseenConfig() { // most events can skip the call
+	if w.needsConclusion() {
 		w.concludeEvent()
 	}
 }
 
-// beginEvent numbers an event, informs the judge and updates the digest. content is a hash of the
-// event's message, timer or action.
-func (w *World) beginEvent(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, content uint64) {
+// beginEvent numbers an event, informs the judge and updates the digest.
+func (w *World) beginEvent(ev *netsim.Event) {
+	now := w.sim.Now()
 	w.event++
-	w.judge.At(at, w.event)
-	w.digest = foldEvent(w.digest, at, kind, node, peer, content)
+	w.judge.At(now, w.event)
+	w.digest = foldEvent(w.digest, now, ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest) // at most one of the two is set
+}
+
+// needsConclusion has one condition for each step of concludeEvent. It saves most events that call.
+func (w *World) needsConclusion() bool {
+	return len(w.operator.changes) > 0 || w.hasUnseenConfig() || w.obs.violations < len(w.judge.Violations())
 }
 
 // concludeEvent handles the membership changes and violations that an event caused.

@@ -2,9 +2,7 @@ package cluster
 
 import (
 	"slices"
-	"time"
 
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -14,18 +12,18 @@ import (
 // exampleGoal describes the example that a question needs.
 type exampleGoal struct {
 	title        string
-	play         attemptFunc
-	needsRestart bool // a proof shows that there is no example unless some server restarts
+	play         attemptFunc // steers a copy of the run towards the goal
+	needsRestart bool        // a proof shows that there is no example unless some server restarts
 }
 
 // example is an attempt that has reached its goal.
 type example struct {
-	search *exampleSearch
-	demo   *Demo // nil if the attempt works only without the random faults of the run
+	search *exampleSearch // the attempt, with its candidate and its votes
+	demo   *Demo          // nil if the attempt works only without the random faults of the run
 
-	// These are zero if all servers are up: see Answer.
-	down      []raft.ID
-	whileDown Decision
+	// These are zero if all servers are up.
+	down      []raft.ID // the servers that are down at the time of the question
+	whileDown Decision  // whether the goal can be reached if they stay down
 }
 
 // findExample returns an example for a goal, or nil. It has no effect on the run.
@@ -57,11 +55,11 @@ func (s *Session) findExampleWithout(stayDown []raft.ID, goal exampleGoal) *exam
 		return nil
 	}
 
-	// Random faults belong to every future of a run, so a Demo must work in spite of them.
-	_, schedule := Plan(nil, Schedule(s.cfg))
-	faults := slices.DeleteFunc(slices.Clone(s.plan.ahead), func(st script.Step) bool { return !st.In(schedule) })
-	if search := s.searchExample(faults, stayDown, goal.play); search != nil && search.replays(s, faults) {
-		return &example{search: search, demo: s.demoOf(search, goal.title)}
+	// Random faults belong to every future of a run, so a Demo must work in spite of them. A user sees only a
+	// replay of its steps, so that replay must give the same run as the search.
+	faults := s.randomFaultsAhead()
+	if search := s.searchExample(faults, stayDown, goal.play); search != nil && search.isReproducible(s, faults) {
+		return &example{search: search, demo: search.demo(goal.title, len(s.Stops()))}
 	}
 
 	// An example without these faults still decides the question.
@@ -83,20 +81,6 @@ func (s *Session) answerYes(question, reason string, found *example) Answer {
 		Votes: found.search.votes, Candidate: s.presentCandidate(found.search),
 		Down: found.down, WhileDown: found.whileDown,
 	}
-}
-
-// demoOf returns the demonstration that a successful attempt has played on a copy of s.
-func (s *Session) demoOf(search *exampleSearch, title string) *Demo {
-	played := search.session
-	sc := played.Scenario()
-	length := played.Now().Duration()
-	if sc.Config.Loss == 0 {
-		sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond
-	} else {
-		// The loss ends at HealAt, which must be after the last step.
-		sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound)
-	}
-	return &Demo{Title: title, Steps: search.steps, Stops: played.Stops()[len(s.Stops()):], Scenario: sc, Digest: played.Digest()}
 }
 
 // presentCandidate returns the candidate of a demonstration if the present logs give it the same

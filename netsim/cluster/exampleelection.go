@@ -11,6 +11,9 @@ import (
 
 // Most examples need a certain server to win an election. This file removes the obstacles, and lets that server time
 // out first. Each function with a boolean result reports whether it has succeeded.
+//
+// search.tactics says how strongly this attempt may interfere. A gentle one changes as little as it can, and later ones
+// also cut links and slow clocks down. Each measure adds a sentence to the caption, which endCaption then shows.
 
 // elect makes a server win an election with its present log.
 func (search *exampleSearch) elect(id raft.ID) bool {
@@ -18,11 +21,11 @@ func (search *exampleSearch) elect(id raft.ID) bool {
 	end := search.session.currentLog(s).End()
 	ballot := search.ballot(id)
 	if len(search.stayDown) > 0 && !ballot.Wins {
-		return false
+		return false // it lacks a majority without the servers that must not restart
 	}
 	search.candidate = id
 	search.votes = votesIn(&ballot)
-	search.noteBallot(id, end, ballot.Granted)
+	search.explainBallot(id, end, ballot.Granted)
 
 	ready := search.prepare(s)
 	if !ready || s.leading() {
@@ -34,28 +37,28 @@ func (search *exampleSearch) elect(id raft.ID) bool {
 	slowsClocks := search.tactics.slowClocks && len(others) > 0
 	if slowsClocks {
 		search.do("clock %s %v", joinIDs(others, " "), netsim.MinDrift)
-		search.addToNote("The other timers are slow.")
+		search.addToCaption("The other timers are slow.")
 	}
 
-	search.note("%s times out and asks for votes.", name(id))
+	search.endCaption("%s times out and asks for votes.", name(id))
 	if won := search.campaign(s, end); !won {
 		return false
 	}
 	if slowsClocks {
 		search.do("clock %s 0%%", joinIDs(others, " "))
 	}
-	search.note("%s has won the election, and leads term %d.", name(id), s.status.Term)
+	search.endCaption("%s has won the election, and leads term %d.", name(id), s.status.Term)
 	return true
 }
 
-// noteBallot explains which votes a candidate can get with a log that has the given end.
-func (search *exampleSearch) noteBallot(id raft.ID, end proof.Position, voters []raft.ID) {
+// explainBallot explains which votes a candidate can get with a log that has the given end.
+func (search *exampleSearch) explainBallot(id raft.ID, end proof.Position, voters []raft.ID) {
 	if end.Index == 0 {
-		search.addToNote("%s has an empty log.", name(id))
+		search.addToCaption("%s has an empty log.", name(id))
 	} else {
-		search.addToNote("The log of %s ends with %v.", name(id), end)
+		search.addToCaption("The log of %s ends with %v.", name(id), end)
 	}
-	search.note("It can get the %s of %s.", byCount(len(voters), "vote", "votes"), names(voters))
+	search.endCaption("It can get the %s of %s.", byCount(len(voters), "vote", "votes"), names(voters))
 }
 
 // connectVoters restores the links for an election. voters includes the candidate.
@@ -65,7 +68,7 @@ func (search *exampleSearch) connectVoters(voters []raft.ID) {
 	omitsSomeServer := len(voters) <= len(nonCandidates)
 	if search.tactics.votersOnly && omitsSomeServer {
 		search.do("partition %s", joinIDs(voters, " "))
-		search.addToNote("The links between %s work again.", names(voters))
+		search.addToCaption("The links between %s work again.", names(voters))
 	} else {
 		search.healLinks()
 	}
@@ -93,7 +96,7 @@ func (search *exampleSearch) prepare(candidate *server) bool {
 	ignoresVoteRequests := func(s *server) bool { return s.up && s.status.Sticky }
 	ready := func() bool { return len(search.serversThat(ignoresVoteRequests)) == 0 }
 	if !ready() {
-		search.addToNote("After the minimum election timeout, the servers answer vote requests.")
+		search.addToCaption("After the minimum election timeout, the servers answer vote requests.")
 	}
 	ok := search.runUntil(2*timing.ElectionMin, ready)
 
@@ -108,7 +111,7 @@ func (search *exampleSearch) endFaults() {
 	if n := session.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
 		search.do("loss 0%%")
 		search.do("reorder 0%%")
-		search.addToNote("Random loss and delay end.")
+		search.addToCaption("Random loss and delay end.")
 	}
 
 	if !search.tactics.gentle {
@@ -116,12 +119,12 @@ func (search *exampleSearch) endFaults() {
 		if search.roundTrip() > 10*fast { // about half of the minimum election timeout
 			search.do("latency %v", fast)
 			search.do("disk %v", fast/10)
-			search.addToNote("Links and disks become fast.")
+			search.addToCaption("Links and disks become fast.")
 		}
 		hasDrift := func(s server) bool { return !s.offNetwork && session.sim.Clock(s.node) != 0 }
 		if slices.ContainsFunc(session.servers, hasDrift) {
 			search.do("clock all 0%%")
-			search.addToNote("All clocks run at normal speed.")
+			search.addToCaption("All clocks run at normal speed.")
 		}
 	}
 
@@ -135,13 +138,22 @@ func (search *exampleSearch) campaign(s *server, end proof.Position) bool {
 	const maxTimeouts = 3 // the first one may only teach it the term of the others
 	for try := 0; try < maxTimeouts && logUnchanged && search.session.leader() == nil; try++ {
 		if try == 1 {
-			search.addToNote("One timeout was not enough.")
+			search.addToCaption("One timeout was not enough.")
 		}
 		search.do("timeout %v", s.id)
-		search.runUntil(2*search.roundTrip(), func() bool {
-			logUnchanged = logUnchanged && (s.leading() || search.session.currentLog(s).End() == end)
-			return search.session.leader() != nil
-		})
+		logUnchanged = search.awaitLeader(s, end)
 	}
 	return logUnchanged && s.leading()
+}
+
+// awaitLeader runs until some server leads, for at most a pre-vote and a vote. It reports whether the candidate's log
+// has had the given end all the time, except as the leader.
+func (search *exampleSearch) awaitLeader(candidate *server, end proof.Position) (logUnchanged bool) {
+	hasItsLog := func() bool { return candidate.leading() || search.session.currentLog(candidate).End() == end }
+	deadline := search.session.Now().Add(2 * search.roundTrip())
+	logUnchanged = hasItsLog()
+	for search.session.leader() == nil && search.step(deadline) {
+		logUnchanged = logUnchanged && hasItsLog()
+	}
+	return logUnchanged
 }

@@ -43,7 +43,7 @@ func (w *World) stateText(f *script.Fact) string {
 		}
 		return text
 	case script.FactLog, script.FactStores:
-		return w.logText(w.serverOfFact(f))
+		return w.logText(w.serverByID(f.Server))
 	case script.FactWaits:
 		if w.Busy(f.Client) {
 			return fmt.Sprintf("C%d waits for a reply", f.Client)
@@ -58,7 +58,7 @@ func (w *World) stateText(f *script.Fact) string {
 	}
 
 	// The remaining facts are about the state of one server.
-	switch s := w.serverOfFact(f); {
+	switch s := w.serverByID(f.Server); {
 	case s.offNetwork:
 		return name(s.id) + " is not in the cluster"
 	case !s.up:

@@ -21,7 +21,7 @@ func (o *observer) appendServerViews(views []ServerView, config *raft.Config) []
 		if s.offNetwork {
 			continue
 		}
-		views = extendReusing(views)
+		views = extendByOne(views)
 		shown := &views[len(views)-1]
 		o.viewServer(s, shown)
 		if w.rules.bug != "" {
@@ -38,7 +38,6 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	v.ID = s.id
 	v.Up = s.up
 	v.Paused = w.sim.Paused(s.node)
-	v.Failed = s.failed
 
 	v.Durable = s.disk.last()
 	v.Writing = len(s.saves)
@@ -69,8 +68,9 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	}
 
 	if s.up {
-		o.viewMachines(s, v)
+		v.Failed = o.viewMachines(s, v)
 	} else {
+		v.Failed = s.failed
 		o.viewCrashed(s, v)
 	}
 }
@@ -80,43 +80,41 @@ func viewTimer(sim *netsim.Sim, s *server, key raft.TimerKey) TimerView {
 	return TimerView{Running: running, Left: left, Total: total}
 }
 
-// viewMachines fills in the status of a running server's node and service.
-func (o *observer) viewMachines(s *server, v *ServerView) {
+// viewMachines fills in the status of a running server's node and service. It returns the text of a panic, or "".
+func (o *observer) viewMachines(s *server, v *ServerView) (failure string) {
 	// NoLog asks Inspect to leave out the log. If the log is available in pieces, joining them here is cheaper.
 	pieces := o.w.piecesOf(s)
 	v.Raft.NoLog = pieces != nil
-	v.Failed = callMachine("Inspect", func() {
+	failure = callMachine("Inspect", func() {
 		s.raft.Inspect(&v.Raft)
 		s.kv.Inspect(&v.KV)
 	})
-	v.Raft.NoLog = false
+	v.Raft.NoLog = false // a finished view always has the log
 
-	if v.Failed != "" { // a machine has panicked, and may have filled in only a part
+	if failure != "" { // a machine has panicked, and may have filled in only a part
 		v.Raft.Reset()
 		v.KV.Reset()
 	} else if pieces != nil {
 		v.Raft.Log = v.log.join(pieces)
 	}
+	return failure
 }
 
 // viewCrashed fills in the status of a server that is down, which is that of its disk.
 func (o *observer) viewCrashed(s *server, v *ServerView) {
-	// The view keeps its own lists, because a later Inspect overwrites their elements.
-	votes := v.Raft.Votes[:0]
-	preVotes := v.Raft.PreVotes[:0]
-	peers := v.Raft.Peers[:0]
-
+	st := s.status
+	st.NoLog = false
 	if pieces := o.w.piecesOf(s); pieces != nil {
-		v.Raft = s.status
-		v.Raft.Log = v.log.join(pieces)
-		v.Raft.NoLog = false
+		st.Log = v.log.join(pieces)
 	} else {
-		v.Raft = *s.statusWithLog()
+		st.Log = s.statusWithLog().Log
 	}
 
-	v.Raft.Votes = append(votes, s.status.Votes...)
-	v.Raft.PreVotes = append(preVotes, s.status.PreVotes...)
-	v.Raft.Peers = append(peers, s.status.Peers...)
+	// A disk has no votes of others and no peers. The view keeps the memory of these lists for later frames.
+	st.Votes = v.Raft.Votes[:0]
+	st.PreVotes = v.Raft.PreVotes[:0]
+	st.Peers = v.Raft.Peers[:0]
+	v.Raft = st
 	v.KV.Reset()
 }
 
@@ -157,7 +155,7 @@ func (o *observer) viewQuorum(servers []ServerView, leader *ServerView) {
 func (o *observer) hasQuorum(s *server, reached liveness.Set) bool {
 	c := &s.status.Config
 	if len(c.Voters) == 0 {
-		c = &o.w.leaderlessConfig
+		c = &o.w.lastKnownConfig
 	}
 	reachesMajorityOf := func(voters []raft.ID) bool {
 		n := 0

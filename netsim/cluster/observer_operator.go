@@ -13,7 +13,7 @@ func (o *observer) changeStage(r *changeRequest, leader *server, stage narration
 		return
 	}
 	w := o.w
-	c := narration.Change{Event: r.event, Noun: r.noun, IDs: r.ids, Stage: stage, Reason: r.timeoutReason, Index: r.index, Config: w.config()}
+	c := narration.Change{Event: r.event, Noun: r.kind.noun, IDs: r.ids, Stage: stage, Reason: r.timeoutReason, Index: r.index, Config: w.config()}
 	if leader != nil {
 		c.Leader = leader.id
 		c.Term = leader.status.Term
@@ -28,7 +28,7 @@ func (o *observer) changeStage(r *changeRequest, leader *server, stage narration
 			c.Index = 0 // the entry of an earlier attempt may be overwritten
 		}
 	case narration.Completed:
-		if r.succeeded { // its leader may have stepped down, and left only an old leader that knows nothing of it
+		if r.state == changeSucceeded { // its leader may have stepped down, and left only an old leader that knows nothing of it
 			c.Config = &r.want
 		}
 	}

@@ -21,7 +21,8 @@ func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
 	if call == nil {
 		return
 	}
-	if ev.Why() == netsim.LostDropped && call.via == raft.None {
+	willRetry := call.via == raft.None // an operation for a named server, as in "put c1 x A via s2", has only one try
+	if ev.Why() == netsim.LostDropped && willRetry {
 		o.lostReply = LostReply{Event: o.w.event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op, Index: r.Index}
 	}
 	if o.narrator != nil {
@@ -30,17 +31,19 @@ func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
 }
 
 // performed reports that a service has applied a command. Each server applies it, but only the first one counts.
-// The world raises w.committed after that server's calls, so only they have an index above it.
-func (o *observer) performed(s *server, p *kv.Performed) {
+func (o *observer) performed(s *server, p *kv.Performed, isFirstServer bool) {
 	if o.narrator != nil {
 		o.keepExecution(s, p)
 		o.keepDeviation(s, p)
 	}
+	if !isFirstServer {
+		return
+	}
 
 	concernsSession := p.Duplicate || p.Expired || p.Ended != 0
 	mayBeRetry := p.Seq == o.lostReply.Seq // recordExecution also compares the client
-	if p.Index <= o.w.committed || (!concernsSession && !mayBeRetry) {
-		return
+	if !concernsSession && !mayBeRetry {
+		return // an ordinary command
 	}
 
 	if p.Duplicate {

@@ -9,7 +9,12 @@ import "raftarium/raft"
 func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
 		o.narrator.Delivery(s.forNarration(), from, m)
-		o.beginDecision(s, from, m)
+		if o.needsDecision(m) { // the facts must be read now, and endDecision adds the answer after the step
+			d := o.decisions.add()
+			*d = RequestDecision{Event: o.w.event, Request: o.w.currentEvent.Number, From: from}
+			o.readFacts(d, s, m)
+			o.openRequest = m
+		}
 	}
 }
 
@@ -38,8 +43,19 @@ func (o *observer) status(s *server) {
 func (o *observer) narrateStep(s *server) {
 	o.narrator.Status(s.forNarration())
 	o.keepTakeover(s)
-	if o.decisions.open != nil {
-		o.endDecision(s)
+	if o.openRequest != nil {
+		o.endDecision(s, o.w.raftOut.Sends)
+	}
+}
+
+// endDecision adds the answer to the newest decision. sends are those of the receiver's first step in this event.
+func (o *observer) endDecision(s *server, sends []raft.Send) {
+	request := o.openRequest
+	o.openRequest = nil
+	d := o.decisions.at(0)
+	if d.Event == o.w.event && d.Server == s.id { // otherwise the receiver was stopped in its step, and this is a later one
+		d.readAnswer(request, sends)
+		o.refusals.update(d, s.status.Term, o.w.rules.without)
 	}
 }
 

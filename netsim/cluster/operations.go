@@ -45,10 +45,13 @@ func (w *World) Busy(id kv.ClientID) bool {
 	return len(c.outstanding) > 0 || len(c.queue) > 0
 }
 
-// invoke queues an operation for a client, and starts it if the window has room.
-func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
+// invoke gives a client the operation of an action. busy means that its window is full, so the operation has to wait.
+func (w *World) invoke(c *client, op kv.Op, via raft.ID) (busy bool) {
+	busy = len(c.outstanding) >= w.window()
+	w.obs.invoking(c, op, busy)
 	c.queue = append(c.queue, operation{op: op, route: route{via: via}})
 	w.wakeClient(c)
+	return busy
 }
 
 // wakeClients starts the next operations of all active clients.

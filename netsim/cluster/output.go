@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -24,7 +25,12 @@ func (w *World) Stats() Stats {
 // Notes returns the narration from the given note on, and the number of the next note. Notes are
 // numbered from 0 over the whole run; only the newest ones are kept. The slice is valid until the
 // next event.
-func (w *World) Notes(from int) ([]Note, int) { return w.obs.notes(from) }
+func (w *World) Notes(from int) ([]Note, int) {
+	if w.obs.narrator == nil {
+		return nil, 0
+	}
+	return w.obs.notebook.Since(from), w.obs.notebook.Next()
+}
 
 // Trace returns the record of an event, if it is still kept.
 func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.trace.get(id) }
@@ -50,7 +56,13 @@ func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 // KeepLast drops the trace and the narration of all but the given number of last events. Use it
 // on clones that are kept for a return to their time: they hold less memory then. For the
 // events before, clone an earlier one of them and run it up to this time.
-func (w *World) KeepLast(events int) { w.obs.keepLast(max(events, 0)) }
+func (w *World) KeepLast(events int) {
+	events = max(events, 0)
+	w.obs.trace.keep(events)
+	if w.obs.narrator != nil {
+		w.obs.notebook.Keep(w.event + 1 - min(w.event, netsim.EventID(events)))
+	}
+}
 
 // Completion is a finished operation of a client.
 type Completion struct {
@@ -73,3 +85,9 @@ func (w *World) TakeCompleted() []Completion {
 // Transitions counts the changes of role and term on all servers. A caller that samples views misses
 // no such change if it takes one whenever this number grows.
 func (w *World) Transitions() uint64 { return w.obs.transitions }
+
+// LongestPause returns the longest timer that a client has set in this run, if it exceeds the timeout
+// of [kv.DefaultClientTiming] by more than a quarter, and otherwise 0. It ignores a client that declares
+// rules, like that of package kv/client. The bounds of progress depend on the time between requests, and
+// not on this value: see [check.Judge.LongestRetryPause].
+func (w *World) LongestPause() time.Duration { return w.longestPause }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"slices"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/raft"
 )
@@ -26,9 +25,10 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	out.Sends = out.Sends[:0]
 
 	if remarks.Synced > s.durable {
-		// The write that ends now may include the saves of this step, so they must be requested first.
+		// The write that ends now may include the saves of this step, so they must be requested first. If the
+		// step has Save 7 and Synced is 7, the caller would request that save only after it had become durable.
 		if valid := w.saveAndSetTimers(s, out); !valid {
-			return
+			return // the server has been stopped for a save or a timer that breaks the contract
 		}
 		out.Saves = out.Saves[:0]
 		out.Timers = out.Timers[:0]
@@ -45,14 +45,15 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 // those that the network has duplicated, in increasing order.
 func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies []int) {
 	for i, snd := range sends {
-		send := (*netsim.Sim).SendRecorded
-		if len(copies) > 0 && copies[0] == i {
-			send = (*netsim.Sim).SendRecordedCopy
-			copies = copies[1:]
-		}
-		latency, lostAfter := player.Flight(snd.Msg)
+		to := serverNode(snd.To)
 		digest := uint64(snd.Msg.MessageTerm())
-		send(w.sim, s.node, serverNode(snd.To), snd.Msg, digest, w.event, latency, lostAfter)
+		latency, lostAfter := player.Flight(snd.Msg)
+		if len(copies) > 0 && copies[0] == i {
+			copies = copies[1:]
+			w.sim.SendRecordedCopy(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
+		} else {
+			w.sim.SendRecorded(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
+		}
 	}
 }
 

@@ -13,6 +13,8 @@ import (
 // To find the steps in which a switched-off rule matters, the world runs a comparison machine: a copy of
 // a machine in which that rule is on again. Both handle the same event. If their effects or states differ,
 // the rule made the difference. Options.Twins and Options.Compare ask for this.
+//
+// A rule is off either because the user has said so (rules.without), or in secret, as a seeded bug (rules.bug).
 
 // ruleRerun has the settings and the results of these second runs of a step. It sees the world only through a stepIn.
 type ruleRerun struct {
@@ -41,7 +43,11 @@ func (r *ruleRerun) clone() ruleRerun {
 func (r *ruleRerun) active() bool { return r.twins || r.selects != nil }
 
 // comparedRules returns the switched-off rules that need a comparison machine in the current event.
-func (r *ruleRerun) comparedRules(in stepIn) []string {
+func (r *ruleRerun) comparedRules(in stepIn, ev any) []string {
+	switch ev.(type) {
+	case *raft.SetRules, *kv.SetRules:
+		return nil // the rules of the two machines differ by design
+	}
 	switch {
 	case r.twins:
 		return []string{in.rules.bug}
@@ -68,54 +74,80 @@ func (r *ruleRerun) record(in stepIn, rule string) {
 	}
 }
 
-// stepAndCompare steps a machine and its comparison machines, and records the differences.
-//
-// stepCopy creates and steps a comparison machine without the given rules. step steps the machine itself.
-// same resets the rules of a comparison machine to those of the machine, and compares the two.
-func stepAndCompare[M, E any](r *ruleRerun, in stepIn, stepCopy func(without []string, want *E) M, step func(), same func(other M, want *E) bool) {
-	rules := r.comparedRules(in)
-	copies := make([]M, len(rules))
-	wants := make([]E, len(rules))
+// machine is a node, a service or a client. M is its own type.
+type machine[M, Event, Effects any] interface {
+	Step(Event, *Effects)
+	Clone() M
+	AppendState([]byte) []byte
+}
+
+// stepAndCompare steps m and its comparison machines, and records the differences. create makes a new machine of that
+// kind, and setRules the event that tells it which rules are off.
+func stepAndCompare[M machine[M, Event, Effects], Event, Effects any](
+	r *ruleRerun, in stepIn, m M, ev Event, out *Effects,
+	create func() M, setRules func(off []string) Event, sameEffects func(a, b *Effects) bool,
+) {
+	rules := r.comparedRules(in, ev)
+	others := make([]M, len(rules))
+	effects := make([]Effects, len(rules))
 	for i, rule := range rules {
-		copies[i] = stepCopy(in.rules.allOffExcept(rule), &wants[i])
+		off := in.rules.allOffExcept(rule)
+		if start, isStart := startWithout(ev, off).(Event); isStart {
+			others[i] = create()
+			others[i].Step(start, &effects[i])
+		} else {
+			others[i] = m.Clone()
+			others[i].Step(setRules(off), &effects[i])
+			others[i].Step(ev, &effects[i])
+		}
 	}
 
-	step()
+	m.Step(ev, out)
 	for i, rule := range rules {
-		if !same(copies[i], &wants[i]) {
+		others[i].Step(setRules(in.rules.allOff()), new(Effects)) // the rules are part of the state
+		if !sameEffects(&effects[i], out) || !r.sameState(others[i], m) {
 			r.record(in, rule)
 		}
 	}
 }
 
-// The event SetRules is not compared, because the rules of the two machines differ by design.
+// startWithout returns a copy of a start event in which the given rules are off. For other events, it returns nil.
+func startWithout(ev any, off []string) any {
+	switch ev := ev.(type) {
+	case *raft.Start:
+		start := *ev
+		start.Without = off
+		return &start
+	case *kv.ServerStart:
+		start := *ev
+		start.Without = off
+		return &start
+	case *kv.ClientStart:
+		start := *ev
+		start.Without = off
+		return &start
+	}
+	return nil
+}
 
 // stepRaft steps a node and its comparison machines. A Raft without rules has none: its clones may be slow.
 func (r *ruleRerun) stepRaft(in stepIn, m raft.Machine, ev raft.Event, out *raft.Effects) {
-	if _, setsRules := ev.(*raft.SetRules); setsRules || len(in.code.Raft.Rules) == 0 {
+	if len(in.code.Raft.Rules) == 0 {
 		m.Step(ev, out)
 		return
 	}
+	setRules := func(off []string) raft.Event { return &raft.SetRules{Without: off} }
+	stepAndCompare(r, in, m, ev, out, in.code.Raft.New, setRules, sameRaftEffects)
+}
 
-	stepCopy := func(without []string, want *raft.Effects) raft.Machine {
-		if start, isStart := ev.(*raft.Start); isStart {
-			other := in.code.Raft.New()
-			withRule := *start
-			withRule.Without = without
-			other.Step(&withRule, want)
-			return other
-		}
-		other := m.Clone()
-		other.Step(&raft.SetRules{Without: without}, want)
-		other.Step(ev, want)
-		return other
-	}
-	step := func() { m.Step(ev, out) }
-	same := func(other raft.Machine, want *raft.Effects) bool {
-		other.Step(&raft.SetRules{Without: in.rules.allOff()}, new(raft.Effects))
-		return sameEffects(want, out) && r.sameState(other, m)
-	}
-	stepAndCompare(r, in, stepCopy, step, same)
+func (r *ruleRerun) stepService(in stepIn, m kv.Server, ev kv.ServerEvent, out *kv.ServerEffects) {
+	setRules := func(off []string) kv.ServerEvent { return &kv.SetRules{Without: off} }
+	stepAndCompare(r, in, m, ev, out, in.code.Server.New, setRules, sameServiceEffects)
+}
+
+func (r *ruleRerun) stepClient(in stepIn, m kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
+	setRules := func(off []string) kv.ClientEvent { return &kv.SetRules{Without: off} }
+	stepAndCompare(r, in, m, ev, out, in.code.Client.New, setRules, sameClientEffects)
 }
 
 // sameState reports whether two machines are in the same state. A state has the whole log, so this reuses its memory.
@@ -125,8 +157,8 @@ func (r *ruleRerun) sameState(a, b interface{ AppendState([]byte) []byte }) bool
 	return bytes.Equal(r.states[0], r.states[1])
 }
 
-// sameEffects reports whether the effects of two nodes are equal.
-func sameEffects(a, b *raft.Effects) bool {
+// sameRaftEffects and the next two functions name each list, because effects also hold reused memory.
+func sameRaftEffects(a, b *raft.Effects) bool {
 	return equalEffects(a.Saves, b.Saves) &&
 		equalEffects(a.Timers, b.Timers) &&
 		equalEffects(a.Applies, b.Applies) &&
@@ -134,69 +166,19 @@ func sameEffects(a, b *raft.Effects) bool {
 		slices.EqualFunc(a.Sends, b.Sends, sameSend)
 }
 
+func sameServiceEffects(a, b *kv.ServerEffects) bool {
+	return equalEffects(a.Proposals, b.Proposals) && equalEffects(a.Reads, b.Reads) && equalEffects(a.Replies, b.Replies) &&
+		equalEffects(a.Performed, b.Performed) && equalEffects(a.Compacts, b.Compacts) && a.Refused == b.Refused
+}
+
+func sameClientEffects(a, b *kv.ClientEffects) bool {
+	return equalEffects(a.Timers, b.Timers) && equalEffects(a.Sends, b.Sends) && equalEffects(a.Done, b.Done)
+}
+
 // sameSend reports whether two sends are equal. It compares their messages by their encodings.
 func sameSend(a, b raft.Send) bool {
 	return a.After == b.After && a.To == b.To && a.Msg.Kind() == b.Msg.Kind() &&
 		bytes.Equal(a.Msg.AppendTo(nil), b.Msg.AppendTo(nil))
-}
-
-// stepService is stepRaft for the service.
-func (r *ruleRerun) stepService(in stepIn, m kv.Server, ev kv.ServerEvent, out *kv.ServerEffects) {
-	if _, setsRules := ev.(*kv.SetRules); setsRules {
-		m.Step(ev, out)
-		return
-	}
-
-	stepCopy := func(without []string, want *kv.ServerEffects) kv.Server {
-		if start, isStart := ev.(*kv.ServerStart); isStart {
-			other := in.code.Server.New()
-			withRule := *start
-			withRule.Without = without
-			other.Step(&withRule, want)
-			return other
-		}
-		other := m.Clone()
-		other.Step(&kv.SetRules{Without: without}, want)
-		other.Step(ev, want)
-		return other
-	}
-	step := func() { m.Step(ev, out) }
-	same := func(other kv.Server, want *kv.ServerEffects) bool {
-		other.Step(&kv.SetRules{Without: in.rules.allOff()}, new(kv.ServerEffects))
-		return equalEffects(want.Proposals, out.Proposals) && equalEffects(want.Reads, out.Reads) && equalEffects(want.Replies, out.Replies) &&
-			equalEffects(want.Performed, out.Performed) && equalEffects(want.Compacts, out.Compacts) && want.Refused == out.Refused &&
-			r.sameState(other, m)
-	}
-	stepAndCompare(r, in, stepCopy, step, same)
-}
-
-// stepClient is stepRaft for a client.
-func (r *ruleRerun) stepClient(in stepIn, m kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
-	if _, setsRules := ev.(*kv.SetRules); setsRules {
-		m.Step(ev, out)
-		return
-	}
-
-	stepCopy := func(without []string, want *kv.ClientEffects) kv.Client {
-		if start, isStart := ev.(*kv.ClientStart); isStart {
-			other := in.code.Client.New()
-			withRule := *start
-			withRule.Without = without
-			other.Step(&withRule, want)
-			return other
-		}
-		other := m.Clone()
-		other.Step(&kv.SetRules{Without: without}, want)
-		other.Step(ev, want)
-		return other
-	}
-	step := func() { m.Step(ev, out) }
-	same := func(other kv.Client, want *kv.ClientEffects) bool {
-		other.Step(&kv.SetRules{Without: in.rules.allOff()}, new(kv.ClientEffects))
-		return equalEffects(want.Timers, out.Timers) && equalEffects(want.Sends, out.Sends) && equalEffects(want.Done, out.Done) &&
-			r.sameState(other, m)
-	}
-	stepAndCompare(r, in, stepCopy, step, same)
 }
 
 // equalEffects reports whether two lists of effects are deeply equal.

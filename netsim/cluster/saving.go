@@ -180,8 +180,8 @@ func (w *World) releaseAnswers(s *server) {
 	}
 }
 
-// extendByOne extends a list by one element, which the caller must overwrite. This avoids the copy
-// that append makes.
+// extendByOne extends a list by one element, which the caller must overwrite. Unlike append, it makes no copy, and
+// keeps an element that was there before. So a view can reuse the lists inside that element.
 func extendByOne[T any](list []T) []T {
 	if n := len(list); n < cap(list) {
 		return list[:n+1]

@@ -46,31 +46,24 @@ func Schedule(cfg script.Config) []script.Step {
 		steps = append(steps, drawFamily(cfg, f, uint64(i), heal)...)
 	}
 
+	all := script.Target{All: true}
 	add := func(a script.Action) { steps = append(steps, script.Step{At: heal, Action: a}) }
 	if len(cfg.Faults) > 0 {
 		add(script.Heal{})
-		add(script.Resume{Servers: script.Target{All: true}})
-		add(script.Restart{Servers: script.Target{All: true}})
+		add(script.Resume{Servers: all})
+		add(script.Restart{Servers: all})
 	}
-	for _, a := range repairActions(cfg) {
-		add(a)
+	if slices.Contains(cfg.Faults, script.FaultDisk) {
+		add(script.Free{Servers: all})
+		add(script.Disk{Write: cfg.Disk})
+	}
+	if slices.Contains(cfg.Faults, script.FaultClock) {
+		add(script.Clock{Servers: all})
 	}
 	if cfg.Loss > 0 {
 		add(script.Loss{})
 	}
 	return steps
-}
-
-// repairActions returns the actions that end the faults of disks and clocks.
-func repairActions(cfg script.Config) (list []script.Action) {
-	all := script.Target{All: true}
-	if slices.Contains(cfg.Faults, script.FaultDisk) {
-		list = append(list, script.Free{Servers: all}, script.Disk{Write: cfg.Disk})
-	}
-	if slices.Contains(cfg.Faults, script.FaultClock) {
-		list = append(list, script.Clock{Servers: all})
-	}
-	return list
 }
 
 // drawFamily draws the faults of one family, such as crashes, up to the time end. position is that of the

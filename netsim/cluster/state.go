@@ -85,8 +85,8 @@ func (s *server) appendState(b []byte) []byte {
 	snapshot(s.disk.snapshot)
 	data(s.disk.extra)
 	number(uint64(s.disk.log.len()))
-	for e := range s.disk.log.each() {
-		b = e.AppendTo(b)
+	for n := range s.disk.log.len() {
+		b = s.disk.log.at(n).AppendTo(b)
 	}
 
 	// The saves that the node has yet to learn of.

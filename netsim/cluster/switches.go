@@ -59,3 +59,10 @@ func (s *switches) allOff() []string {
 func (s *switches) allOffExcept(rule string) []string {
 	return slices.DeleteFunc(slices.Clone(s.allOff()), func(name string) bool { return name == rule })
 }
+
+func (s *switches) declares(rule string) bool { return slices.Contains(s.declared, rule) }
+
+// isOn reports whether the code has a rule, and neither the user nor a seeded bug has switched it off.
+func (s *switches) isOn(rule string) bool {
+	return s.declares(rule) && rule != s.bug && !slices.Contains(s.without, rule)
+}

@@ -52,16 +52,13 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 		}
 	}
 
-	n := 0
-	for len(file) > 0 {
+	for intact := 0; ; intact++ {
 		rest, ok := readRecord(file)
 		if !ok {
-			break
+			return intact
 		}
 		file = rest
-		n++
 	}
-	return n
 }
 
 // recordHeaderSize is the size of a record's header: the length of the body, and its checksum, which
