@@ -63,7 +63,7 @@ func (r *Run) SeekNotable(forward bool) {
 		return
 	}
 	// No computed event is notable, so compute new ones up to the first that is.
-	r.beginSeek(target{Moment: afterAllEventsAt(f.Until().Add(notableWithin)), notable: f.End().Events + 1})
+	r.beginSeek(r.head, target{Moment: afterAllEventsAt(f.Until().Add(notableWithin)), notable: f.End().Events + 1})
 }
 
 // Switch makes a future current, and seeks the time of the playhead in it, or its end.

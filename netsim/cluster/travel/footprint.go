@@ -25,7 +25,7 @@ func (t *trail) bytes() int { return int(t.from * 2 / 3) }
 // lastEventKeptAlive estimates the last event whose entries a checkpoint keeps from the garbage collector.
 // It shares lists with its original, which continues to fill their spare capacity.
 func (c *checkpoint) lastEventKeptAlive() netsim.EventID {
-	spareCapacity := c.event()/4 + 16*keepEvery // append grows a long list by about a quarter
+	spareCapacity := c.event()/4 + 16*lastingEvery // append grows a long list by about a quarter
 	return min(c.trail.to, c.event()+spareCapacity)
 }
 

@@ -15,9 +15,9 @@ import (
 const (
 	// compareUntil is the last event at which the whole state of a clone is compared with its
 	// original. The cost grows with the logs; later clones are checked by their events only.
-	compareUntil = 4 * keepEvery
+	compareUntil = 4 * lastingEvery
 	// cloneTestEvent is the event after which testClone runs. The first checkpoint is then nearEvery events old.
-	cloneTestEvent = keepEvery + nearEvery
+	cloneTestEvent = lastingEvery + nearEvery
 
 	// A Clone works by replay if slowClones checkpoints in a row each take more than slowClone,
 	// plus slowPerEvent for each event of the run. A copy of all logs is several times faster.
@@ -28,60 +28,51 @@ const (
 
 // health records the defects of the machines that affect time travel.
 type health struct {
-	badClone    string         // the reason why the run has no checkpoints, or ""
+	trouble     string         // the message for the user; once it is set, the run has no checkpoints
 	diverged    netsim.EventID // first event that differed between two runs from the start, or 0
 	cloneTested bool           // testClone has run
 	slow        int            // number of slow clones in a row
 }
 
-// journalOnly reports whether the run has given up checkpoints, so that it replays from the start.
-func (h *health) journalOnly() bool { return h.badClone != "" }
+func (h *health) allowsClones() bool { return h.trouble == "" }
+
+// trusts reports whether a cursor may continue.
+func (h *health) trusts(c *cursor) bool { return h.allowsClones() || !c.touchedByClone() }
 
 // Trouble describes a defect of the machines that affects time travel, or returns "".
-func (r *Run) Trouble() string {
-	switch {
-	case r.diverged != 0:
-		return fmt.Sprintf("A machine is not deterministic: the replay diverged at event %d. "+
-			"Look for map order, the wall clock, random numbers and global variables.", r.diverged)
-	case r.journalOnly():
-		return r.badClone + ". Time travel now replays the journal from the start, which is slower."
-	}
-	return ""
-}
+func (r *Run) Trouble() string { return r.health.trouble }
 
 // giveUpCheckpoints also drops the cached notes, because a wrong clone may have computed them.
-func (r *Run) giveUpCheckpoints(reason string) {
-	r.badClone = reason
+func (r *Run) giveUpCheckpoints(trouble string) {
+	r.health.trouble = trouble
 	r.nearby = nil
-	clear(r.notes)
+	clear(r.feed.notes)
 	for _, f := range r.futures {
 		f.checkpoints = nil
 	}
 }
 
+const replaysJournal = ". Time travel now replays the journal from the start, which is slower."
+
 func (r *Run) wrongClone(event netsim.EventID) {
-	r.giveUpCheckpoints(fmt.Sprintf("A machine's Clone returns a wrong copy: it differs from the original at event %d", event))
+	const text = "A machine's Clone returns a wrong copy: it differs from the original at event %d"
+	r.giveUpCheckpoints(fmt.Sprintf(text+replaysJournal, event))
 }
 
-// handleMismatch finds the defect behind a replayed event that differs from its first computation. The
-// cursor c has just replayed the event, and f has its first mark.
+// blameMismatch names the defect behind a replayed event that differs from its first computation.
 //
-// If a clone took part in either computation, Clone gets the blame, and the run replays from the start.
-// Only if neither had a clone is the machine proved not to be deterministic.
-func (r *Run) handleMismatch(c *cursor, f *Future, replayed mark) {
-	event := c.session.Events()
-	cloneTookPart := c.touchedByClone() || f.dependsOnClone(event)
-	isEarliest := r.diverged == 0 || event < r.diverged
+// If a clone took part in either computation, Clone is only a suspect, so a known defect stands. A mismatch
+// without clones is a proof. For example, a machine reads the wall clock, and a replay from a checkpoint differs.
+// Clone gets the blame, and the run replays from the start. That differs too, which corrects the message.
+func (r *Run) blameMismatch(event netsim.EventID, cloneTookPart bool) {
+	isEarliest := r.health.diverged == 0 || event < r.health.diverged
 	switch {
-	case cloneTookPart && !r.journalOnly():
+	case cloneTookPart && r.health.allowsClones():
 		r.wrongClone(event)
 	case !cloneTookPart && isEarliest:
-		r.diverged = event
-		r.wrongClone(event) // the checkpoints belong to another run; Trouble reports only the divergence
-	}
-
-	if !c.touchedByClone() {
-		*f.markOf(event) = replayed // this cursor continues, so its events count from now on
+		r.health.diverged = event
+		r.giveUpCheckpoints(fmt.Sprintf("A machine is not deterministic: the replay diverged at event %d. "+
+			"Look for map order, the wall clock, random numbers and global variables.", event))
 	}
 }
 
@@ -108,22 +99,21 @@ func fingerprint(s *cluster.Session) uint64 {
 // testClone replays some events from the first checkpoint, once. So a wrong Clone shows before a clone
 // computes new events, which have no marks to compare with.
 func (r *Run) testClone(f *Future) {
-	if r.cloneTested {
+	if r.health.cloneTested {
 		return
 	}
-	first := r.latestCheckpoint(f, func(s *cluster.Session) bool { return s.Events() <= keepEvery })
+	first := r.latestCheckpoint(f, func(s *cluster.Session) bool { return s.Events() <= lastingEvery })
 	if first == nil {
 		return
 	}
-	r.cloneTested = true
+	r.health.cloneTested = true
 
 	c := r.restore(f, first)
 	if !c.isClone {
 		return // restore has found a wrong fingerprint, and has called wrongClone
 	}
 	t := eventTarget(min(first.event()+nearEvery, f.End().Events))
-	budget := unlimited
-	r.drive(c, &t, &budget) // calls handleMismatch for an event that differs
+	r.drive(c, &t, new(unlimited)) // calls blameMismatch for an event that differs
 }
 
 // timedClone clones a session, and falls back to the journal if clones are as slow as a replay.
@@ -134,13 +124,14 @@ func (r *Run) timedClone(s *cluster.Session) *cluster.Session {
 	start := r.opt.Clock()
 	c := s.Checkpoint()
 	if r.opt.Clock()-start <= slowClone+slowPerEvent*time.Duration(s.Events()) {
-		r.slow = 0
+		r.health.slow = 0
 		return c
 	}
 
-	r.slow++
-	if r.slow == slowClones {
-		r.giveUpCheckpoints("A machine's Clone is too slow for checkpoints: it seems to replay its events instead of copying its state")
+	r.health.slow++
+	if r.health.slow == slowClones {
+		r.giveUpCheckpoints("A machine's Clone is too slow for checkpoints: " +
+			"it seems to replay its events instead of copying its state" + replaysJournal)
 	}
 	return c
 }

@@ -58,7 +58,7 @@ func TestABadCloneFallsBackToTheJournal(t *testing.T) {
 			r := openWith(t, faultyCode(c.clone, new(false)), "for 0", Options{Clock: func() time.Duration { return clock }})
 			play(r, 16*second)
 			// No event is replayed here, so that none can reveal the defect.
-			r.SeekEvent(5 * keepEvery)
+			r.SeekEvent(5 * lastingEvery)
 			act(t, r, "crash s1")
 			equal(t, "new future", goTo(r, 16*second), straight(t, r.Scenario(), 16*second))
 			equal(t, "past", goTo(r, 4*second), straight(t, r.Scenario(), 4*second))

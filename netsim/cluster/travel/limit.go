@@ -21,3 +21,12 @@ func (r *Run) clampToLimit(m Moment) Moment {
 	}
 	return m
 }
+
+// clampToRun returns m, or the last moment that the machines can compute if that is earlier.
+func (r *Run) clampToRun(m Moment) Moment {
+	m.At = min(m.At, lastTime)
+	if r.Recorded() {
+		return m.atMost(r.opt.Recording)
+	}
+	return m
+}

@@ -22,12 +22,9 @@ func (f *Future) lastMarked() netsim.EventID { return f.fork.Events + netsim.Eve
 func (f *Future) markOf(event netsim.EventID) *mark { return &f.marks[event-f.firstMarked()] }
 
 // record handles the event that a cursor has just computed. It adds the mark of a new event to
-// f, and compares that of a known one.
-func (r *Run) record(c *cursor, f *Future) mark {
-	notes, next := c.session.Notes(c.nextNote)
-	c.nextNote = next
-	c.eventAt = c.session.Now()
-
+// its future, and compares that of a known one.
+func (r *Run) record(c *cursor) mark {
+	notes := c.finishEvent()
 	digest := c.session.Digest()
 	m := mark(digest^digest>>48) &^ markFlags
 	for i := range notes {
@@ -38,10 +35,13 @@ func (r *Run) record(c *cursor, f *Future) mark {
 	}
 
 	event := c.session.Events()
-	owner := f.owner(event)
+	owner := c.future.owner(event)
 	if isReplay := event <= owner.lastMarked(); isReplay {
 		if *owner.markOf(event) != m {
-			r.handleMismatch(c, owner, m)
+			r.blameMismatch(event, c.touchedByClone() || owner.dependsOnClone(event))
+			if !c.touchedByClone() {
+				*owner.markOf(event) = m // this cursor continues, so its events count from now on
+			}
 		}
 		return m
 	}

@@ -23,7 +23,7 @@ type Replay struct {
 func (r *Run) Replay(old *Replay, f *Future, before func(*cluster.Session) bool) *Replay {
 	from := r.latestCheckpoint(f, func(s *cluster.Session) bool { return s.Events()%ReplayUnit == 0 && before(s) })
 	if old != nil && old.follows(f) {
-		distrusted := old.isClone && r.journalOnly()
+		distrusted := old.isClone && !r.health.allowsClones()
 		checkpointIsNearer := from != nil && from.session.Events() > old.Events()+nearEvery
 		if !distrusted && before(old.Session) && !checkpointIsNearer {
 			return old
@@ -43,3 +43,10 @@ func (p *Replay) follows(f *Future) bool {
 
 // Recorded reports whether the run plays back a recording.
 func (r *Run) Recorded() bool { return r.opt.Recording != Moment{} }
+
+// Copy returns a private session that continues as the current future. It starts at the latest
+// checkpoint for which before is true, or else at the start. before must not change its
+// argument, and must stay false once it is false.
+func (r *Run) Copy(before func(*cluster.Session) bool) *cluster.Session {
+	return r.restore(r.Current(), r.latestCheckpoint(r.Current(), before)).session
+}

@@ -17,10 +17,7 @@ import (
 //	at 4s note Healed  scenario   is dropped, because it describes another run
 //	at 5s crash s2     user       is dropped, because the user has now decided otherwise
 //
-// A future normally does not store random faults, because Run.plan adds them again at the end of their
-// instants. It stores those at the instant of the change, whose order with the action must stay fixed.
-//
-// Step.Event places a step within its instant: it waits for that many events, and 0 means the start of the instant.
+// A step with Event n waits within its instant until the run has n events, and 0 means the start of the instant.
 // A change renumbers all later events. So earlier steps keep their numbers, and later steps lose them.
 
 // origin is the source of a step in a plan.
@@ -37,14 +34,18 @@ type plannedStep struct {
 	origin origin
 }
 
-// planWithOrigins returns a copy of the playhead's plan.
+func (st plannedStep) isRandom() bool { return st.origin == fromSchedule }
+
+// planWithOrigins returns a copy of the playhead's plan, which has the steps of its future and the random faults.
+// The faults come last in their instant. So if the plan has three steps at 1s, and the future has two, then
+// the third is a random fault.
 func (r *Run) planWithOrigins() []plannedStep {
 	f := r.Current()
 	plan := make([]plannedStep, len(r.head.plan))
 	next := 0 // index in f.steps
 	for i, st := range r.head.plan {
 		plan[i] = plannedStep{st, fromSchedule}
-		if next < len(f.steps) && f.steps[next].At == st.At { // random faults come last in their instant
+		if next < len(f.steps) && f.steps[next].At == st.At {
 			plan[i].origin = fromScenario
 			if f.byUser[next] {
 				plan[i].origin = fromUser
@@ -53,6 +54,16 @@ func (r *Run) planWithOrigins() []plannedStep {
 		}
 	}
 	return plan
+}
+
+// pinFaults turns the random faults of one instant into steps of the scenario, so that they keep their places.
+// A future does not store other random faults, because Run.plan adds them again, at the end of their instants.
+func pinFaults(plan []plannedStep, at netsim.Time) {
+	for i, st := range plan {
+		if st.isRandom() && st.At == at {
+			plan[i].origin = fromScenario
+		}
+	}
 }
 
 // newFuture returns a future that has these steps, but no place in the tree yet.
@@ -70,9 +81,9 @@ func (r *Run) stepsWith(a script.Action) (earlier, later []plannedStep) {
 	plan := r.planWithOrigins()
 	taken := r.head.session.Taken()
 	now := r.Now()
-	isStored := func(st plannedStep) bool { return st.origin != fromSchedule || st.At == now.At }
+	pinFaults(plan, now.At) // a fault that has just happened must stay before the action
 
-	earlier = stepsWhere(plan[:taken], isStored)
+	earlier = except(plan[:taken], plannedStep.isRandom)
 	// A step from another run may name an event that this run has not reached. It must still precede the action.
 	for i := range earlier {
 		earlier[i].Event = min(earlier[i].Event, now.Events)
@@ -80,7 +91,7 @@ func (r *Run) stepsWith(a script.Action) (earlier, later []plannedStep) {
 	action := script.Step{At: now.At, Event: now.Events, Action: r.head.session.Pin(a)}
 	earlier = append(earlier, plannedStep{action, fromUser})
 
-	later = stepsWhere(plan[taken:], func(st plannedStep) bool { return isStored(st) && !outdates(a, st.Step) })
+	later = except(plan[taken:], func(st plannedStep) bool { return outdates(a, st.Step) })
 	return earlier, r.carryOver(earlier, later)
 }
 
@@ -89,12 +100,12 @@ func (r *Run) stepsWith(a script.Action) (earlier, later []plannedStep) {
 func (r *Run) stepsWithout(index int, at netsim.Time) (earlier, later []plannedStep) {
 	plan := r.planWithOrigins()
 	omitted := plan[index]
-	// If it had a fixed place among the events of its instant, the random faults of that instant keep their order too.
-	hadFixedPlace := omitted.Event != 0
-	isStored := func(st plannedStep) bool { return st.origin != fromSchedule || (hadFixedPlace && st.At == at) }
+	if hadFixedPlace := omitted.Event != 0; hadFixedPlace {
+		pinFaults(plan, at)
+	}
 
-	earlier = stepsWhere(plan[:index], isStored)
-	later = stepsWhere(plan[index+1:], func(st plannedStep) bool { return isStored(st) && !script.Commentary(st.Action) })
+	earlier = except(plan[:index], plannedStep.isRandom)
+	later = except(plan[index+1:], func(st plannedStep) bool { return script.Commentary(st.Action) })
 	later = r.carryOver(earlier, later)
 
 	// The next step of the same instant takes the place of the omitted one. Without an event, it
@@ -105,9 +116,9 @@ func (r *Run) stepsWithout(index int, at netsim.Time) (earlier, later []plannedS
 	return earlier, later
 }
 
-// carryOver returns those of the later steps that can follow the earlier ones in a new future.
+// carryOver returns those later steps of the scenario that can follow the earlier ones in a new future.
 func (r *Run) carryOver(earlier, later []plannedStep) []plannedStep {
-	later = stepsWhere(later, func(st plannedStep) bool { return st.origin != fromUser })
+	later = except(later, func(st plannedStep) bool { return st.origin != fromScenario })
 	for i := range later {
 		later[i].Event = 0 // the number belongs to the old future
 	}
@@ -122,9 +133,9 @@ func (r *Run) carryOver(earlier, later []plannedStep) []plannedStep {
 	return later
 }
 
-// stepsWhere returns a new list with the steps that pass a test.
-func stepsWhere(steps []plannedStep, keep func(plannedStep) bool) []plannedStep {
-	return slices.DeleteFunc(slices.Clone(steps), func(st plannedStep) bool { return !keep(st) })
+// except returns a copy of a list without some steps.
+func except(steps []plannedStep, drop func(plannedStep) bool) []plannedStep {
+	return slices.DeleteFunc(slices.Clone(steps), drop)
 }
 
 // outdates reports whether an action may make a later note, question or expectation untrue.

@@ -126,7 +126,7 @@ func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
 	act(t, r, "crash s1")
 	want := goTo(r, 7*second)
 	s := r.Copy(func(s *cluster.Session) bool { return s.Now() < 4*second })
-	equal(t, "start", s.Events(), keepEvery)
+	equal(t, "start", s.Events(), lastingEvery)
 	s.AdvanceTo(7 * second)
 	equal(t, "digest", s.Digest(), want)
 }
@@ -216,13 +216,13 @@ func TestSavedFilesKeepOpening(t *testing.T) {
 func TestCheckpointsKeepTheirBudget(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	r := open(t, benchRun)
-	r.budget = 2 << 20
+	r.checkpointBudget = 2 << 20
 	play(r, 90*second)
 	r.SeekEvent(r.Now().Events - 1)
-	equal(t, "the first step back is short", r.Work(keepEvery), true)
+	equal(t, "the first step back is short", r.Work(lastingEvery), true)
 	r.SeekEvent(r.Now().Events - 1)
 	equal(t, "the second is shorter", r.Work(nearEvery), true)
-	if held := release(r); held > r.budget*5/4 {
-		t.Errorf("checkpoints hold %d bytes of %d", held, r.budget)
+	if held := release(r); held > r.checkpointBudget*5/4 {
+		t.Errorf("checkpoints hold %d bytes of %d", held, r.checkpointBudget)
 	}
 }

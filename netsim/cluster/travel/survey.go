@@ -33,11 +33,12 @@ func (r *Run) ExtendFuture(f *Future, to netsim.Time) {
 	}
 }
 
-// Preview is like Extend, and includes the futures of a file that states no end for them.
+// Preview is like Extend. It includes each future of a file that states no end for it, unless the run
+// has already been computed up to its fork.
 func (r *Run) Preview(to netsim.Time) {
 	for _, f := range r.futures {
-		if !f.forkIsKnown() && f.goal == nil && to > f.Until() {
-			f.goal = new(afterAllEventsAt(min(to, lastTime)))
+		if !f.forkIsKnown() && f.goal == nil {
+			r.ExtendFuture(f, to)
 		}
 	}
 	r.Extend(to)
@@ -65,7 +66,7 @@ func (r *Run) complete(f *Future, budget *int) bool {
 		return false
 	}
 	for f.goal != nil {
-		if !r.move(&r.survey, f, &target{Moment: *f.goal}, budget) {
+		if done := r.surveyTo(f, target{Moment: *f.goal}, budget); !done {
 			return false
 		}
 
@@ -78,4 +79,26 @@ func (r *Run) complete(f *Future, budget *int) bool {
 		}
 	}
 	return true
+}
+
+// reachFork computes a future up to its fork, and reports whether the budget sufficed. The fork of a future
+// from a file becomes known when any cursor gets there.
+func (r *Run) reachFork(f *Future, budget *int) bool {
+	if f.forkIsKnown() {
+		return true
+	}
+	toFork := target{Moment: afterAllEventsAt(lastTime), stopAtFork: true}
+	if done := r.surveyTo(f, toFork, budget); !done {
+		return false
+	}
+	if !f.forkIsKnown() { // the run ends before the fork, so f branches at that end
+		f.branchAt(f.nearestForked(), f.End())
+	}
+	return true
+}
+
+// surveyTo moves the background cursor to a target in f, and reports whether the budget sufficed.
+func (r *Run) surveyTo(f *Future, t target, budget *int) bool {
+	r.survey = r.nearestCursor(r.survey, f, &t)
+	return r.move(r.survey, &t, budget)
 }

@@ -13,18 +13,16 @@ import (
 // logs of the session that it was cloned from, and so keeps them from the garbage collector. The logs of
 // the current future cost nothing, because the playhead needs them anyway. All other logs are "foreign".
 
-const (
-	// checkpointBytes is the budget of a new run.
-	checkpointBytes = 52 << 20
-	// eventBytes estimates the growth of logs and history with each event.
-	eventBytes = 48
-)
+// checkpointBytes is the budget of a new run.
+const checkpointBytes = 52 << 20
 
 // trimCheckpoints drops lasting checkpoints until the others fit the budget.
 func (r *Run) trimCheckpoints() {
 	path := r.currentPath()
-	foreignLimit := r.budget / 3
-	guaranteed := r.budget - r.budget*3/4 // for the checkpoints themselves, however large the foreign logs are
+	// Of a budget of 48 MB, foreign logs should take at most 16 MB, and the checkpoints themselves get the rest.
+	// If the foreign logs are needed and grow beyond that, the checkpoints still get 12 MB.
+	foreignLimit := r.checkpointBudget / 3
+	guaranteed := r.checkpointBudget - r.checkpointBudget*3/4
 
 	for {
 		foreign, costliest := r.futures.foreignMemory(path)
@@ -32,7 +30,7 @@ func (r *Run) trimCheckpoints() {
 			costliest.dropCheckpoint(len(costliest.checkpoints) - 1) // the newest keeps the longest logs alive
 			continue
 		}
-		if r.ownMemory() <= max(r.budget-foreign, guaranteed) {
+		if r.ownMemory() <= max(r.checkpointBudget-foreign, guaranteed) {
 			return
 		}
 
@@ -45,32 +43,6 @@ func (r *Run) trimCheckpoints() {
 }
 
 func (f *Future) dropCheckpoint(i int) { f.checkpoints = slices.Delete(f.checkpoints, i, i+1) }
-
-// currentPath says which events of the tree belong to the current future. If B forks from A at event 100,
-// and B is current, then lastEvent is {A: 100, B: allEvents}. Any other future has no entry, and so reads as 0.
-type currentPath struct {
-	lastEvent map[*Future]netsim.EventID
-	playhead  netsim.EventID
-}
-
-func (r *Run) currentPath() currentPath {
-	path := currentPath{lastEvent: map[*Future]netsim.EventID{}, playhead: r.head.session.Events()}
-	last := allEvents
-	for f := r.Current().nearestForked(); f != nil; f = f.parent {
-		path.lastEvent[f] = last
-		last = f.fork.Events
-	}
-	return path
-}
-
-func (p currentPath) contains(f *Future, event netsim.EventID) bool { return event <= p.lastEvent[f] }
-
-// needs reports whether a checkpoint of f is worth the foreign logs that it keeps alive.
-func (p currentPath) needs(f *Future, c *checkpoint) bool {
-	isRootOrCurrent := f.parent == nil || p.lastEvent[f] == allEvents
-	nearPlayhead := distance(c.event(), p.playhead) < playheadRange
-	return p.contains(f, c.event()) && (isRootOrCurrent || nearPlayhead)
-}
 
 // weight says how much a checkpoint of f counts. It is higher where the user is more likely to seek.
 func (p currentPath) weight(f *Future, c *checkpoint) netsim.EventID {
@@ -93,41 +65,6 @@ func (r *Run) ownMemory() int {
 	return bytes
 }
 
-// foreignMemory estimates the bytes of the foreign logs. costliest is the future with the most of them,
-// among those that can spare their newest checkpoint. It may be nil.
-//
-// In the example of currentPath, if the newest checkpoint of A keeps the events up to 300 alive, then the
-// events 101 to 300 are foreign.
-func (t tree) foreignMemory(path currentPath) (total int, costliest *Future) {
-	lastAlive := map[*Future]netsim.EventID{} // the last event of each future that some checkpoint keeps alive
-	mostBytes := 0
-	for _, f := range slices.Backward(t) { // children come before their parents
-		newest := f.newestCheckpoint()
-		if newest != nil {
-			lastAlive[f] = max(lastAlive[f], min(newest.lastEventKeptAlive(), f.end.Events))
-		}
-		if lastAlive[f] == 0 {
-			continue
-		}
-		// The logs of f begin with those of its parent.
-		lastAlive[f.parent] = max(lastAlive[f.parent], f.fork.Events)
-
-		foreignAfter := max(path.lastEvent[f], f.fork.Events)
-		bytes := bytesOfEvents(foreignAfter, lastAlive[f])
-		total += bytes
-
-		canSpareNewest := newest != nil && !path.needs(f, newest)
-		if canSpareNewest && bytes > mostBytes {
-			costliest = f
-			mostBytes = bytes
-		}
-	}
-	return total, costliest
-}
-
-// bytesOfEvents estimates the growth of logs and history after the event from, up to the event last.
-func bytesOfEvents(from, last netsim.EventID) int { return int(last-min(from, last)) * eventBytes }
-
 // leastUsefulCheckpoint finds the checkpoint whose removal leaves the smallest weighted gap. It is
 // holder.checkpoints[index]. If no future has a checkpoint, holder is nil.
 func (t tree) leastUsefulCheckpoint(path currentPath) (holder *Future, index int) {
@@ -143,9 +80,10 @@ func (t tree) leastUsefulCheckpoint(path currentPath) (holder *Future, index int
 	return holder, index
 }
 
-// gapWithout returns the number of events between the two neighbours of f.checkpoints[i].
+// gapWithout returns the number of events between the two neighbours of f.checkpoints[i]. With checkpoints
+// at 4096, 8192 and 20480, a seek without the second one replays up to 16384 events.
 func (f *Future) gapWithout(i int) netsim.EventID {
-	next := max(f.end.Events, f.checkpoints[i].event()) + keepEvery // an estimate, for the newest checkpoint
+	next := max(f.end.Events, f.checkpoints[i].event()) + lastingEvery // an estimate, for the newest checkpoint
 	if i+1 < len(f.checkpoints) {
 		next = f.checkpoints[i+1].event()
 	}

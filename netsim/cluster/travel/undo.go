@@ -3,6 +3,7 @@ package travel
 import (
 	"slices"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -12,56 +13,67 @@ import (
 func (r *Run) Undo() bool {
 	r.endSeek()
 	plan := r.planWithOrigins()
-	for place, st := range r.head.session.Performed() { // the newest first
-		_, isWhen := st.Action.(script.When)
-		isScenarioAction := !isWhen && !script.Commentary(st.Action) && !plan[place].In(r.schedule)
-		if plan[place].origin == fromUser || isScenarioAction {
-			return r.omit(place, Moment{st.Event, st.At})
+	for index, st := range r.head.session.Performed() { // the newest first
+		if r.isUndoable(plan[index]) {
+			return r.undoStep(index, Moment{st.Event, st.At})
 		}
 	}
 	return false
 }
 
-// omit enters a future without the step at a place of the plan, which happens at moment m. It takes the first of:
-//   - the parent, if ActAlone has made the current future with this step, because the parent has the steps that it dropped
-//   - another future that has the remaining steps
-//   - a new future that forks at m; omit returns false if there is no room for it
-func (r *Run) omit(place int, m Moment) bool {
+func (r *Run) isUndoable(st plannedStep) bool {
+	_, isWhen := st.Action.(script.When)
+	isRandomFault := st.In(r.schedule) // the origin cannot tell, because a future stores some faults as its own steps
+	isScenarioAction := !isWhen && !isRandomFault && !script.Commentary(st.Action)
+	return st.origin == fromUser || isScenarioAction
+}
+
+// undoStep enters a future without one step of the playhead's plan, at the moment before that step.
+func (r *Run) undoStep(index int, before Moment) bool {
 	old := r.Current()
-	next := newFuture(r.stepsWithout(place, m.At))
-	existing := slices.IndexFunc(r.futures, func(f *Future) bool {
-		return f != old && equalApartFromCommentary(f.steps, next.steps, m)
-	})
-	undoesActAlone := old.alone && old.fork == m && old.parent != nil
-	switch {
-	case undoesActAlone:
-		next = old.parent
-	case existing >= 0:
-		next = r.futures[existing]
+	next := newFuture(r.stepsWithout(index, before.At))
+	switch existing := r.futures.findUndone(old, next.steps, before); {
+	case existing != nil:
+		next = existing
 	case r.checkRoom(r.futures, next) != nil:
 		return false
 	default:
-		next.branchAt(old, m)
+		next.branchAt(old, before)
 		r.futures = append(r.futures, next)
 	}
-	r.enter(next, m)
+	r.enter(next, before)
 
-	// Several calls in a row leave no empty futures behind. A future is empty if it ends at its fork, and has
-	// nothing left to compute. One with a name or a child stays.
-	isEmpty := old.end == old.fork && !old.incomplete()
-	if isEmpty && old.name == "" && r.futures.latestChild(old) == nil {
+	// Undoing twice in a row would leave a future behind in which nothing has happened.
+	if old.isEmpty() && old.name == "" && r.futures.latestChild(old) == nil {
 		r.futures = r.futures.without(old)
 	}
 	return true
 }
 
+// findUndone finds an existing future for the undoing of the step of old at moment m, or returns nil.
+// remaining has the steps without it.
+func (t tree) findUndone(old *Future, remaining []script.Step, m Moment) *Future {
+	// ActAlone also drops the later steps of the scenario. remaining lacks them, but the parent has them.
+	if undoesActAlone := old.alone && old.fork == m; undoesActAlone && old.parent != nil {
+		return old.parent
+	}
+	for _, f := range t {
+		if f != old && equalApartFromCommentary(f.steps, remaining, m.At) {
+			return f
+		}
+	}
+	return nil
+}
+
 // equalApartFromCommentary reports whether steps equals wanted, except that it may also have commentary
-// of the scenario from moment m on. Such a future is the same run, so Undo returns to a lecture with its notes.
-func equalApartFromCommentary(steps, wanted []script.Step, m Moment) bool {
+// of the scenario from a time on. Such a future is the same run, so Undo returns to a lecture with its notes.
+// From 2s on, "1s crash s1, 3s note A, 4s heal" equals "1s crash s1, 4s heal".
+func equalApartFromCommentary(steps, wanted []script.Step, from netsim.Time) bool {
 	shared := script.SharedSteps(steps, wanted)
-	rest := slices.DeleteFunc(slices.Clone(steps[shared:]), func(st script.Step) bool {
+	steps, wanted = steps[shared:], wanted[shared:]
+	steps = slices.DeleteFunc(slices.Clone(steps), func(st script.Step) bool {
 		ofScenario := st.Event == 0 // a step of the user has an event number
-		return ofScenario && st.At >= m.At && script.Commentary(st.Action)
+		return ofScenario && st.At >= from && script.Commentary(st.Action)
 	})
-	return shared+len(rest) == len(wanted) && script.SharedSteps(rest, wanted[shared:]) == len(rest)
+	return len(steps) == len(wanted) && script.SharedSteps(steps, wanted) == len(wanted)
 }
