@@ -53,28 +53,33 @@ func ticks(d time.Duration) netsim.Time { return netsim.Time(d) / tick * tick }
 // after plans a move. A delay of 0 means the next tick.
 func (d *driver) after(delay time.Duration, m move, server raft.ID) {
 	at := d.nextTick() + ticks(delay)
-	i := sort.Search(len(d.plannedMoves), func(i int) bool { return d.plannedMoves[i].at > at })
-	d.plannedMoves = slices.Insert(d.plannedMoves, i, plannedMove{at, m, server})
+	i := sort.Search(len(d.agenda.plannedMoves), func(i int) bool { return d.agenda.plannedMoves[i].at > at })
+	d.agenda.plannedMoves = slices.Insert(d.agenda.plannedMoves, i, plannedMove{at, m, server})
+}
+
+// keepQuietFor makes scheduleNextMove leave the cluster alone for a time from now.
+func (d *driver) keepQuietFor(length time.Duration) {
+	d.agenda.quietUntil = d.nextTick() + ticks(length)
 }
 
 // makePlannedMove makes the earliest planned move.
 func (d *driver) makePlannedMove() {
-	next := d.plannedMoves[0]
-	d.plannedMoves = d.plannedMoves[1:]
+	next := d.agenda.plannedMoves[0]
+	d.agenda.plannedMoves = d.agenda.plannedMoves[1:]
 	next.move(d, next.server)
 	if d.subject.repairs == beforeNextMove {
-		d.nextMove = max(d.nextMove, d.repairedAt)
+		d.agenda.nextMove = max(d.agenda.nextMove, d.agenda.repairedAt)
 	}
 }
 
 // scheduleNextMove draws the time of the next move from the pool.
 func (d *driver) scheduleNextMove() {
-	d.lastMove = d.session.Events()
-	from := max(d.nextTick(), d.quietUntil)
+	d.agenda.lastMove = d.session.Events()
+	from := max(d.nextTick(), d.agenda.quietUntil)
 	if d.subject.repairs == beforeNextMove {
-		from = max(from, d.repairedAt)
+		from = max(from, d.agenda.repairedAt)
 	}
-	d.nextMove = from + ticks(d.delay())
+	d.agenda.nextMove = from + ticks(d.delay())
 }
 
 // delay draws the time of a few messages, of some heartbeats, or of an election.
@@ -101,7 +106,7 @@ func (d *driver) hopTime() time.Duration { return d.cfg.Latency.Max + d.cfg.Disk
 // moves before the run reaches maxEvents.
 func (d *driver) hurryIfBusy() {
 	const eventsPerMove = maxEvents / 25
-	if !d.subject.slow && d.session.Events() > d.lastMove+eventsPerMove {
-		d.nextMove = min(d.nextMove, d.nextTick())
+	if !d.subject.slow && d.session.Events() > d.agenda.lastMove+eventsPerMove {
+		d.agenda.nextMove = min(d.agenda.nextMove, d.nextTick())
 	}
 }

@@ -11,7 +11,8 @@ import (
 )
 
 // This file draws the recovery at the end of a long run, in which a healthy majority must make progress.
-// The recovery of short runs is in recovery.go.
+// Each call of pick, oneIn, below, between or server is a random draw. Exams rely on the run of each seed, so
+// keep the draws, their order and the times of the existing endings.
 
 // ending is a difficulty during the recovery, which a correct Raft overcomes.
 type ending int
@@ -100,18 +101,16 @@ const oldLeaderLatency = 3 * time.Second
 //	4.06s   its messages begin to take 3s, so the others soon elect a new leader
 //	7s      the new leader crashes, and only the old leader's heartbeats arrive
 func (s *schedule) faultsAndDelayedLeader(o *Options) {
-	recoveryStart := s.end
-	faultsEnd := recoveryStart - oldLeaderLatency
-	s.end = faultsEnd
-	s.faults(o)
-	s.addToRecovery(0,
+	faultsEnd := s.end - oldLeaderLatency
+	s.faultsUntil(o, faultsEnd)
+	// Unlike repairEverything, this leaves duplication, reordering and the disabled rules as they are.
+	s.addToRecovery(-oldLeaderLatency,
 		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		// This differs from the recovery's latency, because only a change resets single links.
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
 	)
 
-	s.end = recoveryStart
 	oldLeader := s.server()
 	s.add(faultsEnd+10*time.Millisecond, script.Timeout{Servers: only(oldLeader)})
 	s.setLatency(faultsEnd+60*time.Millisecond, oldLeader, netsim.Exactly(oldLeaderLatency))
@@ -144,7 +143,7 @@ func (s *schedule) splitVotes(minority []raft.ID) {
 	s.addToRecovery(time.Microsecond, script.Timeout{Servers: majority})
 }
 
-// addToRecovery adds actions at a time that counts from s.end.
+// addToRecovery adds actions, in this order, at a time that counts from s.end, the start of the recovery.
 func (s *schedule) addToRecovery(after time.Duration, actions ...script.Action) {
 	for _, a := range actions {
 		s.addAtAnyTime(s.end+after, a)
@@ -196,16 +195,9 @@ func (s *schedule) crashIdleLeader(minority []raft.ID) {
 
 // cutOff cuts servers off from all others and from the clients.
 func (s *schedule) cutOff(minority []raft.ID) script.Action {
-	var groups [2][]script.Endpoint
-	for id := range raft.ID(s.cfg.Servers) {
-		side := 1
-		if slices.Contains(minority, id+1) {
-			side = 0
-		}
-		groups[side] = append(groups[side], endpoint(id+1))
-	}
+	others := endpoints(s.serversExcept(minority...))
 	for id := range s.cfg.Clients {
-		groups[1] = append(groups[1], script.Endpoint{Client: kv.ClientID(id + 1)})
+		others = append(others, script.Endpoint{Client: kv.ClientID(id + 1)})
 	}
-	return script.Partition{Groups: groups[:]}
+	return script.Partition{Groups: [][]script.Endpoint{endpoints(minority), others}}
 }

@@ -56,6 +56,14 @@ func (s *schedule) faults(o *Options) {
 	}
 }
 
+// faultsUntil is like faults, but ends them at a time before the recovery.
+func (s *schedule) faultsUntil(o *Options, end time.Duration) {
+	recoveryStart := s.end
+	s.end = end
+	s.faults(o)
+	s.end = recoveryStart
+}
+
 // presentKinds draws the kinds that occur in a run. If it draws none, it returns all.
 func (s *schedule) presentKinds(candidates []*kind) []*kind {
 	var present []*kind
@@ -78,6 +86,13 @@ func (s *schedule) presentKinds(candidates []*kind) []*kind {
 func (s *schedule) server() raft.ID { return raft.ID(1 + s.below(s.cfg.Servers)) }
 
 func endpoint(id raft.ID) script.Endpoint { return script.Endpoint{Server: id} }
+
+func endpoints(ids []raft.ID) (list []script.Endpoint) {
+	for _, id := range ids {
+		list = append(list, endpoint(id))
+	}
+	return list
+}
 
 // target draws the leader, or one or two servers.
 func (s *schedule) target() script.Target {

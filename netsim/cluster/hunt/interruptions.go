@@ -6,7 +6,7 @@ import (
 )
 
 // These moves of a short run start a recovery in the middle of a snapshot, an election or a change of
-// membership. d.after plans their later parts, and d.quietUntil keeps random moves away until those are done.
+// membership. d.after plans their later parts, and d.keepQuietFor keeps random moves away until those are done.
 
 // restartDuringSnapshot restarts a follower that has just received a chunk, and ends all other faults. The
 // follower has lost its part of the snapshot, so the same leader must notice that and begin again.
@@ -22,7 +22,7 @@ func restartDuringSnapshot(d *driver, id raft.ID) {
 // restartAtChunks makes [restartDuringSnapshot] a reaction to some chunks.
 func restartAtChunks(d *driver) {
 	const percent = 20
-	d.addReaction(gotKind(raft.KindInstallSnapshot), restartDuringSnapshot, percent)
+	d.reactor.add(gotKind(raft.KindInstallSnapshot), restartDuringSnapshot, percent)
 }
 
 // interruptElections leaves the leader with an entry that nobody else has. Another server starts a few
@@ -42,7 +42,7 @@ func interruptElections(d *driver, _ raft.ID) {
 		elapsed += d.cfg.Latency.Max + d.between(hop, 2*hop)
 	}
 	d.after(elapsed, recoverMajority, candidate)
-	d.quietUntil = d.nextTick() + ticks(elapsed)
+	d.keepQuietFor(elapsed)
 }
 
 // interruptChange adds a learner, changes the membership again while some servers are cut off, and
@@ -59,5 +59,5 @@ func interruptChange(d *driver, _ raft.ID) {
 	interruption := change + d.between(0, 6*hop)
 	d.after(change, changeWithoutMinority, newcomer)
 	d.after(interruption, recoverMajority, d.newestLeader())
-	d.quietUntil = d.nextTick() + ticks(interruption)
+	d.keepQuietFor(interruption)
 }

@@ -53,11 +53,18 @@ func (s *schedule) lastingFaults(o *Options) {
 }
 
 // timeToServeClients returns the time that the run needs after s.end. It must exceed the checkers' bound
-// for a client, or a stall would go unnoticed.
+// for a client, or a stall would go unnoticed. A longer time only costs events. With the default timeouts and
+// 5 servers, its parts cover those of that bound (clientBounds in package liveness):
+//
+//	                      here                the bound
+//	elections             16 timeouts, 4.8s   10 timeouts, 3s
+//	search for a leader   2.5s                2.25s
+//	round trips           forOperations       12 or more, which may also use the 6 spare timeouts
 func (s *schedule) timeToServeClients(o *Options) time.Duration {
-	forServers := time.Duration(o.Servers) * 500 * time.Millisecond
+	forElections := s.electionTimeouts(16)
+	forSearch := time.Duration(o.Servers) * 500 * time.Millisecond
 	forOperations := s.electionTimeouts(o.Clients*s.cfg.Window) / 4
-	total := s.electionTimeouts(16) + forServers + forOperations + time.Second
+	total := forElections + forSearch + forOperations + time.Second // the run's length is rounded down to seconds
 	if drawsBadDisks(o, s.seed) {
 		total += s.electionTimeouts(badDiskTimeouts)
 	}

@@ -178,11 +178,7 @@ func (s *schedule) changeInTwoTerms(at time.Duration, r memberRoles) time.Durati
 func (s *schedule) partition(at time.Duration, groups ...[]raft.ID) {
 	var sides [][]script.Endpoint
 	for _, group := range groups {
-		var side []script.Endpoint
-		for _, id := range group {
-			side = append(side, endpoint(id))
-		}
-		sides = append(sides, side)
+		sides = append(sides, endpoints(group))
 	}
 	s.add(at, script.Partition{Groups: sides})
 }

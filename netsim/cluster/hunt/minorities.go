@@ -15,7 +15,7 @@ import (
 func (d *driver) drawMinority(preferred, excluded raft.ID) []raft.ID {
 	var order []raft.ID // the servers to try, shuffled
 	var rest uint32     // the servers outside the group: see serverBit
-	for id := raft.ID(1); int(id) <= len(d.glances); id++ {
+	for id := raft.ID(1); int(id) <= len(d.watcher.glances); id++ {
 		if d.session.Glance(id).Away {
 			continue
 		}
@@ -48,9 +48,7 @@ func isolateMinority(d *driver, id raft.ID) { d.separate(d.drawMinority(id, raft
 // deposeWithMinority is like depose, but some servers stay with the old leader, and go on answering it.
 func deposeWithMinority(d *driver, id raft.ID) {
 	leader := d.newestLeader()
-	if id == leader {
-		id = d.otherServer(leader)
-	}
+	id = d.avoiding(leader, id)
 	before := d.session.Events()
 	d.act(script.Transfer{To: id})
 	if d.session.Events() > before { // the session has accepted the transfer

@@ -32,7 +32,7 @@ func (d *driver) repairLater(repair script.Action) {
 	if d.oneIn(4) { // long enough for an election
 		duration += 2 * d.cfg.Timing.ElectionMin
 	}
-	d.repairedAt = max(d.repairedAt, d.nextTick()+ticks(duration))
+	d.agenda.repairedAt = max(d.agenda.repairedAt, d.nextTick()+ticks(duration))
 	d.after(duration, func(d *driver, _ raft.ID) { d.act(repair) }, raft.None)
 }
 
@@ -81,7 +81,7 @@ func resendWithoutLeader(d *driver, _ raft.ID) {
 
 func (d *driver) resend(from, to script.Endpoint) {
 	d.act(script.Resend{From: from, To: to})
-	d.resends = append(d.resends, d.session.Events())
+	d.watcher.resends = append(d.watcher.resends, d.session.Events())
 }
 
 // peers draws the other ends of some links of a server: a client, one server, or enough servers for a
@@ -91,7 +91,7 @@ func (d *driver) peers(id raft.ID) []script.Endpoint {
 		return []script.Endpoint{{Client: d.anyClient()}}
 	}
 	var ends []script.Endpoint
-	for i, g := range d.glances {
+	for i, g := range d.watcher.glances {
 		if other := raft.ID(i + 1); other != id && !g.Away && !d.oneIn(4) {
 			ends = append(ends, endpoint(other))
 		}
@@ -134,12 +134,12 @@ func replaceLeader(d *driver, _ raft.ID) {
 	disturbance := pick[move](d.dice, restartAtOnce, resendOneLink, pick(d.dice, d.movePool...))
 	d.after(d.between(0, d.cfg.Timing.Heartbeat), disturbance, d.otherServer(successor))
 	d.after(0, timeOut, successor)
-	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(successor))
+	d.keepQuietFor(d.timeoutDelay(successor))
 }
 
 // campaign lets a follower start an election that reaches only a bare majority.
 func campaign(d *driver, id raft.ID) {
-	if d.glances[id-1].Role == raft.Leader {
+	if d.watcher.glances[id-1].Role == raft.Leader {
 		id = d.otherServer(id)
 	}
 	var minority []raft.ID
@@ -156,12 +156,10 @@ func campaign(d *driver, id raft.ID) {
 // transfer hands the leadership over, often to a former leader: only a server that leads twice can
 // mistake the replies of its first term.
 func transfer(d *driver, id raft.ID) {
-	if len(d.leaders) > 0 && d.oneIn(2) {
-		id = pick(d.dice, d.leaders...)
+	if len(d.watcher.leaders) > 0 && d.oneIn(2) {
+		id = pick(d.dice, d.watcher.leaders...)
 	}
-	if leader := d.newestLeader(); id == leader {
-		id = d.otherServer(leader)
-	}
+	id = d.avoiding(d.newestLeader(), id)
 	d.act(script.Transfer{To: id})
 }
 
@@ -223,9 +221,7 @@ func (d *driver) separate(ids ...raft.ID) {
 
 // leaveBehind isolates a follower while the log grows, so that it needs one snapshot after another.
 func leaveBehind(d *driver, id raft.ID) {
-	if id == d.newestLeader() {
-		id = d.otherServer(id)
-	}
+	id = d.avoiding(d.newestLeader(), id)
 	d.act(script.Isolate{Servers: only(id)})
 	var elapsed time.Duration
 	for range 1 + d.below(4) {
@@ -238,9 +234,7 @@ func leaveBehind(d *driver, id raft.ID) {
 // leaveFarBehind lets a follower miss a value of many chunks. The follower is down for so long that the
 // leader no longer keeps entries for it, so it needs a snapshot when it returns.
 func leaveFarBehind(d *driver, id raft.ID) {
-	if id == d.newestLeader() {
-		id = d.otherServer(id)
-	}
+	id = d.avoiding(d.newestLeader(), id)
 	d.act(script.Crash{Servers: only(id)})
 
 	absence := 2 * d.cfg.Timing.ElectionMax
@@ -249,7 +243,7 @@ func leaveFarBehind(d *driver, id raft.ID) {
 	d.after(absence, func(d *driver, _ raft.ID) { d.invoke(put, raft.None) }, id)
 	absence += 2 * d.cfg.Timing.Heartbeat
 	d.after(absence, func(d *driver, id raft.ID) { d.act(script.Restart{Servers: only(id)}) }, id)
-	d.quietUntil = d.nextTick() + ticks(absence+2*d.cfg.Timing.Heartbeat)
+	d.keepQuietFor(absence + 2*d.cfg.Timing.Heartbeat)
 }
 
 // slowLinks delays the messages on most links of a server.
@@ -280,7 +274,7 @@ func restartAtOnce(d *driver, id raft.ID) {
 func restartAndTimeOut(d *driver, id raft.ID) {
 	restartAtOnce(d, id)
 	timeOut(d, id)
-	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(id))
+	d.keepQuietFor(d.timeoutDelay(id))
 }
 
 // restartAll leaves the cluster with nothing but its disks.
@@ -337,7 +331,7 @@ func (d *driver) remove(ids ...raft.ID) {
 	d.act(script.Remove{Servers: only(ids...), Joint: d.oneIn(4), Force: !d.oneIn(4)})
 	for _, id := range ids {
 		d.repairLater(script.Add{Servers: only(id)})
-		d.after(d.repairedAt.Sub(d.session.Now()), promote, id)
+		d.after(d.agenda.repairedAt.Sub(d.session.Now()), promote, id)
 	}
 }
 
@@ -354,7 +348,7 @@ func shrink(d *driver, id raft.ID) {
 		second = d.otherServer(id)
 	}
 	var others []raft.ID
-	for i, g := range d.glances {
+	for i, g := range d.watcher.glances {
 		if other := raft.ID(i + 1); !g.Away && other != id && other != second {
 			others = append(others, other)
 		}
@@ -421,7 +415,7 @@ func (d *driver) invoke(op kv.Op, via raft.ID) {
 // write starts a Put or an Append. If the server leads, it gets the only request.
 func write(d *driver, id raft.ID) {
 	op := kv.Op{Kind: pick(d.dice, kv.Put, kv.Append), Key: shortKey, Value: d.newValue()}
-	if d.glances[id-1].Role != raft.Leader {
+	if d.watcher.glances[id-1].Role != raft.Leader {
 		id = raft.None
 	}
 	d.invoke(op, id)
@@ -432,7 +426,7 @@ func writeMany(d *driver, _ raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: 
 
 // read starts a Get. If the server leads, it gets the only request.
 func read(d *driver, id raft.ID) {
-	if d.glances[id-1].Role != raft.Leader {
+	if d.watcher.glances[id-1].Role != raft.Leader {
 		id = raft.None
 	}
 	d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id)

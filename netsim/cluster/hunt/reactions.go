@@ -26,7 +26,7 @@ type reactor struct {
 	reactionsLeft int                     // counts down from maxReactions
 }
 
-func (r *reactor) addReaction(m moment, response move, percent int) {
+func (r *reactor) add(m moment, response move, percent int) {
 	if m.frequent() { // it would soon use up maxReactions
 		percent /= 10
 	}
@@ -35,9 +35,9 @@ func (r *reactor) addReaction(m moment, response move, percent int) {
 
 // react draws which reactions to a moment happen this time, and plans them for the next tick.
 func (d *driver) react(m moment, id raft.ID) {
-	for _, r := range d.reactions[m] {
-		if d.reactionsLeft > 0 && d.below(100) < r.percent {
-			d.reactionsLeft--
+	for _, r := range d.reactor.reactions[m] {
+		if d.reactor.reactionsLeft > 0 && d.below(100) < r.percent {
+			d.reactor.reactionsLeft--
 			d.after(0, r.move, id)
 		}
 	}
@@ -56,7 +56,7 @@ func (d *driver) drawReactions() {
 	if d.subject.recovers {
 		m := pick(d.dice, elected, becameCandidate, enteredTerm, committed, d.anyMoment())
 		percent := pick(d.dice, 20, 50)
-		d.addReaction(m, recoverMajority, percent)
+		d.reactor.add(m, recoverMajority, percent)
 	}
 }
 
@@ -65,11 +65,11 @@ func (d *driver) drawResends() {
 	for m := range momentCount {
 		switch {
 		case m.rare() && !d.oneIn(4):
-			d.addReaction(m, resendBothWays, always)
+			d.reactor.add(m, resendBothWays, always)
 		case d.oneIn(12):
 			resend := pick[move](d.dice, resendTo, resendFrom)
 			percent := pick(d.dice, 20, 50, always)
-			d.addReaction(m, resend, percent)
+			d.reactor.add(m, resend, percent)
 		}
 	}
 }
@@ -78,15 +78,15 @@ func (d *driver) drawResends() {
 func (d *driver) drawOperations() {
 	// A run shows a stale read only if a client writes at a new leader, and another one then reads.
 	if seeksStaleRead := d.readsByLease() || !d.oneIn(4); seeksStaleRead {
-		d.addReaction(elected, write, always)
-		d.addReaction(acknowledgedWrite, readAtOldestLeader, always)
+		d.reactor.add(elected, write, always)
+		d.reactor.add(acknowledgedWrite, readAtOldestLeader, always)
 	}
 	if d.readsByLease() { // a leader may start its lease only with the first read
-		d.addReaction(elected, read, always)
+		d.reactor.add(elected, read, always)
 	}
 	for _, m := range d.subject.probed {
 		if d.oneIn(2) {
-			d.addReaction(m, pick[move](d.dice, readHere, readHere, write), always)
+			d.reactor.add(m, pick[move](d.dice, readHere, readHere, write), always)
 		}
 	}
 }
@@ -101,7 +101,7 @@ func (d *driver) drawReactiveFaults() {
 		m := pick(d.dice, elected, elected, committed, gotWrite, d.anyMoment(), d.anyMoment())
 		fault := pick(d.dice, faults...)
 		percent := pick(d.dice, 30, 60, always)
-		d.addReaction(m, fault, percent)
+		d.reactor.add(m, fault, percent)
 	}
 }
 

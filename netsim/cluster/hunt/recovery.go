@@ -45,25 +45,20 @@ func recoverMajority(d *driver, id raft.ID) {
 func (d *driver) requireService() {
 	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: d.newValue()}, raft.None)
 
-	d.withoutReactions(d.awaitRecovery)
+	// The events of the wait plan reactions as usual. Cancel them, and do not count them against the run's limit.
+	reactionsLeft := d.reactor.reactionsLeft
+	d.awaitRecovery()
+	d.agenda.plannedMoves = nil
+	d.reactor.reactionsLeft = reactionsLeft
 
-	d.repairedAt = d.session.Now()
+	d.agenda.repairedAt = d.session.Now()
 	d.after(0, func(d *driver, _ raft.ID) { d.act(script.Restart{Servers: all}) }, raft.None)
 	d.scheduleNextMove()
 }
 
-// withoutReactions calls wait, and cancels all planned moves. The events during the wait plan reactions as
-// usual. These are never made, so they do not count against the limit of the run.
-func (d *driver) withoutReactions(wait func()) {
-	reactionsLeft := d.reactionsLeft
-	wait()
-	d.plannedMoves = nil
-	d.reactionsLeft = reactionsLeft
-}
-
 // endAllFaults restores the servers, the rules and the network, and drops all planned moves.
 func (d *driver) endAllFaults() {
-	d.plannedMoves = nil
+	d.agenda.plannedMoves = nil
 	d.openRepairs = nil
 	repairs := []script.Action{script.Heal{}, script.Resume{Servers: all}, script.Restart{Servers: all}}
 	for _, repair := range repairs {
@@ -80,15 +75,14 @@ func (d *driver) endAllFaults() {
 	}
 }
 
+// recoveryLatencies are used in turn. The action "latency" resets slow single links only if it changes the
+// latency of the network, so each recovery needs another value than the one before.
+var recoveryLatencies = [...]time.Duration{1100 * time.Microsecond, time.Millisecond}
+
 // resetDelays makes all links and disks fast again. It updates d.cfg, from which later moves take their times.
 func (d *driver) resetDelays() {
-	// Only a change of the latency resets single links, so the recoveries alternate between 1.1ms and 1ms.
+	d.cfg.Latency = netsim.Exactly(recoveryLatencies[d.recoveries%len(recoveryLatencies)])
 	d.recoveries++
-	latency := time.Millisecond
-	if d.recoveries%2 == 1 {
-		latency += tick.Duration()
-	}
-	d.cfg.Latency = netsim.Exactly(latency)
 	d.act(script.Latency{Range: d.cfg.Latency})
 
 	d.act(script.Disk{Write: d.cfg.Disk})
@@ -99,8 +93,10 @@ func (d *driver) resetDelays() {
 }
 
 // awaitRecovery lets time pass until the cluster has recovered, a property is violated, or the checkers
-// require no progress, for example because a pending change has cost the majority. It also awaits the end of
-// a client's pause, because the checkers postpone their verdict until then.
+// require no progress, for example because a pending change has cost the majority.
+//
+// It gives up after maxRecoveryTime, unless a client then pauses before a retry, because the checkers postpone
+// their verdict during a pause. If a pause lasts from 6s to 9s of the wait, it gives up one ProgressBound after about 9s.
 func (d *driver) awaitRecovery() {
 	usualEnd := d.session.Now().Add(maxRecoveryTime)
 	end := usualEnd
@@ -113,9 +109,8 @@ func (d *driver) awaitRecovery() {
 		if d.violated() || d.hasRecovered() || !progressIsRequired {
 			return
 		}
-		if d.session.Now() >= usualEnd && d.session.Judge().AwaitsRetry(usualEnd) {
-			// The verdict on a client comes with the next check of the judge, within one bound.
-			end = max(end, d.session.Now().Add(cluster.ProgressBound))
+		if now := d.session.Now(); now >= usualEnd && d.session.Judge().AwaitsRetry(usualEnd) {
+			end = now.Add(cluster.ProgressBound)
 		}
 	}
 }
@@ -130,14 +125,14 @@ func (d *driver) hasRecovered() bool {
 	}
 
 	newest := d.newestContender()
-	if newest == raft.None || d.glances[newest-1].Role != raft.Leader {
+	if newest == raft.None || d.watcher.glances[newest-1].Role != raft.Leader {
 		return false
 	}
 
 	members := d.session.Judge().Members()
-	for i, g := range d.glances {
+	for i, g := range d.watcher.glances {
 		isMember := members&serverBit(raft.ID(i+1)) != 0
-		if isMember && g.Up && g.Commit < d.glances[newest-1].Commit {
+		if isMember && g.Up && g.Commit < d.watcher.glances[newest-1].Commit {
 			return false
 		}
 	}

@@ -15,14 +15,7 @@ import (
 // keepLastSteps tries to keep only the last few steps and to move them earlier, because most early faults
 // do not contribute to the failure. It keeps the steps at time 0, which set up the run.
 func (m *minimizer) keepLastSteps() {
-	setup := 0 // the number of steps at time 0
-	for _, st := range m.steps() {
-		if st.At > 0 {
-			break
-		}
-		setup++
-	}
-
+	setup := script.StepsBefore(m.steps(), 1) // the number of steps at time 0
 	for _, keep := range []int{0, 1, 2, 4, 8, 12, 16, 24, 32, 48} {
 		if setup+keep >= len(m.steps()) {
 			return

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"cmp"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -33,10 +34,8 @@ func (r *Result) First() (v check.Violation, ok bool) {
 // Properties returns the violated properties, in order of their first violation.
 func (r *Result) Properties() []check.Property {
 	var list []check.Property
-	seen := map[check.Property]bool{}
 	for i := range r.Verdict.Violations {
-		if p := r.Verdict.Violations[i].Property; !seen[p] {
-			seen[p] = true
+		if p := r.Verdict.Violations[i].Property; !slices.Contains(list, p) {
 			list = append(list, p)
 		}
 	}

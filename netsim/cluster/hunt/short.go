@@ -63,25 +63,17 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		t.ShortRuns++
 
 		if found != nil {
-			t.Result = found.result
-			t.Seed = seed
-			t.Scenario = found.scenario
-			t.Short = true
-			return t, nil
+			found.ShortRuns = t.ShortRuns
+			found.AllEvents = t.AllEvents
+			return *found, nil
 		}
 	}
 	return t, nil
 }
 
-// finding is a failing scenario with the result of its replay.
-type finding struct {
-	scenario *script.Scenario
-	result   Result
-}
-
 // confirmFinding turns a finished short run into a scenario that fails when it is replayed from a file. It
-// returns nil if the run shows no fault of the code.
-func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint64, run int) (*finding, error) {
+// returns nil if the run shows no fault of the code. The caller fills in ShortRuns and AllEvents.
+func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint64, run int) (*Trial, error) {
 	if !hasFinding(s) || isSlowElection(code, s) {
 		return nil, nil
 	}
@@ -104,7 +96,8 @@ func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint
 	if isStall(first.Property) && !subjectOf(o, shortSeed(seed, run)).recovers {
 		return nil, nil
 	}
-	return &finding{sc, replay}, nil
+	replay.Seed = seed
+	return &Trial{Result: replay, Scenario: sc, Short: true}, nil
 }
 
 // maxShortRuns is the number of seeds that each seed reserves for its short runs.

@@ -15,7 +15,7 @@ func (d *driver) target() raft.ID {
 // anyServer draws a server that is on the network. After eight draws without one, it returns S1.
 func (d *driver) anyServer() raft.ID {
 	for range 8 {
-		if id := raft.ID(1 + d.below(len(d.glances))); !d.session.Glance(id).Away {
+		if id := raft.ID(1 + d.below(len(d.watcher.glances))); !d.session.Glance(id).Away {
 			return id
 		}
 	}
@@ -31,6 +31,14 @@ func (d *driver) otherServer(id raft.ID) raft.ID {
 	return other
 }
 
+// avoiding returns id, or draws another server if id is the unwanted one.
+func (d *driver) avoiding(unwanted, id raft.ID) raft.ID {
+	if id == unwanted {
+		return d.otherServer(id)
+	}
+	return id
+}
+
 // oldestLeader returns the server that acts as leader in the lowest term, or else any server.
 func (d *driver) oldestLeader() raft.ID {
 	return d.leaderBy(func(a, b raft.Term) bool { return a < b })
@@ -43,9 +51,9 @@ func (d *driver) newestLeader() raft.ID {
 
 func (d *driver) leaderBy(better func(a, b raft.Term) bool) raft.ID {
 	best := raft.None
-	for i, g := range d.glances {
+	for i, g := range d.watcher.glances {
 		leads := g.Up && g.Role == raft.Leader
-		if leads && (best == raft.None || better(g.Term, d.glances[best-1].Term)) {
+		if leads && (best == raft.None || better(g.Term, d.watcher.glances[best-1].Term)) {
 			best = raft.ID(i + 1)
 		}
 	}
@@ -58,9 +66,9 @@ func (d *driver) leaderBy(better func(a, b raft.Term) bool) raft.ID {
 // newestContender returns the leader or candidate with the highest term, or None.
 func (d *driver) newestContender() raft.ID {
 	newest := raft.None
-	for i, g := range d.glances {
+	for i, g := range d.watcher.glances {
 		contends := g.Up && g.Role != raft.Follower
-		if contends && (newest == raft.None || g.Term > d.glances[newest-1].Term) {
+		if contends && (newest == raft.None || g.Term > d.watcher.glances[newest-1].Term) {
 			newest = raft.ID(i + 1)
 		}
 	}
