@@ -28,17 +28,16 @@ type entry struct {
 	over   bool     // there is nothing more to tell
 }
 
-// counters has the counts of the whole run that show whether an event has skipped entries as duplicates.
-type counters struct {
-	applied raft.Index
-	skipped uint64
-}
-
 // showLabel makes all further lines name the entry.
 func (e *entry) showLabel() {
 	if e.label == "" {
 		e.label = fmt.Sprintf("entry %d of term %d: ", e.index, e.term)
 	}
+}
+
+// mayBeReplacedBy reports whether the entry is uncommitted, and missing from the log of a leader.
+func (e *entry) mayBeReplacedBy(leader raft.ID) bool {
+	return !e.fate.committed && !e.copies.on[leader].logged
 }
 
 // tellProposal tells of a new entry in the log of a leader.

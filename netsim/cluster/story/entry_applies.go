@@ -2,14 +2,11 @@ package story
 
 import (
 	"fmt"
-	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // applies records which servers have applied a committed entry. Not each of them gets a line. If S5 is down at
@@ -19,18 +16,11 @@ import (
 //	applied on all 4 servers that run
 //	stored and applied on S5
 type applies struct {
-	on   [script.MaxServers + 1]applyStage // by ID
-	next applyLine
+	on [script.MaxServers + 1]applyStage // by ID
+
+	toldFirst bool // the first server has its line, which does not wait for the disk
+	toldAll   bool // all running servers have finished at some time, so each further one gets a line
 }
-
-// applyLine is the kind of line for which the story waits. It never goes back.
-type applyLine uint8
-
-const (
-	firstServer applyLine = iota // some server applies the entry, even if its disk still writes it
-	allRunning                   // the last running server finishes
-	lateServer                   // any further server finishes
-)
 
 // applyStage is the progress of a server with the entry. It never goes back.
 type applyStage uint8
@@ -71,27 +61,32 @@ func (a *applies) countRunning(v *cluster.View) (done, behind int) {
 	return done, behind
 }
 
-// advanceStages updates the stage of each server. It returns the last server whose step may get a line, or
-// nil, and whether some server has ceased to wait for its disk.
-func (e *entry) advanceStages(v *cluster.View) (advanced *cluster.ServerView, stored bool) {
+// advanceStages updates the stage of each server after an event. It returns a server that has left notApplied, and
+// one that has reached finished. Each is the last of its kind, or nil. stored means that some server has left awaitsDisk.
+func (e *entry) advanceStages(v *cluster.View) (starter, finisher *cluster.ServerView, stored bool) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		old := e.applies.on[s.ID]
 		now := e.stageOf(s, old)
 		e.applies.on[s.ID] = now
 
-		if now != old && (now == finished || e.applies.next == firstServer) {
-			advanced = s
+		if old == notApplied && now != notApplied {
+			starter = s
+		}
+		if old != finished && now == finished {
+			finisher = s
 			stored = stored || old == awaitsDisk
 		}
 	}
-	return advanced, stored
+	return starter, finisher, stored
 }
 
 // watchApplies adds at most one line for an event.
 func (e *entry) watchApplies(t *Teller, r *netsim.Record) {
-	s, stored := e.advanceStages(&t.view)
-	if s == nil {
+	a := &e.applies
+	starter, finisher, stored := e.advanceStages(&t.view)
+	isFirst := starter != nil && !a.toldFirst
+	if !isFirst && finisher == nil {
 		return
 	}
 	verb := "applied"
@@ -99,61 +94,19 @@ func (e *entry) watchApplies(t *Teller, r *netsim.Record) {
 		verb = "stored and applied"
 	}
 
-	a := &e.applies
 	done, behind := a.countRunning(&t.view)
 	isAlone := behind == 0 && done < 2
 	switch {
-	case a.next == firstServer:
-		l := t.tell(r, Applied, s.ID, e.label+"applied on "+words.Upper(s.ID))
-		e.addResult(t, l, s)
-		a.next = allRunning
-	case a.next == lateServer || isAlone:
-		t.tell(r, Applied, s.ID, e.label+verb+" on "+words.Upper(s.ID))
+	case isFirst:
+		l := t.tell(r, Applied, starter.ID, e.label+"applied on "+words.Upper(starter.ID))
+		e.addResult(t, l, starter)
+		a.toldFirst = true
+	case a.toldAll || isAlone:
+		t.tell(r, Applied, finisher.ID, e.label+verb+" on "+words.Upper(finisher.ID))
 	case behind == 0:
-		t.tell(r, Applied, s.ID, fmt.Sprintf("%s%s on all %d servers that run", e.label, verb, done))
+		t.tell(r, Applied, finisher.ID, fmt.Sprintf("%s%s on all %d servers that run", e.label, verb, done))
 	}
 	if behind == 0 {
-		a.next = lateServer
-	}
-}
-
-// addResult adds the outcome of a write to the line of the first server that applies it.
-func (e *entry) addResult(t *Teller, l *Line, s *cluster.ServerView) {
-	t.completeView()
-	if !e.Op.Kind.Writes() {
-		return
-	}
-	for _, k := range s.KV.Keys {
-		if k.Key == e.Op.Key && s.KV.Applied == e.index {
-			l.Text += fmt.Sprintf(": %s = %q", shortValue(script.Visible(k.Key)), shortValue(string(k.Value)))
-		}
-	}
-	v := &t.view
-	if x := v.Service.Find(e.Client, e.Seq); x != nil && x.Index == e.index && !x.Wrote() {
-		l.explain(fmt.Sprintf("The value is not %q, so the entry changes nothing.", shortValue(e.Op.Old)))
-	}
-	if judge, ok := v.Ledger.(*check.Judge); ok && v.Playback == nil {
-		e.explainDuplicate(v, l, judge.FirstEntry(e.Client, e.Seq))
-	}
-}
-
-// explainDuplicate says whether the session table has skipped the entry. first is the entry in which its
-// operation first took effect, or 0.
-func (e *entry) explainDuplicate(v *cluster.View, l *Line, first raft.Index) {
-	// The run counts skipped duplicates, but does not say which entries they are. Suppose that this event has applied
-	// three entries. If it has skipped three, this one is among them. If it has skipped none, this one was
-	// executed. Otherwise only the verdict helps: while ExactlyOnce holds, no duplicate has taken effect.
-	applied := uint64(v.Stats.Committed - e.before.applied)
-	skipped := v.Stats.DuplicatesSuppressed - e.before.skipped
-	repeatsWrite := func(x check.Violation) bool { return x.Event == l.Event && x.Property == check.ExactlyOnce }
-
-	isDuplicate := first != 0 && first < e.index
-	switch {
-	case !isDuplicate && skipped == applied && applied > 0:
-		l.explain("The session table skips the entry.")
-	case isDuplicate && (skipped == applied || v.Verdict.ExactlyOnce):
-		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d and changes nothing.", first))
-	case isDuplicate && skipped == 0 && slices.ContainsFunc(v.Verdict.Violations, repeatsWrite):
-		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d, but it is not skipped.", first))
+		a.toldAll = true
 	}
 }

@@ -1,13 +1,10 @@
 package story
 
 import (
-	"fmt"
-
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/internal/words"
-	"raftarium/raft"
 )
 
 // operation watches the client's side of an operation: its tries and its answer. Most steps are messages. The
@@ -16,8 +13,8 @@ type operation struct {
 	client kv.ClientID
 	seq    uint64
 
-	// These are set in this order, and stay set.
-	invoked  bool
+	// Only observe changes the fields below. The two flags stay set.
+	invoked  bool // the client has shown the operation, or has sent a request for it
 	answered bool // the client has a result, or has given up; no further line follows
 
 	since netsim.Time    // of the invocation, or unknownTime
@@ -62,69 +59,64 @@ func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 	if o.answered {
 		return
 	}
-	c := t.view.Client(o.client)
+	c := t.view.Client(o.client) // nil if the run has no such client now
 	now, isOutstanding := outstanding(c, o.seq)
 	if isOutstanding && !o.invoked {
 		o.invoked = true
 		o.since = o.tellInvocation(t, r, c, now)
 	}
 
-	o.observeMessage(t, r, level)
-	if !o.waits() {
-		return
+	savedReplies := t.session.Stats().AnsweredFromSession
+	if m, ok := r.Payload.(*kv.Request); ok && o.is(m.Client, m.Seq) {
+		o.invoked = true // a foreign client may not show its operations
+		if savedReplies > o.savedReplies {
+			o.tellSavedReply(t, r)
+		} else if level == withTries {
+			o.tellRequest(t, r)
+		}
 	}
-	if !isOutstanding {
-		o.answered = o.tellEndWithoutReply(t, r, c)
-		return
-	}
+	o.savedReplies = savedReplies
 
-	isSimulated := t.view.Playback == nil // a recording does not show why a client retries
-	if level == withTries && isSimulated && timedOut(r, o.last, now) {
-		t.tellRepeated(r, Asked, o.last.Server, words.Upper(o.client)+" times out and tries again")
+	gotAnswer := o.observeReply(t, r, level)
+	switch {
+	case gotAnswer:
+		o.answered = true
+	case isOutstanding:
+		isSimulated := t.view.Playback == nil // a recording does not show why a client retries
+		if level == withTries && isSimulated && timedOut(r, o.last, now) {
+			t.tellRepeated(r, Asked, o.last.Server, words.Upper(o.client)+" times out and tries again")
+		}
+		o.last = now
+	case o.invoked && o.returnedInLab(&t.view, c):
+		o.tellReturn(t, r, c)
+		o.answered = true
+	case o.last.Try != 0: // the client has shown a request, and no longer does
+		o.tellNoResult(t, r)
+		o.answered = true
 	}
-	o.last = now
+}
+
+// observeReply tells of a reply to the operation that arrives or is lost, and reports whether it ends the operation.
+func (o *operation) observeReply(t *Teller, r *netsim.Record, level verbosity) (gotAnswer bool) {
+	m, ok := r.Payload.(*kv.Reply)
+	if !ok || !o.is(m.Client, m.Seq) {
+		return false
+	}
+	isFinal := m.Status == kv.OK || m.Status == kv.Expired
+	if isFinal || level == withTries {
+		o.tellReply(t, r, m)
+	}
+	return isFinal && r.Kind != netsim.Lost
+}
+
+// returnedInLab reports whether the run is a recording of a student's lab, whose client has the result of the
+// operation. A lab has its own messages, so no reply shows that.
+func (o *operation) returnedInLab(v *cluster.View, c *cluster.ClientView) bool {
+	return v.Playback.Lab() && c != nil && c.Last.Seq == o.seq
 }
 
 // timedOut reports whether a timer has ended the wait for a reply, and not a pause between two tries.
 func timedOut(r *netsim.Record, before, now kv.Outstanding) bool {
 	awaitedReply := before.Try != 0 && !before.Resting
 	return awaitedReply && r.Kind == netsim.Timer && now.Try > before.Try
-}
-
-// observeMessage tells of a request or a reply of the operation that arrives or is lost.
-func (o *operation) observeMessage(t *Teller, r *netsim.Record, level verbosity) {
-	savedReplies := t.session.Stats().AnsweredFromSession
-	getsSavedReply := savedReplies > o.savedReplies
-	o.savedReplies = savedReplies
-
-	if m, ok := r.Payload.(*kv.Request); ok && o.is(m.Client, m.Seq) {
-		o.invoked = true // a foreign client may not show its operations
-		if getsSavedReply {
-			o.tellSavedReply(t, r)
-		} else if level == withTries {
-			o.tellRequest(t, r)
-		}
-	}
-	if m, ok := r.Payload.(*kv.Reply); ok && o.is(m.Client, m.Seq) {
-		isFinal := m.Status == kv.OK || m.Status == kv.Expired
-		if isFinal || level == withTries {
-			o.tellReply(t, r, m)
-		}
-		o.answered = isFinal && r.Kind != netsim.Lost
-	}
-}
-
-// tellEndWithoutReply tells of an operation that its client no longer shows, although no message has ended it.
-func (o *operation) tellEndWithoutReply(t *Teller, r *netsim.Record, c *cluster.ClientView) (ended bool) {
-	switch recording := t.view.Playback; {
-	case recording.Lab() && c.Last.Seq == o.seq: // a lab has its own messages, so only the client shows the result
-		o.tellReturn(t, r, c)
-	case o.last.Try == 0: // the client has never shown a request, so its state proves nothing
-		return false
-	case recording.Real():
-		t.tell(r, Stopped, raft.None, "the records have no result for this operation")
-	default:
-		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for a reply with number %d", words.Upper(o.client), o.seq))
-	}
-	return true
 }

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
-	"raftarium/raft"
 )
 
 // This file has the watchers for an operation and for an entry. A Teller calls observe after each event, until
@@ -57,19 +55,22 @@ func (w *operationWatcher) observe(t *Teller, r *netsim.Record) {
 // it follows the entry, and tells only how the operation ends.
 type entryWatcher struct {
 	entry *entry     // nil before the proposal
-	op    *operation // nil if no client waits for the entry, as for a no-op
-	// expected means that a search has seen the entry. A late request can cause it even after the answer.
+	op    *operation // never nil: see noOperation
+	// expected means that the entry is known to appear, so the story waits for it even after the client's
+	// answer. A request that the network has delayed can cause such an entry.
 	expected bool
 	retries  retries
 	servers  serverStates
 }
 
+// noOperation returns the operation of an entry for which no client waits, such as a no-op. It adds no lines.
+func noOperation() *operation { return &operation{answered: true} }
+
 func (w *entryWatcher) over() bool {
-	operationIsOver := w.op == nil || w.op.answered
 	if w.entry == nil {
-		return operationIsOver && !w.expected
+		return w.op.answered && !w.expected
 	}
-	return operationIsOver && w.entry.over
+	return w.op.answered && w.entry.over
 }
 
 func (w *entryWatcher) observe(t *Teller, r *netsim.Record) {
@@ -85,12 +86,10 @@ func (w *entryWatcher) observe(t *Teller, r *netsim.Record) {
 }
 
 func (w *entryWatcher) observeUntilProposal(t *Teller, r *netsim.Record) {
-	if w.op != nil {
-		if w.op.waits() {
-			w.servers.tellFaultsAndLeaders(t, r)
-		}
-		w.op.observe(t, r, withTries)
+	if w.op.waits() {
+		w.servers.tellFaultsAndLeaders(t, r)
 	}
+	w.op.observe(t, r, withTries)
 	if s, e := t.about.entryIn(&t.view); e != nil {
 		w.retries.firstTry = tryOf(r)
 		w.entry = tellProposal(t, r, s.ID, *e)
@@ -98,17 +97,14 @@ func (w *entryWatcher) observeUntilProposal(t *Teller, r *netsim.Record) {
 }
 
 func (w *entryWatcher) observeAfterProposal(t *Teller, r *netsim.Record) {
-	if w.entry.fate.isOpen() {
+	if w.entry.fate.isOpen() { // neither committed nor lost
 		w.servers.tellFaultsAndLeaders(t, r)
-	}
-	if w.op == nil {
-		return
 	}
 	w.op.observe(t, r, withoutTries)
 
 	// A further entry of the operation matters only if its leader lacks the entry of this story.
 	for _, p := range w.servers.newProposals(&t.view, w.op) {
-		if !w.entry.fate.committed && !w.entry.copies.on[p.leader].logged {
+		if w.entry.mayBeReplacedBy(p.leader) {
 			w.retries.tellProposal(t, r, w.op.client, p.leader, p.entry)
 		}
 	}
@@ -118,69 +114,8 @@ func (w *entryWatcher) observeEntry(t *Teller, r *netsim.Record) {
 	if !w.entry.over {
 		w.entry.observe(t, r)
 	}
-	if w.entry.fate.lost && w.op != nil && !w.op.invoked {
-		w.op = nil // the entry comes from the given logs of the scenario, so no answer will come
+	if w.entry.fate.lost && !w.op.invoked {
+		w.op = noOperation() // the entry comes from the given logs of the scenario, so no answer will come
 	}
 	w.retries.tellCommits(t, r)
-}
-
-// copyInterval is the number of events between two copies of the session in the search for an entry.
-const copyInterval = 8192
-
-// search looks for an entry. The story begins earlier, with the operation in the entry, but only the entry
-// says which operation that is. So the search keeps copies of the session, to which it can return.
-//
-// If the operation begins in event 16,000, and the entry appears in event 17,000, the copies are those of the
-// start and of the events 8,192 and 16,384. An entryWatcher then takes over at event 8,192.
-type search struct {
-	copies []*cluster.Session // the start, and the newest two
-}
-
-func (f *search) observe(t *Teller, r *netsim.Record) {
-	if r.Kind == kindInitialState || r.ID%copyInterval == 0 {
-		f.keep(t.cloneSession())
-	}
-	_, found := t.about.entryIn(&t.view)
-	if found == nil {
-		return
-	}
-	t.about.Term = found.Term
-
-	c, hasOperation := command(found)
-	if !hasOperation { // the story begins with this event
-		t.watcher = &entryWatcher{}
-		t.watcher.observe(t, r)
-		return
-	}
-	start := f.copyBefore(Subject{Client: c.Client, Seq: c.Seq})
-	t.watch(start, &entryWatcher{op: &operation{client: c.Client, seq: c.Seq}, expected: true})
-}
-
-func (f *search) over() bool { return false }
-
-func (f *search) keep(s *cluster.Session) {
-	if len(f.copies) == 3 {
-		f.copies = slices.Delete(f.copies, 1, 2)
-	}
-	f.copies = append(f.copies, s)
-}
-
-// copyBefore returns the newest copy that is certain to precede an operation, or else the start.
-func (f *search) copyBefore(op Subject) *cluster.Session {
-	for _, s := range slices.Backward(f.copies[1:]) {
-		if op.Before(s) {
-			return s
-		}
-	}
-	return f.copies[0]
-}
-
-// entryIn returns the entry of a subject and a server that has it, or nil.
-func (s Subject) entryIn(v *cluster.View) (*cluster.ServerView, *raft.Entry) {
-	for i := range v.Servers {
-		if e := v.Servers[i].Raft.Entry(s.Index); e != nil && (s.Term == 0 || e.Term == s.Term) {
-			return &v.Servers[i], e
-		}
-	}
-	return nil, nil
 }

@@ -157,3 +157,13 @@ func ParseSubject(text string) (Subject, error) {
 	}
 	return s, nil
 }
+
+// entryIn returns the entry of a subject and a server that has it, or nil.
+func (s Subject) entryIn(v *cluster.View) (*cluster.ServerView, *raft.Entry) {
+	for i := range v.Servers {
+		if e := v.Servers[i].Raft.Entry(s.Index); e != nil && (s.Term == 0 || e.Term == s.Term) {
+			return &v.Servers[i], e
+		}
+	}
+	return nil, nil
+}

@@ -170,9 +170,10 @@ func (ring eventRing) chainTo(id netsim.EventID) (chain []netsim.Record) {
 }
 
 // compares reports whether an event is compared with the disabled rules on.
-func (q *inquiry) compares(id netsim.EventID) bool {
-	return q.violation.Event <= MarkReach || q.inChains[id]
-}
+func (q *inquiry) compares(id netsim.EventID) bool { return q.comparesAllEvents() || q.inChains[id] }
+
+// comparesAllEvents reports whether the run is so short that events outside the chains get marks too.
+func (q *inquiry) comparesAllEvents() bool { return q.violation.Event <= MarkReach }
 
 // mark repeats an event. The session records whether the disabled rules would have changed it.
 func (q *inquiry) mark(t *Teller) (next pass, cost int) {

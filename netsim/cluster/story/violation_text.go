@@ -46,8 +46,8 @@ func (q *inquiry) lines(s *cluster.Session) (lines []Line) {
 // causes returns the causes of the violation, and then those of the contradicted event. cut means that the
 // former lack their beginning.
 func (q *inquiry) causes(s *cluster.Session) (causes []Cause, cut bool) {
-	marks, firstMarks := Mark(s.Config(), s.Differences())
-	causes, cut = Chain(q.chain, marks)
+	marks, firstOfEachRule := Mark(s.Config(), s.Differences())
+	causes, cut = Chain(q.chain, marks) // joins equal events in a row, and keeps only the newest causes
 
 	// The chains may share their first events, which the story tells only once.
 	told := map[netsim.EventID]bool{}
@@ -62,23 +62,23 @@ func (q *inquiry) causes(s *cluster.Session) (causes []Cause, cut bool) {
 
 	// If the missing rule prevents an event, no chain leads through its effect.
 	chainsHaveMark := slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 })
-	if comparedAll := q.violation.Event <= MarkReach; comparedAll && !chainsHaveMark {
-		causes = append(causes, q.marksOutsideChains(marks, firstMarks)...)
+	if q.comparesAllEvents() && !chainsHaveMark {
+		causes = append(causes, q.marksOutsideChains(marks, firstOfEachRule)...)
 	}
 	return causes, cut
 }
 
-// marksOutsideChains returns the causes for the Suspects of the violation.
-func (q *inquiry) marksOutsideChains(all, first Marks) (causes []Cause) {
+// marksOutsideChains returns a cause for a few of the recent events with a mark: the first one of each rule, the
+// last one at the server of the violation, and the last one of all.
+func (q *inquiry) marksOutsideChains(all, firstOfEachRule Marks) (causes []Cause) {
 	var marked []netsim.Record
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		if r := q.recent.get(id); r != nil {
 			marked = append(marked, *r)
 		}
 	}
-	for _, r := range Suspects(marked, first, q.violation.Server) {
-		one, _ := Chain([]netsim.Record{r}, all)
-		causes = append(causes, one...)
+	for _, r := range Suspects(marked, firstOfEachRule, q.violation.Server) {
+		causes = append(causes, Cause{Records: []netsim.Record{r}, Text: cluster.Describe(&r), Without: all[r.ID]})
 	}
 	return causes
 }
