@@ -9,46 +9,51 @@ import (
 )
 
 // builder turns events into the steps of players and the actions of a scenario. It reads the tape in
-// order, and calls add for each event.
+// order. This file checks each event, and passes it to its handler.
 type builder struct {
-	// The results, which finish puts together.
-	*Recording
-	timeline     // the steps and actions, and the clocks at and now
-	judged       []check.Property
+	timeline          // the steps and actions so far
+	servers  []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
+	links    linkChanges
+	clients  *clients
+	commands *commands
+	budget   *budget
+
+	highestApplied raft.Index                     // of all servers so far
+	snapshotTerms  map[raft.Index]raft.Term       // the term of the last entry of each snapshot
+	executions     map[executed][]*tape.Operation // for the service
+
+	// The description of the run.
+	result       Recording
 	playback     *cluster.Playback
-	executions   map[executed][]*tape.Operation // for the service
+	judged       []check.Property
 	seed         uint64
 	sessionLimit int
+}
 
-	budget            // limits the work for one file: spend and exhausted
-	clients           // the operations and the steps of clients (clients.go)
-	commands          // the data of log entries (commands.go)
-	servers  []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
-
-	highestApplied raft.Index               // of all servers so far
-	snapshotTerms  map[raft.Index]raft.Term // the term of the last entry of each snapshot
-
-	linksChanged  bool // since the last action on the links
-	justRestarted bool // a server has restarted in this instant, and its links in the scenario may be out of date
+func newBuilder() *builder {
+	b := &builder{
+		timeline:      timeline{track: &track{starts: map[start]row{}}},
+		budget:        new(budget),
+		snapshotTerms: map[raft.Index]raft.Term{},
+		executions:    map[executed][]*tape.Operation{},
+		playback:      &cluster.Playback{Texts: map[any]string{}},
+		judged:        []check.Property{},
+	}
+	b.clients = newClients(&b.timeline, b.playback, b.budget)
+	b.commands = newCommands(b.playback, b.budget)
+	b.track.batches.add() // row 0 stands for no entries
+	return b
 }
 
 // server is the builder's state of one server.
 type server struct {
 	id                 raft.ID
 	down               bool
-	last               *step     // its newest step
-	state              *state    // of the last step; earlier steps may share it, so change it only through edit
+	newest                       // its step and its state
 	cuts, scenarioCuts serverSet // the unreachable servers: on the tape, and in the scenario so far
 
-	// The fields that could not be read from a lab's code. The term and the role then come from messages,
-	// and the commit index from applies.
-	termUnknown, roleUnknown, commitUnknown bool
-
-	// Of a real process.
-	absences   []absence      // in the order of time
-	saved      raft.SaveSeq   // the number of saves since the Boot
-	saveCounts []raft.SaveSeq // the value of saved after each Change since the Boot
-	restored   executed       // the snapshot of the last Restore
+	readable readableFields // only in a lab
+	process  process        // only in a real run
 }
 
 // serverID converts the number of a server on the tape. tape.None becomes raft.None.
@@ -56,12 +61,13 @@ func serverID(number int) raft.ID { return raft.ID(number + 1) }
 
 // add handles the next event of the tape.
 func (b *builder) add(e *tape.Event) error {
-	b.advanceTo(e)
+	b.relinkBefore(e)
+	b.timeline.advanceTo(e.At)
 	if b.servers == nil {
 		if e.Kind == tape.Boot && e.N >= 1 && e.N <= tape.MaxServers {
 			b.bootAll(e.N)
 		} else if e.Kind == tape.Founders {
-			b.addFounders(e)
+			b.addFounders(e.Server+1, e.N) // Server is the highest number of the run
 		}
 	}
 
@@ -73,7 +79,7 @@ func (b *builder) add(e *tape.Event) error {
 	case serverEvent:
 		b.addServerEvent(e)
 	case clientEvent:
-		b.addClient(e)
+		b.clients.add(e, b.servers)
 	case annotation:
 		b.annotate(e)
 	case processEvent:
@@ -82,7 +88,7 @@ func (b *builder) add(e *tape.Event) error {
 		}
 	}
 
-	if b.exhausted() || len(b.actions) > script.MaxSteps {
+	if b.budget.exhausted() || len(b.timeline.actions) > script.MaxSteps {
 		return errTooLarge
 	}
 	return nil
@@ -132,21 +138,6 @@ func (b *builder) isPossible(e *tape.Event, group eventGroup) bool {
 	return true
 }
 
-// advanceTo prepares for the next event of the tape. The Links events that follow each other in one instant
-// describe one change of the network, so its actions wait for the first other event.
-// relink adds them if linksChanged is set, and clears it.
-func (b *builder) advanceTo(e *tape.Event) {
-	if e.At != b.at {
-		b.linksChanged = b.linksChanged || b.justRestarted
-		b.justRestarted = false
-		b.relink() // its actions still belong to the old instant
-		b.at = e.At
-		b.closeStep()
-	} else if b.linksChanged && e.Kind != tape.Links {
-		b.relink()
-	}
-}
-
 // addServerEvent handles an event of the group serverEvent. The meaning of e.N depends on the kind:
 //
 //	Boot             the size of the cluster
@@ -160,33 +151,33 @@ func (b *builder) addServerEvent(e *tape.Event) {
 	case tape.Boot:
 		b.boot(s)
 	case tape.Crash:
-		b.act(script.Crash{Servers: s.target()})
-		s.down = true
-		s.absences = append(s.absences, absence{at: b.now, reason: e.N})
+		b.crash(s, e.N)
 	case tape.Pause:
 		if e.N == 1 {
-			b.act(script.Pause{Servers: s.target()})
+			b.timeline.act(script.Pause{Servers: s.target()})
 		} else {
-			b.act(script.Resume{Servers: s.target()})
+			b.timeline.act(script.Resume{Servers: s.target()})
 		}
 	case tape.Links:
-		s.cuts = serverSet(e.N) & b.allServers().without(only(e.Server))
-		b.linksChanged = true
+		b.setCuts(e.Server, serverSet(e.N))
 	case tape.Send:
 		b.send(s, e)
 	case tape.Deliver:
-		b.deliver(s, b.flights.at(row(e.N)))
+		b.deliver(s, b.track.flights.at(row(e.N)))
 	case tape.Change:
-		b.change(s, e.State)
+		if b.playback.Real() {
+			b.changeReal(s, e.State)
+		} else {
+			b.changeLab(s, e.State)
+		}
 	case tape.Apply:
 		if b.playback.Real() {
 			b.applyReal(s, toIndex(e.N))
 		} else {
-			b.applyLab(s, toIndex(e.N), b.label(e.Text))
+			b.applyLab(s, toIndex(e.N), b.commands.label(e.Text))
 		}
 	case tape.Restore:
-		s.restored = executed{server: s.id, index: toIndex(e.N), snapshot: true}
-		delete(b.executions, s.restored)
+		b.restore(s, toIndex(e.N))
 	}
 }
 
@@ -196,22 +187,16 @@ func (s *server) target() script.Target { return script.Target{IDs: []raft.ID{s.
 func (b *builder) bootAll(servers int) {
 	b.servers = make([]server, servers)
 	for i := range b.servers {
-		b.servers[i] = server{id: serverID(i), termUnknown: true, roleUnknown: true}
-		b.start(&b.servers[i], &state{snapshot: new(raft.Snapshot)})
+		b.servers[i].id = serverID(i)
+		b.timeline.start(&b.servers[i], &state{snapshot: new(raft.Snapshot)})
 	}
 }
 
-// boot restarts a server. It keeps its term, its vote, its snapshot and its log.
+// boot restarts a server. A first Boot in a lab needs no action, because bootAll has started all servers.
 func (b *builder) boot(s *server) {
-	if !s.down {
-		return // the world starts all servers at once
+	if s.down {
+		b.timeline.restart(s)
+		b.links.noteRestart()
+		s.down = false
 	}
-	b.act(script.Restart{Servers: s.target()})
-	old := s.state
-	b.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
-	b.openStep = s.id
-	b.justRestarted = true
-	s.down = false
-	s.saved = 0
-	s.saveCounts = nil
 }

@@ -2,7 +2,6 @@ package recording
 
 import (
 	"fmt"
-	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -21,15 +20,6 @@ import (
 //
 // A reaction in a later instant than its cause gets a step of its own, with a timer.
 
-// clientStep is a step of a client, with the state after it.
-type clientStep struct {
-	cluster.ClientStep
-	at        netsim.Time
-	delivered bool             // a reply causes it
-	open      []kv.Outstanding // the outstanding operations; steps share the array, so each change makes a copy
-	latest    *operation       // the last one that the client has begun, or nil
-}
-
 // operation is a call of a client.
 type operation struct {
 	kv.Command
@@ -37,8 +27,11 @@ type operation struct {
 	outcome string // see cluster.Playback.Outcome
 }
 
-// operationID has the numbers of the tape, where clients count from 0.
+// operationID has the numbers that the simulation uses: client is a kv.ClientID.
 type operationID struct{ client, seq int }
+
+// idOf converts the numbers of the tape, where clients count from 0.
+func idOf(o *tape.Operation) operationID { return operationID{o.Client + 1, o.Seq} }
 
 // messageID identifies the request or the reply of a try.
 type messageID struct {
@@ -47,46 +40,60 @@ type messageID struct {
 	reply bool
 }
 
+// network has the requests and replies that are sent, and have not arrived so far.
+type network map[messageID]inTransit
+
 type inTransit struct {
 	*cluster.Transit
 	sent netsim.Time
 }
 
-// clients is the builder's state of the clients.
+// depart returns a message to or from a server. It counts as lost until arrive gives it its real latency.
+func (n network) depart(m messageID, at netsim.Time, server raft.ID, payload any) *cluster.Transit {
+	t := &cluster.Transit{Payload: payload, Server: server, Latency: lostLatency, LostAfter: lostLatency / 2}
+	n[m] = inTransit{t, at}
+	return t
+}
+
+func (n network) arrive(m messageID, at netsim.Time) {
+	t := n[m]
+	t.Latency = at.Sub(t.sent)
+	t.LostAfter = 0
+	delete(n, m)
+}
+
+// clients builds the steps of all clients.
 type clients struct {
-	clientSteps [][]*clientStep            // by ID-1; each list begins with an empty step for the start
-	operations  map[operationID]*operation // all that have begun
-	flying      map[messageID]inTransit    // sent, and not arrived so far
-	window      int                        // the most outstanding operations of one client
+	timeline *timeline // gives each step a time of its own
+	playback *cluster.Playback
+	budget   *budget
+
+	histories  []clientHistory            // by ID-1
+	operations map[operationID]*operation // all that have begun
+	network    network
+	window     int // the most outstanding operations of one client
 }
 
-var (
-	kinds = [...]kv.Kind{
-		tape.Get: kv.Get, tape.Put: kv.Put, tape.Append: kv.Append, tape.PutIf: kv.Put, tape.Register: kv.Register, tape.Expire: kv.Expire,
-		tape.CompareAndSwap: kv.CompareAndSwap,
-	}
-	statuses = map[tape.Status]kv.Status{
-		tape.OK: kv.OK, tape.NotLeader: kv.NotLeader, tape.Maybe: kv.Lost, tape.Expired: kv.Expired, tape.Busy: kv.Busy,
-		tape.Mismatch: kv.OK,
-	}
-)
-
-func commandOf(o *tape.Operation) kv.Command {
-	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value, Old: o.Old}
-	return kv.Command{Client: kv.ClientID(o.Client + 1), Seq: uint64(o.Seq), Op: op, Session: toIndex(o.Session)}
+func newClients(t *timeline, p *cluster.Playback, b *budget) *clients {
+	return &clients{timeline: t, playback: p, budget: b, operations: map[operationID]*operation{}, network: network{}}
 }
 
-// swapped reports whether a result is that of a successful CompareAndSwap.
-func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwap && s == tape.OK }
+func (c *clients) history(op *operation) *clientHistory { return &c.histories[op.Client-1] }
 
-// addClient handles an event of an operation. It ignores one whose earlier events are missing.
-func (b *builder) addClient(e *tape.Event) {
-	b.spend(operationWork, len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))
-	id := operationID{e.Op.Client, e.Op.Seq}
-	op := b.operations[id]
+// awaitsReaction reports whether the current event can become the reaction of a step.
+func (c *clients) awaitsReaction(s *clientStep) bool {
+	isCurrent := s.at == c.timeline.stepTime && s.at >= netsim.Time(c.timeline.eventTime) // the newest, and of this instant
+	return isCurrent && s.Request == nil && s.Result == nil
+}
+
+// add handles an event of an operation. It ignores one whose earlier events are missing.
+func (c *clients) add(e *tape.Event, servers []server) {
+	c.budget.spend(operationWork + textWork(len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old)))
+	id := idOf(e.Op)
+	op := c.operations[id]
 	if op == nil {
 		if e.Kind == tape.Call {
-			b.call(id, e.Op)
+			c.call(id, e.Op)
 		}
 		return
 	}
@@ -95,127 +102,56 @@ func (b *builder) addClient(e *tape.Event) {
 	replyID := messageID{operationID: id, try: e.Op.Try, reply: true}
 	switch e.Kind {
 	case tape.Request:
-		b.request(op, requestID, e)
+		c.request(op, requestID, e)
 	case tape.RequestArrives:
-		b.receiveRequest(&b.servers[e.Server], requestID)
+		c.receiveRequest(&servers[e.Server], requestID)
 	case tape.Reply:
-		b.reply(op, replyID, e)
+		c.reply(&servers[e.Server], op, replyID, e)
 	case tape.ReplyArrives:
-		b.receiveReply(op, replyID)
+		c.receiveReply(op, replyID)
 	case tape.Return:
-		b.result(op, e)
+		c.result(op, e)
 	case tape.Contradicts:
-		b.playback.Contradiction = append(b.playback.Contradiction, op.Command)
+		c.playback.Contradiction = append(c.playback.Contradiction, op.Command)
 	}
-}
-
-func (b *builder) lastStep(c kv.ClientID) *clientStep {
-	steps := b.clientSteps[c-1]
-	return steps[len(steps)-1]
-}
-
-// addClientStep adds a step with the state of the previous one. The caller sets its cause.
-func (b *builder) addClientStep(c kv.ClientID) *clientStep {
-	previous := b.lastStep(c)
-	s := &clientStep{at: b.nextTime(), open: previous.open, latest: previous.latest}
-	b.clientSteps[c-1] = append(b.clientSteps[c-1], s)
-	return s
-}
-
-// addTimerStep adds a step, and lets the previous one set the timer for it.
-func (b *builder) addTimerStep(c kv.ClientID) *clientStep {
-	previous := b.lastStep(c)
-	s := b.addClientStep(c)
-	previous.Wait = s.at.Sub(previous.at)
-	return s
-}
-
-// awaitsReaction reports whether the current event can become the reaction of a step.
-func (b *builder) awaitsReaction(s *clientStep) bool {
-	return b.isCurrent(s.at) && s.Request == nil && s.Result == nil
-}
-
-// edit gives the step its own copy of the open operations, and returns the element for op. For a finished
-// operation, it returns a dummy.
-func (s *clientStep) edit(op *operation) *kv.Outstanding {
-	i := s.find(op)
-	if i < 0 {
-		return new(kv.Outstanding)
-	}
-	s.open = slices.Clone(s.open)
-	return &s.open[i]
-}
-
-func (s *clientStep) find(op *operation) int {
-	return slices.IndexFunc(s.open, func(o kv.Outstanding) bool { return o.Seq == op.Seq })
 }
 
 // call begins an operation, unless it exceeds the limits of the simulation.
-func (b *builder) call(id operationID, o *tape.Operation) {
+func (c *clients) call(id operationID, o *tape.Operation) {
 	op := &operation{Command: commandOf(o), call: o}
-	for len(b.clientSteps) < min(int(op.Client), script.MaxClients) {
-		b.clientSteps = append(b.clientSteps, []*clientStep{{}})
+	for len(c.histories) < min(int(op.Client), script.MaxClients) {
+		c.histories = append(c.histories, clientHistory{{}})
 	}
-	if op.Client > script.MaxClients || len(b.lastStep(op.Client).open) == script.MaxWindow {
-		b.playback.Unordered = fmt.Sprintf("Operations are missing: the visualizer shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
+	if op.Client > script.MaxClients || len(c.history(op).last().open) == script.MaxWindow {
+		c.playback.Unordered = fmt.Sprintf("Operations are missing: the visualizer shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
 		return
 	}
-	if o.Method == tape.PutIf && b.playback.Unordered == "" {
-		b.playback.Unordered = "This view does not order Puts with versions. The verdict covers them."
+	if o.Method == tape.PutIf && c.playback.Unordered == "" {
+		c.playback.Unordered = "This view does not order Puts with versions. The verdict covers them."
 	}
 
-	s := b.addTimerStep(op.Client)
-	if op.Op.Kind != kv.Register {
-		s.Call = &op.Command
-	}
-	s.open = append(slices.Clip(s.open), kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session})
-	s.latest = op
-	b.operations[id] = op
-	b.window = max(b.window, len(s.open))
-}
-
-// depart returns a message of the current step. It is lost unless it arrives.
-func (b *builder) depart(m messageID, server int, payload any) *cluster.Transit {
-	t := &cluster.Transit{Payload: payload, Server: serverID(server), Latency: lostLatency, LostAfter: lostLatency / 2}
-	b.flying[m] = inTransit{t, b.now}
-	return t
-}
-
-// arrive gives a message in flight its real latency.
-func (b *builder) arrive(m messageID) {
-	f := b.flying[m]
-	f.Latency = b.now.Sub(f.sent)
-	f.LostAfter = 0
-	delete(b.flying, m)
+	s := c.history(op).addTimerStep(c.timeline.nextTime())
+	s.begin(op)
+	c.operations[id] = op
+	c.window = max(c.window, len(s.open))
 }
 
 // request lets a client send the next try of an operation.
-func (b *builder) request(op *operation, m messageID, e *tape.Event) {
-	s := b.lastStep(op.Client)
-	if !b.awaitsReaction(s) {
-		s = b.addTimerStep(op.Client)
+func (c *clients) request(op *operation, m messageID, e *tape.Event) {
+	s := c.history(op).last()
+	if !c.awaitsReaction(s) {
+		s = c.history(op).addTimerStep(c.timeline.nextTime())
 	}
 
 	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
-	s.Request = b.depart(m, e.Server, r)
-	b.playback.Texts[r] = b.visible(e.Text)
-
-	o := s.edit(op)
-	o.Try = r.Try
-	o.Server = s.Request.Server
-	o.Resting = false
-}
-
-func (b *builder) receiveRequest(s *server, m messageID) {
-	if request, sent := b.flying[m]; sent && request.Server == s.id && !s.down {
-		b.beginStep(s).delivered = true
-		b.arrive(m)
-	}
+	s.Request = c.network.depart(m, s.at, serverID(e.Server), r)
+	c.playback.Texts[r] = c.budget.visible(e.Text)
+	s.noteTry(op, r.Try, s.Request.Server)
 }
 
 // reply lets a server answer a try. raft.Effects has no replies, so it becomes a remark of the server's step.
-func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
-	if b.servers[e.Server].down {
+func (c *clients) reply(s *server, op *operation, m messageID, e *tape.Event) {
+	if s.down {
 		return
 	}
 
@@ -225,48 +161,51 @@ func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
 	r.Swapped = swapped(op.Op.Kind, o.Status)
 	if !known {
 		r.Status = cluster.Uninterpreted
-		r.Value = []byte(b.visible(e.Text))
+		r.Value = []byte(c.budget.visible(e.Text))
 	} else if o.ReadIndex {
 		r.By = kv.ReadsByIndex
 	}
-	b.ensureStep(&b.servers[e.Server])
-	*b.remarks.add() = remark{kind: tape.Reply, reply: b.depart(m, e.Server, r)}
+	c.timeline.ensureStep(s)
+	*c.timeline.remarks.add() = remark{kind: tape.Reply, reply: c.network.depart(m, s.step.at, s.id, r)}
 }
 
-func (b *builder) receiveReply(op *operation, m messageID) {
-	if _, sent := b.flying[m]; !sent {
-		return
+func (c *clients) receiveRequest(s *server, m messageID) {
+	if request, sent := c.network[m]; sent && request.Server == s.id && !s.down {
+		arrival := c.timeline.beginStep(s)
+		arrival.delivered = true
+		c.network.arrive(m, arrival.at)
 	}
-	s := b.addClientStep(op.Client)
-	s.delivered = true
-	o := s.edit(op)
-	if int(o.Try) == m.try { // the client no longer waits for its newest try
-		o.Resting = true
+}
+
+func (c *clients) receiveReply(op *operation, m messageID) {
+	if _, sent := c.network[m]; sent {
+		arrival := c.history(op).addReplyStep(c.timeline.nextTime())
+		arrival.noteReply(op, m.try)
+		c.network.arrive(m, arrival.at)
 	}
-	b.arrive(m)
 }
 
 // result ends an operation, in the step that has received its reply if that is still possible.
-func (b *builder) result(op *operation, e *tape.Event) {
-	s := b.lastStep(op.Client)
+func (c *clients) result(op *operation, e *tape.Event) {
+	s := c.history(op).last()
 	i := s.find(op)
 	if i < 0 {
 		return
 	}
-	if !s.delivered || !b.awaitsReaction(s) {
-		s = b.addTimerStep(op.Client)
+	if !s.delivered || !c.awaitsReaction(s) {
+		s = c.history(op).addTimerStep(c.timeline.nextTime())
 	}
 
-	op.outcome = describeOutcome(op.call, e.Op, b.visible(e.Text))
+	op.outcome = describeOutcome(op.call, e.Op, c.budget.visible(e.Text))
 	if op.Op.Kind != kv.Register {
 		wasExecuted := e.Op.Status == tape.OK || e.Op.Status == tape.Mismatch
 		s.Result = &kv.Result{
 			Seq: op.Seq, Value: []byte(e.Op.Value), Index: toIndex(e.Op.Index), Tries: s.open[i].Try,
-			Expired: !wasExecuted && op.outcome == "", // the client has given up, and no text says why
+			Expired: !wasExecuted && op.outcome == "", // a Result has no other way to say "effect unknown"
 			Swapped: swapped(op.Op.Kind, e.Op.Status),
 		}
 	}
-	s.open = slices.Concat(s.open[:i], s.open[i+1:])
+	s.end(i)
 }
 
 // describeOutcome returns a text such as "if version 3: ErrVersion" or "version 4". status is the

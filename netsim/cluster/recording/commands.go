@@ -9,106 +9,123 @@ import (
 	"raftarium/raft"
 )
 
-// commands provides the Data of log entries. The tape has only a text for each command, and an entry
-// usually gets the label of that text. But if a Propose links the entry to a client's operation, it gets the
-// encoded kv.Command of that operation, so that explanations and highlights find it.
+// commands makes log entries from those of the tape, which have only a text for their command.
 //
-//	source           text on the tape             Data without a Propose
-//	a lab            the printed command          cluster.LabelData of that text
-//	a real process   a byte for the kind, data    the data
+//	the entry                                     its Data
+//	of a real process                             the text without its first byte, which is the Kind
+//	of a lab                                      a label, which only displays the text
+//	of a lab, with the Propose of an operation    the encoded kv.Command, so that explanations find the operation
 //
-// All logs share these slices, and nobody changes them. Each Propose gets a slice of its own, and two with equal
-// bytes may have different texts. So the address of the first byte identifies a command, and its contents do not.
+// All logs share these slices, and nobody changes them.
 type commands struct {
-	labels   map[string][]byte   // by the text on the tape
-	proposed map[proposal][]byte // encoded commands; nil if the operation is unknown or ambiguous
-	labelOf  map[*byte][]byte    // the label that an encoded command replaces
+	playback *cluster.Playback
+	budget   *budget
+
+	labels    map[string][]byte // by the text on the tape
+	proposals proposals
+	replaced  map[commandID][]byte // the label that each encoded command replaces
 }
 
-// proposal identifies the entry of a try.
-type proposal struct {
-	tape.Entry
-	index int // or anyIndex
-}
+// commandID is the address of the first byte of an encoded command. Each Propose gets a slice of its own, because
+// two with equal bytes may have different texts. playback.Texts uses the same key.
+type commandID = *byte
 
-// anyIndex is the fallback for a Raft that hides its no-ops, and so has other indexes than its service.
-const anyIndex = 0
-
-func (c *commands) addProposal(e tape.Entry, index int, command []byte) {
-	c.proposed[proposal{e, index}] = command
-	if other, seen := c.proposed[proposal{e, anyIndex}]; seen && !bytes.Equal(other, command) {
-		command = nil // several operations have this text and term
-	}
-	c.proposed[proposal{e, anyIndex}] = command
-}
-
-// proposedAt returns the encoded command of an entry, or nil.
-func (c *commands) proposedAt(e tape.Entry, index raft.Index) []byte {
-	if command, known := c.proposed[proposal{e, int(index)}]; known {
-		return command
-	}
-	return c.proposed[proposal{e, anyIndex}]
-}
-
-// hasLabel reports whether the Data of a lab's entry is a label, or replaces it.
-func (c *commands) hasLabel(e *raft.Entry, label []byte) bool {
-	return bytes.Equal(e.Data, label) || bytes.Equal(c.labelOf[&e.Data[0]], label)
-}
-
-// findProposals fills b.proposed. It is a pass of its own, because a Propose follows its entry on the tape.
-func (b *builder) findProposals(data []byte) error {
-	calls := map[operationID]*tape.Operation{}
-	return tape.Scan(data, func(e *tape.Event) error {
-		if e.Kind == tape.Call && e.Op.Client < script.MaxClients {
-			calls[operationID{e.Op.Client, e.Op.Seq}] = e.Op
-		}
-		if e.Kind != tape.Propose {
-			return nil
-		}
-
-		var command []byte
-		if call := calls[operationID{e.Op.Client, e.Op.Seq}]; call != nil {
-			command = new(commandOf(call)).AppendTo(nil)
-			b.playback.Texts[&command[0]] = b.visible(e.Text)
-			b.labelOf[&command[0]] = b.label(e.Text)
-		}
-		b.spend(1, len(command)+len(e.Text))
-		if b.exhausted() {
-			return errTooLarge
-		}
-		b.addProposal(tape.Entry{Term: e.Op.Term, Command: e.Text}, e.Op.Index, command)
-		return nil
-	})
+func newCommands(p *cluster.Playback, b *budget) *commands {
+	return &commands{playback: p, budget: b, labels: map[string][]byte{}, proposals: proposals{}, replaced: map[commandID][]byte{}}
 }
 
 // entry returns the entry of a log at an index.
-func (b *builder) entry(e tape.Entry, i raft.Index) raft.Entry {
-	made := raft.Entry{Term: toTerm(e.Term), Index: i, Data: b.label(e.Command)}
-	if b.playback.Real() && len(made.Data) > 0 {
-		made.Kind = raft.EntryKind(made.Data[0]) // a real command begins with the kind of its entry
+func (c *commands) entry(e tape.Entry, index raft.Index) raft.Entry {
+	made := raft.Entry{Term: toTerm(e.Term), Index: index, Data: c.label(e.Command)}
+	if c.playback.Real() && len(made.Data) > 0 {
+		made.Kind = raft.EntryKind(made.Data[0])
 		made.Data = made.Data[1:]
 	}
-	if command := b.proposedAt(e, i); command != nil {
+	if command := c.proposals.find(e, index); command != nil {
 		made.Data = command
 	}
 	return made
 }
 
-// label returns the shared bytes for a text of the tape, or nil if the budget is used up. Those of a real process
-// still begin with the kind of the entry.
-func (b *builder) label(command string) []byte {
-	b.spend(1, len(command))
-	if b.exhausted() {
-		return nil
+// label returns the shared bytes for a text of the tape. The text of a real process needs no conversion.
+func (c *commands) label(text string) []byte {
+	c.budget.spend(1 + textWork(len(text)))
+	if c.budget.exhausted() {
+		return nil // the file will be refused
 	}
-	data, known := b.labels[command]
+	data, known := c.labels[text]
 	if !known {
-		if b.playback.Real() {
-			data = []byte(command)
+		if c.playback.Real() {
+			data = []byte(text)
 		} else {
-			data = cluster.LabelData(script.Visible(command))
+			data = cluster.LabelData(script.Visible(text))
 		}
-		b.labels[command] = data
+		c.labels[text] = data
 	}
 	return data
+}
+
+// labelOf returns the label of a lab's entry, even if its Data is an encoded command.
+func (c *commands) labelOf(e *raft.Entry) []byte {
+	if label, isEncoded := c.replaced[&e.Data[0]]; isEncoded {
+		return label
+	}
+	return e.Data
+}
+
+// findProposals reads a whole tape before any entry is made, because a Propose follows its entry.
+func (c *commands) findProposals(data []byte) error {
+	calls := map[operationID]*tape.Operation{}
+	return tape.Scan(data, func(e *tape.Event) error {
+		if e.Kind == tape.Call && e.Op.Client < script.MaxClients {
+			calls[idOf(e.Op)] = e.Op
+		} else if e.Kind == tape.Propose {
+			c.addProposal(e, calls[idOf(e.Op)])
+		}
+		if c.budget.exhausted() {
+			return errTooLarge
+		}
+		return nil
+	})
+}
+
+// addProposal handles a Propose. call is nil if the tape lacks its operation.
+func (c *commands) addProposal(e *tape.Event, call *tape.Operation) {
+	var command []byte
+	if call != nil {
+		command = new(commandOf(call)).AppendTo(nil)
+		c.playback.Texts[&command[0]] = c.budget.visible(e.Text)
+		c.replaced[&command[0]] = c.label(e.Text)
+	}
+	c.budget.spend(1 + textWork(len(command)+len(e.Text)))
+	c.proposals.add(tape.Entry{Term: e.Op.Term, Command: e.Text}, e.Op.Index, command)
+}
+
+// proposals has the encoded commands of entries. A nil command means that the entry keeps its label.
+//
+// A Raft that hides its no-ops has other indexes than its service, so each command is also stored under anyIndex.
+// If "x" is proposed at index 1, an entry "x" of that term gets this command at any index. If another operation
+// proposes "x" at index 2 in the same term, only the indexes 1 and 2 get a command.
+type proposals map[proposal][]byte
+
+type proposal struct {
+	tape.Entry
+	index int
+}
+
+const anyIndex = 0
+
+func (p proposals) add(e tape.Entry, index int, command []byte) {
+	p[proposal{e, index}] = command
+	if other, seen := p[proposal{e, anyIndex}]; seen && !bytes.Equal(other, command) {
+		command = nil
+	}
+	p[proposal{e, anyIndex}] = command
+}
+
+func (p proposals) find(e tape.Entry, index raft.Index) []byte {
+	if command, known := p[proposal{e, int(index)}]; known {
+		return command
+	}
+	return p[proposal{e, anyIndex}]
 }

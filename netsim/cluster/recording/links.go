@@ -3,6 +3,7 @@ package recording
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -18,22 +19,37 @@ func (s serverSet) without(other serverSet) serverSet { return s &^ other }
 
 func (b *builder) allServers() serverSet { return 1<<len(b.servers) - 1 }
 
-func (b *builder) stoppedServers() (down serverSet) {
-	for i := range b.servers {
-		if b.servers[i].down {
-			down |= only(i)
-		}
+// linkChanges has the reasons why the links of the scenario may differ from those of the tape.
+type linkChanges struct {
+	pending   bool // a Links event has no action yet
+	restarted bool // a server has restarted in this instant, and the last action may have ignored its links
+}
+
+func (c *linkChanges) noteRestart() { c.restarted = true }
+
+func (b *builder) setCuts(server int, unreachable serverSet) {
+	b.servers[server].cuts = unreachable & b.allServers().without(only(server))
+	b.links.pending = true
+}
+
+// relinkBefore adds the actions that precede the next event. The Links events that follow each other in one instant
+// describe one change of the network, so its actions wait for the first other event.
+func (b *builder) relinkBefore(next *tape.Event) {
+	if instantEnds := next.At != b.eventTime; instantEnds {
+		b.links = linkChanges{pending: b.links.pending || b.links.restarted}
+		b.relink()
+	} else if next.Kind != tape.Links {
+		b.relink()
 	}
-	return down
 }
 
 // relink adds the actions for the changed links. If the links between running servers form
 // groups, that is one action.
 func (b *builder) relink() {
-	if !b.linksChanged {
+	if !b.links.pending {
 		return
 	}
-	b.linksChanged = false
+	b.links.pending = false
 	sets, ok := b.connectedGroups()
 	if !ok {
 		b.relinkEach()
@@ -68,7 +84,13 @@ func (b *builder) relink() {
 // For example, if S1 and S2 reach each other, and S3 reaches nobody, the sets are {S1, S2} and {S3}.
 // If S2 and S3 reach each other too, S2 is a bridge. A server that is down joins the first set that reaches it.
 func (b *builder) connectedGroups() (sets []serverSet, ok bool) {
-	down := b.stoppedServers()
+	var down serverSet
+	for i := range b.servers {
+		if b.servers[i].down {
+			down |= only(i)
+		}
+	}
+
 	var assigned serverSet // the union of sets
 	for i := range b.servers {
 		reached := b.allServers().without(b.servers[i].cuts)

@@ -14,7 +14,7 @@ import (
 
 // player repeats the steps of a server from a start to its crash.
 type player struct {
-	*track    // nil before the start
+	track     *track // nil in the placeholder that a server has before its start; that one takes no steps
 	id        raft.ID
 	servers   int           // size of the cluster
 	current   row           // in track.steps: the step that it has taken last
@@ -32,25 +32,25 @@ type sentMessage struct {
 // player exactly the recorded messages and timers, in their order.
 func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	if _, starts := ev.(*raft.Start); !starts {
-		p.current = p.steps.at(p.current).next
+		p.current = p.track.steps.at(p.current).next
 	}
 
-	first, end := p.effectsOf(p.current)
+	first, end := p.track.effectsOf(p.current)
 	for i := first.saves; i < end.saves; i++ {
 		p.saved++
-		save := *p.saves.at(i)
+		save := *p.track.saves.at(i)
 		save.Seq = p.saved
 		save.Quiet = true
 		out.Saves = append(out.Saves, save)
 	}
 	for i := first.applies; i < end.applies; i++ {
-		out.Applies = append(out.Applies, *p.applies.at(i))
+		out.Applies = append(out.Applies, *p.track.applies.at(i))
 	}
 
 	p.sent = p.sent[:0]
 	p.lastFound = 0
 	for i := first.flights; i < end.flights; i++ {
-		if f := p.flights.at(i); !f.is(tape.Other) { // the visualizer cannot show other RPCs
+		if f := p.track.flights.at(i); !f.is(tape.Other) { // the visualizer cannot show other RPCs
 			m := p.message(f)
 			p.sent = append(p.sent, sentMessage{m, f})
 			out.Send(raft.ID(f.to), 0, m)
@@ -62,11 +62,11 @@ func (p *player) Step(ev raft.Event, out *raft.Effects) {
 
 // scheduleNext sets a timer for the server's next step, unless a message causes that step.
 func (p *player) scheduleNext(out *raft.Effects) {
-	s := p.steps.at(p.current)
+	s := p.track.steps.at(p.current)
 	if s.next == noStep {
 		return
 	}
-	if next := p.steps.at(s.next); !next.delivered {
+	if next := p.track.steps.at(s.next); !next.delivered {
 		d := next.at.Sub(s.at)
 		out.Timers = append(out.Timers, raft.Timer{Key: next.timer, Min: d, Max: d})
 	}
@@ -76,18 +76,18 @@ func (p *player) scheduleNext(out *raft.Effects) {
 func (p *player) message(f *flight) raft.Message {
 	switch i := raft.Index(f.index); {
 	case f.rpc == exactRPC:
-		return p.messageOf(f)
+		return p.track.messageOf(f)
 	case f.is(tape.AppendEntries) && f.reply:
 		return &raft.AppendEntriesReply{Term: f.term, Success: f.ok, Index: i, Round: cluster.Recorded}
 	case f.is(tape.AppendEntries):
-		return &raft.AppendEntries{Term: f.term, PrevIndex: i, PrevTerm: f.indexTerm, Commit: raft.Index(f.commit), Entries: p.entriesOf(f)}
+		return &raft.AppendEntries{Term: f.term, PrevIndex: i, PrevTerm: f.indexTerm, Commit: raft.Index(f.commit), Entries: p.track.entriesOf(f)}
 	case f.is(tape.RequestVote) && f.reply:
 		return &raft.RequestVoteReply{Term: f.term, Granted: f.ok}
 	case f.is(tape.RequestVote):
 		return &raft.RequestVote{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
-	case f.reply:
+	case f.is(tape.InstallSnapshot) && f.reply:
 		return &raft.InstallSnapshotReply{Term: f.term, LastIndex: i, Offset: cluster.Recorded}
-	default:
+	default: // the request of an InstallSnapshot; Step has skipped tape.Other
 		return &raft.InstallSnapshot{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
 	}
 }
@@ -97,7 +97,10 @@ const lostLatency = time.Millisecond
 
 // Flight returns the recorded latency of a message of the current step. lostAfter is 0 if it arrives.
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
-	p.lastFound = p.findSent(m, p.lastFound)
+	// The world asks in the order of sending, so this search is short even in a flood of messages.
+	for tried := 0; tried < len(p.sent) && p.sent[p.lastFound].message != m; tried++ {
+		p.lastFound = (p.lastFound + 1) % len(p.sent)
+	}
 	switch f := p.sent[p.lastFound]; {
 	case f.arrives:
 		return f.latency, 0
@@ -108,22 +111,11 @@ func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	}
 }
 
-// findSent returns the position of m in p.sent. It searches from a position on, and wraps around. The world
-// asks in the order of sending, so the search is short even in a flood of messages.
-func (p *player) findSent(m raft.Message, from int) int {
-	for distance := range p.sent {
-		if i := (from + distance) % len(p.sent); p.sent[i].message == m {
-			return i
-		}
-	}
-	return from
-}
-
 // Remarks returns the effects of the current step that raft.Effects cannot express.
 func (p *player) Remarks() (all cluster.Remarks) {
-	first, end := p.effectsOf(p.current)
+	first, end := p.track.effectsOf(p.current)
 	for i := first.remarks; i < end.remarks; i++ {
-		switch r := p.remarks.at(i); {
+		switch r := p.track.remarks.at(i); {
 		case r.kind == tape.Found:
 			all.Failure = r.failure
 		case r.kind == tape.Reply:
@@ -158,7 +150,7 @@ func (p *player) AppendState(b []byte) []byte {
 	if p.track == nil {
 		return b
 	}
-	return binary.AppendVarint(b, int64(p.steps.at(p.current).at))
+	return binary.AppendVarint(b, int64(p.track.steps.at(p.current).at))
 }
 
 func (p *player) Inspect(st *raft.Status) {
@@ -166,7 +158,7 @@ func (p *player) Inspect(st *raft.Status) {
 	if p.track == nil {
 		return
 	}
-	s := p.states.at(p.steps.at(p.current).state)
+	s := p.track.states.at(p.track.steps.at(p.current).stateRow)
 	st.ID = p.id
 	st.Role = s.role
 	st.Term = s.term
@@ -181,7 +173,8 @@ func (p *player) Inspect(st *raft.Status) {
 	st.LastSave, st.DurableSave = p.saved, p.saved
 
 	st.Quorum = raft.Quorum(p.servers)
-	if d := s.detail; d != nil {
+	isReal := s.detail != nil
+	if d := s.detail; isReal {
 		st.Config, st.ConfigIndex = d.config, d.configIndex
 		st.Quorum = raft.Quorum(len(d.config.Voters))
 		st.PreVotes = append(st.PreVotes, d.preVotes...)
@@ -191,9 +184,9 @@ func (p *player) Inspect(st *raft.Status) {
 		if s.role == raft.Candidate && (id == p.id || s.votes.has(i)) {
 			st.Votes = append(st.Votes, id)
 		}
-		// A lab's lists may be unreadable. A real leader, which has a detail, lists 0 for a server that is no member.
-		hasIndexes := i < min(len(s.next), len(s.match)) && (s.detail == nil || s.next[i] > 0)
-		if s.role == raft.Leader && id != p.id && hasIndexes {
+		listed := i < min(len(s.next), len(s.match))     // a lab's lists may be unreadable
+		isMember := listed && (!isReal || s.next[i] > 0) // a real leader lists 0 for a server that is no member
+		if s.role == raft.Leader && id != p.id && isMember {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: toIndex(s.next[i]), Match: toIndex(s.match[i]), Active: true, State: raft.PeerReplicate})
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -43,20 +42,9 @@ func Read(text, name string) (*Recording, error) {
 
 // build reads a tape.
 func build(data []byte, source script.Source) (*Recording, error) {
-	b := &builder{
-		Recording:     new(Recording),
-		timeline:      timeline{track: &track{starts: map[start]row{}}},
-		clients:       clients{operations: map[operationID]*operation{}, flying: map[messageID]inTransit{}},
-		judged:        []check.Property{},
-		playback:      &cluster.Playback{Texts: map[any]string{}},
-		commands:      commands{labels: map[string][]byte{}, proposed: map[proposal][]byte{}, labelOf: map[*byte][]byte{}},
-		snapshotTerms: map[raft.Index]raft.Term{},
-		executions:    map[executed][]*tape.Operation{},
-	}
-	b.batches.add() // row 0 stands for no entries
-
+	b := newBuilder()
 	if versionOf(source.Text) != "1" { // version 1 has no operations of clients
-		if err := b.findProposals(data); err != nil {
+		if err := b.commands.findProposals(data); err != nil {
 			return nil, err
 		}
 	}
@@ -66,50 +54,57 @@ func build(data []byte, source script.Source) (*Recording, error) {
 	if b.servers == nil {
 		return nil, tape.ErrDamaged
 	}
-	b.relink()
-	b.finish(source)
-	return b.Recording, nil
+	b.relink() // the tape may end with a change of links, which has no action yet
+	end := b.timeline.stepTime
+	b.track.addStep(end) // the effects of a step end where the next one begins, so the last needs a successor
+
+	rec := b.result // a copy, because neither it nor its machines may keep the builder in memory
+	rec.Scenario = &script.Scenario{Config: b.config(), Steps: b.timeline.actions, Set: map[string]bool{}, Source: source}
+	rec.Code = b.code()
+	rec.End = travel.Moment{Events: 1 << 40, At: end} // more events than any recording has, so the time decides
+	return &rec, nil
 }
 
-// finish makes the scenario and the code of the recording.
-func (b *builder) finish(source script.Source) {
+// config returns the settings of the scenario.
+func (b *builder) config() script.Config {
 	cfg := script.DefaultConfig()
 	cfg.Servers = len(b.servers)
-	cfg.Clients = len(b.clientSteps)
+	cfg.Clients = len(b.clients.histories)
+	cfg.Window = max(cfg.Window, b.clients.window)
+	cfg.Sessions = min(b.sessionLimit, script.MaxSessions)
+	cfg.Seed = b.seed
+
+	// The tape decides these, so the simulation must add no operations, delay of the disk, end or random latency.
 	cfg.Workload = script.NoWorkload
 	cfg.Disk = 0
 	cfg.For = 0
-	cfg.Window = max(cfg.Window, b.window)
-	cfg.Sessions = min(b.sessionLimit, script.MaxSessions)
-	cfg.Seed = b.seed
 	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
+	return cfg
+}
 
-	b.Scenario = &script.Scenario{Config: cfg, Steps: b.actions, Set: map[string]bool{}, Source: source}
-	b.End = travel.Moment{Events: 1 << 40, At: b.now} // more events than any recording has, so the time decides
-	b.addStep(b.now)                                  // it ends the effects of the last step
-
-	// The machines must not keep the builder in memory.
+// code returns the machines that repeat the run. Their functions capture parts of b, but never b itself.
+func (b *builder) code() cluster.Code {
 	track, servers := b.track, b.servers
-	steps, operations := b.clientSteps, b.operations
+	steps, operations := b.clients.histories, b.clients.operations
+	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
+		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
+	}
+	b.playback.Absences = func(id raft.ID, at netsim.Time) string { return servers[id-1].process.absenceAt(at) }
+	b.playback.Outcomes = func(c kv.ClientID, seq uint64) string {
+		if op := operations[operationID{int(c), int(seq)}]; op != nil {
+			return op.outcome
+		}
+		return ""
+	}
+
 	empty := service{executions: b.executions, limit: b.sessionLimit}
 	const name = "recording"
-	b.Code = cluster.Code{
+	return cluster.Code{
 		Raft:     raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
 		Server:   kv.ServerImplementation{Name: name, New: func() kv.Server { return new(empty) }},
 		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{all: steps} }},
 		Judged:   b.judged,
 		Playback: b.playback,
-	}
-
-	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
-		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
-	}
-	b.playback.Absences = func(id raft.ID, at netsim.Time) string { return servers[id-1].absenceAt(at) }
-	b.playback.Outcomes = func(c kv.ClientID, seq uint64) string {
-		if op := operations[operationID{int(c) - 1, int(seq)}]; op != nil {
-			return op.outcome
-		}
-		return ""
 	}
 }
 
@@ -133,17 +128,16 @@ type budget struct {
 	annotations int   // see maxAnnotations
 }
 
-// spend counts work on entries, and on bytes of text.
-func (b *budget) spend(entries, textBytes int) {
-	b.work += int64(entries) + int64(textBytes/textPerEntry)
-}
+func (b *budget) spend(work int) { b.work += int64(work) }
+
+func textWork(bytes int) int { return bytes / textPerEntry }
 
 // exhausted reports whether the file is too large. It is then refused, so the rest of the current event may be skipped.
 func (b *budget) exhausted() bool { return b.work > maxWork || b.annotations > maxAnnotations }
 
 // visible escapes a text, and counts the work. Above the limit, it returns "".
 func (b *budget) visible(text string) string {
-	b.spend(1, len(text))
+	b.spend(1 + textWork(len(text)))
 	if b.exhausted() {
 		return ""
 	}

@@ -16,8 +16,8 @@ func (b *builder) annotate(e *tape.Event) {
 		return
 	}
 
-	b.annotations++
-	text := b.visible(e.Text)
+	b.budget.annotations++
+	text := b.budget.visible(e.Text)
 	switch e.Kind {
 	case tape.Judged:
 		b.judged = append(b.judged, check.Property(text))
@@ -30,10 +30,10 @@ func (b *builder) annotate(e *tape.Event) {
 	case tape.Sessions:
 		b.sessionLimit = max(e.N, 0)
 	case tape.Remark:
-		if b.Title == "" {
-			b.Title = text
+		if b.result.Title == "" {
+			b.result.Title = text
 		} else {
-			b.Remarks = append(b.Remarks, text)
+			b.result.Remarks = append(b.result.Remarks, text)
 		}
 	case tape.Found:
 		b.addFailure(e, check.Property(text))
@@ -45,13 +45,13 @@ func (b *builder) annotate(e *tape.Event) {
 // addFailure stores the finding of e. If it violates a property, a step shows it too.
 func (b *builder) addFailure(e *tape.Event, violated check.Property) {
 	f := e.Finding
-	f.Rule = b.visible(f.Rule)
-	f.Section = b.visible(f.Section)
-	f.Text = b.visible(f.Text)
+	f.Rule = b.budget.visible(f.Rule)
+	f.Section = b.budget.visible(f.Section)
+	f.Text = b.budget.visible(f.Text)
 	for i := range f.Lines {
-		f.Lines[i] = b.visible(f.Lines[i])
+		f.Lines[i] = b.budget.visible(f.Lines[i])
 	}
-	b.Failure = f
+	b.result.Failure = f
 
 	if violated != "" {
 		b.remark(e, &check.Violation{Property: violated, Server: serverID(e.Server), Text: strings.TrimSuffix(f.Text, ".")})
@@ -67,6 +67,6 @@ func (b *builder) remark(e *tape.Event, failure *check.Violation) {
 	if owner >= 0 {
 		b.ensureStep(&b.servers[owner])
 		*b.remarks.add() = remark{kind: e.Kind, server: serverID(e.Server), text: e.Text, failure: failure}
-		b.spend(0, len(e.Text))
+		b.budget.spend(textWork(len(e.Text)))
 	}
 }

@@ -60,29 +60,30 @@ func (s *service) execute(o *tape.Operation) kv.Performed {
 	p := kv.Performed{Index: toIndex(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
 	p.Swapped = swapped(p.Kind, o.Status)
 
+	// An Expire ends a session, and so does a Register that finds the table full.
 	if i, ok := s.findSession(toIndex(o.Ended)); ok {
 		p.Ended, p.EndedOf = s.sessions[i].ID, s.sessions[i].Client
 		s.sessions = slices.Delete(s.sessions, i, i+1)
 	}
-	i, known := s.findSession(c.Session)
-	if known {
+	// Even a duplicate counts as a use of its session.
+	i, exists := s.findSession(c.Session)
+	if exists {
 		s.sessions[i].Used = p.Index
 	}
 	if p.Duplicate || p.Expired {
 		return p
 	}
 
-	hasClient := c.Client != 0 // its request is recorded
+	if p.Kind.Writes() && o.Status != tape.Mismatch {
+		s.write(c.Op)
+	}
+
 	switch {
-	case p.Kind == kv.Register && !known && hasClient:
+	case c.Client == 0: // the tape lacks the request, so the table of sessions could not name its client
+	case p.Kind == kv.Register && !exists:
 		s.sessions = slices.Insert(s.sessions, i, kv.Session{Client: c.Client, Seq: c.Seq, ID: c.Session, Used: p.Index})
-	case p.Kind.Writes():
-		if o.Status != tape.Mismatch {
-			s.write(c.Op)
-		}
-		if known && hasClient {
-			s.sessions[i].Client, s.sessions[i].Seq = c.Client, c.Seq
-		}
+	case p.Kind.Writes() && exists: // a session shows its last write
+		s.sessions[i].Client, s.sessions[i].Seq = c.Client, c.Seq
 	}
 	return p
 }
@@ -117,3 +118,23 @@ func (s *service) Inspect(st *kv.ServerStatus) {
 	st.Keys = append(st.Keys, s.keys...)
 	st.Sessions = append(st.Sessions, s.sessions...)
 }
+
+// kinds and statuses convert the constants of the tape.
+var (
+	kinds = [...]kv.Kind{
+		tape.Get: kv.Get, tape.Put: kv.Put, tape.Append: kv.Append, tape.PutIf: kv.Put, tape.Register: kv.Register, tape.Expire: kv.Expire,
+		tape.CompareAndSwap: kv.CompareAndSwap,
+	}
+	statuses = map[tape.Status]kv.Status{
+		tape.OK: kv.OK, tape.NotLeader: kv.NotLeader, tape.Maybe: kv.Lost, tape.Expired: kv.Expired, tape.Busy: kv.Busy,
+		tape.Mismatch: kv.OK,
+	}
+)
+
+func commandOf(o *tape.Operation) kv.Command {
+	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value, Old: o.Old}
+	return kv.Command{Client: kv.ClientID(idOf(o).client), Seq: uint64(o.Seq), Op: op, Session: toIndex(o.Session)}
+}
+
+// swapped reports whether a result is that of a successful CompareAndSwap.
+func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwap && s == tape.OK }

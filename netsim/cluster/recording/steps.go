@@ -8,16 +8,37 @@ import (
 	"raftarium/raft"
 )
 
-// This file handles the events Change and Apply. The tape has only states, but the simulation needs
-// effects too: saves for the disk that it shows while a server is down, and applies for the service.
-// The builder derives them from the difference between two states.
-//
-// A tape comes either from real processes or from a lab, which is a student's Raft. The first kind is exact. The
-// second may lack fields and hide no-ops, so changeLab and applyLab infer what is missing.
+// The tape has only the states of a server, but the simulation needs the effects of its steps too: saves for the disk,
+// and applies for the service. The functions here change a state, and derive these effects from the difference.
+// Their state must come from timeline.edit, which returns a copy that only the newest step has.
 
-// toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
-func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
-func toTerm(n int) raft.Term   { return raft.Term(max(n, 0)) }
+// state is the part of a raft.Status that a recording has.
+type state struct {
+	role            raft.Role
+	vote, leader    raft.ID
+	votes           serverSet // those that a candidate has received
+	term            raft.Term
+	commit, applied raft.Index
+	snapshot        *raft.Snapshot // never nil
+	log             []raft.Entry   // the entries after the snapshot; states share its array
+	next, match     []int          // nextIndex and matchIndex of a leader, by ID-1
+	detail          *detail        // nil in a lab
+}
+
+func (st *state) last() raft.Index { return st.snapshot.Index + raft.Index(len(st.log)) }
+
+func (st *state) hardState() raft.HardState { return raft.HardState{Term: st.term, Vote: st.vote} }
+
+// entryAt needs an index after the snapshot, and up to last.
+func (st *state) entryAt(i raft.Index) *raft.Entry { return &st.log[i-st.snapshot.Index-1] }
+
+// entriesBetween returns the entries with after < Index <= upTo, without a copy.
+func (st *state) entriesBetween(after, upTo raft.Index) []raft.Entry {
+	return st.log[after-st.snapshot.Index : upTo-st.snapshot.Index]
+}
+
+// lastAppliedOrCompacted returns the last index that is applied or compacted.
+func (st *state) lastAppliedOrCompacted() raft.Index { return max(st.applied, st.snapshot.Index) }
 
 // enterTerm makes a server a follower without a vote or a leader, if the term is another one.
 func (st *state) enterTerm(t raft.Term) {
@@ -30,92 +51,20 @@ func (st *state) enterTerm(t raft.Term) {
 	}
 }
 
-// change gives a server a new state from the tape.
-func (b *builder) change(s *server, to *tape.State) {
-	s.termUnknown = to.Term < 0
-	s.roleUnknown = to.Role < 0
-	s.commitUnknown = to.Commit < 0
-
-	st := b.edit(s)
-	before := st.hardState()
-	if b.playback.Real() {
-		b.addSave(s, before, b.changeReal(s, st, to))
-		s.saveCounts = append(s.saveCounts, s.saved) // for the events tape.Synced
-	} else {
-		b.addSave(s, before, b.changeLab(s, st, to))
-	}
-
-	if !s.commitUnknown {
-		st.commit = toIndex(to.Commit)
-	}
-	st.commit = min(st.commit, st.last())
-	st.applied = min(st.applied, st.last())
-	st.next, st.match = to.Next, to.Match
-
-	if st.applied < st.snapshot.Index { // the service takes over the snapshot
-		st.applied = st.snapshot.Index
-		b.highestApplied = max(b.highestApplied, st.applied)
-		b.applies.add().Snapshot = st.snapshot
-	}
-}
-
-// changeLab sets the term, the role, the vote and the log in st, the new state of a lab's server.
-// It returns the change of the log as a save.
-func (b *builder) changeLab(s *server, st *state, to *tape.State) raft.Save {
-	if !s.termUnknown {
-		st.enterTerm(toTerm(to.Term))
-	}
-	b.changeRoleAndVote(s, st, to)
-
-	// The tape can have a compaction before the applies of the same instant. The first snapshot of
-	// an entry comes from the server's own service, so this server has applied the entry.
-	base := toIndex(to.Base)
-	appliedNowhere := base > max(b.highestApplied, st.lastAppliedOrCompacted())
-	if appliedNowhere && base <= st.last() {
-		b.addApply(st, base)
-	}
-	return b.changeLog(st, to)
-}
-
-// changeReal is changeLab for a real process.
-func (b *builder) changeReal(s *server, st *state, to *tape.State) raft.Save {
-	if !s.termUnknown {
-		st.term = toTerm(to.Term) // its leader and its votes are recorded, so they need no reset
-	}
-	b.changeRoleAndVote(s, st, to)
-
-	save := b.changeLog(st, to)
-	if firstSinceBoot := len(s.saveCounts) == 0; firstSinceBoot {
-		// The real disk may have writes whose end is not recorded, so replace the whole simulated disk at once.
-		save = raft.Save{Snapshot: st.snapshot, From: st.snapshot.Index + 1, Entries: slices.Clip(st.log)}
-		*b.remarks.add() = remark{kind: tape.Synced, synced: 1}
-	}
-	return save
-}
-
-func (b *builder) changeRoleAndVote(s *server, st *state, to *tape.State) {
-	if !s.roleUnknown {
+// setRoleAndVote updates the state of the server self. An unknown role, which is negative, keeps the old one.
+func (st *state) setRoleAndVote(to *tape.State, self raft.ID, servers int) {
+	if to.Role >= 0 {
 		st.role = raft.Role(to.Role)
 	}
 	if st.role == raft.Leader {
-		st.leader = s.id
-	} else if st.leader == s.id {
+		st.leader = self
+	} else if st.leader == self {
 		st.leader = raft.None
 	}
 
 	st.vote = raft.None
-	if to.Vote >= 0 && to.Vote < len(b.servers) {
+	if to.Vote >= 0 && to.Vote < servers {
 		st.vote = serverID(to.Vote)
-	}
-}
-
-// addSave completes a save with the server's term and vote, and adds it unless it changes nothing.
-func (b *builder) addSave(s *server, before raft.HardState, save raft.Save) {
-	save.State = s.state.hardState()
-	logChanged := save.Snapshot != nil || save.From != 0
-	if logChanged || save.State != before {
-		*b.saves.add() = save
-		s.saved++
 	}
 }
 
@@ -127,7 +76,7 @@ func (b *builder) addSave(s *server, before raft.HardState, save raft.Save) {
 func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	base, oldBase := toIndex(to.Base), st.snapshot.Index
 	if base != oldBase {
-		b.moveSnapshot(st, base)
+		st.moveSnapshot(base, b.snapshotTerms)
 		save.Snapshot = st.snapshot
 	}
 
@@ -142,10 +91,10 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	truncates := keep < len(st.log)
 	if truncates {
 		st.log = slices.Clip(st.log[:keep]) // earlier states share the array, so the next append must copy it
-		b.spend(keep, 0)
+		b.budget.spend(keep)                // the cost of that copy
 	}
 	for _, e := range added {
-		st.log = append(st.log, b.entry(e, st.last()+1))
+		st.log = append(st.log, b.commands.entry(e, st.last()+1))
 	}
 
 	if truncates || len(added) > 0 || base < oldBase {
@@ -156,62 +105,53 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 }
 
 // moveSnapshot makes the snapshot end at another index. If the log has that index, it keeps the later
-// entries. Otherwise it becomes empty.
-func (b *builder) moveSnapshot(st *state, base raft.Index) {
+// entries. Otherwise it becomes empty. terms has the term of each snapshot so far: a server that compacts its
+// log adds it, and one that receives the snapshot finds it there.
+func (st *state) moveSnapshot(base raft.Index, terms map[raft.Index]raft.Term) {
 	var kept []raft.Entry
 	if base > st.snapshot.Index && base <= st.last() {
 		kept = st.entriesBetween(base, st.last())
-		if b.snapshotTerms[base] == 0 {
-			b.snapshotTerms[base] = st.entryAt(base).Term
+		if terms[base] == 0 {
+			terms[base] = st.entryAt(base).Term
 		}
 	}
-	st.snapshot = &raft.Snapshot{Index: base, Term: b.snapshotTerms[base]}
+	st.snapshot = &raft.Snapshot{Index: base, Term: terms[base]}
 	st.log = kept
 }
 
 func (b *builder) isSameEntry(have *raft.Entry, e tape.Entry) bool {
-	return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, b.entry(e, have.Index).Data)
+	return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, b.commands.entry(e, have.Index).Data)
 }
 
-// applyReal handles an Apply of a real process. It ignores one that matches no unapplied entry of the log.
-func (b *builder) applyReal(s *server, index raft.Index) {
-	if st := b.edit(s); index > st.lastAppliedOrCompacted() && index <= st.last() {
-		b.addApply(st, index)
-		st.applied = index
+// changeIndexes follows changeLog. It keeps commit and applied within the new log.
+func (b *builder) changeIndexes(st *state, to *tape.State) {
+	if known := to.Commit >= 0; known {
+		st.commit = toIndex(to.Commit)
+	}
+	st.commit = min(st.commit, st.last())
+	st.applied = min(st.applied, st.last())
+	st.next, st.match = to.Next, to.Match
+
+	if st.applied < st.snapshot.Index { // the service takes over the snapshot
+		st.applied = st.snapshot.Index
+		b.highestApplied = max(b.highestApplied, st.applied)
+		b.track.applies.add().Snapshot = st.snapshot
 	}
 }
 
-// applyLab applies and commits a lab's log up to the next entry with a label, if there is one. If the Raft hides
-// no-ops from its service, that entry comes after the reported index: in the log no-op, x, y, the service
-// reports x at index 1, and the search finds it at index 2.
-func (b *builder) applyLab(s *server, reported raft.Index, label []byte) {
-	const maxNoOps = 1000
-	const comparisonsPerCopy, bytesPerCopy = 16, 1024 // the budget counts copies of entries, and a comparison costs less
-
-	st := s.state
-	done := st.lastAppliedOrCompacted()
-	first := max(reported, done+1)
-	last := min(st.last(), done+maxNoOps)
-	if reported <= done && !s.commitUnknown {
-		last = min(last, st.commit) // a repeated apply must not commit a later entry with an equal command
+// addSave adds the result of changeLog to the newest step, with the new term and vote, unless nothing has changed.
+func (t *track) addSave(save raft.Save, before, after raft.HardState) (added bool) {
+	logChanged := save.Snapshot != nil || save.From != 0
+	if !logChanged && after == before {
+		return false
 	}
-
-	for i := first; i <= last; i++ {
-		if b.hasLabel(st.entryAt(i), label) {
-			st = b.edit(s)
-			b.addApply(st, i)
-			st.applied = i
-			st.commit = max(st.commit, i)
-			return
-		}
-		if compared := i - first + 1; compared%comparisonsPerCopy == 0 {
-			b.spend(1+len(label)/bytesPerCopy, 0)
-		}
-	}
+	save.State = after
+	*t.saves.add() = save
+	return true
 }
 
 // addApply adds the effect that applies the next entries of a log, up to last. It does not change st.
 func (b *builder) addApply(st *state, last raft.Index) {
-	b.applies.add().Entries = slices.Clip(st.entriesBetween(st.lastAppliedOrCompacted(), last))
+	b.track.applies.add().Entries = slices.Clip(st.entriesBetween(st.lastAppliedOrCompacted(), last))
 	b.highestApplied = max(b.highestApplied, last)
 }

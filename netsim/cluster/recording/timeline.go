@@ -24,25 +24,34 @@ type timeline struct {
 	*track
 	actions []script.Step
 
-	at  time.Duration // of the current event on the tape
-	now netsim.Time   // of the newest step or action
+	eventTime time.Duration // of the current event on the tape
+	stepTime  netsim.Time   // of the newest step or action; ahead of eventTime if an instant has several
 	// openStep is the server of the newest step while further events can join that step, and otherwise None.
 	openStep raft.ID
+}
+
+// newest is the part of a server that only the timeline sets: its newest step, and its state after that step.
+type newest struct {
+	step  *step
+	state *state // earlier steps may share it, so change it only through edit
+}
+
+// advanceTo moves on to the time of the next event. A step does not outlast its instant.
+func (t *timeline) advanceTo(at time.Duration) {
+	if at != t.eventTime {
+		t.eventTime = at
+		t.closeStep()
+	}
 }
 
 // closeStep keeps further events out of the newest step.
 func (t *timeline) closeStep() { t.openStep = raft.None }
 
-// isCurrent reports whether the step with this time is the newest, and not earlier than the current event of the tape.
-func (t *timeline) isCurrent(step netsim.Time) bool {
-	return step == t.now && step >= netsim.Time(t.at)
-}
-
 // nextTime closes the newest step, and returns the time for a new step or action.
 func (t *timeline) nextTime() netsim.Time {
 	t.closeStep()
-	t.now = max(t.now.Add(time.Microsecond), netsim.Time(t.at))
-	return t.now
+	t.stepTime = max(t.stepTime.Add(time.Microsecond), netsim.Time(t.eventTime))
+	return t.stepTime
 }
 
 func (t *timeline) act(a script.Action) {
@@ -51,12 +60,12 @@ func (t *timeline) act(a script.Action) {
 
 // beginStep adds an open step of a server. It shares the state of the server's previous step.
 func (t *timeline) beginStep(s *server) *step {
-	previous := s.last
-	previous.next = t.steps.rows
-	s.last = t.addStep(t.nextTime())
-	s.last.state = previous.state
+	previous := s.step
+	previous.next = t.addStep(t.nextTime())
+	s.step = t.steps.at(previous.next)
+	s.step.stateRow = previous.stateRow
 	t.openStep = s.id
-	return s.last
+	return s.step
 }
 
 // ensureStep begins a step of a server, unless it has an open one.
@@ -69,23 +78,32 @@ func (t *timeline) ensureStep(s *server) {
 // edit ensures a step of a server, and returns its state for changes. They do not affect earlier steps.
 func (t *timeline) edit(s *server) *state {
 	t.ensureStep(s)
-	if !s.last.edited {
+	if !s.step.edited {
 		t.setState(s, s.state)
 	}
 	return s.state
 }
 
-// setState gives the last step of a server its own copy of a state.
+// setState gives the newest step of a server its own copy of a state.
 func (t *timeline) setState(s *server, st *state) {
-	s.last.state = t.states.rows
-	s.last.edited = true
 	s.state = t.states.add()
 	*s.state = *st
+	s.step.stateRow = t.states.rows - 1 // the row just added
+	s.step.edited = true
 }
 
-// start adds the first step of a server after a start or restart.
+// start adds the first step of a server's process. It shares the time of the action that has started it.
 func (t *timeline) start(s *server, st *state) {
-	t.starts[start{s.id, t.now}] = t.steps.rows
-	s.last = t.addStep(t.now)
+	first := t.addStep(t.stepTime)
+	t.starts[start{s.id, t.stepTime}] = first
+	s.step = t.steps.at(first)
 	t.setState(s, st)
+}
+
+// restart adds the restart of a server, and an open first step. Only the persistent state survives.
+func (t *timeline) restart(s *server) {
+	t.act(script.Restart{Servers: s.target()})
+	old := s.state
+	t.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
+	t.openStep = s.id
 }

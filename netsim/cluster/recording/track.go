@@ -36,10 +36,10 @@ type start struct {
 // step is the reaction of a server to one event. No two steps of a recording have the same time,
 // except for the first starts.
 type step struct {
-	at    netsim.Time
-	state row        // in states: the server's state after the step
-	next  row        // in steps: the next step of this server, or noStep
-	first effectRows // see track.effectsOf
+	at       netsim.Time
+	stateRow row        // in states: the server's state after the step
+	next     row        // in steps: the next step of this server, or noStep
+	first    effectRows // see track.effectsOf
 
 	timer     raft.TimerKey // its cause, unless it is delivered
 	delivered bool          // a message causes it, and not a timer
@@ -59,41 +59,13 @@ func (t *track) effectsOf(step row) (first, end effectRows) {
 	return t.steps.at(step).first, t.steps.at(step + 1).first
 }
 
-// state is the part of a raft.Status that a recording has.
-type state struct {
-	role            raft.Role
-	vote, leader    raft.ID
-	votes           serverSet // those that a candidate has received
-	term            raft.Term
-	commit, applied raft.Index
-	snapshot        *raft.Snapshot // never nil
-	log             []raft.Entry   // the entries after the snapshot; states share its array
-	next, match     []int          // nextIndex and matchIndex of a leader, by ID-1
-	detail          *detail        // nil in a lab
-}
-
-func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
-
-func (s *state) hardState() raft.HardState { return raft.HardState{Term: s.term, Vote: s.vote} }
-
-// entryAt needs an index after the snapshot, and up to last.
-func (s *state) entryAt(i raft.Index) *raft.Entry { return &s.log[i-s.snapshot.Index-1] }
-
-// entriesBetween returns the entries with after < Index <= upTo, without a copy.
-func (s *state) entriesBetween(after, upTo raft.Index) []raft.Entry {
-	return s.log[after-s.snapshot.Index : upTo-s.snapshot.Index]
-}
-
-// lastAppliedOrCompacted returns the last index that is applied or compacted.
-func (s *state) lastAppliedOrCompacted() raft.Index { return max(s.applied, s.snapshot.Index) }
-
 // flight is a recorded message, with its latency and whether it arrives. Its fields are those of tape.Message.
 type flight struct {
 	term, indexTerm raft.Term
 	// latency is the planned one if the message does not arrive, and 0 if it is dropped at once.
 	latency       time.Duration
 	index, commit uint32
-	payload       row   // use it only through entriesOf, messageOf and their setters
+	payload       row   // in batches or messages: see exactRPC
 	step          row   // in steps: the one that sends it
 	rpc           uint8 // a tape.RPC; Other if the stage cannot show the message
 	from, to      uint8 // each a raft.ID
@@ -108,17 +80,6 @@ const exactRPC = 0xff
 
 func (t *track) entriesOf(f *flight) []raft.Entry { return *t.batches.at(f.payload) }
 func (t *track) messageOf(f *flight) raft.Message { return *t.messages.at(f.payload) }
-
-func (t *track) setEntries(f *flight, entries []raft.Entry) {
-	f.payload = t.batches.rows
-	*t.batches.add() = entries
-}
-
-func (t *track) setMessage(f *flight, m raft.Message) {
-	f.rpc = exactRPC
-	f.payload = t.messages.rows
-	*t.messages.add() = m
-}
 
 func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 
@@ -155,11 +116,15 @@ func (t *table[T]) add() *T {
 	return t.at(t.rows - 1)
 }
 
-// addStep appends a step. It owns the effects that are added before the next step.
-func (t *track) addStep(at netsim.Time) *step {
+// addStep appends a step, and returns its row. It owns the effects that are added before the next step.
+func (t *track) addStep(at netsim.Time) row {
 	s := t.steps.add()
 	s.timer = cluster.TimerPlayback
 	s.at = at
 	s.first = effectRows{flights: t.flights.rows, saves: t.saves.rows, applies: t.applies.rows, remarks: t.remarks.rows}
-	return s
+	return t.steps.rows - 1
 }
+
+// toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
+func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
+func toTerm(n int) raft.Term   { return raft.Term(max(n, 0)) }
