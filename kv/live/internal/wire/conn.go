@@ -142,13 +142,18 @@ func (c *Conn) appendBatch(b []byte, p Payload) (batch []byte, ended bool) {
 // ping queues an empty frame in each interval. In write, a select on the ticker would slow
 // down each frame.
 func (c *Conn) ping(done <-chan struct{}) {
-	for tick := time.Tick(pingInterval); ; {
-		select {
-		case <-done:
-			return
-		case <-tick:
-			c.Send(Bytes{})
-		}
+	for tick := time.Tick(pingInterval); Await(tick, done); {
+		c.Send(Bytes{})
+	}
+}
+
+// Await waits for a timer. It returns false if done is closed first.
+func Await(timer <-chan time.Time, done <-chan struct{}) bool {
+	select {
+	case <-done:
+		return false
+	case <-timer:
+		return true
 	}
 }
 

@@ -1,27 +1,40 @@
 package wire
 
-// fields reads the fields of a payload one after the other. If the payload ends too early, it sets short
+import "encoding/binary"
+
+// Fields reads the fields of a payload one after the other. If the payload ends too early, it sets Short
 // and returns zero values, so a decoder needs only one check, at its end.
-type fields struct {
-	rest  []byte
-	short bool
+type Fields struct {
+	Rest  []byte
+	Short bool
 }
 
-// bytes returns the next n bytes without a copy.
-func (f *fields) bytes(n uint64) []byte {
-	if n > uint64(len(f.rest)) {
-		*f = fields{short: true}
+// Bytes returns the next n bytes without a copy.
+func (f *Fields) Bytes(n uint64) []byte {
+	if n > uint64(len(f.Rest)) {
+		*f = Fields{Short: true}
 		return nil
 	}
-	b := f.rest[:n]
-	f.rest = f.rest[n:]
+	b := f.Rest[:n:n]
+	f.Rest = f.Rest[n:]
 	return b
 }
 
-// number reads a big-endian number of up to 8 bytes.
-func (f *fields) number(size uint64) (n uint64) {
-	for _, b := range f.bytes(size) {
+// Number reads a big-endian number of up to 8 bytes.
+func (f *Fields) Number(size uint64) (n uint64) {
+	for _, b := range f.Bytes(size) {
 		n = n<<8 | uint64(b)
 	}
 	return n
+}
+
+// Uvarint reads an unsigned varint.
+func (f *Fields) Uvarint() uint64 {
+	v, n := binary.Uvarint(f.Rest)
+	if n <= 0 {
+		*f = Fields{Short: true}
+		return 0
+	}
+	f.Rest = f.Rest[n:]
+	return v
 }

@@ -35,13 +35,13 @@ func (p Page) Add(key string, value []byte) Page {
 
 // Each visits the entries, up to the first error.
 func (p Page) Each(visit func(key, value string) error) error {
-	in := fields{rest: p}
-	for len(in.rest) > 0 {
-		keySize := in.number(2)
-		valueSize := in.number(4)
-		key := in.bytes(keySize)
-		value := in.bytes(valueSize)
-		if in.short {
+	in := Fields{Rest: p}
+	for len(in.Rest) > 0 {
+		keySize := in.Number(2)
+		valueSize := in.Number(4)
+		key := in.Bytes(keySize)
+		value := in.Bytes(valueSize)
+		if in.Short {
 			return fmt.Errorf("%w: the page is cut short", ErrFrame)
 		}
 		if err := visit(string(key), string(value)); err != nil {
@@ -113,29 +113,29 @@ var errShortRequest = fmt.Errorf("%w: the request is cut short", ErrFrame)
 // DecodeRequest decodes a request, which shares no memory with b.
 func DecodeRequest(b []byte) (Request, error) {
 	var r Request
-	in := fields{rest: b}
-	r.Tag = in.number(8)
-	copy(r.Session[:], in.bytes(uint64(len(r.Session))))
-	r.Seq = in.number(8)
-	kind := kv.Kind(in.number(1))
-	keySize := in.number(2)
+	in := Fields{Rest: b}
+	r.Tag = in.Number(8)
+	copy(r.Session[:], in.Bytes(uint64(len(r.Session))))
+	r.Seq = in.Number(8)
+	kind := kv.Kind(in.Number(1))
+	keySize := in.Number(2)
 
-	all := string(in.rest) // the texts share one allocation
+	all := string(in.Rest) // the texts share one allocation
 	text := func(size uint64) string {
-		unread := all[len(all)-len(in.rest):]
-		return unread[:len(in.bytes(size))]
+		unread := all[len(all)-len(in.Rest):]
+		return unread[:len(in.Bytes(size))]
 	}
 	r.Kind = kind &^ conditional
 	r.Key = text(keySize)
 	isConditional := kind&conditional != 0
 	if isConditional {
-		r.Condition = text(in.number(4))
+		r.Condition = text(in.Number(4))
 	} else if kind == kv.CompareAndSwap {
-		r.Old = text(in.number(4))
+		r.Old = text(in.Number(4))
 	}
-	r.Value = text(uint64(len(in.rest)))
+	r.Value = text(uint64(len(in.Rest)))
 
-	if in.short || (isConditional && r.Condition == "") {
+	if in.Short || (isConditional && r.Condition == "") {
 		return Request{}, errShortRequest
 	}
 	return r, nil
@@ -210,18 +210,18 @@ func (r *Response) AppendTo(b []byte) []byte {
 // DecodeResponse decodes a response, which shares no memory with b.
 func DecodeResponse(b []byte) (Response, error) {
 	var r Response
-	in := fields{rest: b}
-	r.Tag = in.number(8)
-	r.Status = kv.Status(in.number(1))
-	flags := in.number(1)
-	r.Leader = raft.ID(in.number(2))
-	if in.short || flags&^knownFlags != 0 {
+	in := Fields{Rest: b}
+	r.Tag = in.Number(8)
+	r.Status = kv.Status(in.Number(1))
+	flags := in.Number(1)
+	r.Leader = raft.ID(in.Number(2))
+	if in.Short || flags&^knownFlags != 0 {
 		return Response{}, fmt.Errorf("%w: it is no response", ErrFrame)
 	}
 
 	r.Duplicate = flags&duplicateFlag != 0
 	r.Swapped = flags&swappedFlag != 0
-	r.Value = bytes.Clone(in.rest)
+	r.Value = bytes.Clone(in.Rest)
 	return r, nil
 }
 
