@@ -25,13 +25,6 @@ const (
 // appendEnd appends the mark that ends a record: a frame with only kindEnd and the End.
 func appendEnd(b []byte, end End) []byte { return wire.AppendFrame(b, wire.Bytes{kindEnd, byte(end)}) }
 
-func parseEnd(frame []byte) (end End, ok bool) {
-	if len(frame) != 2 || frame[0] != kindEnd || End(frame[1]) > Full {
-		return Cut, false
-	}
-	return End(frame[1]), true
-}
-
 // Reader plays a record on a pair of machines.
 type Reader struct {
 	Header
@@ -68,8 +61,8 @@ func NewReader(in io.Reader, node raft.Machine, server kv.Server) (*Reader, erro
 // error, the earlier steps are still valid.
 func (r *Reader) Next() (s Step, err error) {
 	b, err := wire.ReadFrame(r.in, nil, FileLimit)
-	if end, ok := parseEnd(b); ok {
-		r.End = end
+	if isEndMark := len(b) == 2 && b[0] == kindEnd && End(b[1]) <= Full; isEndMark {
+		r.End = End(b[1])
 		return s, io.EOF
 	}
 	if err == io.EOF || err == io.ErrUnexpectedEOF {
@@ -96,13 +89,14 @@ func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 			return
 		}
 		buffer = frame
-		h, in, err := splitHeader(frame)
-		if err != nil { // also for the mark at the end
+		in := &wire.Fields{Rest: frame}
+		h := readHeader(in)
+		if in.Short { // also for the mark at the end
 			return
 		}
 
 		if h.kind == kindDeliver || h.kind == kindDeliverSlow {
-			from, sent := in.origin()
+			from, sent := readOrigin(in)
 			visit(h.time, from, sent)
 		} else {
 			visit(h.time, raft.None, 0)
@@ -111,10 +105,11 @@ func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 }
 
 // play decodes a frame into s, steps the machine, and compares the effects with the recorded digest.
-func (r *Reader) play(frame []byte, s *Step) error {
-	h, in, err := splitHeader(frame)
-	if err != nil {
-		return err
+func (r *Reader) play(frame []byte, s *Step) (err error) {
+	in := &wire.Fields{Rest: frame}
+	h := readHeader(in)
+	if in.Short {
+		return errShort
 	}
 	mustStartService, mustStartNode := r.steps == 1, r.steps == 2
 	if (h.kind == kindServerStart) != mustStartService || (h.kind == kindStart) != mustStartNode {
@@ -122,10 +117,14 @@ func (r *Reader) play(frame []byte, s *Step) error {
 	}
 
 	s.Time = h.time
-	if h.kind == kindApplied || h.kind == kindRestored {
-		s.ServerEvent, err = r.takeApply()
-	} else {
+	switch {
+	case h.kind != kindApplied && h.kind != kindRestored:
 		err = s.decodeEvent(h.kind, in)
+	case len(r.applies) == 0:
+		err = errors.New("the node has applied nothing")
+	default: // the record says only when the service got the node's oldest apply, because the node computes it again
+		s.ServerEvent = r.applies[0]
+		r.applies = r.applies[1:]
 	}
 	if err != nil {
 		return err
@@ -138,16 +137,6 @@ func (r *Reader) play(frame []byte, s *Step) error {
 		return errors.New("the effects differ from the recorded ones: use the version of raftarium that wrote the record")
 	}
 	return nil
-}
-
-// takeApply returns the node's oldest apply. The record says only when the service got it, because the node computes its contents again.
-func (r *Reader) takeApply() (kv.ServerEvent, error) {
-	if len(r.applies) == 0 {
-		return nil, errors.New("the node has applied nothing")
-	}
-	ev := r.applies[0]
-	r.applies = r.applies[1:]
-	return ev, nil
 }
 
 // stepMachine gives the event of s to its machine, and sets the effects of s.

@@ -67,48 +67,15 @@ func (s *Step) appendHeader(b []byte, kind byte, numbers ...uint64) []byte {
 	return b
 }
 
-// splitHeader divides the frame of a step into its header and its fields.
-func splitHeader(frame []byte) (stepHeader, fields, error) {
-	const timeAt, digestAt, size = 1, 9, 13
-	if len(frame) < size {
-		return stepHeader{}, fields{}, errShort
-	}
-	h := stepHeader{kind: frame[0], time: int64(order.Uint64(frame[timeAt:])), digest: order.Uint32(frame[digestAt:])}
-	return h, fields{rest: frame[size:]}, nil
+// readHeader reads the header of a step.
+func readHeader(in *wire.Fields) stepHeader {
+	return stepHeader{kind: byte(in.Number(1)), time: int64(in.Number(8)), digest: uint32(in.Number(4))}
 }
 
-// fields reads the fields of an event in their order. After an error, it returns zero values.
-type fields struct {
-	rest []byte
-	err  error
-}
-
-func (f *fields) number() uint64 {
-	v, n := binary.Uvarint(f.rest)
-	if n <= 0 {
-		*f = fields{err: errShort}
-		return 0
-	}
-	f.rest = f.rest[n:]
-	return v
-}
-
-// bytes reads a length and as many bytes, without a copy.
-func (f *fields) bytes() []byte {
-	size := f.number()
-	if size > uint64(len(f.rest)) {
-		*f = fields{err: errShort}
-		return nil
-	}
-	b := f.rest[:size:size]
-	f.rest = f.rest[size:]
-	return b
-}
-
-// origin reads the first fields of a Deliver.
-func (f *fields) origin() (from raft.ID, sent int64) {
-	from = raft.ID(f.number())
-	return from, int64(f.number())
+// readOrigin reads the first fields of a Deliver.
+func readOrigin(in *wire.Fields) (from raft.ID, sent int64) {
+	from = raft.ID(in.Uvarint())
+	return from, int64(in.Uvarint())
 }
 
 // AppendTo appends the encoding of the step. Rare events are in JSON.
@@ -158,54 +125,57 @@ func (s *Step) AppendTo(b []byte) []byte {
 }
 
 // decodeEvent is the inverse of AppendTo, for all kinds but kindApplied and kindRestored.
-func (s *Step) decodeEvent(kind byte, in fields) (err error) {
+func (s *Step) decodeEvent(kind byte, in *wire.Fields) (err error) {
 	switch kind {
 	case kindStart:
 		s.Event = new(raft.Start)
-		err = json.Unmarshal(in.rest, s.Event)
+		err = json.Unmarshal(in.Rest, s.Event)
 	case kindDeliver, kindDeliverSlow:
 		ev := &raft.Deliver{DiskSlow: kind == kindDeliverSlow}
-		ev.From, s.Sent = in.origin()
-		ev.Msg, err = raft.DecodeMessage(in.rest)
+		ev.From, s.Sent = readOrigin(in)
+		ev.Msg, err = raft.DecodeMessage(in.Rest)
 		s.Event = ev
 	case kindTimer:
-		s.Event = &raft.TimerFired{Key: raft.TimerKey(in.number())}
+		s.Event = &raft.TimerFired{Key: raft.TimerKey(in.Uvarint())}
 	case kindSaved:
-		s.Event = &raft.Saved{Seq: raft.SaveSeq(in.number())}
+		s.Event = &raft.Saved{Seq: raft.SaveSeq(in.Uvarint())}
 	case kindPropose:
 		ev := new(raft.Propose)
-		for len(in.rest) > 0 {
-			handle := raft.Handle(in.number())
-			ev.Proposals = append(ev.Proposals, raft.Proposal{Handle: handle, Data: in.bytes()})
+		for len(in.Rest) > 0 {
+			handle := raft.Handle(in.Uvarint())
+			ev.Proposals = append(ev.Proposals, raft.Proposal{Handle: handle, Data: in.Bytes(in.Uvarint())})
 		}
 		s.Event = ev
 	case kindRead:
-		s.Event = &raft.Read{Handle: raft.Handle(in.number())}
+		s.Event = &raft.Read{Handle: raft.Handle(in.Uvarint())}
 	case kindCompact:
-		index := raft.Index(in.number())
-		s.Event = &raft.Compact{Index: index, State: in.rest}
+		index := raft.Index(in.Uvarint())
+		s.Event = &raft.Compact{Index: index, State: in.Rest}
 	case kindChange:
 		s.Event = new(raft.ChangeMembership)
-		err = json.Unmarshal(in.rest, s.Event)
+		err = json.Unmarshal(in.Rest, s.Event)
 	case kindServerStart:
 		s.ServerEvent = new(kv.ServerStart)
-		err = json.Unmarshal(in.rest, s.ServerEvent)
+		err = json.Unmarshal(in.Rest, s.ServerEvent)
 	case kindRequest:
 		var req kv.Request
-		req, err = kv.DecodeRequest(in.rest)
+		req, err = kv.DecodeRequest(in.Rest)
 		s.ServerEvent = &kv.ServerDeliver{Req: &req}
 	case kindAnswered:
 		var a raft.Answer
-		a.Handle = raft.Handle(in.number())
-		a.Outcome = raft.Outcome(in.number())
-		a.Index = raft.Index(in.number())
-		a.Term = raft.Term(in.number())
-		a.Leader = raft.ID(in.number())
+		a.Handle = raft.Handle(in.Uvarint())
+		a.Outcome = raft.Outcome(in.Uvarint())
+		a.Index = raft.Index(in.Uvarint())
+		a.Term = raft.Term(in.Uvarint())
+		a.Leader = raft.ID(in.Uvarint())
 		s.ServerEvent = &kv.Answered{Answer: a}
 	default:
 		err = fmt.Errorf("%d is not a known kind", kind)
 	}
-	return errors.Join(in.err, err)
+	if in.Short {
+		return errors.Join(errShort, err)
+	}
+	return err
 }
 
 // digest summarizes the effects, so that a Reader notices machines that behave differently.
