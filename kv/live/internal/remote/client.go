@@ -34,20 +34,20 @@ type Client struct {
 	// OnProgress may be set before the first call: see live.ClientConfig.
 	OnProgress func()
 
-	first    string // the first address
-	name     uint64 // random; it makes the names of Gets unique
-	security wire.Security
-	ctx      context.Context // ends with Close
-	cancel   context.CancelFunc
-	running  sync.WaitGroup
-	slots    chan struct{} // one element for each running operation
-	leader   atomic.Uint32 // number of the endpoint to try first
-	drivers  sync.Pool     // of *driver
+	first      string // the first address
+	name       uint64 // random; it makes the names of Gets unique
+	security   wire.Security
+	ctx        context.Context // ends with Close
+	cancel     context.CancelFunc
+	running    sync.WaitGroup
+	slots      chan struct{} // one element for each running operation
+	leader     atomic.Uint32 // number of the endpoint to try first
+	emptyCalls sync.Pool     // of *call
 
 	mu        sync.Mutex       // guards the fields below, and those of the endpoints
 	cluster   string           // its name; "" until it is known
 	newest    wire.Status      // with the highest commit index so far
-	following bool             // the goroutine of follow has started
+	following sync.Once        // starts the goroutine of follow
 	endpoints []*endpoint      // by number-1; it only grows
 	numbers   []raft.ID        // 1 to len(endpoints), for the client machines
 	tag       uint64           // of the newest call
@@ -79,7 +79,7 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		c.learn(raft.None, address)
 	}
 	c.leader.Store(1)
-	c.drivers.New = newDriver
+	c.emptyCalls.New = emptyCall
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	return c, nil
 }
@@ -121,7 +121,9 @@ func (c *Client) write(ctx context.Context, r wire.Request) (wire.Response, erro
 
 		response, err := c.Call(ctx, r)
 		if response.Status != kv.Expired {
-			c.returnSession(s)
+			c.mu.Lock()
+			c.idle = append(c.idle, s)
+			c.mu.Unlock()
 			return response, err
 		}
 		if errors.Is(err, kv.ErrMaybe) {
@@ -144,12 +146,6 @@ func (c *Client) takeSession(ctx context.Context) (s session, err error) {
 	r, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	copy(s.token[:], r.Value)
 	return s, err
-}
-
-func (c *Client) returnSession(s session) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.idle = append(c.idle, s)
 }
 
 // Close ends the idle sessions, and then aborts the client.

@@ -62,6 +62,12 @@ func (c *Client) find(server raft.ID, address string) (atAddress *endpoint) {
 	return atAddress
 }
 
+func (c *Client) allNumbers() []raft.ID {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.numbers
+}
+
 // learnLeader returns the number of the endpoint that a redirect names, or None if there are too many.
 func (c *Client) learnLeader(leader raft.ID, address string) raft.ID {
 	c.mu.Lock()
@@ -92,12 +98,7 @@ func (c *Client) learnMembers(status wire.Status, reached string) {
 // follow keeps a connection to each member, so that an idle client learns of new ones. One
 // connection is not enough: a removed server learns nothing more.
 func (c *Client) follow() {
-	for tick := time.Tick(followInterval); ; {
-		select {
-		case <-c.ctx.Done():
-			return
-		case <-tick:
-		}
+	for tick := time.Tick(followInterval); wire.Await(tick, c.ctx.Done()); {
 		c.mu.Lock()
 		for id, address := range c.newest.Members {
 			if e := c.learn(id, address); e != nil {
@@ -115,10 +116,7 @@ func (c *Client) open(e *endpoint) {
 	}
 	e.dialing = true
 	c.running.Go(func() { c.connect(e) })
-	if !c.following {
-		c.following = true
-		c.running.Go(c.follow)
-	}
+	c.following.Do(func() { c.running.Go(c.follow) })
 }
 
 // connect dials an endpoint, and delivers its responses until the connection fails.

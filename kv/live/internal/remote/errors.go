@@ -55,7 +55,7 @@ func (k *call) giveUp(cause error) error {
 	}
 	if k.target != nil {
 		// Otherwise calls with short deadlines would all wait for the same silent server.
-		next := int(k.target.number)%k.known + 1 // numbers count from 1
+		next := int(k.target.number)%k.schedule.known + 1 // numbers count from 1
 		k.client.leader.CompareAndSwap(uint32(k.target.number), uint32(next))
 	}
 	return k.fail(kv.Lost, cause)

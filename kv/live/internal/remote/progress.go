@@ -22,18 +22,21 @@ const (
 	maxProgressTries = 3
 )
 
-// upload is the way of a call's last request to its server.
-type upload struct {
-	conn     *wire.Conn
-	position uint64    // among the requests on conn, from 1
-	advanced time.Time // of the last report that it is still on its way
+// activity is the last sign of a transfer on a connection.
+type activity struct {
+	conn *wire.Conn
+	time time.Time
 }
 
-// download is a slow response from the target of a call. The call's own response is this one, or may
-// wait behind it.
-type download struct {
-	conn     *wire.Conn
-	advanced time.Time
+func (a activity) within(d time.Duration, on *wire.Conn) bool {
+	return a.conn == on && time.Since(a.time) < d
+}
+
+// upload is the way of a call's last request to its server.
+type upload struct {
+	activity        // the last report that it is still on its way; the time is zero before the first
+	try      int    // among those of the call that have left, from 1
+	position uint64 // among the requests on conn, from 1
 }
 
 type progressKey struct{}
@@ -43,16 +46,11 @@ func WithProgress(ctx context.Context, f func()) context.Context {
 	return context.WithValue(ctx, progressKey{}, f)
 }
 
-// awaitsTransfer reports whether the try at the target only waits for a slow link.
+// awaitsTransfer reports whether an unanswered try at the target only waits for a slow link.
 func (k *call) awaitsTransfer() bool {
 	k.client.mu.Lock()
 	defer k.client.mu.Unlock()
-	if k.target == nil {
-		return false
-	}
-	uploading := k.target.conn == k.upload.conn && time.Since(k.upload.advanced) < transferTimeout
-	downloading := k.target.conn == k.download.conn && time.Since(k.download.advanced) < transferTimeout
-	return uploading || downloading
+	return k.upload.within(transferTimeout, k.target.conn) || k.download.within(transferTimeout, k.target.conn)
 }
 
 // noteArrival tells the calls whose requests are still on their way that the connection works.
@@ -62,8 +60,8 @@ func (c *Client) noteArrival(conn *wire.Conn, arrived uint64) {
 		if u.conn != conn || u.position <= arrived {
 			return false
 		}
-		u.advanced = time.Now()
-		return k.tries <= maxProgressTries
+		u.time = time.Now()
+		return u.try <= maxProgressTries
 	})
 }
 
@@ -73,7 +71,7 @@ func (c *Client) noteDownload(conn *wire.Conn) {
 		if k.target == nil || k.target.conn != conn {
 			return false
 		}
-		k.download = download{conn, time.Now()}
+		k.download = activity{conn, time.Now()}
 		return true
 	})
 }
@@ -120,4 +118,15 @@ func watchSlowFrames(conn *wire.Conn, report func()) {
 			report()
 		}
 	})
+}
+
+// resendInterval is the least time between two tries on one connection, unless the first
+// was answered. TCP loses no request, and a copy would only burden a slow server or link.
+const resendInterval = 5 * time.Second
+
+// sentRecently reports whether an unanswered try has left or advanced on the present connection of e within
+// resendInterval. The caller holds Client.mu.
+func (k *call) sentRecently(e *endpoint) bool {
+	last := k.unanswered[e]
+	return last.conn == e.conn && (last.within(resendInterval, e.conn) || k.upload.within(resendInterval, e.conn))
 }

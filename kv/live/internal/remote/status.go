@@ -24,7 +24,7 @@ type Report struct {
 func (c *Client) Status(ctx context.Context) []Report {
 	reports := c.askAll(ctx)
 
-	newest, leader := bestInformed(reports)
+	newest, leader := BestInformed(reports)
 	for i := range reports {
 		reports[i].complete(&newest, &leader)
 	}
@@ -45,8 +45,8 @@ func (c *Client) Status(ctx context.Context) []Report {
 	return reports
 }
 
-// bestInformed returns the status with the highest commit index, and that of the leader with the highest term. Each may be empty.
-func bestInformed(reports []Report) (newest, leader wire.Status) {
+// BestInformed returns the status with the highest commit index, and that of the leader with the highest term. Each may be empty.
+func BestInformed(reports []Report) (newest, leader wire.Status) {
 	for _, r := range reports {
 		if r.Err != nil {
 			continue
