@@ -54,20 +54,6 @@ var (
 	headKey = []byte("head")
 )
 
-// head describes the log. Each transaction writes it.
-type head struct {
-	// A damaged reference can lead to a page of an earlier transaction, whose records have
-	// valid checksums. These fields reveal that.
-	Tx          int    `json:"tx"`
-	LogSum      uint32 `json:"logSum"` // sum of the checksums of the entries after the snapshot
-	IdentitySum uint32 `json:"identitySum"`
-
-	Term     raft.Term    `json:"term"`
-	Vote     raft.ID      `json:"vote"`
-	Last     raft.Index   `json:"last"`
-	Snapshot snapshotFile `json:"snapshot,omitzero"`
-}
-
 // Contents is the state in a data folder.
 type Contents struct {
 	Identity *identity.Identity // nil in a new folder
@@ -90,19 +76,16 @@ type Disk struct {
 	mu       sync.Mutex // guards the fields below; update holds it for a whole transaction
 	db       *bbolt.DB
 	file     *os.File    // of db
-	opened   fs.FileInfo // of file, once it has its final name
+	opened   fs.FileInfo // of file; nil until Open has given it its final name
 	reserved int64       // end of the zeros in file
 	failed   error       // of the first failed transaction, after which the fields below mean nothing
 
-	head    head       // as the last transaction wrote it
-	sums    []uint32   // the checksum of each entry after the snapshot; they add up to head.LogSum
-	trimmed raft.Index // the database has no entry up to this index; at most head.Snapshot.Index
-	arena   arena
+	storedLog // the head, and the state that a change of the log needs
 }
 
 // Open locks a data folder and verifies all its contents. It creates a missing folder.
 func Open(dir string) (*Disk, *Contents, error) {
-	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), arena: arena{buffer: make([]byte, bufferSize)}}
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName))}
 	if err := d.claim(); err != nil {
 		return nil, nil, err
 	}
@@ -111,7 +94,7 @@ func Open(dir string) (*Disk, *Contents, error) {
 	} else if !ok {
 		return nil, nil, fmt.Errorf("%w %s", errInUse, dir)
 	}
-	c, err := d.load()
+	c, err := d.load() // sets d.head, which names the snapshot that is in use
 	if err == nil {
 		d.removeUnusedSnapshots() // the new database may need their space
 		err = d.rewrite(c)
@@ -125,17 +108,16 @@ func Open(dir string) (*Disk, *Contents, error) {
 
 // claim creates the folder, and refuses one with foreign files.
 func (d *Disk) claim() error {
-	dir := d.dir
-	if _, err := os.Stat(filepath.Join(dir, dbName)); err == nil {
+	if _, err := os.Stat(filepath.Join(d.dir, dbName)); err == nil {
 		return nil
 	}
-	if err := d.makeDir(filepath.Clean(dir)); err != nil {
+	if err := d.makeDir(filepath.Clean(d.dir)); err != nil {
 		return err
 	}
-	files, err := os.ReadDir(dir)
+	files, err := os.ReadDir(d.dir)
 	for _, f := range files {
 		if name := f.Name(); name != lockName && name != tempName && name != "lost+found" && name[0] != '.' {
-			return fmt.Errorf("%s contains %q but no %s: name a server's data folder, or an empty one", dir, name, dbName)
+			return fmt.Errorf("%s contains %q but no %s: name a server's data folder, or an empty one", d.dir, name, dbName)
 		}
 	}
 	return err
@@ -171,11 +153,8 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 		return d.writeError(err)
 	}
 
-	// d.head comes from the old database. The new one has no compacted entries, and putEntries sums up the others again.
-	d.trimmed = d.head.Snapshot.Index
-	d.head.LogSum = 0
 	err = d.update(func(log *bbolt.Bucket) error {
-		return errors.Join(d.putMeta(log.Tx(), c.Identity), d.putEntries(log, c.Log))
+		return errors.Join(d.putMeta(log.Tx(), c.Identity), d.putWholeLog(log, c.Log))
 	})
 	if err := errors.Join(err, d.db.Close()); err != nil {
 		return err
@@ -253,7 +232,7 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 
 // checkFiles requires that a restart would find the files. Writes to a deleted file succeed.
 func (d *Disk) checkFiles() error {
-	if d.opened == nil {
+	if d.opened == nil { // rewrite is still filling the temporary file
 		return nil
 	}
 	path := filepath.Join(d.dir, dbName)
@@ -304,18 +283,12 @@ func (d *Disk) writeError(err error) error {
 		advice = "Its files were deleted, moved or replaced. Restart the server with the original files, or else replace it: see `raftarium kv member --help`"
 	case errors.Is(err, fs.ErrPermission):
 		advice = "Correct its permissions, then restart the server"
-	case cannotSync(err):
+	case errors.Is(err, syscall.EINVAL), errors.Is(err, errors.ErrUnsupported): // as for the sync of a folder
 		advice = "Its file system cannot make writes durable, as on some network shares. Use a folder on a local disk"
 	case lacksResources(err):
 		advice = "Raise the limits of open files and memory, then restart the server"
 	}
 	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
-}
-
-// cannotSync reports whether an error means that the file system lacks an operation, such as the
-// sync of a folder.
-func cannotSync(err error) bool {
-	return errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported)
 }
 
 // lacksResources reports whether an error is due to a limit of the process, and not to the disk.

@@ -14,10 +14,36 @@ import (
 )
 
 // This file changes the log within a transaction of Disk.update, which holds Disk.mu and writes the head.
-//
-// The log has the entries from head.Snapshot.Index+1 to head.Last. Disk.sums has the checksum of each,
-// and head.LogSum is their sum. With a snapshot up to index 10, sums[0] belongs to entry 11. The database
-// may still have older entries, until trim deletes them.
+
+// head describes the log. Each transaction writes it.
+type head struct {
+	// A damaged reference can lead to a page of an earlier transaction, whose records have
+	// valid checksums. These fields reveal that.
+	Tx          int    `json:"tx"`
+	LogSum      uint32 `json:"logSum"` // sum of the checksums of the entries after the snapshot
+	IdentitySum uint32 `json:"identitySum"`
+
+	Term     raft.Term    `json:"term"`
+	Vote     raft.ID      `json:"vote"`
+	Last     raft.Index   `json:"last"`
+	Snapshot snapshotFile `json:"snapshot,omitzero"`
+}
+
+// storedLog describes the log in the database, which has the entries from head.Snapshot.Index+1 to head.Last.
+// Older entries stay there until trim deletes them.
+type storedLog struct {
+	head    head       // as the last transaction wrote it
+	sums    []uint32   // the checksums that add up to head.LogSum; after a snapshot up to 10, sums[0] is that of entry 11
+	trimmed raft.Index // the database has no entry up to this index; at most head.Snapshot.Index
+	arena   arena
+}
+
+// putWholeLog fills an empty database with the entries that l.head describes, and sets the other fields of l.
+func (l *storedLog) putWholeLog(log *bbolt.Bucket, entries []raft.Entry) error {
+	*l = storedLog{head: l.head, trimmed: l.head.Snapshot.Index, arena: arena{buffer: make([]byte, bufferSize)}}
+	l.head.LogSum = 0 // putEntries adds it up again
+	return l.putEntries(log, entries)
+}
 
 // Write stores the saves in one transaction.
 func (d *Disk) Write(saves []raft.Save) error {
@@ -92,10 +118,10 @@ func (d *Disk) replaceSnapshot(s *raft.Snapshot) (err error) {
 }
 
 // trim deletes up to limit entries that the snapshot covers.
-func (d *Disk) trim(log *bbolt.Bucket, limit int) error {
-	for ; limit > 0 && d.trimmed < d.head.Snapshot.Index; limit-- {
-		d.trimmed++
-		if err := log.Delete(indexKey(d.trimmed)); err != nil {
+func (l *storedLog) trim(log *bbolt.Bucket, limit int) error {
+	for ; limit > 0 && l.trimmed < l.head.Snapshot.Index; limit-- {
+		l.trimmed++
+		if err := log.Delete(indexKey(l.trimmed)); err != nil {
 			return err
 		}
 	}
@@ -103,28 +129,28 @@ func (d *Disk) trim(log *bbolt.Bucket, limit int) error {
 }
 
 // dropSums removes the checksums of the entries from first to last. The range may be empty, with first = last+1.
-func (d *Disk) dropSums(first, last raft.Index) {
-	offset := d.head.Snapshot.Index + 1
+func (l *storedLog) dropSums(first, last raft.Index) {
+	offset := l.head.Snapshot.Index + 1
 	from, to := int(first-offset), int(last+1-offset)
-	for _, sum := range d.sums[from:to] {
-		d.head.LogSum -= sum
+	for _, sum := range l.sums[from:to] {
+		l.head.LogSum -= sum
 	}
-	d.sums = slices.Delete(d.sums, from, to)
+	l.sums = slices.Delete(l.sums, from, to)
 }
 
 // putEntries stores entries, and appends their checksums. It does not change head.Last.
-func (d *Disk) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
+func (l *storedLog) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
 	const keySize = 8
 	for i := range entries {
 		e := &entries[i]
-		memory := d.arena.take(keySize + e.Size() + crc32.Size) // for the key, and the value behind it
+		memory := l.arena.take(keySize + e.Size() + crc32.Size) // for the key, and the value behind it
 		key := binary.BigEndian.AppendUint64(memory, uint64(e.Index))
 		value := seal(key, e.AppendTo(key[keySize:]))
 		if err := log.Put(key, value); err != nil {
 			return err
 		}
-		d.sums = append(d.sums, storedChecksum(value))
-		d.head.LogSum += storedChecksum(value)
+		l.sums = append(l.sums, storedChecksum(value))
+		l.head.LogSum += storedChecksum(value)
 	}
 	return nil
 }

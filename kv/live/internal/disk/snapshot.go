@@ -53,20 +53,13 @@ func (d *Disk) Prepare(data []byte) error {
 	return nil
 }
 
-// takePrepared returns the file that Prepare has written for this slice, if it is still there.
-func (d *Disk) takePrepared(data []byte) (file snapshotFile, ok bool) {
-	p := d.prepared.Load()
-	if p == nil || !p.holds(data) {
-		return snapshotFile{}, false
-	}
-	return p.file, d.prepared.CompareAndSwap(p, nil) // it fails if a concurrent Prepare has taken p
-}
-
 // storeSnapshot returns a durable file with a snapshot. The server's own snapshots are usually prepared,
 // but one from the leader is written here.
 func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
-	file, prepared := d.takePrepared(s.Data)
-	if !prepared {
+	// The swap fails if a concurrent Prepare has taken p.
+	if p := d.prepared.Load(); p != nil && p.holds(s.Data) && d.prepared.CompareAndSwap(p, nil) {
+		file = p.file
+	} else {
 		file, err = d.writeSnapshot(s.Data)
 	}
 	file.Index = s.Index
@@ -77,7 +70,7 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 
 // writeSnapshot writes a new file durably, and returns its Name and Checksum.
 func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
-	f, err := observe(os.CreateTemp(d.dir, snapshotPrefix))
+	f, err := os.CreateTemp(d.dir, snapshotPrefix)
 	if err != nil {
 		return file, err
 	}
@@ -85,7 +78,7 @@ func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
 	for part := range slices.Chunk(data, syncInterval) {
 		file.Checksum = crc32.Update(file.Checksum, crc32.IEEETable, part)
 		if _, err = f.Write(part); err == nil {
-			err = f.Sync()
+			err = syncFile(f)
 		}
 		if err != nil {
 			break
@@ -137,21 +130,17 @@ func syncDir(dir string) error {
 }
 
 func syncPath(path string, flag int) error {
-	f, err := observe(os.OpenFile(path, flag, 0))
+	f, err := os.OpenFile(path, flag, 0)
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.Sync(), f.Close())
+	return errors.Join(syncFile(f), f.Close())
 }
 
 // synced lets tests simulate a power failure after each sync.
 var synced = func(path string) {}
 
-type observedFile struct{ *os.File }
-
-func observe(f *os.File, err error) (observedFile, error) { return observedFile{f}, err }
-
-func (f observedFile) Sync() error {
+func syncFile(f *os.File) error {
 	defer synced(f.Name())
-	return f.File.Sync()
+	return f.Sync()
 }
