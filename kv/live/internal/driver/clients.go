@@ -38,33 +38,21 @@ type clients struct {
 	token     wire.Session            // memory for the result of sign
 	pending   map[kv.ClientID]request // forwarded, and without a response; they keep no key or value
 	responses []response              // of this round
-	readers   readerPool
-	readSeq   uint64 // of the last Get; it only grows, so that the service takes no Get for a retry
-}
+	examined  int                     // bytes that conditions have read in this round; see maxExamined
 
-// readerPool lends a ClientID to each pending Get. Each server has its own range of maxRequests IDs.
-type readerPool struct {
-	unused kv.ClientID // the lowest ID that was never lent
-	idle   []kv.ClientID
+	// Each pending Get borrows a ClientID. A server has maxRequests of its own, so they never run out.
+	idleReaders []kv.ClientID
+	readSeq     uint64 // of the last Get; it only grows, so that the service takes no Get for a retry
 }
-
-func (p *readerPool) borrow() kv.ClientID {
-	if len(p.idle) == 0 {
-		p.unused++
-		return p.unused - 1
-	}
-	id := p.idle[len(p.idle)-1]
-	p.idle = p.idle[:len(p.idle)-1]
-	return id
-}
-
-func (p *readerPool) giveBack(id kv.ClientID) { p.idle = append(p.idle, id) }
 
 func newClients(id raft.ID, secret string) clients {
 	key := sha256.Sum256([]byte(secret))
 	signer, _ := aes.NewCipher(key[:]) // the size of the key is valid
-	readers := readerPool{unused: firstReader + kv.ClientID(id)*maxRequests}
-	return clients{signer: signer, pending: map[kv.ClientID]request{}, readers: readers}
+	readers := make([]kv.ClientID, maxRequests)
+	for i := range readers { // the lowest ID comes last, and is lent first
+		readers[maxRequests-1-i] = firstReader + kv.ClientID(id)*maxRequests + kv.ClientID(i)
+	}
+	return clients{signer: signer, pending: map[kv.ClientID]request{}, idleReaders: readers}
 }
 
 // sign returns the token of a session, valid until the next call: its index, and then the second half of
@@ -93,7 +81,7 @@ func (l *loop) redirect(r *request, leader raft.ID) {
 	l.respond(r, kv.NotLeader, l.address(leader)).Leader = leader
 }
 
-// request handles a request from the queue. Gets and plain writes go to the service even on a follower.
+// request handles a request from the queue. The refusals come first.
 func (l *loop) request(r *request) {
 	l.queued.Add(-int64(r.Size()))
 	write := r.Kind.Writes()
@@ -101,16 +89,20 @@ func (l *loop) request(r *request) {
 	switch {
 	case len(l.pending)+len(l.changes.unconfirmed) >= maxRequests:
 		l.respond(r, kv.Busy, overloaded)
-	case r.Kind == kv.Get:
-		l.get(r)
 	case needsSession && !l.isAuthentic(&r.Session):
 		l.respond(r, wire.Invalid, "this cluster did not issue the session token")
 	case write && r.Seq == 0:
 		l.respond(r, wire.Invalid, "sequence numbers begin at 1")
+
+	// Any server handles these. Even a follower's service can answer the retry of a write.
+	case r.Kind == kv.Get:
+		l.get(r)
 	case write && r.Condition != "":
 		l.conditionalUpdate(r)
 	case write:
 		l.update(r)
+
+		// Only a leader handles the rest.
 	case l.state.Role != raft.Leader:
 		l.redirect(r, l.state.Leader)
 	case r.Kind == kv.Register:
@@ -135,34 +127,34 @@ func (l *loop) expire(r *request) {
 	}
 }
 
-// forward makes a request pending, and hands it to the service. It returns the effects of that step, which are already routed.
-func (l *loop) forward(client kv.ClientID, r *request) *kv.ServerEffects {
+// forward makes a request pending, and hands its command to the service. The effects that it returns are already routed.
+func (l *loop) forward(r *request, c kv.Command) *kv.ServerEffects {
 	waiting := *r
-	waiting.Op = kv.Op{Kind: r.Kind}
-	waiting.Condition = ""
-	l.pending[client] = waiting
-
-	command := kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()}
-	return l.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: 1}})
+	waiting.Request = wire.Request{Tag: r.Tag, Seq: c.Seq, Op: kv.Op{Kind: r.Kind}}
+	if r.Kind.Writes() {
+		waiting.Session = r.Session
+	}
+	l.pending[c.Client] = waiting
+	return l.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: c, Try: 1}})
 }
 
 func (l *loop) get(r *request) {
-	// The Session of a Get is a name that its tries share. A replay finds it in the Value, which the service ignores.
-	r.Value = ""
-	if l.Record && r.Session != (wire.Session{}) {
-		r.Value = string(r.Session[:])
+	// In place of a token, the tries of a Get share a name. A replay needs it, and the service ignores a Get's Value.
+	op := kv.Op{Kind: kv.Get, Key: r.Key}
+	if name := r.Session; l.Record && name != (wire.Session{}) {
+		op.Value = string(name[:])
 	}
-	r.Session = wire.Session{}
 
+	reader := l.idleReaders[len(l.idleReaders)-1]
+	l.idleReaders = l.idleReaders[:len(l.idleReaders)-1]
 	l.readSeq++
-	r.Seq = l.readSeq
-	l.forward(l.readers.borrow(), r)
+	l.forward(r, kv.Command{Client: reader, Seq: l.readSeq, Op: op})
 }
 
-// register proposes a registration under the ClientID of the index that it will get.
-// It submits the earlier proposals first, so that this index is the next one of the log.
+// register proposes a registration. Its ClientID follows from the index of its entry, so no other proposal may
+// wait before it: if the log then ends at index 40, the registration gets index 41, or the node refuses it.
 func (l *loop) register(r *request) {
-	l.submit()
+	l.submit() // the earlier proposals
 	index := l.state.FirstIndex()
 	for _, piece := range l.node.AppendLog(nil) {
 		index += raft.Index(len(piece))
@@ -171,12 +163,10 @@ func (l *loop) register(r *request) {
 		l.respond(r, kv.Busy, overloaded)
 		return
 	}
-	r.Session = wire.Session{}
-	r.Seq = 1
-	r.Key = ""
-	r.Value = strconv.FormatUint(uint64(index), 10) // a nonce, because ClientIDs repeat after 2^31 entries
-	l.forward(clientOf(index), r)
-	l.submit()
+
+	nonce := strconv.FormatUint(uint64(index), 10) // because ClientIDs repeat after 2^31 entries
+	l.forward(r, kv.Command{Client: clientOf(index), Seq: 1, Op: kv.Op{Kind: kv.Register, Value: nonce}})
+	l.submit() // the registration alone
 }
 
 // route turns the service's replies into responses.
@@ -222,7 +212,7 @@ func (l *loop) finish(client kv.ClientID, seq uint64) (request, bool) {
 	}
 	delete(l.pending, client)
 	if client >= firstReader {
-		l.readers.giveBack(client)
+		l.idleReaders = append(l.idleReaders, client)
 	}
 	return r, true
 }

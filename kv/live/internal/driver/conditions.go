@@ -4,7 +4,6 @@ package driver
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -14,13 +13,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/wire"
-	kvserver "raftarium/kv/server"
-	"raftarium/raft"
 )
-
-// maxExamined limits the bytes that conditions copy and hash in one round, so that they do
-// not delay heartbeats. A clone of the service counts as cloneCost bytes.
-const maxExamined, cloneCost = 16 << 20, 128 << 10
 
 // etag returns the entity tag of a value, with its quotes.
 func etag(value []byte) string { return fmt.Sprintf(`"%x"`, sha256.Sum256(value)) }
@@ -120,7 +113,11 @@ func listsTags(list []string) bool  { return len(list) > 0 && list[0] != "*" }
 //	Append "b" with If-None-Match: *   compares with "(false condition)", and so fails
 func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
 	if match, noneMatch := c.evaluate(value); !match || !noneMatch {
-		return kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: differentFrom(value)}
+		other := falseCondition
+		if string(value) == other {
+			other = ""
+		}
+		return kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: other}
 	}
 	swap := kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: string(value), Value: write.Value}
 	if write.Kind == kv.Append {
@@ -131,56 +128,3 @@ func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
 
 // falseCondition tells the reader of a log why a comparison fails.
 const falseCondition = "(false condition)"
-
-func differentFrom(value []byte) string {
-	if string(value) == falseCondition {
-		return ""
-	}
-	return falseCondition
-}
-
-// conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
-//
-// The leader's log determines the value that the next entry will meet. If that entry commits,
-// so do all entries before it (Log Matching). So the leader's decision is atomic with the write.
-// A false condition gets an entry too, whose comparison fails: the session must keep that result,
-// and must return the first one if this request is a retry.
-func (l *loop) conditionalUpdate(r *request) {
-	var c condition
-	err := json.Unmarshal([]byte(r.Condition), &c)
-	switch {
-	case err != nil || r.Kind == kv.CompareAndSwap:
-		l.respond(r, wire.Invalid, "the request has an invalid condition")
-	case l.state.Role != raft.Leader:
-		l.redirect(r, l.state.Leader)
-	case l.examined > maxExamined:
-		l.respond(r, kv.Busy, overloaded)
-	default:
-		l.submit() // now the next proposal gets the index right after the log, or none
-		swap, cost := l.decideSwap(r, c)
-		l.examined += cost
-		r.Op = swap
-		l.update(r)
-	}
-}
-
-// decideSwap evaluates a condition on the value after the whole log. cost counts toward maxExamined.
-func (l *loop) decideSwap(r *request, c condition) (swap kv.Op, cost int) {
-	entries, writes := l.unapplied(r.Key)
-	cost = size(entries)
-	for _, w := range writes {
-		// An earlier try keeps its decision, so that a replay finds one operation for one number.
-		if w.Session == r.Session.Index() && w.Seq == r.Seq {
-			return w.Op, cost
-		}
-	}
-
-	service := l.service
-	if len(writes) > 0 { // only the service knows which of them take effect
-		service = service.Clone()
-		service.Step(&kv.Applied{Entries: entries}, new(kv.ServerEffects))
-		cost += cloneCost
-	}
-	value := kvserver.Value(service, r.Key)
-	return c.asSwap(r.Op, value), cost + len(value)
-}

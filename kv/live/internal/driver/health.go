@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/kv/live/internal/remote"
+	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
 
@@ -64,12 +65,7 @@ func (s *server) problem() string {
 
 // watchHealth logs the start and the end of each problem.
 func (s *server) watchHealth() {
-	for last, tick := "", time.Tick(s.Timing.ElectionMin); ; {
-		select {
-		case <-s.ctx.Done():
-			return
-		case <-tick:
-		}
+	for last, tick := "", time.Tick(s.Timing.ElectionMin); wire.Await(tick, s.ctx.Done()); {
 		problem := s.problem()
 		switch problem {
 		case last:
@@ -88,23 +84,12 @@ const removalInterval = time.Second
 // watchRemoval asks the other servers for the members while this one knows no leader. A leader
 // does not tell a follower that it is removed: it only stops sending to it.
 func (s *server) watchRemoval(gateway *remote.Client) {
-	for tick := time.Tick(removalInterval); ; {
-		select {
-		case <-s.ctx.Done():
-			return
-		case <-tick:
-		}
+	for tick := time.Tick(removalInterval); wire.Await(tick, s.ctx.Done()); {
 		if s.status.Load().Leader != raft.None {
 			s.health.removed.Store(false)
 			continue
 		}
-		var leader remote.Report
-		for _, r := range gateway.Status(s.ctx) {
-			if r.Err == nil && r.Leader == r.ID && r.Term > leader.Term {
-				leader = r
-			}
-		}
-		if leader.ID != raft.None {
+		if _, leader := remote.BestInformed(gateway.Status(s.ctx)); leader.ID != raft.None {
 			_, isMember := leader.Members[s.ID]
 			s.health.removed.Store(!isMember)
 		}
@@ -118,22 +103,24 @@ func (l *loop) watchFollower() {
 	if !follows {
 		h.reply.end()
 	}
-	reached := position{st.Commit, st.Have}
-	behind := follows && st.Commit < l.leaderCommit
-	if !behind || reached != l.reached {
+	advanced := st.Commit != l.follower.commit || st.Have != l.follower.have
+	behind := follows && st.Commit < l.follower.leaderCommit
+	if !behind || advanced {
 		h.catchUp.end()
 	}
-	l.reached = reached
+	l.follower.commit, l.follower.have = st.Commit, st.Have
 	if behind {
 		h.catchUp.begin(l.now, l.stallLimit)
 	}
 	l.watchLag()
 }
 
-// position is the progress of a follower: its commit index, and the bytes of an incoming snapshot.
-type position struct {
-	commit raft.Index
-	have   int
+// followerProgress shows whether a follower keeps up with its leader.
+type followerProgress struct {
+	leaderCommit raft.Index // the highest in a message
+	commit       raft.Index // its own, at the end of the last round
+	have         int        // the bytes of an incoming snapshot, likewise
+	lag          lagTrend
 }
 
 func (s *server) serveHealth(w http.ResponseWriter, _ *http.Request) {

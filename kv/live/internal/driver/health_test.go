@@ -106,7 +106,7 @@ func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
 }
 
 func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
-	l := loop{server: &server{Config: Config{ID: 1, stallLimit: time.Hour}}, leaderCommit: 9}
+	l := loop{server: &server{Config: Config{ID: 1, stallLimit: time.Hour}}, follower: followerProgress{leaderCommit: 9}}
 	for i, round := range []struct {
 		state   raft.Status
 		healthy bool

@@ -51,7 +51,7 @@ func (t *lagTrend) add(now lagSample, period time.Duration) {
 
 // watchLag takes a sample for each commit index that the leader announces.
 func (l *loop) watchLag() {
-	t, announced := &l.lag, l.announced.Load()
+	t, announced := &l.follower.lag, l.announced.Load()
 	if t.last != nil && t.last.Term != l.state.Term {
 		*t = lagTrend{}
 		l.health.lagGrows.Store(false)

@@ -10,62 +10,38 @@ import (
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/disk"
-	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/record"
 	"raftarium/kv/live/internal/wire"
 	kvserver "raftarium/kv/server"
 	"raftarium/raft"
-	"raftarium/raft/core"
 )
 
-// loop owns the machines, and only its goroutine uses its fields, apart from server and the channels of saves.
-// It works in rounds: it steps the machines
-// with all waiting events, and then releases their effects together. A follower stores an entry in two rounds:
+// loop owns the machines. Only its goroutine uses its fields, apart from server and the channels of saves.
+// It works in rounds: it steps the machines with all waiting events, and then releases their effects together.
+// A follower stores an entry in two rounds:
 //
 //	round 1   The AppendEntries arrives. release starts the write, and holds the reply back.
 //	round 2   The write has ended. The node gets Saved, and release sends the reply.
 type loop struct {
-	*server // the settings, and the state that other goroutines share (server.go)
+	*server  // the settings, and the state that other goroutines share, such as messages, requests and health
+	machines // node, service, their record, and the node's state
+	clients  // the pending requests, and the responses of this round
 
-	// The machines, with the effects of their last steps.
-	node        core.Node
-	out         raft.Effects
-	state       raft.Status // of the node at its last Inspect; a step does not update it
-	service     kv.Server
-	serviceOut  kv.ServerEffects
-	applied     raft.Index // by the service, which may lag behind the node
-	appliedTerm raft.Term
-	record      *record.Writer // nil without Config.Record
+	begun time.Time
+	now   time.Time // start of the round
+	clock int64     // time of the last step; see package record
 
-	begun  time.Time
-	now    time.Time // start of the round
-	clock  int64     // time of the last step; see package record
-	timers timers
-
-	// The effects that wait.
+	// The work that waits.
+	timers     timers
 	saves      saveQueue
-	sends      []send   // for the end of the round, and for their saves
-	results    []result // for their saves
-	batch               // for submit
+	sends      []send // for the end of the round, and for their saves
 	compaction compaction
+	changes    memberChanges
 
-	// The requests in progress.
-	clients
-	own      ownRequests
-	changes  memberChanges
-	examined int // bytes in this round; see maxExamined
-
-	// The links, and the identity and the members for which they were opened.
-	links    map[raft.ID]*link
-	greeting *identity.Identity
-	config   raft.Config
-
-	// Measurements of this server and of the others.
-	leaderCommit raft.Index // the highest in a message
-	reached      position   // at the end of the last round
-	lags         []wire.Lag // buffer for publish
-	lag          lagTrend
-	leaderRate   leaderRate
+	links      links
+	follower   followerProgress
+	leaderRate leaderRate
+	lags       []wire.Lag // buffer for publish
 }
 
 // timers has the deadline of each running timer of the node.
@@ -84,13 +60,13 @@ func (t timers) earliest() (key raft.TimerKey, ok bool) {
 
 func newLoop(s *server) *loop {
 	return &loop{
-		server: s, begun: time.Now(), service: kvserver.New(), state: raft.Status{NoLog: true},
+		server: s, begun: time.Now(),
+		machines:   machines{service: kvserver.New(), state: raft.Status{NoLog: true}, lastHandle: firstOwnHandle},
 		timers:     timers{},
-		links:      map[raft.ID]*link{},
+		links:      links{to: map[raft.ID]*link{}},
 		saves:      saveQueue{batches: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1)},
 		compaction: compaction{done: make(chan raft.Compact, 1)},
 		clients:    newClients(s.ID, s.identity.Load().Secret),
-		own:        ownRequests{newest: firstOwnHandle},
 		changes:    memberChanges{unconfirmed: map[raft.Handle]request{}},
 	}
 }
@@ -153,7 +129,7 @@ func (l *loop) round(alarm <-chan time.Time) {
 	l.fireTimers()
 	if compact.State != nil {
 		l.compaction.running = false
-		l.step(&raft.Compact{Index: compact.Index, State: compact.State})
+		l.step(new(compact))
 	}
 	l.handleRequests(r)
 	l.compact()
@@ -201,7 +177,7 @@ func (l *loop) fireTimers() {
 // handleRequests handles r, unless it is empty, and then a part of the queue. A flood of requests must not delay heartbeats.
 func (l *loop) handleRequests(r request) {
 	l.node.Inspect(&l.state)
-	l.examined = 0
+	l.clients.examined = 0
 	if r.conn != nil {
 		l.request(&r)
 	}
@@ -225,34 +201,12 @@ func (l *loop) setClock(now time.Time) {
 	l.clock = max(l.clock, l.begun.UnixNano()+int64(now.Sub(l.begun)))
 }
 
-// deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
-func (l *loop) deliver(m *message) {
-	if l.Record {
-		l.setClock(time.Now()) // the message may be younger than the round
-	}
-	earlierNotice := l.acknowledged.Load() // one that arrives during the step proves no loss
-	slow := l.saves.writing && l.now.Sub(l.saves.writeBegan) >= l.Timing.Heartbeat
-	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
-
-	switch msg := m.Msg.(type) {
-	case *raft.AppendEntriesReply:
-		l.remind(m, msg)
-	case *raft.AppendEntries:
-		l.leaderCommit = max(l.leaderCommit, msg.Commit)
-		for _, s := range l.out.Sends {
-			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && earlierNotice != nil && earlierNotice.provesLoss(msg, reply) {
-				l.retire()
-			}
-		}
-	}
-}
-
 // release lets the effects of a round leave the process.
 // Two orders matter:
 //   - The record is flushed first, so that it explains all effects even if the process is killed.
 //   - publish may replace links, so it precedes the messages.
 func (l *loop) release() {
-	if l.saves.canWrite() || len(l.sends)+len(l.responses) > 0 {
+	if l.saves.canWrite() || len(l.sends)+len(l.clients.responses) > 0 {
 		if err := l.record.Flush(); err != nil {
 			l.Log.Warn("the record ends here; the server continues", "reason", err)
 		}
@@ -278,35 +232,9 @@ func (l *loop) sendReady() {
 	}
 	l.sends = slices.DeleteFunc(l.sends, isDurable)
 
-	for _, r := range l.responses {
+	for _, r := range l.clients.responses {
 		r.send()
 	}
-	clear(l.responses)
-	l.responses = l.responses[:0]
-}
-
-// transmit sends a message, or drops it if its link is down or full.
-func (l *loop) transmit(s send) {
-	conn := l.link(s.To).conn.Load()
-	sent := conn != nil && conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg})
-	if !sent {
-		l.metrics.dropped.Add(1)
-	}
-
-	if s.To != l.state.Leader {
-		return
-	}
-	if sent {
-		l.health.reply.end()
-	} else {
-		l.health.reply.begin(l.now, l.stallLimit)
-	}
-}
-
-// link returns the link to a server, and opens it at its first use.
-func (l *loop) link(to raft.ID) *link {
-	if l.links[to] == nil {
-		l.links[to] = l.openLink(to)
-	}
-	return l.links[to]
+	clear(l.clients.responses)
+	l.clients.responses = l.clients.responses[:0]
 }

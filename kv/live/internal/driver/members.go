@@ -57,7 +57,7 @@ func (c *memberChanges) noteAnswer(answer raft.Answer) {
 
 // requestChange starts the read of a request to add or remove a server.
 func (l *loop) requestChange(r *request) {
-	handle := l.own.nextHandle()
+	handle := l.nextHandle()
 	l.changes.unconfirmed[handle] = *r
 	l.step(&raft.Read{Handle: handle})
 }
@@ -142,7 +142,7 @@ func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) 
 // unreachable refuses to confirm a member to which the leader has no connection.
 func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 	known := l.address(m.ID)
-	if err := l.link(m.ID).failed.Load(); err == nil {
+	if err := l.link(m.ID).failed.Load(); err == nil || *err == nil {
 		return kv.Busy, fmt.Sprintf("the leader has no connection to %v at %s yet", m.ID, known)
 	} else if known == m.Address {
 		return kv.Busy, fmt.Sprintf("the leader cannot reach %v: %v", m.ID, *err)
@@ -168,8 +168,10 @@ func (l *loop) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, 
 		return wire.Unfinished, err.Error()
 	}
 	unchanged := next.Equal(&l.state.Config)
-	outcome := l.proposeConfig(next)
-	switch {
+	handle := l.nextHandle()
+	l.step(&raft.ChangeMembership{Handle: handle, Voters: voters, Learners: learners})
+	l.node.Inspect(&l.state)
+	switch outcome := l.outcomeOf(handle); {
 	case outcome == raft.Done && unchanged:
 		return kv.OK, ""
 	case outcome == raft.NoQuorum:
@@ -189,19 +191,19 @@ func with(ids []raft.ID, id raft.ID) []raft.ID {
 // relink adapts the links to the membership, and returns the members' addresses.
 func (l *loop) relink(me *identity.Identity) map[raft.ID]string {
 	members := l.state.Config.Members()
-	for id, k := range l.links {
+	for id, k := range l.links.to {
 		// Snapshots contain no bindings. A new greeting delivers them before any snapshot
 		// that replaces their entries.
-		if me != l.greeting || !slices.Contains(members, id) {
+		if me != l.links.greeting || !slices.Contains(members, id) {
 			k.close()
-			delete(l.links, id)
+			delete(l.links.to, id)
 		}
 	}
-	if l.greeting != nil && !l.config.Equal(&l.state.Config) {
+	if l.links.greeting != nil && !l.links.config.Equal(&l.state.Config) {
 		l.Log.Info("membership changed", "members", l.state.Config.String())
 	}
-	l.greeting = me
-	l.config = l.state.Config
+	l.links.greeting = me
+	l.links.config = l.state.Config
 
 	addresses := map[raft.ID]string{}
 	for _, id := range members {

@@ -23,9 +23,6 @@ type notice struct {
 	Commit raft.Index `json:"commit,omitempty"`
 }
 
-func (n *notice) isProgress() bool     { return n.Term == 0 }
-func (n *notice) isAnnouncement() bool { return n.Commit != 0 }
-
 // readNotices stores the notices of a peer for the loop, until the connection ends.
 func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 	for {
@@ -34,12 +31,12 @@ func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 			return
 		}
 		switch {
-		case n.isProgress():
+		case n.Term == 0: // progress; a leader's term is at least 1
 			s.transfers.advanced(peer, traffic{})
-		case n.isAnnouncement():
+		case n.Commit != 0: // an announcement; none is sent before the first commit
 			s.announced.Store(&n)
 		default: // a reminder
-			s.acknowledged.Store(&n)
+			s.reminded.Store(&n)
 		}
 	}
 }
@@ -47,14 +44,31 @@ func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 // announceCommit tells another server the commit index at regular times, while this one leads. The
 // index in a message is too old to measure the lag: on a slow link, it waits behind the entries.
 func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
-	for tick := time.Tick(s.Timing.ElectionMin); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
-		}
+	for tick := time.Tick(s.Timing.ElectionMin); wire.Await(tick, ctx.Done()); {
 		if status := s.status.Load(); status.Leader == s.ID && status.Commit > 0 {
 			back.Send(wire.JSON(notice{Term: status.Term, Commit: status.Commit}))
+		}
+	}
+}
+
+// deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
+func (l *loop) deliver(m *message) {
+	if l.Record {
+		l.setClock(time.Now()) // the message may be younger than the round
+	}
+	reminder := l.reminded.Load() // one that arrives during the step proves no loss
+	slow := l.saves.writing && l.now.Sub(l.saves.writeBegan) >= l.Timing.Heartbeat
+	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
+
+	switch msg := m.Msg.(type) {
+	case *raft.AppendEntriesReply:
+		l.remind(m, msg)
+	case *raft.AppendEntries:
+		l.follower.leaderCommit = max(l.follower.leaderCommit, msg.Commit)
+		for _, s := range l.out.Sends {
+			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && reminder != nil && reminder.provesLoss(msg, reply) {
+				l.retire()
+			}
 		}
 	}
 }
@@ -81,6 +95,7 @@ func (l *loop) remind(m *message, reply *raft.AppendEntriesReply) {
 func (n *notice) provesLoss(request *raft.AppendEntries, reply *raft.AppendEntriesReply) bool {
 	sameTerm := request.Term == n.Term && reply.Term == n.Term
 	acknowledged := request.PrevIndex <= n.Match
+	// ConflictTerm is the term of the own entry at PrevIndex, or 0 without one. If it matches, that entry is still there.
 	missing := !reply.Success && reply.ConflictTerm != request.PrevTerm
 	return sameTerm && acknowledged && missing
 }
@@ -91,5 +106,6 @@ func (s *server) retire() {
 	defer s.identityMu.Unlock()
 	me := *s.identity.Load()
 	me.Outdated = true
-	s.stop(errors.Join(me.CheckFolder(), s.setIdentity(&me)))
+	reason := me.CheckFolder() // the error with which each later start refuses an Outdated folder
+	s.stop(errors.Join(reason, s.setIdentity(&me)))
 }

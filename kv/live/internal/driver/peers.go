@@ -73,14 +73,7 @@ func (s *server) join() error {
 }
 
 // pause waits before the next dial. It returns false if ctx ends.
-func pause(ctx context.Context) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(redialInterval):
-		return true
-	}
-}
+func pause(ctx context.Context) bool { return wire.Await(time.After(redialInterval), ctx.Done()) }
 
 // acceptPeer receives the messages of another server.
 func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
@@ -138,15 +131,8 @@ func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 // and Raft repeats them.
 type link struct {
 	conn   atomic.Pointer[wire.Conn] // nil while it is down
-	failed atomic.Pointer[error]     // of the last dial, or nil
+	failed atomic.Pointer[error]     // the result of the last dial and its connection; nil before the first
 	close  context.CancelFunc
-}
-
-func (s *server) openLink(to raft.ID) *link {
-	ctx, cancel := context.WithCancel(s.ctx)
-	k := &link{close: cancel}
-	s.running.Go(func() { s.keepConnected(ctx, to, k) })
-	return k
 }
 
 // keepConnected dials again after each failed or ended connection, until ctx ends.
@@ -154,11 +140,7 @@ func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
 	downSince := time.Now()
 	for {
 		err := s.connect(ctx, to, k)
-		if err != nil {
-			k.failed.Store(&err)
-		} else {
-			k.failed.Store(nil)
-		}
+		k.failed.Store(&err)
 		if !pause(ctx) {
 			return
 		}
@@ -197,4 +179,40 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	defer k.conn.Store(nil)
 	s.readNotices(to, conn)
 	return nil
+}
+
+// links has the loop's outgoing connections, with the identity and the members for which they were opened.
+type links struct {
+	to       map[raft.ID]*link
+	greeting *identity.Identity
+	config   raft.Config
+}
+
+// link returns the link to a server, and opens it at its first use.
+func (l *loop) link(to raft.ID) *link {
+	if l.links.to[to] == nil {
+		ctx, cancel := context.WithCancel(l.ctx)
+		k := &link{close: cancel}
+		l.running.Go(func() { l.server.keepConnected(ctx, to, k) })
+		l.links.to[to] = k
+	}
+	return l.links.to[to]
+}
+
+// transmit sends a message, or drops it if its link is down or full.
+func (l *loop) transmit(s send) {
+	conn := l.link(s.To).conn.Load()
+	sent := conn != nil && conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg})
+	if !sent {
+		l.metrics.dropped.Add(1)
+	}
+
+	if s.To != l.state.Leader {
+		return
+	}
+	if sent {
+		l.health.reply.end()
+	} else {
+		l.health.reply.begin(l.now, l.stallLimit)
+	}
 }

@@ -4,7 +4,7 @@
 // sockets. One goroutine owns the machines (loop.go). All others only move bytes.
 //
 // The driver adds the checks that a simulation does not need: identities, signed sessions and checksums. A
-// leader turns a conditional HTTP write into one compare-and-swap (conditions.go), because its log
+// leader turns a conditional HTTP write into one compare-and-swap (writes.go), because its log
 // determines the value that the entry will meet.
 package driver
 
@@ -75,13 +75,13 @@ type server struct {
 	gateway    atomic.Pointer[remote.Client]     // forwards HTTP operations; nil until the server has joined its cluster
 
 	// From the goroutines of connections to the loop.
-	messages     chan message
-	requests     chan request
-	queued       atomic.Int64 // bytes in requests
-	transfers    transfers
-	acknowledged atomic.Pointer[notice] // the last reminder of a leader, or nil
-	announced    atomic.Pointer[notice] // the last announcement of a leader, or nil
-	clientConns  sync.Map               // its keys are the *wire.Conn of all clients
+	messages    chan message
+	requests    chan request
+	queued      atomic.Int64 // bytes in requests
+	transfers   transfers
+	reminded    atomic.Pointer[notice] // the last reminder of a leader, or nil
+	announced   atomic.Pointer[notice] // the last announcement of a leader, or nil
+	clientConns sync.Map               // its keys are the *wire.Conn of all clients
 
 	// From the loop to the other goroutines.
 	status   atomic.Pointer[wire.Status]
@@ -105,6 +105,7 @@ func newServer(c Config) *server {
 		connections: connectionLimit(openFilesLimit()),
 		messages:    make(chan message, maxMessages),
 		requests:    make(chan request, maxRequests),
+		transfers:   transfers{peers: map[raft.ID]transfer{}},
 		warned:      map[string]time.Time{},
 	}
 }

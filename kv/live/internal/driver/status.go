@@ -30,7 +30,7 @@ func (l *loop) publish() {
 
 	status := l.currentStatus(me)
 	status.Members = old.Members
-	membersChanged := me != l.greeting || !l.config.Equal(&l.state.Config)
+	membersChanged := me != l.links.greeting || !l.links.config.Equal(&l.state.Config)
 	if membersChanged {
 		status.Members = l.relink(me)
 	}

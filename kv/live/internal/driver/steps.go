@@ -11,6 +11,7 @@ import (
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
 	"raftarium/raft"
+	"raftarium/raft/core"
 )
 
 // This file steps the two machines, and carries effects from one to the other:
@@ -34,39 +35,52 @@ type send struct {
 	time int64 // of its step, on the record's clock
 }
 
-// batch has the service's requests to the node since the last submit.
-type batch struct {
+// machines has the node and the service, and the effects on their way from one to the other.
+type machines struct {
+	node        core.Node
+	out         raft.Effects // of its last step
+	state       raft.Status  // at its last Inspect; a step does not update it
+	service     kv.Server
+	serviceOut  kv.ServerEffects
+	applied     raft.Index // by the service, which may lag behind the node
+	appliedTerm raft.Term
+	record      *record.Writer // nil without Config.Record
+
+	results []result // wait for handOver
+
+	// These wait for submit.
 	reads     []raft.Read
 	proposals []raft.Proposal
 	proposed  int // bytes of the values in proposals
+
+	lastHandle raft.Handle // of the driver's own requests to the node
 }
 
 // firstOwnHandle divides the handles of requests to the node. The service has the lower ones, and the driver the others.
 const firstOwnHandle raft.Handle = 1 << 63
 
-// ownRequests numbers the driver's requests to the node.
-type ownRequests struct {
-	newest  raft.Handle
-	outcome raft.Outcome // of the last answer to a request that was the newest one then
+func (m *machines) nextHandle() raft.Handle {
+	m.lastHandle++
+	return m.lastHandle
 }
 
-func (o *ownRequests) nextHandle() raft.Handle {
-	o.newest++
-	return o.newest
+// outcomeOf returns the last answer to a request in the node's last step. The node answers each proposal and
+// membership change in the step that brings it.
+func (m *machines) outcomeOf(handle raft.Handle) (outcome raft.Outcome) {
+	for _, a := range m.out.Answers {
+		if a.Handle == handle {
+			outcome = a.Outcome
+		}
+	}
+	return outcome
 }
 
-// propose appends an entry of the driver, and returns the node's immediate answer.
+// propose appends an entry of the driver after the waiting proposals, and returns the node's immediate answer.
 func (l *loop) propose(data []byte) raft.Outcome {
-	l.proposals = append(l.proposals, raft.Proposal{Handle: l.own.nextHandle(), Data: data})
-	l.submit()
-	return l.own.outcome
-}
-
-// proposeConfig requests a membership change, and returns the node's immediate answer.
-func (l *loop) proposeConfig(c raft.Config) raft.Outcome {
-	l.step(&raft.ChangeMembership{Handle: l.own.nextHandle(), Voters: c.Voters, Learners: c.Learners})
-	l.node.Inspect(&l.state)
-	return l.own.outcome
+	handle := l.nextHandle()
+	l.proposals = append(l.proposals, raft.Proposal{Handle: handle, Data: data})
+	l.submit() // the proposals are its last step
+	return l.outcomeOf(handle)
 }
 
 func (l *loop) step(ev raft.Event) { l.stepAfter(0, ev) }
@@ -129,20 +143,12 @@ func (l *loop) handOver() {
 			l.stepService(&kv.Applied{Entries: entries})
 		}
 		if h := r.answer.Handle; h >= firstOwnHandle {
-			l.handleOwnAnswer(r.answer)
+			l.changes.noteAnswer(r.answer)
 		} else if h != 0 {
 			l.stepService(&kv.Answered{Answer: r.answer})
 		}
 	}
 	l.results = slices.Delete(l.results, 0, done)
-}
-
-// handleOwnAnswer handles the node's answer to a request of the driver.
-func (l *loop) handleOwnAnswer(answer raft.Answer) {
-	if answer.Handle == l.own.newest {
-		l.own.outcome = answer.Outcome
-	}
-	l.changes.noteAnswer(answer)
 }
 
 // stepService steps the service. Its proposals and reads wait for submit.
@@ -162,7 +168,8 @@ func (l *loop) stepService(ev kv.ServerEvent) *kv.ServerEffects {
 	return out
 }
 
-// submit hands the service's reads and proposals to the node.
+// submit hands the service's reads and proposals to the node. The service gets answers meanwhile, but both lists
+// stay as they are, because it reads and proposes only for a client's request.
 func (l *loop) submit() {
 	for i := range l.reads {
 		l.step(&l.reads[i])
@@ -171,6 +178,7 @@ func (l *loop) submit() {
 		l.step(&raft.Propose{Proposals: l.proposals})
 	}
 	clear(l.proposals)
-	l.batch = batch{reads: l.reads[:0], proposals: l.proposals[:0]}
+	l.reads, l.proposals = l.reads[:0], l.proposals[:0]
+	l.proposed = 0
 	l.node.Inspect(&l.state)
 }

@@ -37,9 +37,6 @@ type traffic struct {
 func (t *transfers) advanced(peer raft.ID, part traffic) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.peers == nil {
-		t.peers = map[raft.ID]transfer{}
-	}
 	p := t.peers[peer]
 	p.last = time.Now()
 	p.received.bytes += part.bytes

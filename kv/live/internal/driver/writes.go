@@ -3,7 +3,7 @@
 package driver
 
 import (
-	"fmt"
+	"encoding/json"
 	"sort"
 
 	"raftarium/kv"
@@ -12,8 +12,7 @@ import (
 	"raftarium/raft"
 )
 
-// The loop handles a write here. A session has at most one pending request, and the driver enforces
-// the size limits, which the service does not know.
+// The loop handles a write here. A session has at most one pending request.
 
 const superseded = "the session has already used a higher sequence number"
 
@@ -27,45 +26,33 @@ func (l *loop) update(r *request) {
 
 	client := clientOf(r.Session.Index())
 	old, hasOld := l.pending[client]
-	switch {
-	case !hasOld:
-	case old.Session != r.Session: // rare: two sessions have the same ClientID
+	if hasOld && old.Session != r.Session { // rare: two sessions have the same ClientID
 		l.respond(r, kv.Busy, overloaded)
 		return
-	case old.Seq > r.Seq:
+	}
+	if hasOld && old.Seq > r.Seq {
 		l.respond(r, wire.Superseded, superseded)
 		return
-	case old.conn != r.conn || old.Tag != r.Tag:
+	}
+	if sameCall := old.conn == r.conn && old.Tag == r.Tag; hasOld && !sameCall {
 		l.respond(&old, kv.Lost, "") // r takes its place
 	}
-	inProgress := hasOld && old.Seq == r.Seq
 
-	// forward puts r into l.pending, and steps the service. It turns a reply of the service into a
-	// response, and adds a proposal to l.proposals.
-	out := l.forward(client, r)
-	switch ignored := len(out.Proposals) == 0; {
-	case len(out.Replies) > 0: // a duplicate; it has its response already
-	case ignored && inProgress: // r gets the result of the earlier try
-	case ignored:
-		delete(l.pending, client)
-		l.respond(r, wire.Superseded, superseded)
-	case sizeStatus != kv.OK:
+	// forward makes r pending. If the service replies at once, as to a duplicate, r has its response too.
+	out := l.forward(r, kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()})
+	proposed, replied := len(out.Proposals) > 0, len(out.Replies) > 0
+	inProgress := hasOld && old.Seq == r.Seq // r will get the result of the earlier try
+	switch {
+	case proposed && sizeStatus == kv.OK:
+		l.proposed += len(r.Value)
+	case proposed:
 		delete(l.pending, client)
 		l.respond(r, sizeStatus, sizeReason)
 		l.withdrawLastProposal()
-	default:
-		l.proposed += len(r.Value)
+	case !replied && !inProgress: // the service has ignored r as too old
+		delete(l.pending, client)
+		l.respond(r, wire.Superseded, superseded)
 	}
-}
-
-// checkSize returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
-func (l *loop) checkSize(r *request) (status kv.Status, reason string) {
-	if status, reason = l.checkStoreLimit(r); status != kv.OK || !l.mayExceedValueLimit(r) {
-		return status, reason
-	}
-	size := kvserver.ValueSize(l.service, r.Key)
-	l.submit() // the exact check needs all earlier writes in the log
-	return l.checkValueLimit(r, size)
 }
 
 // withdrawLastProposal drops a proposal before the node sees it, and tells the service that it was refused.
@@ -77,63 +64,54 @@ func (l *loop) withdrawLastProposal() {
 	l.stepService(&kv.Answered{Answer: raft.Answer{Handle: handle, Outcome: raft.Busy}})
 }
 
-// checkStoreLimit refuses a write for which the applied store has no room. So the store can exceed its
-// limit by the writes in progress.
-func (l *loop) checkStoreLimit(r *request) (status kv.Status, reason string) {
-	if len(r.Value) > wire.MaxValue { // a conditional Append carries the whole new value
-		return wire.TooLarge, valueTooLarge(len(r.Value))
-	}
-	free := max(l.maxStore-kvserver.StoreSize(l.service), 0)
-	surelyFits := r.Value == "" || len(r.Key)+len(r.Value) <= free // this saves the lookup in growth
+// maxExamined limits the bytes that conditions copy and hash in one round, so that they do
+// not delay heartbeats. A clone of the service counts as cloneCost bytes.
+const maxExamined, cloneCost = 16 << 20, 128 << 10
+
+// conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
+//
+// The leader's log determines the value that the next entry will meet. If that entry commits,
+// so do all entries before it (Log Matching). So the leader's decision is atomic with the write.
+// A false condition gets an entry too, whose comparison fails: the session must keep that result,
+// and must return the first one if this request is a retry.
+func (l *loop) conditionalUpdate(r *request) {
+	var c condition
+	err := json.Unmarshal([]byte(r.Condition), &c)
 	switch {
-	case l.state.Role != raft.Leader || surelyFits || l.growth(r) <= free:
-		return kv.OK, ""
-	case l.appliedTerm != l.state.Term:
-		return kv.Busy, "the new leader does not know the size of the store yet"
+	case err != nil || r.Kind == kv.CompareAndSwap:
+		l.respond(r, wire.Invalid, "the request has an invalid condition")
+	case l.state.Role != raft.Leader:
+		l.redirect(r, l.state.Leader)
+	case l.examined > maxExamined:
+		l.respond(r, kv.Busy, overloaded)
+	default:
+		l.submit() // now the next proposal gets the index right after the log, or none
+		swap, cost := l.decideSwap(r, c)
+		l.examined += cost
+		r.Op = swap
+		l.update(r)
 	}
-	return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", l.maxStore)
 }
 
-// growth returns the bytes that a write adds to the applied store. They may be negative.
-func (l *loop) growth(r *request) int {
-	size := kvserver.ValueSize(l.service, r.Key)
-	switch {
-	case size == 0:
-		return len(r.Key) + len(r.Value)
-	case r.Kind == kv.Append:
-		return len(r.Value)
-	}
-	return len(r.Value) - size
-}
-
-// mayExceedValueLimit is a quick test before checkValueLimit. It assumes that all writes in progress append to the same key.
-func (l *loop) mayExceedValueLimit(r *request) bool {
-	if l.state.Role != raft.Leader || r.Kind != kv.Append || r.Value == "" {
-		return false
-	}
-	inProgress := l.state.Uncommitted + l.proposed
-	return kvserver.ValueSize(l.service, r.Key)+inProgress+len(r.Value) > wire.MaxValue
-}
-
-// checkValueLimit refuses an Append that could make its value too long. A leader knows all entries
-// before the new one, so the limit holds on all servers. size is the length of the applied value.
-func (l *loop) checkValueLimit(r *request, size int) (status kv.Status, reason string) {
-	size += len(r.Value)
-	_, writes := l.unapplied(r.Key)
+// decideSwap evaluates a condition on the value after the whole log. cost counts toward maxExamined.
+func (l *loop) decideSwap(r *request, c condition) (swap kv.Op, cost int) {
+	entries, writes := l.unapplied(r.Key)
+	cost = size(entries)
 	for _, w := range writes {
-		size += len(w.Op.Value)
+		// An earlier try keeps its decision, so that a replay finds one operation for one number.
+		if w.Session == r.Session.Index() && w.Seq == r.Seq {
+			return w.Op, cost
+		}
 	}
-	switch {
-	case size <= wire.MaxValue:
-		return kv.OK, ""
-	case len(writes) > 0:
-		return kv.Busy, "the value is near its limit, and other writes to it are in progress"
-	}
-	return wire.TooLarge, valueTooLarge(size)
-}
 
-func valueTooLarge(size int) string {
-	return fmt.Sprintf("the value would have %d bytes; the limit is %d", size, wire.MaxValue)
+	service := l.service
+	if len(writes) > 0 { // only the service knows which of them take effect
+		service = service.Clone()
+		service.Step(&kv.Applied{Entries: entries}, new(kv.ServerEffects))
+		cost += cloneCost
+	}
+	value := kvserver.Value(service, r.Key)
+	return c.asSwap(r.Op, value), cost + len(value)
 }
 
 // unapplied returns the entries of the log that are not applied, and their writes to a key. Proposals that
