@@ -87,19 +87,14 @@ func (q *queue) pass(e entry) {
 
 // handler implements slog.Handler.
 type handler struct {
-	output slog.Handler
-	queue  *queue
-}
-
-// Enabled asks the output.
-func (h handler) Enabled(ctx context.Context, level slog.Level) bool {
-	return h.output.Enabled(ctx, level)
+	slog.Handler // the output, which answers Enabled
+	queue        *queue
 }
 
 // Handle queues a record, or drops it. The values of its attributes must not change afterwards.
 func (h handler) Handle(_ context.Context, r slog.Record) error {
 	select {
-	case h.queue.entries <- entry{h.output, r.Clone()}:
+	case h.queue.entries <- entry{h.Handler, r.Clone()}:
 	default:
 		h.queue.dropped.Add(1)
 	}
@@ -108,10 +103,10 @@ func (h handler) Handle(_ context.Context, r slog.Record) error {
 
 // WithAttrs returns a handler with further attributes and the same queue.
 func (h handler) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return handler{h.output.WithAttrs(attrs), h.queue}
+	return handler{h.Handler.WithAttrs(attrs), h.queue}
 }
 
 // WithGroup returns a handler with a further group and the same queue.
 func (h handler) WithGroup(name string) slog.Handler {
-	return handler{h.output.WithGroup(name), h.queue}
+	return handler{h.Handler.WithGroup(name), h.queue}
 }
