@@ -98,14 +98,14 @@ func (t *sessions) record(rules raft.RuleSet, c *decodedCommand, res savedResult
 	}
 }
 
-// registered reports whether clients must register their sessions. By default they need
+// needsRegistration reports whether clients must register their sessions. By default they need
 // not, and no session ever ends.
-func (t *sessions) registered() bool { return t.limit > 0 }
+func (t *sessions) needsRegistration() bool { return t.limit > 0 }
 
 // keyOf returns the key of a session: the ID of its client, or the index of the entry that
 // registered it.
 func (t *sessions) keyOf(client kv.ClientID, session raft.Index) uint64 {
-	if t.registered() {
+	if t.needsRegistration() {
 		return uint64(session)
 	}
 	return uint64(client)

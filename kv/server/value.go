@@ -10,9 +10,7 @@ func Value(server kv.Server, key string) []byte {
 
 // ValueSize returns the length of a key's value in a server of this package. A driver can
 // use it to limit values.
-func ValueSize(server kv.Server, key string) int {
-	return len(server.(*machine).store.Get([]byte(key)))
-}
+func ValueSize(server kv.Server, key string) int { return len(Value(server, key)) }
 
 // StoreSize returns the bytes of all keys and values in a server of this package. A key
 // with the empty value does not count.

@@ -34,12 +34,7 @@ func (w *window) lookUpInWindow(seq uint64) (opState, savedResult) {
 
 // lowestAwaited returns the lowest operation that the client of a command waits for. A command
 // without a window has 0 as its lowest, and its client waits only for the command itself.
-func lowestAwaited(lowest, seq uint64) uint64 {
-	if lowest == 0 {
-		return seq
-	}
-	return lowest
-}
+func lowestAwaited(lowest, seq uint64) uint64 { return cmp.Or(lowest, seq) }
 
 // recordInWindow records that the operation of c took effect, and forgets the results that its client
 // has received. For example, these commands are applied in this order:
