@@ -69,6 +69,7 @@ func (d *decoder) bytes(field, length string) []byte {
 	return v
 }
 
+// command reads a command, which is valid only if d has no error.
 func (d *decoder) command() Command {
 	var c Command
 	c.Client = ClientID(d.uvarint("client", 32))
@@ -90,9 +91,6 @@ func (d *decoder) command() Command {
 	c.Op.Value = string(d.bytes("value", "value's length"))
 	if c.Op.Kind == CompareAndSwap {
 		c.Op.Old = string(d.bytes("old value", "old value's length"))
-	}
-	if d.err != nil {
-		return Command{}
 	}
 	return c
 }

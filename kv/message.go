@@ -35,19 +35,12 @@ const (
 	Busy
 )
 
+var statusNames = [...]string{OK: "ok", NotLeader: "not leader", Lost: "lost", Expired: "expired", Busy: "busy"}
+
 // String returns "ok", "not leader", "lost", "expired" or "busy".
 func (s Status) String() string {
-	switch s {
-	case OK:
-		return "ok"
-	case NotLeader:
-		return "not leader"
-	case Lost:
-		return "lost"
-	case Expired:
-		return "expired"
-	case Busy:
-		return "busy"
+	if int(s) < len(statusNames) {
+		return statusNames[s]
 	}
 	return "unknown status"
 }

@@ -41,21 +41,12 @@ const (
 // Writes reports whether an operation of this kind can change a value.
 func (k Kind) Writes() bool { return k == Put || k == Append || k == CompareAndSwap }
 
+var kindNames = [...]string{Get: "get", Put: "put", Append: "append", Register: "register", Expire: "expire", CompareAndSwap: "cas"}
+
 // String returns "get", "put", "append", "register", "expire" or "cas".
 func (k Kind) String() string {
-	switch k {
-	case Get:
-		return "get"
-	case Put:
-		return "put"
-	case Append:
-		return "append"
-	case Register:
-		return "register"
-	case Expire:
-		return "expire"
-	case CompareAndSwap:
-		return "cas"
+	if k >= Get && int(k) < len(kindNames) {
+		return kindNames[k]
 	}
 	return fmt.Sprintf("Kind(%d)", uint8(k))
 }

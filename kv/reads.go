@@ -1,5 +1,7 @@
 package kv
 
+import "slices"
+
 // Reads is the read mode of a server: the way in which it answers a Get (section 8;
 // dissertation, 6.4). If the consensus node does not support [raft.Read], only ReadsByLog
 // works: in the other modes, clients retry forever.
@@ -29,10 +31,8 @@ func (r Reads) String() string {
 
 // ParseReads parses the result of [Reads.String].
 func ParseReads(s string) (r Reads, ok bool) {
-	for i, name := range readsNames {
-		if s == name {
-			return Reads(i), true
-		}
+	if i := slices.Index(readsNames[:], s); i >= 0 {
+		return Reads(i), true
 	}
 	return ReadsByLog, false
 }
