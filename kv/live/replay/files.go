@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sort"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
@@ -165,4 +166,12 @@ func checkOneRun(files []file) error {
 // shortPath names a record without the folders above its data folder, because a recording is shared.
 func shortPath(path string) string {
 	return filepath.Base(filepath.Dir(filepath.Dir(path))) + "/" + record.Folder + "/" + filepath.Base(path)
+}
+
+func (p *process) entriesAfter(index raft.Index) (entries []raft.Entry) {
+	for _, piece := range p.node.AppendLog(nil) {
+		first := sort.Search(len(piece), func(i int) bool { return piece[i].Index > index })
+		entries = append(entries, piece[first:]...)
+	}
+	return entries
 }

@@ -12,34 +12,36 @@ import (
 
 // server has the records of a server, and its state after the steps so far.
 type server struct {
-	id raft.ID
-	cursor
-	up    bool // a process has started, and its record has not ended
-	inGap bool // the gap since its last record has been reported
+	id       raft.ID
+	cursor               // its position in the records
+	disk     diskHistory // outlasts a process
+	volatile             // zero between two processes
+}
 
-	status    raft.Status // after the node's last step, without the log
-	disk      diskHistory
+// volatile is the state of one process.
+type volatile struct {
+	up        bool
+	status    raft.Status         // after the node's last step, without the log
 	held      []heldSend          // in the order of sending
-	snapshots []*raft.Snapshot    // that the service has yet to restore, oldest first
+	snapshots []*raft.Snapshot    // that the node has applied, and the service has yet to restore; oldest first
 	waiting   map[kv.ClientID]try // requests without a reply, by their real ClientID
-	tape      tapedServer
+	states    stateWriter
 }
 
 // diskState summarizes the contents of a disk after a save.
 type diskState struct {
 	raft.HardState
-	base, last raft.Index // the last indexes of the snapshot and of the log
-	save       raft.SaveSeq
-	change     int // the number of the tape.Change that shows the save, from 1 at each start
+	last   raft.Index // of the log
+	save   raft.SaveSeq
+	change int // the number of the tape.Change that shows the save, from 1 at each start
 }
 
-// after returns the state that results from a save. The caller sets its field change.
+// after returns the state that results from a save. writeSave sets its field change.
 func (d diskState) after(save *raft.Save) diskState {
 	d.HardState = save.State
 	d.save = save.Seq
 	if save.Snapshot != nil {
-		d.base = save.Snapshot.Index
-		d.last = max(d.last, d.base)
+		d.last = max(d.last, save.Snapshot.Index)
 	}
 	if save.From > 0 {
 		d.last = save.From - 1 + raft.Index(len(save.Entries))
@@ -52,7 +54,7 @@ func (d diskState) after(save *raft.Save) diskState {
 type diskHistory []diskState
 
 func (h diskHistory) durable() diskState { return h[0] }
-func (h diskHistory) newest() diskState  { return h[len(h)-1] }
+func (h diskHistory) newest() *diskState { return &h[len(h)-1] }
 
 // since drops the states before a save that has become durable.
 func (h diskHistory) since(saved raft.SaveSeq) diskHistory {
@@ -108,11 +110,14 @@ func (m *merger) stepNode(s *server, step *record.Step) {
 	m.showEvent(s, step.Event)
 
 	for _, save := range step.Effects.Saves {
-		save.Entries = m.translate(save.Entries)
-		m.judge.Saving(s.id, &save)
-		m.save(s, &save)
+		save.Entries = m.entries.translateAll(save.Entries)
+		m.out.judge.Saving(s.id, &save)
+		s.disk = append(s.disk, s.disk.newest().after(&save))
+		m.writeSave(s, &save)
 	}
-	m.writeState(s)
+	if !m.out.tape.ended() {
+		s.states.writeUnsaved(&s.status, m.entries.translateAll(s.process.entriesAfter(s.states.last)))
+	}
 
 	for _, a := range step.Effects.Applies {
 		if a.Snapshot != nil {
@@ -123,7 +128,7 @@ func (m *merger) stepNode(s *server, step *record.Step) {
 		s.held = append(s.held, heldSend{send, step.Time})
 	}
 	m.sendDurable(s)
-	m.judge.Status(s.id, &s.status)
+	m.out.judge.Status(s.id, &s.status)
 }
 
 // showEvent shows the cause of a step.
@@ -132,15 +137,15 @@ func (m *merger) showEvent(s *server, event raft.Event) {
 	case *raft.Start:
 		m.start(s, ev)
 	case *raft.Deliver:
-		m.deliver(s, ev.From)
+		m.deliver(s.cursor.awaited) // the ID of the message in ev
 	case *raft.TimerFired:
-		m.emit(s, tape.Event{Kind: tape.Timeout, N: int(ev.Key)})
+		m.out.tape.emit(s.id, tape.Event{Kind: tape.Timeout, N: int(ev.Key)})
 	case *raft.Saved:
 		s.disk = s.disk.since(ev.Seq)
-		m.judge.Saved(s.id, ev.Seq)
-		m.emit(s, tape.Event{Kind: tape.Synced, N: s.disk.durable().change})
+		m.out.judge.Saved(s.id, ev.Seq)
+		m.out.tape.emit(s.id, tape.Event{Kind: tape.Synced, N: s.disk.durable().change})
 	case *raft.Compact:
-		m.judge.CompactedEarlier(s.id, ev.Index, ev.State)
+		m.out.judge.CompactedEarlier(s.id, ev.Index, ev.State)
 	}
 }
 
@@ -149,8 +154,8 @@ func (m *merger) sendDurable(s *server) {
 	isDurable := func(h heldSend) bool { return h.After <= s.disk.durable().save }
 	for _, h := range s.held {
 		if isDurable(h) && validID(h.To) && h.To != s.id {
-			m.judge.Sent(s.id, h.To, h.Msg)
-			number := m.writeMessage(s, h.To, h.Msg)
+			m.out.judge.Sent(s.id, h.To, h.Msg)
+			number := m.out.tape.transmit(s.id, h.To, h.Msg)
 			id := identify(s.id, h.To, h.time, h.Msg)
 			m.flying[id] = append(m.flying[id], number)
 		}
@@ -164,40 +169,39 @@ func (m *merger) start(s *server, ev *raft.Start) {
 	if ev.Snapshot != nil {
 		stored.From = ev.Snapshot.Index + 1
 	}
-	if !s.disk.explains(diskState{}.after(stored)) {
-		m.unrecorded(s, "%s starts with a term or a log that its records do not explain", name(s.id))
-	}
-	if s.inGap {
-		s.tape.omitUndelivered()
+	found := diskState{}.after(stored)
+	if !s.disk.explains(found) {
+		m.out.unrecorded(s.id, "%s starts with a term or a log that its records do not explain", name(s.id))
 	}
 
+	m.out.tape.beginProcess(s.id)
 	s.up = true
-	s.inGap = false
 	s.waiting = map[kv.ClientID]try{}
-	s.disk = diskHistory{{}}
-	s.snapshots = nil
-	s.tape = tapedServer{}
+	s.states = stateWriter{out: m.out.tape, id: s.id}
 
-	stored.Entries = m.translate(ev.Log)
-	m.judge.StartedFrom(s.id, ev.State, ev.Snapshot, stored.Entries)
-	m.emit(s, tape.Event{Kind: tape.Boot})
-	m.save(s, stored)
-	s.disk = s.disk.since(stored.Seq)
+	stored.Entries = m.entries.translateAll(ev.Log)
+	m.out.judge.StartedFrom(s.id, ev.State, ev.Snapshot, stored.Entries)
+	m.out.tape.emit(s.id, tape.Event{Kind: tape.Boot})
+	s.disk = diskHistory{found}
+	m.writeSave(s, stored)
 }
 
-// save adds a save with translated entries to the disk and the tape.
-func (m *merger) save(s *server, save *raft.Save) {
-	d := s.disk.newest().after(save)
-	d.change = s.tape.changes + 1 // writeSave writes the next Change
-	s.disk = append(s.disk, d)
-	m.writeSave(s, save)
+// writeSave shows the newest save of s.disk on the tape. Its entries must be translated.
+func (m *merger) writeSave(s *server, save *raft.Save) {
+	if s.disk.newest().last > tape.MaxEvents { // the tape cannot hold such an index
+		m.out.tape.endBeforeInput()
+	}
+	if !m.out.tape.ended() {
+		s.states.writeSave(&s.status, save)
+		s.disk.newest().change = s.states.changes
+	}
 }
 
-// deliver shows the arrival of the message s.awaited. If nobody has sent it, the sender's records have a gap.
-func (m *merger) deliver(s *server, from raft.ID) {
-	if m.flying.has(s.awaited) {
-		m.writeDelivery(s, from, m.flying.take(s.awaited))
-	} else if validID(from) {
-		m.unrecorded(&m.servers[from-1], "%s gets a message of %s that no record of the sender has", name(s.id), name(from))
+// deliver shows the arrival of a message. If nobody has sent it, the sender's records have a gap.
+func (m *merger) deliver(id messageID) {
+	if m.flying.has(id) {
+		m.out.tape.deliver(id.from, id.to, m.flying.take(id))
+	} else if validID(id.from) {
+		m.out.unrecorded(id.from, "%s gets a message of %s that no record of the sender has", name(id.to), name(id.from))
 	}
 }

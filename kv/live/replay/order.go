@@ -62,7 +62,7 @@ func (c *cursor) closeRecord() {
 
 // earliest returns the server with the next step, or nil at the end.
 func (m *merger) earliest() (next *server) {
-	for i := range m.servers[:m.highest] {
+	for i := range m.servers[:m.out.tape.highest] {
 		s := &m.servers[i]
 		if !s.atEnd() && (next == nil || m.precedes(s, next)) {
 			next = s

@@ -18,25 +18,8 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// Run is the result of [Merge].
-type Run struct {
-	Servers, Processes int // with a record
-	Operations         int // Gets, Puts and Appends
-	Length             time.Duration
-	// Gaps has a sentence for each known gap in the records.
-	Gaps []string
-	// Verdict covers the time up to Checked: that of the first gap, or else Length. A checker would
-	// take a missing event for a violation. Progress is not judged, because faults are not recorded.
-	Verdict check.Verdict
-	Checked time.Duration
-	// Recording is a file for the stage. Notes states where it is shorter than the run.
-	Recording []byte
-	Notes     []string
-}
 
 // Merge reads the records of one cluster. Each folder is the data folder of a server, or contains
 // such folders. The servers may still run. A missing or damaged record is a gap, and not an error.
@@ -51,9 +34,11 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	}
 	alignClocks(files)
 	m := newMerger(files)
-	defer m.close()
+	for i := range m.servers {
+		defer m.servers[i].closeRecord()
+	}
 	for _, err := range unreadable {
-		m.gap("%v", err)
+		m.out.gap("%v", err)
 	}
 	for s := m.earliest(); s != nil && ctx.Err() == nil; s = m.earliest() {
 		m.play(s)
@@ -61,46 +46,41 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	m.endChecks()
-	m.Recording = m.encode()
-	return m.Run, nil
+	return m.out.finish(), nil
 }
 
 // merger orders the steps of all servers, and shows each to the judge and to the tape.
 type merger struct {
-	*Run             // the result so far; its Length is the time of the current input
-	writer           // the tape, to which emit adds (tape.go)
-	clients          // the inferred sessions and operations (clients.go)
+	out     *report  // the judge, the tape and the result
 	servers []server // by ID-1, for all possible IDs
 	flying  inFlight
-
-	judge       *check.Judge
-	checksEnded bool           // Verdict and Checked are final, but the recording may go on
-	event       netsim.EventID // the number of the current input
+	clients clients
+	entries translator
+	event   netsim.EventID // the number of the current input
 
 	// clock is the time of the current input on the aligned clocks, in nanoseconds since 1970. It never goes
-	// back. Length advances with it, except during long silences.
+	// back. The run's Length advances with it, except during long silences.
 	clock int64
 }
-
-func name(id raft.ID) string { return fmt.Sprintf("S%d", id) }
 
 // newMerger needs at least one file. The files are aligned, and sorted by server and number.
 func newMerger(files []file) *merger {
 	founders, sessions := files[0].founders, files[0].sessions
 	judged := slices.DeleteFunc(check.Properties(), func(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds })
+	judge := check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged})
+	out := &report{run: Run{Processes: len(files)}, judge: judge, tape: &writer{texts: map[string]bool{}}}
+	ops := newOperations(out)
 	m := &merger{
-		Run:     &Run{Processes: len(files)},
-		writer:  writer{texts: map[string]bool{}},
-		clients: newClients(),
+		out:     out,
 		servers: make([]server, raft.MaxServers),
 		flying:  inFlight{},
+		clients: clients{out: out, ops: ops},
+		entries: translator{out: out, ops: ops, known: map[entryID]entry{}},
 		clock:   math.MaxInt64, // lowered below, to the first start
-		judge:   check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged}),
 	}
-	m.judge.ReadsWithoutLog()
-	m.emit(nil, tape.Event{Kind: tape.Founders, N: serverSet(founders)})
-	m.emit(nil, tape.Event{Kind: tape.Sessions, N: sessions})
+	m.out.judge.ReadsWithoutLog()
+	m.out.tape.emit(raft.None, tape.Event{Kind: tape.Founders, N: serverSet(founders)})
+	m.out.tape.emit(raft.None, tape.Event{Kind: tape.Sessions, N: sessions})
 
 	for _, f := range files {
 		s := &m.servers[f.Server-1]
@@ -114,7 +94,7 @@ func newMerger(files []file) *merger {
 		m.introduce(s, founders)
 	}
 	if int(slices.Max(founders)) != len(founders) {
-		m.gap("the checkers need first members with the IDs 1 to %d", len(founders))
+		m.out.gap("the checkers need first members with the IDs 1 to %d", len(founders))
 	}
 	return m
 }
@@ -124,25 +104,19 @@ func (m *merger) introduce(s *server, founders []raft.ID) {
 	isFounder := slices.Contains(founders, s.id)
 	switch {
 	case len(s.files) > 0:
-		m.Servers++
+		m.out.run.Servers++
 		if first := s.files[0].Number; first != 1 {
-			m.unrecorded(s, "%s lacks a record before number %d", name(s.id), first)
+			m.out.unrecorded(s.id, "%s lacks a record before number %d", name(s.id), first)
 		}
 	case isFounder:
-		m.unrecorded(s, "%s has no record", name(s.id))
+		m.out.unrecorded(s.id, "%s has no record", name(s.id))
 	default:
 		return
 	}
 
-	m.highest = s.id
+	m.out.tape.highest = s.id
 	if !isFounder {
-		m.judge.Joined(s.id)
-	}
-}
-
-func (m *merger) close() {
-	for i := range m.servers {
-		m.servers[i].closeRecord()
+		m.out.judge.Joined(s.id)
 	}
 }
 
@@ -155,13 +129,13 @@ const longestSilence = time.Minute
 func (m *merger) play(s *server) {
 	m.advanceClock(s.due())
 	m.event++
-	m.judge.At(netsim.Time(m.Length), m.event)
-	m.beginInput()
+	m.out.judge.At(netsim.Time(m.out.run.Length), m.event)
+	m.out.tape.beginInput(m.out.run.Length)
 
 	err := m.playSteps(s)
-	m.settle()
-	if len(m.judge.Violations()) > 0 {
-		m.endChecks()
+	m.clients.settle()
+	if len(m.out.judge.Violations()) > 0 {
+		m.out.endChecks()
 	}
 	if err != nil {
 		m.endRecord(s, err)
@@ -172,10 +146,11 @@ func (m *merger) advanceClock(to int64) {
 	passed := time.Duration(max(to-m.clock, 0))
 	m.clock += int64(passed)
 	if passed > longestSilence {
-		m.note("At %s, %v without any step are shortened to 1 s.", seconds(m.Length), passed.Round(time.Second))
+		note := fmt.Sprintf("At %s, %v without any step are shortened to 1 s.", seconds(m.out.run.Length), passed.Round(time.Second))
+		m.out.run.Notes = append(m.out.run.Notes, note)
 		passed = time.Second
 	}
-	m.Length += passed
+	m.out.run.Length += passed
 }
 
 // playSteps plays the steps of one input. An error, including io.EOF, means that the record has ended.
@@ -213,67 +188,31 @@ func isInput(s *record.Step) bool {
 // err is io.EOF if the record was read to its end.
 func (m *merger) endRecord(s *server, err error) {
 	p := s.process // nil if the record could not be opened
+	reason := tape.Killed
 	if p != nil && err == io.EOF {
 		var st kv.ServerStatus
 		p.service.Inspect(&st)
-		m.judge.Store(s.id, &st)
+		m.out.judge.Store(s.id, &st)
+		if p.End == record.Stopped {
+			reason = tape.Stopped
+		}
 	}
 	if s.up {
-		m.judge.Crashed(s.id)
-		s.tape.crash = m.emit(s, tape.Event{Kind: tape.Crash, N: tape.Killed})
+		m.out.judge.Crashed(s.id)
+		m.out.tape.crash(s.id, reason, len(s.files) == 0)
 	}
+
+	// In these cases the process may have gone on. The tape then says "not recorded", and the checks end.
 	switch {
 	case err != io.EOF:
-		m.unrecorded(s, "the rest of record %d of %s is unreadable: %v", s.number, name(s.id), err)
+		m.out.unrecorded(s.id, "the rest of record %d of %s is unreadable: %v", s.number, name(s.id), err)
 	case p.End == record.Full:
-		m.unrecorded(s, "record %d of %s reaches its size limit, and the server goes on", s.number, name(s.id))
+		m.out.unrecorded(s.id, "record %d of %s reaches its size limit, and the server goes on", s.number, name(s.id))
 	case len(s.files) > 0 && s.files[0].Number != s.number+1:
-		m.unrecorded(s, "record %d of %s is missing", s.number+1, name(s.id))
-	case p.End == record.Stopped: // a record begins with the start, so s was up, and has the Crash from above
-		s.tape.crash.N = tape.Stopped
+		m.out.unrecorded(s.id, "record %d of %s is missing", s.number+1, name(s.id))
 	}
 
-	m.disconnect(s)
-	s.up = false
-	s.held = nil
+	m.clients.disconnect(s.waiting)
+	s.volatile = volatile{}
 	s.closeRecord()
 }
-
-// unrecorded states that a server has run without a record since the end of its last one.
-func (m *merger) unrecorded(s *server, format string, args ...any) {
-	if s.tape.crash != nil {
-		s.tape.crash.N = tape.Unrecorded
-	}
-	if !s.inGap {
-		s.inGap = true
-		m.gap(format, args...)
-	}
-}
-
-// gap reports a missing part of the run. The checks end at the first one.
-func (m *merger) gap(format string, args ...any) {
-	m.endChecks()
-	text := script.Visible(fmt.Sprintf(format, args...))
-	m.Gaps = append(m.Gaps, "At "+seconds(m.Length)+", "+text+".")
-	if len(m.Gaps) <= gapsInFeed {
-		m.emit(nil, tape.Event{Kind: tape.Gap, Text: "Gap: " + text})
-	}
-}
-
-// endChecks takes the verdict. The judge's later findings do not count.
-func (m *merger) endChecks() {
-	if m.checksEnded {
-		return
-	}
-	m.checksEnded = true
-	m.Verdict = m.judge.Final()
-	m.Checked = m.Length
-	m.judge.Defer()
-	if all := m.Verdict.Violations; len(all) > 0 {
-		rule := string(all[0].Property)
-		m.emit(nil, tape.Event{Kind: tape.Found, Text: rule, Finding: &tape.Finding{Rule: rule, Text: all[0].Text}})
-		m.endTape("a checker has found a violation")
-	}
-}
-
-func seconds(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) }

@@ -164,10 +164,11 @@ func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
 }
 
 func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
-	m := merger{Run: new(Run), clients: newClients(), checksEnded: true}
+	out := &report{checksEnded: true}
+	entries := translator{out: out, ops: newOperations(out), known: map[entryID]entry{}}
 	translate := func(value string) string {
 		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
-		return string(m.entry(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
+		return string(entries.translate(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
 	}
 	if a, b := translate("a"), translate("b"); a == b || a != translate("a") {
 		t.Errorf("the judge gets %q and %q", a, b)

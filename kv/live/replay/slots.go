@@ -70,73 +70,109 @@ type operation struct {
 // isOpen reports whether the operation has no result yet, and is not given up.
 func (op *operation) isOpen() bool { return op.session.slot.open == op }
 
+// slots assigns the slots, and tells the judge and the tape when an operation begins or ends.
+type slots struct {
+	out  *report
+	list []*slot // by ID-1
+}
+
 // call begins an operation of a session, and gives up the session's previous one.
-func (m *merger) call(owner *session, c *kv.Command) *operation {
+func (p *slots) call(owner *session, c *kv.Command) *operation {
 	if !owner.ownsSlot() {
-		owner.slot = m.freeSlot()
+		owner.slot = p.freeSlot()
 		owner.slot.owner = owner
 	}
 	client := owner.slot
-	m.giveUp(client)
+	p.giveUp(client)
 
 	client.seq++
 	op := &operation{Command: kv.Command{Client: client.id, Seq: client.seq, Op: c.Op, Session: c.Session}, session: owner}
 	client.open = op
 
 	if c.Op.Kind != kv.Register {
-		m.Operations++
-		m.judge.Invoked(client.id, c.Op)
-		m.judge.Requested(client.id, raft.None, &kv.Request{Command: op.Command})
+		p.out.run.Operations++
+		p.out.judge.Invoked(client.id, c.Op)
+		p.out.judge.Requested(client.id, raft.None, &kv.Request{Command: op.Command})
 	}
-	m.emit(nil, tape.Event{Kind: tape.Call, Op: onTape(&op.Command, 0)})
+	p.out.tape.emit(raft.None, tape.Event{Kind: tape.Call, Op: onTape(&op.Command, 0)})
 	return op
 }
 
 // freeSlot returns a slot without an owner. It may take that of a refused Get, or add a new one.
-func (m *merger) freeSlot() *slot {
-	crowded := len(m.slots) >= script.MaxClients/4
-	for _, s := range m.slots {
+func (p *slots) freeSlot() *slot {
+	crowded := len(p.list) >= script.MaxClients/4
+	for _, s := range p.list {
 		awaitsRetry := s.owner != nil && s.owner.expires > 0
-		if awaitsRetry && (crowded || s.owner.expires < m.Length) {
-			m.release(s.owner)
+		if awaitsRetry && (crowded || s.owner.expires < p.out.run.Length) {
+			p.release(s.owner)
 		}
 		if s.owner == nil {
 			return s
 		}
 	}
 
-	switch len(m.slots) {
+	switch len(p.list) {
 	case script.MaxClients:
-		m.endTape(fmt.Sprintf("the visualizer shows at most %d clients", script.MaxClients))
+		p.out.tape.end(fmt.Sprintf("the visualizer shows at most %d clients", script.MaxClients))
 	case maxSlots:
-		m.gap("the checkers reach their limit of %d clients", maxSlots)
+		p.out.gap("the checkers reach their limit of %d clients", maxSlots)
 	}
-	m.slots = append(m.slots, &slot{id: kv.ClientID(len(m.slots) + 1)})
-	return m.slots[len(m.slots)-1]
+	p.list = append(p.list, &slot{id: kv.ClientID(len(p.list) + 1)})
+	return p.list[len(p.list)-1]
 }
 
 // giveUp ends the open operation of a slot without a result.
-func (m *merger) giveUp(at *slot) {
+func (p *slots) giveUp(at *slot) {
 	if op := at.open; op != nil {
-		m.judge.Abandoned(at.id, op.Seq)
-		m.emit(nil, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(at.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
+		p.out.judge.Abandoned(at.id, op.Seq)
+		p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(at.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
 		at.open = nil
 	}
 }
 
-// release frees the slot of a session, if it has one. s may be nil.
-func (m *merger) release(s *session) {
-	if s != nil && s.ownsSlot() {
-		m.giveUp(s.slot)
+// release frees the slot of a session, if it has one.
+func (p *slots) release(s *session) {
+	if s.ownsSlot() {
+		p.giveUp(s.slot)
 		s.slot.owner = nil
 	}
 }
 
 // endTry handles the end of a try of a singleTry or a namedGet. It frees the slot, unless another try may follow.
-func (m *merger) endTry(op *operation) {
+func (p *slots) endTry(op *operation) {
 	if op.session.kind == namedGet && op.isOpen() {
-		op.session.expires = m.Length + retryTime
+		op.session.expires = p.out.run.Length + retryTime
 	} else {
-		m.release(op.session)
+		p.release(op.session)
+	}
+}
+
+// finish ends an open operation with the reply OK. result is that reply on the tape.
+func (p *slots) finish(op *operation, r *kv.Reply, result *tape.Operation) {
+	op.session.slot.open = nil
+	if op.Op.Kind != kv.Register { // the judge was not told of its call
+		p.out.judge.Returned(op.Client, &kv.Result{Seq: op.Seq, Value: r.Value, Index: r.Index, Swapped: r.Swapped})
+	}
+	p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: result})
+}
+
+// afterReply frees the slot of an answered operation, or gives the operation up, if no retry can follow.
+func (p *slots) afterReply(op *operation, status kv.Status) {
+	switch registers := op.Op.Kind == kv.Register; {
+	case op.session.kind != lasting:
+		p.endTry(op)
+	case status == kv.Expired, registers && !op.logged: // the session does not exist
+		p.release(op.session)
+	case registers && op.isOpen(): // its entry may still commit, but a retry is a new operation
+		p.giveUp(op.session.slot)
+	}
+}
+
+// afterDisconnect handles a try whose server has ended. A write in a session stays open, because it can be tried again.
+func (p *slots) afterDisconnect(op *operation) {
+	if op.session.kind != lasting {
+		p.endTry(op)
+	} else if op.Op.Kind == kv.Register {
+		p.giveUp(op.session.slot)
 	}
 }

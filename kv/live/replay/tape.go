@@ -5,62 +5,74 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/raft"
 )
 
-// Limits of a recording. They keep it within those of the stage.
+// Limits of a recording. They keep it within those of the visualizer.
 const (
-	maxSize      = 10 << 20 // estimated bytes before compression
-	eventSize    = 16       // without texts
-	maxLength    = 12 * time.Hour
-	gapsInFeed   = 1000
-	remarksShown = 5 // of gaps, and of notes
+	maxSize   = 10 << 20 // estimated bytes before compression
+	eventSize = 16       // without texts
+	maxLength = 12 * time.Hour
 )
 
 // stillRunning is the time before the end of the run within which the end of a record does not
 // show that its process has ended.
 const stillRunning = time.Second
 
-// writer collects the events of the recording.
+// writer collects the events of the recording. The recording may end before the run, and the writer then ignores
+// further events. If the third event of an input exceeds a limit of size, the first two are
+// removed as well, because they would show a state that never existed.
 type writer struct {
 	events     []*tape.Event // the first one is the Founders
+	now        time.Duration // of the current input
 	inputStart int           // the position in events at which the current input begins
-	messages   int           // the number of Transmits
-	highest    raft.ID       // of all servers that appear in the run
+	endNote    string        // why the recording has ended early, or ""
+
+	messages int                      // the number of Transmits
+	highest  raft.ID                  // of all servers that appear in the run
+	guesses  [raft.MaxServers]guesses // by tapeNumber
 
 	size  int             // the estimated bytes of events
 	texts map[string]bool // those that size includes
-
-	// tapeEnded means that no event is added any more. The judge may still go on.
-	tapeEnded bool
 }
 
-// beginInput marks the point to which dropInput returns.
-func (w *writer) beginInput() { w.inputStart = len(w.events) }
+// guesses has the events about a server's last process that are on the tape, but may prove false. The end of a record
+// looks like a crash, and later messages look lost. But the process may still run, or only its record may have ended.
+type guesses struct {
+	crash       *tape.Event   // nil while its record lasts; its N is the reason
+	undelivered []*tape.Event // the Transmits to this server that may still arrive
+	lastRecord  bool          // no record follows the crash
+	unrecorded  bool          // the server is known to have run without a record
+}
 
-// emit adds an event at the current time, unless the tape has ended. s is nil for an event of no server.
-// Until encode runs, the caller may correct the event through the result, which is never nil.
-func (m *merger) emit(s *server, e tape.Event) *tape.Event {
-	e.At = m.Length.Truncate(time.Microsecond)
-	e.Server = tape.None
-	if s != nil {
-		e.Server = int(s.id - 1)
-	}
-	if m.tapeEnded {
+// tapeNumber converts the ID of a server. The tape counts from 0, and raft.None becomes tape.None.
+func tapeNumber(id raft.ID) int { return int(id) - 1 }
+
+func (w *writer) ended() bool { return w.endNote != "" }
+
+func (w *writer) beginInput(now time.Duration) {
+	w.now = now
+	w.inputStart = len(w.events)
+}
+
+// emit adds an event of a server, or of raft.None. At a limit, it ends the recording instead. It never returns nil.
+func (w *writer) emit(id raft.ID, e tape.Event) *tape.Event {
+	e.At = w.now.Truncate(time.Microsecond)
+	e.Server = tapeNumber(id)
+	if w.ended() {
 		return &e
 	}
 
-	m.events = append(m.events, &e)
+	w.events = append(w.events, &e)
 	if o := e.Op; o != nil {
-		m.count(e.Text, o.Key, o.Value, o.Old)
+		w.count(e.Text, o.Key, o.Value, o.Old)
 	} else {
-		m.count(e.Text)
+		w.count(e.Text)
 	}
-	if m.size > maxSize || m.Length > maxLength {
-		m.dropInput()
+	if w.size > maxSize || w.now > maxLength {
+		w.endBeforeInput()
 	}
 	return &e
 }
@@ -78,84 +90,104 @@ func (w *writer) count(texts ...string) {
 	}
 }
 
-// dropInput ends the recording before the current input, because a part of it would be a false state.
-func (m *merger) dropInput() {
-	if !m.tapeEnded {
-		m.events = m.events[:m.inputStart]
-		m.endTape("it reaches the size limit of the visualizer")
+// transmit adds a message, and returns its number.
+func (w *writer) transmit(from, to raft.ID, msg raft.Message) int {
+	if w.ended() {
+		return 0
+	}
+	envelope, text := messageOnTape(to, msg)
+	e := w.emit(from, tape.Event{Kind: tape.Transmit, N: w.messages, Message: envelope, Text: text})
+	g := &w.guesses[tapeNumber(to)]
+	g.undelivered = append(g.undelivered, e)
+	w.highest = max(w.highest, to)
+	w.messages++
+	return e.N
+}
+
+// deliver adds the arrival of a message. Those of one link arrive in order, so earlier ones are now known to be lost.
+func (w *writer) deliver(from, to raft.ID, number int) {
+	w.emit(to, tape.Event{Kind: tape.Deliver, N: number})
+	if g := &w.guesses[tapeNumber(to)]; !w.ended() {
+		arrivedOrLost := func(e *tape.Event) bool { return e.Server == tapeNumber(from) && e.N <= number }
+		g.undelivered = slices.DeleteFunc(g.undelivered, arrivedOrLost)
 	}
 }
 
-// endTape ends the recording before the run ends. Only the first reason counts.
-func (m *merger) endTape(reason string) {
-	if !m.tapeEnded {
-		m.tapeEnded = true
-		m.texts = nil
-		m.Notes = slices.Insert(m.Notes, 0, fmt.Sprintf("The recording ends at %s: %s.", seconds(m.Length), reason))
-		m.omitOpenFates()
+// crash adds the end of a record. reason is tape.Killed or tape.Stopped.
+func (w *writer) crash(id raft.ID, reason int, lastRecord bool) {
+	g := &w.guesses[tapeNumber(id)]
+	g.crash = w.emit(id, tape.Event{Kind: tape.Crash, N: reason})
+	g.lastRecord = lastRecord
+}
+
+// markUnrecorded notes that a server has run without a record, and corrects the reason of its last crash.
+func (w *writer) markUnrecorded(id raft.ID) (isNew bool) {
+	g := &w.guesses[tapeNumber(id)]
+	if g.crash != nil {
+		g.crash.N = tape.Unrecorded
+	}
+	isNew = !g.unrecorded
+	g.unrecorded = true
+	return isNew
+}
+
+// beginProcess makes the guesses about the previous process of a server final.
+func (w *writer) beginProcess(id raft.ID) {
+	g := &w.guesses[tapeNumber(id)]
+	if g.unrecorded {
+		g.hideUndelivered()
+	}
+	*g = guesses{}
+}
+
+// hideUndelivered keeps the visualizer from showing messages as lost.
+func (g *guesses) hideUndelivered() {
+	for _, e := range g.undelivered {
+		e.Text = "" // the event stays, so that later messages keep their numbers
 	}
 }
 
-func (m *merger) note(format string, args ...any) {
-	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
+// endBeforeInput removes the events of the current input, and ends the recording.
+func (w *writer) endBeforeInput() {
+	if !w.ended() {
+		w.events = w.events[:w.inputStart]
+		w.end("it reaches the size limit of the visualizer")
+	}
 }
 
-// omitOpenFates omits the crashes and the losses that only the end of the recording suggests.
-func (m *merger) omitOpenFates() {
-	for i := range m.servers {
-		s := &m.servers[i]
-		crash := s.tape.crash
-		lastRecordIsCut := crash != nil && crash.N == tape.Killed && len(s.files) == 0
-		if lastRecordIsCut && m.Length-crash.At < stillRunning {
-			m.events = slices.DeleteFunc(m.events, func(e *tape.Event) bool { return e == crash })
-			s.tape.crash = nil
+// end ends the recording before the run ends. Only the first reason counts.
+func (w *writer) end(reason string) {
+	if !w.ended() {
+		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", seconds(w.now), reason)
+		w.texts = nil
+		w.withdrawGuesses()
+	}
+}
+
+// withdrawGuesses omits the crashes and the losses that only the end of the recording suggests.
+func (w *writer) withdrawGuesses() {
+	for i := range w.guesses {
+		g := &w.guesses[i]
+		lastRecordIsCut := g.crash != nil && g.crash.N == tape.Killed && g.lastRecord
+		if lastRecordIsCut && w.now-g.crash.At < stillRunning {
+			w.events = slices.DeleteFunc(w.events, func(e *tape.Event) bool { return e == g.crash })
+			g.crash = nil
 		}
-		if mayBeRunning := s.tape.crash == nil || s.inGap; mayBeRunning {
-			s.tape.omitUndelivered()
+		if mayBeRunning := g.crash == nil || g.unrecorded; mayBeRunning {
+			g.hideUndelivered()
 		}
 	}
 }
 
-// encode returns the file of the recording.
-func (m *merger) encode() []byte {
-	if !m.tapeEnded {
-		m.omitOpenFates()
+// encode returns the file of the recording, which begins with the given events.
+func (w *writer) encode(events []tape.Event) []byte {
+	if !w.ended() {
+		w.withdrawGuesses()
 	}
-	founders := m.events[0]
-	founders.Server = int(m.highest - 1) // it is known only now
-
-	events := m.preamble()
-	for _, e := range m.events {
+	founders := w.events[0]
+	founders.Server = tapeNumber(w.highest) // it is known only now
+	for _, e := range w.events {
 		events = append(events, *e)
 	}
 	return recording.Encode(events)
-}
-
-// preamble returns the events that describe the run: its title, the checked properties, and remarks.
-func (m *merger) preamble() (events []tape.Event) {
-	add := func(kind tape.Kind, texts ...string) {
-		for _, text := range texts {
-			events = append(events, tape.Event{Kind: kind, Server: tape.None, Text: text})
-		}
-	}
-
-	add(tape.Remark, "Real run")
-	if len(m.Gaps) > 0 {
-		add(tape.Remark, fmt.Sprintf("Gaps in the records: %d. The checkers stop at %s.", len(m.Gaps), seconds(m.Checked)))
-		add(tape.Unordered, "The records have gaps, so operations may be missing.")
-	}
-	for _, p := range m.Verdict.Judged {
-		undecided := p == check.Linearizability && m.Verdict.Linearizable == check.Unknown
-		if len(m.Gaps) == 0 && !undecided {
-			add(tape.Judged, string(p))
-		}
-	}
-
-	add(tape.Remark, m.Gaps[:min(len(m.Gaps), remarksShown)]...)
-	add(tape.Remark, m.Notes[:min(len(m.Notes), remarksShown)]...)
-	add(tape.Remark,
-		"Only servers have records. A request appears when it arrives, and a reply may not have reached its client.",
-		"Sessions and Gets take turns as C1, C2 and so on, and their requests are renumbered.",
-		"A process ends at its last recorded step. Pauses and partitions appear only as late or lost messages.")
-	return events
 }
