@@ -185,3 +185,14 @@ func TestWrongFoldersAreRefused(t *testing.T) {
 		}
 	}
 }
+
+// The translation of a leader's unsaved entry can find a gap, and so end the recording just before that entry is written.
+func TestAnEntryAfterTheEndOfTheRecordingIsIgnored(t *testing.T) {
+	w := &writer{texts: map[string]bool{}}
+	w.end("a checker has found a violation")
+	states := stateWriter{out: w, id: 1}
+	states.writeUnsaved(new(raft.Status), []raft.Entry{{Index: 1, Term: 1}})
+	if len(w.events) != 0 {
+		t.Errorf("got %d events, want none", len(w.events))
+	}
+}

@@ -159,7 +159,6 @@ func (w *writer) endBeforeInput() {
 func (w *writer) end(reason string) {
 	if !w.ended() {
 		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", seconds(w.now), reason)
-		w.texts = nil
 		w.withdrawGuesses()
 	}
 }
