@@ -97,10 +97,7 @@ const lostLatency = time.Millisecond
 
 // Flight returns the recorded latency of a message of the current step. lostAfter is 0 if it arrives.
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
-	// The world asks in the order of sending, so this search is short even in a flood of messages.
-	for tried := 0; tried < len(p.sent) && p.sent[p.lastFound].message != m; tried++ {
-		p.lastFound = (p.lastFound + 1) % len(p.sent)
-	}
+	p.lastFound = p.findSent(m, p.lastFound)
 	switch f := p.sent[p.lastFound]; {
 	case f.arrives:
 		return f.latency, 0
@@ -109,6 +106,17 @@ func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	default: // the network has dropped it at once
 		return lostLatency, lostLatency / 2
 	}
+}
+
+// findSent returns the position of m in p.sent. It searches from a position on, and wraps around. The world
+// asks in the order of sending, so the search is short even in a flood of messages.
+func (p *player) findSent(m raft.Message, from int) int {
+	for distance := range p.sent {
+		if i := (from + distance) % len(p.sent); p.sent[i].message == m {
+			return i
+		}
+	}
+	return from
 }
 
 // Remarks returns the effects of the current step that raft.Effects cannot express.

@@ -283,12 +283,18 @@ func (d *Disk) writeError(err error) error {
 		advice = "Its files were deleted, moved or replaced. Restart the server with the original files, or else replace it: see `raftarium kv member --help`"
 	case errors.Is(err, fs.ErrPermission):
 		advice = "Correct its permissions, then restart the server"
-	case errors.Is(err, syscall.EINVAL), errors.Is(err, errors.ErrUnsupported): // as for the sync of a folder
+	case cannotSync(err):
 		advice = "Its file system cannot make writes durable, as on some network shares. Use a folder on a local disk"
 	case lacksResources(err):
 		advice = "Raise the limits of open files and memory, then restart the server"
 	}
 	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
+}
+
+// cannotSync reports whether an error means that the file system lacks an operation, such as the
+// sync of a folder.
+func cannotSync(err error) bool {
+	return errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported)
 }
 
 // lacksResources reports whether an error is due to a limit of the process, and not to the disk.

@@ -61,14 +61,10 @@ func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	if err != nil {
 		return err
 	}
-	found, err := get(meta, formatKey)
+	d.Migrated, err = checkFormat(meta, d.dir)
 	if err != nil {
-		return fmt.Errorf("its format %w", err)
+		return err
 	}
-	if string(found) != format && string(found) != oldFormat {
-		return fmt.Errorf("the data folder %s has format %q, but %w", d.dir, found, errFormat)
-	}
-	d.Migrated = string(found) == oldFormat
 
 	log, err := openBucket(file, tx, logBucket)
 	if err != nil {
@@ -97,6 +93,18 @@ func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 		c.Snapshot.Config, err = raft.DecodeConfig(s.Config)
 	}
 	return err
+}
+
+// checkFormat returns an error unless the database has the present or the old format.
+func checkFormat(meta *bbolt.Bucket, dir string) (isOld bool, err error) {
+	found, err := get(meta, formatKey)
+	if err != nil {
+		return false, fmt.Errorf("its format %w", err)
+	}
+	if string(found) != format && string(found) != oldFormat {
+		return false, fmt.Errorf("the data folder %s has format %q, but %w", dir, found, errFormat)
+	}
+	return string(found) == oldFormat, nil
 }
 
 // readEntries returns the entries from first to last, and the sum of their checksums.

@@ -53,13 +53,20 @@ func (d *Disk) Prepare(data []byte) error {
 	return nil
 }
 
+// takePrepared returns the file that Prepare has written for this slice, if it is still there.
+func (d *Disk) takePrepared(data []byte) (file snapshotFile, ok bool) {
+	p := d.prepared.Load()
+	if p == nil || !p.holds(data) {
+		return snapshotFile{}, false
+	}
+	return p.file, d.prepared.CompareAndSwap(p, nil) // it fails if a concurrent Prepare has taken p
+}
+
 // storeSnapshot returns a durable file with a snapshot. The server's own snapshots are usually prepared,
 // but one from the leader is written here.
 func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
-	// The swap fails if a concurrent Prepare has taken p.
-	if p := d.prepared.Load(); p != nil && p.holds(s.Data) && d.prepared.CompareAndSwap(p, nil) {
-		file = p.file
-	} else {
+	file, prepared := d.takePrepared(s.Data)
+	if !prepared {
 		file, err = d.writeSnapshot(s.Data)
 	}
 	file.Index = s.Index

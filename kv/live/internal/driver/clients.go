@@ -102,7 +102,7 @@ func (l *loop) request(r *request) {
 	case write:
 		l.update(r)
 
-		// Only a leader handles the rest.
+	// Only a leader handles the rest.
 	case l.state.Role != raft.Leader:
 		l.redirect(r, l.state.Leader)
 	case r.Kind == kv.Register:

@@ -113,11 +113,7 @@ func listsTags(list []string) bool  { return len(list) > 0 && list[0] != "*" }
 //	Append "b" with If-None-Match: *   compares with "(false condition)", and so fails
 func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
 	if match, noneMatch := c.evaluate(value); !match || !noneMatch {
-		other := falseCondition
-		if string(value) == other {
-			other = ""
-		}
-		return kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: other}
+		return kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: differentFrom(value)}
 	}
 	swap := kv.Op{Kind: kv.CompareAndSwap, Key: write.Key, Old: string(value), Value: write.Value}
 	if write.Kind == kv.Append {
@@ -128,3 +124,10 @@ func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
 
 // falseCondition tells the reader of a log why a comparison fails.
 const falseCondition = "(false condition)"
+
+func differentFrom(value []byte) string {
+	if string(value) == falseCondition {
+		return ""
+	}
+	return falseCondition
+}

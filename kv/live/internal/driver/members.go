@@ -142,7 +142,7 @@ func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) 
 // unreachable refuses to confirm a member to which the leader has no connection.
 func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 	known := l.address(m.ID)
-	if err := l.link(m.ID).failed.Load(); err == nil || *err == nil {
+	if err := l.link(m.ID).failed.Load(); err == nil {
 		return kv.Busy, fmt.Sprintf("the leader has no connection to %v at %s yet", m.ID, known)
 	} else if known == m.Address {
 		return kv.Busy, fmt.Sprintf("the leader cannot reach %v: %v", m.ID, *err)
@@ -168,10 +168,8 @@ func (l *loop) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, 
 		return wire.Unfinished, err.Error()
 	}
 	unchanged := next.Equal(&l.state.Config)
-	handle := l.nextHandle()
-	l.step(&raft.ChangeMembership{Handle: handle, Voters: voters, Learners: learners})
-	l.node.Inspect(&l.state)
-	switch outcome := l.outcomeOf(handle); {
+	outcome := l.proposeConfig(next)
+	switch {
 	case outcome == raft.Done && unchanged:
 		return kv.OK, ""
 	case outcome == raft.NoQuorum:

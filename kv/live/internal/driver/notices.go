@@ -23,6 +23,9 @@ type notice struct {
 	Commit raft.Index `json:"commit,omitempty"`
 }
 
+func (n *notice) isProgress() bool     { return n.Term == 0 }   // a leader's term is at least 1
+func (n *notice) isAnnouncement() bool { return n.Commit != 0 } // none is sent before the first commit
+
 // readNotices stores the notices of a peer for the loop, until the connection ends.
 func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 	for {
@@ -31,9 +34,9 @@ func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 			return
 		}
 		switch {
-		case n.Term == 0: // progress; a leader's term is at least 1
+		case n.isProgress():
 			s.transfers.advanced(peer, traffic{})
-		case n.Commit != 0: // an announcement; none is sent before the first commit
+		case n.isAnnouncement():
 			s.announced.Store(&n)
 		default: // a reminder
 			s.reminded.Store(&n)

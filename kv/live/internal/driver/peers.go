@@ -131,7 +131,7 @@ func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 // and Raft repeats them.
 type link struct {
 	conn   atomic.Pointer[wire.Conn] // nil while it is down
-	failed atomic.Pointer[error]     // the result of the last dial and its connection; nil before the first
+	failed atomic.Pointer[error]     // of the last dial, or nil
 	close  context.CancelFunc
 }
 
@@ -140,7 +140,11 @@ func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
 	downSince := time.Now()
 	for {
 		err := s.connect(ctx, to, k)
-		k.failed.Store(&err)
+		if err != nil {
+			k.failed.Store(&err)
+		} else {
+			k.failed.Store(nil)
+		}
 		if !pause(ctx) {
 			return
 		}

@@ -83,6 +83,14 @@ func (l *loop) propose(data []byte) raft.Outcome {
 	return l.outcomeOf(handle)
 }
 
+// proposeConfig requests a membership change, and returns the node's immediate answer.
+func (l *loop) proposeConfig(c raft.Config) raft.Outcome {
+	handle := l.nextHandle()
+	l.step(&raft.ChangeMembership{Handle: handle, Voters: c.Voters, Learners: c.Learners})
+	l.node.Inspect(&l.state)
+	return l.outcomeOf(handle)
+}
+
 func (l *loop) step(ev raft.Event) { l.stepAfter(0, ev) }
 
 // stepAfter steps the node with an event that another server sent at a time.

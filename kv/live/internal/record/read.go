@@ -25,6 +25,13 @@ const (
 // appendEnd appends the mark that ends a record: a frame with only kindEnd and the End.
 func appendEnd(b []byte, end End) []byte { return wire.AppendFrame(b, wire.Bytes{kindEnd, byte(end)}) }
 
+func parseEnd(frame []byte) (end End, ok bool) {
+	if len(frame) != 2 || frame[0] != kindEnd || End(frame[1]) > Full {
+		return Cut, false
+	}
+	return End(frame[1]), true
+}
+
 // Reader plays a record on a pair of machines.
 type Reader struct {
 	Header
@@ -61,8 +68,8 @@ func NewReader(in io.Reader, node raft.Machine, server kv.Server) (*Reader, erro
 // error, the earlier steps are still valid.
 func (r *Reader) Next() (s Step, err error) {
 	b, err := wire.ReadFrame(r.in, nil, FileLimit)
-	if isEndMark := len(b) == 2 && b[0] == kindEnd && End(b[1]) <= Full; isEndMark {
-		r.End = End(b[1])
+	if end, ok := parseEnd(b); ok {
+		r.End = end
 		return s, io.EOF
 	}
 	if err == io.EOF || err == io.ErrUnexpectedEOF {
@@ -117,14 +124,10 @@ func (r *Reader) play(frame []byte, s *Step) (err error) {
 	}
 
 	s.Time = h.time
-	switch {
-	case h.kind != kindApplied && h.kind != kindRestored:
+	if h.kind == kindApplied || h.kind == kindRestored {
+		s.ServerEvent, err = r.takeApply()
+	} else {
 		err = s.decodeEvent(h.kind, in)
-	case len(r.applies) == 0:
-		err = errors.New("the node has applied nothing")
-	default: // the record says only when the service got the node's oldest apply, because the node computes it again
-		s.ServerEvent = r.applies[0]
-		r.applies = r.applies[1:]
 	}
 	if err != nil {
 		return err
@@ -137,6 +140,16 @@ func (r *Reader) play(frame []byte, s *Step) (err error) {
 		return errors.New("the effects differ from the recorded ones: use the version of raftarium that wrote the record")
 	}
 	return nil
+}
+
+// takeApply returns the node's oldest apply. The record says only when the service got it, because the node computes its contents again.
+func (r *Reader) takeApply() (kv.ServerEvent, error) {
+	if len(r.applies) == 0 {
+		return nil, errors.New("the node has applied nothing")
+	}
+	ev := r.applies[0]
+	r.applies = r.applies[1:]
+	return ev, nil
 }
 
 // stepMachine gives the event of s to its machine, and sets the effects of s.

@@ -121,9 +121,7 @@ func (c *Client) write(ctx context.Context, r wire.Request) (wire.Response, erro
 
 		response, err := c.Call(ctx, r)
 		if response.Status != kv.Expired {
-			c.mu.Lock()
-			c.idle = append(c.idle, s)
-			c.mu.Unlock()
+			c.returnSession(s)
 			return response, err
 		}
 		if errors.Is(err, kv.ErrMaybe) {
@@ -146,6 +144,12 @@ func (c *Client) takeSession(ctx context.Context) (s session, err error) {
 	r, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	copy(s.token[:], r.Value)
 	return s, err
+}
+
+func (c *Client) returnSession(s session) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.idle = append(c.idle, s)
 }
 
 // Close ends the idle sessions, and then aborts the client.
