@@ -164,10 +164,11 @@ func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
 }
 
 func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
-	m := merger{Run: new(Run), clients: newClients(), checksEnded: true}
+	out := &report{checksEnded: true}
+	entries := translator{out: out, ops: newOperations(out), known: map[entryID]entry{}}
 	translate := func(value string) string {
 		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
-		return string(m.entry(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
+		return string(entries.translate(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
 	}
 	if a, b := translate("a"), translate("b"); a == b || a != translate("a") {
 		t.Errorf("the judge gets %q and %q", a, b)
@@ -182,5 +183,16 @@ func TestWrongFoldersAreRefused(t *testing.T) {
 		if _, err := Merge(t.Context(), folders...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
+	}
+}
+
+// The translation of a leader's unsaved entry can find a gap, and so end the recording just before that entry is written.
+func TestAnEntryAfterTheEndOfTheRecordingIsIgnored(t *testing.T) {
+	w := &writer{texts: map[string]bool{}}
+	w.end("a checker has found a violation")
+	states := stateWriter{out: w, id: 1}
+	states.writeUnsaved(new(raft.Status), []raft.Entry{{Index: 1, Term: 1}})
+	if len(w.events) != 0 {
+		t.Errorf("got %d events, want none", len(w.events))
 	}
 }

@@ -96,13 +96,14 @@ func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 			return
 		}
 		buffer = frame
-		h, in, err := splitHeader(frame)
-		if err != nil { // also for the mark at the end
+		in := &wire.Fields{Rest: frame}
+		h := readHeader(in)
+		if in.Short { // also for the mark at the end
 			return
 		}
 
 		if h.kind == kindDeliver || h.kind == kindDeliverSlow {
-			from, sent := in.origin()
+			from, sent := readOrigin(in)
 			visit(h.time, from, sent)
 		} else {
 			visit(h.time, raft.None, 0)
@@ -111,10 +112,11 @@ func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 }
 
 // play decodes a frame into s, steps the machine, and compares the effects with the recorded digest.
-func (r *Reader) play(frame []byte, s *Step) error {
-	h, in, err := splitHeader(frame)
-	if err != nil {
-		return err
+func (r *Reader) play(frame []byte, s *Step) (err error) {
+	in := &wire.Fields{Rest: frame}
+	h := readHeader(in)
+	if in.Short {
+		return errShort
 	}
 	mustStartService, mustStartNode := r.steps == 1, r.steps == 2
 	if (h.kind == kindServerStart) != mustStartService || (h.kind == kindStart) != mustStartNode {
