@@ -23,7 +23,7 @@ func (p piece) number() (string, *Error) {
 	whole, decimal := strings.Join(groups, ""), strings.Join(groups, ".")
 	switch {
 	case canBeWhole && canBeDecimal: // "1,500"
-		return "", errorAt(p.text, 0, "that can be %s or %s: write one of the two", whole, decimal)
+		return "", errorAt(p.text, "that can be %s or %s: write one of the two", whole, decimal)
 	case canBeWhole: // "1_500" or "1.500.000"
 		return whole, nil
 	case canBeDecimal: // "1,5"

@@ -2,83 +2,77 @@ package script
 
 import "strings"
 
-// This file rewrites arguments that are names, amounts and ranges. It reads the pieces in s.list, and appends
+// This file rewrites arguments that are names, amounts and ranges. It reads a list of pieces, and appends
 // one word for each argument to the standard form:
 //
 //	pieces:  server 1 and s2 : 8 - 16 ms
 //	words:   s1           s2   8ms..16ms
 //
 // A function with an index i reads from the piece i on, and returns the index of the first piece after its
-// argument. The earlier pieces stay in s.list.
+// argument.
 
-// words reads names, amounts and ranges.
-func (s *standardizer) words() *Error {
-	for i := 0; i < len(s.list); {
-		next, err := s.argument(i)
+// rewriteWords reads names, amounts and ranges.
+func (s *standardizer) rewriteWords(list []piece) *Error {
+	for i := 0; i < len(list); {
+		next, err := s.rewriteArgument(list, i)
 		if err != nil {
-			return s.ambiguous(err)
+			return err
 		}
 		i = next
 	}
 	return nil
 }
 
-// wordsOf is like words for the given pieces. It overwrites s.list.
-func (s *standardizer) wordsOf(pieces []piece) *Error {
-	s.list = pieces
-	return s.words()
-}
-
-// number is like words, but first joins the thousands of a number such as "10 000".
-func (s *standardizer) number() *Error {
-	list := s.list
+// rewriteNumber is like rewriteWords, but first joins the thousands of a number such as "10 000".
+func (s *standardizer) rewriteNumber(list []piece) *Error {
 	for isNumberAt(list, 0) && isNumberAt(list, 1) && len(list[1].text) == 3 {
 		list[1].text = list[0].text + list[1].text
 		list[1].at = list[0].at
 		list = list[1:]
 	}
-	return s.wordsOf(list)
+	return s.rewriteWords(list)
 }
 
-// argument rewrites one argument, or skips a filler such as "and". It copies a piece that it does not know.
-func (s *standardizer) argument(i int) (next int, err *Error) {
-	switch p := &s.list[i]; {
+// rewriteArgument rewrites one argument, or skips a filler such as "and". It copies a piece that it does not know.
+func (s *standardizer) rewriteArgument(list []piece, i int) (next int, err *Error) {
+	switch p := &list[i]; {
 	case p.kind == pieceWord && isName(p.text): // the usual case
-		s.word(p.text, p.at)
+		s.writeWord(p.text, p.at)
 	case p.kind == pieceNumber:
-		return s.amountOrRange(i)
-	case p.is("-", "+") && isNumberAt(s.list, i+1):
-		return s.signedAmount(i)
-	case s.isFiller(i): // dropped
+		return s.amountOrRange(list, i)
+	case p.is("-", "+") && isNumberAt(list, i+1):
+		return s.signedAmount(list, i)
+	case s.isFiller(list, i): // dropped
 	case p.is("=>", "-->"):
-		s.word("->", p.at)
+		s.writeWord("->", p.at)
 	case p.kind == pieceWord:
-		return s.name(i), nil
+		return s.rewriteName(list, i), nil
 	default:
-		s.word(p.text, p.at)
+		s.writeWord(p.text, p.at)
 	}
 	return i + 1, nil
 }
 
 // signedAmount rewrites "+ 10 %" as "+10%".
-func (s *standardizer) signedAmount(i int) (next int, err *Error) {
-	sign := s.list[i]
-	a, next, err := amountAt(s.list, i+1)
-	if err == nil {
-		s.word(sign.text+a.String(), sign.at)
+func (s *standardizer) signedAmount(list []piece, i int) (next int, err *Error) {
+	sign := list[i]
+	a, next, err := amountAt(list, i+1)
+	if err != nil {
+		return i, s.ambiguous(list, err)
 	}
-	return next, err
+	s.writeWord(sign.text+a.String(), sign.at)
+	return next, nil
 }
 
 // amountOrRange rewrites "8 ms" as "8ms", and "8 to 16 ms" as "8ms..16ms".
-func (s *standardizer) amountOrRange(i int) (next int, err *Error) {
-	low, next, err := amountAt(s.list, i)
+func (s *standardizer) amountOrRange(list []piece, i int) (next int, err *Error) {
+	low, next, err := amountAt(list, i)
 	if err != nil {
-		return i, err
+		return i, s.ambiguous(list, err)
 	}
-	high, afterRange, isRange := upperBoundAt(s.list, next)
+	high, afterRange, isRange := upperBoundAt(list, next)
 	if !isRange {
-		s.word(low.String(), s.list[i].at)
+		s.writeWord(low.String(), list[i].at)
 		return next, nil
 	}
 
@@ -86,7 +80,7 @@ func (s *standardizer) amountOrRange(i int) (next int, err *Error) {
 	if low.unit == "" && !isZero {
 		low.unit = high.unit
 	}
-	s.word(low.String()+".."+high.String(), s.list[i].at)
+	s.writeWord(low.String()+".."+high.String(), list[i].at)
 	return afterRange, nil
 }
 
@@ -102,18 +96,18 @@ func upperBoundAt(list []piece, i int) (high amount, next int, ok bool) {
 // shortNames maps words for servers and clients to the letter of their names.
 var shortNames = map[string]string{"server": "s", "servers": "s", "node": "s", "s": "s", "client": "c", "c": "c"}
 
-// name reads a name such as s1, also as "server 1", or any other word.
-func (s *standardizer) name(i int) int {
-	p := s.list[i]
+// rewriteName reads a name such as s1, also as "server 1", or any other word.
+func (s *standardizer) rewriteName(list []piece, i int) int {
+	p := list[i]
 	letters := strings.TrimRight(p.text, "0123456789")
 	digits, next := p.text[len(letters):], i+1
-	if digits == "" && isNumberAt(s.list, next) {
-		digits = s.list[next].text
+	if digits == "" && isNumberAt(list, next) {
+		digits = list[next].text
 		next++
 	}
 	short := shortNames[letters]
 	if short != "" && digits != "" {
-		s.word(short+digits, p.at)
+		s.writeWord(short+digits, p.at)
 		return next
 	}
 
@@ -121,17 +115,17 @@ func (s *standardizer) name(i int) int {
 	a, b, _ := strings.Cut(p.text, "-")
 	isTwoNames := isName(a) && isName(b)
 	if isTwoNames && (s.takesLink() || consecutive(a, b)) {
-		s.word(a, p.at)
-		s.word(b, p.at+len(a)+1)
+		s.writeWord(a, p.at)
+		s.writeWord(b, p.at+len(a)+1)
 		return i + 1
 	}
-	s.word(p.text, p.at)
+	s.writeWord(p.text, p.at)
 	return i + 1
 }
 
 // ambiguous places the error of a number with two meanings.
-func (s *standardizer) ambiguous(err *Error) *Error {
-	for _, p := range s.list {
+func (s *standardizer) ambiguous(list []piece, err *Error) *Error {
+	for _, p := range list {
 		if p.kind == pieceNumber && p.text == err.word {
 			err.Column = column(s.typed, p.at)
 			break

@@ -47,7 +47,7 @@ func (Wipe) Verb() string { return "wipe" }
 // String returns the action's line.
 func (a Wipe) String() string { return "wipe " + a.Servers.String() }
 
-func (Wipe) format() int { return 4 }
+func (Wipe) format() int { return formatWithLogs }
 
 func (a Wipe) clause() (string, string) { return a.Servers.subject(), "been wiped" }
 
@@ -70,15 +70,15 @@ func (Forget) Verb() string { return "forget" }
 // String returns the action's line.
 func (a Forget) String() string { return fmt.Sprintf("forget %v %d", a.Server, a.Entries) }
 
-func (Forget) format() int { return 4 }
+func (Forget) format() int { return formatWithLogs }
 
 const forgetForm = "`forget` takes a server and the number of lost entries, at least 1, like `forget s2 1`"
 
 func (a Forget) check(run limits) *Error {
 	if a.Entries < 1 || a.Entries > maxIndex {
-		return errorAt(strconv.Itoa(a.Entries), 1, forgetForm)
+		return errorAt(strconv.Itoa(a.Entries), forgetForm)
 	}
-	return checkEndpoint(Endpoint{Server: a.Server}, 1, run)
+	return checkEndpoint(Endpoint{Server: a.Server}, run)
 }
 
 func (a Forget) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
@@ -111,16 +111,16 @@ func (a Corrupt) String() string {
 	return fmt.Sprintf("corrupt %v nextIndex %d", a.Follower, a.Index)
 }
 
-func (Corrupt) format() int { return 4 }
+func (Corrupt) format() int { return formatWithLogs }
 
 const corruptForm = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
 
 func (a Corrupt) check(run limits) *Error {
 	nextIndexZero := a.Index == 0 && !a.Match
 	if nextIndexZero || a.Index > maxIndex {
-		return errorAt(fmt.Sprint(a.Index), 1, corruptForm)
+		return errorAt(fmt.Sprint(a.Index), corruptForm)
 	}
-	return checkEndpoint(Endpoint{Server: a.Follower}, 1, run)
+	return checkEndpoint(Endpoint{Server: a.Follower}, run)
 }
 
 func (a Corrupt) endpoints() []Endpoint { return []Endpoint{{Server: a.Follower}} }

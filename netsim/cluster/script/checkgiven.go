@@ -26,7 +26,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 		return "", nil
 	}
 	absent := func(id raft.ID) *Error {
-		return errorAt(id.String(), 1, "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
+		return errorAt(id.String(), "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
 	}
 	if len(g.Logs) > n {
 		return "log", absent(raft.ID(len(g.Logs)))
@@ -34,7 +34,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 	for i, log := range g.Logs {
 		badTerm := len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm)
 		if len(log) > MaxGivenEntries || badTerm {
-			return "log", errorAt(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
+			return "log", errorAt(raft.ID(i+1).String(), "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
@@ -42,7 +42,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 			return "term", absent(id)
 		}
 		if g.Terms[id] > MaxGivenTerm {
-			return "term", errorAt(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
+			return "term", errorAt(id.String(), "a given term is at most %d", MaxGivenTerm)
 		}
 	}
 	return "", nil

@@ -13,6 +13,14 @@ import (
 // This file has the actions of clients, such as "put c1 x 1" and "fire 5", and those that change the
 // clients and their workload. Each action has a type and an entry in clientVerbs. The entry's read parses the
 // standard form of the arguments, and its optional standard rewrites other spellings into that form.
+//
+// Each type has Verb, String, and check, which compares it with the limits of a run. The others are optional:
+//
+//	format      the oldest version of the file format that has the line; firstFormat by default
+//	clause      its words in "what if C1 had lost its session"
+//	endpoints   the servers and clients that it needs
+//	only        the part of it that remains in a run with fewer of them
+//	resize      its effect on the limits for later steps
 
 // clientVerbs are the operations of clients and the actions on clients.
 var clientVerbs = []VerbInfo{
@@ -20,39 +28,39 @@ var clientVerbs = []VerbInfo{
 		Name: "append", Usage: "append CLIENT KEY VALUE [via SERVER]",
 		Help:     "Have a client append a value to a key's value.",
 		Examples: []string{"append c1 x hello", `append c1 x "two words"`},
-		read:     operation(kv.Append),
-		standard: (*standardizer).update,
+		read:     operationReader(kv.Append),
+		standard: operationRewriter(keyAndValue),
 	},
 	{
 		Name: "put", Usage: "put CLIENT KEY VALUE [via SERVER]",
 		Help:     "Have a client set a key's value.",
 		Examples: []string{"put c1 x 1", `put c1 x ""`},
 		synonyms: []string{"set", "write"},
-		read:     operation(kv.Put),
-		standard: (*standardizer).update,
+		read:     operationReader(kv.Put),
+		standard: operationRewriter(keyAndValue),
 	},
 	{
 		Name: "get", Usage: "get CLIENT KEY [via SERVER]",
 		Help:     "Have a client read a key's value.",
 		Examples: []string{"get c1 x"},
 		synonyms: []string{"read"},
-		read:     operation(kv.Get),
-		standard: (*standardizer).get,
+		read:     operationReader(kv.Get),
+		standard: operationRewriter(keyOnly),
 	},
 	{
 		Name: "cas", Usage: "cas CLIENT KEY OLD NEW [via SERVER]",
 		Help:     `Have a client set a key's value to NEW if it is OLD (compare-and-swap). A missing key has the value "".`,
 		Examples: []string{`cas c1 lock "" c1`, "cas c1 x 1 2"},
 		synonyms: []string{"swap", "compare-and-swap"},
-		read:     operation(kv.CompareAndSwap),
-		standard: (*standardizer).swap,
+		read:     operationReader(kv.CompareAndSwap),
+		standard: operationRewriter(keyAndTwoValues),
 	},
 	{
 		Name: "fire", Usage: "fire N [KEY [from TOKEN]]",
 		Help:     `Have N clients append to a key ("x" if none is given) at the same instant: numbers, or successive tokens (A to Z, Aa, Ab).`,
 		Examples: []string{"fire 5", "fire 5 y", "fire 5 x from A"},
 		read:     (*parser).fire,
-		standard: (*standardizer).fire,
+		standard: (*standardizer).rewriteFire,
 	},
 	{
 		Name: "load", Usage: "load append|mixed|none [KEYS]",
@@ -106,16 +114,16 @@ func (a Do) String() string {
 
 func (a Do) format() int {
 	if a.Op.Kind == kv.CompareAndSwap {
-		return 5
+		return formatWithCAS
 	}
-	if a.Via != 0 {
-		return 3
+	if a.Via != raft.None {
+		return formatWithFacts // which also added "via"
 	}
-	return 1
+	return firstFormat
 }
 
-func (a Do) clause() (string, string) {
-	participle := "sent " + string(words.Escape(Visible).AppendOperation(nil, &a.Op))
+func (a Do) clause() (subject, participle string) {
+	participle = "sent " + string(words.Escape(Visible).AppendOperation(nil, &a.Op))
 	if a.Via != raft.None {
 		participle += " via " + a.Via.String()
 	}
@@ -127,15 +135,15 @@ func (a Do) check(run limits) *Error {
 		return &Error{Want: "an operation is one of get, put, append and cas, not " + a.Op.Kind.String()}
 	}
 	if a.Op.Kind != kv.CompareAndSwap && a.Op.Old != "" {
-		return errorAt(a.Op.Old, 1, "only a cas has an old value")
+		return errorAt(a.Op.Old, "only a cas has an old value")
 	}
 	if a.Op.Kind == kv.Get && a.Op.Value != "" {
-		return errorAt(a.Op.Value, 1, "a get has no value")
+		return errorAt(a.Op.Value, "a get has no value")
 	}
-	if err := checkEndpoint(Endpoint{Client: a.Client}, 1, run); err != nil || a.Via == raft.None {
+	if err := checkEndpoint(Endpoint{Client: a.Client}, run); err != nil || a.Via == raft.None {
 		return err
 	}
-	return checkEndpoint(Endpoint{Server: a.Via}, 1, run)
+	return checkEndpoint(Endpoint{Server: a.Via}, run)
 }
 
 func (a Do) endpoints() []Endpoint {
@@ -179,22 +187,22 @@ func (a Fire) String() string {
 
 func (a Fire) format() int {
 	if a.From != "" {
-		return 4
+		return formatWithLogs // which also added "from"
 	}
-	return 1
+	return firstFormat
 }
 
-func (Fire) clause() (string, string) { return "the clients", "appended" }
+func (Fire) clause() (subject, participle string) { return "the clients", "appended" }
 
 func (a Fire) check(run limits) *Error {
 	if a.N < 1 {
-		return errorAt(fmt.Sprint(a.N), 1, "at least 1 client has to fire")
+		return errorAt(fmt.Sprint(a.N), "at least 1 client has to fire")
 	}
 	if a.N > run.clients {
-		return errorAt(fmt.Sprint(a.N), 1, "%s", clientsExist(run))
+		return errorAt(fmt.Sprint(a.N), "%s", clientsExist(run))
 	}
 	if a.From != "" && tokenNumber(a.From) == 0 {
-		return errorAt(a.From, 1, wantToken)
+		return errorAt(a.From, wantToken)
 	}
 	return nil
 }
@@ -239,24 +247,24 @@ func (p *parser) fire() (action, *Error) {
 	return f, nil
 }
 
-// fire rewrites the number of clients, and copies the key as it was typed.
-func (s *standardizer) fire() *Error {
-	if !isNumberAt(s.list, 0) {
-		return s.words()
+// rewriteFire rewrites the number of clients, and copies the key as it was typed.
+func (s *standardizer) rewriteFire(list []piece) *Error {
+	if !isNumberAt(list, 0) {
+		return s.rewriteWords(list)
 	}
 
-	count := s.list[0]
-	rest := s.from(count.end) // the typed characters after the number
+	count := list[0]
+	rest := s.typedFrom(count.end) // the typed characters after the number
 	switch {
 	case len(rest) == 1 && startsWithAny(rest, ".x×"): // "fire 5." and "fire 5x" have no key
 		rest = nil
 	case startsWithAny(rest, ",;"): // "fire 5, y"
 		rest = rest[1:]
 	case len(rest) > 0 && !isGap(rest[0].r): // "fire 3-5" is not a number and a key
-		return s.leaveToParser()
+		return s.leaveToParser(list)
 	}
-	s.word(count.text, count.at)
-	return s.texts(rest, 1)
+	s.writeWord(count.text, count.at)
+	return s.rewriteTexts(rest, keyOnly)
 }
 
 // Load sets the workload of idle clients and its number of keys: "load mixed 16",
@@ -279,10 +287,10 @@ func (a Load) String() string {
 
 func (a Load) check(limits) *Error {
 	if !slices.Contains(workloads, a.Workload) {
-		return errorAt(string(a.Workload), 1, "a workload is `append`, `mixed` or `none`")
+		return errorAt(string(a.Workload), "a workload is `append`, `mixed` or `none`")
 	}
 	if a.Keys < 0 || a.Keys > MaxKeys {
-		return errorAt(fmt.Sprint(a.Keys), 1, "a load goes over 1 to %d keys", MaxKeys)
+		return errorAt(fmt.Sprint(a.Keys), "a load goes over 1 to %d keys", MaxKeys)
 	}
 	return nil
 }
@@ -324,9 +332,11 @@ func (Expire) Verb() string { return "expire" }
 // String returns the action's line.
 func (a Expire) String() string { return "expire " + a.Client.String() }
 
-func (a Expire) clause() (string, string) { return words.Upper(a.Client), "lost its session" }
+func (a Expire) clause() (subject, participle string) {
+	return words.Upper(a.Client), "lost its session"
+}
 
-func (a Expire) check(run limits) *Error { return checkEndpoint(Endpoint{Client: a.Client}, 1, run) }
+func (a Expire) check(run limits) *Error { return checkEndpoint(Endpoint{Client: a.Client}, run) }
 
 func (a Expire) endpoints() []Endpoint { return []Endpoint{{Client: a.Client}} }
 
@@ -334,7 +344,7 @@ func (a Expire) endpoints() []Endpoint { return []Endpoint{{Client: a.Client}} }
 func (p *parser) expire() (action, *Error) {
 	e, err := p.endpoint(p.next(), "the client whose session is to end")
 	if err == nil && e.Client == 0 {
-		err = errorAt(e.String(), 1, "only a client has a session, %s", p.verb.likeExamples())
+		err = errorAt(e.String(), "only a client has a session, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Expire{e.Client}, err

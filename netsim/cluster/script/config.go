@@ -16,40 +16,39 @@ func (c *Config) Set(name, value string) error {
 	if header == nil {
 		return &Error{Found: quoteShort(name), Want: unknownHeader(lower, name)}
 	}
-	if err := c.set(header, value); err != nil {
+	if err := c.readFlag(header, value); err != nil {
 		err.Column = 0 // the user has typed no line
 		return err
 	}
 	return nil
 }
 
-// set reads a value as it was typed or, if that fails, in its standard form.
-func (c *Config) set(header *VerbInfo, value string) *Error {
+// readFlag reads the value of a header as it was typed or, if that fails, in its standard spelling.
+func (c *Config) readFlag(header *VerbInfo, value string) *Error {
 	p, err := newParser(value)
 	if err != nil {
 		return err
 	}
 	p.verb = header
-	typedErr := p.config(c)
-	if typedErr == nil {
-		return nil
+	if typedErr := p.headerValue(c); typedErr != nil {
+		return c.readRewrittenFlag(header.Name, p.line, typedErr)
 	}
+	return nil
+}
 
-	// The standardizer needs a whole line: the value "5 %" of "loss" becomes "loss 5 %", and then "loss 5%".
-	prefix := header.Name + " "
-	form, ambiguous := standard(prefix+p.line, aHeader)
-	if ambiguous != nil || !form.changed() {
+// readRewrittenFlag is the second attempt, after typedErr. Only whole lines can be rewritten, so the value "5 %"
+// of "loss" becomes "loss 5 %", and then "loss 5%". If that fails too, the error further to the right wins.
+func (c *Config) readRewrittenFlag(name, value string, typedErr *Error) *Error {
+	prefix := name + " "
+	rewritten, ambiguous := standard(prefix+value, aHeader)
+	if ambiguous != nil || !rewritten.changed() {
 		return cmp.Or(ambiguous, typedErr)
 	}
-	p = &parser{lexer: lexer{line: string(form.text)}}
-	_, formErr := p.header(c)
-	if formErr == nil {
-		return nil
+	if _, err := rewritten.parser().header(c); err != nil {
+		err.Column = rewritten.typedColumn(err.Column) - len(prefix) // within value, as that of typedErr
+		return rightmostError(typedErr, err)
 	}
-
-	// The attempt that came further has the better error. To compare them, both columns must count within value.
-	formErr.Column = form.column(formErr.Column) - len(prefix)
-	return rightmostError(typedErr, formErr)
+	return nil
 }
 
 // Value returns the value of a header line, in the form that [Config.Set] reads. It returns ""
@@ -59,11 +58,6 @@ func (c *Config) Value(name string) string {
 		return f.print(c)
 	}
 	return ""
-}
-
-// written returns the value of a header line in a saved file, or "" if the file has no such line.
-func (c *Config) written(name string) string {
-	return cmp.Or(c.Value(name), settingFields[name].omitted)
 }
 
 // ParseConfigLine reads a header line such as "latency 1ms..10ms" into c and
@@ -86,14 +80,18 @@ func (p *parser) header(c *Config) (name string, err *Error) {
 		}
 		return "", p.fail(t, unknownHeader(t.lower(), p.line))
 	}
-	return p.verb.Name, p.config(c)
+	return p.verb.Name, p.headerValue(c)
 }
 
-// config reads the value of the header line p.verb, up to the end of the line.
-func (p *parser) config(c *Config) *Error {
+// headerValue reads the value of the header line p.verb, up to the end of the line.
+func (p *parser) headerValue(c *Config) *Error {
 	next := *c // c changes only if the line is valid
 	from := p.pos
-	if err := p.value(&next); err != nil {
+	read := (*parser).given // "log", "term" or "committed"
+	if setting, ok := settingFields[p.verb.Name]; ok {
+		read = setting.read
+	}
+	if err := read(p, &next); err != nil {
 		return err
 	}
 	if err := p.finish(); err != nil {
@@ -110,12 +108,4 @@ func (p *parser) config(c *Config) *Error {
 	}
 	*c = next
 	return nil
-}
-
-// value reads the value of the header line p.verb into its field of c.
-func (p *parser) value(c *Config) *Error {
-	if f, ok := settingFields[p.verb.Name]; ok {
-		return f.read(p, c)
-	}
-	return p.given(&c.Given) // "log", "term" or "committed"
 }

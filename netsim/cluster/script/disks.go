@@ -1,6 +1,9 @@
 package script
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // This file has the disk faults that Raft must survive: slow writes, a crash in the middle of a write,
 // and a full disk. assumptions.go has those that it need not survive.
@@ -67,18 +70,12 @@ func (a SlowDisk) String() string {
 func (a SlowDisk) clause() (string, string) { return lineClause(a) }
 
 func (a SlowDisk) check(run limits) *Error {
-	if err := checkTarget(a.Servers, run); err != nil {
-		return err
-	}
-	return checkDuration(a.Write, 0)
+	return cmp.Or(checkTarget(a.Servers, run), checkDuration(a.Write, 0))
 }
 
 func (a SlowDisk) target() Target { return a.Servers }
 
-func (a SlowDisk) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a SlowDisk) withTarget(at Target) action { return SlowDisk{at, a.Write} }
 
 // Tear crashes servers during a disk write: "tear s1". A random part of the write is on disk:
 // some complete records, perhaps all of them, although the server got no confirmation. At the

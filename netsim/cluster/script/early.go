@@ -28,10 +28,9 @@ type earlyCheck struct {
 	failed error // of adjust
 }
 
-// begin checks the header, and the steps that the file has stored.
-func (c *earlyCheck) begin(f *file) {
+// begin checks the header, and the steps that the file has stored. It adjusts sc.Config.
+func (c *earlyCheck) begin(sc *Scenario) {
 	c.begun = true
-	sc := f.Scenario
 	if c.adjust != nil {
 		c.failed = c.adjust(&sc.Config)
 	}
@@ -44,15 +43,15 @@ func (c *earlyCheck) begin(f *file) {
 // step checks a step that the file does not store.
 func (c *earlyCheck) step(f *file, s Step) {
 	if !c.begun {
-		c.begin(f)
+		c.begin(f.scenario())
 	}
-	f.checkStep(s, &c.run, &c.errs)
+	f.source.checkStep(s, &c.run, &c.errs)
 }
 
 // result returns the errors after the last line.
-func (c *earlyCheck) result(f *file) error {
+func (c *earlyCheck) result(sc *Scenario) error {
 	if !c.begun {
-		c.begin(f)
+		c.begin(sc)
 	}
 	if c.failed != nil {
 		return c.failed

@@ -125,6 +125,11 @@ func (e *Errors) Unwrap() []error {
 	return out
 }
 
+// onlyCounts reports whether List is full, so that further errors need neither a text nor a position.
+func (e *Errors) onlyCounts() bool { return len(e.List) == maxErrors }
+
+func (e *Errors) hasStoppedCounting() bool { return e.More == maxCounted }
+
 func (e *Errors) add(one *Error) {
 	if len(e.List) < maxErrors {
 		e.List = append(e.List, one)
@@ -142,12 +147,14 @@ func (e *Errors) errOrNil() error {
 }
 
 // quoteShort quotes and shortens a word for an error.
-func quoteShort(word string) string {
+func quoteShort(word string) string { return strconv.Quote(truncate(word)) }
+
+func truncate(text string) string {
 	const most = 40
-	if utf8.RuneCountInString(word) > most {
-		word = string([]rune(word)[:most]) + "…"
+	if utf8.RuneCountInString(text) > most {
+		return string([]rune(text)[:most]) + "…"
 	}
-	return strconv.Quote(word)
+	return text
 }
 
 // column turns a byte offset of a line into a column.

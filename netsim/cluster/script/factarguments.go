@@ -45,7 +45,7 @@ func (numberArgument) print(f Fact) string { return strconv.Itoa(f.N) }
 
 func (a numberArgument) check(f Fact) *Error {
 	if f.N < 0 || f.N > a.most {
-		return errorAt(strconv.Itoa(f.N), 1, a.valid, a.most)
+		return errorAt(strconv.Itoa(f.N), a.valid, a.most)
 	}
 	return nil
 }
@@ -66,10 +66,10 @@ func (entryArgument) print(f Fact) string { return fmt.Sprintf("%d %d", f.N, f.T
 
 func (entryArgument) check(f Fact) *Error {
 	if f.N < 1 || f.N > maxIndex {
-		return errorAt(strconv.Itoa(f.N), 1, "%s", f.entryForm())
+		return errorAt(strconv.Itoa(f.N), "%s", f.entryForm())
 	}
 	if f.Term < 1 || f.Term > maxIndex {
-		return errorAt(fmt.Sprint(f.Term), 1, "%s", f.entryForm())
+		return errorAt(fmt.Sprint(f.Term), "%s", f.entryForm())
 	}
 	return nil
 }
@@ -95,7 +95,7 @@ func (logArgument) print(f Fact) string {
 func (logArgument) check(f Fact) *Error {
 	for _, term := range f.Terms {
 		if term < 1 || term > maxIndex {
-			return errorAt(fmt.Sprint(term), 1, "the term of an entry is a number from 1 to %d", maxIndex)
+			return errorAt(fmt.Sprint(term), "the term of an entry is a number from 1 to %d", maxIndex)
 		}
 	}
 	return nil
@@ -113,7 +113,7 @@ func (propertyArgument) print(f Fact) string { return word(f.Property) }
 
 func (propertyArgument) check(f Fact) *Error {
 	if !slices.Contains(properties, f.Property) {
-		return errorAt(f.Property, 1, "%s", unknownProperty(f.Property))
+		return errorAt(f.Property, "%s", unknownProperty(f.Property))
 	}
 	return nil
 }

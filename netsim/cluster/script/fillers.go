@@ -9,13 +9,13 @@ import (
 // People add words and punctuation that the language does not need, as in "crash s1, s2 and s3". This
 // file decides which of these fillers the standardizer may drop without changing the meaning of a line.
 
-// isFiller reports whether the piece s.list[i] means nothing at its place. Any other piece stays in the
+// isFiller reports whether the piece list[i] means nothing at its place. Any other piece stays in the
 // line, so that the parser refuses it: "crash s1 to s3" is not "crash s1 s3".
-func (s *standardizer) isFiller(i int) bool {
-	p := s.list[i]
+func (s *standardizer) isFiller(list []piece, i int) bool {
+	p := list[i]
 	next := piece{kind: pieceSign} // the end of the line is neither a word nor a number
-	if i+1 < len(s.list) {
-		next = s.list[i+1]
+	if i+1 < len(list) {
+		next = list[i+1]
 	}
 
 	switch p.text {

@@ -20,9 +20,9 @@ type form struct {
 	plain []char // reused by syntax
 }
 
-// word adds a word with a blank in front, unless it is the first. at is its offset in the
+// writeWord adds a word with a blank in front, unless it is the first. at is its offset in the
 // typed line.
-func (f *form) word(s string, at int) {
+func (f *form) writeWord(s string, at int) {
 	if len(f.text) > 0 {
 		f.add(" ", at)
 	}
@@ -37,19 +37,33 @@ func (f *form) add(s string, at int) {
 	}
 }
 
-// copy adds characters as they are, as one word.
-func (f *form) copy(chars []char) {
+// writeTyped adds characters as they are, as one word.
+func (f *form) writeTyped(chars []char) {
 	if len(chars) == 0 {
 		return
 	}
-	f.word("", chars[0].at)
+	f.writeWord("", chars[0].at)
 	for _, c := range chars {
 		f.add(f.typed[c.at:c.end()], c.at)
 	}
 }
 
-// column turns a column of the form into one of the typed line.
-func (f *form) column(col int) int {
+// typedText returns characters as they were typed.
+func (f *form) typedText(chars []char) string {
+	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // adjacent bytes
+		return f.typed[chars[0].at:chars[n-1].end()]
+	}
+	var b strings.Builder
+	for _, c := range chars {
+		b.WriteString(f.typed[c.at:c.end()])
+	}
+	return b.String()
+}
+
+func (f *form) parser() *parser { return &parser{lexer: lexer{line: string(f.text)}} }
+
+// typedColumn turns a column of the form into one of the typed line.
+func (f *form) typedColumn(col int) int {
 	off := 0
 	for ; col > 1 && off < len(f.text); col-- {
 		_, n := utf8.DecodeRune(f.text[off:])

@@ -1,7 +1,7 @@
 package script
 
 import (
-	"bufio"
+	"bytes"
 	"fmt"
 	"slices"
 	"sort"
@@ -108,7 +108,7 @@ func (s *Scenario) checkTree() *Error {
 
 // writeFutures writes the line of each future, and its steps from the instant at which they
 // differ from those of its parent.
-func (s *Scenario) writeFutures(b *bufio.Writer) {
+func (s *Scenario) writeFutures(b *bytes.Buffer) {
 	all := s.Branches()
 	for i, f := range all {
 		fmt.Fprintf(b, "\nfuture %d", i+1)

@@ -116,7 +116,8 @@ func (g Given) String() string {
 }
 
 // given reads the value of one of givenHeaders.
-func (p *parser) given(g *Given) *Error {
+func (p *parser) given(c *Config) *Error {
+	g := &c.Given
 	if p.verb.Name == "committed" {
 		n, err := p.number(0, MaxGivenEntries)
 		g.Committed = raft.Index(n)

@@ -104,3 +104,14 @@ func isTime(word string) bool {
 	_, err := netsim.ParseDuration(word)
 	return err == nil && word != "0"
 }
+
+// isHeader reports whether a line is a valid header line, as it is or in its standard form.
+func isHeader(line string) bool {
+	var parsed parsedLine
+	valid := parsed.isValid(line, startOfFile)
+	if !valid {
+		form, ambiguous := standard(line, inFile)
+		valid = ambiguous == nil && form.changed() && parsed.isValid(string(form.text), startOfFile)
+	}
+	return valid && parsed.header != ""
+}

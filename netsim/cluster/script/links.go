@@ -20,7 +20,7 @@ var linkVerbs = []VerbInfo{
 		synonyms: []string{"split", "slice"},
 		read:     (*parser).partition,
 		traits:   Traits{Cuts: true, Mends: true, Divides: true},
-		standard: (*standardizer).groups,
+		standard: (*standardizer).rewriteGroups,
 	},
 	{
 		Name: "isolate", Usage: "isolate SERVER... | leader",
@@ -100,10 +100,10 @@ func (a Partition) check(run limits) *Error {
 		}
 		for _, e := range group {
 			if seen[e] {
-				return errorAt(e.String(), 2, "it is in a group already: an endpoint is on one side only")
+				return errorAtSecond(e.String(), "it is in a group already: an endpoint is on one side only")
 			}
 			seen[e] = true
-			if err := checkEndpoint(e, 1, run); err != nil {
+			if err := checkEndpoint(e, run); err != nil {
 				return err
 			}
 		}
@@ -162,7 +162,7 @@ func (a Isolate) clause() (string, string) { return a.Servers.subject(), "been c
 
 func (a Isolate) check(run limits) *Error {
 	if a.Servers.All {
-		return errorAt("all", 1, "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
+		return errorAt("all", "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
 	}
 	return checkTarget(a.Servers, run)
 }
@@ -185,9 +185,9 @@ func (a Bridge) clause() (string, string) { return words.Name(a.Server), "been t
 
 func (a Bridge) check(run limits) *Error {
 	if len(run.servers) < 3 {
-		return errorAt(a.Server.String(), 1, "a bridge needs a server on each side, and this run has %d", len(run.servers))
+		return errorAt(a.Server.String(), "a bridge needs a server on each side, and this run has %d", len(run.servers))
 	}
-	return checkEndpoint(Endpoint{Server: a.Server}, 1, run)
+	return checkEndpoint(Endpoint{Server: a.Server}, run)
 }
 
 func (a Bridge) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
@@ -196,7 +196,7 @@ func (a Bridge) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
 func (p *parser) bridge() (action, *Error) {
 	e, err := p.endpoint(p.next(), "a server")
 	if err == nil && e.Client != 0 {
-		err = errorAt(e.String(), 1, "only a server can be a bridge, %s", p.verb.likeExamples())
+		err = errorAt(e.String(), "only a server can be a bridge, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Bridge{e.Server}, err
@@ -262,37 +262,37 @@ func (Heal) clause() (string, string) { return "the network", "healed" }
 
 func (Heal) check(limits) *Error { return nil }
 
-// groups reads the groups of a partition, which may stand in brackets.
-func (s *standardizer) groups() *Error {
-	if groupedByPunctuation(s.list) {
-		return &Error{Column: column(s.typed, s.list[0].at), Found: "names with different separators",
+// rewriteGroups reads the groups of a partition, which may stand in brackets.
+func (s *standardizer) rewriteGroups(list []piece) *Error {
+	if groupedByPunctuation(list) {
+		return &Error{Column: column(s.typed, list[0].at), Found: "names with different separators",
 			Want: "a bar separates the groups, like `partition s1 s2 | s3 s4 s5`"}
 	}
 	atGroupStart := true // so an opening bracket needs no bar
-	for i := 0; i < len(s.list); {
-		p := s.list[i]
+	for i := 0; i < len(list); {
+		p := list[i]
 		switch {
 		case p.is("(", "[", "{", "|", "/", "||"):
-			secondBar := p.text == "|" && i > 0 && s.list[i-1].text == "|"
+			secondBar := p.text == "|" && i > 0 && list[i-1].text == "|"
 			if !atGroupStart || secondBar {
-				s.word("|", p.at)
+				s.writeWord("|", p.at)
 			}
 			atGroupStart = true
 			i++
 			continue
-		case p.is(")", "]", "}") && !atGroupStart && slices.ContainsFunc(s.list[i:], piece.endpoint):
-			s.word("|", p.at)
+		case p.is(")", "]", "}") && !atGroupStart && slices.ContainsFunc(list[i:], piece.endpoint):
+			s.writeWord("|", p.at)
 			atGroupStart = true
 			i++
 			continue
-		case s.isFiller(i):
+		case s.isFiller(list, i):
 			i++
 			continue
 		}
 		atGroupStart = false
-		next, err := s.argument(i)
+		next, err := s.rewriteArgument(list, i)
 		if err != nil {
-			return s.ambiguous(err)
+			return err
 		}
 		i = next
 	}
@@ -346,17 +346,17 @@ func (p *parser) link() (from, to Endpoint, oneWay bool, err *Error) {
 }
 
 func checkLink(from, to Endpoint, run limits) *Error {
-	if err := checkEndpoint(from, 1, run); err != nil {
+	if err := checkEndpoint(from, run); err != nil {
 		return err
 	}
 	if from == to {
-		return errorAt(to.String(), 2, "a link has two different ends")
+		return errorAtSecond(to.String(), "a link has two different ends")
 	}
-	if err := checkEndpoint(to, 1, run); err != nil {
+	if err := checkEndpoint(to, run); err != nil {
 		return err
 	}
 	if from.Client != 0 && to.Client != 0 {
-		return errorAt(to.String(), 1, "there is no link between two clients: one end is a server")
+		return errorAt(to.String(), "there is no link between two clients: one end is a server")
 	}
 	return nil
 }

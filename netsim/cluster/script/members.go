@@ -52,23 +52,20 @@ type Add struct {
 func (Add) Verb() string { return "add" }
 
 // String returns the action's line.
-func (a Add) String() string { return "add " + a.Servers.String() + joint(a.Joint) }
+func (a Add) String() string { return "add " + a.Servers.String() + option("joint", a.Joint) }
 
 func (a Add) clause() (string, string) { return a.Servers.subject(), "been added" }
 
 func (a Add) check(limits) *Error {
 	if a.Servers.Leader || a.Servers.All {
-		return errorAt(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
+		return errorAt(a.Servers.String(), "a new server needs an ID: name it, like `add s6`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Add) target() Target { return a.Servers }
 
-func (a Add) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a Add) withTarget(at Target) action { return Add{at, a.Joint} }
 
 // resize adds the new servers. Later steps may name them, even after their removal.
 func (a Add) resize(run *limits) {
@@ -92,24 +89,21 @@ func (Promote) Verb() string { return "promote" }
 
 // String returns the action's line.
 func (a Promote) String() string {
-	return "promote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
+	return "promote " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
 }
 
 func (a Promote) clause() (string, string) { return a.Servers.subject(), "been promoted" }
 
 func (a Promote) check(limits) *Error {
 	if a.Servers.Leader {
-		return errorAt("leader", 1, "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
+		return errorAt("leader", "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Promote) target() Target { return a.Servers }
 
-func (a Promote) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a Promote) withTarget(at Target) action { return Promote{at, a.Joint, a.Force} }
 
 // Demote turns voters into learners: "demote s2", "demote leader". A demoted leader steps down
 // when the change is committed. Force demotes them even if too few of the remaining voters
@@ -125,24 +119,21 @@ func (Demote) Verb() string { return "demote" }
 
 // String returns the action's line.
 func (a Demote) String() string {
-	return "demote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
+	return "demote " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
 }
 
 func (a Demote) clause() (string, string) { return a.Servers.subject(), "been demoted" }
 
 func (a Demote) check(limits) *Error {
 	if a.Servers.All {
-		return errorAt("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
+		return errorAt("all", "one voter must remain: name the servers to demote, like `demote s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Demote) target() Target { return a.Servers }
 
-func (a Demote) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a Demote) withTarget(at Target) action { return Demote{at, a.Joint, a.Force} }
 
 // Remove removes servers from the configuration: "remove s2", "remove s1 s2", "remove leader".
 // Removed servers run until they are stopped, and then leave. Force removes them even if too
@@ -158,24 +149,21 @@ func (Remove) Verb() string { return "remove" }
 
 // String returns the action's line.
 func (a Remove) String() string {
-	return "remove " + a.Servers.String() + joint(a.Joint) + force(a.Force)
+	return "remove " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
 }
 
 func (a Remove) clause() (string, string) { return a.Servers.subject(), "been removed" }
 
 func (a Remove) check(limits) *Error {
 	if a.Servers.All {
-		return errorAt("all", 1, "one voter must remain: name the servers to remove, like `remove s1 s2`")
+		return errorAt("all", "one voter must remain: name the servers to remove, like `remove s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Remove) target() Target { return a.Servers }
 
-func (a Remove) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a Remove) withTarget(at Target) action { return Remove{at, a.Joint, a.Force} }
 
 // onMembers returns the function that reads a change of membership.
 func onMembers(with func(t Target, joint, force bool) action) func(*parser) (action, *Error) {
@@ -214,18 +202,10 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 	return with(target, joint, force), nil
 }
 
-// joint returns the end of a line that asks for joint consensus, or "".
-func joint(wanted bool) string {
+// option returns the end of a line that has an optional word, or "".
+func option(word string, wanted bool) string {
 	if wanted {
-		return " joint"
-	}
-	return ""
-}
-
-// force returns the end of a line that forces a change, or "".
-func force(wanted bool) string {
-	if wanted {
-		return " force"
+		return " " + word
 	}
 	return ""
 }

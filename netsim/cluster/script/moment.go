@@ -22,7 +22,7 @@ var momentVerb = VerbInfo{
 	Help:     "Say what a server does when the rule of a puzzle acts: without the rule, and with it. `{server}` becomes its name.",
 	Examples: []string{momentExample},
 	read:     (*parser).moment,
-	standard: (*standardizer).sentences,
+	standard: (*standardizer).rewriteSentences,
 }
 
 // Moment describes the instant at which the rule of a puzzle acts. That instant depends on the player's
@@ -49,7 +49,7 @@ func (a Moment) About(id raft.ID) Moment {
 	}
 }
 
-func (Moment) format() int { return 9 }
+func (Moment) format() int { return formatWithMoment }
 
 var placeholder = regexp.MustCompile(`\{ *[A-Za-z]+ *\}`)
 
@@ -59,7 +59,7 @@ func (a Moment) check(limits) *Error {
 	}
 	for _, found := range placeholder.FindAllString(a.Without+"\n"+a.With, -1) {
 		if found != decidingServer {
-			return errorAt(found, 1, "the only placeholder is %s, like `%s`", decidingServer, momentExample)
+			return errorAt(found, "the only placeholder is %s, like `%s`", decidingServer, momentExample)
 		}
 	}
 	return nil

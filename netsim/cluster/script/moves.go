@@ -51,7 +51,7 @@ func (a Move) String() string {
 	return line
 }
 
-func (Move) format() int { return 8 }
+func (Move) format() int { return formatWithTasks }
 
 func (a Move) check(run limits) *Error {
 	if a.Action == nil {
@@ -61,7 +61,7 @@ func (a Move) check(run limits) *Error {
 		return err
 	}
 	if !isMove(a.Action.Verb()) {
-		return errorAt(a.Action.Verb(), 1, noMove)
+		return errorAt(a.Action.Verb(), noMove)
 	}
 	do, isOperation := a.Action.(Do)
 	canGoViaLeader := isOperation && do.Via == raft.None
@@ -90,7 +90,7 @@ func checkStandardMoves(names []string) *Error {
 	}
 	for _, name := range names {
 		if !slices.Contains(standardMoves, name) {
-			return errorAt(name, 1, "%s", unknownMove(name))
+			return errorAt(name, "%s", unknownMove(name))
 		}
 	}
 	return nil
@@ -108,9 +108,9 @@ func checkMoveLabel(label string) *Error {
 	case blank(label):
 		return &Error{Want: "a move needs a label, like " + moveExample}
 	case n > maxMoveLabel:
-		return errorAt(label, 1, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
+		return errorAt(label, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
 	case strings.ContainsAny(label, moveSeparators):
-		return errorAt(label, 1, "a label has no comma or semicolon, like %s", moveExample)
+		return errorAt(label, "a label has no comma or semicolon, like %s", moveExample)
 	}
 	return nil
 }
@@ -141,37 +141,40 @@ func (p *parser) labelledMove(label string) (action, *Error) {
 		return nil, p.fail(verb, noMove)
 	}
 
-	// Only within a move does an operation accept "via leader". It then sets move.ViaLeader.
-	move := Move{Label: label}
-	p.inMove = &move
+	p.inMove = true // permits "via leader"
 	inner, err := p.innerAction()
-	move.Action = inner
-	return move, err
+	if operation, ok := inner.(viaLeader); ok {
+		return Move{Label: label, Action: operation.action, ViaLeader: true}, err
+	}
+	return Move{Label: label, Action: inner}, err
 }
 
-// move rewrites the arguments of a move for the parser. s.list has their words and signs in lower case, so
+// viaLeader is the parser's result for an operation that ends in "via leader". It never leaves labelledMove.
+type viaLeader struct{ action }
+
+// rewriteMove rewrites the arguments of a move for the parser. list has their words and signs in lower case, so
 // the label is copied from the typed characters.
 //
 //	typed:     move "Stop it": Crash server 1
 //	standard:  move "Stop it" crash s1
-func (s *standardizer) move() *Error {
-	if len(s.list) == 0 {
+func (s *standardizer) rewriteMove(list []piece) *Error {
+	if len(list) == 0 {
 		return nil
 	}
-	typed := s.from(s.list[0].at)
-	if hasLabel := quoted(s.string(typed[:1])); !hasLabel {
-		return s.words()
+	typed := s.typedFrom(list[0].at)
+	if hasLabel := quoted(s.typedText(typed[:1])); !hasLabel {
+		return s.rewriteWords(list)
 	}
 
-	labelEnd := s.sentenceEnd(typed)
-	s.oneText(typed[:labelEnd])
+	labelLength := s.sentenceLength(typed)
+	s.writeText(typed[:labelLength])
 
-	s.list = s.appendPieces(nil, typed[labelEnd:])
-	s.skipAny(":", "=", ",", ";")
-	if len(s.list) > 0 && !isMove(s.list[0].text) {
-		return s.leaveToParser()
+	afterLabel := s.appendPieces(nil, typed[labelLength:])
+	action := skipAny(afterLabel, ":", "=", ",", ";")
+	if len(action) > 0 && !isMove(action[0].text) {
+		return s.leaveToParser(action) // which refuses the verb
 	}
-	return s.statement(verbs)
+	return s.rewriteStatement(action, verbs)
 }
 
 // MaxMoves is the limit of moves in an attempt at a task, and in its solution.
@@ -187,15 +190,9 @@ type Solution struct{ Moves []string }
 func (Solution) Verb() string { return "solution" }
 
 // String returns the action's line.
-func (a Solution) String() string {
-	list := strings.Join(a.Moves, ", ")
-	if plainText(list) {
-		return "solution " + list
-	}
-	return "solution " + strconv.Quote(list)
-}
+func (a Solution) String() string { return "solution " + freeTextString(strings.Join(a.Moves, ", ")) }
 
-func (Solution) format() int { return 8 }
+func (Solution) format() int { return formatWithTasks }
 
 func (a Solution) check(limits) *Error {
 	isNoName := func(name string) bool { return blank(name) || strings.ContainsAny(name, moveSeparators) }
@@ -217,13 +214,13 @@ func (p *parser) solution() (action, *Error) {
 	return a, err
 }
 
-// solution puts quotes around a whole list that begins with a quote, such as `"Cut off S1", "Time out
+// rewriteSolution puts quotes around a whole list that begins with a quote, such as `"Cut off S1", "Time out
 // S2".` The inner quotes can stay, because they are ignored when the names of moves are compared.
-func (s *standardizer) solution() *Error {
-	if len(s.list) == 0 || !s.list[0].is(`"`, "'") {
-		return s.note()
+func (s *standardizer) rewriteSolution(list []piece) *Error {
+	if len(list) == 0 || !list[0].is(`"`, "'") {
+		return s.rewriteNote(list)
 	}
-	list := s.string(s.from(s.list[0].at))
-	s.word(strconv.Quote(list[:commentIn(list, 0)]), s.list[0].at)
+	typed := s.typedText(s.typedFrom(list[0].at))
+	s.writeWord(strconv.Quote(typed[:commentIn(typed, 0)]), list[0].at)
 	return nil
 }

@@ -16,7 +16,7 @@ var noteVerbs = []VerbInfo{
 		Examples: []string{"note S1 cannot reach anybody"},
 		synonyms: []string{"comment", "say", "echo", "print"},
 		read:     (*parser).note,
-		standard: (*standardizer).note,
+		standard: (*standardizer).rewriteNote,
 	},
 	{
 		Name: "ask", Usage: "ask QUESTION CHOICE REPLY | right CHOICE REPLY ...",
@@ -24,7 +24,7 @@ var noteVerbs = []VerbInfo{
 		Examples: []string{`ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."`},
 		synonyms: []string{"question", "quiz"},
 		read:     (*parser).ask,
-		standard: (*standardizer).sentences,
+		standard: (*standardizer).rewriteSentences,
 	},
 }
 
@@ -36,25 +36,20 @@ func (Note) Verb() string { return "note" }
 
 // String returns the action's line, with quotes around the text if it reads back differently
 // without them.
-func (a Note) String() string {
-	if plainText(a.Text) {
-		return "note " + a.Text
-	}
-	return "note " + strconv.Quote(a.Text)
-}
+func (a Note) String() string { return "note " + freeTextString(a.Text) }
 
 func (Note) check(limits) *Error { return nil }
 
-// note rewrites the text after a verb such as "note" for the parser. It copies the text as it was typed, but
+// rewriteNote rewrites the text after a verb such as "note" for the parser. It copies the text as it was typed, but
 // adds quotes if it has invisible characters, as many emoji do. The parser accepts those only in quotes.
-func (s *standardizer) note() *Error {
+func (s *standardizer) rewriteNote([]piece) *Error {
 	chars := withoutSeparator(s.typedArguments())
-	text := s.string(chars)
+	text := s.typedText(chars)
 	text = text[:commentIn(text, 0)]
 	if strings.ContainsFunc(text, invisible) && text[0] != '"' {
-		s.word(strconv.Quote(strings.TrimFunc(text, isGap)), chars[0].at)
+		s.writeWord(strconv.Quote(strings.TrimFunc(text, isGap)), chars[0].at)
 	} else {
-		s.copy(chars)
+		s.writeTyped(chars)
 	}
 	return nil
 }

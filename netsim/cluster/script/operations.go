@@ -8,15 +8,14 @@ import (
 	"unicode/utf8"
 
 	"raftarium/kv"
-	"raftarium/raft"
 )
 
 // This file reads the arguments of get, put, append and cas: a client, one to three texts, and perhaps a
 // server, as in "cas c1 x old new via s2". The parser reads this standard form, and the standardizer rewrites
 // other spellings into it.
 
-// operation returns the function that reads an operation of a kind.
-func operation(kind kv.Kind) func(*parser) (action, *Error) {
+// operationReader returns the function that reads an operation of a kind.
+func operationReader(kind kv.Kind) func(*parser) (action, *Error) {
 	return func(p *parser) (action, *Error) { return p.operation(kind) }
 }
 
@@ -53,16 +52,16 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 		}
 	}
 
-	via, err := p.via()
-	if err != nil {
-		return nil, err
+	do := Do{Client: e.Client, Op: op}
+	if _, ok := p.optional(tokWord, "via"); ok {
+		return p.via(do)
 	}
-	if endsWithValue := kind != kv.Get && via == raft.None; endsWithValue {
+	if endsWithValue := kind != kv.Get; endsWithValue {
 		if extra := p.next(); extra.kind != tokEnd {
 			return nil, p.fail(extra, p.explainExtraWord(op, lastTextAt, extra))
 		}
 	}
-	return Do{Client: e.Client, Op: op, Via: via}, nil
+	return do, nil
 }
 
 // explainExtraWord returns the error text for a word after the value of op, which begins at the offset valueAt.
@@ -82,24 +81,20 @@ func (p *parser) explainExtraWord(op kv.Op, valueAt int, extra token) string {
 	return "a value that is more than one word is written in quotes: `" + corrected + "`"
 }
 
-// via reads "via s7", if the line continues with that word.
-func (p *parser) via() (raft.ID, *Error) {
-	if _, ok := p.optional(tokWord, "via"); !ok {
-		return raft.None, nil
-	}
+// via reads the word after "via", and returns the operation with that receiver.
+func (p *parser) via(do Do) (action, *Error) {
 	t := p.next()
-	if p.inMove != nil && t.lower() == "leader" {
-		p.inMove.ViaLeader = true
-		return raft.None, p.finish()
+	switch name := t.lower(); {
+	case isName(name) && name[0] == 's':
+		e, err := p.endpoint(t, "a server")
+		do.Via = e.Server
+		return do, err
+	case !p.inMove:
+		return nil, p.fail(t, "`via` takes one server, like `via s1`")
+	case name == "leader": // only the line "move" has this form, and unwraps the result
+		return viaLeader{do}, nil
 	}
-	if name := t.lower(); !isName(name) || name[0] != 's' {
-		if p.inMove != nil {
-			return raft.None, p.fail(t, "`via` takes `leader` or one server, like "+moveExample)
-		}
-		return raft.None, p.fail(t, "`via` takes one server, like `via s1`")
-	}
-	e, err := p.endpoint(t, "a server")
-	return e.Server, err
+	return nil, p.fail(t, "`via` takes `leader` or one server, like "+moveExample)
 }
 
 // text reads a key or a value.
@@ -124,23 +119,20 @@ func (p *parser) text(what string) (string, *Error) {
 	return t.text, nil
 }
 
-func (s *standardizer) get() *Error { return s.operation(1) }
-
-func (s *standardizer) update() *Error { return s.operation(2) }
-
-func (s *standardizer) swap() *Error { return s.operation(3) }
-
-// operation reads a client and n texts: a key and up to two values.
-func (s *standardizer) operation(n int) *Error {
-	if len(s.list) == 0 {
-		return nil
+// operationRewriter returns the function that rewrites a client and a number of texts: "Client 1, X, Ann"
+// becomes "c1 X Ann". Its pieces are in lower case, so it takes the texts from the typed characters.
+func operationRewriter(texts int) func(*standardizer, []piece) *Error {
+	return func(s *standardizer, pieces []piece) *Error {
+		if len(pieces) == 0 {
+			return nil
+		}
+		nameLength := s.rewriteName(pieces, 0) // one piece for "c1", two for "client 1"
+		afterName := s.typedFrom(pieces[nameLength-1].end)
+		if startsWithAny(afterName, ",;") {
+			afterName = separatorsToBlanks(afterName[1:], afterName[0].r, texts)
+		}
+		return s.rewriteTexts(afterName, texts)
 	}
-	clientPieces := s.name(0) // "client 1" has two
-	rest := s.from(s.list[clientPieces-1].end)
-	if startsWithAny(rest, ",;") { // as in "put c1, x, 1"
-		rest = separatorsToBlanks(rest[1:], rest[0].r, n)
-	}
-	return s.texts(rest, n)
 }
 
 // separatorsToBlanks replaces the first n-1 separators, which stand between n texts, with blanks.

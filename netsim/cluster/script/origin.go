@@ -39,7 +39,7 @@ func (s *Scenario) Origin() (Origin, error) {
 	if !g.fits(n) {
 		return Origin{}, s.Check(nil)
 	}
-	facts := s.Source.readRows()
+	facts := s.rowFacts()
 	if reason := cmp.Or(facts.hole, facts.conflict); reason != "" {
 		return Origin{Impossible: true, Reason: reason}, nil
 	}
@@ -47,7 +47,19 @@ func (s *Scenario) Origin() (Origin, error) {
 	if len(g.Terms) == 0 {
 		return g.answerForAnyTerms(n), nil
 	}
-	return g.withLeaders(g.answerForStatedTerms(n), n, facts.leaders), nil
+	forLogs := g.answerForStatedTerms(n)
+	claim := newLeaderClaim(g, n, facts.leaders)
+	if len(claim.leaders) == 0 {
+		return forLogs, nil
+	}
+
+	// A reason against the logs themselves is the simpler one. But it may rest on default terms that are too low.
+	// The claim raises them to a leader's term, so a run that proves it overrules that reason.
+	forLeaders := claim.decide()
+	if forLogs.Impossible && !forLeaders.Possible {
+		return forLogs, nil
+	}
+	return forLeaders, nil
 }
 
 const possibleWithTerms = "The logs are possible if all current terms are %d."
@@ -64,7 +76,7 @@ func (g Given) answerForAnyTerms(n int) Origin {
 }
 
 func (g Given) answerForStatedTerms(n int) Origin {
-	answer := g.decide(n)
+	answer := g.decideForCurrentTerms(n)
 	switch {
 	case answer.Possible:
 		answer.Reason = possibleAsGiven
@@ -76,12 +88,12 @@ func (g Given) answerForStatedTerms(n int) Origin {
 	return answer
 }
 
-// decide answers for n servers with exactly the current terms of [Given.Term]. The caller words the Reason
+// decideForCurrentTerms answers for n servers with exactly the terms of [Given.Term]. The caller words the Reason
 // for possible logs.
-func (g Given) decide(n int) Origin { return g.searchRun(n, newPicture(g, n).current) }
+func (g Given) decideForCurrentTerms(n int) Origin { return g.searchRun(n, newPicture(g, n).current) }
 
-// decideForAnyTerms is like decide, but ignores the current terms. If the logs are possible, all Terms of the
-// answer are equal.
+// decideForAnyTerms is like decideForCurrentTerms, but ignores those terms. If the logs are possible, all Terms
+// of the answer are equal.
 func (g Given) decideForAnyTerms(n int) Origin {
 	// The quick checks need terms. They treat all terms above those of the logs alike, so one stands for all.
 	above := g.highestEntryTerm() + 1

@@ -53,9 +53,9 @@ func parseTolerantly[T any](line string, where place, read func(*parser) (T, *Er
 	case !form.changed():
 		return zero, err
 	}
-	result, formErr := read(&parser{lexer: lexer{line: string(form.text)}})
+	result, formErr := read(form.parser())
 	if formErr != nil {
-		formErr.Column = form.column(formErr.Column)
+		formErr.Column = form.typedColumn(formErr.Column)
 		return zero, rightmostError(err, formErr)
 	}
 	return result, nil
@@ -92,7 +92,7 @@ type parser struct {
 	verb        *VerbInfo // the current verb or header, for errors
 	whens       int       // number of "when" so far
 
-	inMove  *Move   // the move whose action is being read, or nil
+	inMove  bool    // the action is that of a move, so it may end in "via leader"
 	subject raft.ID // the server of a line "log" or "term", even if the rest is invalid
 
 	// lastDuration is the last duration or range among the arguments, or the zero token. Only place reads it.

@@ -64,14 +64,13 @@ func refuseHoles(source Source) error {
 
 // pastedRemarks says how the disks that were taken from a scenario differ from its text. Warnings come first.
 func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
-	hole, onReading := sc.rowRemarks()
-	if hole != "" {
-		remarks = append(remarks, hole+" The hole is closed.")
+	facts := sc.rowFacts()
+	if facts.hole != "" {
+		remarks = append(remarks, facts.hole+" The hole is closed.")
 	}
-	facts := sc.Source.readRows()
 	remarks = append(remarks, conflictWarnings(facts.conflict)...)
 	remarks = append(remarks, taken.leaderWarnings(len(taken.Logs), facts.leaders)...)
-	remarks = append(remarks, onReading...)
+	remarks = append(remarks, facts.remarks...)
 
 	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
 		remarks = append(remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")

@@ -51,10 +51,13 @@ func word(s string) string {
 	return s
 }
 
-// plainText says whether a note reads back as it is without quotes.
-func plainText(s string) bool {
-	return s != "" && !quoted(s) && s[0] != '#' && s == strings.TrimSpace(s) &&
-		!strings.Contains(s, " #") && printable(s)
+// freeTextString formats a text that ends its line, such as a note, in quotes if it reads back differently without.
+func freeTextString(s string) string {
+	mayBeComment := strings.HasPrefix(s, "#") || strings.Contains(s, " #")
+	if s == "" || quoted(s) || mayBeComment || s != strings.TrimSpace(s) || !printable(s) {
+		return strconv.Quote(s)
+	}
+	return s
 }
 
 // Visible prepares a user's text for a sentence or an error. It quotes a text with invisible

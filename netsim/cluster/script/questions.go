@@ -48,7 +48,7 @@ func (a Ask) String() string {
 	return "ask " + strconv.Quote(a.Question) + " " + strings.Join(choices, " | ")
 }
 
-func (Ask) format() int { return 3 }
+func (Ask) format() int { return formatWithFacts }
 
 func (a Ask) check(limits) *Error {
 	if len(a.Choices) < MinChoices || len(a.Choices) > MaxChoices {
@@ -62,7 +62,7 @@ func (a Ask) check(limits) *Error {
 		}
 		for _, earlier := range a.Choices[:i] {
 			if earlier.Text == c.Text {
-				return errorAt(c.Text, 2, "the question has that choice already")
+				return errorAtSecond(c.Text, "the question has that choice already")
 			}
 		}
 	}

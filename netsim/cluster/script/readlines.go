@@ -2,183 +2,181 @@ package script
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 
-	"raftarium/raft"
+	"raftarium/netsim/cluster/internal/logrows"
 )
 
-// This file adds the lines of a file to its scenario. It reads each line in the first of these ways that fits:
-//
-//	future 2 from 1 at 1s   as a line about the format or a future
-//	loss 5%                 as it was typed
-//	S1: 1 1 2               as a row of a log, which stands for "log s1 1 1 2"
-//	Loss = 5 %              in its standard form, "loss 5%"
-//
-// A line gets at most one error. A wrong encoding comes first, then a wrong order of lines, then wrong syntax.
-
-// file is a scenario that is being read.
+// file is a scenario that is being read, line by line. Only the methods below change it.
 type file struct {
-	Scenario
-	// onStep, unless it is nil, gets the steps in place of Steps. A file that names a format from 2 on keeps
-	// its steps in any case, because futures inherit them. MaxSteps limits its memory.
+	source Source
+	// onStep, unless it is nil, gets the steps in place of tree. A file that allows futures stores its steps in
+	// any case, because futures inherit them.
 	onStep func(*file, Step)
 
-	errs           Errors
+	headers headerLines
+	tree    stepTree
+	order   stepOrder
+
+	line           int  // number of the current line, from 1
+	stepsAt        int  // the line number of the first step or future, or 0 before it
 	cannotContinue bool // after the last error, the remaining lines cannot be understood
 
-	line     int            // number of the current line, from 1
-	headerAt map[string]int // the line number of each header line, by headerKey
-	stepsAt  int            // the line number of the first step or future, or 0 before it
-	order    stepOrder
-	rows     rowLines
-	branching
-
-	// These only save allocations. They carry nothing from one line to the next.
-	parsed   parsedLine
+	// These only save allocations. A method fills them before it reads them.
+	buffer   parsedLine
 	rewriter standardizer
 }
 
-// headerKey identifies a header line that a file may have only once. Most have no server.
-func headerKey(name string, server raft.ID) string { return name + " " + server.String() }
+// read returns the scenario, or at most one error for each line. onStep is as in [file].
+func (s Source) read(onStep func(*file, Step)) (*Scenario, error) {
+	f := &file{source: s, onStep: onStep}
+	f.headers = headerLines{config: DefaultConfig(), set: map[string]bool{}, lineOf: map[string]int{}}
 
-// read reads all lines. onStep is as in [file].
-func (s Source) read(onStep func(*file, Step)) (*file, error) {
-	f := &file{
-		Scenario: Scenario{Config: DefaultConfig(), Set: make(map[string]bool), Source: s},
-		headerAt: make(map[string]int), onStep: onStep,
-	}
-	f.readLines(s.Text)
-	f.endFutures()
-	f.endRows()
-	return f, f.errs.errOrNil()
-}
-
-// readLines reads the lines until further errors would only repeat the last one.
-func (f *file) readLines(text string) {
-	for line := range strings.Lines(text) {
+	var errs Errors
+	for line := range strings.Lines(s.Text) {
 		f.line++
-		if err := f.readLine(strings.TrimSuffix(line, "\n")); err != nil {
-			err.File, err.Line = f.Source.Name, f.line
-			f.errs.add(err)
-			if f.errs.More == maxCounted || err.Want == wantUTF8 || f.cannotContinue {
-				return
+		if err := f.readLine(strings.TrimSuffix(line, "\n"), errs.onlyCounts()); err != nil {
+			err.File, err.Line = s.Name, f.line
+			errs.add(err)
+			if errs.hasStoppedCounting() || err.Want == wantUTF8 || f.cannotContinue {
+				break
 			}
 		}
 	}
+	if len(errs.List) > 0 {
+		return nil, &errs
+	}
+
+	if err := f.headers.finishRows(); err != nil {
+		err.File = s.Name
+		return nil, &Errors{List: []*Error{err}}
+	}
+	return f.scenario(), nil
 }
 
-func (f *file) context() lineContext { return lineContext{&f.Config, f.stepsAt, f.order.now} }
-
-func (f *file) readLine(line string) *Error {
-	if line == "" {
-		return nil
+// scenario returns the result of the lines so far.
+func (f *file) scenario() *Scenario {
+	return &Scenario{
+		Source: f.source, Config: f.headers.config, Set: f.headers.set,
+		Steps: f.tree.currentSteps(), Futures: f.tree.futures, Current: f.tree.current,
 	}
-	if err := tooLong(line); err != nil {
-		return err
-	}
-	if handled, err := f.readBranching(line); handled {
-		return err
-	}
-
-	valid := f.parsed.isValid(line, f.context())
-	if !valid {
-		return f.readInvalid(line, &f.parsed)
-	}
-	// Bytes of an unknown encoding do no harm in a comment.
-	if err := checkEncoding(f.parsed.parser.withoutComment()); err != nil {
-		return err
-	}
-	return f.addLine(&f.parsed)
 }
 
-// readInvalid reads a line that is invalid as it was typed. understood has the parts before the mistake.
-func (f *file) readInvalid(line string, understood *parsedLine) *Error {
-	encodingErr := checkEncoding(line)
-	if len(f.errs.List) == maxErrors {
-		// Further errors are only counted. Rewriting the line and wording its error would be slow.
-		return cmp.Or(encodingErr, f.addLine(understood), new(Error))
+func (f *file) context() lineContext { return lineContext{&f.headers.config, f.stepsAt, f.order.now} }
+
+// readLine reads a line in the first of these ways that fits:
+//
+//	future 2 from 1 at 1s   as a directive
+//	loss 5%                 as it was typed
+//	S1: 1 1 2               as a row, which stands for "log s1 1 1 2"
+//	Loss = 5 %              rewritten as "loss 5%"
+//
+// The last two are slow. If the caller only counts errors, such a line gets an empty one instead.
+func (f *file) readLine(line string, onlyCounts bool) *Error {
+	if err := tooLong(line); err != nil || line == "" {
+		return err
 	}
-	if f.stepsAt == 0 {
-		if handled, err := f.readRow(line); handled {
+	if d := asDirective(line); d != nil {
+		return f.readDirective(d)
+	}
+
+	asTyped := &f.buffer
+	if asTyped.isValid(line, f.context()) {
+		// Bytes of an unknown encoding do no harm in a comment.
+		if err := checkEncoding(asTyped.parser.withoutComment()); err != nil {
 			return err
 		}
+		return f.add(asTyped)
+	}
+	if onlyCounts {
+		_ = f.add(asTyped) // the line counts as one error in any case
+		return cmp.Or(checkEncoding(line), new(Error))
 	}
 
-	form, ambiguous := f.rewriter.rewrite(line, inFile)
-	switch {
-	case ambiguous != nil:
-		return ambiguous
-	case form.changed() && (encodingErr == nil || checkEncoding(string(form.text)) == nil): // a form has no comment
-		return f.readForm(form)
-	case encodingErr != nil:
-		return encodingErr
+	if f.stepsAt == 0 {
+		switch row, isRow, mistake := parseRow(line); {
+		case isRow && mistake == nil:
+			return f.headers.addRow(row, line, f.line)
+		case isRow:
+			f.cannotContinue = errors.Is(mistake, logrows.ErrLabel) // each further row would repeat this error
+			return &Error{Column: 1, Want: mistake.Error()}
+		}
 	}
-	return f.parseAndAdd(line)
+	return f.readRewritten(line)
 }
 
-// readForm reads the standard form of a line. If that is invalid too, it returns the better of the two errors.
-func (f *file) readForm(form *form) *Error {
+// readDirective reads a line that begins a future or names the format.
+func (f *file) readDirective(d *directive) (err *Error) {
+	if d.beginsFuture() {
+		f.order, err = f.tree.readFuture(d.rest, d.first, f.line, f.stepsAt)
+		f.stepsAt = cmp.Or(f.stepsAt, f.line)
+	} else {
+		err = f.tree.readFormat(d.rest, d.first, f.stepsAt)
+	}
+	if err != nil {
+		f.cannotContinue = true
+		err.Column = d.form.typedColumn(err.Column)
+	}
+	return err
+}
+
+// readRewritten reads the standard form of a line that is invalid as it was typed. If that fails too, the error
+// further to the right wins: "Loss = 500 %" gets the one about 500%, and not the one about "=".
+func (f *file) readRewritten(typed string) *Error {
+	form, ambiguous := f.rewriter.rewrite(typed, inFile)
+	if ambiguous != nil {
+		return ambiguous
+	}
+	rewritten := string(form.text)
+	if err := checkEncoding(typed); err != nil && checkEncoding(rewritten) != nil { // so it is not just in a comment
+		return err
+	}
+	if !form.changed() {
+		return f.parseAndAdd(typed)
+	}
+
 	before := f.context()
-	formErr := f.parseAndAdd(string(form.text))
-	if formErr == nil {
+	err := f.parseAndAdd(rewritten)
+	if err == nil {
 		return nil
 	}
-	formErr.Column = form.column(formErr.Column)
-	typedErr := f.parsed.parse(form.typed, before)
-	return rightmostError(typedErr, formErr)
+	err.Column = form.typedColumn(err.Column)
+	typedErr := new(parsedLine).parse(typed, before)
+	return rightmostError(typedErr, err)
 }
 
-// parseAndAdd reads a line without rewriting it. It adds even an invalid line as far as it is understood, so
-// that one mistake does not hide another in the order of the lines.
+// parseAndAdd reads a line as it is. A conflict with earlier lines takes precedence over wrong syntax.
 func (f *file) parseAndAdd(line string) *Error {
-	syntaxErr := f.parsed.parse(line, f.context())
-	orderErr := f.addLine(&f.parsed)
-	return cmp.Or(orderErr, syntaxErr)
+	syntaxErr := f.buffer.parse(line, f.context())
+	conflict := f.add(&f.buffer)
+	return cmp.Or(conflict, syntaxErr)
 }
 
-// addLine adds a line to the scenario, or returns an error if it conflicts with an earlier one.
-func (f *file) addLine(l *parsedLine) *Error {
+// add records a line, and returns its conflict with an earlier one. Of an invalid line, it records the part
+// before the mistake: "at 2s crsh s1" adds no step, but a following "at 1s heal" still comes too early.
+func (f *file) add(l *parsedLine) *Error {
 	if f.stepsAt == 0 && l.first.lower() == "at" {
 		f.stepsAt = f.line
 	}
 	switch {
 	case l.header != "":
-		return f.addHeader(l)
-	case l.hasTime:
-		return f.addStep(l)
-	}
-	return nil
-}
-
-func (f *file) addHeader(l *parsedLine) *Error {
-	key := headerKey(l.header, l.parser.subject)
-	if before := f.headerAt[key]; before != 0 {
-		return l.errorAt(l.first, "line %d says that already", before)
-	}
-	f.headerAt[key] = f.line
-	f.Set[l.header] = true
-	f.Config = l.config
-
-	if !f.rows.isEmpty() && !f.Set["servers"] { // the rows then give the number of servers
-		f.Config.Servers = len(f.Config.Given.Logs)
-	}
-	return nil
-}
-
-func (f *file) addStep(l *parsedLine) *Error {
-	if !f.hasRoomFor(1) {
+		return f.headers.add(l, f.line)
+	case !l.hasTime:
+		return nil
+	case !f.tree.hasRoomFor(1):
 		f.cannotContinue = true
 		return tooManySteps(l.parser.line, l.first)
 	}
+
 	s := Step{At: l.time.at, Event: l.time.event, Action: l.action, Line: f.line}
 	if err := f.order.add(s, l); err != nil || s.Action == nil {
 		return err
 	}
-
-	if f.onStep != nil && !f.allowsFutures {
+	if f.onStep != nil && !f.tree.allowsFutures {
 		f.onStep(f, s)
 	} else {
-		f.Steps = append(f.Steps, s)
+		f.tree.add(s)
 	}
 	return nil
 }

@@ -10,7 +10,7 @@ func (Resend) Verb() string { return "resend" }
 // String returns the action's line.
 func (a Resend) String() string { return "resend " + linkString(a.From, a.To, true) }
 
-func (Resend) format() int { return 6 }
+func (Resend) format() int { return formatWithResend }
 
 func (a Resend) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
@@ -30,19 +30,19 @@ func (p *parser) resend() (action, *Error) {
 	return Resend{from, to}, err
 }
 
-// direction rewrites "from s2 to s3" as "s2 -> s3".
-func (s *standardizer) direction() *Error {
-	for i := 0; i < len(s.list); {
-		switch p := s.list[i]; {
+// rewriteDirection rewrites "from s2 to s3" as "s2 -> s3".
+func (s *standardizer) rewriteDirection(list []piece) *Error {
+	for i := 0; i < len(list); {
+		switch p := list[i]; {
 		case p.is("to"):
-			s.word("->", p.at)
+			s.writeWord("->", p.at)
 			i++
-		case p.is("from") && i == 0, s.isFiller(i):
+		case p.is("from") && i == 0, s.isFiller(list, i):
 			i++
 		default:
-			next, err := s.argument(i)
+			next, err := s.rewriteArgument(list, i)
 			if err != nil {
-				return s.ambiguous(err)
+				return err
 			}
 			i = next
 		}

@@ -3,44 +3,47 @@ package script
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
-// rowFacts has the parts of a file's rows that a [Given] cannot hold.
+// rowFacts has the parts of rows such as "S1 (leader): 1 2" that a [Given] cannot hold.
 type rowFacts struct {
 	hole     string    // a sentence on the first hole in a log, or ""
 	conflict string    // sentences on different commands in one entry, or ""
 	leaders  []raft.ID // the servers with this label
 	remarks  []string  // sentences on the reading of the rows
-
-	isPicture bool // the file has only rows
 }
 
-// readRows returns the facts of a picture, or of the rows among the header lines of a scenario.
-func (s Source) readRows() (facts rowFacts) {
-	if p, ok, _ := s.picture(); ok {
-		facts = rowFacts{conflict: p.Conflict, leaders: p.Leaders, remarks: p.Remarks, isPicture: true}
-		if len(p.Down) > 0 {
-			facts.remarks = append(facts.remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
-		}
-		return facts
+// rowFacts reads the rows of the source again. Parse has accepted that text, so an error of logrows is no mistake
+// of the user: it concerns a line that Parse has read in another way.
+func (s *Scenario) rowFacts() rowFacts {
+	p, hasOnlyRows, _ := s.Source.picture()
+	if !hasOnlyRows {
+		return headerRowFacts(s.Source.Text, s.Config.Given)
 	}
-	return s.readHeaderRows()
+
+	remarks := p.Remarks
+	if len(p.Down) > 0 {
+		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
+	}
+	remarks = append(remarks, s.Config.Given.leaderRemarks(p.Leaders)...)
+	return rowFacts{conflict: p.Conflict, leaders: p.Leaders, remarks: remarks}
 }
 
-// readHeaderRows returns the facts of the rows above the first step of a scenario.
-func (s Source) readHeaderRows() (facts rowFacts) {
+// headerRowFacts returns the facts of the rows above the first step of a scenario.
+func headerRowFacts(text string, g Given) (facts rowFacts) {
 	var down []raft.ID
 	var rows []logrows.Row
-	for line := range strings.Lines(s.Text) {
+	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, "at ") {
 			break
 		}
-		row, err := logrows.Line(strings.TrimRight(line, "\n"))
-		if errors.Is(err, logrows.ErrHole) && facts.hole == "" {
+		row, err := logrows.Line(strings.TrimRight(line, "\n"))  // the zero Row for other lines
+		if errors.Is(err, logrows.ErrHole) && facts.hole == "" { // Parse reads "log s1 1,,2" as two entries
 			facts.hole = fmt.Sprintf("In the log of S%d, %v.", row.ID, err)
 		}
 		if row.Leader {
@@ -57,19 +60,31 @@ func (s Source) readHeaderRows() (facts rowFacts) {
 
 	conflict, doubts := logrows.CompareCommands(rows)
 	facts.conflict = conflict
-	facts.remarks = append(facts.remarks, doubts...)
-	// The steps of a scenario are the author's, and may have futures. So a label adds none.
-	facts.remarks = append(facts.remarks, downRemarks(down)...)
+	facts.remarks = append(facts.remarks, slices.Concat(doubts, downRemarks(down), g.leaderRemarks(facts.leaders))...)
+	if hint := g.digitsHint(); hint != "" {
+		facts.remarks = append(facts.remarks, hint)
+	}
 	return facts
 }
 
-// rowRemarks returns the first hole in the given logs, or "", and sentences on the reading of their rows.
-func (s *Scenario) rowRemarks() (hole string, remarks []string) {
-	facts := s.Source.readRows()
-	remarks = append(facts.remarks, s.Config.Given.leaderRemarks(facts.leaders)...)
-	// A picture has its own notation for terms with several digits.
-	if hint := s.Config.Given.digitsHint(); hint != "" && !facts.isPicture {
-		remarks = append(remarks, hint)
+// leaderRemarks returns a sentence on the effect of the label "leader", or nil.
+func (g Given) leaderRemarks(leaders []raft.ID) []string {
+	for _, id := range leaders {
+		if !g.statesTerm(id) {
+			return []string{fmt.Sprintf("S%d starts as a follower. To check that it can be the leader, give its term, like `S%[1]d (leader, term 3)`.", id)}
+		}
 	}
-	return facts.hole, remarks
+	if len(leaders) > 0 {
+		return []string{"In a run, a leader starts as a follower of its term."}
+	}
+	return nil
+}
+
+// downRemarks returns a sentence on servers with a label such as "(crashed)" that nevertheless run, or nil.
+// Such a label crashes its server only in a file that has nothing but rows.
+func downRemarks(down []raft.ID) []string {
+	if len(down) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The label does not stop %s: use the action `%v`.", serverList(down), crashOf(down))}
 }

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -11,44 +10,29 @@ import (
 )
 
 // Users may write given logs as rows, such as "S1: [1,1,2]", instead of the header line "log s1 1 1 2".
-// This file reads rows that stand among the header lines of a scenario. Each becomes a header line at once.
-// After the last line, endRows looks at all rows together.
+// Package logrows knows their syntax. This file finds the rows among the header lines of a scenario.
 
-// isHeader reports whether a line is a valid header line, as it is or in its standard form.
-func isHeader(line string) bool {
-	var parsed parsedLine
-	valid := parsed.isValid(line, startOfFile)
-	if !valid {
-		form, ambiguous := standard(line, inFile)
-		valid = ambiguous == nil && form.changed() && parsed.isValid(string(form.text), startOfFile)
-	}
-	return valid && parsed.header != ""
-}
-
-// parseRow reads a line as a row. isRow is false for a line that the parser should read or refuse instead.
-// An error means that the line is meant as a row, but has a mistake.
-func parseRow(line string) (row logrows.Row, isRow bool, err error) {
-	row, err = logrows.Line(line)
-	isValid := err == nil && row.ID != raft.None
-	isFaulty := err != nil && isMeantAsRow(line, err)
-	if (!isValid && !isFaulty) || isHeader(line) {
-		return logrows.Row{}, false, nil
-	}
-	return row, true, err
-}
-
-// isMeantAsRow decides who explains a line that package logrows refuses with err. That package has the
-// better error for "S1: 1 x", and the parser has it for "log s1 1 x".
+// parseRow reads a line as a row. If isRow is false, the other results mean nothing, and the line is left to
+// the parser of header lines. An invalid line counts as a row if logrows has the more helpful error:
 //
-// The sign of a row is its punctuation, or an empty cell before an entry (ErrHole). After "log", only a bracket counts.
-func isMeantAsRow(line string, err error) bool {
-	if errors.Is(err, logrows.ErrLabel) { // a heading, or a label that names no single server
-		return true
+//	S1: 1 2        a row
+//	S1: 1 x        a row with a mistake
+//	log s1 [1 x]   a row with a mistake
+//	log s1 1 x     no row
+//	log s1 1 2     no row, because a valid header line never is one
+func parseRow(line string) (row logrows.Row, isRow bool, mistake error) {
+	row, mistake = logrows.Line(line)
+	switch {
+	case mistake == nil:
+		isRow = row.ID != raft.None
+	case errors.Is(mistake, logrows.ErrLabel): // "Leader: 1 1", or the heading of a table
+		isRow = true
+	case strings.HasPrefix(line, "log "), strings.HasPrefix(line, "log\t"):
+		isRow = strings.ContainsAny(line, "[(")
+	default:
+		isRow = strings.ContainsAny(line, "[(|:") || errors.Is(mistake, logrows.ErrHole)
 	}
-	if strings.HasPrefix(line, "log ") || strings.HasPrefix(line, "log\t") {
-		return strings.ContainsAny(line, "[(")
-	}
-	return strings.ContainsAny(line, "[(|:") || errors.Is(err, logrows.ErrHole)
+	return row, isRow && !isHeader(line), mistake
 }
 
 // logHeader returns the header line for the log of a row.
@@ -56,7 +40,7 @@ func logHeader(row logrows.Row) string {
 	return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]"))
 }
 
-// rowLines has the rows of a file, apart from those that begin with "log".
+// rowLines collects valid rows, to read them once more as one table.
 type rowLines struct {
 	text     string // with an empty line for each other line, so that errors have the line numbers of the file
 	lastLine int    // the number of lines in text
@@ -69,68 +53,17 @@ func (r *rowLines) add(row string, line int) {
 	r.lastLine = line
 }
 
-// check refuses rows that would have another meaning in a file of their own. There, a gap between aligned
-// columns is a hole, and "S1: 112" may be three entries.
+// check refuses rows that mean something else as a table than one by one. In a table, a gap between aligned
+// columns is a hole, and "S1: 112" may be three entries. Other errors of the table do not count, because header
+// lines may supply what it lacks, such as the log of a server.
 func (r *rowLines) check() *Error {
 	picture, err := logrows.Read(r.text)
 	if e, ok := errors.AsType[*logrows.Error](err); ok && errors.Is(e, logrows.ErrHole) {
-		return &Error{Line: e.Line, Want: e.Err.Error()}
+		return &Error{Line: e.Line, Column: 1, Want: e.Err.Error()}
 	}
 	if picture.Digits {
-		return &Error{Line: r.lastLine, Want: "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"}
-	}
-	return nil
-}
-
-// readRow adds the log and the current term of a row. handled is false if the line is no row.
-func (f *file) readRow(line string) (handled bool, err *Error) {
-	row, isRow, mistake := parseRow(line)
-	if !isRow {
-		return false, nil
-	}
-	if mistake != nil {
-		f.cannotContinue = errors.Is(mistake, logrows.ErrLabel) // each further row of that table would repeat the error
-		return true, &Error{Column: 1, Want: mistake.Error()}
-	}
-	beforeComment, _, _ := strings.Cut(line, "#")
-	if err := checkEncoding(beforeComment); err != nil {
-		return true, err
-	}
-
-	if firstWord := strings.Fields(line)[0]; !strings.EqualFold(firstWord, "log") {
-		f.rows.add(line, f.line)
-	}
-	err = f.parseAndAdd(logHeader(row))
-	if err == nil && row.HasTerm {
-		err = f.parseAndAdd(fmt.Sprintf("term %v %d", row.ID, row.Term))
-	}
-	if err != nil {
-		err.Column = 1 // the user has not typed these header lines
-	}
-	return true, err
-}
-
-// endRows checks the rows of a file that has no other errors.
-func (f *file) endRows() {
-	if f.rows.isEmpty() || len(f.errs.List) > 0 {
-		return
-	}
-	if err := cmp.Or(f.rows.check(), f.missingRow()); err != nil {
-		err.File = f.Source.Name
-		err.Column = 1
-		f.errs.add(err)
-	}
-	f.Set["servers"] = true // by its own line, or by the rows
-}
-
-// missingRow returns an error if the rows give the number of servers, but leave one out. Rows for only S1 and
-// S3 could mean two servers or three.
-func (f *file) missingRow() *Error {
-	for _, id := range FirstServers(len(f.Config.Given.Logs)) {
-		hasLog := f.headerAt[headerKey("log", id)] != 0
-		if !hasLog && !f.Set["servers"] {
-			return &Error{Line: f.rows.lastLine, Want: fmt.Sprintf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", id)}
-		}
+		return &Error{Line: r.lastLine, Column: 1,
+			Want: "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"}
 	}
 	return nil
 }

@@ -89,9 +89,9 @@ func checkRules(rules, known []string, noErrorText bool) *Error {
 		seen[r] = true
 		switch {
 		case !isRule(r):
-			return errorAt(r, 1, "a rule has a name like election-restriction")
+			return errorAt(r, "a rule has a name like election-restriction")
 		case twice:
-			return errorAt(r, 2, "that rule is named already")
+			return errorAtSecond(r, "that rule is named already")
 		case known == nil || slices.Contains(known, r):
 			continue
 		}
@@ -99,12 +99,12 @@ func checkRules(rules, known []string, noErrorText bool) *Error {
 			return new(Error)
 		}
 		if len(known) == 0 { // such a program has no command `rules`
-			return errorAt(r, 1, "this program has no rules to switch off")
+			return errorAt(r, "this program has no rules to switch off")
 		}
 		if m := Nearest(r, known); m != "" {
-			return errorAt(r, 1, "no rule has that name; did you mean `%s`?", m)
+			return errorAt(r, "no rule has that name; did you mean `%s`?", m)
 		}
-		return errorAt(r, 1, "no rule has that name; the command `rules` lists them")
+		return errorAt(r, "no rule has that name; the command `rules` lists them")
 	}
 	return nil
 }

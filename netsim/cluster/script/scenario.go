@@ -58,12 +58,12 @@ func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 		}
 	}
 
-	f, err := source.read(nil)
+	sc, err := source.read(nil)
 	if err != nil {
 		return nil, err
 	}
-	f.Source.Text = strings.ToValidUTF8(text, "\ufffd") // only comments can still have other bytes
-	return &f.Scenario, nil
+	sc.Source.Text = strings.ToValidUTF8(text, "\ufffd") // only comments can still have other bytes
+	return sc, nil
 }
 
 // findErrors reads a file without storing its steps. If early is nil, it checks only the syntax.
@@ -72,11 +72,11 @@ func (s Source) findErrors(early *earlyCheck) error {
 		_, err := s.read(func(*file, Step) {})
 		return err
 	}
-	f, err := s.read(early.step)
+	sc, err := s.read(early.step)
 	if err != nil {
 		return err
 	}
-	return early.result(f)
+	return early.result(sc)
 }
 
 // otherFormats are the beginnings of files that users mistake for a scenario.

@@ -100,7 +100,7 @@ func (a Restart) clause() (string, string) { return a.Servers.subject(), "restar
 
 func (a Restart) check(run limits) *Error {
 	if a.Servers.Leader {
-		return errorAt("leader", 1, "a crashed server does not lead: name it, like `restart s1`, or write `restart all`")
+		return errorAt("leader", "a crashed server does not lead: name it, like `restart s1`, or write `restart all`")
 	}
 	return checkTarget(a.Servers, run)
 }
@@ -174,9 +174,9 @@ func (a Transfer) clause() (string, string) { return words.Name(a.To), "been ask
 
 func (a Transfer) check(run limits) *Error {
 	if len(run.servers) < 2 {
-		return errorAt(a.To.String(), 1, "a transfer needs a second server: this run has 1 server")
+		return errorAt(a.To.String(), "a transfer needs a second server: this run has 1 server")
 	}
-	return checkEndpoint(Endpoint{Server: a.To}, 1, run)
+	return checkEndpoint(Endpoint{Server: a.To}, run)
 }
 
 func (a Transfer) endpoints() []Endpoint { return []Endpoint{{Server: a.To}} }
@@ -185,7 +185,7 @@ func (a Transfer) endpoints() []Endpoint { return []Endpoint{{Server: a.To}} }
 func (p *parser) transfer() (action, *Error) {
 	e, err := p.endpoint(p.next(), "the server that is to lead")
 	if err == nil && e.Client != 0 {
-		err = errorAt(e.String(), 1, "only a server can lead, %s", p.verb.likeExamples())
+		err = errorAt(e.String(), "only a server can lead, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Transfer{e.Server}, err
@@ -208,17 +208,14 @@ func (a Clock) clause() (string, string) { return lineClause(a) }
 
 func (a Clock) check(run limits) *Error {
 	if a.Drift < netsim.MinDrift || a.Drift > netsim.MaxDrift {
-		return errorAt(a.Drift.String(), 1, "a drift is from %v to %v", netsim.MinDrift, netsim.MaxDrift)
+		return errorAt(a.Drift.String(), "a drift is from %v to %v", netsim.MinDrift, netsim.MaxDrift)
 	}
 	return checkTarget(a.Servers, run)
 }
 
 func (a Clock) target() Target { return a.Servers }
 
-func (a Clock) withTarget(at Target) action {
-	a.Servers = at
-	return a
-}
+func (a Clock) withTarget(at Target) action { return Clock{at, a.Drift} }
 
 // clock reads "s1 +10%".
 func (p *parser) clock() (action, *Error) {

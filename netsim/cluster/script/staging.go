@@ -3,7 +3,6 @@ package script
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -28,7 +27,7 @@ var stagingVerbs = []VerbInfo{
 		Examples: []string{"press Crash S1"},
 		synonyms: []string{"button", "click"},
 		read:     (*parser).press,
-		standard: (*standardizer).note,
+		standard: (*standardizer).rewriteNote,
 	},
 }
 
@@ -74,7 +73,7 @@ func (Hide) Verb() string { return "hide" }
 // String returns the action's line.
 func (a Hide) String() string { return "hide " + a.Parts.String() }
 
-func (Hide) format() int { return 7 }
+func (Hide) format() int { return formatWithHide }
 
 func (a Hide) check(limits) *Error {
 	if a.Parts&^allParts != 0 {
@@ -130,14 +129,9 @@ func (Press) Verb() string { return "press" }
 
 // String returns the action's line, with quotes around the label if it reads back differently
 // without them.
-func (a Press) String() string {
-	if plainText(a.Label) {
-		return "press " + a.Label
-	}
-	return "press " + strconv.Quote(a.Label)
-}
+func (a Press) String() string { return "press " + freeTextString(a.Label) }
 
-func (Press) format() int { return 7 }
+func (Press) format() int { return formatWithHide }
 
 func (a Press) check(limits) *Error {
 	switch n := utf8.RuneCountInString(a.Label); {

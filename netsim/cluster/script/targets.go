@@ -56,18 +56,17 @@ func isName(word string) bool {
 	return len(word) >= 2 && (word[0] == 's' || word[0] == 'c') && digits(word[1:])
 }
 
-// checkEndpoint returns an error if the run does not have e. nth says which occurrence of the name in the
-// line the error points to.
-func checkEndpoint(e Endpoint, nth int, run limits) *Error {
+// checkEndpoint returns an error if the run does not have e.
+func checkEndpoint(e Endpoint, run limits) *Error {
 	switch {
 	case e.Server != 0 && e.Client != 0:
-		return errorAt(e.Server.String()+" and "+e.Client.String(), 1, "an endpoint is a server or a client")
+		return errorAt(e.Server.String()+" and "+e.Client.String(), "an endpoint is a server or a client")
 	case e.Client != 0:
 		if int64(e.Client) > int64(run.clients) {
-			return errorAt(e.String(), nth, "%s", clientsExist(run))
+			return errorAt(e.String(), "%s", clientsExist(run))
 		}
 	case !slices.Contains(run.servers, e.Server):
-		return errorAt(e.String(), nth, "%s", serversExist(run))
+		return errorAt(e.String(), "%s", serversExist(run))
 	}
 	return nil
 }
@@ -181,7 +180,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 func checkTarget(t Target, run limits) *Error {
 	if t.All {
 		if t.Leader || len(t.IDs) > 0 {
-			return errorAt("all", 1, "`all` stands alone: it includes every server")
+			return errorAt("all", "`all` stands alone: it includes every server")
 		}
 		return nil
 	}
@@ -190,9 +189,9 @@ func checkTarget(t Target, run limits) *Error {
 	}
 	for i, id := range t.IDs {
 		if slices.Contains(t.IDs[:i], id) {
-			return errorAt(id.String(), 2, "it is named already")
+			return errorAtSecond(id.String(), "it is named already")
 		}
-		if err := checkEndpoint(Endpoint{Server: id}, 1, run); err != nil {
+		if err := checkEndpoint(Endpoint{Server: id}, run); err != nil {
 			return err
 		}
 	}

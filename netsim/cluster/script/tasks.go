@@ -20,7 +20,7 @@ var taskVerbs = []VerbInfo{
 		Examples: []string{"move isolate timeout", `move "C1 pays" put c1 x paid via leader`},
 		synonyms: []string{"offer"},
 		read:     (*parser).move,
-		standard: (*standardizer).move,
+		standard: (*standardizer).rewriteMove,
 	},
 	{
 		Name: "turn", Usage: "turn DURATION",
@@ -37,7 +37,7 @@ var taskVerbs = []VerbInfo{
 			o, err := p.outcome()
 			return Goal(o), err
 		},
-		standard: (*standardizer).outcome,
+		standard: (*standardizer).rewriteOutcome,
 	},
 	{
 		Name: "deadend", Usage: "deadend FACT [and FACT...] TEXT",
@@ -48,7 +48,7 @@ var taskVerbs = []VerbInfo{
 			o, err := p.outcome()
 			return DeadEnd(o), err
 		},
-		standard: (*standardizer).outcome,
+		standard: (*standardizer).rewriteOutcome,
 	},
 	{
 		Name: "solution", Usage: "solution MOVE, MOVE...",
@@ -56,14 +56,14 @@ var taskVerbs = []VerbInfo{
 		Examples: []string{"solution Cut off S1, Time out S2, C1 pays at S2"},
 		synonyms: []string{"solve"},
 		read:     (*parser).solution,
-		standard: (*standardizer).solution,
+		standard: (*standardizer).rewriteSolution,
 	},
 	{
 		Name: "flaw", Usage: "flaw TEXT TEXT",
 		Help:     "Make a task a puzzle: describe the flaw of its `without` line, and then the real rule.",
 		Examples: []string{`flaw "A server may vote twice." "A server votes once in each term."`},
 		read:     (*parser).flaw,
-		standard: (*standardizer).sentences,
+		standard: (*standardizer).rewriteSentences,
 	},
 	momentVerb,
 }
@@ -92,11 +92,11 @@ func (Turn) Verb() string { return "turn" }
 // String returns the action's line.
 func (a Turn) String() string { return "turn " + durationString(a.Length) }
 
-func (Turn) format() int { return 8 }
+func (Turn) format() int { return formatWithTasks }
 
 func (a Turn) check(limits) *Error {
 	if a.Length < shortestTurn || a.Length > longestTurn {
-		return errorAt(durationString(a.Length), 1, "a turn takes %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
+		return errorAt(durationString(a.Length), "a turn takes %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func (Goal) Verb() string { return "goal" }
 // String returns the action's line.
 func (a Goal) String() string { return "goal " + outcome(a).String() }
 
-func (Goal) format() int { return 8 }
+func (Goal) format() int { return formatWithTasks }
 
 func (a Goal) check(run limits) *Error { return outcome(a).check(run) }
 
@@ -138,7 +138,7 @@ func (DeadEnd) Verb() string { return "deadend" }
 // String returns the action's line.
 func (a DeadEnd) String() string { return "deadend " + outcome(a).String() }
 
-func (DeadEnd) format() int { return 8 }
+func (DeadEnd) format() int { return formatWithTasks }
 
 func (a DeadEnd) check(run limits) *Error { return outcome(a).check(run) }
 
@@ -187,7 +187,7 @@ func (Flaw) Verb() string { return "flaw" }
 // String returns the action's line.
 func (a Flaw) String() string { return "flaw " + strconv.Quote(a.Text) + " " + strconv.Quote(a.Rule) }
 
-func (Flaw) format() int { return 8 }
+func (Flaw) format() int { return formatWithTasks }
 
 func (a Flaw) check(limits) *Error {
 	if blank(a.Text) || blank(a.Rule) {

@@ -1,89 +1,70 @@
 package script
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
-// This file copies keys and values into the standard form of a line. They belong to the user, so the code
-// works on the typed characters: "PUT C1 Name Ann" becomes "put c1 Name Ann".
+// This file copies keys and values, which it calls texts, into the standard form of a line. They belong to the
+// user, so they keep their spelling: "PUT C1 Name Ann" becomes "put c1 Name Ann".
+//
+// A []char is a part of the typed line, with one element for each rune. The methods named write append a word
+// to the standard form.
 
-// texts copies n keys and values as the user typed them. It rewrites a following "via s1", drops a
-// comment after //, and copies any other rest.
-func (s *standardizer) texts(rest []char, n int) *Error {
-	for ; n > 0; n-- {
-		rest = trimmed(rest)
-		if len(rest) == 0 {
-			return nil
-		}
-		end := s.textEnd(rest)
-		s.oneText(rest[:end])
-		rest = rest[end:]
+// rewriteTexts writes the first n texts of typed, and then the rest of the line.
+func (s *standardizer) rewriteTexts(typed []char, n int) *Error {
+	rest := trimmed(typed)
+	for ; n > 0 && len(rest) > 0; n-- {
+		length := s.textLength(rest)
+		s.writeText(rest[:length])
+		rest = trimmed(rest[length:])
 	}
 
-	rest = trimmed(rest)
-	if pieces := s.appendPieces(nil, rest); len(pieces) > 1 && pieces[0].text == "via" {
-		return s.wordsOf(pieces)
+	if pieces := s.appendPieces(nil, rest); len(pieces) > 1 && pieces[0].is("via") {
+		return s.rewriteWords(pieces) // "Via server 1" becomes "via s1"
 	}
-	if !hasPrefix(rest, "//") {
-		s.copy(rest)
+	if isComment := hasPrefix(rest, "//"); !isComment {
+		s.writeTyped(rest) // for the parser to accept or refuse
 	}
 	return nil
 }
 
-// textEnd returns the number of characters of the key or value at the start of rest, which is not empty.
-func (s *standardizer) textEnd(rest []char) int {
-	line := s.string(rest)
-	if _, n, ok := quotation(line); ok {
-		return charsIn(rest, n)
+// textLength returns the number of characters of the first text in typed, which must not be empty.
+func (f *form) textLength(typed []char) int {
+	line := f.typedText(typed)
+	if _, size, ok := quotation(line); ok { // typographic quotes: “two words”
+		return utf8.RuneCountInString(line[:size])
 	}
-	if raw, err := strconv.QuotedPrefix(line); err == nil && raw[0] == '"' {
-		return charsIn(rest, len(raw))
+	if literal, ok := straightQuotation(line); ok { // "two words"
+		return utf8.RuneCountInString(literal)
 	}
 
-	gap := func(c char) bool { return unicode.IsSpace(c.r) }
-	if at := rest[0].at; at > 0 && s.typed[at-1] == '\t' { // a cell, which may have blanks
-		gap = func(c char) bool { return c.r == '\t' }
+	// A text without quotes ends at a blank. But a row from a spreadsheet has tabs between its cells, so a text
+	// after a tab ends only at the next tab: "put\tc1\tx\ttwo words" has one value.
+	isCell := strings.HasSuffix(f.typed[:typed[0].at], "\t")
+	for i, c := range typed {
+		if c.r == '\t' || (unicode.IsSpace(c.r) && !isCell) {
+			return i
+		}
 	}
-	if end := slices.IndexFunc(rest, gap); end >= 0 {
-		return end
-	}
-	return len(rest)
+	return len(typed)
 }
 
-// charsIn returns the number of characters in the first bytes of chars.
-func charsIn(chars []char, bytes int) int {
-	n := 0
-	for ; bytes > 0; n++ {
-		bytes -= chars[n].n
-	}
-	return n
+// straightQuotation returns the Go string in double quotes with which a line begins, including the quotes.
+func straightQuotation(line string) (literal string, ok bool) {
+	literal, err := strconv.QuotedPrefix(line)
+	return literal, err == nil && literal[0] == '"'
 }
 
-// string returns characters as they were typed.
-func (s *standardizer) string(chars []char) string {
-	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // adjacent bytes
-		return s.typed[chars[0].at:chars[n-1].end()]
+// writeText writes a text without the blanks and invisible characters at its ends. If it has some inside, as
+// many emoji do, it gets quotes.
+func (f *form) writeText(typed []char) {
+	typed = trimmed(typed)
+	if text := f.typedText(typed); strings.ContainsFunc(text, isGap) && !quoted(text) {
+		f.writeWord(strconv.Quote(text), typed[0].at)
+	} else {
+		f.writeTyped(typed)
 	}
-	var b strings.Builder
-	for _, c := range chars {
-		b.WriteString(s.typed[c.at:c.end()])
-	}
-	return b.String()
-}
-
-// oneText copies a key or value without invisible characters at its ends, and in quotes if it
-// has some inside, as emoji do.
-func (s *standardizer) oneText(chars []char) {
-	chars = trimmed(chars)
-	if len(chars) == 0 {
-		return
-	}
-	if text := s.string(chars); strings.ContainsFunc(text, isGap) && !quoted(text) {
-		s.word(strconv.Quote(text), chars[0].at)
-		return
-	}
-	s.copy(chars)
 }

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -26,21 +27,26 @@ func FirstServers(n int) []raft.ID {
 	return ids
 }
 
-// errorAt returns an error about the nth occurrence of a word in the action's line.
-func errorAt(word string, nth int, format string, args ...any) *Error {
-	return &Error{Found: quoteShort(word), Want: fmt.Sprintf(format, args...), word: word, nth: nth}
+// errorAt returns an error about a word in the action's line.
+func errorAt(word, format string, args ...any) *Error {
+	return &Error{Found: quoteShort(word), Want: fmt.Sprintf(format, args...), word: word, nth: 1}
+}
+
+// errorAtSecond returns an error about the second occurrence of a word.
+func errorAtSecond(word, want string) *Error {
+	return &Error{Found: quoteShort(word), Want: want, word: word, nth: 2}
 }
 
 func checkCount(what string, n, lo, hi int) *Error {
 	if n < lo || n > hi {
-		return errorAt(fmt.Sprint(n), 1, "a run has %d to %d %s", lo, hi, what)
+		return errorAt(fmt.Sprint(n), "a run has %d to %d %s", lo, hi, what)
 	}
 	return nil
 }
 
 func checkRatio(r netsim.Ratio) *Error {
 	if r > netsim.Always {
-		return errorAt(r.String(), 1, "no percentage here is more than 100%%")
+		return errorAt(r.String(), "no percentage here is more than 100%%")
 	}
 	return nil
 }
@@ -53,24 +59,21 @@ func checkLatency(r netsim.Range) *Error {
 		return err
 	}
 	if r.Max < minLatency {
-		return errorAt(rangeString(r), 1, "a message takes some time: at least %s", durationString(minLatency))
+		return errorAt(rangeString(r), "a message takes some time: at least %s", durationString(minLatency))
 	}
 	return nil
 }
 
 func checkRange(r netsim.Range, least time.Duration) *Error {
 	if r.Max < r.Min {
-		return errorAt(rangeString(r), 1, "the shorter duration comes first")
+		return errorAt(rangeString(r), "the shorter duration comes first")
 	}
-	if err := checkDuration(r.Min, least); err != nil {
-		return err
-	}
-	return checkDuration(r.Max, least)
+	return cmp.Or(checkDuration(r.Min, least), checkDuration(r.Max, least))
 }
 
 func checkDuration(d, least time.Duration) *Error {
 	if d < least || d > MaxDuration {
-		return errorAt(durationString(d), 1, "it must be from %s to %s", durationString(least), durationString(MaxDuration))
+		return errorAt(durationString(d), "it must be from %s to %s", durationString(least), durationString(MaxDuration))
 	}
 	return nil
 }
@@ -108,7 +111,7 @@ func (c *Config) checkSettings(known *Known) errorList {
 	errs.add("duplicate", checkRatio(c.Duplicate))
 	errs.add("reorder", checkRatio(c.Reorder))
 	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
-		errs.add("bandwidth", errorAt(b.String(), 1, "a link carries %s", validBandwidths))
+		errs.add("bandwidth", errorAt(b.String(), "a link carries %s", validBandwidths))
 	}
 	errs.add("disk", checkDuration(c.Disk, 0))
 	errs.add("for", checkDuration(c.For, 0))
@@ -119,14 +122,14 @@ func (c *Config) checkSettings(known *Known) errorList {
 		errs.add("bug", checkBug(c.Bug, known))
 	}
 	if !slices.Contains(workloads, c.Workload) {
-		errs.add("workload", errorAt(string(c.Workload), 1, "a workload is `append`, `mixed` or `none`"))
+		errs.add("workload", errorAt(string(c.Workload), "a workload is `append`, `mixed` or `none`"))
 	}
 	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
 	errs.add("faults", checkFaults(c.Faults))
 	errs.add("heartbeat", checkDuration(c.Timing.Heartbeat, minTimer))
 	errs.add("election", checkRange(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax}, minTimer))
 	if n := c.Snapshot; n != 0 && (n < MinSnapshot || n > MaxSnapshot) {
-		errs.add("snapshot", errorAt(fmt.Sprint(n), 1, "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
+		errs.add("snapshot", errorAt(fmt.Sprint(n), "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
 	}
 	errs.add("reads", checkReads(c.Reads))
 	errs.add("sessions", checkCount("sessions", c.Sessions, 0, MaxSessions))
@@ -152,16 +155,16 @@ func (l *errorList) add(header string, err *Error) {
 func checkBug(name string, known *Known) *Error {
 	switch {
 	case !isRule(name):
-		return errorAt(name, 1, "a bug has a name like perch")
+		return errorAt(name, "a bug has a name like perch")
 	case known == nil || slices.Contains(known.Bugs, name):
 		return nil
 	case len(known.Bugs) == 0:
-		return errorAt(name, 1, "this program has no seeded bugs: they are in the code of raftarium itself")
+		return errorAt(name, "this program has no seeded bugs: they are in the code of raftarium itself")
 	}
 	if m := Nearest(name, known.Bugs); m != "" {
-		return errorAt(name, 1, "no seeded bug has that name; did you mean `%s`?", m)
+		return errorAt(name, "no seeded bug has that name; did you mean `%s`?", m)
 	}
-	return errorAt(name, 1, "no seeded bug has that name; there are %s", oneOf(known.Bugs, "and"))
+	return errorAt(name, "no seeded bug has that name; there are %s", oneOf(known.Bugs, "and"))
 }
 
 // minTimer keeps servers from doing nothing but run their timers.
@@ -170,10 +173,10 @@ const minTimer = 100 * time.Microsecond
 func checkFaults(list []Fault) *Error {
 	for i, f := range list {
 		if !slices.Contains(faults, f) {
-			return errorAt(string(f), 1, "a random fault is `crash`, `partition`, `pause`, `disk` or `clock`")
+			return errorAt(string(f), "a random fault is `crash`, `partition`, `pause`, `disk` or `clock`")
 		}
 		if slices.Contains(list[:i], f) {
-			return errorAt(string(f), 2, "that fault is named already")
+			return errorAtSecond(string(f), "that fault is named already")
 		}
 	}
 	return nil

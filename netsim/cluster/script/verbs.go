@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -22,7 +23,7 @@ type VerbInfo struct {
 	read func(*parser) (action, *Error)
 	// standard rewrites the arguments in their standard form. It is nil for arguments that
 	// are names and amounts.
-	standard func(*standardizer) *Error
+	standard func(s *standardizer, arguments []piece) *Error
 }
 
 // verbs is the table of all actions, by name. The file of each subject has its part.
@@ -30,13 +31,9 @@ var verbs []VerbInfo
 
 // The parser of "when" reads the table, so an initializer would be a cycle.
 func init() {
-	verbs = byName(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, stagingVerbs, taskVerbs, conditionVerbs)
-}
-
-func byName(subjects ...[]VerbInfo) []VerbInfo {
-	all := slices.Concat(subjects...)
-	slices.SortFunc(all, func(a, b VerbInfo) int { return strings.Compare(a.Name, b.Name) })
-	return all
+	verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs,
+		readVerbs, ruleVerbs, noteVerbs, stagingVerbs, taskVerbs, conditionVerbs)
+	slices.SortFunc(verbs, func(a, b VerbInfo) int { return strings.Compare(a.Name, b.Name) })
 }
 
 // headers is the table of all header lines.
@@ -49,7 +46,7 @@ var settings = []VerbInfo{
 	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
 		Examples: []string{"clients 3"}},
 	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
-		Examples: []string{"seed 42"}, synonyms: []string{"random"}, standard: (*standardizer).number},
+		Examples: []string{"seed 42"}, synonyms: []string{"random"}, standard: (*standardizer).rewriteNumber},
 	{Name: "latency", Usage: "latency RANGE", Help: "How long messages travel.",
 		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, synonyms: []string{"delay", "jitter"}},
 	{Name: "loss", Usage: "loss PERCENT", Help: "The percentage of messages that are lost.",
@@ -71,7 +68,7 @@ var settings = []VerbInfo{
 	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
 		Examples: []string{"workload mixed"}, synonyms: []string{"load"}},
 	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
-		Examples: []string{"keys 16"}, standard: (*standardizer).number},
+		Examples: []string{"keys 16"}, standard: (*standardizer).rewriteNumber},
 	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
 		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"}},
 	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
@@ -79,13 +76,13 @@ var settings = []VerbInfo{
 	{Name: "election", Usage: "election RANGE", Help: "How long a server waits for a leader before it asks for votes.",
 		Examples: []string{"election 150ms..300ms"}},
 	{Name: "snapshot", Usage: "snapshot BYTES|none", Help: "The log size, in bytes, at which a server makes a snapshot and compacts its log.",
-		Examples: []string{"snapshot 1000", "snapshot none"}, synonyms: []string{"compact", "compaction"}, standard: (*standardizer).number},
+		Examples: []string{"snapshot 1000", "snapshot none"}, synonyms: []string{"compact", "compaction"}, standard: (*standardizer).rewriteNumber},
 	{Name: "sessions", Usage: "sessions N|registered|implicit", Help: "Clients register sessions, and servers keep the N most recently used. Implicit sessions never expire.",
 		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, synonyms: []string{"session", "register"}},
 	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
 		Examples: []string{"window 4"}, synonyms: []string{"outstanding", "pipeline"}},
 	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
-		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, standard: (*standardizer).number},
+		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, standard: (*standardizer).rewriteNumber},
 	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease"}, synonyms: []string{"readindex", "lease"}},
 }
@@ -99,9 +96,11 @@ func Headers() []VerbInfo { return cloneInfos(settings) }
 
 // HeaderMeant returns the name of the header line for a synonym, such as "for" for "duration".
 // It returns "" if there is none.
-func HeaderMeant(word string) string {
-	for _, h := range settings {
-		if slices.Contains(h.synonyms, strings.ToLower(word)) {
+func HeaderMeant(word string) string { return nameOfSynonym(strings.ToLower(word), settings) }
+
+func nameOfSynonym(word string, infos []VerbInfo) string {
+	for _, h := range infos {
+		if slices.Contains(h.synonyms, word) {
 			return h.Name
 		}
 	}
@@ -137,12 +136,7 @@ func names(infos []VerbInfo) []string {
 
 // suggestName returns the most probable name for a synonym or a misspelled word, or "".
 func suggestName(word string, infos []VerbInfo) string {
-	for _, v := range infos {
-		if slices.Contains(v.synonyms, word) {
-			return v.Name
-		}
-	}
-	return Nearest(word, names(infos))
+	return cmp.Or(nameOfSynonym(word, infos), Nearest(word, names(infos)))
 }
 
 // likeExamples returns the examples for an error: like `cut s1 s2` or `cut s1 -> s2`.
@@ -186,12 +180,5 @@ func unknownHeader(word string, line string) string {
 		", and after them lines like `at 1.5s crash s1`"
 }
 
-// shorten returns the first 40 characters of a line for an error, with single blanks.
-func shorten(line string) string {
-	const most = 40
-	line = strings.Join(strings.Fields(line), " ")
-	if r := []rune(line); len(r) > most {
-		return string(r[:most]) + "…"
-	}
-	return line
-}
+// shorten returns the beginning of a line for an error, with single blanks.
+func shorten(line string) string { return truncate(strings.Join(strings.Fields(line), " ")) }

@@ -17,23 +17,20 @@ func (s *Scenario) Warnings() []string { return append(s.logWarnings(), s.replac
 
 // Remarks returns sentences on the reading of the given logs: the servers of labels such as "Leader",
 // and ignored text. [Scenario.Warnings] includes them.
-func (s *Scenario) Remarks() []string {
-	_, remarks := s.rowRemarks()
-	return remarks
-}
+func (s *Scenario) Remarks() []string { return s.rowFacts().remarks }
 
 func (s *Scenario) logWarnings() []string {
 	g, n := s.Config.Given, s.Config.Servers
 	if g.IsZero() || !g.fits(n) {
 		return nil
 	}
-	hole, warnings := s.rowRemarks()
-	if hole != "" {
-		warnings = append(warnings, hole+" The run closes the hole.")
+	facts := s.rowFacts()
+	warnings := facts.remarks
+	if facts.hole != "" {
+		warnings = append(warnings, facts.hole+" The run closes the hole.")
 	}
-	facts := s.Source.readRows()
 	warnings = append(warnings, conflictWarnings(facts.conflict)...)
-	if o := g.decide(n); o.Impossible {
+	if o := g.decideForCurrentTerms(n); o.Impossible {
 		warnings = append(warnings, g.impossibleWarning(n, o.Reason))
 	}
 	return append(warnings, g.leaderWarnings(n, facts.leaders)...)
@@ -63,15 +60,17 @@ func conflictWarnings(conflict string) []string {
 	return []string{conflict + " The run uses only the terms."}
 }
 
-// digitsHint returns a sentence if a log may be several terms without blanks, or "". A current term that
-// is as high as the entry's shows that the digits are one term.
+// digitsHint returns a sentence if a log such as "112" may be meant as "1 1 2", or "". A current term that is as
+// high as the entry's shows that the digits are one term.
 func (g Given) digitsHint() string {
 	for i, log := range g.Logs {
-		if len(log) != 1 || g.Terms[raft.ID(i+1)] >= log[0] {
+		id := raft.ID(i + 1)
+		if len(log) != 1 || g.Terms[id] >= log[0] {
 			continue
 		}
 		if digits := strings.Split(fmt.Sprint(log[0]), ""); len(digits) > 1 && slices.IsSorted(digits) {
-			return fmt.Sprintf("S%d has one entry, of term %d. For %d entries, write `log s%[1]d %[4]s`.", i+1, log[0], len(digits), strings.Join(digits, " "))
+			line := fmt.Sprintf("log s%d %s", id, strings.Join(digits, " "))
+			return fmt.Sprintf("S%d has one entry, of term %d. For %d entries, write `%s`.", id, log[0], len(digits), line)
 		}
 	}
 	return ""
@@ -87,40 +86,21 @@ func (s *Scenario) AddedServers() string {
 	if s.Set["servers"] || len(s.Config.Given.Logs) == 0 || rows >= n {
 		return ""
 	}
-	return fmt.Sprintf("The cluster has %d servers: %s. For a cluster of %d, write the line `servers %[3]d`.", n,
-		words.Names(FirstServers(n)[rows:])+words.ByCount(n-rows, " starts with an empty log, and votes", " start with empty logs, and vote"), rows)
+	added := FirstServers(n)[rows:]
+	effect := words.ByCount(len(added), "starts with an empty log, and votes", "start with empty logs, and vote")
+	return fmt.Sprintf("The cluster has %d servers: %s %s. For a cluster of %d, write the line `servers %d`.",
+		n, words.Names(added), effect, rows, rows)
 }
 
 // leaderWarnings returns the reason why the labels of the leaders cannot be true, or nil.
 func (g Given) leaderWarnings(n int, labelled []raft.ID) []string {
-	leaders := g.withStatedTerm(labelled)
+	claim := newLeaderClaim(g, n, labelled)
 	// Logs that are impossible anyway have their own warning.
-	if len(leaders) == 0 || g.contradiction(n) != nil {
+	if len(claim.leaders) == 0 || g.contradiction(n) != nil {
 		return nil
 	}
-	if o := g.decideLeaders(n, leaders); o.Impossible {
+	if o := claim.decide(); o.Impossible {
 		return []string{o.Reason}
 	}
 	return nil
-}
-
-// leaderRemarks returns a sentence on the effect of the label "leader", or nil.
-func (g Given) leaderRemarks(leaders []raft.ID) []string {
-	for _, id := range leaders {
-		if !g.statesTerm(id) {
-			return []string{fmt.Sprintf("S%d starts as a follower. To check that it can be the leader, give its term, like `S%[1]d (leader, term 3)`.", id)}
-		}
-	}
-	if len(leaders) > 0 {
-		return []string{"In a run, a leader starts as a follower of its term."}
-	}
-	return nil
-}
-
-// downRemarks returns a sentence on servers with a label such as "(crashed)" that nevertheless run, or nil.
-func downRemarks(down []raft.ID) []string {
-	if len(down) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("The label does not stop %s: use the action `%v`.", serverList(down), crashOf(down))}
 }

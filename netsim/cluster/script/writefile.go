@@ -1,7 +1,8 @@
 package script
 
 import (
-	"bufio"
+	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 )
@@ -16,8 +17,7 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	if err := s.writable(); err != nil {
 		return 0, fmt.Errorf("scenario cannot be written: %w", err)
 	}
-	count := counter{w: w}
-	b := bufio.NewWriter(&count)
+	b := new(bytes.Buffer)
 	if format := s.Format(); format > 1 {
 		fmt.Fprintf(b, "\"%s%d\"\n", formatWords, format)
 	}
@@ -33,9 +33,25 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 		b.WriteByte('\n')
 		writeSteps(b, s.Steps)
 	}
-	err := b.Flush()
-	return count.n, err
+	return b.WriteTo(w)
 }
+
+// written returns the value of a header line in a saved file, or "" if the file has no such line.
+func (c *Config) written(name string) string {
+	return cmp.Or(c.Value(name), settingFields[name].omitted)
+}
+
+// The versions of the file format, each named after one of its additions. docs/scenarios.md lists them all.
+const (
+	firstFormat      = 1
+	formatWithFacts  = 3
+	formatWithLogs   = 4
+	formatWithCAS    = 5
+	formatWithResend = 6
+	formatWithHide   = 7
+	formatWithTasks  = 8
+	formatWithMoment = 9
+)
 
 // newestFormat is the newest file format that this version reads.
 const newestFormat = 9
@@ -50,7 +66,7 @@ func formatOf(a Action) int {
 	if a, ok := a.(versioned); ok {
 		return a.format()
 	}
-	return 1
+	return firstFormat
 }
 
 // Format returns the oldest file format that can hold the scenario. docs/scenarios.md lists the syntax that
@@ -59,10 +75,10 @@ func (s *Scenario) Format() int {
 	all := s.Branches()
 	format := min(len(all), 2)
 	if !s.Config.Given.IsZero() {
-		format = 4
+		format = formatWithLogs
 	}
 	if s.Config.Bandwidth != 0 {
-		format = 5
+		format = formatWithCAS // which also added the bandwidth
 	}
 	for _, f := range all {
 		for _, step := range f.Steps {
@@ -72,7 +88,7 @@ func (s *Scenario) Format() int {
 	return format
 }
 
-func writeSteps(b *bufio.Writer, steps []Step) {
+func writeSteps(b *bytes.Buffer, steps []Step) {
 	for _, step := range steps {
 		b.WriteString(step.String())
 		b.WriteByte('\n')
@@ -117,16 +133,4 @@ func writableSteps(steps []Step) error {
 		}
 	}
 	return nil
-}
-
-// counter counts the bytes that pass to w, for the result of WriteTo.
-type counter struct {
-	w io.Writer
-	n int64
-}
-
-func (c *counter) Write(b []byte) (int, error) {
-	n, err := c.w.Write(b)
-	c.n += int64(n)
-	return n, err
 }
