@@ -21,7 +21,7 @@ type alternative struct {
 // declaresKeyless reports whether a line is `keys none`.
 func declaresKeyless(line string) bool {
 	words, _ := split(line)
-	return len(words) == 2 && words[0].is("key keys") && words[1].is("none")
+	return len(words) == 2 && words[0].isAnyOf("key keys") && words[1].is("none")
 }
 
 // attempt is the result of one reading. history is valid if err is nil.
@@ -39,7 +39,7 @@ func (how reading) try(lines []string) attempt {
 // readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
 func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	declared := slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) })
-	oneValue := reading{opLimit: opLimit, widths: plainWidths, keyless: true, declared: declared}.try(lines)
+	oneValue := reading{opLimit: opLimit, widths: plainWidths, keyless: true, saysKeysNone: declared}.try(lines)
 	if declared {
 		return oneValue
 	}
@@ -146,23 +146,20 @@ func (h *History) writesPunctuation() bool {
 	})
 }
 
-// checkWordlikeForms examines the short forms whose value has several small letters, such as "Rxab". A
-// word such as "Abort" has the same shape, so the key must also occur in another operation.
-func (h *History) checkWordlikeForms() error {
-	for _, form := range h.wordlikeForms {
-		o := &h.Ops[form.op]
-		if ops, _ := h.opsOn(o.Key); len(ops) == 1 {
-			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
-		}
-	}
-	if len(h.wordlikeForms) > 0 {
-		first := h.wordlikeForms[0]
-		h.noteReading("a key in a short form has one letter, so %s is %s.", first.text, &h.Ops[first.op])
-	}
-	return nil
-}
-
 // noteReading adds a note on the meaning that the reader has given to the text.
 func (h *History) noteReading(format string, args ...any) {
 	h.readingNotes = append(h.readingNotes, fmt.Sprintf(format, args...))
+}
+
+// addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
+func (h *History) addLateAssignmentAlternative(all []string, how reading) {
+	if h.lateAssignment == 0 {
+		return
+	}
+	how.assignsBelow = true
+	if other, err := how.read(all); err == nil {
+		other = resolvePunctuation(other, all, how)
+		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
+		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
+	}
 }

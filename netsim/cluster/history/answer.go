@@ -54,53 +54,68 @@ func (a *Answer) Decided() bool {
 	return a.Linearizable != check.Unknown && !slices.ContainsFunc(a.Results, func(o Outcomes) bool { return !o.Complete })
 }
 
-// opsOn returns the operations on a key in the order of their starts, and their indexes in Ops.
-func (h *History) opsOn(key string) (ops []Op, index []int) {
+// opsOn returns copies of the operations on a key, in the order of their starts. Each knows its index in Ops.
+func (h *History) opsOn(key string) (ops []Op) {
 	for i := range h.Ops {
 		if h.Ops[i].Key == key {
-			index = append(index, i)
+			o := h.Ops[i]
+			o.index = i
+			ops = append(ops, o)
 		}
 	}
 	// Each instance of the generic sort would add kilobytes to the page.
-	sort.SliceStable(index, func(a, b int) bool { return h.Ops[index[a]].Start < h.Ops[index[b]].Start })
-	for _, i := range index {
-		ops = append(ops, h.Ops[i])
-	}
-	return ops, index
+	sort.SliceStable(ops, func(a, b int) bool { return ops[a].Start < ops[b].Start })
+	return ops
 }
 
 // Check answers the question, with a bounded amount of work.
 func (h *History) Check() *Answer { return h.checkWithin(fullBudget) }
 
+// checkWithin finds the verdict, and then its evidence. A budget is an amount of work. Each of these stages
+// starts with the whole limit, and divides it among its own searches.
 func (h *History) checkWithin(limit budget) *Answer {
 	a, key := h.decide(limit)
 	switch a.Linearizable {
 	case check.Yes:
-		a.mergeOrders()
-		a.spreadPoints()
-		a.listOutcomes(limit)
+		mergeOrders(a.Order, h.Ops)
+		spreadPoints(a.Order, h.Ops)
+		a.Results, a.Finals = h.listOutcomes(limit)
 	case check.No:
-		ops, _ := h.opsOn(key)
-		a.refute(key, ops, limit)
-		if !a.Minimal {
-			a.refuteOneGet(key, limit)
-		}
-	default: // the whole search was too large, but a part of the history may have a contradiction
-		refuted := a.refuteOneGet(key, limit) || a.refutePrefix(key, limit)
-		if !refuted {
-			a.Reason = h.undecidedReason(key)
-		}
+		a = h.shortestRefutation(key, limit)
+	default:
+		a = h.answerFromParts(key, limit)
 	}
 	a.addNotes(limit)
 	return a
 }
 
-func (h *History) undecidedReason(key string) string {
+// shortestRefutation returns the "no" for a key that has no order.
+func (h *History) shortestRefutation(key string, limit budget) *Answer {
+	whole := h.refute(key, h.opsOn(key), limit)
+	if !whole.Minimal {
+		if single := h.refuteOneGet(key, limit); single != nil {
+			return single
+		}
+	}
+	return whole
+}
+
+// answerFromParts is for a key whose search was too large. It returns a "no" if a part of the results has a
+// contradiction, and otherwise "unknown".
+func (h *History) answerFromParts(key string, limit budget) *Answer {
+	if no := h.refuteOneGet(key, limit); no != nil {
+		return no
+	}
+	if no := h.refutePrefix(key, limit); no != nil {
+		return no
+	}
+
 	cause := "Too many operations on "
 	if len(h.Ops) > maxOps {
 		cause = "The history is too long, or too many operations on "
 	}
-	return cause + valueName(key) + " overlap. The search reached its limit before it found an order or a contradiction."
+	reason := cause + valueName(key) + " overlap. The search reached its limit before it found an order or a contradiction."
+	return &Answer{History: h, Linearizable: check.Unknown, Reason: reason}
 }
 
 // shareOfKey returns the part of the budget for the next key. One hard key must not use it up, because a later
@@ -108,14 +123,13 @@ func (h *History) undecidedReason(key string) string {
 func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft, 4)) }
 
 // decide searches each key alone, because linearizability is local (Herlihy and Wing). Unless the answer
-// is yes, it returns the key that prevents it.
+// is yes, it returns the key that prevents it. The Order of a yes has one key after the other.
 func (h *History) decide(limit budget) (a *Answer, key string) {
 	a = &Answer{History: h, Linearizable: check.Yes}
 	for position, current := range h.Keys {
-		ops, index := h.opsOn(current)
 		share := limit.shareOfKey(len(h.Keys) - position)
 		remaining := share
-		s, complete := h.searchKey(current, ops, firstOrder, &remaining)
+		s, complete := h.searchKey(current, h.opsOn(current), firstOrder, &remaining) // subtracts its work
 		used := share - max(remaining, 0)
 		limit -= used
 
@@ -125,7 +139,7 @@ func (h *History) decide(limit budget) (a *Answer, key string) {
 		case !s.found:
 			return &Answer{History: h, Linearizable: check.No}, current
 		default:
-			a.addSteps(s, index, h.initial[current])
+			a.Order = append(a.Order, s.steps(h.initial[current])...)
 		}
 	}
 	if a.Linearizable != check.Yes {
@@ -134,96 +148,18 @@ func (h *History) decide(limit budget) (a *Answer, key string) {
 	return a, key
 }
 
-// listOutcomes computes Results and Finals.
-func (a *Answer) listOutcomes(limit budget) {
-	for _, key := range a.Keys {
-		ops, index := a.opsOn(key)
-		remaining := limit / budget(len(a.Keys))
-		s, complete := a.searchKey(key, ops, allOutcomes, &remaining)
+// listOutcomes returns the Results and Finals of a linearizable history. The keys get equal shares of the limit.
+func (h *History) listOutcomes(limit budget) (results, finals []Outcomes) {
+	for _, key := range h.Keys {
+		ops := h.opsOn(key)
+		remaining := limit / budget(len(h.Keys))
+		s, complete := h.searchKey(key, ops, allOutcomes, &remaining)
 		for i, o := range ops {
 			if o.Asked || o.writesUnknown {
-				a.Results = append(a.Results, Outcomes{index[i], key, s.results[i], complete})
+				results = append(results, Outcomes{o.index, key, s.results[i], complete})
 			}
 		}
-		a.Finals = append(a.Finals, Outcomes{Key: key, Values: s.finalValues, Complete: complete})
+		finals = append(finals, Outcomes{Key: key, Values: s.finalValues, Complete: complete})
 	}
-}
-
-// addSteps adds the order that a search has found for one key, with the earliest possible points. index
-// maps the operations of the search to Ops, and now is the initial state of the key.
-func (a *Answer) addSteps(s *search, index []int, now state) {
-	at := Time(0)
-	for _, m := range s.order {
-		o := s.ops[m.op].withValue(m.value)
-		next, reply := o.apply(now)
-		at = max(at, o.Start)
-		step := Step{Op: index[m.op], Point: at, Value: next.text(s.versioned)}
-		if !o.hasStatedResult() {
-			step.Result = o.replyText(now, reply, s.versioned)
-		}
-		a.Order = append(a.Order, step)
-		now = next
-	}
-}
-
-// mergeOrders turns the orders of the keys into one linearization.
-func (a *Answer) mergeOrders() {
-	sort.SliceStable(a.Order, func(i, k int) bool { return a.Order[i].Point < a.Order[k].Point })
-	// Steps with equal points may now be in the wrong order, such as two operations of one client on
-	// different keys. So each place gets the first remaining step that waits for no other.
-	for i := range a.Order {
-		for k := i; k < len(a.Order); k++ {
-			if !a.hasPredecessor(a.Order[i:], k-i) {
-				step := a.Order[k]
-				copy(a.Order[i+1:], a.Order[i:k])
-				a.Order[i] = step
-				break
-			}
-		}
-	}
-}
-
-// hasPredecessor reports whether another step must come before steps[n].
-func (a *Answer) hasPredecessor(steps []Step, n int) bool {
-	o := &a.Ops[steps[n].Op]
-	for i, s := range steps {
-		other := &a.Ops[s.Op]
-		earlierOnKey := i < n && other.Key == o.Key
-		if other.precedes(o) || earlierOnKey {
-			return true
-		}
-	}
-	return false
-}
-
-// spreadPoints moves the linearization points to distinct, round times, so that a picture shows their order.
-func (a *Answer) spreadPoints() {
-	historyEnd := Time(0)
-	for _, o := range a.Ops {
-		historyEnd = max(historyEnd, o.Start+unit)
-		if !o.Pending() {
-			historyEnd = max(historyEnd, o.End)
-		}
-	}
-
-	point := Time(0)
-	for i := range a.Order {
-		point = max(point, a.Ops[a.Order[i].Op].Start)
-		// Each later step needs a point before its own end. So this step takes at most an equal share
-		// of the time up to that end. With k+1 points in it, that time has k+2 parts.
-		maxDelay := Never
-		for k, later := range a.Order[i:] {
-			deadline := min(a.Ops[later.Op].End, historyEnd)
-			maxDelay = min(maxDelay, (deadline-point)/Time(k+2))
-		}
-		// Take the roundest time within that share: a whole number if there is one, else tenths, and so
-		// on.
-		for precision := unit; precision > 0; precision /= 10 {
-			if rounded := (point + maxDelay) / precision * precision; rounded > point {
-				point = rounded
-				break
-			}
-		}
-		a.Order[i].Point = point
-	}
+	return results, finals
 }

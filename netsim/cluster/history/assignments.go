@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 // An exam often gives the initial state as a bare "x = 0". This file reads such lines, and adds a note to the
 // answer whenever it has to guess. Line numbers count from 1.
 
-// assignedPairs returns each name and its value in a line such as "x = 0 and y = 1" or "x = y = 0", or nil.
 type assignment struct{ name, value word }
 
 // parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so their
@@ -23,7 +21,7 @@ func parseAssignments(line string) (list []assignment) {
 	if !closed {
 		return nil
 	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.is(initialWords) })
+	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.isAnyOf(initialWords) })
 
 	switch signs := strings.Count(line, "="); len(words) {
 	case 2 * signs:
@@ -46,39 +44,33 @@ func isChain(line string) bool {
 	return names > 1 && len(words) == names+otherWords
 }
 
-// readAssignments looks for initial values among the ignored lines. It runs after all operations are read,
-// because "x = 0" is an initial value only if x is a key. A line such as "N = 3" stays ignored.
-func (r *reader) readAssignments(all []string) {
+// readAssignments takes initial values from the ignored lines. It runs after all operations are read, because
+// "x = 0" is an initial value only if x is a key. A line such as "N = 3" stays ignored.
+//
+// Below the operations, "x = 0" may as well be the final state, so it counts only if acceptLate is set. Otherwise
+// skippedLate is the last such line, or 0.
+func (r *reader) readAssignments(all []string, acceptLate bool) (skippedLate int) {
 	var stillIgnored []int
 	for _, number := range r.ignoredLines {
-		used := r.readAssignmentLine(number, all[number-1])
-		if !used {
-			stillIgnored = append(stillIgnored, number)
+		line := all[number-1]
+		states := r.assignedStates(line)
+		isLate := number > r.Ops[0].Line
+		if len(states) > 0 && (acceptLate || !isLate) {
+			maps.Copy(r.initial, states)
+			r.noteReading("line %d is read as the initial state.", number)
+			continue
+		}
+
+		stillIgnored = append(stillIgnored, number)
+		if len(states) > 0 {
+			skippedLate = number
+			r.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
+		} else if r.assignsToKey(line) {
+			r.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
 		}
 	}
 	r.ignoredLines = stillIgnored
-}
-
-// readAssignmentLine takes the initial states from a line. In a doubtful case, it only adds a note.
-func (r *reader) readAssignmentLine(number int, line string) (used bool) {
-	states := r.assignedStates(line)
-	if len(states) == 0 {
-		if r.assignsToKey(line) {
-			r.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
-		}
-		return false
-	}
-
-	mayBeFinalState := number > r.Ops[0].Line
-	if mayBeFinalState && !r.assignsBelow {
-		r.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
-		r.lateAssignment = number
-		return false
-	}
-
-	maps.Copy(r.initial, states)
-	r.noteReading("line %d is read as the initial state.", number)
-	return true
+	return skippedLate
 }
 
 // assignedStates returns the states that a line assigns to keys of the history. It returns none if one of them
@@ -118,17 +110,4 @@ func (r *reader) assignsToKey(line string) bool {
 		_, used := r.keyNamed(words[len(words)-1].text)
 		return used
 	})
-}
-
-// addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
-func (h *History) addLateAssignmentAlternative(all []string, how reading) {
-	if h.lateAssignment == 0 {
-		return
-	}
-	how.assignsBelow = true
-	if other, err := how.read(all); err == nil {
-		other = resolvePunctuation(other, all, how)
-		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
-		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
-	}
 }

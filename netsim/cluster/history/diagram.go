@@ -3,7 +3,6 @@ package history
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -68,15 +67,17 @@ func (r *reader) readLabel(text string) (client string, err error) {
 	if i := slices.IndexFunc(r.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
 		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), r.Ops[i].Line)
 	}
-	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":")
-	operationAfterLabel := strings.Contains(client, ":") && looksLikeOperation(client)
+
+	// An operation that has lost its first bar must not pass for a name.
+	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":") // "Wx1 |"
+	operationAfterLabel := strings.Contains(client, ":") && looksLikeOperation(client)         // "C1: Wx1 |"
 	if isOperation || operationAfterLabel || hasDrawnOperation(client) {
 		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
 	}
 	return client, nil
 }
 
-// readDiagramRow reads the operations of one client.
+// readDiagramRow reads the operations of one client. Each takes two bars, or one if it has no reply.
 func (r *reader) readDiagramRow(number int, line string) error {
 	label, bars := r.widths.splitAtBars(line)
 	client, err := r.readLabel(label)
@@ -99,75 +100,6 @@ func (r *reader) readDiagramRow(number int, line string) error {
 	return nil
 }
 
-// cutDrawing returns the operation that begins at bars[0], and the bars after it. An operation without a reply
-// has only one bar, and its end is Never. A blank shows that the next bar begins another operation:
-//
-//	|--Wx1--|  |--Rx1--|     the write has a reply
-//	|--Wx1--... |--Rx1--|    it has none
-//	|--Wx1--X |--Rx1--|      it has none
-//	|--Wx1-->                it has none
-func cutDrawing(bars []bar) (d drawing, end Time, rest []bar) {
-	text, rest := bars[0].textAfter, bars[1:]
-	isLast := len(rest) == 0
-	mayBeOpen := isLast || strings.HasSuffix(text, " ")
-
-	beforeDots, afterDots, hasDots := strings.Cut(strings.ReplaceAll(text, "…", "..."), "...")
-	if mayBeOpen && hasDots {
-		return drawing{inside: beforeDots, outside: strings.TrimLeft(afterDots, ".-")}, Never, rest
-	}
-	endsInCross := mayBeOpen && noReplyEnd.MatchString(text)
-	if isLast || (endsInCross && rest[0].beginsOperation()) {
-		return drawing{inside: strings.TrimSuffix(strings.TrimSpace(text), ">")}, Never, rest
-	}
-
-	closing := rest[0]
-	return drawing{inside: text, outside: closing.textAfter}, closing.at, rest[1:]
-}
-
-// addBetweenBars reads the text of an operation with its strokes.
-func (r *reader) addBetweenBars(o Op, text string) error {
-	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
-	if !closed {
-		return errQuote
-	}
-	joined := slices.IndexFunc(words, hasInnerStrokes)
-	if joined < 0 {
-		return r.addOperation(o, words)
-	}
-
-	// In "put x 1--ok", the strokes separate two words. In "put x a--b", that gives no valid operation, so
-	// they belong to the value. An attempt that fails adds no operation.
-	if err := r.addOperation(o, splitAtStrokes(words)); err == nil {
-		return nil
-	}
-	if err := r.addOperation(o, words); err != nil {
-		return err
-	}
-	r.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteStart(words[joined].text), o.Line)
-	return nil
-}
-
-// innerStrokes is a piece of an operation's line between two words, as in "|--put x 1--ok--|". A single
-// hyphen is none, because it can be the sign of a number or a part of a value. A word processor
-// replaces two hyphens with a long dash.
-var innerStrokes = regexp.MustCompile(`[-–—−─_]{2,}|\b[–—─]`)
-
-func hasInnerStrokes(w word) bool { return !w.quoted && innerStrokes.MatchString(w.text) }
-
-// splitAtStrokes divides the words without quotes at the pieces of the line.
-func splitAtStrokes(words []word) (parts []word) {
-	for _, w := range words {
-		if !hasInnerStrokes(w) {
-			parts = append(parts, w)
-			continue
-		}
-		for part := range strings.FieldsSeq(innerStrokes.ReplaceAllString(w.text, " ")) {
-			parts = append(parts, word{text: part})
-		}
-	}
-	return parts
-}
-
 // skipRemark accepts text outside the bars only as a remark in parentheses at the end of a row.
 func (r *reader) skipRemark(number int, text string, laterBars []bar) error {
 	if text == "" {
@@ -179,6 +111,14 @@ func (r *reader) skipRemark(number int, text string, laterBars []bar) error {
 	}
 	r.noteReading("the remark %s in line %d was ignored.", quoteStart(text), number)
 	return nil
+}
+
+// looksLikeOperation reports whether a label or a remark may contain an operation. The reader must
+// not ignore such a text.
+func looksLikeOperation(text string) bool {
+	words := bareWords(text)
+	hasCall := slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1 // a remark has its own parenthesis
+	return hasCall || hasDrawnOperation(text) || slices.ContainsFunc(words, isUnmistakableShortForm)
 }
 
 // widths describes how an editor shows the characters that have no fixed width.

@@ -61,7 +61,7 @@ func (g *generator) below(n int) int {
 // needsReordering reports whether the order of the starts does not explain the results. Otherwise a "yes"
 // would be too easy.
 func needsReordering(a *Answer) bool {
-	ops, _ := a.opsOn("x")
+	ops := a.opsOn("x")
 	var s state
 	for _, o := range ops {
 		var reply string

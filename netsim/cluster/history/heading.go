@@ -6,25 +6,31 @@ import (
 	"strings"
 )
 
-// columnNames has the headings of a table's columns, in their order.
+// columnNames has the accepted names of each column of a table, with blanks between them. The index is the place
+// of the column in a table that has them all.
 var columnNames = [...]string{
-	"client process thread", "start begin call invoke invoked invocation sent from", "end finish return returned response received to",
-	"operation op type action request", "key", "old expected", "value new argument arguments", "version", "result output reply",
+	clientColumn:    "client process thread",
+	startColumn:     "start begin call invoke invoked invocation sent from",
+	endColumn:       "end finish return returned response received to",
+	operationColumn: "operation op type action request",
+	// The parts of the operation may have columns of their own.
+	"key", "old expected", "value new argument arguments", "version", "result output reply",
 }
 
 const columnOrder = "the columns must be in this order: client, start, end, operation, key, value, result"
 
-// columnOf returns the index in columnNames for a heading such as "start_ms" or "EndTime", or -1.
-func columnOf(heading string) int {
+// columnOf returns the index in columnNames for a heading such as "start_ms" or "EndTime".
+func columnOf(heading string) (column int, known bool) {
 	name, _, _ := strings.Cut(heading, "_")
 	name = strings.TrimSuffix(strings.ToLower(name), "time")
-	return slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) })
+	column = slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) })
+	return column, column >= 0
 }
 
 // headingNames returns the words that can name columns. "Start time (ms)" has only one.
 func headingNames(line string) []word {
 	words, _ := split(strings.ReplaceAll(line, "#", " ")) // here, a # begins no comment
-	return slices.DeleteFunc(words, func(w word) bool { return w.is("time id at s ms") })
+	return slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("time id at s ms") })
 }
 
 // isHeading reports whether a line without numbers is meant as the heading of a table.
@@ -36,12 +42,12 @@ func isHeading(line string) bool {
 	names := headingNames(line)
 	known := 0
 	for _, name := range names {
-		if columnOf(name.text) >= 0 {
+		if _, ok := columnOf(name.text); ok {
 			known++
 		}
 	}
 	cellCount := len(strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;|\t", r) }))
-	isDuration := func(w word) bool { return w.is("duration latency elapsed") }
+	isDuration := func(w word) bool { return w.isAnyOf("duration latency elapsed") }
 
 	mostlyKnown := known >= minKnownNames && known > len(names)/2                   // "who start end op"
 	oneWordCells := cellCount > operationColumn && len(names) <= cellCount+1        // "wer, von, bis, was"
@@ -53,15 +59,15 @@ func isHeading(line string) bool {
 func checkHeading(line string) error {
 	previous := clientColumn
 	for position, name := range headingNames(line) {
-		column := columnOf(name.text)
+		column, known := columnOf(name.text)
 		var inPlace bool
 		switch position {
-		case clientColumn: // it may also have an unknown name
-			inPlace = column <= clientColumn
+		case clientColumn:
+			inPlace = !known || column == clientColumn
 		case startColumn, endColumn:
-			inPlace = column == position
+			inPlace = known && column == position
 		default: // later columns may be missing
-			inPlace = column >= previous
+			inPlace = known && column >= previous
 		}
 		if !inPlace {
 			return fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteStart(name.text), columnOrder)

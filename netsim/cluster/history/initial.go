@@ -21,7 +21,7 @@ func (r *reader) readInitial(words []word) error {
 	if n := len(words); n > 0 && !words[n-1].quoted { // the end of a sentence
 		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
 	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.is("is and value values of state") || w == word{} })
+	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("is and value values of state") || w == word{} })
 	if r.keyless {
 		return r.readKeylessInitial(words)
 	}

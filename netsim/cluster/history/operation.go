@@ -23,7 +23,7 @@ var verbs = map[string]Kind{
 // isVerb reports whether a word is a verb, or a short form with a key.
 func isVerb(w word) bool {
 	_, ok := verbs[strings.ToLower(w.text)]
-	return ok || expandShortForm(w) != nil
+	return ok || keyedParts(w) != nil
 }
 
 func unknownVerb(text string) error {
@@ -57,7 +57,7 @@ func (r *reader) noReplyAdvice() string {
 	return "its end is -"
 }
 
-func isArrow(w word) bool { return w.is(arrow + " returns returned") }
+func isArrow(w word) bool { return w.isAnyOf(arrow + " returns returned") }
 
 // shortFormError is the error for an operation of one word, which another reading may understand.
 type shortFormError struct {
@@ -80,16 +80,26 @@ func (r *reader) readOperation(o Op, words []word) error {
 	if len(words) == 0 {
 		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
 	}
-	words = r.expandSentence(o.Line, words)
+	words = r.expandShortForm(o.Line, words)
 	kind, ok := verbs[strings.ToLower(words[0].text)]
 	if !ok {
 		return unknownVerb(words[0].text)
 	}
+	args, rest, err := r.cutArguments(kind, r.handlePunctuation(o.Line, words[1:]))
+	if err != nil {
+		return err
+	}
+
+	// A versioned Put has no verb of its own. Only the version after its arguments shows its kind.
 	o.Kind = kind
 	o.Version = noVersion
+	if kind == Put && !r.keyless {
+		if o.Version, rest = parseVersion(rest); o.Version != noVersion {
+			o.Kind = VersionedPut
+		}
+	}
 
-	rest, err := r.readArguments(&o, r.handlePunctuation(o.Line, words[1:]))
-	if err != nil {
+	if err := r.readArguments(&o, args[0], args[1:]); err != nil {
 		return err
 	}
 	if len(rest) > 0 && isArrow(rest[0]) {
@@ -121,45 +131,35 @@ func (r *reader) handlePunctuation(line int, words []word) []word {
 	return words
 }
 
-// readArguments reads the key, the values and the version of an operation, and returns the other words.
-func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
-	argCount := [...]int{Get: 0, Put: 1, Append: 1, CAS: 2}[o.Kind]
+// cutArguments splits the words after a verb. args has the key, which may be noKey, and then the values.
+func (r *reader) cutArguments(kind Kind, words []word) (args, rest []word, err error) {
+	if r.keyless {
+		words = append([]word{{text: noKey}}, words...)
+	}
+	count := [...]int{Get: 1, Put: 2, Append: 2, CAS: 3}[kind]
+	if len(words) < count || slices.ContainsFunc(words[:count], isArrow) {
+		return nil, nil, fmt.Errorf("an argument is missing: write it like %s", r.example(kind))
+	}
+	return words[:count], words[count:], nil
+}
 
-	if !r.keyless {
-		argCount++
-	}
-	if len(words) < argCount || slices.ContainsFunc(words[:argCount], isArrow) {
-		return nil, fmt.Errorf("an argument is missing: write it like %s", r.example(o.Kind))
-	}
-
-	args, rest := words[:argCount], words[argCount:]
-	if o.Kind == Put && !r.keyless {
-		o.Version, rest = parseVersion(rest)
-		if o.Version != noVersion {
-			o.Kind = VersionedPut
-		}
+// readArguments sets the key and the values of an operation whose kind is set.
+func (r *reader) readArguments(o *Op, key word, values []word) error {
+	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
+	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
+		return fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
 	}
 
-	for i, w := range args {
-		isValueOfPut := o.Kind == Put && i == argCount-1
-		if w.is("?") && !isValueOfPut {
-			return nil, fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
-		}
-	}
-	if !r.keyless {
-		o.Key = args[0].text
-	}
-	if o.Kind == CAS {
-		o.Old = args[argCount-2].value()
-	}
+	o.Key = key.text
 	switch {
-	case o.Kind == Get:
-	case args[argCount-1].is("?"):
+	case hasUnknownValue:
 		o.writesUnknown = true
-	default:
-		o.Value = args[argCount-1].value()
+	case o.Kind == CAS:
+		o.Old, o.Value = values[0].value(), values[1].value()
+	case o.Kind != Get:
+		o.Value = values[0].value()
 	}
-	return rest, nil
+	return nil
 }
 
 // readResult reads the words after the arguments of an operation.
@@ -192,7 +192,7 @@ func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) 
 		return rest, nil
 	}
 	isValue := result.quoted || result.value() == "" || strings.ContainsFunc(result.text, alphanumeric)
-	if !isValue || result.is(errorWords) {
+	if !isValue || result.isAnyOf(errorWords) {
 		return nil, r.impossibleResult(o, result)
 	}
 
@@ -213,20 +213,20 @@ func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) 
 func (r *reader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
 	result.quoted = false // only a value differs from the same word in quotes
 	switch {
-	case !o.isConditional() && result.is("ok done ack"):
+	case !o.isConditional() && result.isAnyOf("ok done ack"):
 	case o.isConditional() && result.is("?"):
 		o.Asked = true
-	case o.Kind == CAS && result.is("ok true success succeeded yes"):
+	case o.Kind == CAS && result.isAnyOf("ok true success succeeded yes"):
 		o.Result = swapped
-	case o.Kind == CAS && result.is("fail false failure failed no"):
+	case o.Kind == CAS && result.isAnyOf("fail false failure failed no"):
 		o.Result = notSwapped
-	case o.Kind == VersionedPut && result.is("ok errversion errnokey errmaybe"):
+	case o.Kind == VersionedPut && result.isAnyOf("ok errversion errnokey errmaybe"):
 		for _, spelling := range [...]string{written, errVersion, errNoKey, errMaybe} {
 			if strings.EqualFold(spelling, result.text) {
 				o.Result = spelling
 			}
 		}
-	case o.Kind == Put && result.is("errversion errnokey errmaybe"):
+	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
 		return nil, fmt.Errorf("%s needs the version of the Put: write it like %s", result.text, r.example(VersionedPut))
 	default:
 		return nil, r.impossibleResult(o, result)

@@ -4,47 +4,40 @@ package history
 // history: a single Get, or the first results. That suffices for a "no", because further results only
 // exclude more orders.
 
-// refuteOneGet looks for a Get that contradicts the writes alone, such as a stale read. If it finds
-// one, that Get becomes the proof. It needs no search, so many overlapping operations do no harm.
-func (a *Answer) refuteOneGet(key string, limit budget) bool {
-	e := a.newExplainer(key)
+// refuteOneGet returns a "no" if a Get contradicts the writes alone, such as a stale read, or else nil. Finding
+// that Get needs no search, so many overlapping operations do no harm.
+func (h *History) refuteOneGet(key string, limit budget) *Answer {
+	e := h.newExplainer(key)
 	if e == nil {
-		return false
+		return nil
 	}
-	ops, index := a.opsOn(key)
+	ops := h.opsOn(key)
 	for i := range ops {
-		if !ops[i].hasStatedResult() || !e.refutesAlone(index[i]) {
-			continue
+		if ops[i].hasStatedResult() && e.refutesAlone(ops[i].index) {
+			hideResults(ops[:i])
+			hideResults(ops[i+1:])
+			return h.refute(key, upToLastResult(ops), limit)
 		}
-		for k := range ops {
-			if k != i && ops[k].hasStatedResult() {
-				ops[k].Asked = true
-			}
-		}
-		a.refute(key, upToLastResult(ops), limit)
-		return true
 	}
-	return false
+	return nil
 }
 
 // shortestPrefix is the number of operations with which refutePrefix begins.
 const shortestPrefix = 32
 
-// refutePrefix searches ever longer prefixes of the results for a contradiction. If it finds one, it
-// explains it.
-func (a *Answer) refutePrefix(key string, limit budget) bool {
-	ops, _ := a.opsOn(key)
+// refutePrefix searches ever longer prefixes of the results for a contradiction. It returns a "no", or nil.
+func (h *History) refutePrefix(key string, limit budget) *Answer {
+	ops := h.opsOn(key)
 	remaining := limit
 	for n := shortestPrefix; n < len(ops); n *= 2 {
 		prefix := withFirstResults(ops, n)
-		s, complete := a.searchKey(key, prefix, firstOrder, &remaining)
+		s, complete := h.searchKey(key, prefix, firstOrder, &remaining)
 		if !complete {
-			return false
+			return nil
 		}
 		if !s.found {
-			a.refute(key, prefix, limit)
-			return true
+			return h.refute(key, prefix, limit)
 		}
 	}
-	return false
+	return nil
 }

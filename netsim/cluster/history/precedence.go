@@ -26,23 +26,19 @@ func (e *explainer) sentence(p precedence) string {
 	return fmt.Sprintf(p.format, names...)
 }
 
-// whyBefore returns the reason why write a takes effect before operation b, if it finds one. It does not use the
-// result of the disputed Get, because the argument would be circular.
-func (e *explainer) whyBefore(a, b, disputed int) precedence {
+// whyBefore returns the reason why write a takes effect before operation b, if it finds one.
+func (e *explainer) whyBefore(a, b int, witnesses []witness) precedence {
 	e.remaining--
 	if e.Ops[a].precedes(&e.Ops[b]) {
 		return precedence{"%s returned before %s began.", [3]int{a, b}}
 	}
-	for _, get := range e.gets {
+	for _, w := range witnesses {
 		if e.remaining < 0 {
 			break
 		}
-		if get == disputed {
-			continue
-		}
 		const comparisonCost = 4
-		e.remaining -= budget(comparisonCost + len(e.chains[get]))
-		if why := e.shownBy(get, a, b); why.exists() {
+		e.remaining -= budget(comparisonCost + len(w.chain))
+		if why := e.shownBy(w, a, b); why.exists() {
 			return why
 		}
 	}
@@ -50,8 +46,8 @@ func (e *explainer) whyBefore(a, b, disputed int) precedence {
 }
 
 // shownBy returns the reason why the result of a Get puts write a before operation b, if it does.
-func (e *explainer) shownBy(get, a, b int) precedence {
-	seen := e.chains[get]
+func (e *explainer) shownBy(w witness, a, b int) precedence {
+	get, seen := w.get, w.chain
 	placeOfA, placeOfB := slices.Index(seen, a), slices.Index(seen, b)
 	sawA, sawB := placeOfA >= 0, placeOfB >= 0
 	named := [3]int{get, a, b}
@@ -77,16 +73,16 @@ type observedOrder struct {
 // observedOrders returns the orders of writes that pairs of successive Gets prove. A write that the first
 // Get saw has taken effect before the later Get. If that Get's chain lacks it, the Put at the start of
 // this chain has overwritten it.
-func (e *explainer) observedOrders() (orders []observedOrder) {
-	for _, first := range e.gets {
-		for _, later := range e.gets {
-			seen, seenLater := e.chains[first], e.chains[later]
-			if seen == nil || seenLater == nil || !e.Ops[first].precedes(&e.Ops[later]) {
+func (e *explainer) observedOrders(witnesses []witness) (orders []observedOrder) {
+	for _, first := range witnesses {
+		for _, later := range witnesses {
+			seen, seenLater := first.chain, later.chain
+			if seen == nil || seenLater == nil || !e.Ops[first.get].precedes(&e.Ops[later.get]) {
 				continue
 			}
 			bothPuts := seen[0] != initialWrite && seenLater[0] != initialWrite
 			if bothPuts && seen[0] != seenLater[0] {
-				orders = append(orders, observedOrder{first, later, seen[0], seenLater[0]})
+				orders = append(orders, observedOrder{first.get, later.get, seen[0], seenLater[0]})
 			}
 		}
 	}
@@ -94,12 +90,12 @@ func (e *explainer) observedOrders() (orders []observedOrder) {
 }
 
 // explainOppositeOrders returns the argument that Gets see two Puts in both orders, or "".
-func (e *explainer) explainOppositeOrders() string {
+func (e *explainer) explainOppositeOrders(witnesses []witness) string {
 	because := func(o observedOrder) string {
 		return fmt.Sprintf("%s returned before %s began, so %s must take effect before %s.",
 			e.name(o.firstGet), e.name(o.laterGet), e.name(o.firstWrite), e.name(o.laterWrite))
 	}
-	orders := e.observedOrders()
+	orders := e.observedOrders(witnesses)
 	for i, a := range orders {
 		e.remaining -= budget(len(orders) - i)
 		if e.remaining < 0 {

@@ -22,13 +22,13 @@ func (r *reader) readProse(number int, line string) error {
 		return notAnOperation(line)
 	}
 
-	p := prose{words: bareWords(line), hasDigits: hasDigits}
+	words := bareWords(line)
 	hasValue := hasDigits || strings.Contains(line, "zero")
-	for i := range p.words {
-		if hasValue && p.saysInitiallyAt(i) {
+	for i := range words {
+		if hasValue && saysInitiallyAt(words, i) {
 			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
 		}
-		if p.hasOperationAt(i) {
+		if hasOperationAt(words, i, hasDigits) {
 			return notAnOperation(line)
 		}
 	}
@@ -36,65 +36,31 @@ func (r *reader) readProse(number int, line string) error {
 	return nil
 }
 
-// prose is a line that is no valid row.
-type prose struct {
-	words     []word
-	hasDigits bool
-}
-
 // saysInitiallyAt reports whether a phrase such as "initially" or "starts at" begins at word i.
-func (p prose) saysInitiallyAt(i int) bool {
-	startsAt := p.words[i].is("start starts begin begins") && wordAt(p.words, i+1).is("at as with out")
-	return startsAt || p.words[i].is(initialWords+" initialized initialised")
+func saysInitiallyAt(words []word, i int) bool {
+	startsAt := words[i].isAnyOf("start starts begin begins") && wordAt(words, i+1).isAnyOf("at as with out")
+	return startsAt || words[i].isAnyOf(initialWords+" initialized initialised")
 }
 
-// rowShape limits a line that may be a damaged row. A longer one is a sentence, which may well explain "Wx1".
-type rowShape struct{ maxWordsBeforeVerb, maxWords int }
+// hasOperationAt reports whether words[i] seems to begin the operation of a damaged row. Sentences have verbs too,
+// so the line must be as short as a row, and without a number even shorter:
+//
+//	c1 from 0 to 4 put x 1                  yes
+//	Alice put x a                           yes
+//	Can the last read return this value?    no
+func hasOperationAt(words []word, i int, lineHasDigits bool) bool {
+	const (
+		maxBeforeVerb, maxWords         = 5, 11
+		maxBeforeBareVerb, maxBareWords = 1, 5
+	)
+	_, inVerbs := verbs[strings.ToLower(words[i].text)]
+	isLongVerb := inVerbs && len(words[i].text) > 1 // unlike the article "a"
 
-var (
-	fullRow = rowShape{maxWordsBeforeVerb: 5, maxWords: 11} // "c1 from 0 to 4 put x 1"
-	bareRow = rowShape{maxWordsBeforeVerb: 1, maxWords: 5}  // "Alice put x a"
-)
-
-// hasOperationAt reports whether word i seems to begin the operation of a damaged row. A verb is an ordinary
-// word too, so in a line without a number, it counts only in the narrower shape.
-func (p prose) hasOperationAt(i int) bool {
-	fits := func(s rowShape) bool { return i <= s.maxWordsBeforeVerb && len(p.words) <= s.maxWords }
-	w := p.words[i]
-	_, inVerbs := verbs[strings.ToLower(w.text)]
-	isLongVerb := inVerbs && len(w.text) > 1 // unlike the article "a"
-
-	if isUnmistakableShortForm(w) || (isLongVerb && p.hasDigits) {
-		return fits(fullRow)
+	if isUnmistakableShortForm(words[i]) || (isLongVerb && lineHasDigits) {
+		return i <= maxBeforeVerb && len(words) <= maxWords
 	}
-	return isLongVerb && fits(bareRow)
+	return isLongVerb && i <= maxBeforeBareVerb && len(words) <= maxBareWords
 }
-
-// beginsWithClient reports whether a line begins with the name of a client, or with a similar one. Such a
-// line is a row, even if its operations are unreadable.
-func (h *History) beginsWithClient(line string) bool {
-	words := bareWords(line)
-	if len(words) == 0 {
-		return false
-	}
-	name := words[0].text
-	if number := wordAt(words, 1).text; isDigits(number) { // "Client 4"
-		name += number
-	}
-	isLabel := strings.HasPrefix(strings.TrimSpace(line), name+":")
-	isNumbered := len(nameStem(name)) < len(name)
-
-	usualNames := []string{"c", "client"}
-	return slices.ContainsFunc(append(usualNames, h.Clients...), func(client string) bool {
-		sameName := name == client && len(name) > 1                                   // a single letter may be the article "A"
-		samePattern := nameStem(client) == nameStem(name) && (isNumbered || isLabel)  // "P4" beside P1
-		bothLetters := isLabel && len(name) == 1 && len(client) == 1 && client != "c" // "B:" beside A
-		return sameName || samePattern || bothLetters
-	})
-}
-
-// nameStem returns "client" for "Client 4".
-func nameStem(name string) string { return strings.ToLower(strings.TrimRight(name, "0123456789 ")) }
 
 // bareWords returns the words of a text without its strokes, arrows and brackets.
 func bareWords(text string) []word {
@@ -106,12 +72,4 @@ func bareWords(text string) []word {
 func hasDrawnOperation(text string) bool {
 	hasStrokes := slices.ContainsFunc(strings.Fields("-- <- -> (- {- __ == ─ —— ← →"), func(s string) bool { return strings.Contains(text, s) })
 	return hasStrokes && slices.ContainsFunc(bareWords(text), isVerb)
-}
-
-// looksLikeOperation reports whether a label or a remark may contain an operation. The reader must
-// not ignore such a text.
-func looksLikeOperation(text string) bool {
-	words := bareWords(text)
-	hasCall := slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1 // a remark has its own parenthesis
-	return hasCall || hasDrawnOperation(text) || slices.ContainsFunc(words, isUnmistakableShortForm)
 }

@@ -16,6 +16,7 @@ const bothForms = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx
 type reader struct {
 	*History
 	reading
+	wordlikeForms []wordlikeForm
 }
 
 func (how reading) newReader() *reader {
@@ -50,7 +51,7 @@ func (how reading) readOperations(all []string) (*History, error) {
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
-	r.readAssignments(all)
+	r.lateAssignment = r.readAssignments(all, how.assignsBelow)
 	return r.History, r.checkWordlikeForms()
 }
 
@@ -81,7 +82,7 @@ func (r *reader) readLine(number int, line string) error {
 		return err
 	}
 
-	saysInitial := wordAt(words, 0).is(initialWords)
+	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
 	switch {
 	case saysInitial && isChain(line): // "Initially x = y = 0" waits for readAssignments, which knows the keys
 		r.ignoredLines = append(r.ignoredLines, number)

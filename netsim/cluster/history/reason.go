@@ -28,13 +28,19 @@ const (
 // only Put and Append, and needs values that identify their writes.
 type explainer struct {
 	*History
-	writes []int         // all on the key
-	gets   []int         // those whose results an argument may use
-	chains map[int]chain // of each Get whose value has exactly one chain
-
+	writes        []int            // all on the key
 	puts, appends map[string][]int // the writes, by their values
 	appendLengths []int            // the distinct lengths of the appended values
-	remaining     budget
+
+	// remaining is the only field that changes. All comparisons subtract their work from it, and once it is
+	// negative, the explainer gives up.
+	remaining budget
+}
+
+// witness is a Get whose result an argument may use.
+type witness struct {
+	get   int
+	chain chain // nil unless its value is known to have exactly one
 }
 
 // explainerBudget allows a few comparisons of 5,000 Gets with 5,000 writes each.
@@ -44,7 +50,6 @@ const explainerBudget budget = 100_000_000
 func (h *History) newExplainer(key string) *explainer {
 	e := &explainer{
 		History:   h,
-		chains:    map[int]chain{},
 		puts:      map[string][]int{},
 		appends:   map[string][]int{},
 		remaining: explainerBudget,
@@ -81,8 +86,7 @@ func (e *explainer) refutesAlone(get int) bool {
 	if len(chains) == 0 {
 		return true
 	}
-	e.chains[get] = chains[0]
-	text, _ := e.explainChain(get)
+	text, _ := e.explainChain(get, chains[0], nil)
 	return text != ""
 }
 
@@ -95,11 +99,13 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 	if e == nil {
 		return "", otherAnomaly
 	}
-	e.gets = results
-	for _, get := range results {
+
+	witnesses := make([]witness, len(results))
+	for i, get := range results {
+		witnesses[i].get = get
 		chains, complete := chainSearch{explainer: e}.run(get)
 		if complete && len(chains) == 1 {
-			e.chains[get] = chains[0]
+			witnesses[i].chain = chains[0]
 		}
 		if complete && len(chains) == 0 {
 			if text, kind := e.explainImpossibleValue(get); text != "" {
@@ -107,12 +113,16 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 			}
 		}
 	}
-	for _, get := range results {
-		if text, kind := e.explainChain(get); text != "" {
+
+	for i, disputed := range witnesses {
+		// An argument against a result must not rest on that result.
+		others := append([]witness{}, witnesses[:i]...)
+		others = append(others, witnesses[i+1:]...)
+		if text, kind := e.explainChain(disputed.get, disputed.chain, others); text != "" {
 			return text, kind
 		}
 	}
-	return e.explainOppositeOrders(), otherAnomaly
+	return e.explainOppositeOrders(witnesses), otherAnomaly
 }
 
 // versionUsedTwice returns a version with which two of the operations have succeeded.
@@ -148,20 +158,20 @@ func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
 }
 
 // explainChain returns the contradiction between the chain of a Get and the order of other operations, or "".
-func (e *explainer) explainChain(get int) (string, anomaly) {
-	c := e.chains[get]
+// That order follows from their times, and from the results of the witnesses.
+func (e *explainer) explainChain(get int, c chain, witnesses []witness) (string, anomaly) {
 	if c == nil || e.remaining < 0 {
 		return "", otherAnomaly
 	}
-	if text, kind := e.explainMisplacedWrite(get, c); text != "" {
+	if text, kind := e.explainMisplacedWrite(get, c, witnesses); text != "" {
 		return text, kind
 	}
-	return e.explainMissingWrite(get, c)
+	return e.explainMissingWrite(get, c, witnesses)
 }
 
 // explainMisplacedWrite argues that the writes of a chain cannot take effect in its order and before its Get,
 // or returns "".
-func (e *explainer) explainMisplacedWrite(get int, c chain) (string, anomaly) {
+func (e *explainer) explainMisplacedWrite(get int, c chain, witnesses []witness) (string, anomaly) {
 	for k, w := range c {
 		if w == initialWrite {
 			continue
@@ -170,7 +180,7 @@ func (e *explainer) explainMisplacedWrite(get int, c chain) (string, anomaly) {
 			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.name(get), e.name(w)), otherAnomaly
 		}
 		for _, later := range c[k+1:] {
-			if why := e.whyBefore(later, w, get); why.exists() {
+			if why := e.whyBefore(later, w, witnesses); why.exists() {
 				return fmt.Sprintf("%s But %s has these writes in the opposite order.", e.sentence(why), e.name(get)), wrongOrder
 			}
 		}
@@ -180,15 +190,15 @@ func (e *explainer) explainMisplacedWrite(get int, c chain) (string, anomaly) {
 
 // explainMissingWrite argues that a further write takes effect between the start of a chain and its Get, or
 // returns "". If Wx1 Wx2 Rx1 run one after the other, the chain is Wx1, and the missing write is Wx2.
-func (e *explainer) explainMissingWrite(get int, c chain) (string, anomaly) {
+func (e *explainer) explainMissingWrite(get int, c chain, witnesses []witness) (string, anomaly) {
 	for _, w := range e.writes {
-		beforeGet := e.whyBefore(w, get, get)
+		beforeGet := e.whyBefore(w, get, witnesses)
 		if !beforeGet.exists() {
 			continue
 		}
 		var afterPut precedence
 		if c[0] != initialWrite {
-			afterPut = e.whyBefore(c[0], w, get)
+			afterPut = e.whyBefore(c[0], w, witnesses)
 			if !afterPut.exists() {
 				continue
 			}

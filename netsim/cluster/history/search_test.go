@@ -205,7 +205,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
-		if part := (&Answer{History: a.History}); part.refuteOneGet("x", fullBudget) {
+		if part := a.refuteOneGet("x", fullBudget); part != nil {
 			if wrong := p.checkProof(part.Proof); wrong != "" {
 				fail("the single result %v is no proof: %s", part.Proof, wrong)
 			}
@@ -225,7 +225,10 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		if p.valid(order) == nil {
 			fail("the order is not valid")
 		}
-		_, index := a.opsOn("x")
+		var index []int
+		for _, o := range a.opsOn("x") {
+			index = append(index, o.index)
+		}
 		if text, _ := a.explain("x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].hasStatedResult() })); text != "" {
 			fail("an argument refutes a linearizable history: %s", text)
 		}

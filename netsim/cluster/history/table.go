@@ -31,7 +31,7 @@ func cells(line string) (words []word, closed bool) {
 	words = joinClientName(words)
 
 	// A spreadsheet quotes the operation or the whole row. Other quotes belong to a key or a value.
-	quotesOperation := wordAt(words, operationColumn).quoted && !words[clientColumn].is(initialWords)
+	quotesOperation := wordAt(words, operationColumn).quoted && !words[clientColumn].isAnyOf(initialWords)
 	quotesAll := len(words) > 0 && !slices.ContainsFunc(words, func(w word) bool { return !w.quoted })
 	switch {
 	case quotesOperation:
@@ -75,7 +75,7 @@ func wordAt(words []word, i int) word {
 
 // joinClientName makes one word of "Client 1" or "Process A", if this gives a row with times and an operation.
 func joinClientName(words []word) []word {
-	if len(words) < 2 || !words[0].is(clientWords) {
+	if len(words) < 2 || !words[0].isAnyOf(clientWords) {
 		return words
 	}
 	joined := append([]word{{text: words[0].text + " " + words[1].text}}, words[2:]...)
@@ -90,7 +90,7 @@ func joinClientName(words []word) []word {
 func isTableRow(words []word) bool {
 	start, end := wordAt(words, startColumn), wordAt(words, endColumn)
 	verb := wordAt(words, operationColumn)
-	if verb.is("point points pts mark marks") { // "Question 3 (5 points)"
+	if verb.isAnyOf("point points pts mark marks") { // "Question 3 (5 points)"
 		return false
 	}
 	if isTime(start) && isEnd(end) {

@@ -33,11 +33,15 @@ func oneOf(s, words string) bool {
 	return strings.Contains(words, s) && slices.Contains(strings.Fields(words), s)
 }
 
-func (w word) is(words string) bool { return !w.quoted && oneOf(w.text, words) }
+// is reports whether w is a keyword, in any case and without quotes.
+func (w word) is(keyword string) bool { return !w.quoted && strings.ToLower(w.text) == keyword }
+
+// isAnyOf is like is, for several keywords with blanks between them.
+func (w word) isAnyOf(keywords string) bool { return !w.quoted && oneOf(w.text, keywords) }
 
 // value returns the word as a value: "" for a word such as nil.
 func (w word) value() string {
-	if w.is(emptyWords) {
+	if w.isAnyOf(emptyWords) {
 		return ""
 	}
 	return w.text
@@ -150,7 +154,7 @@ func parseTime(w word) (Time, bool) {
 // parseVersion reads "3", "v3" or "version 3" at the start of words, and returns the other words.
 func parseVersion(words []word) (version int, rest []word) {
 	rest = words
-	if len(rest) > 1 && rest[0].is("version ver v") {
+	if len(rest) > 1 && rest[0].isAnyOf("version ver v") {
 		rest = rest[1:]
 	}
 	if len(rest) > 0 {

@@ -1,0 +1,135 @@
+package history
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// This file reads one operation of a diagram, such as "|--Wx1--|".
+//
+// An operation without a reply ends in "...". People also mark it with a cross, as in
+// "|--Wx1--X", or with a remark such as "(timed out)". These marks matter
+// because such an operation may take effect at any later time, or never.
+
+const noReplyPhrases = `(?:the |client |request |it )*` +
+	`(?:time[sd]?[ -]?out|no (?:reply|response|answer|ack)|(?:reply |response )?lost|crash(?:ed|es)?|pending|unanswered|never return(?:ed|s)|did not return)`
+
+var (
+	// noReplyRemark is like "(timed out)". The whole remark must match: "(retry after a timeout)" has a reply.
+	noReplyRemark = regexp.MustCompile(`(?i)\(\s*` + noReplyPhrases + `[.!]?\s*\)`)
+	// noReplyEnd is a cross or a question mark in the place of the second bar, as in "|--Wx1--X".
+	noReplyEnd = regexp.MustCompile(`(?:--|[–—─])([Xx✗×?])\s*$`)
+)
+
+// drawing is the text of one operation in a diagram.
+type drawing struct {
+	inside  string // between its bars
+	outside string // between this operation and the next
+}
+
+// cutDrawing returns the operation that begins at bars[0], and the bars after it. An operation without a reply
+// has only one bar, and its end is Never. A blank shows that the next bar begins another operation:
+//
+//	|--Wx1--|  |--Rx1--|     the write has a reply
+//	|--Wx1--... |--Rx1--|    it has none
+//	|--Wx1--X |--Rx1--|      it has none
+//	|--Wx1-->                it has none
+func cutDrawing(bars []bar) (d drawing, end Time, rest []bar) {
+	text, rest := bars[0].textAfter, bars[1:]
+	isLast := len(rest) == 0
+	mayBeOpen := isLast || strings.HasSuffix(text, " ")
+
+	beforeDots, afterDots, hasDots := strings.Cut(strings.ReplaceAll(text, "…", "..."), "...")
+	if mayBeOpen && hasDots {
+		return drawing{inside: beforeDots, outside: strings.TrimLeft(afterDots, ".-")}, Never, rest
+	}
+	endsInCross := mayBeOpen && noReplyEnd.MatchString(text)
+	if isLast || (endsInCross && rest[0].beginsOperation()) {
+		return drawing{inside: strings.TrimSuffix(strings.TrimSpace(text), ">")}, Never, rest
+	}
+
+	closing := rest[0]
+	return drawing{inside: text, outside: closing.textAfter}, closing.at, rest[1:]
+}
+
+// withoutNoReplyMark removes a mark that says that the operation has no reply. mark is "" if there is none.
+func (d drawing) withoutNoReplyMark() (rest drawing, mark string) {
+	if at := noReplyEnd.FindStringSubmatchIndex(d.inside); at != nil {
+		mark = d.inside[at[2]:at[3]]
+		d.inside = d.inside[:at[2]]
+	}
+	for _, text := range []*string{&d.inside, &d.outside} {
+		if remark := noReplyRemark.FindString(*text); remark != "" {
+			mark = remark
+			*text = strings.Replace(*text, remark, " ", 1)
+		}
+	}
+	return d, mark
+}
+
+// addDrawnOperation reads an operation of a diagram, and returns the unread text after it. A mark such as
+// "(timed out)" removes the end of the operation, unless the operation shows a result.
+func (r *reader) addDrawnOperation(o Op, d drawing) (outside string, err error) {
+	unmarked, mark := d.withoutNoReplyMark()
+	if mark == "" {
+		return d.outside, r.addBetweenBars(o, d.inside)
+	}
+	pending := o
+	pending.End = Never
+	err = r.addBetweenBars(pending, unmarked.inside)
+	if err == nil {
+		r.noteReading("%s in line %d is read as no reply, so %s takes effect at any time after its start, or never.",
+			quoteStart(mark), o.Line, r.Ops[len(r.Ops)-1].invocation())
+		return unmarked.outside, nil
+	}
+	if r.addBetweenBars(o, d.inside) == nil {
+		return d.outside, nil
+	}
+	return "", err
+}
+
+// addBetweenBars reads the text of an operation with its strokes.
+func (r *reader) addBetweenBars(o Op, text string) error {
+	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
+	if !closed {
+		return errQuote
+	}
+	joined := slices.IndexFunc(words, hasInnerStrokes)
+	if joined < 0 {
+		return r.addOperation(o, words)
+	}
+
+	// In "put x 1--ok", the strokes separate two words. In "put x a--b", that gives no valid operation, so
+	// they belong to the value. An attempt that fails adds no operation.
+	if err := r.addOperation(o, splitAtStrokes(words)); err == nil {
+		return nil
+	}
+	if err := r.addOperation(o, words); err != nil {
+		return err
+	}
+	r.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteStart(words[joined].text), o.Line)
+	return nil
+}
+
+// innerStrokes is a piece of an operation's line between two words, as in "|--put x 1--ok--|". A single
+// hyphen is none, because it can be the sign of a number or a part of a value. A word processor
+// replaces two hyphens with a long dash.
+var innerStrokes = regexp.MustCompile(`[-–—−─_]{2,}|\b[–—─]`)
+
+func hasInnerStrokes(w word) bool { return !w.quoted && innerStrokes.MatchString(w.text) }
+
+// splitAtStrokes divides the words without quotes at the pieces of the line.
+func splitAtStrokes(words []word) (parts []word) {
+	for _, w := range words {
+		if !hasInnerStrokes(w) {
+			parts = append(parts, w)
+			continue
+		}
+		for part := range strings.FieldsSeq(innerStrokes.ReplaceAllString(w.text, " ")) {
+			parts = append(parts, word{text: part})
+		}
+	}
+	return parts
+}
