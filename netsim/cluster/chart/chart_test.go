@@ -254,7 +254,8 @@ at 4s get c1 bad`
 		finish()
 		// A real search that gives up takes too long for this test.
 		h.Shown.Linearizable = check.Unknown
-		h.next, h.Shown, h.suspects = h.Shown, nil, []string{key}
+		h.search = &keySearch{judge: h.replay.Judge(), current: h.Shown, remaining: []string{key}}
+		h.Shown = nil
 		if finish(); h.Shown.Linearizable != want {
 			t.Errorf("before the key %q: %s, want %s", key, h.Shown.Linearizable, want)
 		}
