@@ -34,8 +34,17 @@ func (r *random) shuffledServers(n int) []raft.ID {
 	return ids
 }
 
-// latency is that of each message. The waits of a history are multiples of it.
+// latency is that of each message.
 const latency = 8 * time.Millisecond
+
+// The waits of a history. A change of them can alter the questions.
+const (
+	roundTrip    = 2 * latency
+	electionWait = roundTrip + latency/2  // the votes have arrived, but no message of the new leader
+	repairWait   = 6 * roundTrip          // the leader goes back in the logs of its followers, and sends its entries
+	putWait      = repairWait + roundTrip // the same, with the client's request and reply
+	maxReplyWait = 50 * roundTrip         // in addition, for a client that gets no reply
+)
 
 // config returns the settings of all runs: a perfect network, and one client without a workload.
 func config(servers int) script.Config {
@@ -83,73 +92,101 @@ func (h *history) do(format string, args ...any) {
 	h.err = cmp.Or(h.err, err)
 }
 
+// group is a leader with the followers that it still reaches.
+type group struct {
+	leader    raft.ID
+	followers []raft.ID // in random order
+}
+
+// keep returns the group with only its first n followers.
+func (g group) keep(n int) group { return group{g.leader, g.followers[:n]} }
+
+func (g group) followerNames() string {
+	return cmp.Or(words.Names(slices.Sorted(slices.Values(g.followers))), "no follower")
+}
+
 // connect leaves the servers of a group connected to each other, and to no other server.
-func (h *history) connect(group []raft.ID) {
-	if len(group) == h.session.Config().Servers {
+func (h *history) connect(g group) {
+	ids := append([]raft.ID{g.leader}, g.followers...)
+	if len(ids) == h.session.Config().Servers {
 		h.do("heal")
 	} else {
-		h.do("partition %s", strings.Trim(fmt.Sprint(group), "[]"))
+		h.do("partition %s", strings.Trim(fmt.Sprint(ids), "[]"))
 	}
 }
 
 // playTerm elects a leader, which reaches fewer and fewer servers and then crashes. So its entries
-// reach different servers, and the logs diverge as in Figure 7 of the paper.
+// reach different servers, and the logs diverge as in Figure 7 of the paper. For example, S3 sends its first
+// entry to S1 and S5, and its second one only to S5.
 func (h *history) playTerm(servers int) {
-	// group has the leader first, and then the followers that it still reaches.
-	group := h.shuffledServers(servers)
+	g := h.elect(servers)
+	term := h.session.Glance(g.leader).Term
+	text := "" // the events after the election
+
+	// After the first term, a leader reaches at most a bare majority. It may first repair the logs of these
+	// followers, and then lose them too.
+	if term > 1 {
+		g = g.keep(h.below(raft.Quorum(servers)))
+		h.connect(g)
+		if len(g.followers) > 0 && h.below(2) == 0 {
+			text += h.repairLogs(g)
+			g = g.keep(0)
+		}
+	}
+
+	// The leader appends one or two entries, and may lose followers after each.
+	for range 1 + h.below(2) {
+		text += h.appendEntry(g, term)
+		g = g.keep(h.below(len(g.followers) + 1))
+	}
+
+	h.story = append(h.story, fmt.Sprintf("S%d wins term %d.%s", g.leader, term, text))
+	h.do("note S%d has won term %d.%s Then it crashes and restarts.", g.leader, term, text)
+	h.connect(g.keep(0))
+	h.do("crash %v", g.leader)
+	h.do("restart %v", g.leader)
+}
+
+// elect heals the network, and elects a random one of the servers that can win.
+func (h *history) elect(servers int) group {
+	ids := h.shuffledServers(servers)
 	canWin := func(id raft.ID) bool {
 		wins, _ := h.session.Holds(script.Fact{Kind: script.FactElectable, Server: id})
 		return wins
 	}
-	k := max(slices.IndexFunc(group, canWin), 0)
-	group[0], group[k] = group[k], group[0]
-	leader := group[0]
-	h.do("heal")
-	h.do("timeout %v", leader)
-	h.session.Advance(5 * latency / 2) // the votes have arrived, but no message of the new leader
-	if h.session.Glance(leader).Role != raft.Leader {
-		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", leader))
+	if k := slices.IndexFunc(ids, canWin); k > 0 {
+		ids[0], ids[k] = ids[k], ids[0]
 	}
+	g := group{leader: ids[0], followers: ids[1:]}
 
-	term := h.session.Glance(leader).Term
-	text := "" // the events after the election
-	// After the first term, a leader reaches at most a bare majority. It may first repair the logs of these
-	// followers, and then lose them too.
-	if term > 1 {
-		group = group[:1+h.below(raft.Quorum(servers))]
-		h.connect(group)
-		if len(group) > 1 && h.below(2) == 0 {
-			before := logsOf(h.session)
-			h.session.Advance(12 * latency)
-			if !slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
-				text += " Its older entries reach " + reached(group) + "."
-			}
-			group = group[:1]
-		}
+	h.connect(g)
+	h.do("timeout %v", g.leader)
+	h.session.Advance(electionWait)
+	if h.session.Glance(g.leader).Role != raft.Leader {
+		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", g.leader))
 	}
-
-	// The leader appends one or two entries.
-	for range 1 + h.below(2) {
-		h.connect(group)
-		h.do("put c1 x %d via %v", term, leader)
-		h.session.Advance(14 * latency)
-		for i := 0; i < 100 && h.session.Busy(1); i++ {
-			h.session.Advance(latency)
-		}
-		text += fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(leader).Stored, reached(group))
-		group = group[:1+h.below(len(group))]
-	}
-
-	h.story = append(h.story, fmt.Sprintf("S%d wins term %d.%s", leader, term, text))
-	h.do("note S%d has won term %d.%s Then it crashes and restarts.", leader, term, text)
-	h.connect(group[:1])
-	h.do("crash %v", leader)
-	h.do("restart %v", leader)
+	return g
 }
 
-// reached names the followers in a leader's group.
-func reached(group []raft.ID) string {
-	return cmp.Or(words.Names(slices.Sorted(slices.Values(group[1:]))), "no follower")
+// repairLogs lets a leader send its older entries. It returns a sentence, or "" if no log changes.
+func (h *history) repairLogs(g group) string {
+	before := logsOf(h.session)
+	h.session.Advance(repairWait)
+	if slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
+		return ""
+	}
+	return " Its older entries reach " + g.followerNames() + "."
+}
+
+// appendEntry lets a leader append an entry and send it to its group. It returns a sentence.
+func (h *history) appendEntry(g group, term raft.Term) string {
+	h.connect(g)
+	h.do("put c1 x %d via %v", term, g.leader)
+	h.session.Advance(putWait)
+	for waited := time.Duration(0); waited < maxReplyWait && h.session.Busy(1); waited += latency {
+		h.session.Advance(latency)
+	}
+	return fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(g.leader).Stored, g.followerNames())
 }
 
 // logsOf returns the terms on all disks.
