@@ -10,6 +10,10 @@ import (
 	"raftarium/raft"
 )
 
+// This file narrates the requests of clients and their results. Each function fills in a Note, in which Says
+// selects the sentence and Because its reason. In a run with a seeded bug, the user must find the missing
+// rule, so no note may reveal it.
+
 // Request narrates a client's request or retry.
 func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Try: snd.Req.Try, Op: snd.Req.Op})
@@ -24,38 +28,60 @@ func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv
 	}
 
 	note := Note{Kind: NoteClient, Server: from, Client: c, Seq: r.Seq}
-	registered := r.Status == kv.OK && call.Op.Kind == kv.Register
+	isRefusal := r.Status != kv.OK
+	reasonUnknown := isRefusal && n.run.Recorded
 	switch {
-	case r.Status == mark.Uninterpreted, r.Status != kv.OK && n.run.Recorded:
+	case r.Status == mark.Uninterpreted || reasonUnknown: // the sentence only quotes the reply
 		note.Says = saysReply
 		note.reply = r
-	case registered && (n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug):
+		n.add(note)
+	case isRefusal:
+		if awaited := call.Server == from && !call.Resting; awaited { // otherwise the client has moved on
+			n.noteRefusedRequest(&note, r)
+		}
+	case call.Op.Kind == kv.Register: // Done narrates all other results
+		n.noteRegistration(&note, r.Index)
+	}
+}
+
+// noteRegistration completes and adds the note of a new session. Its ID is the index of an entry only if
+// the service registers through the log.
+func (n *Narrator) noteRegistration(note *Note, session raft.Index) {
+	if n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug {
 		note.Says = saysSessionGiven
-		note.session.id = r.Index
-	case registered:
+		note.session.id = session
+	} else {
 		note.Says = saysSessionRegistered
-		note.Index = r.Index
-	case r.Status == kv.OK || call.Server != from || call.Resting:
-		return // it is a result, which Done narrates, or a stale refusal
-	case r.Status == kv.Busy:
-		note.Says = SaysRequestRefused
-		note.Because = becauseBusy
+		note.Index = session
+	}
+	n.add(*note)
+}
+
+// noteRefusedRequest completes and adds the note of a refusal after which the client retries.
+func (n *Narrator) noteRefusedRequest(note *Note, r *kv.Reply) {
+	switch {
 	case r.Status == kv.NotLeader && r.Leader != raft.None:
 		note.Says = SaysRedirect
 		note.Peer = r.Leader
-		if n.w.Server(from).Status.Transferee == r.Leader {
+		if handsOver := n.w.Server(note.Server).Status.Transferee == r.Leader; handsOver {
 			note.Because = BecauseLeading
 		}
-	case r.Status == kv.NotLeader:
+		n.add(*note)
+	case r.Status == kv.NotLeader, r.Status == kv.Busy, r.Status == kv.Lost:
 		note.Says = SaysRequestRefused
-		note.Because = becauseNotLeader
-	case r.Status == kv.Lost:
-		note.Says = SaysRequestRefused
-		note.Because = becauseLostTrack
-	default:
-		return
+		note.Because = reasonOfRefusal(r)
+		n.add(*note)
 	}
-	n.add(note)
+}
+
+func reasonOfRefusal(r *kv.Reply) Reason {
+	switch r.Status {
+	case kv.NotLeader:
+		return becauseNotLeader
+	case kv.Busy:
+		return becauseBusy
+	}
+	return becauseLostTrack
 }
 
 // waitsFor returns the outstanding operation with a sequence number, or nil. A machine that
@@ -73,105 +99,6 @@ func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 		return &kv.Outstanding{Op: st.Op, Seq: st.Seq, Try: st.Try, Server: st.Server, Resting: st.Resting}
 	}
 	return nil
-}
-
-// sessionDetails has the facts of a note about a session that only the wording needs.
-type sessionDetails struct {
-	id    raft.Index
-	owner kv.ClientID // of a session that ends
-	// client and seq name the request in the note's entry.
-	client kv.ClientID
-	seq    uint64
-}
-
-// Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client
-// has given up some operation.
-func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
-	if p.Ended != 0 {
-		n.noteSessionEnd(s, p)
-	}
-	if p.Expired {
-		note := Note{Kind: NoteClient, Says: saysSessionMissing, Server: s.ID, Index: p.Index, Named: clientSet(p.Client)}
-		note.session = sessionDetails{client: p.Client, seq: p.Seq}
-		n.add(note)
-	}
-	if p.Duplicate {
-		n.noteSkipped(s, p, gaveUp)
-	}
-}
-
-// noteSessionEnd narrates that an entry ends or evicts a session.
-func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
-	note := Note{Kind: NoteClient, Says: saysSessionEvicted, Server: s.ID, Index: p.Index, Named: clientSet(p.Client, p.EndedOf)}
-	note.session = sessionDetails{id: p.Ended, owner: p.EndedOf, client: p.Client}
-	serversMayDiffer := n.isRuleOff(rulename.ExpireThroughLog) || n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug
-	switch {
-	case p.Kind == kv.Expire:
-		note.Says = saysSessionEnded
-		note.Named = clientSet(p.EndedOf)
-	case !serversMayDiffer:
-		note.Because = becauseLeastRecentlyUsed
-	}
-	n.add(note)
-}
-
-// noteSkipped narrates that the session table skips an entry.
-func (n *Narrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
-	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Client: p.Client, Seq: p.Seq}
-	note.otherIndex = p.Index
-
-	// The table skips every request that is not newer than the last one of its client. That proves an earlier
-	// execution only if the client goes on to its next request after such an execution, and never without one.
-	first := n.w.FirstEntry(p.Client, p.Seq)
-	mayHaveMovedOn := gaveUp || n.isRuleOff(rulename.OneSequenceNumber) || n.isRuleOff(rulename.AnswerAfterCommit) || n.isRuleOff(rulename.CheckAppliedEntry)
-	if first == p.Index || mayHaveMovedOn { // the operation may have had no effect
-		note.Because = becauseNotNewer
-	} else {
-		note.Index = first
-		note.result = n.firstResult(p.Client, p.Seq, p.Kind, first)
-	}
-	n.add(note)
-}
-
-// opResult is the result of an executed operation, as far as a sentence needs it.
-type opResult uint8
-
-const (
-	resultApplied     opResult = iota // it is no compare-and-swap
-	resultSwapped                     // a compare-and-swap has succeeded
-	resultNotSwapped                  // it has failed
-	resultUnknownSwap                 // the run no longer remembers its result
-)
-
-func resultOfSwap(swapped bool) opResult {
-	if swapped {
-		return resultSwapped
-	}
-	return resultNotSwapped
-}
-
-// firstResult returns the result of the first execution of an operation. entry is 0 if it is unknown.
-func (n *Narrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
-	if kind != kv.CompareAndSwap {
-		return resultApplied
-	}
-	if swapped, known := n.w.Swapped(c, seq, entry); known {
-		return resultOfSwap(swapped)
-	}
-	return resultUnknownSwap
-}
-
-// FromSession narrates a repeated request that gets its reply from the session table.
-func (n *Narrator) FromSession(s Server, r *kv.Reply) {
-	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
-	note.role = s.Status.Role
-	if request, ok := n.received(s).(*kv.Request); ok {
-		note.result = n.firstResult(r.Client, r.Seq, request.Op.Kind, r.Index)
-		if request.Try > 1 {
-			note.Because = BecauseRetry
-		}
-	}
-	n.add(note)
 }
 
 // LostReply narrates the loss of a result that a client waits for.
@@ -192,7 +119,7 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 		note.Index = r.Index
 		note.Line = outcome
 		note.value = r.Value
-		note.amount = int(r.Tries)
+		note.tries = int(r.Tries)
 	}
 	if op.Kind == kv.CompareAndSwap {
 		note.result = resultOfSwap(r.Swapped)
@@ -205,32 +132,14 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
 	note := Note{Kind: NoteClient, Says: SaysGivenUp, Server: via, Client: c, Seq: seq, Op: op}
 	switch {
-	case refusal == nil && n.w.Event().Kind == netsim.Delivery: // it would retry in a new session
+	case refusal != nil:
+		note.Because = reasonOfRefusal(refusal)
+	case n.w.Event().Kind == netsim.Delivery: // it would retry in a new session
 		note.Because = becauseRefused
-	case refusal == nil:
-		note.Because = becauseNoReply
-	case refusal.Status == kv.NotLeader:
-		note.Because = becauseNotLeader
-	case refusal.Status == kv.Busy:
-		note.Because = becauseBusy
 	default:
-		note.Because = becauseLostTrack
+		note.Because = becauseNoReply
 	}
 	n.add(note)
-}
-
-// Expiry narrates a failed proposal to end a session. Performed narrates a successful
-// one.
-func (n *Narrator) Expiry(s Server, a *raft.Answer) {
-	switch a.Outcome {
-	case raft.Accepted:
-	case raft.Lost:
-		n.add(Note{Says: saysExpiryLost, Server: s.ID})
-	default:
-		note := Note{Says: saysExpiryRefused, Server: s.ID}
-		note.outcome = a.Outcome
-		n.add(note)
-	}
 }
 
 // AsksForRead narrates that a leader confirms its leadership for a read. joins means that

@@ -6,59 +6,65 @@ import (
 	"raftarium/raft"
 )
 
-// noteCommit narrates a leader's commit. role and commit are those before the step. Only the last
-// entry commits by the rule of Figure 2; the earlier ones follow from log matching (§5.4.2).
-func (n *Narrator) noteCommit(s Server, role raft.Role, commit raft.Index) {
+// noteCommit narrates a leader's commit, and gives the reason for its last entry. If the commit index moves
+// from 4 to 7, only entry 7 commits by the rule of Figure 2. Entries 5 and 6 follow from log matching (§5.4.2).
+func (n *Narrator) noteCommit(s Server, before *previousState) {
 	st := s.Status
-	if st.Role != raft.Leader || role != raft.Leader || st.Commit <= commit {
+	staysLeader := before.role == raft.Leader && st.Role == raft.Leader
+	if !staysLeader || st.Commit <= before.commit {
 		return
 	}
+
 	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
-	note.otherIndex = commit + 1
-	n.explainCommit(s, &note)
+	note.firstIndex = before.commit + 1
+	switch {
+	case n.run.Volatile:
+		// These machines need not use their disks, so the disks show no reason.
+	case st.ConfigIndex > before.applied && n.w.ConfigOnApply(s.ID):
+		// This node uses a configuration only after applying it, so an older one has decided.
+		note.Because = becausePreviousConfig
+	case len(before.joint.Outgoing) > 0:
+		// The commit may have ended joint consensus, but it needed both majorities.
+		n.explainCommit(&note, s, &before.joint)
+	default:
+		n.explainCommit(&note, s, &st.Config)
+	}
 	n.add(note)
-	n.book.PrecedeEffects(n.w.Events(), s.ID)
+	n.book.PrecedeEffects(n.w.Events(), s.ID) // the applies of this step have their notes already
 }
 
-// explainCommit adds the reason for a commit to its note. If the commit rule does not explain it, the
-// note only lists the disks that have the entry.
-func (n *Narrator) explainCommit(s Server, note *Note) {
-	w := n.w
-	st := s.Status
-	if n.run.Volatile {
-		return // these machines need not use their disks
-	}
-	if st.ConfigIndex > n.previous.applied && w.ConfigOnApply(s.ID) {
-		note.Because = becausePreviousConfig
-		return
-	}
-
-	config := &st.Config
-	if len(n.previous.joint.Outgoing) > 0 { // the commit may have ended joint consensus
-		config = &n.previous.joint
-	}
-	if m := findMajority(w, s, config); m.voters != nil && !n.run.SeededBug {
+// explainCommit adds the majority of config to the note of a commit. If there is none, the note only lists
+// the disks that have the entry.
+func (n *Narrator) explainCommit(note *Note, s Server, config *raft.Config) {
+	if m, found := findMajority(n.w, s, config); found && !n.run.SeededBug {
 		m.explain(note)
 		return
 	}
 
-	if term := w.TermAt(s.ID, st.Commit); term != 0 {
-		note.Because = becauseOnDisks
-		note.otherTerm = term
-		note.listServers(slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }))
+	term := n.w.TermAt(s.ID, note.Index)
+	if term == 0 {
+		return // the leader has no such entry
 	}
+	lacksEntry := func(id raft.ID) bool { return !n.w.Stores(id, note.Index, term) }
+	note.Because = becauseOnDisks
+	note.otherTerm = term
+	note.listServers(slices.DeleteFunc(n.w.Servers(), lacksEntry))
 }
 
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after
-// the commit. It returns "" if the state of the server does not show the reason.
+// the commit. It returns "" if the state of the server does not show the reason. With a seeded bug, the caller must
+// not show the clause.
+//
+// Unlike noteCommit, it lacks the state before the step. So it gives up if the
+// newest configuration is uncommitted, or if the node adopts configurations only when it applies them.
 func CommitReason(w World, s Server) string {
 	st := s.Status
 	configMayLag := st.ConfigIndex > 0 && w.ConfigOnApply(s.ID)
 	if st.Role != raft.Leader || st.ConfigIndex > st.Commit || configMayLag {
 		return "" // another configuration may have decided
 	}
-	m := findMajority(w, s, &s.Status.Config)
-	if m.voters == nil {
+	m, found := findMajority(w, s, &st.Config)
+	if !found {
 		return ""
 	}
 	note := Note{Server: s.ID}
@@ -67,25 +73,22 @@ func CommitReason(w World, s Server) string {
 }
 
 // majority has the servers whose acknowledgements commit an entry. outgoing has those of the old
-// voters during joint consensus. The zero value means that the commit rule does not hold.
+// voters during joint consensus, and is nil otherwise.
 type majority struct{ voters, outgoing []raft.ID }
 
 // findMajority applies the commit rule to the entry at a leader's commit index. With a seeded bug,
 // callers must not give the reason, because the one commit without it would reveal the solution.
-func findMajority(w World, s Server, c *raft.Config) majority {
+func findMajority(w World, s Server, c *raft.Config) (m majority, found bool) {
 	if w.TermAt(s.ID, s.Status.Commit) != s.Status.Term {
-		return majority{}
+		return majority{}, false
 	}
 	voters := c.Voters
-	if len(voters) == 0 {
+	if len(voters) == 0 { // the node reports no configuration
 		voters = w.Servers()
 	}
-	m := majority{acknowledgers(w, s, voters), acknowledgers(w, s, c.Outgoing)}
+	m = majority{voters: acknowledgers(w, s, voters), outgoing: acknowledgers(w, s, c.Outgoing)}
 	lacksOldMajority := len(c.Outgoing) > 0 && m.outgoing == nil
-	if m.voters == nil || lacksOldMajority {
-		return majority{}
-	}
-	return m
+	return m, m.voters != nil && !lacksOldMajority
 }
 
 // explain makes the majority the reason in the note of a commit.

@@ -139,20 +139,16 @@ func OpText(o kv.Op) string {
 }
 
 func describeAppendReply(m *raft.AppendEntriesReply) string {
-	if m.Success {
+	lacksHint := !m.RefusesTerm() && m.ConflictIndex == 0 && m.ConflictTerm == 0
+	switch {
+	case m.Success:
 		return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
-	}
-	if m.Round == mark.Recorded {
+	case m.Round == mark.Recorded, lacksHint: // the reply gives no reason
 		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
-	}
-	if m.RefusesTerm() && m.Round != 0 { // the round is the cause of a stale read
+	case m.RefusesTerm() && m.Round != 0: // the round is the cause of a stale read
 		return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
-	}
-	if m.RefusesTerm() {
+	case m.RefusesTerm():
 		return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
-	}
-	if m.ConflictIndex == 0 && m.ConflictTerm == 0 { // without a hint, the reply gives no reason
-		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
 	}
 	from := ""
 	if m.ConflictIndex != 0 {

@@ -5,25 +5,40 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// noteRole narrates a change of a server's role or term. role, term and votes are those before the step.
-func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []raft.ID) {
+// This file narrates changes of a server's role. s.Status is the state after a step, and "before" is the state
+// before it. The machine may be faulty, so a note gives only a reason that the event itself shows.
+
+// noteRole narrates a change of a server's role or term.
+func (n *Narrator) noteRole(s Server, before *previousState) {
 	st := s.Status
 	switch {
 	case n.run.Recorded:
-		n.noteRecordedRole(s, role, term)
-	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
-		// A leader or a candidate has adopted a higher term, and has not stepped down as §5.1 requires.
+		n.noteRecordedRole(s, before)
+	case st.Role == before.role:
+		if st.Term != before.term && st.Role != raft.Follower {
+			n.noteNewTerm(s, before)
+		}
+	case st.Role == raft.Candidate:
+		n.noteCandidacy(s, before)
+	case st.Role == raft.Leader:
+		n.noteWin(s, before.votes)
+	case st.Role == raft.Follower:
+		n.noteStepDown(s, before)
+	}
+}
+
+// noteNewTerm narrates that a leader or a candidate has kept its role in another term. A candidate does so
+// when it times out again. But one that gets an AppendEntries of a higher term must step down (§5.1).
+func (n *Narrator) noteNewTerm(s Server, before *previousState) {
+	st := s.Status
+	mustStepDown := st.Term > before.term && !startsElection(n.received(s))
+	if mustStepDown {
 		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
-	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
-		n.noteCandidacy(s, role, term)
-	case st.Role == raft.Leader && role != raft.Leader:
-		n.noteWin(s, votes)
-	case st.Role == raft.Follower && role != raft.Follower:
-		n.noteStepDown(s, role, term)
+	} else if st.Role == raft.Candidate {
+		n.noteCandidacy(s, before)
 	}
 }
 
@@ -37,40 +52,39 @@ func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 	reply, isVote := n.received(s).(*raft.RequestVoteReply)
 	countsVoteOfOtherTerm := isVote && reply.Granted && reply.Term != note.Term
 	if countsVoteOfOtherTerm && !n.run.SeededBug { // with a seeded bug, this would reveal the solution
-		note.third = raft.ID(n.w.Event().Peer)
+		note.staleVoter = raft.ID(n.w.Event().Peer)
 		note.otherTerm = reply.Term
 	}
 	n.add(note)
 }
 
-// noteStepDown narrates that a leader or a candidate becomes a follower. role and term are those
-// before the step. It gives a reason only if the event shows it, because the machine may be anyone's.
-func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
+// noteStepDown narrates that a leader or a candidate becomes a follower. The first reason that fits counts.
+func (n *Narrator) noteStepDown(s Server, before *previousState) {
 	st := s.Status
 	ev := n.w.Event()
 	message := n.received(s)
 	sender := raft.ID(ev.Peer)
 	key := raft.TimerKey(ev.Key)
 
-	sameTerm := st.Term == term
-	leaderTimer := role == raft.Leader && sameTerm && ev.Kind == netsim.Timer && ev.Node == s.node()
+	resigns := before.role == raft.Leader && st.Term == before.term
+	leaderTimer := resigns && ev.Kind == netsim.Timer && ev.Node == s.node()
 	checksQuorum := leaderTimer && (key == raft.TimerQuorum || key == raft.TimerHeartbeat) // etcd counts heartbeats
 	removed := len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit
 
-	note := Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term}
+	note := Note{Kind: NoteStepDown, Says: stepDown(before.role), Server: s.ID, Term: st.Term}
 	switch {
-	case st.Term > term && message != nil:
+	case st.Term > before.term && message != nil:
 		note.Because = BecauseHigherTerm
-		note.otherTerm = term
-	case role == raft.Leader && sameTerm && removed:
+		note.otherTerm = before.term
+	case resigns && removed:
 		note.Because = becauseRemoved
 	case checksQuorum && n.w.DiskFull(s.ID):
 		note.Because = becauseDiskFull
-	case checksQuorum && key == raft.TimerHeartbeat:
-		note.Because = BecauseNoQuorum
 	case checksQuorum:
 		note.Because = BecauseNoQuorum
-		note.waited = n.w.Waited(s.ID)
+		if key == raft.TimerQuorum {
+			note.waited = n.w.Waited(s.ID)
+		}
 	case message != nil && st.Leader == sender:
 		note.Because = BecauseLeaderFound
 		note.Peer = sender
@@ -110,113 +124,18 @@ func leadersTerm(message any, own raft.Term) raft.Term {
 	return own
 }
 
-// startsElection reports whether a server can start an election on a message, or on a timer if
-// the message is nil.
-func startsElection(message any) bool {
-	switch m := message.(type) {
-	case nil, *raft.TimeoutNow:
-		return true
-	case *raft.PreVoteReply:
-		return m.Granted
-	}
-	return false
-}
-
-// noteCandidacy narrates the start of an election, with its cause. role and term are those before
-// the step.
-func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
-	note := Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: s.Status.Term}
-	switch n.received(s).(type) {
-	case nil:
-		n.explainTimeout(&note, role, term)
-	case *raft.TimeoutNow:
-		note.Because = becauseTransfer
-		note.Peer = raft.ID(n.w.Event().Peer)
-	default:
-		note.Because = becausePreVoteWon
-	}
-	n.add(note)
-}
-
-// explainTimeout adds the reason for the election timeout of a note's server, which had a role and a
-// term. A faulty machine can time out as the leader, or without a silence of the leader.
-func (n *Narrator) explainTimeout(note *Note, role raft.Role, term raft.Term) {
-	heard := n.leaderContact[note.Server]
-	forced := n.forcedTimeout[note.Server]
-	heardSinceTimerWasSet := heard.event > n.w.Event().Cause // the cause of a timeout is the event that set the timer
-	note.waited = n.w.Waited(note.Server)
-	switch {
-	case forced.event != 0 && forced.at == n.w.Now():
-		note.Because = becauseForcedTimeout
-	case role == raft.Candidate:
-		note.Because = BecauseElectionFailed
-		note.otherTerm = term
-	case role == raft.Leader, heardSinceTimerWasSet && n.run.SeededBug:
-		note.Because = becauseTimeout
-	case heardSinceTimerWasSet:
-		note.Because = becauseTimeoutDespiteLeader
-	default:
-		// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
-		note.Because = BecauseNoLeader
-		note.waited = n.w.Now().Sub(heard.at)
-	}
-}
-
-// notePreVote narrates the start of a pre-vote. again means that the previous one failed.
-func (n *Narrator) notePreVote(s Server, again bool) {
-	st := s.Status
-	ev := n.w.Event()
-	electionTimeout := ev.Kind == netsim.Timer && ev.Node == s.node() && raft.TimerKey(ev.Key) == raft.TimerElection
-	if len(st.PreVotes) == 0 || !electionTimeout {
-		return
-	}
-
-	note := Note{Says: SaysPreVote, Server: s.ID, Term: st.Term}
-	if again {
-		note.Because = BecausePreVoteFailed
-		note.waited = n.w.Waited(s.ID)
-	} else {
-		note.Kind = NoteElection
-		n.explainTimeout(&note, st.Role, st.Term)
-	}
-	n.add(note)
-}
-
 // votersFor returns the voters that voted for s, before this event or in it. A candidate that is no
 // voter in its own configuration votes for itself too, but this vote does not count.
 func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
-	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
-		if m, ok := ev.Payload.(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {
-			ids = append(ids, raft.ID(ev.Peer))
-		}
+	if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {
+		ids = append(ids, raft.ID(n.w.Event().Peer))
 	}
 	if config := &s.Status.Config; len(config.Voters) > 0 {
 		ids = slices.DeleteFunc(ids, func(id raft.ID) bool { return !config.IsVoter(id) })
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)
-}
-
-// noteSticky narrates that a server ignores a vote request because of leader stickiness. The note
-// describes the request.
-func (n *Narrator) noteSticky(s Server, note Note) {
-	st := s.Status
-	if !st.Sticky {
-		return
-	}
-	note.Says = SaysVoteIgnored
-	note.Server = s.ID
-	note.Term = st.Term
-	switch {
-	case st.Role == raft.Leader:
-		note.Because = BecauseLeading
-	case st.Leader != raft.None: // it knows none after a restart or a forced timeout
-		note.Because = becauseLeaderHeard
-		note.third = st.Leader
-		note.Named.Add(script.Endpoint{Server: st.Leader})
-	}
-	n.add(note)
 }
 
 // Transfer narrates the outcome of a leadership transfer.
@@ -241,20 +160,20 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 }
 
 // noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
-func (n *Narrator) noteRecordedRole(s Server, role raft.Role, term raft.Term) {
+func (n *Narrator) noteRecordedRole(s Server, before *previousState) {
 	st := s.Status
 	ev := n.w.Event()
 	electionTimeout := ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection
 	switch {
 	case len(st.PreVotes) > 0 && electionTimeout:
 		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
-	case st.Role == role && (st.Term == term || role == raft.Follower):
+	case st.Role == before.role && (st.Term == before.term || st.Role == raft.Follower):
 		// Nothing has changed, or only the term of a follower.
 	case st.Role == raft.Candidate:
 		n.add(Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Leader:
 		n.add(Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term})
 	default:
-		n.add(Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term})
+		n.add(Note{Kind: NoteStepDown, Says: stepDown(before.role), Server: s.ID, Term: st.Term})
 	}
 }

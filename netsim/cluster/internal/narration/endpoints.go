@@ -12,14 +12,6 @@ type Endpoints struct {
 	clients [(script.MaxClients + 31) / 32]uint32 // bit 0 of the first element stands for C1
 }
 
-// serverSet returns the set of the servers in some lists.
-func serverSet(lists ...[]raft.ID) (s Endpoints) {
-	for _, ids := range lists {
-		s.addServers(ids)
-	}
-	return s
-}
-
 func (s *Endpoints) addServers(ids []raft.ID) {
 	for _, id := range ids {
 		s.Add(script.Endpoint{Server: id})

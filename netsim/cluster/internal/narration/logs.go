@@ -13,7 +13,7 @@ func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 		return
 	}
 	note := Note{Kind: NoteConflict, Says: SaysEntriesRemoved, Server: s.ID, Term: sv.State.Term, Index: sv.From}
-	note.otherIndex = last
+	note.lastRemoved = last
 	if k := len(sv.Entries); k > 0 {
 		note.replacement = sv.Entries[k-1].Index
 	}
@@ -49,7 +49,7 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 
 	note := Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: next}
 	note.Because = appendRefusal(r, n.w.TermAt(s.ID, r.Index))
-	note.otherIndex = r.Index
+	note.prevLogIndex = r.Index
 	note.otherTerm = r.ConflictTerm
 	note.compacted = next < s.Status.FirstIndex()
 	n.add(note)
@@ -81,7 +81,7 @@ func (n *Narrator) Tear(id raft.ID, asked, written int) {
 		note.Says = saysWriteUnconfirmed
 	default:
 		note.Says = SaysTornWrite
-		note.amount = asked
+		note.records = asked
 		note.intact = written
 	}
 	n.add(note)
@@ -90,8 +90,8 @@ func (n *Narrator) Tear(id raft.ID, asked, written int) {
 // Compact narrates a log compaction. base is the last index of the previous snapshot.
 func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 	note := Note{Says: SaysCompaction, Server: s.ID, Term: s.Status.Term, Index: c.Index}
-	note.otherIndex = base + 1
-	note.amount = len(c.State)
+	note.firstIndex = base + 1
+	note.snapshotSize = len(c.State)
 	n.add(note)
 }
 

@@ -74,14 +74,12 @@ func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 // noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *Narrator) noteConfig(s Server, before raft.Index) {
 	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
-		note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex, Named: members(&st.Config)}
+		note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex}
+		note.Named.addServers(st.Config.Members())
 		note.config = n.copyConfig(&st.Config)
 		n.add(note)
 	}
 }
-
-// members returns the servers of a configuration.
-func members(c *raft.Config) Endpoints { return serverSet(c.Voters, c.Outgoing, c.Learners) }
 
 func (n *Narrator) copyConfig(c *raft.Config) *configDetails {
 	ruleOff := n.isRuleOff(rulename.BothMajorities) || n.isRuleOff(rulename.MajorityToCommit) || n.isRuleOff(rulename.MajorityToWin)

@@ -149,9 +149,9 @@ func (n *Narrator) Status(s Server) {
 	}
 	n.notePreVote(s, previous.preVoting)
 	n.noteConfig(s, previous.configIndex)
-	n.noteRole(s, previous.role, previous.term, previous.votes)
+	n.noteRole(s, previous)
 	n.noteYield(s, previous.yielding)
-	n.noteCommit(s, previous.role, previous.commit)
+	n.noteCommit(s, previous)
 }
 
 // Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
@@ -212,7 +212,7 @@ func (n *Narrator) Stop(e script.Endpoint, reason string) {
 // Overflow narrates that the network has reached its capacity.
 func (n *Narrator) Overflow(capacity int) {
 	note := Note{Says: saysNetworkFull}
-	note.amount = capacity
+	note.capacity = capacity
 	n.add(note)
 }
 

@@ -9,29 +9,35 @@ import (
 	"raftarium/raft"
 )
 
-// Note has the facts of a sentence about an event. [Note.Text] and [Note.Brief] make the sentence
-// from them. Package cluster describes the kinds, and the fields up to Action.
+// Note has the facts of a sentence about an event. [Note.Text] and [Note.Brief] make the sentence from them.
+// A note sets only the fields that its sentence needs. The win of S2 in term 3 is:
+//
+//	Note{Kind: NoteLeader, Says: SaysWin, Because: becauseVotesReceived, Server: 2, Term: 3}
+//
+// Users get the fields from ID to Action as a cluster.Note. A fact that only the wording needs belongs in details.
 type Note struct {
-	ID      netsim.EventID
-	At      netsim.Time
-	Kind    NoteKind
-	Says    Statement
-	Because Reason
-	Fault   bool
-	PreVote bool
+	ID netsim.EventID // of the event; the Narrator fills in ID and At
+	At netsim.Time
 
-	Server raft.ID
-	Peer   raft.ID
+	Kind    NoteKind
+	Says    Statement // selects the sentence
+	Because Reason    // selects its reason
+	Fault   bool      // the event is an action on servers, links or disks
+	PreVote bool      // the ignored request asks for a pre-vote
+
+	Server raft.ID // the subject, or None
+	Peer   raft.ID // the other server, or None
 	Term   raft.Term
 	Index  raft.Index
-	Named  Endpoints
+	Named  Endpoints // further servers and clients, such as the voters of a winner
 
+	// The operation that the note is about, if there is one.
 	Client kv.ClientID
-	Try    uint32
+	Try    uint32 // only in the note of a request
 	Seq    uint64
 	Op     kv.Op
 
-	Action string
+	Action string // the verb of the action, in a NoteAction
 
 	// Line is a text from another part of the program, which the wording passes on: the sentence of an
 	// action, a remark of a recording, the message of a violation or of a panic.
@@ -43,40 +49,49 @@ type Note struct {
 // details has the facts that only the wording needs. Package cluster does not keep them. No slice
 // or pointer refers to memory that the world changes later.
 type details struct {
-	// servers lists the servers that the sentence names, as a machine reports them: see Note.listServers.
-	servers []raft.ID
-	// third is a server beside Server and Peer: the leader that Server has heard from, or the voter
-	// whose vote of otherTerm a winner counts.
-	third raft.ID
-	// otherTerm is the term that the sentence compares with Term, such as the one before a step-down.
-	otherTerm raft.Term
-	// otherIndex is the other end of a range of entries that begins or ends at Index. For a refused
-	// AppendEntries it is prevLogIndex, and for a duplicate the skipped entry, or 0.
-	otherIndex raft.Index
-	compacted  bool           // after a refused AppendEntries, the leader has the entry at Index only in its snapshot
-	amount     int            // messages in flight, bytes of a snapshot, records of a write, or tries
-	outcome    raft.Outcome   // of a refused request of the operator
-	property   check.Property // of a violation; "" in a run with a seeded bug
+	servers   []raft.ID // those that the sentence lists; set it with Note.listServers
+	otherTerm raft.Term // the second term of the sentence, such as the one before a step-down
 
-	preVote bool          // the vote is a pre-vote
-	waited  time.Duration // before a timeout or a step-down; 0 if the latter has no timer of its own
-	voter   *voterState   // of a refused vote
+	// Elections.
+	nonBinding  bool          // the reply is to a pre-vote, so the sentence says "would" or "would not"
+	heardLeader raft.ID       // the leader because of which Server ignores a candidate
+	staleVoter  raft.ID       // a winner counts the vote that this server gave in otherTerm
+	waited      time.Duration // before a timeout or a step-down; 0 if the latter has no timer of its own
+	voter       *voterState   // of a refused vote
 
-	outgoing    []raft.ID  // the old voters that have acknowledged a commit in joint consensus
-	replacement raft.Index // the last entry that replaces removed ones, or 0
-	intact      int        // records of a torn write
-	chunk       chunk
+	// Commits and snapshots.
+	firstIndex   raft.Index // the entries from here to Index are committed or compacted
+	outgoing     []raft.ID  // the old voters that have acknowledged a commit in joint consensus
+	snapshotSize int        // in bytes
+	chunk        chunk
 
-	change changeDetails
-	config *configDetails
+	// Conflicts between logs.
+	prevLogIndex raft.Index // of a refused AppendEntries
+	lastRemoved  raft.Index // a follower removes the entries from Index to here
+	replacement  raft.Index // the last entry that replaces them, or 0
+	compacted    bool       // after a refusal, the leader has the entry at Index only in its snapshot
 
-	role      raft.Role // of a server that answers from its session table
-	result    opResult  // of an operation, or of the first try of a duplicate
-	value     []byte    // the result of a Get
-	leaseEnds netsim.Time
-	reply     *kv.Reply
-	reader    *kv.Reader // nil if the service does not report its reads
-	session   sessionDetails
+	// Operations of clients.
+	role         raft.Role  // of a server that answers from its session table
+	result       opResult   // of an operation, or of the first try of a duplicate
+	tries        int        // that a completed operation has needed
+	value        []byte     // the result of a Get
+	skippedIndex raft.Index // the entry of a duplicate, or 0 if it got none
+	leaseEnds    netsim.Time
+	reply        *kv.Reply  // a reply that the sentence only quotes
+	reader       *kv.Reader // nil if the service does not report its reads
+	session      sessionDetails
+
+	// Requests of the operator.
+	outcome raft.Outcome // of a refused one
+	change  changeDetails
+	config  *configDetails
+
+	// Faults and violations.
+	records  int            // in a torn write
+	intact   int            // those of them that reached the disk
+	capacity int            // of a full network, in messages
+	property check.Property // of a violation; "" in a run with a seeded bug
 }
 
 // listServers sets the servers that the sentence lists, and adds them to Named.
@@ -85,19 +100,19 @@ func (n *Note) listServers(ids []raft.ID) {
 	n.Named.addServers(ids)
 }
 
-// NoteKind sorts notes.
+// NoteKind is the category of a note, by which a timeline chooses its mark.
 type NoteKind uint8
 
 // The kinds of notes.
 const (
-	NoteOther NoteKind = iota
-	NoteAction
-	NoteElection
-	NoteLeader
+	NoteOther    NoteKind = iota
+	NoteAction            // of a user or a scenario
+	NoteElection          // a server starts an election or a pre-vote
+	NoteLeader            // a server wins a term
 	NoteStepDown
 	NoteCommit
-	NoteClient
-	NoteDuplicate
+	NoteClient    // an operation starts, is tried again, or is answered
+	NoteDuplicate // the session table skips an entry, or answers a retry
 	NoteViolation
-	NoteConflict
+	NoteConflict // a follower refuses entries, or cuts its log
 )

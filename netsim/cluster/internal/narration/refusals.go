@@ -44,9 +44,8 @@ func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote,
 // compareLogs returns the way in which the voter's log is more up to date. It returns BecauseUnstated
 // if it is not, or if the servers do not compare logs.
 func (v *voterState) compareLogs(off []string) Reason {
-	granted, _ := proof.CompareLogs(v.end, v.candidateEnd, off)
 	switch {
-	case granted:
+	case proof.VoteOn(v.end, v.candidateEnd, off).Granted:
 		return BecauseUnstated
 	case slices.Contains(off, rulename.CompareLastTerms):
 		return becauseLongerLog
@@ -88,7 +87,7 @@ func (n *Narrator) keepRefusal(s Server, from raft.ID, m raft.Message) {
 // noteVote narrates the reply to a request of a term. A refusal gets the kept reason.
 func (n *Narrator) noteVote(r voteRequest, term raft.Term, granted bool) {
 	note := Note{Says: SaysVote, Server: r.candidate, Peer: r.voter, Term: term}
-	note.preVote = r.preVote
+	note.nonBinding = r.preVote
 	if !granted {
 		note.Says = SaysVoteRefused
 		if kept := n.voteRefusals[r]; kept.term == term {

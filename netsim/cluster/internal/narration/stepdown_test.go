@@ -64,7 +64,7 @@ func TestAStepDownHasOnlyAnObservedReason(t *testing.T) {
 	} {
 		book := new(lastNote)
 		n := New(&oneEvent{event: c.event, diskFull: c.diskFull}, Run{}, book)
-		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Follower, Term: c.term, Leader: c.leader}}, c.role, 1, nil)
+		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Follower, Term: c.term, Leader: c.leader}}, &previousState{role: c.role, term: 1})
 		if book.note.Text() != c.want {
 			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
 		}

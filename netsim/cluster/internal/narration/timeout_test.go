@@ -33,7 +33,7 @@ func TestATimeoutClaimsSilenceOnlyIfNoLeaderWasHeard(t *testing.T) {
 		n := New(world, Run{SeededBug: c.seededBug}, book)
 		n.Delivery(Server{ID: 1, Up: true, Status: &raft.Status{Role: c.role, Term: 2}}, 2, c.message)
 		world.now = netsim.Time(300 * time.Millisecond)
-		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Candidate, Term: 3}}, c.role, 2, nil)
+		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Candidate, Term: 3}}, &previousState{role: c.role, term: 2})
 		if !strings.HasPrefix(book.note.Text(), c.want) {
 			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
 		}

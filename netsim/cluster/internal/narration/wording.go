@@ -118,7 +118,7 @@ func machineStoppedBrief(n *Note) string {
 func machineStoppedText(n *Note) string { return machineStoppedBrief(n) + ": " + n.Line }
 
 func networkFullText(n *Note) string {
-	return fmt.Sprintf("The network is full: %d messages are in flight, and further ones are lost", n.amount)
+	return fmt.Sprintf("The network is full: %d messages are in flight, and further ones are lost", n.capacity)
 }
 
 func violationText(n *Note) string {

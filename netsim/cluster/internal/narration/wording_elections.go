@@ -49,7 +49,7 @@ func electionCause(n *Note) string {
 }
 
 func voteText(n *Note) string {
-	if n.preVote {
+	if n.nonBinding {
 		return fmt.Sprintf("%s would vote for %s in term %d", n.peer(), n.server(), n.Term+1)
 	}
 	return fmt.Sprintf("%s receives the vote of %s in term %d", n.server(), n.peer(), n.Term)
@@ -57,7 +57,7 @@ func voteText(n *Note) string {
 
 func voteRefusedText(n *Note) string {
 	why := refusalClause(n.Because, n.voter)
-	if n.preVote {
+	if n.nonBinding {
 		return fmt.Sprintf("%s would not vote for %s in term %d%s", n.peer(), n.server(), n.Term+1, why)
 	}
 	return fmt.Sprintf("%s has refused %s its vote in term %d%s", n.peer(), n.server(), n.Term, why)
@@ -103,7 +103,7 @@ func voteIgnoredText(n *Note) string {
 	case BecauseLeading:
 		return fmt.Sprintf("%s leads term %d and ignores %s", n.server(), n.Term, request)
 	case becauseLeaderHeard:
-		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.third), request)
+		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.heardLeader), request)
 	}
 	return fmt.Sprintf("%s may have heard from a leader recently and ignores %s", n.server(), request)
 }
@@ -115,8 +115,8 @@ func winText(n *Note) string {
 		return fmt.Sprintf("%s becomes leader of term %d", n.server(), n.Term)
 	}
 	text := winBrief(n) + votesText(n.Server, n.servers)
-	if n.third != raft.None {
-		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.third), n.otherTerm)
+	if n.staleVoter != raft.None {
+		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.staleVoter), n.otherTerm)
 	}
 	return text
 }

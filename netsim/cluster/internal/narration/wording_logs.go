@@ -10,8 +10,8 @@ func commitBrief(n *Note) string { return n.server() + " commits entry " + words
 
 func commitText(n *Note) string {
 	earlier := ""
-	if n.otherIndex < n.Index {
-		earlier = ". The earlier " + words.Span(n.otherIndex, n.Index-1) + words.ByCount(n.Index-n.otherIndex, " commits", " commit") + " with it"
+	if n.firstIndex < n.Index {
+		earlier = ". The earlier " + words.Span(n.firstIndex, n.Index-1) + words.ByCount(n.Index-n.firstIndex, " commits", " commit") + " with it"
 	}
 	switch n.Because {
 	case BecauseMajorityStored, BecauseJointMajorities:
@@ -49,11 +49,11 @@ func appendRefusedText(n *Note) string {
 	case becauseEarlierTerm:
 		why = "the request was from an earlier term"
 	case becauseEntryMissing:
-		why = fmt.Sprintf("it had no entry %d", n.otherIndex)
+		why = fmt.Sprintf("it had no entry %d", n.prevLogIndex)
 	case becauseEntryConflicts:
-		why = fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", n.otherIndex, n.otherTerm)
+		why = fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", n.prevLogIndex, n.otherTerm)
 	default:
-		why = fmt.Sprintf("prevLogIndex was %d", n.otherIndex)
+		why = fmt.Sprintf("prevLogIndex was %d", n.prevLogIndex)
 	}
 	if n.compacted {
 		return fmt.Sprintf("%s: %s; %s goes back to entry %d, which is in its snapshot", appendRefusedBrief(n), why, n.server(), n.Index)
@@ -62,7 +62,7 @@ func appendRefusedText(n *Note) string {
 }
 
 func entriesRemovedText(n *Note) string {
-	text := n.server() + " removes " + words.Span(n.Index, n.otherIndex) + " from its log"
+	text := n.server() + " removes " + words.Span(n.Index, n.lastRemoved) + " from its log"
 	if n.replacement != 0 {
 		text += " and stores the leader's " + words.Span(n.Index, n.replacement) + " instead"
 	}
@@ -73,7 +73,7 @@ func tornWriteBrief(n *Note) string { return "The disk of " + n.server() + " is 
 
 func tornWriteText(n *Note) string {
 	return fmt.Sprintf("%s: of %s %d %s intact, and the next is dropped because its checksum is wrong",
-		tornWriteBrief(n), words.Count(n.amount, "record"), n.intact, words.ByCount(n.intact, "is", "are"))
+		tornWriteBrief(n), words.Count(n.records, "record"), n.intact, words.ByCount(n.intact, "is", "are"))
 }
 
 func nothingTornText(n *Note) string {
@@ -85,7 +85,7 @@ func writeUnconfirmedText(n *Note) string {
 }
 
 func compactionText(n *Note) string {
-	return fmt.Sprintf("%s compacts %s into a snapshot of %s", n.server(), words.Span(n.otherIndex, n.Index), words.Count(n.amount, "byte"))
+	return fmt.Sprintf("%s compacts %s into a snapshot of %s", n.server(), words.Span(n.firstIndex, n.Index), words.Count(n.snapshotSize, "byte"))
 }
 
 func snapshotBeginsText(n *Note) string {

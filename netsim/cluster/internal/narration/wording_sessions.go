@@ -8,7 +8,7 @@ import (
 )
 
 func duplicateText(n *Note) string {
-	switch skipped := n.otherIndex; {
+	switch skipped := n.skippedIndex; {
 	case n.Because == becauseNotNewer:
 		return fmt.Sprintf("The session table skips entry %d: it has %s's request (number %d) or a later one", skipped, n.client(), n.Seq)
 	case skipped != 0:
