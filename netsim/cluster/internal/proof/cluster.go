@@ -66,14 +66,6 @@ type Disk interface {
 
 func (s *Server) leading() bool { return s.Up && s.Status.Role == raft.Leader }
 
-// base returns the last index of the snapshot on the disk, or 0.
-func (s *Server) base() raft.Index {
-	if s.Snapshot == nil {
-		return 0
-	}
-	return s.Snapshot.Index
-}
-
 // server returns a server. One that never joined is down and has no log.
 func (c *Cluster) server(id raft.ID) *Server {
 	if id < 1 || int(id) > len(c.Servers) {

@@ -66,7 +66,7 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 // second entry, S1 has the terms 1 2, and votes for a holder. This cannot happen if all logs that are ahead share
 // the entries before the first one that puts them ahead: a leader can then only overwrite such an entry with another.
 func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, text string) {
-	if c.Judge.Reconfigured() > 0 {
+	if c.hasReconfigured() {
 		return false, "the membership has changed"
 	}
 

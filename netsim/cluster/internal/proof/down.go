@@ -25,7 +25,7 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 // there is a doubt, or the membership has changed.
 func (c *Cluster) upServers() (ids []raft.ID, provable bool) {
 	ids = filter(c.everJoined(), func(id raft.ID) bool { return c.server(id).Up })
-	return ids, c.Doubt() == "" && c.Judge.Reconfigured() == 0
+	return ids, c.Doubt() == "" && !c.hasReconfigured()
 }
 
 // anyLeadsOrCampaigns reports whether one of some servers is a leader, or a candidate that is up.

@@ -14,18 +14,18 @@ import (
 // hasReconfigured reports whether the membership may have changed in this run.
 func (c *Cluster) hasReconfigured() bool { return c.Judge.Reconfigured() > 0 }
 
-// configOf returns the configuration of a server, and whether it is committed. For a server that is down
-// or reports none, it is the last one on the disk: in the log, in the snapshot, or else the initial one.
+// configOf returns the configuration of a server, and whether it is committed. A server uses the newest one that
+// it has, committed or not (§6). If it is down or reports none, its disk shows the one that a restart would find.
 func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	if s.Up && len(s.Status.Config.Voters) > 0 {
-		i := s.Status.ConfigIndex
+		i := s.Status.ConfigIndex // 0 for the initial configuration
 		return s.Status.Config, i == 0 || c.Log(s.ID).TermAt(i) == c.Judge.CommittedTerm(i)
 	}
 
-	// If the membership has never changed, the log has no configuration and needs no search.
-	for i := s.Stored; i > s.base() && c.hasReconfigured(); i-- {
-		if e := s.Disk.Entry(i); e.Kind == raft.EntryConfig {
-			if config, err := raft.DecodeConfig(e.Data); err == nil {
+	if c.hasReconfigured() { // otherwise the log has no configuration, and needs no search
+		for i := s.Stored; i >= s.firstStored(); i-- {
+			e := s.Disk.Entry(i)
+			if config, ok := configIn(e); ok {
 				return config, e.Term == c.Judge.CommittedTerm(i)
 			}
 		}
@@ -36,26 +36,41 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
 }
 
-// wasVoter reports whether an earlier configuration of a server may list it as a voter. It then
-// campaigns until it knows that the change is committed, and again after a restart.
+// firstStored returns the index after the snapshot. s.Disk has the entries from there to s.Stored.
+func (s *Server) firstStored() raft.Index {
+	if s.Snapshot == nil {
+		return 1
+	}
+	return s.Snapshot.Index + 1
+}
+
+func configIn(e *raft.Entry) (config raft.Config, ok bool) {
+	if e.Kind != raft.EntryConfig {
+		return raft.Config{}, false
+	}
+	config, err := raft.DecodeConfig(e.Data)
+	return config, err == nil
+}
+
+// wasVoter reports whether an earlier configuration of a server may list it as a voter. It then campaigns until it
+// knows that its removal is committed, and again after a restart. For example, S1 leads S2, appends its own removal
+// and restarts. S2 lacks that entry and needs the vote of S1, which refuses it. So only S1 can win.
 func (c *Cluster) wasVoter(s *Server) bool {
 	listsAsVoter := func(e raft.Entry) bool {
-		if e.Kind != raft.EntryConfig {
-			return false
-		}
-		config, err := raft.DecodeConfig(e.Data)
-		return err == nil && config.IsVoter(s.ID)
+		config, ok := configIn(&e)
+		return ok && config.IsVoter(s.ID)
 	}
-	for i := s.base() + 1; i <= s.Stored; i++ {
+	for i := s.firstStored(); i <= s.Stored; i++ {
 		if listsAsVoter(*s.Disk.Entry(i)) {
 			return true
 		}
 	}
 
-	isFounder := int(s.ID) <= c.Founders
+	inInitialConfig := int(s.ID) <= c.Founders
 	inSnapshot := s.Snapshot != nil && s.Snapshot.Config.IsVoter(s.ID)
-	mayListAsVoter := func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, listsAsVoter) }
-	return isFounder || inSnapshot || slices.ContainsFunc(s.Saves, mayListAsVoter)
+	mayList := func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, listsAsVoter) }
+	inUnfinishedWrite := slices.ContainsFunc(s.Saves, mayList)
+	return inInitialConfig || inSnapshot || inUnfinishedWrite
 }
 
 // mayReconfigureWithout reports whether a log that lacks an entry may get an uncommitted configuration.

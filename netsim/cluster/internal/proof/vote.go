@@ -29,14 +29,8 @@ func grant(reason, brief string) Vote { return Vote{Granted: true, Reason: reaso
 
 func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brief} }
 
-// CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
-// that are off.
-func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
-	v := VoteOn(voter, candidate, off)
-	return v.Granted, v.Reason
-}
-
-// VoteOn returns the result of CompareLogs as a vote without its server.
+// VoteOn applies the election restriction (§5.4.1) to the ends of two logs, and returns a vote without its server.
+// off lists the rules that are off.
 func VoteOn(voter, candidate Position, off []string) Vote {
 	// tie and briefTie begin the reason if the lengths decide.
 	tie, briefTie := "its last entry has the same term", "same term, "
