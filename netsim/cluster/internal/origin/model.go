@@ -1,18 +1,18 @@
 package origin
 
-import (
-	"slices"
+import "raftarium/raft"
 
-	"raftarium/raft"
-)
-
-// mode selects the runs that a search considers.
+// mode selects the runs that a search considers. A log or an entry survives if the picture has it, and is
+// overwritten otherwise.
+//
+// The first two modes can only answer "yes". They may miss any run, but must never invent one.
+// The mode superset can only answer "no". It may invent runs, but must never miss one.
 type mode uint8
 
 const (
 	noOverwrites     mode = iota // real runs in which each entry survives in some log
 	singleOverwrites             // also real runs in which a leader appends one entry that does not survive
-	superset                     // all real runs and some more, so only its failure is a proof
+	superset                     // all real runs and some more
 )
 
 // model is the finite part of Raft that a search explores: the logs that a server can have, and the terms
@@ -23,24 +23,7 @@ type model struct {
 	tree      tree
 	spans     []termSpan // in the order of their terms
 	finalLogs []logID    // the log of each server in the picture
-	leaves    set        // the final logs that are no prefix of another one
-}
-
-// termSpan is one level of the search. It is a single term, unless it is unbounded.
-//
-// If the picture has the log "1 3 3", and "1" is committed, then the span of term 3 has electedWith "1",
-// appendedTo "1 3 3" and commitPoint "1 3". The span of term 2 has only its term.
-type termSpan struct {
-	term      raft.Term
-	unbounded bool // it stands for any number of terms without surviving entries, from term on
-
-	// survives means that the picture has entries of this term. Otherwise the logs below are emptyLog.
-	survives    bool
-	electedWith logID // the log with which its leader won
-	appendedTo  logID // its leader has appended at least up to here
-	// commitPoint is the shortest log that ends in this term and contains Picture.Committed, or emptyLog.
-	// The leader commits that prefix once a majority has this log (§5.4.2).
-	commitPoint logID
+	leaves    logSet     // the final logs that are no prefix of another one
 }
 
 // newModel returns false if the tree has more logs than fit into a set.
@@ -48,14 +31,18 @@ func newModel(p Picture, mode mode) (m model, fits bool) {
 	m = model{Picture: p, mode: mode}
 	m.tree.addSurviving(nil)
 	for _, log := range p.Logs {
-		m.addPrefixes(log)
-		if len(m.tree) > setCapacity {
-			return m, false
+		for length := 1; length <= len(log); length++ {
+			if m.needsPrefix(log, length) {
+				m.tree.addSurviving(log[:length])
+			}
+			if len(m.tree) > setCapacity {
+				return m, false
+			}
 		}
 		m.finalLogs = append(m.finalLogs, m.tree.findSurviving(log))
 	}
 
-	m.buildSpans()
+	m.spans = spansOf(p, m.tree, mode)
 	if mode != noOverwrites {
 		m.addOverwrittenLogs()
 	}
@@ -68,21 +55,18 @@ func newModel(p Picture, mode mode) (m model, fits bool) {
 	return m, true
 }
 
-// addPrefixes adds the prefixes of a log of the picture. So that long logs fit, the mode noOverwrites keeps
-// only the committed prefix, and those that end with the first or the last entry of a term. Of "1 1 1 2",
-// it omits "1 1".
-func (m *model) addPrefixes(log []raft.Term) {
-	for i := range log {
-		prefix := log[:i+1]
-		midTerm := i > 0 && i+1 < len(log) && log[i-1] == log[i+1]
-		omitted := m.mode == noOverwrites && midTerm && len(prefix) != len(m.Committed)
-		if !omitted && len(m.tree) <= setCapacity {
-			m.tree.addSurviving(prefix)
-		}
-	}
+// needsPrefix reports whether the tree must have log[:length]. So that long logs fit, the mode noOverwrites omits
+// those that end in the middle of a term, such as "1 1" of "1 1 1 2". No server can then stop at such a log, which
+// only removes runs. The spans refer to the committed prefix, and to the first and last entry of each term.
+func (m *model) needsPrefix(log []raft.Term, length int) bool {
+	last := length - 1
+	midTerm := last > 0 && length < len(log) && log[last-1] == log[last+1]
+	return m.mode != noOverwrites || !midTerm || length == len(m.Committed)
 }
 
-// addOverwrittenLogs adds the logs that the leader of each span can create and lose again.
+// addOverwrittenLogs adds the logs that the leader of each span can create and lose again. One entry stands for
+// any number of them. If the picture is "1" and the current term 2, the leader of term 1 can create "1 1". That of
+// term 2 can have won with any older log, so it can create "2" and "1 2".
 func (m *model) addOverwrittenLogs() {
 	surviving := len(m.tree)
 	for _, span := range m.spans {
@@ -96,53 +80,4 @@ func (m *model) addOverwrittenLogs() {
 			}
 		}
 	}
-}
-
-// longestGap is the number of successive terms without surviving entries that get a span each. A search
-// for a real run leaves out further ones, and the mode superset makes one unbounded span of them all.
-const longestGap = 3
-
-// buildSpans divides the terms up to the highest current term into spans. A gap also ends at each
-// current term, because that server takes no part in later terms.
-func (m *model) buildSpans() {
-	boundaries := slices.Clone(m.Terms)
-	for i := range m.tree {
-		boundaries = append(boundaries, m.tree[i].lastTerm())
-	}
-	slices.Sort(boundaries)
-
-	gapStart := raft.Term(1)
-	for _, term := range slices.Compact(boundaries) {
-		if longest := m.tree.longestEndingIn(term); longest != emptyLog {
-			m.addGap(gapStart, term)
-			m.spans = append(m.spans, m.survivingSpan(longest))
-		} else {
-			m.addGap(gapStart, term+1)
-		}
-		gapStart = term + 1
-	}
-}
-
-// addGap adds the spans for the terms from first to before end, which have no surviving entries.
-func (m *model) addGap(first, end raft.Term) {
-	if m.mode == superset && end-first > longestGap {
-		m.spans = append(m.spans, termSpan{term: first, unbounded: true})
-		return
-	}
-	for term := first; term < min(end, first+longestGap); term++ {
-		m.spans = append(m.spans, termSpan{term: term})
-	}
-}
-
-// survivingSpan returns the span of a term, given the longest surviving log that ends in it.
-func (m *model) survivingSpan(longest logID) termSpan {
-	log := m.tree[longest].log
-	span := termSpan{term: lastTerm(log), survives: true, appendedTo: longest}
-
-	inherited := slices.Index(log, span.term) // the number of entries from earlier terms
-	span.electedWith = m.tree.findSurviving(log[:inherited])
-	if len(m.Committed) > 0 && isPrefix(m.Committed, log) {
-		span.commitPoint = m.tree.findSurviving(log[:max(inherited+1, len(m.Committed))])
-	}
-	return span
 }

@@ -13,7 +13,7 @@
 // An entry survives if some log of the picture has it. The others were overwritten, but they still
 // matter: with one of them, a server can win an election that it would otherwise lose. There are
 // infinitely many logs with such entries, so tree.go merges them into a few classes. search.go tries
-// the elections term by term, and prune.go ends the branches that cannot succeed.
+// the elections term by term, and prune.go and seen.go end the branches that cannot succeed.
 package origin
 
 import (

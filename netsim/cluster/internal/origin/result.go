@@ -9,51 +9,16 @@ import (
 	"raftarium/raft"
 )
 
-// This file turns a finished search into a run or a reason, and a run into sentences.
-
-// rounds turns the elections of a successful search into a run. The search knows only the logs that a server can
-// have at each election. So rounds starts with the picture, and undoes one term after the other. It leaves
-// out the terms that change no log.
-func (s *search) rounds() (run []Round) {
-	after := s.finalLogs // by server ID-1, like before and logs
-	for _, el := range slices.Backward(s.run) {
-		before := make([]logID, len(after))
-		logs := make([][]raft.Term, len(after))
-		for slot, server := range s.serverOfSlot { // a slot is the number of a server during the search
-			before[server] = s.logBefore(el, slot, after[server])
-			logs[server] = s.tree[after[server]].log
-		}
-
-		if !slices.Equal(before, after) {
-			run = append(run, Round{Term: el.term, Leader: raft.ID(s.serverOfSlot[el.leader] + 1), Logs: logs})
-		}
-		after = before
-	}
-	slices.Reverse(run)
-	return run
-}
-
-// logBefore chooses the log of a server at an election, given its log at the end of that term.
-func (s *search) logBefore(el election, slot int, after logID) logID {
-	switch {
-	case slot == el.leader:
-		return el.electedWith
-	case el.before[slot].has(after): // let it receive its entries as early as possible
-		return after
-	}
-	// It has received the log in this term. Any possible log will do that does not extend it: a follower
-	// with "1 1" that receives "1" would keep both entries.
-	return (el.before[slot] &^ s.tree[after].extensions).first()
-}
+// This file words the answer: the reason for a "no", and the run behind a "yes".
 
 // impossible explains a complete search without a run, by the furthest point that it has reached.
 func (s *search) impossible() Result {
 	r := Result{Impossible: true}
 	switch {
-	case s.matchedLogs:
+	case s.matchedLogs: // some run ends with these logs, but without the commit
 		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
 			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
-	case s.furthest < len(s.spans):
+	case s.furthest < len(s.spans): // no run gets past this term
 		span := s.spans[s.furthest]
 		r.Unelected = span.term
 		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+

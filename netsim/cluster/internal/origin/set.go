@@ -5,9 +5,15 @@ import (
 	"math/bits"
 )
 
-// set is a set of numbers below 64, with one bit for each. The numbers are positions in the tree of logs,
-// or servers. So | is the union, & the intersection, and &^ the difference.
+// set is a set of numbers below 64, with one bit for each. So | is the union, & the intersection, and
+// &^ the difference.
 type set uint64
+
+// logSet has positions in the tree of logs.
+type logSet = set
+
+// serverSet has servers, from 0.
+type serverSet = set
 
 // setCapacity limits the size of the tree.
 const setCapacity = 64

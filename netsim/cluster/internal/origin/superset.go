@@ -8,14 +8,14 @@ import "slices"
 // leaderPrefixes returns the logs that a leader can send. The tree does not know the entries between an
 // overwritten log's surviving prefix and its last one. So the mode superset assumes that each older
 // overwritten log of this branch is a prefix too.
-func (s *search) leaderPrefixes(leaderLog logID, created set) set {
-	l := &s.tree[leaderLog]
+func (m *model) leaderPrefixes(leaderLog logID, created logSet) logSet {
+	l := &m.tree[leaderLog]
 	prefixes := l.prefixes
-	if s.mode != superset || !l.overwritten {
+	if m.mode != superset || !l.overwritten {
 		return prefixes
 	}
 	for older := range (created & l.voterLogs).all() {
-		if s.tree[older].survivingPrefix == l.survivingPrefix {
+		if m.tree[older].survivingPrefix == l.survivingPrefix {
 			prefixes |= singleton(older)
 		}
 	}
@@ -36,6 +36,6 @@ func (s *search) tryUnboundedEnd(level int, st state, el election) bool {
 	choice := s.logsAfter(el, st)
 	choice.ifFree[el.leader] |= singleton(el.electedWith) // this covers a leader that appends nothing
 
-	addsLog := !slices.EqualFunc(choice.ifFree, st.logs, set.subsetOf)
+	addsLog := !slices.EqualFunc(choice.ifFree, st.logs, logSet.subsetOf)
 	return addsLog && s.tryVoters(level, st, el, choice)
 }

@@ -35,9 +35,9 @@ type treeLog struct {
 	overwritten     bool
 	survivingPrefix logID // the longest one; a surviving log has its own ID here
 
-	prefixes   set // including itself
-	extensions set // the logs that have it as a prefix, including itself
-	voterLogs  set // the logs that are not more up-to-date, so that their servers can vote for it
+	prefixes   logSet // including itself
+	extensions logSet // the logs that have it as a prefix, including itself
+	voterLogs  logSet // the logs that are not more up-to-date, so that their servers can vote for it
 }
 
 func (l *treeLog) lastTerm() raft.Term { return lastTerm(l.log) }
@@ -99,7 +99,7 @@ func (t tree) longestEndingIn(term raft.Term) logID {
 }
 
 // leavesOf returns those of some logs that are no prefix of another one of them.
-func (t tree) leavesOf(logs []logID) (leaves set) {
+func (t tree) leavesOf(logs []logID) (leaves logSet) {
 	for _, id := range logs {
 		extendsIt := func(other logID) bool { return other != id && t[id].extensions.has(other) }
 		if !slices.ContainsFunc(logs, extendsIt) {
@@ -114,7 +114,7 @@ func (t tree) leavesOf(logs []logID) (leaves set) {
 // prefix of its own log, because it truncates only at a conflict (Figure 2, receiver rule 3).
 //
 // If logs is {"1 1"} and sent is {empty, "1", "1 2"}, the result is {"1 1", "1 2"}.
-func (t tree) receive(logs, sent set) set {
+func (t tree) receive(logs, sent logSet) logSet {
 	if logs == 0 {
 		return 0
 	}
