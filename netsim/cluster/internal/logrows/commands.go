@@ -26,7 +26,7 @@ type annotation struct {
 func (r *row) annotationOf(m remark) (a annotation, ok bool) {
 	before, after := r.text[:m.offset], r.text[m.offset:]
 	labelLength := len(strings.TrimRight(r.text, " ")) - len(strings.TrimRight(r.cells, " ")) // the cells end the text
-	followsEntry := len(before) > labelLength && hasDigit(before[labelLength:])
+	followsEntry := len(before) > labelLength && hasDigit(before[max(labelLength, 0):])
 	if !followsEntry {
 		return annotation{}, false
 	}

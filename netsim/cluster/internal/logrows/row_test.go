@@ -21,3 +21,10 @@ func TestAnnotationsCountFromTheEndOfTheLog(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestRowWithManyShortTermsIsRefused(t *testing.T) {
+	const text = "leader in t3 leader t1 leader t1 leader t1 leader t1 leader t1 (slow)"
+	if p, err := Read(text); err == nil {
+		t.Errorf("got the logs %v, want an error", p.Logs)
+	}
+}
