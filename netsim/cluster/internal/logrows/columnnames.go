@@ -1,50 +1,47 @@
 package logrows
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // This file checks that the line above the logs agrees with our reading of the table, in which each cell is one
 // entry and the first cell is index 1. Otherwise a column such as currentTerm would silently become an entry.
 
-// columnNames has the words of a heading. For "Server | idx1 | idx2", overLabels is [server], and
-// overEntries is [idx1 idx2]. If the columns are not apparent, all words are in overLabels.
-type columnNames struct{ overLabels, overEntries []string }
+// entryNames may stand over a column of entries, alone or before an index, as in "idx2".
+const entryNames = "log logs entry entries terms index idx i of"
 
-// splitNames divides the words of a heading after its prefix labelPart.
-func splitNames(heading, labelPart string) columnNames {
-	words := tokens(heading)
-	n := len(tokens(labelPart))
-	return columnNames{overLabels: words[:n], overEntries: words[n:]}
+// namesVariable reports whether a word is like "currentterm" or "votedfor". The plural "terms" means the log.
+func namesVariable(word string) bool {
+	name, _ := cutDigits(word)
+	return name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match")
 }
 
-// borderedNames reads head as a row of the same table as firstLog. ok is false unless both have the same
-// kind of border between their cells.
-func borderedNames(head, firstLog *row) (names columnNames, ok bool) {
-	at := strings.IndexAny(head.text, tableBorders)
-	sharesBorder := at >= 0 && strings.Contains(firstLog.text, head.text[at:at+1])
-	isSentence := hasAny(head.text, ".", "?", ":")
-	if !sharesBorder || isSentence {
-		return columnNames{}, false
-	}
-	if head.kind == unlabelled {
-		return columnNames{overEntries: tokens(head.text)}, true
+// checkHeading checks the line that is known to list the indexes, or another row of the same table as firstLog.
+func checkHeading(head, firstLog *row) error {
+	words := tokens(head.text)
+	switch {
+	case !sharesBorders(head, firstLog): // the columns are not apparent
+		return checkNames(head, words, nil)
+	case head.kind == unlabelled:
+		return checkNames(head, nil, words)
 	}
 	cells := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
-	return splitNames(cells, beforeAny(cells, tableBorders)), true
+	firstCell := tokens(beforeAny(cells, tableBorders))
+	return checkNames(head, firstCell, words[len(firstCell):])
 }
 
-// checkHeading checks a line that is known to list the indexes.
-func checkHeading(head, firstLog *row) error {
-	names, ok := borderedNames(head, firstLog)
-	if !ok {
-		names = columnNames{overLabels: tokens(head.text)}
-	}
-	return names.check(head)
+// sharesBorders reports whether two rows have the same character between their cells, such as "|" or ",".
+func sharesBorders(head, firstLog *row) bool {
+	at := strings.IndexAny(head.text, tableBorders)
+	isSentence := hasAny(head.text, ".", "?", ":")
+	return at >= 0 && strings.Contains(firstLog.text, head.text[at:at+1]) && !isSentence
 }
 
 // checkTitle checks the text directly above the logs, if it seems to name columns, as "Server  Term  Log" does.
 func checkTitle(title, firstLog *row) error {
-	if names, ok := borderedNames(title, firstLog); ok {
-		return names.check(title)
+	if sharesBorders(title, firstLog) {
+		return checkHeading(title, firstLog)
 	}
 
 	const maxNames = 6 // a longer line is a sentence
@@ -53,32 +50,34 @@ func checkTitle(title, firstLog *row) error {
 		return nil
 	}
 
-	labelPart, _, _ := strings.Cut(strings.TrimSpace(title.text), "  ") // blanks align the columns
-	names := splitNames(title.text, labelPart)
+	firstColumn, _, _ := strings.Cut(strings.TrimSpace(title.text), "  ") // blanks align the columns
+	overLabels := tokens(firstColumn)
+	overEntries := words[len(overLabels):]
 	if hasDigit(title.text) {
-		// A title may end with a name and its value, as "Server logs after term 3" does. They name no column.
-		withoutLastTwo := words[:max(len(words)-2, 0)]
-		if len(names.overLabels) > len(withoutLastTwo) {
-			names.overLabels = withoutLastTwo
-		}
+		// "Server logs after term 3" must pass: its last two words are a name with a value, and no column.
+		pairStart := max(len(words)-2, 0)
+		overLabels = words[:min(len(overLabels), pairStart)]
 	}
-	return names.check(title)
+	return checkNames(title, overLabels, overEntries)
 }
 
-// check refuses a column that has no entries, and indexes that do not count from 1.
-func (c columnNames) check(head *row) error {
+// checkNames refuses a column that has no entries, and indexes that do not count from 1:
+//
+//	head                   overLabels        overEntries   result
+//	Server | idx1 | idx2   server            idx1 idx2     nil
+//	Server | idx4 | idx5   server            idx4 idx5     the indexes count from 1
+//	Server | Role | Log    server            role log      the column "role" has no entries
+//	Server Term Log        server term log                 the column "term" has no entries
+func checkNames(head *row, overLabels, overEntries []string) error {
 	const noEntries = "the column %.20q has no entries: remove it. Write a current term " + termExample
-	for _, word := range c.overLabels {
-		name, _ := cutDigits(word)
-		if name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") {
-			return head.fail(noEntries, word)
-		}
+	if i := slices.IndexFunc(overLabels, namesVariable); i >= 0 {
+		return head.fail(noEntries, overLabels[i])
 	}
 
 	var indexes []string
-	for _, word := range c.overEntries {
+	for _, word := range overEntries {
 		name, index := cutDigits(word)
-		if name != "" && !oneOf(name, "log logs entry entries terms index idx i of") {
+		if name != "" && !oneOf(name, entryNames) {
 			return head.fail(noEntries, word)
 		}
 		if index != "" {

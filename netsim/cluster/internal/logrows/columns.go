@@ -6,14 +6,13 @@ import (
 )
 
 // If only blanks separate the entries, an empty cell shows only in the alignment of the rows. This file
-// compares each row with the columns of the table. It uses three forms of a row:
+// compares each row with the columns of the table.
 //
-//	r.whole   "S2 (down): 1   2"   as typed
-//	r.text    "s2       : 1   2"   normalized, with a blank for each character of a remark
-//	r.cells             " 1   2"   the end of r.text; r.words() splits it
+// Offsets count the characters of a normalized line. r.text is that line with blanks in place of its remarks:
 //
-// All offsets count the characters of r.text. They fit r.whole once that is normalized too, which drops
-// the marks of Markdown.
+//	offset       0123456789
+//	normalized   s2 (x): 12
+//	r.text       s2    : 12     the only word has span{8, 10}
 
 // span is the position of a word in its line. It covers the characters from the offset from to before the
 // offset to.
@@ -47,7 +46,8 @@ func checkColumns(rows []row, heading *row) error {
 	for _, r := range rows {
 		words, _ := r.entries(r.hasPairs()) // readLogs reports the error
 		if heading != nil && len(words) > len(heading.indexes()) {
-			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`", len(words), len(heading.indexes()))
+			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`",
+				len(words), len(heading.indexes()))
 		}
 		if index, found := r.findHole(columns); found {
 			return r.fail("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", index, ErrHole)
@@ -81,30 +81,23 @@ func (r *row) findHole(columns []span) (index int, found bool) {
 	if len(spans) == 0 || len(columns) == 0 {
 		return 0, false
 	}
-	previousEnd := r.labelEnd(spans[0])
-	if previousEnd >= columns[0].from {
+	// earliest is the offset at which the next word would begin after a single blank.
+	earliest := 0
+	line := []rune(strings.Map(normalize, r.whole)) // in r.text, a remark would look like a hole
+	if label := strings.TrimRight(string(line[:spans[0].from]), " "); label != "" {
+		earliest = width(label + " ")
+	}
+	if earliest > columns[0].from {
 		return 0, false // the label covers the first column, so the row is not aligned
 	}
 
-	const minHoleWidth = len(" 1 ")
 	for i, s := range spans {
-		followsWideGap := s.from-previousEnd >= minHoleWidth
+		leavesRoomForEntry := s.from-earliest >= len("1 ")
 		reachesNextColumn := i+1 < len(columns) && s.to > columns[i+1].from
-		if followsWideGap && reachesNextColumn && hasDigit(r.words()[i]) {
+		if leavesRoomForEntry && reachesNextColumn && hasDigit(r.words()[i]) {
 			return i + 1, true
 		}
-		previousEnd = s.to
+		earliest = s.to + len(" ")
 	}
 	return 0, false
-}
-
-// labelEnd returns the offset after the label and its remarks. A row without a label needs no blank before
-// its first entry, so it counts as having a label that ends at -1.
-func (r *row) labelEnd(firstEntry span) int {
-	line := []rune(strings.Map(normalize, r.whole)) // in r.text, a remark would look like a hole
-	label := strings.TrimRight(string(line[:firstEntry.from]), " ")
-	if label == "" {
-		return -1
-	}
-	return width(label)
 }

@@ -9,8 +9,7 @@ import (
 
 // People often write a command beside the term of an entry, as in "S1: 1(x=2) 1(y=3)". The logs keep only
 // the terms. But two different commands with the same index and term violate Log Matching, so this file
-// remembers the commands and compares them between the rows. A row is a line during parsing, and a [Row] is
-// the finished log of a server.
+// remembers the commands and compares them between the rows.
 
 // annotation is ignored text in parentheses after an entry. "S1: 1(x=2) 1 2 (slow)" has two:
 //
@@ -18,31 +17,20 @@ import (
 //	{text: "slow", entriesAfter: 0, inline: false}
 type annotation struct {
 	text         string
-	entriesAfter int  // locates its entry, from the end of the log
+	entriesAfter int  // locates its entry; a count from the start could include a number of the label
 	inline       bool // false for text apart from the last entry, which may describe the server instead
 }
 
-// annotationOf returns a remark as the annotation of the entry before it. ok is false if there is no such entry.
-func (r *row) annotationOf(m remark) (a annotation, ok bool) {
-	before, after := r.text[:m.offset], r.text[m.offset:]
-	labelLength := len(strings.TrimRight(r.text, " ")) - len(strings.TrimRight(r.cells, " ")) // the cells end the text
-	followsEntry := len(before) > labelLength && hasDigit(before[max(labelLength, 0):])
-	if !followsEntry {
-		return annotation{}, false
+// newAnnotation locates a text by the parts of its line before and after it. pairs means that each entry has two
+// numbers: an index and a term.
+func newAnnotation(before, text, after string, pairs bool) annotation {
+	numbers := slices.DeleteFunc(splitWords(after), func(word string) bool { return !hasDigit(word) })
+	entries := len(numbers)
+	if pairs {
+		entries /= 2
 	}
-
-	a.text = m.text
-	for _, word := range splitWords(after) {
-		if hasDigit(word) {
-			a.entriesAfter++
-		}
-	}
-	if r.hasPairs() {
-		a.entriesAfter /= 2 // each entry has an index and a term
-	}
-	_, touchedDigits := cutDigits(before)
-	a.inline = touchedDigits != "" || a.entriesAfter > 0
-	return a, true
+	touchesEntry := strings.TrimRight(before, digits) != before
+	return annotation{text: text, entriesAfter: entries, inline: touchesEntry || entries > 0}
 }
 
 // command returns the annotation of the entry Log[i], or "".
@@ -82,7 +70,8 @@ func CompareCommands(rows []Row) (conflict string, doubts []string) {
 					continue
 				}
 
-				difference := fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q.", i+1, a.Log[i], a.ID, a.command(i), b.ID, b.command(i))
+				difference := fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q.",
+					i+1, a.Log[i], a.ID, a.command(i), b.ID, b.command(i))
 				assignments := assignment.MatchString(first) && assignment.MatchString(second)
 				if inline && assignments {
 					return difference + " " + rule, nil

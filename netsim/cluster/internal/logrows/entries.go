@@ -139,3 +139,14 @@ func terms(words []string) (log []raft.Term, err error) {
 	}
 	return log, nil
 }
+
+// splitDigits makes an entry of each digit in rows such as "112". It changes words in place.
+func splitDigits(words [][]string) (found bool) {
+	for i, row := range words {
+		if len(row) == 1 && len(row[0]) > 1 && !hasLetter(row[0]) {
+			words[i] = strings.Split(row[0], "")
+			found = true
+		}
+	}
+	return found
+}

@@ -66,13 +66,11 @@ func isHeading(rows []row) bool {
 		return false
 	}
 	head, next := &rows[0], &rows[1]
-	if head.kind == numbered { // "Server 1 2 3"
-		firstServerFollows := slices.ContainsFunc(rows[1:], func(r row) bool {
-			isFirstServer := r.kind == numbered && r.number == 1
-			return isFirstServer || r.kind == lettered
-		})
-		oneStandsAlone := !head.punctuated && strings.Contains(head.typed, " 1 ") // unlike "S1 2 3"
-		return firstServerFollows && oneStandsAlone && countsUp(head.indexes())
+	if head.kind == numbered {
+		// "Server 1 2 3" reads as the log "2 3" of server 1. It is a heading if that server has another row.
+		mayBeFirstServer := func(r row) bool { return r.kind == lettered || (r.kind == numbered && r.number == 1) }
+		oneIsOwnWord := !head.punctuated && strings.Contains(head.typed, " 1 ") // unlike "S1 2 3" and "Server 1: 2 3"
+		return oneIsOwnWord && countsUp(head.indexes()) && slices.ContainsFunc(rows[1:], mayBeFirstServer)
 	}
 	return countsUp(head.words()) && (head.aboveTableRule || labelSuggestsHeading(head, next))
 }

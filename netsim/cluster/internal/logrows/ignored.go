@@ -19,18 +19,15 @@ func ignoredRemarks(around, rows []row) (remarks []string) {
 	for _, r := range rows {
 		texts = append(texts, r.remarks...)
 	}
+
 	if slices.ContainsFunc(rows, func(r row) bool { return r.starred }) {
 		remarks = append(remarks, "A * beside an entry is ignored. If it marks committed entries, write a line like `committed 2`.")
 	}
-	if len(texts) == 0 {
-		return remarks
+	if len(texts) == 1 {
+		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q.", texts[0]))
+	} else if len(texts) > 1 {
+		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q and %d more.", texts[0], len(texts)-1))
 	}
-
-	quoted := fmt.Sprintf("%.40q", texts[0])
-	if len(texts) > 1 {
-		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
-	}
-	remarks = append(remarks, "Ignored: "+quoted+".")
 	hasCommands := func(r row) bool { return hasInline(r.annotations) }
 	if slices.ContainsFunc(rows, hasCommands) {
 		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
@@ -41,7 +38,8 @@ func ignoredRemarks(around, rows []row) (remarks []string) {
 	return remarks
 }
 
-// checkSkipped refuses ignored text that describes a further server, or states current terms.
+// checkSkipped refuses ignored text that describes a further server, or states current terms. rows has the logs,
+// of which there is at least one.
 func checkSkipped(skipped, rows []row) error {
 	for _, r := range skipped {
 		text := strings.Map(normalize, r.typed)
@@ -52,8 +50,11 @@ func checkSkipped(skipped, rows []row) error {
 			return r.fail("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.typed, n, n)
 		}
 	}
+
+	// Several rows are the servers from S1 on. A single row may have any number, as in "S3: 1".
+	lastServer := max(len(rows), rows[0].number)
 	for _, r := range slices.Concat(skipped, rows) {
-		if n := highestServer(r.typed); n > max(len(rows), rows[0].number) {
+		if n := highestServer(r.typed); n > lastServer {
 			return r.fail("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
 		}
 	}

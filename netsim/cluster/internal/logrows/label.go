@@ -1,12 +1,13 @@
 package logrows
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 )
 
-// This file finds the label of a row, and the server that it names. All texts here are in lower case.
+// This file finds the end of the label of a row. All texts here are in lower case.
 
 // label is the text before the entries of a row, such as "s2", "(b)" or "leader for term 8".
 type label struct {
@@ -15,25 +16,16 @@ type label struct {
 	punctuated bool   // a colon, a border or the term marks its end
 }
 
-// kind is the form of a label.
-type kind uint8
-
-const (
-	unlabelled kind = iota
-	numbered        // "S2", "Server 2", "2)"
-	lettered        // "(b)", "Node B"
-	role            // "leader", "follower 1"
-	other           // a name, a title or a heading
-)
-
-var (
-	// serverWords can stand before the number or the letter of a server.
-	serverWords = []string{"", "s", "server", "n", "node", "p", "peer", "r", "replica", "log"}
-	roleWords   = []string{"leader", "follower", "candidate"}
-)
-
-// cutLabel splits a line without remarks into its label and the rest. It tries the forms from the most
-// certain to the least certain.
+// cutLabel splits a line without remarks into its label and the rest. The first form that fits counts, so a new form
+// belongs above each one that would also accept its lines:
+//
+//	form          line                 label        must precede
+//	with a term   s1, term 2: 1 1      s1           the colon, which would leave the term in the label
+//	colon         (a) leader: 1 1      (a) leader   the list marker
+//	list marker   2. 1 1               2.           "no label", because it begins with no letter
+//	no label      1 | 1                             the first cell
+//	first cell    follower 1 | 1 | 1   follower 1   the bare label, which would be "follower"
+//	bare label    s1 1 1               s1
 func cutLabel(line string) (l label, rest string) {
 	line = strings.TrimPrefix(strings.Trim(line, " "), "|")
 	text := strings.TrimLeft(line, " \t")
@@ -57,32 +49,23 @@ func cutLabel(line string) (l label, rest string) {
 	return label{text: text[:end]}, text[end:]
 }
 
-// cutLabelWithTerm splits "leader for term 8  1 1" or "s1, current term 2: 1 1". It needs the preposition
-// or the colon, because the numbers in "s1 term 2 2 3" may all be entries.
+// labelWithTerm matches "leader for term 8  1 1" and "s1, current term 2: 1 1".
+var labelWithTerm = regexp.MustCompile(`^(?P<name>.*?)(?P<preposition> for| of| in| at)? *(?:current *)?` +
+	`term[ =]*(?P<term>\d+) *(?P<colon>:?)(?P<rest>.*)`)
+
+// cutLabelWithTerm needs the preposition or the colon, because the numbers in "s1 term 2 2 3" may all be entries.
 func cutLabelWithTerm(text string) (l label, rest string, ok bool) {
-	before, after, _ := strings.Cut(text, "term")
-	before = strings.TrimSuffix(strings.TrimRight(before, " "), "current")
-	name, hasPreposition := cutPreposition(strings.TrimRight(before, " "))
-	if k, _ := kindOf(name); k == other || strings.Contains(name, ":") {
+	match := labelWithTerm.FindStringSubmatch(text)
+	if match == nil {
 		return label{}, "", false
 	}
+	part := func(name string) string { return match[labelWithTerm.SubexpIndex(name)] }
 
-	after = strings.TrimLeft(after, " =")
-	afterTerm := strings.TrimLeft(after, digits)
-	term := strings.TrimSuffix(after, afterTerm)
-	rest, hasColon := strings.CutPrefix(strings.TrimLeft(afterTerm, " "), ":")
-
-	l = label{text: strings.TrimRight(name, " ,"), term: term, punctuated: true}
-	return l, rest, term != "" && (hasPreposition || hasColon)
-}
-
-// cutPreposition shortens "leader for" to "leader".
-func cutPreposition(text string) (before string, found bool) {
-	blank := strings.LastIndex(text, " ")
-	if blank > 0 && oneOf(text[blank+1:], "for of in at") {
-		return text[:blank], true
-	}
-	return text, false
+	nameKind, _ := kindOf(part("name"))
+	namesServer := nameKind != other && !hasAny(part("name"), ":", "term")
+	endIsCertain := part("preposition") != "" || part("colon") != ""
+	l = label{text: strings.TrimRight(part("name"), " ,"), term: part("term"), punctuated: true}
+	return l, part("rest"), namesServer && endIsCertain
 }
 
 // cutListMarker splits "(a) 1 1" or "2. 1 1" after its first word.
@@ -105,80 +88,4 @@ func bareLabelEnd(text string) int {
 	}
 	secondStart := len(first) + strings.Index(text[len(first):], words[1])
 	return secondStart + len(strings.TrimRight(words[1], ",;"))
-}
-
-// highestServer returns the highest number in the names of servers in a text, or 0.
-func highestServer(text string) (highest int) {
-	before := ""
-	for _, token := range tokens(text) {
-		word, suffix := cutDigits(token)
-		n, ok := number(suffix)
-		followsNoun := word == "" && oneOf(before, "server node")
-		if ok && (oneOf(word, "s n server node") || followsNoun) {
-			highest = max(highest, n)
-		}
-		before = token
-	}
-	return highest
-}
-
-// kindOf returns the form of a label, and the number of its server or 0. "s2's log" and "(b)" both give 2.
-func kindOf(text string) (kind, int) {
-	text = strings.Trim(text, " \t().|,-•")
-	text = strings.TrimPrefix(text, "log ")
-	text = strings.TrimSuffix(text, " log")
-	text = strings.TrimSuffix(text, "'s")
-
-	word, suffix := cutDigits(text)
-	if n, ok := number(suffix); ok && slices.Contains(serverWords, strings.TrimRight(word, " _-")) {
-		return numbered, n
-	}
-	if isLetterLabel(text) {
-		letter := text[len(text)-1]
-		return lettered, int(letter-'a') + 1
-	}
-
-	for _, roleWord := range roleWords {
-		rest, hasRole := strings.CutPrefix(text, roleWord)
-		switch {
-		case hasRole && highestServer(rest) > 0: // "leader s3"
-			return kindOf(rest)
-		case hasRole && !namesSeveral(rest):
-			return role, 0
-		}
-	}
-	return other, 0
-}
-
-// namesSeveral reports whether the text after a role makes it stand for several servers, as in
-// "followers" or "follower 1-3".
-func namesSeveral(afterRole string) bool {
-	isPlural := strings.HasPrefix(afterRole, "s")
-	isList := hasAny(strings.TrimPrefix(afterRole, "-"), "-", ",", "&", "/", " and ", " to ")
-	return isPlural || isList
-}
-
-// isLeaderLabel reports whether a text calls its server the present leader, unlike "old leader" or "leader
-// until the crash".
-func isLeaderLabel(text string) bool {
-	words := tokens(text)
-	for _, word := range words {
-		name, _ := cutDigits(word)
-		if !slices.Contains(serverWords, name) && !oneOf(name, "leader current new the") {
-			return false
-		}
-	}
-	return slices.Contains(words, "leader")
-}
-
-// isLetterLabel reports whether a label names a server by a letter, as in "a" or "server a".
-func isLetterLabel(label string) bool {
-	last := len(label) - 1
-	if last < 0 || label[last] < 'a' || label[last] > 'z' {
-		return false
-	}
-	if last == 0 {
-		return true
-	}
-	return label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])
 }

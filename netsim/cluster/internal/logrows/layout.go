@@ -48,33 +48,35 @@ func findLayout(rows []row) (layout, error) {
 
 // trimText cuts the titles and questions from both ends of rows. below is in reverse order.
 func trimText(rows []row) (above, table, below []row) {
+	// If the servers have free names, "Alice 3" is a log, and a title cannot be told from it.
 	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !r.isProse() })
+	isText := func(r row) bool {
+		_, isStatement := parseStatement(r.typed) // "S1 leads"
+		return isStatement || r.isProse() || r.isListOfServers() || (hasUsualLabels && r.isTitle())
+	}
+
 	start, end := 0, len(rows)
-	for start < end && rows[start].isText(hasUsualLabels) {
+	for start < end && isText(rows[start]) {
 		start++
 	}
-	for start < end && rows[end-1].isText(hasUsualLabels) {
+	for start < end && isText(rows[end-1]) {
 		end--
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
 }
 
-// isText reports whether a row is no part of the table. The first case that fits decides. hasUsualLabels is false
-// if the servers have free names, so that "Alice 3" is a log.
-func (r *row) isText(hasUsualLabels bool) bool {
+// isListOfServers reports whether a row is like "S1 S2 S3".
+func (r *row) isListOfServers() bool {
 	words := r.words()
-	_, isStatement := parseStatement(r.typed)
-	listsServers := r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0
-	switch {
-	case isStatement, listsServers && !strings.Contains(r.text, ":"): // a fact about a server, or "S1 S2 S3"
-		return true
-	case r.punctuated && r.numeric(1) && !hasAny(r.name, "commit", "question", "points"): // "Others: 1"
-		return false
-	case r.kind == other && hasUsualLabels: // "Question 3" or "Raft logs", but not "index 1 2"
-		return len(words) < 2 || slices.ContainsFunc(words, hasLetter)
-	}
-	return r.isProse()
+	return r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":")
+}
+
+// isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
+func (r *row) isTitle() bool {
+	mayBeLog := r.punctuated && r.isNumeric() && !hasAny(r.name, "commit", "question", "points") // "Others: 1"
+	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells)                                    // "index 1 2"
+	return r.kind == other && !mayBeLog && !mayBeHeading
 }
 
 // isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
@@ -92,11 +94,11 @@ func checkUnlabelled(head *row, logs []row) error {
 		return nil
 	}
 
-	namesNoServer := func(word string) bool {
+	namesServer := func(word string) bool { // "s1" or "a"
 		k := newRow(word).kind
-		return !hasLetter(word) || k == role || k == other
+		return hasLetter(word) && k != role && k != other
 	}
-	if words := head.words(); len(words) > 0 && !slices.ContainsFunc(words, namesNoServer) {
+	if words := head.words(); len(words) > 0 && every(words, namesServer) {
 		return head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
 	}
 
@@ -110,52 +112,4 @@ func checkUnlabelled(head *row, logs []row) error {
 		return logs[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
 	}
 	return nil
-}
-
-// split returns the rows of a text and its empty lines. It drops comments and the rules of tables.
-func split(text string) (rows, empty []row, err error) {
-	oneLine := strings.Join(strings.Fields(strings.Map(normalize, text)), " ")
-	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
-		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
-		return rows, nil, err
-	}
-
-	for i, line := range slices.Collect(strings.Lines(text)) {
-		r := newRow(line)
-		r.line = i + 1
-		onlyComment := r.typed == "" && !isEmpty(line) // r.typed lacks the comment
-		switch {
-		case onlyComment, strings.HasPrefix(r.typed, "```"): // dropped, like the fence of a Markdown block
-		case isEmpty(r.typed):
-			empty = append(empty, r)
-		case isTableRule(r.typed, len(rows)): // "|---|---|" marks the first row as a possible heading
-			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
-				rows[0].aboveTableRule = true
-			}
-		default:
-			rows = append(rows, r)
-		}
-	}
-	return rows, empty, nil
-}
-
-// nestedListRows returns the rows of a list of lists, without its outer brackets.
-func nestedListRows(text string) (rows []row, err error) {
-	var firsts []string
-	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
-		cells, rest, closed := strings.Cut(text, "]")
-		r := row{line: 1, cells: cells}
-		if !closed || strings.LastIndex(cells, "[") != 0 {
-			return nil, r.fail("a list of logs is like `[[1,1,2],[1,1],[1]]`")
-		}
-		if words := r.words(); len(words) == 2 {
-			firsts = append(firsts, words[0])
-		}
-		rows, text = append(rows, r), rest
-	}
-	// [[1,1],[2,1],[3,2]] could also be a single log, with an index before each term.
-	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
-		return nil, rows[0].fail("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
-	}
-	return rows, nil
 }

@@ -73,7 +73,7 @@ func (s statement) fits(r row) bool {
 	return sameServer && term <= MaxTerm && !contradictsRow
 }
 
-func (s statement) applyTo(server *serverState) {
+func (s statement) applyTo(server *serverFacts) {
 	server.leader = server.leader || s.leader
 	server.down = server.down || s.down
 	if term, ok := number(s.term); ok {
@@ -92,7 +92,7 @@ func applyStatements(around, rows []row) (others []row, remarks []string) {
 			others = append(others, line)
 			continue
 		}
-		s.applyTo(&rows[i].serverState)
+		s.applyTo(&rows[i].serverFacts)
 		remarks = append(remarks, fmt.Sprintf("Line %d is read as a label of S%d.", line.line, rows[i].number))
 	}
 	return others, remarks

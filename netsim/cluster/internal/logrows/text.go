@@ -37,7 +37,11 @@ func anyOneOf(words []string, list string) bool {
 }
 
 func allOneOf(words []string, list string) bool {
-	return !slices.ContainsFunc(words, func(word string) bool { return !oneOf(word, list) })
+	return every(words, func(word string) bool { return oneOf(word, list) })
+}
+
+func every(words []string, fits func(string) bool) bool {
+	return !slices.ContainsFunc(words, func(word string) bool { return !fits(word) })
 }
 
 // normalize maps a character to lower case, and the full-width forms, blanks and dashes of documents to
@@ -110,4 +114,20 @@ func hasAny(text string, parts ...string) bool {
 // tokens returns the words and numbers of a text, in lower case.
 func tokens(text string) []string {
 	return strings.FieldsFunc(strings.Map(normalize, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+// hasStarredEntry reports whether a * touches a digit after the label, as in "S1: 1 2*". In "**S1**: 1 2", the
+// stars are Markdown. labelWidth counts only the characters that normalize keeps, so it is 3 in both lines.
+func hasStarredEntry(line string, labelWidth int) bool {
+	kept := 0
+	for i, c := range line {
+		if normalize(c) != dropped {
+			kept++
+		}
+		neighbours := line[max(i-1, 0):min(i+2, len(line))]
+		if c == '*' && kept > labelWidth && hasDigit(neighbours) {
+			return true
+		}
+	}
+	return false
 }

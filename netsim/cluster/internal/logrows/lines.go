@@ -6,8 +6,56 @@ import (
 	"strings"
 )
 
-// This file handles lines without entries: empty lines, and the horizontal rules of tables. Most of them
-// are only layout, but the line ",," between two rows of a spreadsheet is a server with an empty log.
+// This file divides a text into rows and lines without entries: empty lines, and the horizontal rules of tables.
+// Most of these are only layout, but ",," between two rows of a spreadsheet is a server with an empty log.
+
+// split returns the rows of a text and its empty lines. It drops comments and the rules of tables.
+func split(text string) (rows, empty []row, err error) {
+	oneLine := strings.Join(strings.Fields(strings.Map(normalize, text)), " ")
+	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
+		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
+		return rows, nil, err
+	}
+
+	for i, line := range slices.Collect(strings.Lines(text)) {
+		r := newRow(line)
+		r.line = i + 1
+		onlyComment := r.typed == "" && !isEmpty(line) // r.typed lacks the comment
+		switch {
+		case onlyComment, strings.HasPrefix(r.typed, "```"): // dropped, like the fence of a Markdown block
+		case isEmpty(r.typed):
+			empty = append(empty, r)
+		case isTableRule(r.typed, len(rows)): // "|---|---|" marks the first row as a possible heading
+			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
+				rows[0].aboveTableRule = true
+			}
+		default:
+			rows = append(rows, r)
+		}
+	}
+	return rows, empty, nil
+}
+
+// nestedListRows returns the rows of a list of lists, without its outer brackets.
+func nestedListRows(text string) (rows []row, err error) {
+	var firsts []string
+	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
+		cells, rest, closed := strings.Cut(text, "]")
+		r := row{line: 1, cells: cells}
+		if !closed || strings.LastIndex(cells, "[") != 0 {
+			return nil, r.fail("a list of logs is like `[[1,1,2],[1,1],[1]]`")
+		}
+		if words := r.words(); len(words) == 2 {
+			firsts = append(firsts, words[0])
+		}
+		rows, text = append(rows, r), rest
+	}
+	// [[1,1],[2,1],[3,2]] could also be a single log, with an index before each term.
+	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
+		return nil, rows[0].fail("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
+	}
+	return rows, nil
+}
 
 // cellBorders are the characters between the cells of a spreadsheet that was saved or copied.
 const cellBorders = ",;\t"

@@ -1,0 +1,126 @@
+package logrows
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// serverFacts has all that a text states about a server, apart from its log. The label comes first. Then each
+// remark, which is a text in parentheses, adds to it. All texts here are in lower case.
+//
+//	s2                    kind numbered, number 2
+//	(b) (crashed)         kind lettered, number 2, down
+//	leader                kind role, leader
+//	leader (s3, term 4)   kind numbered, number 3, leader, term 4
+type serverFacts struct {
+	name   string // the label, or ""
+	kind   kind   // its form
+	number int    // of the server, from 1, if kind is numbered or lettered
+
+	term         raft.Term // the current term, if hasTerm is set
+	hasTerm      bool
+	leader, down bool
+
+	err error // the last mistake; it counts only if the line turns out to be a log
+}
+
+const termExample = "like `S1 (term 2): 1 1 2`"
+
+func (f *serverFacts) readLabel(l label) {
+	if l.term != "" {
+		f.setTerm(l.term)
+	}
+	if l.text != "" {
+		f.name = strings.Join(strings.Fields(l.text), " ")
+		f.kind, f.number = kindOf(f.name)
+		f.leader = isLeaderLabel(f.name)
+	}
+}
+
+// readRemark applies each part of a remark, and returns those without a meaning. For "leader, slow", it sets
+// leader and returns "(slow)".
+func (f *serverFacts) readRemark(text string) (ignored []string) {
+	for part := range strings.SplitSeq(strings.ReplaceAll(spellTerm(text), ";", ","), ",") {
+		part = strings.TrimSpace(part)
+		partKind, _ := kindOf(part)
+
+		// No part fits two of these cases, so their order does not matter.
+		switch {
+		case mentionsTerm(part):
+			f.readTerm(part)
+		case isLeaderLabel(part) && partKind != numbered: // "new leader", but not "leader s3"
+			f.leader = true
+		case oneOf(part, "crashed down dead failed offline stopped"):
+			f.down = true
+		case f.down && saysRestarted(part): // "crashed, then restarted" has no effect as a whole
+			f.down = false
+			ignored = append(ignored, "("+text+")")
+		default:
+			if understood := f.readServerName(part); !understood {
+				ignored = append(ignored, "("+part+")")
+			}
+		}
+	}
+	return ignored
+}
+
+// mentionsTerm reports whether a text is like "term 3", "last term 3" or "t=3".
+func mentionsTerm(text string) bool {
+	abbreviated := oneOf(strings.TrimRight(text, digits+" :="), "t ct")
+	return hasDigit(text) && (abbreviated || strings.Contains(text, "term"))
+}
+
+// readTerm accepts a term that is certainly the current one, as in "leader in term 3". Any other is a mistake.
+func (f *serverFacts) readTerm(text string) {
+	before, after, _ := strings.Cut(text, "term")
+	qualifiers := tokens(before)
+	if !hasDigit(after) || !allOneOf(qualifiers, "current for of in at leader follower candidate") {
+		f.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", text, termExample)
+		return
+	}
+	f.setTerm(strings.Trim(after, " :="))
+	f.leader = f.leader || slices.Contains(qualifiers, "leader")
+}
+
+func (f *serverFacts) setTerm(text string) {
+	n, ok := number(text)
+	if !ok || n > MaxTerm || f.hasTerm {
+		f.err = fmt.Errorf("a server has one current term, up to %d, %s", MaxTerm, termExample)
+	}
+	f.term = raft.Term(n)
+	f.hasTerm = true
+}
+
+// readServerName completes a label that lacks a number, as in "leader (s3)" or "follower (b)".
+func (f *serverFacts) readServerName(part string) (understood bool) {
+	if f.kind == numbered {
+		return false
+	}
+	partKind, server := kindOf(part)
+	switch {
+	case partKind == numbered && hasLetter(part), partKind == lettered && f.kind == role:
+		f.kind = partKind
+		f.number = server
+		f.name += " (" + part + ")"
+	case highestServer(part) > 0: // "followers (s4 and s5)"
+		f.err = errOneServer
+	default:
+		return false
+	}
+	return true
+}
+
+// saysRestarted reports whether a remark says that its server runs again.
+func saysRestarted(text string) bool {
+	const fillers = "and but then now later since again has is was came"
+	words := slices.DeleteFunc(tokens(text), func(w string) bool { return oneOf(w, fillers) })
+	return len(words) > 0 && allOneOf(words, "restarted restarts rebooted recovered back up online running")
+}
+
+// hasServerNumber reports whether the label is like "S2", with a possible number.
+func (f *serverFacts) hasServerNumber() bool {
+	return f.kind == numbered && f.number >= 1 && f.number <= raft.MaxServers
+}
