@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -39,8 +40,7 @@ func checkFirstIndex(rows []row) error {
 		return nil
 	}
 	head, next := &rows[0], &rows[1]
-	bothNames := head.kind == other && next.kind == other && !strings.Contains(head.name, "index") // "Linda: 2 3"
-	if first, ok := isSequence(head.words()); ok && labelSuggestsHeading(head, next) && !bothNames {
+	if first, ok := isSequence(head.words()); ok && labelSuggestsHeading(head, next) {
 		return head.fail("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
 	}
 	return nil
@@ -83,9 +83,14 @@ func (r *row) indexes() []string {
 	return r.words()
 }
 
+// indexWord matches "index", "logindex", "indices" and "ind.", but not "linda" or "indira".
+var indexWord = regexp.MustCompile(`index|\bind(ices?|izes|eks|x)?\b`)
+
 // labelSuggestsHeading reports whether the label of the first row sets it apart from the next one.
 func labelSuggestsHeading(head, next *row) bool {
-	saysIndex := strings.Contains(strings.ToLower(head.typed), "ind")
+	// The remark of "1 2 3 (index)" names the row, but that of "Leader: 1 2 3 (commit index 2)" does not.
+	namesRow := func(remark string) bool { return indexWord.MatchString(remark) && !hasDigit(remark) }
+	saysIndex := indexWord.MatchString(head.name) || slices.ContainsFunc(head.remarks, namesRow)
 	namesNoServer := head.kind == unlabelled || head.kind == other
 	unlikeNext := namesNoServer && next.kind != head.kind
 	return saysIndex || unlikeNext
