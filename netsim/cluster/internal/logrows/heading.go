@@ -83,8 +83,8 @@ func (r *row) indexes() []string {
 	return r.words()
 }
 
-// indexWord matches "index", "logindex", "indices" and "ind.", but not "linda" or "indira".
-var indexWord = regexp.MustCompile(`index|\bind(ices?|izes|eks|x)?\b`)
+// indexWord matches "index", "logindex", "log_indices" and "ind.", but not "linda" or "indira".
+var indexWord = regexp.MustCompile(`index|indices|indizes|indeks|indx|\bind(ic[ei])?\b`)
 
 // labelSuggestsHeading reports whether the label of the first row sets it apart from the next one.
 func labelSuggestsHeading(head, next *row) bool {

@@ -25,6 +25,7 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		{"Linda: 1 2\nBob: 1 1\nEve: 1", "[[1 2] [1 1] [1]]", "Linda is S1"},
 		{"Linda: 2 3\nBob: 2\nEve: 2", "[[2 3] [2] [2]]", "Linda is S1"},
 		{"Indices: 1 2\nLinda: 1 2\nBob: 1 1\nEve: 1", "[[1 2] [1 1] [1]]", "Linda is S1"},
+		{"log_indices: 1 2\nLinda: 1 2\nBob: 1 1\nEve: 1", "[[1 2] [1 1] [1]]", "Linda is S1"},
 		{"1 2 (index)\n1 2\n1 1\n1", "[[1 2] [1 1] [1]]", ""},
 		{"(a) 1 2 (behind)\n(b) 1 2 2\n(c) 1", "[[1 2] [1 2 2] [1]]", `Ignored: "(behind)"`},
 		{"Leader: 1 2 3 (commit index 2)\n(a) 1\n(b) 1", "[[1 2 3] [1] [1]]", "Leader is S1"},
