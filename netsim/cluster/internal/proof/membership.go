@@ -23,7 +23,7 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	}
 
 	if c.hasReconfigured() { // otherwise the log has no configuration, and needs no search
-		for i := s.Stored; i >= s.firstStored(); i-- {
+		for i := s.Stored; i > s.snapshotIndex(); i-- {
 			e := s.Disk.Entry(i)
 			if config, ok := configIn(e); ok {
 				return config, e.Term == c.Judge.CommittedTerm(i)
@@ -36,12 +36,12 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
 }
 
-// firstStored returns the index after the snapshot. s.Disk has the entries from there to s.Stored.
-func (s *Server) firstStored() raft.Index {
+// snapshotIndex returns the last index of the snapshot, or 0. s.Disk has the entries after it, up to s.Stored.
+func (s *Server) snapshotIndex() raft.Index {
 	if s.Snapshot == nil {
-		return 1
+		return 0
 	}
-	return s.Snapshot.Index + 1
+	return s.Snapshot.Index
 }
 
 func configIn(e *raft.Entry) (config raft.Config, ok bool) {
@@ -60,7 +60,7 @@ func (c *Cluster) wasVoter(s *Server) bool {
 		config, ok := configIn(&e)
 		return ok && config.IsVoter(s.ID)
 	}
-	for i := s.firstStored(); i <= s.Stored; i++ {
+	for i := s.snapshotIndex() + 1; i <= s.Stored; i++ {
 		if listsAsVoter(*s.Disk.Entry(i)) {
 			return true
 		}
