@@ -32,13 +32,13 @@ func (r *replay) stallEvents() []Event {
 	if len(actions) <= maxActions {
 		list = append(list, actionEvents(actions)...)
 	}
-	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+	list.add(r.latest(1, isWin)...)
 	if len(actions) > maxActions {
 		list.add(r.decisiveActions()...)
 		list.add(r.latest(2, isFault)...)
 	}
 	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })...)
-	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+	list.add(r.latest(2, isWin)...)
 	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit })...)
 	if len(list) == 0 {
 		list.add(r.latest(stallNotes, r.concernsStall)...)

@@ -77,7 +77,7 @@ func (a *analysis) unserved() Section {
 		results = append(results, filter(e.replies, isResult)...)
 		st := statement{server: id}
 		e.describe(&st, replyOutcomes(e.replies, requests))
-		if s := a.server(id); s != nil && s.Paused {
+		if s := a.view.Server(id); s != nil && s.Paused {
 			st.add("paused")
 		}
 		statements = append(statements, st)

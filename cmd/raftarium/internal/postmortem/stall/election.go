@@ -1,7 +1,6 @@
 package stall
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -10,40 +9,6 @@ import (
 	"raftarium/raft"
 )
 
-// campaign has the requests of one server for votes, or for pre-votes.
-type campaign struct {
-	server  *cluster.ServerView
-	preVote bool
-	rounds  []message // see analysis.rounds
-	// elections is the number of steps in which it asked for real votes.
-	elections int
-}
-
-// campaign returns the campaign of a server since a time. It has either the pre-votes or the elections: the
-// pre-votes if more of them have failed in a row at the end than there were elections.
-func (a *analysis) campaign(s *cluster.ServerView, from netsim.Time) campaign {
-	votes, preVotes := a.rounds(s.ID, from, is[*raft.RequestVote]), a.rounds(s.ID, from, is[*raft.PreVote])
-	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
-	if len(failed) > len(votes) {
-		return campaign{server: s, preVote: true, rounds: preVotes, elections: len(votes)}
-	}
-	return campaign{server: s, rounds: votes, elections: len(votes)}
-}
-
-// rounds returns one request for each step in which a server has sent such requests since a time.
-func (a *analysis) rounds(id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
-	requests := filter(a.messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
-	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })
-	return slices.CompactFunc(requests, func(x, y message) bool { return x.Cause == y.Cause })
-}
-
-func (c *campaign) noun() string {
-	if c.preVote {
-		return "pre-vote"
-	}
-	return "vote"
-}
-
 // noLeader describes the time since the last leader.
 func (a *analysis) noLeader() Section {
 	since := a.leaderlessSince()
@@ -51,13 +16,17 @@ func (a *analysis) noLeader() Section {
 	if slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.paused }) {
 		subject = "No running leader"
 	}
-	return a.election(fmt.Sprintf("%s since %s.", subject, Time(since)), a.countFrom(since), since)
+	from := a.countFrom(since)
+	return a.election(from, fmt.Sprintf("%s since %s.", subject, Time(since)), countedSince(from, since))
 }
 
-// election describes the attempts to become leader since a time. Its heading begins with the sentence lead, which
-// ends with the time named. That is never if the sentence has no time.
-func (a *analysis) election(lead string, from, named netsim.Time) Section {
-	period := countedSince(from, named)
+// election describes the attempts to become leader since from. It follows the server with the best chance, and has
+// a statement about each of its voters. With the lead "S1 still leads." and the period " since 1.000s":
+//
+//	S1 still leads. S2 has asked for votes 4 times since 1.000s, and needs 2 of S1, S2 and S3
+//
+// period is "" if lead already names that time.
+func (a *analysis) election(from netsim.Time, lead, period string) Section {
 	c := a.bestCampaign(from)
 	if c == nil {
 		var statements []statement
@@ -77,22 +46,24 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 	var grants []message
 	wasRefused := false
 	for _, id := range a.otherVoters(candidate) {
-		e := a.voteExchange(c, id, from)
-		wasRefused = wasRefused || len(filter(e.replies, isGrant)) < len(e.replies)
+		e := a.voteExchange(c, id)
+		wasRefused = wasRefused || e.hasRefusal()
 		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
-		statements = append(statements, a.voter(c, id, &e, from))
+		statements = append(statements, a.voter(c, id, &e))
 	}
 	statements = append(statements, a.outsiders(candidate, from)...)
 
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
-			lead, name(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(a.config(candidate))),
+			lead, name(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(c.config)),
 		Rows: a.rows(statements),
 	}
 	if wasRefused {
 		section.Rows = append(section.Rows, c.describeLastRequest())
 	}
-	a.remarkOnGrants(&section, c, grants)
+	if c.areEnough(grants) { // otherwise the rows already show who is missing
+		section.remark(a.describeWins(c, c.roundsWon(grants)))
+	}
 	return section
 }
 
@@ -134,45 +105,12 @@ func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (s
 	return statements
 }
 
-// bestCampaign returns the campaign that should have succeeded: that of a server that reaches a majority,
-// with the most up-to-date log. It returns nil if no running server has asked.
-func (a *analysis) bestCampaign(from netsim.Time) (best *campaign) {
-	for i := range a.view.Servers {
-		s := &a.view.Servers[i]
-		c := a.campaign(s, from)
-		if !runs(s) || len(c.rounds) == 0 {
-			continue
-		}
-		switch {
-		case best == nil, s.Quorum && !best.server.Quorum:
-			best = &c
-		case s.Quorum != best.server.Quorum:
-		case cmp.Or(compareLogs(s, best.server), cmp.Compare(len(c.rounds), len(best.rounds))) > 0:
-			best = &c
-		}
-	}
-	return best
-}
-
-// compareLogs is positive if the first log is more up to date (§5.4.1).
-func compareLogs(x, y *cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(lastTerm(&x.Raft), lastTerm(&y.Raft)), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
-}
-
-// lastTerm returns the term of the last entry, which may be in the snapshot.
-func lastTerm(st *raft.Status) raft.Term {
-	if e := st.Entry(st.Last()); e != nil {
-		return e.Term
-	}
-	return st.Snapshot.Term
-}
-
 // candidateState describes the candidate itself, if its disk is slow or it has stopped asking.
 func (a *analysis) candidateState(c *campaign) statement {
 	s := c.server
 	st := statement{server: s.ID}
 	last := c.rounds[len(c.rounds)-1].Sent
-	asksForOtherKind := len(a.campaign(s, last+1).rounds) > 0
+	asksForOtherKind := len(a.campaign(s, last+1).rounds) > 0 // pre-votes after its last election, or the reverse
 	if a.isLong(last) && !asksForOtherKind && s.Raft.Role != raft.Leader {
 		st.add("last asked at %s", Time(last))
 		a.addElectionTimer(&st, s, last)
@@ -184,28 +122,10 @@ func (a *analysis) candidateState(c *campaign) statement {
 	return st
 }
 
-func (a *analysis) voteExchange(c *campaign, voter raft.ID, from netsim.Time) exchange {
-	isRequest, isReply := is[*raft.RequestVote], is[*raft.RequestVoteReply]
-	if c.preVote {
-		isRequest, isReply = is[*raft.PreVote], is[*raft.PreVoteReply]
-	}
-	return a.exchange(serverNode(c.server.ID), serverNode(voter), func(m *message) bool { return m.Sent >= from && isRequest(m) }, isReply)
-}
-
-func isGrant(m *message) bool {
-	switch reply := m.Payload.(type) {
-	case *raft.RequestVoteReply:
-		return reply.Granted
-	case *raft.PreVoteReply:
-		return reply.Granted
-	}
-	return false
-}
-
 // voter describes how a voter has treated the requests of a campaign.
-func (a *analysis) voter(c *campaign, id raft.ID, e *exchange, from netsim.Time) statement {
+func (a *analysis) voter(c *campaign, id raft.ID, e *exchange) statement {
 	st := statement{server: id}
-	s := a.server(id)
+	s := a.view.Server(id)
 	if st.addAbsence(s) {
 		return st
 	}
@@ -216,29 +136,27 @@ func (a *analysis) voter(c *campaign, id raft.ID, e *exchange, from netsim.Time)
 		return outcome{verb: "refused"}
 	})
 
-	withholds := len(filter(e.replies, isGrant)) < len(filter(e.requests, hasArrived))
-	// A later leader has changed the state in which the voter decided.
-	hadLeader := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.won > from })
-	if withholds && !hadLeader {
-		a.addVoterState(&st, s, c, e, from)
+	grantedAll := len(filter(e.replies, isGrant)) >= len(filter(e.requests, hasArrived))
+	hadLeader := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.won > c.from })
+	switch {
+	case grantedAll: // there is nothing to explain
+	case hadLeader: // it has changed the state in which the voter decided
+	case e.hasRefusal():
+		a.explainRefusal(&st, s, c)
+	case s.Raft.Role == raft.Follower && s.Raft.Leader != raft.None:
+		st.add("takes %s for the leader", name(s.Raft.Leader))
+	case s.Raft.Sticky && s.Raft.Role != raft.Leader:
+		st.add("reports that it ignores requests for votes")
 	}
-	a.addOwnAttempts(&st, s, from)
+	a.addOwnAttempts(&st, s, c.from)
 	return st
 }
 
-// addVoterState adds the fact that bears most on the vote of a server that has not granted each request.
-func (a *analysis) addVoterState(st *statement, s *cluster.ServerView, c *campaign, e *exchange, from netsim.Time) {
+// explainRefusal adds the fact that bears most on the refusal of a voter.
+func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
 	voter, candidate := &s.Raft, &c.server.Raft
-	refuses := len(filter(e.replies, isGrant)) < len(e.replies)
-	rivalTerms, _ := tally(a.rounds(s.ID, from, is[*raft.RequestVote]), termOf)
-	askedTerms, _ := tally(c.rounds, termOf)
-	sharedTerms := slices.DeleteFunc(askedTerms, func(t raft.Term) bool { return c.preVote || !slices.Contains(rivalTerms, t) })
+	sharedTerms := a.contestedTerms(c, s.ID)
 	switch {
-	case !refuses && voter.Role == raft.Follower && voter.Leader != raft.None:
-		st.add("takes %s for the leader", name(voter.Leader))
-	case !refuses && voter.Sticky && voter.Role != raft.Leader:
-		st.add("reports that it ignores requests for votes")
-	case !refuses:
 	case compareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
 	case len(sharedTerms) == 1:
@@ -251,8 +169,6 @@ func (a *analysis) addVoterState(st *statement, s *cluster.ServerView, c *campai
 		st.add("its log is not more up to date")
 	}
 }
-
-func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
 // addOwnAttempts says how often a running server has asked for votes, or else what its election timer did.
 func (a *analysis) addOwnAttempts(st *statement, s *cluster.ServerView, from netsim.Time) {
@@ -288,7 +204,7 @@ func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after 
 	default:
 		st.add("never timed out")
 		events := filter(a.records, func(r *message) bool {
-			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost
+			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 is in flight
 		})
 		if triggers, _ := tally(events, trigger); len(triggers) == 1 {
 			st.extend(" (timer last reset %s)", triggers[0])
@@ -296,55 +212,23 @@ func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after 
 	}
 }
 
-// remarkOnGrants says whether the grants that reached a candidate were enough. It says nothing if all of
-// them together are too few, because the rows show that.
-func (a *analysis) remarkOnGrants(section *Section, c *campaign, grants []message) {
-	config := a.config(c.server)
-	areEnough := func(grants []message) bool {
-		voters, _ := tally(grants, func(m *message) raft.ID { return raft.ID(m.Peer) })
-		return isMajority(config, append(voters, c.server.ID))
-	}
-	if !areEnough(grants) {
-		return
-	}
-
-	won := 0
-	for i, round := range c.rounds {
-		inTime := filter(grants, func(m *message) bool {
-			beforeNextRound := i == len(c.rounds)-1 || m.ID <= c.rounds[i+1].Cause
-			return m.ID > round.Cause && beforeNextRound && grantedTerm(m) == termOf(&round)
-		})
-		if areEnough(inTime) {
-			won++
-		}
-	}
-	subject := "The grants"
-	if config.IsVoter(c.server.ID) {
-		subject = fmt.Sprintf("With its own %s, the grants", c.noun())
-	}
+// describeWins says in how many rounds a candidate had enough grants, and whether it has failed to act on them.
+func (a *analysis) describeWins(c *campaign, won int) string {
+	candidate := c.server.ID
 	if won == 0 {
-		section.remark(fmt.Sprintf("%s never got enough grants for a term before it asked again", name(c.server.ID)))
-		return
+		return fmt.Sprintf("%s never got enough grants for a term before it asked again", name(candidate))
 	}
-	section.remark(fmt.Sprintf("%s were enough %s%s", subject, times(won), a.consequence(c)))
-}
+	text := "The grants were enough " + times(won)
+	if c.config.IsVoter(candidate) {
+		text = fmt.Sprintf("With its own %s, the grants were enough %s", c.noun(), times(won))
+	}
 
-// consequence continues the sentence that a candidate had enough grants, if nothing followed from them.
-func (a *analysis) consequence(c *campaign) string {
-	hasLed := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.server == c.server.ID && l.from >= c.rounds[0].Sent })
+	hasLed := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.server == candidate && l.from >= c.rounds[0].Sent })
 	switch {
 	case hasLed:
-		return ""
+		return text
 	case c.preVote && c.elections == 0:
-		return fmt.Sprintf(", but %s asked for no real vote", name(c.server.ID))
+		return fmt.Sprintf("%s, but %s asked for no real vote", text, name(candidate))
 	}
-	return fmt.Sprintf(", but %s did not become leader", name(c.server.ID))
-}
-
-// grantedTerm returns the term of the request that a grant is for.
-func grantedTerm(m *message) raft.Term {
-	if reply, ok := m.Payload.(*raft.PreVoteReply); ok {
-		return reply.Asked
-	}
-	return termOf(m)
+	return fmt.Sprintf("%s, but %s did not become leader", text, name(candidate))
 }

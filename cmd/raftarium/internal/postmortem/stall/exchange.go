@@ -1,6 +1,7 @@
 package stall
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -24,10 +25,7 @@ func (a *analysis) exchange(from, to netsim.NodeID, isRequest, isReply func(*mes
 	if len(arrived) == 0 {
 		return e
 	}
-	first := arrived[0].ID
-	for i := range arrived {
-		first = min(first, arrived[i].ID)
-	}
+	first := slices.MinFunc(arrived, byArrival).ID
 	e.replies = filter(a.messages, func(m *message) bool { return m.Peer == to && m.Node == from && m.Cause >= first && isReply(m) })
 	return e
 }
@@ -48,6 +46,8 @@ func is[T any](m *message) bool {
 }
 
 func hasArrived(m *message) bool { return m.Kind == netsim.Delivery }
+
+func byArrival(x, y message) int { return cmp.Compare(x.ID, y.ID) }
 
 func hasNotArrived(m *message) bool { return !hasArrived(m) }
 

@@ -15,13 +15,13 @@ import (
 // violation, or else a member that is connected to the leader and has not advanced for long.
 func (a *analysis) laggingFollower() *cluster.ServerView {
 	if a.violation.Server != raft.None {
-		if s := a.server(a.violation.Server); a.isBehind(s) {
+		if s := a.view.Server(a.violation.Server); a.isBehind(s) {
 			return s
 		}
 		return nil
 	}
 	if stuck := a.stuckFollowers(); len(stuck) > 0 {
-		return a.server(stuck[0])
+		return a.view.Server(stuck[0])
 	}
 	return nil
 }
@@ -35,7 +35,7 @@ func (a *analysis) isBehind(s *cluster.ServerView) bool {
 func (a *analysis) stuckFollowers() (stuck []raft.ID) {
 	for _, id := range a.config(a.leader).Members() {
 		connected := !a.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: a.leader.ID})
-		if a.isBehind(a.server(id)) && connected && a.isLong(a.judge.AdvancedAt(id)) {
+		if a.isBehind(a.view.Server(id)) && connected && a.isLong(a.judge.AdvancedAt(id)) {
 			stuck = append(stuck, id)
 		}
 	}
@@ -81,7 +81,7 @@ func (a *analysis) addOtherStuckFollowers(section *Section, described raft.ID) {
 
 // replication returns a section without a heading: the messages between a leader and some followers since a time.
 func (a *analysis) replication(l *leadership, followers []raft.ID, from netsim.Time) (section Section) {
-	leader := a.server(l.server)
+	leader := a.view.Server(l.server)
 	own := statement{server: l.server}
 	own.addDisk(leader)
 	statements := []statement{own}
@@ -89,7 +89,7 @@ func (a *analysis) replication(l *leadership, followers []raft.ID, from netsim.T
 	example := ""
 	for _, id := range followers {
 		st := statement{server: id}
-		if s := a.server(id); !st.addAbsence(s) {
+		if s := a.view.Server(id); !st.addAbsence(s) {
 			e := a.appendExchange(l, id, from)
 			describeAppends(&st, &e, l, s.Raft.Last() < leader.Raft.Last())
 			st.addDisk(s)
@@ -116,7 +116,6 @@ func lastRequest(e *exchange, follower raft.ID) string {
 	if len(arrived) == 0 {
 		return ""
 	}
-	byArrival := func(x, y message) int { return cmp.Compare(x.ID, y.ID) }
 	if chunks := filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		chunk := slices.MaxFunc(chunks, byArrival).Payload.(*raft.InstallSnapshot)
 		return fmt.Sprintf("The last chunk at %s had offset %d", name(follower), chunk.Offset)

@@ -204,7 +204,7 @@ func (a *analysis) pastLeader(l *leadership) Section {
 	if !l.commits {
 		heading += ", and committed nothing"
 	}
-	s := a.server(l.server)
+	s := a.view.Server(l.server)
 	if !runs(s) {
 		return Section{Heading: heading}
 	}

@@ -72,7 +72,7 @@ func (h *History) Describe(s *cluster.Session, view *cluster.View, v *check.Viol
 		return nil
 	}
 
-	if named := a.server(v.Server); runs(named) && applied(named) < named.Raft.Commit {
+	if named := a.view.Server(v.Server); runs(named) && applied(named) < named.Raft.Commit {
 		return []Section{a.unapplied(named)}
 	}
 	switch {
@@ -104,7 +104,8 @@ func (a *analysis) underLastingLeader() []Section {
 		return sections
 	}
 
-	election := a.election(name(a.leader.ID)+" still leads.", a.countFrom(a.leadership().from), never)
+	from := a.countFrom(a.leadership().from)
+	election := a.election(from, name(a.leader.ID)+" still leads.", " since "+Time(from))
 	election.Secondary = a.leader.Quorum
 	for i := range sections {
 		sections[i].Secondary = !election.Secondary
@@ -121,7 +122,7 @@ func (a *analysis) betweenLeaders() (sections []Section) {
 		sections = append(sections, a.turnover(from, stepDowns))
 	case leaderless >= longWait:
 		lead := fmt.Sprintf("No leader was running for %v of the time since %s.", leaderless.Round(time.Millisecond), Time(from))
-		sections = append(sections, a.election(lead, from, from))
+		sections = append(sections, a.election(from, lead, ""))
 	case a.leader == nil && len(stepDowns) == 0:
 		sections = append(sections, a.noLeader())
 	}
@@ -218,15 +219,6 @@ func (a *analysis) countFrom(since netsim.Time) netsim.Time {
 }
 
 func (a *analysis) isLong(since netsim.Time) bool { return a.view.Now.Sub(since) >= longWait }
-
-// server returns the view of a server, or nil if it is not on the network.
-func (a *analysis) server(id raft.ID) *cluster.ServerView {
-	i := slices.IndexFunc(a.view.Servers, func(s cluster.ServerView) bool { return s.ID == id })
-	if i < 0 {
-		return nil
-	}
-	return &a.view.Servers[i]
-}
 
 func runs(s *cluster.ServerView) bool { return s != nil && s.Up && !s.Paused }
 

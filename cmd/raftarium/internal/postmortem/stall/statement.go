@@ -97,7 +97,7 @@ func (a *analysis) rows(statements []statement) []Row {
 	var running, absent [][]statement
 	for _, st := range statements {
 		groups := &running
-		if !runs(a.server(st.server)) {
+		if !runs(a.view.Server(st.server)) {
 			groups = &absent
 		}
 		i := slices.IndexFunc(*groups, func(group []statement) bool { return group[0].text == st.text })
