@@ -37,32 +37,37 @@ type voteJSON struct {
 	Reason  string `json:"reason"`
 }
 
-// answers answers the questions of --about, in their order. v is the view of s.
-func (r *runner) answers(ctx context.Context, s *cluster.Session, v *cluster.View) ([]answerJSON, error) {
-	if !r.o.asks() || r.interrupted {
-		return nil, nil
+// addAnswers adds the answers to the questions of --about, in their order. v is the view of s.
+func (r *runner) addAnswers(ctx context.Context, o *outcomes, s *cluster.Session, v *cluster.View) error {
+	if !r.flags.asks() || r.interrupted {
+		return nil
 	}
 	var questions []question
-	for _, value := range r.o.about {
+	for _, value := range r.flags.about {
 		q, _ := parseQuestion(value) // checked before the run
 		questions = append(questions, q.expand(v)...)
 	}
 	if len(questions) > maxQuestions {
-		return nil, misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
+		return misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
 	}
 
 	var answers []answerJSON
 	for _, q := range questions {
 		if context.Cause(ctx) != nil {
-			return nil, fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
+			return fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
 		}
 		answer, err := r.answer(s, q)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		answers = append(answers, *answer)
 	}
-	return answers, nil
+	if r.flags.asksSeveral() {
+		o.Answers = answers
+	} else if len(answers) > 0 {
+		o.Answer = &answers[0]
+	}
+	return nil
 }
 
 // answer answers a question about one server, about one entry, or about the given logs.
@@ -71,7 +76,7 @@ func (r *runner) answer(s *cluster.Session, q question) (*answerJSON, error) {
 	var err error
 	switch q.kind {
 	case aboutPossible:
-		return r.o.possible(r.code, r.sc)
+		return r.flags.possible(r.code, r.scenario)
 	case aboutCommittable:
 		a, err = s.Committable(raft.Index(q.fact.N), q.fact.Term)
 	default:
@@ -80,7 +85,7 @@ func (r *runner) answer(s *cluster.Session, q question) (*answerJSON, error) {
 	if err != nil {
 		return nil, misusef("--about: %w", err)
 	}
-	return r.o.reply(&a, r.warnings, r.sc.AddedServers(), s.Now().Duration())
+	return r.flags.reply(&a, r.warnings, r.scenario.AddedServers(), s.Now().Duration())
 }
 
 // answerKey formats several answers for people. It omits their examples, whose links would fill the
@@ -119,19 +124,18 @@ func (a *answerJSON) remarks() (lines []string) {
 }
 
 // answerPossible answers --about possible. It needs no run, so it also takes logs that run refuses.
-func answerPossible(ctx context.Context, p Program, o runOptions, changed func(string) bool, s Streams) error {
+func answerPossible(ctx context.Context, p Program, o runOptions, s Streams) error {
 	if err := o.checkQuestions(); err != nil {
 		return err
 	}
-	flags := func(c *script.Config) error { return o.override(c, changed) }
-	sc, err := openScenario(ctx, o.scenario, p, s, flags)
+	sc, err := openScenario(ctx, o.scenario, p, s, o.override)
 	if err != nil {
 		return err
 	}
 	if sc == nil {
 		return errNoGivenLogs
 	}
-	if err := flags(&sc.Config); err != nil {
+	if err := o.override(&sc.Config); err != nil {
 		return err
 	}
 	out, err := o.possible(p.Code, sc)

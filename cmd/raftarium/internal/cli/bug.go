@@ -146,7 +146,7 @@ func listBugs(p Program, asJSON bool, w io.Writer) error {
 	for _, j := range list {
 		fmt.Fprintf(&b, "%s, seed %d\n%s\n\n", j.Name, j.Seed, wrap(j.Noticed, 4))
 	}
-	fmt.Fprintf(&b, "%s. `%s bug show NAME` tells how to run one.\n", count(uint64(len(list)), "bug"), p.name())
+	fmt.Fprintf(&b, "%s. `%s bug show NAME` tells how to run one.\n", count(len(list), "bug"), p.name())
 	_, err := io.WriteString(w, b.String())
 	return err
 }

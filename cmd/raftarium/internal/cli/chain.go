@@ -69,9 +69,9 @@ func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v 
 	return append(lines, causes...)
 }
 
-// marked reports whether a line of the chains has a mark.
-func marked(chains ...[]chainLine) bool {
-	return slices.ContainsFunc(slices.Concat(chains...), func(line chainLine) bool { return line.marked })
+// marked reports whether a line of a chain has a mark.
+func marked(chain []chainLine) bool {
+	return slices.ContainsFunc(chain, func(line chainLine) bool { return line.marked })
 }
 
 // whatMarksSay explains the marks to the user.

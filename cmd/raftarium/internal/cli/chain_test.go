@@ -62,11 +62,11 @@ func TestALongChainKeepsItsEnd(t *testing.T) {
 
 func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	var b strings.Builder
-	r := &report{explained: true}
+	r := &report{textDetails: textDetails{explained: true}}
 	for _, end := range []string{"d1", "d2"} {
 		causes := []chainLine{{text: " 1s  a"}, {text: " 2s  b"}, {text: " 3s  c", at: 3e9}, {text: " 4s  " + end}}
 		r.Verdict.Violations = append(r.Verdict.Violations, violationJSON{Text: end, Causes: causes})
-		r.verdict.Violations = append(r.verdict.Violations, check.Violation{})
+		r.checked.Violations = append(r.checked.Violations, check.Violation{})
 	}
 	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatal(err)

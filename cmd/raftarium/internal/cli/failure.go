@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -46,34 +47,35 @@ func (r *report) shown() int {
 }
 
 // addFailure prepares the part of a report that is about its violation, if it has one.
-func (r *runner) addFailure(ctx context.Context, p Program, rep *report, changed func(string) bool) (err error) {
-	if len(rep.verdict.Violations) == 0 || rep.Interrupted {
+func (r *runner) addFailure(ctx context.Context, rep *report) (err error) {
+	if len(rep.checked.Violations) == 0 || rep.Interrupted {
 		return nil
 	}
-	if r.o.json {
-		return rep.offer(ctx, p, r.o, r.sc, 1, changed)
-	}
 	n := rep.shown() + 1
-	if r.s.Style.Terminal {
-		err = rep.offerFile(p, r.o, r.sc, n, changed)
-	} else {
-		err = rep.offer(ctx, p, r.o, r.sc, n, changed)
+	if r.flags.json {
+		n = 1
 	}
-	if err == errInterrupted || outOfMemory(err) {
+	violation := rep.checked.Violations[n-1]
+
+	if r.flags.json || !r.streams.Style.Terminal { // a link would fill a terminal
+		rep.Link, err = linkBefore(ctx, r.code, r.scenario, n, violation)
+	}
+	if err == nil {
+		rep.Open, rep.replay, err = reopenCommands(r.flags, r.scenario, n, rep.Link)
+	}
+	if r.flags.json || err == errInterrupted || outOfMemory(err) {
 		return err
 	}
-	var stopped error
-	rep.evidence, stopped = examine(ctx, r.s, postmortem.Subject{Code: p.Code, Scenario: r.sc, Violation: rep.verdict.Violations[n-1]})
-	if err == nil {
-		err = stopped
-	}
-	return err
+
+	evidence, stopped := examine(ctx, r.streams, postmortem.Subject{Code: r.code, Scenario: r.scenario, Violation: violation})
+	rep.evidence = evidence
+	return cmp.Or(err, stopped)
 }
 
 // failure returns the end of the text of a run that has a violation.
 func (r *report) failure() postmortem.Report {
 	i := r.shown()
-	f := postmortem.Of(&r.verdict.Violations[i])
+	f := postmortem.Of(&r.checked.Violations[i])
 	if r.Verdict.Violations[i].Expected {
 		f.Title = "expected " + f.Title
 	}

@@ -84,7 +84,7 @@ func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, fil
 		return nil
 	}
 
-	r := runner{code: code, sc: sc}
+	r := runner{code: code, scenario: sc}
 	var o outcomes
 	if err := r.checkSolutions(ctx, &o); err != nil {
 		return fmt.Errorf("checking %s: %w", file, err)
@@ -185,7 +185,7 @@ func failedExpectation(ctx context.Context, code cluster.Code, sc *script.Scenar
 			done = s.AdvanceWithin(end, chunkEvents)
 			for _, e := range s.Expectations() {
 				if !e.OK {
-					return fmt.Sprintf("%s`at %s expect %s` fails: %s", words(len(all) > 1, inFuture(i+1), ""), e.At, e.Fact, e.Actual), nil
+					return fmt.Sprintf("%s`at %s expect %s` fails: %s", ifElse(len(all) > 1, inFuture(i+1), ""), e.At, e.Fact, e.Actual), nil
 				}
 			}
 		}

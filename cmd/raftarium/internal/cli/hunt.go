@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -222,17 +223,18 @@ func runHunt(ctx context.Context, p Program, o huntOptions, f *pflag.FlagSet, s 
 	// A failure before the interrupt still counts, but the user does not want to wait for a smaller
 	// scenario.
 	t.o.minimise = t.o.minimise && t.interrupted == nil
+	var fileErr error
 	if t.lowest != nil {
-		if err := t.explain(ctx, p); err != nil {
+		found, err := t.explain(ctx, p.Code, t.lowest)
+		if err != nil {
 			return err
 		}
+		t.summary.Failure = found
+		fileErr = found.fileErr
+		t.interrupted = cmp.Or(t.interrupted, found.abortErr)
 	} else if t.undecided != nil && (!t.o.json || t.o.out != "") {
-		t.unwritten = t.keepUndecided()
+		fileErr = t.keepUndecided()
 	}
-	err = errors.Join(t.finish(), t.unwritten, t.interrupted)
-	status := t.summary.Status
-	if status == StatusOK || status == StatusLinearUnsure && t.interrupted != nil {
-		return err
-	}
-	return errors.Join(verdictError(status), err)
+	err = errors.Join(t.finish(), fileErr, t.interrupted)
+	return commandError(t.summary.Status, t.interrupted != nil, err)
 }

@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
 )
 
 // finish ends the hunt with its summary.
@@ -21,7 +22,7 @@ func (t *tracker) finish() error {
 		return t.line(sum)
 	}
 	var b strings.Builder
-	t.failure.print(&b, t.without(), t.s.Style)
+	sum.Failure.print(&b, t.without(), t.s.Style)
 	sum.print(&b, t.h.For)
 	_, err := io.WriteString(t.s.Out, b.String())
 	return err
@@ -30,11 +31,8 @@ func (t *tracker) finish() error {
 // without returns the disabled rules, each with the property that it defends.
 func (t *tracker) without() (list []string) {
 	for _, name := range t.h.Without {
-		for _, r := range t.rules {
-			if r.Name == name {
-				name += ", which defends " + r.Defends
-				break
-			}
+		if i := slices.IndexFunc(t.rules, func(r raft.Rule) bool { return r.Name == name }); i >= 0 {
+			name += ", which defends " + t.rules[i].Defends
 		}
 		list = append(list, name)
 	}
@@ -78,7 +76,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string, style postmort
 
 // scenarioHeading says how far the scenario is reduced.
 func (f *huntFailure) scenarioHeading() string {
-	runs := count(uint64(f.Tried), "run")
+	runs := count(f.Tried, "run")
 	switch {
 	case f.Tried <= 1:
 		return "the whole scenario, not reduced:"

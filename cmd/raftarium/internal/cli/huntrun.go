@@ -29,11 +29,8 @@ type tracker struct {
 
 	summary huntSummary
 	lowest  *hunt.Trial // the lowest seed that failed
-	failure *huntFailure
 	// undecided is the lowest seed whose linearizability is unknown.
 	undecided *hunt.Trial
-	// unwritten is the error that prevented writing the small scenario. It is reported first.
-	unwritten error
 	// interrupted is the reason why the hunt ended before it tried all seeds.
 	interrupted error
 }

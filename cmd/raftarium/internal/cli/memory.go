@@ -61,7 +61,7 @@ type spare struct {
 }
 
 // spareMemory prepares the heap for a single run. The caller must keep the result alive and call
-// tend until the run is over.
+// restoreCollector until the run is over.
 func spareMemory() *spare {
 	if runtime.GOOS != "js" {
 		return &spare{ballast: ballasted()}
@@ -76,8 +76,8 @@ func spareMemory() *spare {
 	return &spare{canary: weak.Make(new([4]*byte)), patient: true, percent: percent}
 }
 
-// tend restores the normal frequency of collections after the first one. Call it regularly.
-func (s *spare) tend() {
+// restoreCollector restores the normal frequency of collections after the first one. Call it regularly.
+func (s *spare) restoreCollector() {
 	s.tended++
 	if s.patient && s.tended%16 == 0 && s.canary.Value() == nil {
 		s.patient = false

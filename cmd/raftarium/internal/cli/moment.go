@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/docs/scenarios"
@@ -23,7 +24,10 @@ const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one
 // isAddress reports whether an argument is a link, or its part after the "#". The name of an
 // existing file is not.
 func isAddress(arg string) bool {
-	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event|open|history)=`).MatchString(arg) {
+	const linkStart = `^\s*(https?://|#)`
+	const firstParameter = `(^|#)(s|at|digest|event|open|history)=` // as in "open=lesson-1" or "index.html#s=..."
+	// The first test spares most arguments the compilation.
+	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(linkStart+"|"+firstParameter).MatchString(arg) {
 		return false
 	}
 	_, err := os.Lstat(arg)
@@ -74,55 +78,58 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 		out.At, err = parseAt(o.at)
 	}
 	if err != nil {
-		return out, err
+		return Opening{}, err
 	}
 	if isRecording(o.scenario) {
 		return recordedOpening(out, violation)
 	}
 
 	sc, err := checkedScenario(ctx, o.scenario, p, s)
-	if err != nil {
-		return out, err
+	switch {
+	case err != nil:
+		return Opening{}, err
+	case sc == nil && violation > 0:
+		return Opening{}, misusef("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
+	case sc == nil: // there is no argument
+		return out, nil
 	}
-	if sc != nil {
-		out.Scenario = sc
-		out.Name = sc.Source.Name
-	}
+	out.Scenario = sc
+	out.Name = sc.Source.Name
+	out.violation = violation
+	out.exact = isAddress(o.scenario) && o.at == "" // another command finds the same moment without --at
 
+	start := link.Start{At: out.At}
 	switch {
 	case violation > 0:
-		start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
-		out.violation = violation
-		return openingAt(out, start), err
+		start, err = guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
+	case out.exact:
+		start, err = parseAddress(o.scenario)
 	case isAddress(o.scenario):
-		return addressOpening(out, o.at)
-	case sc != nil && failedtest.Read(sc.Source.Text) != nil: // an address leads to the failure
-		out.Address = link.Start{Scenario: sc.Source.Text, At: out.At}.Encode()
+		start, err = addressAt(o.scenario, out.At)
+	case failedtest.Read(sc.Source.Text) != nil: // the visualizer finds the test's failure in the comments
+		start.Scenario = sc.Source.Text
 	case libraryName(o.scenario) != "": // by its name, a lesson has its place in the course and its saved progress
-		out.Address = link.Start{Open: libraryName(o.scenario), At: out.At}.Encode()
+		start.Open = libraryName(o.scenario)
+	default: // Scenario and At say all, so it needs no address
+		return out, nil
 	}
+	if err != nil {
+		return Opening{}, err
+	}
+	out.At = start.At
+	out.Address = start.Encode()
 	return out, nil
 }
 
-// addressOpening completes the opening of a link. The flag --at replaces the link's moment: a link to event 90 at 2s
-// opens at 1s with --at 1s, and loses the event, the digest and the stop, which belong to 2s.
-func addressOpening(out Opening, atFlag string) (Opening, error) {
-	start, err := parseAddress(out.Argument)
-	if atFlag == "" {
-		out.exact = true // another command finds the same moment without --at
-	} else {
-		start.At = out.At
-		start.Events = 0
-		start.Digest = ""
-		start.Step = 0
-	}
-	return openingAt(out, start), err
-}
-
-func openingAt(out Opening, start link.Start) Opening {
-	out.At = start.At
-	out.Address = start.Encode()
-	return out
+// addressAt reads a link, and replaces its moment. A link to event 90 at 2s opens at 1s with --at 1s, and loses
+// the event, the digest and the stop, which belong to 2s.
+func addressAt(arg string, at time.Duration) (link.Start, error) {
+	start, err := parseAddress(arg)
+	start.At = at
+	start.Events = 0
+	start.Digest = ""
+	start.Step = 0
+	return start, err
 }
 
 // libraryName returns the name under which the library lists the scenario of an argument, or "".
@@ -137,10 +144,6 @@ func libraryName(arg string) string {
 // beforeViolation runs a scenario as the command run does, and returns the moment before violation
 // number n.
 func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int) (link.Start, error) {
-	if sc == nil {
-		return link.Start{}, misusef("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
-	}
-
 	limit(sc)  // an endless scenario gets the default length
 	extend(sc) // a default length grows to include the last step
 	list, err := failure.Violations(ctx, p.Code, sc, func(list []check.Violation) bool { return len(list) >= n })
@@ -149,7 +152,7 @@ func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int)
 	}
 	if len(list) < n {
 		return link.Start{}, misusef("--at %s: with the code of this program, %s has %s in %s; name a time, like --at %[4]s",
-			failure.At(n), sc.Source.Name, count(uint64(len(list)), "violation"), sc.Config.For)
+			failure.At(n), sc.Source.Name, count(len(list), "violation"), sc.Config.For)
 	}
 	start, err := failure.Before(ctx, p.Code, sc, n, list[n-1])
 	if sc.Source.Name != addressName {

@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
+	"raftarium/netsim/cluster/check"
 )
 
 // checkOutputs checks the names of the files that a run writes. Each must be writable. It must
@@ -118,4 +122,32 @@ func IsTerminal(w io.Writer) bool {
 	}
 	_, ok = tty.Columns(f)
 	return ok
+}
+
+// writeHistory writes the history of the clients to a file as a diagram.
+func writeHistory(ctx context.Context, name string, h *check.History) error {
+	page, err := await(ctx, func() (*bytes.Buffer, error) {
+		b := new(bytes.Buffer)
+		return b, h.WriteHTML(b)
+	})
+	if err != nil {
+		return fmt.Errorf("--history %s: %w", name, err)
+	}
+	f, err := create(name)
+	if err != nil {
+		return fmt.Errorf("--history: %w", err)
+	}
+	_, err = page.WriteTo(f)
+	if err = errors.Join(err, f.Close()); err != nil {
+		return fmt.Errorf("--history %s: %w", name, err)
+	}
+	return nil
+}
+
+// closeTrace completes the file of --trace.
+func closeTrace(t *Trace, file *os.File) error {
+	if err := errors.Join(t.Flush(), file.Close()); err != nil {
+		return fmt.Errorf("--trace: %w", err)
+	}
+	return nil
 }

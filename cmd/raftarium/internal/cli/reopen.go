@@ -5,53 +5,52 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"slices"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
 
-// offer adds the command and the link that open a run before violation number n. If neither the
-// argument nor a link describes the run, it saves the run in a temporary file.
-func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.Scenario, n int, changed func(string) bool) error {
-	start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) {
-		return failure.Before(ctx, p.Code, sc, n, r.verdict.Violations[n-1])
-	})
+// linkBefore returns the link that opens a run before v, its violation number n, or "" if that would be too long.
+func linkBefore(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, v check.Violation) (string, error) {
+	start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) { return failure.Before(ctx, code, sc, n, v) })
 	if err != nil {
-		return err
+		return "", err
 	}
-	r.program, r.Link = p.name(), failure.Link(start)
-	if r.Link != "" && !describesRun(o.scenario, changed) {
-		r.Open = fmt.Sprintf(`%s "%s"`, p.name(), r.Link) // double quotes work in sh, cmd and PowerShell
-		return nil
-	}
-	return r.offerFile(p, o, sc, n, changed)
+	return failure.Link(start), nil
 }
 
-// offerFile is offer without a link, which would fill a terminal.
-func (r *report) offerFile(p Program, o runOptions, sc *script.Scenario, n int, changed func(string) bool) error {
-	file := o.scenario
-	if !describesRun(file, changed) {
-		var text bytes.Buffer
-		_, err := sc.WriteTo(&text)
-		if err == nil {
-			file, err = keepTemporary("run", sc.Config.Seed, text.Bytes())
-		}
-		if err != nil {
-			return fmt.Errorf("cannot write the scenario of the run: %w", err)
-		}
+// reopenCommands returns the command that opens a run before violation number n, and the one that repeats the run.
+// The latter is valid after an error too. address is the result of linkBefore, or "".
+//
+// The visualizer takes no flags like --seed, so its argument must describe the whole run:
+//
+//	run a.raft            opens a.raft
+//	run a.raft --seed 2   opens the address, or else a temporary copy of the scenario
+//	run -                 does the same; a copy then also serves for the replay
+func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (open, replay string, err error) {
+	if canReopen(o.scenario) && !o.overridesHeader() {
+		return openCommand(o.program, o.scenario, n), o.replay, nil
 	}
+	if address != "" {
+		return fmt.Sprintf(`%s "%s"`, o.program, address), o.replay, nil // double quotes work in sh, cmd and PowerShell
+	}
+
+	var text bytes.Buffer
+	var file string
+	if _, err = sc.WriteTo(&text); err == nil {
+		file, err = keepTemporary("run", sc.Config.Seed, text.Bytes())
+	}
+	if err != nil {
+		return "", o.replay, fmt.Errorf("cannot write the scenario of the run: %w", err)
+	}
+	replay = o.replay
 	if o.scenario != "" && !canReopen(o.scenario) {
-		r.replay = fmt.Sprintf("%s run %s", p.name(), Quote(file))
+		replay = fmt.Sprintf("%s run %s", o.program, Quote(file))
 	}
-	r.Open = openCommand(p.name(), file, n)
-	return nil
-}
-
-// describesRun reports whether an argument gives the same run in another command, without flags.
-func describesRun(arg string, changed func(string) bool) bool {
-	return canReopen(arg) && !slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return changed(h.Name) })
+	return openCommand(o.program, file, n), replay, nil
 }
 
 // canReopen reports whether an argument names a scenario that another command can read again.

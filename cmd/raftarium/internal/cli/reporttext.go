@@ -49,7 +49,7 @@ func (r *report) print(w io.Writer, style postmortem.Style) error {
 	case n > 0:
 		failure = r.failure().Format(style)
 		if n > 1 && !r.explained {
-			out.say("%d violations; the first %s follows, and --explain lists the others", n, words(r.shown() == 0, "one", "unexpected one"))
+			out.say("%d violations; the first %s follows, and --explain lists the others", n, ifElse(r.shown() == 0, "one", "unexpected one"))
 		}
 	case r.status() != StatusOK:
 		out.say("run it again: %s", r.replay)
@@ -60,7 +60,7 @@ func (r *report) print(w io.Writer, style postmortem.Style) error {
 
 func (r *report) tellRun(out *reportText) {
 	out.row("", "%s and %s, seed %d: %s of virtual time in %s, %.0f times faster than real time",
-		count(uint64(r.Servers), "server"), count(uint64(r.Clients), "client"), r.Seed,
+		count(r.Servers, "server"), count(r.Clients, "client"), r.Seed,
 		r.virtual, r.wall.Round(time.Millisecond), r.virtual.Seconds()/max(r.wall.Seconds(), 1e-9))
 	if r.Interrupted {
 		out.say("interrupted: the results cover only the completed part of the run")
@@ -105,14 +105,14 @@ func (r *report) tellSkipped(out *reportText) {
 }
 
 func (r *report) tellVerdict(out *reportText) {
-	v, kept := r.verdict, "kept: no committed entry was lost or differs"
+	v, kept := r.checked, "kept: no committed entry was lost or differs"
 	if v.Judged != nil {
 		out.row("  judged here   ", "%s, and the contract; the other properties are not, yet", check.List(v.Judged))
 		kept = "kept, as far as it is judged"
 	}
-	out.row("  safety        ", "%s", words(v.Safety, kept, "VIOLATED"))
+	out.row("  safety        ", "%s", ifElse(v.Safety, kept, "VIOLATED"))
 	if v.Judges(check.ExactlyOnce) {
-		out.row("  exactly once  ", "%s", words(v.ExactlyOnce, "kept: no operation took effect twice", "VIOLATED"))
+		out.row("  exactly once  ", "%s", ifElse(v.ExactlyOnce, "kept: no operation took effect twice", "VIOLATED"))
 	}
 	if v.Judges(check.Linearizability) {
 		out.row("  linearizable  ", "%s", map[check.Answer]string{
@@ -138,13 +138,13 @@ func (r *report) tellViolations(say func(format string, args ...any)) {
 		if i == 0 {
 			say("")
 		}
-		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property.InSentence(), r.verdict.Violations[i].At, x.Event, x.Text)
+		say("%sviolation of %s at %s, in event %d: %s", ifElse(x.Expected, "expected ", ""), x.Property.InSentence(), r.checked.Violations[i].At, x.Event, x.Text)
 		if i >= explainedViolations && i != r.shown() {
 			continue
 		}
 		tellChain(say, x.Causes, before.Causes)
 		x.Against.tell(say, x.Causes, before.Against)
-		hasMarks = hasMarks || marked(x.Causes) || (x.Against != nil && marked(x.Against.Causes))
+		hasMarks = hasMarks || x.hasMark()
 		before = x
 	}
 	if hasMarks {
@@ -180,12 +180,12 @@ func tellChain(say func(format string, args ...any), causes, before []chainLine)
 	}
 }
 
-// words returns one of two texts, like a conditional expression.
-func words(ok bool, yes, no string) string {
+// ifElse is a conditional expression for texts.
+func ifElse(ok bool, yes, no string) string {
 	if ok {
 		return yes
 	}
 	return no
 }
 
-func count(n uint64, what string) string { return plain.Plural(n, what, what+"s") }
+func count[N int | uint64](n N, what string) string { return plain.Plural(n, what, what+"s") }

@@ -1,6 +1,11 @@
 package cli
 
 import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -31,6 +36,48 @@ const aboutValues = `  With --explain:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
 
+// runOptions contains the options of `raftarium run`.
+type runOptions struct {
+	scenario string
+	// settings contains the flags that correspond to header lines, by name. They override the
+	// scenario.
+	settings  map[string]*setting
+	json      bool
+	explain   bool
+	solve     bool
+	about     []string
+	at, until string
+	trace     string
+	history   string
+	picture   pictureOptions
+	// replay is the command that repeats the run, without flags that only change the output.
+	replay  string
+	program string                 // the name of the command
+	given   func(flag string) bool // reports whether the command line has a flag
+}
+
+// override applies the flags that correspond to header lines.
+func (o *runOptions) override(c *script.Config) error {
+	var wrong []error
+	for _, h := range script.Headers() {
+		if !o.given(h.Name) {
+			continue
+		}
+		if err := c.Set(h.Name, o.settings[h.Name].text); err != nil {
+			wrong = append(wrong, fmt.Errorf("--%s: %w", h.Name, err))
+		}
+	}
+	if len(wrong) > 0 {
+		return misuse{errors.Join(wrong...)}
+	}
+	return nil
+}
+
+// overridesHeader reports whether a flag changes a setting of the scenario, as --seed does.
+func (o *runOptions) overridesHeader() bool {
+	return slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return o.given(h.Name) })
+}
+
 func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
 	cmd := &cobra.Command{
@@ -55,7 +102,8 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.scenario, o.program = first(args), p.name()
 			o.replay = replayCommand(p.name(), cmd.Flags(), o)
-			return run(cmd.Context(), p, o, cmd.Flags().Changed, s)
+			o.given = cmd.Flags().Changed
+			return run(cmd.Context(), p, o, s)
 		},
 	}
 	f := cmd.Flags()
@@ -83,6 +131,22 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	GroupFlags(cmd, "Output", "json", "trace", "history", "picture", "view", "theme", "sheet")
 	completeSettings(cmd, &p)
 	return cmd
+}
+
+// replayCommand returns the command that repeats the run.
+func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
+	words := []string{name, "run"}
+	if o.scenario != "" {
+		words = append(words, Quote(o.scenario))
+	} else if seed := f.Lookup("seed"); !seed.Changed {
+		words = append(words, "--seed", seed.Value.String())
+	}
+	f.VisitAll(func(flag *pflag.Flag) {
+		if _, ok := o.settings[flag.Name]; ok && flag.Changed {
+			words = append(words, "--"+flag.Name, Quote(flag.Value.String()))
+		}
+	})
+	return strings.Join(words, " ")
 }
 
 // setting is a flag that corresponds to a header line of a scenario. If the flag is repeated, lists

@@ -55,7 +55,7 @@ func hasTask(sc *script.Scenario) bool {
 
 // checkSolutions plays the solution of each task in turns. Its damage is no part of the verdict.
 func (r *runner) checkSolutions(ctx context.Context, o *outcomes) error {
-	if r.interrupted || !hasTask(r.sc) {
+	if r.interrupted || !hasTask(r.scenario) {
 		return nil
 	}
 	var err error
@@ -95,11 +95,11 @@ func (s *solutionJSON) place(file string) string {
 func (s *solutionJSON) failed() bool { return !s.Wins || (s.Search != nil && s.Search.failed()) }
 
 func (r *runner) playSolutions(ctx context.Context) (list []solutionJSON, err error) {
-	stops, err := lecture.Stops(r.code, r.sc)
+	stops, err := lecture.Stops(r.code, r.scenario)
 	if err != nil {
 		return nil, err
 	}
-	futures := r.sc.Branches()
+	futures := r.scenario.Branches()
 	for _, stop := range stops {
 		if stop.Turns == nil && stop.Mistake == "" {
 			continue
@@ -147,7 +147,7 @@ func (r *runner) judgeTask(ctx context.Context, stop *lecture.Stop, steps []scri
 	switch {
 	case task == nil && slices.ContainsFunc(fromNote, isTaskStep):
 		return solutionJSON{Line: fromNote[0].Line, Text: stop.Mistake + " Move this note below them."}, nil
-	case task == nil || (task == stop.Draft && !r.o.solve):
+	case task == nil || (task == stop.Draft && !r.flags.solve):
 		return solutionJSON{Text: stop.Mistake}, nil
 	case len(lines) > 1:
 		const oneSolution = "A task has one solution, and line %d has it already. Write all moves in one line, with commas between them."
@@ -156,7 +156,7 @@ func (r *runner) judgeTask(ctx context.Context, stop *lecture.Stop, steps []scri
 
 	moves := task.Solution
 	var search *searchJSON
-	if r.o.solve {
+	if r.flags.solve {
 		if search, err = r.searchTask(ctx, task, stop); err != nil {
 			return result, err
 		}
@@ -255,7 +255,7 @@ func (r *runner) playTurn(task *lecture.Task, s *cluster.Session, move *lecture.
 	_, told := s.Notes(0)
 	turn.Name = move.Name
 	turn.Effect, err = task.Narrate(s, move)
-	if err != nil || !r.o.explain || len(r.o.about) > 0 {
+	if err != nil || !r.flags.explain || len(r.flags.about) > 0 {
 		return turn, err
 	}
 	notes, _ := s.Notes(told)
@@ -273,7 +273,7 @@ func moveNames(moves []*lecture.Move) string {
 	for _, m := range moves {
 		names = append(names, m.Name)
 	}
-	return words(names == nil, "nothing", strings.Join(names, ", "))
+	return ifElse(names == nil, "nothing", strings.Join(names, ", "))
 }
 
 // lines returns the moves of a solution, its result, and that of the search.
@@ -289,16 +289,16 @@ func (s *solutionJSON) playedLines() (lines []string) {
 		lines = append(lines, "the solution, which is no part of the verdict above:")
 	}
 	for i, m := range s.Moves {
-		lines = append(lines, fmt.Sprintf("  %d %s%s", i+1, m.Name, words(m.Effect == "", "", ": "+m.Effect)))
+		lines = append(lines, fmt.Sprintf("  %d %s%s", i+1, m.Name, ifElse(m.Effect == "", "", ": "+m.Effect)))
 		lines = append(lines, m.lines...)
 	}
 	if m := s.Moment; m != nil {
 		lines = append(lines, fmt.Sprintf("  the rule acts in move %d", m.Move), "    without it: "+m.Without, "    with it: "+m.With)
 	}
 	if s.Wins {
-		result := count(uint64(len(s.Moves)), "move") + words(s.realRaftHolds, ", and fails on real Raft", "")
+		result := count(len(s.Moves), "move") + ifElse(s.realRaftHolds, ", and fails on real Raft", "")
 		return append(lines, fmt.Sprintf("  ✓ %sthe solution wins in %s: %s", inFuture(s.Future), result, s.Text))
 	}
-	place := words(s.Line == 0, "", fmt.Sprintf(" (line %d)", s.Line))
+	place := ifElse(s.Line == 0, "", fmt.Sprintf(" (line %d)", s.Line))
 	return append(lines, fmt.Sprintf("  ✗ %sthe task FAILED%s: %s", inFuture(s.Future), place, s.Text))
 }

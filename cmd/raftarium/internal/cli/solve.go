@@ -94,10 +94,10 @@ func (r *runner) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 	if err != nil {
 		return searchedJSON{}, err
 	}
-	m := meter{w: r.s.Err, on: r.s.Terminal, start: time.Now()}
+	m := meter{w: r.streams.Err, on: r.streams.Terminal, start: time.Now()}
 	defer m.clear()
 
-	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(r.sc)}
+	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(r.scenario)}
 	win := ""
 	search.Visit = func(p solve.Position) error {
 		if ctx.Err() != nil {
@@ -105,11 +105,11 @@ func (r *runner) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 		}
 		if p.Won {
 			found(p)
-			win = cmp.Or(win, ", a win in "+count(uint64(len(p.Played)), "move"))
+			win = cmp.Or(win, ", a win in "+count(len(p.Played), "move"))
 		}
 		if m.due(time.Now()) {
 			ShowProgress(m.w, fmt.Sprintf("searching move %d of %d%s, %d of at most %d positions%s",
-				len(p.Played), depth, words(real, " on real Raft", ""), search.Done.Positions, solveLimit.Positions, win))
+				len(p.Played), depth, ifElse(real, " on real Raft", ""), search.Done.Positions, solveLimit.Positions, win))
 		}
 		return nil
 	}
@@ -141,11 +141,11 @@ func (s *searchJSON) lines(future int) []string {
 	lines := []string{inFuture(future) + "the search " + s.extent()}
 	switch {
 	case s.Line == "":
-		lines = append(lines, "  no win within "+count(uint64(s.Depth), "move")+words(s.AfterDeadEnd == nil, "", " avoids the dead ends"))
+		lines = append(lines, "  no win within "+count(uint64(s.Depth), "move")+ifElse(s.AfterDeadEnd == nil, "", " avoids the dead ends"))
 	case len(s.Shortest) < s.stored:
-		lines = append(lines, fmt.Sprintf("  a shortest win has %s, and the stored solution %d:", count(uint64(len(s.Shortest)), "move"), s.stored), s.Line)
+		lines = append(lines, fmt.Sprintf("  a shortest win has %s, and the stored solution %d:", count(len(s.Shortest), "move"), s.stored), s.Line)
 	default:
-		lines = append(lines, "  a shortest win has "+count(uint64(len(s.Shortest)), "move")+":", s.Line)
+		lines = append(lines, "  a shortest win has "+count(len(s.Shortest), "move")+":", s.Line)
 	}
 	if s.AfterDeadEnd != nil {
 		lines = append(lines, fmt.Sprintf("  ✗ the task FAILED: these moves win after the dead end %q: %s", s.DeadEnd, strings.Join(s.AfterDeadEnd, ", ")))

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -88,4 +89,13 @@ func ignoreUndecided(status int) int {
 		return StatusOK
 	}
 	return status
+}
+
+// commandError adds the exit status of a verdict to the other errors of a command. An unknown linearizability does
+// not count after an interrupt, which may have caused it.
+func commandError(status int, interrupted bool, err error) error {
+	if status == StatusOK || (interrupted && status == StatusLinearUnsure) {
+		return err
+	}
+	return errors.Join(verdictError(status), err)
 }

@@ -10,6 +10,10 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
+// A stop is a note or a question, at which a lesson pauses. A task is a note with a "when" that waits for the
+// student, and then shows the next stop. Both begin at the same time: for example, the note "Crash S1" at 1s, and
+// a "when" at 1s that shows "Well done" once S1 is down.
+
 // lessonSummary counts the stops of a file, and has remarks on its tasks for the author.
 type lessonSummary struct {
 	stops, questions, tasks uint64
@@ -22,8 +26,9 @@ type lessonSummary struct {
 type stopKey struct {
 	content any // the result of [lecture.KeyOf]
 	event   netsim.EventID
-	// line is the highest line in the file of the stops up to this one. It tells apart two equal stops after a fork.
-	line int
+	// lastLine is the highest line in the file of the stops so far. If two futures have an equal note after their
+	// fork, in the lines 8 and 12, these count twice. So do the stops that a "when" shows later, which have no line.
+	lastLine int
 }
 
 // endsInStop reports whether the last action of a "when" is a note or a question.
@@ -38,8 +43,8 @@ func endsInStop(w script.When) bool {
 // isPlainNote reports whether a stop is a note that no "when" has triggered.
 func isPlainNote(stop cluster.Stop) bool { return stop.Ask == nil && !stop.Triggered }
 
-// endsInTask reports whether the last stop of a finished session is a task: a plain note, such as "Crash the leader",
-// with a "when" that still waits to show the next stop. It follows [lecture.Stops], but needs no replay.
+// endsInTask reports whether the last stop of a finished session is a task. It follows [lecture.Stops], but needs
+// no replay.
 func endsInTask(s *cluster.Session) bool {
 	stops := s.Stops()
 	return len(stops) > 0 && isPlainNote(stops[len(stops)-1]) && slices.ContainsFunc(s.Waiting(), endsInStop)
@@ -59,7 +64,7 @@ func (l *lessonSummary) add(f playedFuture) {
 	}
 	if t := prematureTrigger(f.session, note.At); t != nil {
 		l.remarks = append(l.remarks, fmt.Sprintf("note: %s`when %s` at %s holds %s, without the student: a task needs a fact that stays false",
-			prefix, t.When.Fact, t.Since, words(t.At == t.Since, "at once", "at "+t.At.String())))
+			prefix, t.When.Fact, t.Since, ifElse(t.At == t.Since, "at once", "at "+t.At.String())))
 	}
 }
 
@@ -68,10 +73,10 @@ func (l *lessonSummary) countNewStops(f playedFuture) (lastNote *cluster.Stop) {
 	if l.counted == nil {
 		l.counted = map[stopKey]bool{}
 	}
-	line := 0
+	lastLine := 0
 	for _, stop := range f.session.Stops() {
-		line = max(line, f.lines[stop.Event]) // a triggered stop has no line
-		key := stopKey{content: lecture.KeyOf(stop), event: stop.Event, line: line}
+		lastLine = max(lastLine, f.lines[stop.Event])
+		key := stopKey{content: lecture.KeyOf(stop), event: stop.Event, lastLine: lastLine}
 		if l.counted[key] {
 			continue
 		}
@@ -94,7 +99,8 @@ func prematureTrigger(s *cluster.Session, noteAt netsim.Time) *cluster.Trigger {
 		return nil
 	}
 	for _, t := range s.Triggers() {
-		if t.Event != 0 && t.Since == noteAt && endsInStop(t.When) {
+		belongsToTask := t.Since == noteAt && endsInStop(t.When)
+		if triggered := t.Event != 0; triggered && belongsToTask {
 			return &t
 		}
 	}
@@ -106,6 +112,7 @@ func (l *lessonSummary) lines() []string {
 	if l.stops == 0 {
 		return nil
 	}
-	counts := fmt.Sprintf("%s, %s, %s, %s", count(l.stops, "stop"), count(l.questions, "question"), count(l.tasks, "task"), count(uint64(l.hints), "hint"))
-	return append(slices.Clip(l.remarks), counts+words(l.hints > 0 && l.tasks == 0, " (hints appear only at a task)", ""))
+	counts := fmt.Sprintf("%s, %s, %s, %s",
+		count(l.stops, "stop"), count(l.questions, "question"), count(l.tasks, "task"), count(l.hints, "hint"))
+	return append(slices.Clip(l.remarks), counts+ifElse(l.hints > 0 && l.tasks == 0, " (hints appear only at a task)", ""))
 }

@@ -1,0 +1,78 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/netsim"
+	"raftarium/web/state"
+)
+
+// printStateText writes the answers to --about, the state, and the results of the expectations.
+func (r *runner) printStateText(st *state.State, now netsim.Time, results *outcomes) error {
+	var parts []string
+	if results.Answer != nil {
+		parts = append(parts, results.Answer.text)
+	} else if r.flags.asksSeveral() && !r.interrupted {
+		parts = append(parts, answerKey(results.Answers))
+	}
+
+	// The tables would show the author of an exam only clients that are not part of the question.
+	hasOnlyLogs := !r.scenario.Config.Given.IsZero() && len(r.scenario.Steps) == 0
+	forExam := hasOnlyLogs && (len(parts) > 0 || r.flags.picture.view == logsView)
+	if !forExam || len(st.Verdict.Violations) > 0 {
+		parts = append(parts, stateText(st, now))
+	}
+
+	var b strings.Builder
+	b.WriteString(strings.Join(parts, "\n"))
+	results.tell(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) })
+	_, err := io.WriteString(r.streams.Out, postmortem.Safe(b.String()))
+	return err
+}
+
+// stateText formats a state for people.
+func stateText(st *state.State, now netsim.Time) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", now, count(st.Events, "event"), st.Seed, st.Digest)
+	if len(st.Without) > 0 {
+		fmt.Fprintf(&b, "rules off: %s\n", strings.Join(st.Without, ", "))
+	}
+	if st.Bug != "" {
+		fmt.Fprintf(&b, "a Raft with a bug (%s)\n", st.Bug)
+	}
+
+	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	fmt.Fprint(table, "\nserver\trole\tterm\tlast index\tcommit\tapplied\n")
+	for _, s := range st.Servers {
+		role := ifElse(s.Up, s.Role, "crashed") + ifElse(s.Paused, ", paused", "")
+		fmt.Fprintf(table, "S%d\t%s\t%d\t%d\t%d\t%d\n", s.ID, role, s.Term, s.Last, s.Commit, s.Applied)
+	}
+	if len(st.Clients) > 0 {
+		fmt.Fprint(table, "\nclient\tcompleted\toutstanding\n")
+	}
+	for _, c := range st.Clients {
+		outstanding := ifElse(c.Busy, fmt.Sprintf("%s (number %d, try %d)", c.Op, c.Seq, c.Try), "none")
+		fmt.Fprintf(table, "C%d\t%d\t%s\n", c.ID, c.Completed, outstanding)
+	}
+	_ = table.Flush() // a write to a builder never fails
+
+	for i, c := range st.Cuts { // one line for each sender
+		if i == 0 || c.From != st.Cuts[i-1].From {
+			fmt.Fprintf(&b, "\ncut: %s ->", c.From)
+		}
+		b.WriteString(" " + c.To + ifElse(i == len(st.Cuts)-1, "\n", ""))
+	}
+
+	b.WriteString(ifElse(len(st.Verdict.Violations) == 0, "\nno violation so far\n", "\n"))
+	for _, v := range st.Verdict.Violations {
+		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property.InSentence(), v.Time, v.Text)
+		if v.Against != nil {
+			fmt.Fprintf(&b, "it contradicts the event at %.6fs: %s\n", v.Against.Time, v.Against.Text)
+		}
+	}
+	return b.String()
+}

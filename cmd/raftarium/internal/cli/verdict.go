@@ -1,0 +1,147 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+)
+
+type verdictJSON struct {
+	Safety       bool            `json:"safety"`
+	ExactlyOnce  bool            `json:"exactly_once"`
+	Linearizable check.Answer    `json:"linearizable"`
+	Progress     bool            `json:"progress"` // false after a stall
+	Violations   []violationJSON `json:"violations"`
+	// Judged contains the properties that were checked. It is omitted if all were.
+	Judged []check.Property `json:"judged,omitempty"`
+	// Unjudged contains progress if progress is true only because nothing was expected: no
+	// connected majority received a request, or links and disks are too slow for the timeouts.
+	Unjudged []check.Property `json:"unjudged,omitempty"`
+}
+
+func newVerdictJSON(v *check.Verdict, results []cluster.Expectation) verdictJSON {
+	out := verdictJSON{
+		Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
+		Progress: v.Progress != check.No, Violations: violationLines(v.Violations), Judged: v.Judged,
+	}
+	if v.Progress == check.Unknown && v.Judges(check.Progress) {
+		out.Unjudged = []check.Property{check.Progress}
+	}
+	for i, covered := range expected(v.Violations, results) {
+		out.Violations[i].Expected = covered
+	}
+	return out
+}
+
+type violationJSON struct {
+	Property check.Property `json:"property"`
+	Seconds  float64        `json:"at_seconds"`
+	Event    uint64         `json:"event"`
+	Server   uint16         `json:"server,omitempty"`
+	Text     string         `json:"text"`
+	// Expected reports that the scenario expects the violation, or one that precedes it.
+	Expected bool `json:"expected,omitempty"`
+	// Causes is the chain of causes of the violation, the first cause first (--explain).
+	Causes  []chainLine  `json:"causes,omitempty"`
+	Against *againstJSON `json:"against,omitempty"`
+}
+
+// violationLines converts violations to JSON values.
+func violationLines(list []check.Violation) []violationJSON {
+	lines := make([]violationJSON, len(list))
+	for i, x := range list {
+		lines[i] = violationJSON{
+			Property: x.Property, Seconds: x.At.Duration().Seconds(), Event: uint64(x.Event),
+			Server: uint16(x.Server), Text: x.Text, Against: newAgainst(&x.Against),
+		}
+	}
+	return lines
+}
+
+// setCauses sets the chain of the violation, and that of the event that it contradicts.
+func (v *violationJSON) setCauses(own, against []netsim.Record, marks story.Marks) {
+	v.Causes = chainLines(own, marks)
+	if v.Against != nil {
+		v.Against.Causes = chainLines(against, marks)
+	}
+}
+
+// hasMark reports whether one of the two chains names a disabled rule.
+func (v *violationJSON) hasMark() bool {
+	return marked(v.Causes) || (v.Against != nil && marked(v.Against.Causes))
+}
+
+// againstJSON is the event that a violation contradicts.
+type againstJSON struct {
+	Seconds float64     `json:"at_seconds"`
+	Event   uint64      `json:"event"`
+	Text    string      `json:"text"`
+	Causes  []chainLine `json:"causes,omitempty"`
+
+	at netsim.Time
+}
+
+func newAgainst(a *check.Against) *againstJSON {
+	if a.Event == 0 {
+		return nil
+	}
+	return &againstJSON{Seconds: a.At.Duration().Seconds(), Event: uint64(a.Event), Text: a.Text, at: a.At}
+}
+
+// addCauses adds the chains of causes that --explain has saved. lines[i] is the JSON of violations[i].
+//
+// A chain marks each event that a disabled rule would have changed. If the first violation gets no mark, its chain
+// begins with suspects, which are such events elsewhere in the run. Both need replays, so an interrupt omits them.
+func (r *runner) addCauses(ctx context.Context, lines []violationJSON, violations []check.Violation) (err error) {
+	var marks story.Marks
+	if len(r.chains) > 0 && !r.interrupted {
+		chains := slices.Collect(maps.Values(r.chains))
+		marks, err = guarded(ctx, func(context.Context) (story.Marks, error) { return marksOf(r.code, r.scenario, chains...), nil })
+	}
+	for i, v := range violations {
+		lines[i].setCauses(r.chains[v.Event], r.chains[v.Against.Event], marks)
+	}
+
+	needsSuspects := r.flags.explain && len(lines) > 0 && !lines[0].hasMark()
+	if err != nil || r.interrupted || !needsSuspects {
+		return err
+	}
+	causes := lines[0].Causes
+	longer, err := guarded(ctx, func(context.Context) ([]chainLine, error) {
+		return withSuspects(causes, r.code, r.scenario, &violations[0]), nil
+	})
+	if err == nil {
+		lines[0].Causes = longer
+	}
+	return err
+}
+
+// causesOf repeats a run up to its first violation. It returns the causes of the violation and the
+// event that it contradicts.
+func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON, error) {
+	s, err := cluster.Open(code, sc, cluster.Options{})
+	if err != nil {
+		return nil, nil, err
+	}
+	// Some violations appear only in the final verdict.
+	s.AdvanceTo(netsim.Time(sc.Config.For))
+	list := s.Final().Violations
+	if len(list) == 0 {
+		return nil, nil, errors.New("the run does not fail again: something in it is not deterministic")
+	}
+
+	line := violationLines(list)[0]
+	own, against := s.Causes(list[0].Event, story.ChainReach), s.Causes(list[0].Against.Event, story.ChainReach)
+	line.setCauses(own, against, marksOf(code, sc, own, against))
+	if !line.hasMark() {
+		line.Causes = withSuspects(line.Causes, code, sc, &list[0])
+	}
+	return line.Causes, line.Against, nil
+}
