@@ -3,13 +3,57 @@ package mitlab
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script/plain"
 )
+
+// Failure describes the first failing run of a test, after its reduction.
+type Failure struct {
+	tape.Finding
+	Layer     string        `json:"layer,omitempty"`
+	Cause     string        `json:"cause,omitempty"`
+	Test      string        `json:"test"`
+	Seed      uint64        `json:"seed"`
+	At        time.Duration `json:"at_ns"`
+	Reduced   string        `json:"reduced,omitempty"`
+	Replays   int           `json:"replays"`
+	Failed    int           `json:"replays_failed"`
+	Replay    string        `json:"replay"`
+	Recording string        `json:"recording,omitempty"`
+	Open      string        `json:"open,omitempty"`
+	// Warn is the command that repeats the search with this finding as a warning.
+	Warn string `json:"warn,omitempty"`
+	// CourseTest is the result of the course's own test, if the run has one.
+	CourseTest string `json:"course_test,omitempty"`
+	// Prints has the student's last lines before the failure.
+	Prints []string `json:"prints,omitempty"`
+	// Redirect is the source position at which the student's code sends its log elsewhere.
+	Redirect string `json:"log_redirect,omitempty"`
+	// Tester has the messages of a course test, if the finding is another one.
+	Tester []string `json:"tester,omitempty"`
+	Output string   `json:"output,omitempty"`
+	Pages  []string `json:"pages,omitempty"`
+	// AddedLatency is the longest delay that we have added to a client's request, if only the
+	// course's test has failed.
+	AddedLatency time.Duration `json:"added_latency_ns,omitempty"`
+	// Shorter is a shorter run that fails like this run of a course test.
+	Shorter *Failure `json:"shorter,omitempty"`
+
+	facts                      []postmortem.Event // the first Lines
+	outdatedStates             []string           // lines on servers whose shown state is older than the failure
+	index                      int                // the log index that the report marks, or 0
+	namesServer                bool               // the finding has a name like S1, which needs a legend
+	endsRun                    bool               // the process ends at the finding, so the text does not offer Warn
+	onlyRaft                   bool               // the run has no service, so the text omits Layer and Cause
+	courseText                 string             // a sentence about CourseTest
+	timedPrints, untimedPrints int                // see prints
+}
 
 // replays is the number of times that a failed run is repeated, to show whether it fails reliably.
 const replays = 3
@@ -34,7 +78,8 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 		return f, err
 	}
 
-	f.endsRun = found.endsAt(found.rule()) // the command with --warn makes the whole run
+	// The command in f.Warn repeats the whole run. So it matters whether that one can continue, not the reduced one.
+	f.endsRun = found.endsAt(found.rule())
 	f.Reduced = fmt.Sprintf("from %s to %s", found.size(), reduced.size())
 	if f.Seed != found.config.Seed {
 		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)

@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"cmp"
 	"path"
 	"slices"
 
@@ -15,17 +16,21 @@ import (
 // noLayer omits the row "layer" from a report, whereas judge.UnknownLayer says there that lab cannot tell.
 const noLayer = ""
 
-// failedLayer returns the layer in which a run has failed.
+// failedLayer returns the layer in which a run has failed. o.Layer is the diagnosis of the judge, or "".
 func (r *runner) failedLayer(o *outcome) string {
 	switch {
 	case resultOf(o) == NotJudged:
 		return noLayer
 	case r.target.withoutRaft():
-		return r.serverOrLock(o)
+		return cmp.Or(o.Layer, serverOrLock(r.target, o.test, o.Failure.Finding))
 	case r.runsOnlyRaft(o.spec):
 		return judge.RaftLayer
+	case o.Layer == judge.ServiceLayer && o.Warned: // that diagnosis assumes a correct Raft, but --warn has hidden a finding
+		return judge.UnknownLayer
+	case o.Layer != "":
+		return o.Layer
 	}
-	return r.raftOrService(o)
+	return r.raftOrService(o.Failure, o.events[:o.EventsUntilFailure])
 }
 
 // runsOnlyRaft reports whether a run has no code of the student above the Raft.
@@ -33,18 +38,15 @@ func (r *runner) runsOnlyRaft(s spec) bool {
 	return !s.service && (!s.course || r.CoursePackage == r.Tree.Raft)
 }
 
-// serverOrLock is failedLayer for a run without Raft.
-func (r *runner) serverOrLock(o *outcome) string {
-	f := o.Failure.Finding
-	if o.Layer != noLayer { // the judge has a diagnosis
-		return o.Layer
-	}
-	if f.Rule == job.CourseTest && r.target.runsLock(o.test) {
+// serverOrLock selects the layer for a run without Raft. It blames the lock only if the first source line of the
+// finding is in its package, as for a panic in kvsrv/lock/lock.go. A lock that hangs there may just wait for the server.
+func serverOrLock(t target, test string, f *job.Finding) string {
+	if f.Rule == job.CourseTest && t.runsLock(test) { // either layer can make that test fail
 		return noLayer
 	}
 
 	named := positions(f.Lines)
-	beginsInLock := r.target.kind == lockOnServer && len(named) > 0 && path.Dir(named[0].File) == r.target.pkg
+	beginsInLock := t.kind == lockOnServer && len(named) > 0 && path.Dir(named[0].File) == t.pkg
 	mayWaitForServer := f.Rule == job.Progress || f.Rule == job.Deadlock
 	if beginsInLock && !mayWaitForServer {
 		return judge.LockLayer
@@ -52,17 +54,10 @@ func (r *runner) serverOrLock(o *outcome) string {
 	return judge.ServiceLayer
 }
 
-// raftOrService is failedLayer for a service on Raft. It takes the strongest evidence that the failure has: the
-// judge's diagnosis, then the broken rule, and then the source lines.
-func (r *runner) raftOrService(o *outcome) string {
-	if o.Layer == judge.ServiceLayer && o.Warned { // that diagnosis assumes a correct Raft, but --warn has hidden a finding
-		return judge.UnknownLayer
-	}
-	if o.Layer != noLayer {
-		return o.Layer
-	}
-
-	f := o.Failure.Finding
+// raftOrService selects the layer for a service on Raft: by the broken rule, or else by the source lines. events
+// end at the failure.
+func (r *runner) raftOrService(failure *judge.Failure, events []tape.Event) string {
+	f := failure.Finding
 	if f.Rule == job.CourseTest {
 		return judge.UnknownLayer
 	}
@@ -75,7 +70,7 @@ func (r *runner) raftOrService(o *outcome) string {
 		return judge.UnknownLayer
 	}
 	stoppedItself := f.Rule == job.Panic || f.Rule == job.Exit
-	if stoppedItself && o.mayHaveGotBadInput(layers[0]) {
+	if stoppedItself && mayHaveGotBadInput(layers[0], failure, events) {
 		return judge.UnknownLayer
 	}
 	return layers[0]
@@ -104,14 +99,14 @@ func (r *runner) layersOfLines(f *job.Finding) (layers []string) {
 
 // mayHaveGotBadInput reports whether the other layer may have made a layer panic or exit. The process can end before
 // the probe has recorded that input, so the possibility suffices.
-func (o *outcome) mayHaveGotBadInput(layer string) bool {
-	events := o.events[:o.EventsUntilFailure]
+func mayHaveGotBadInput(layer string, f *judge.Failure, events []tape.Event) bool {
 	if layer == judge.ServiceLayer { // a server reads applyCh, and a restarted one also its snapshot
 		isCrash := func(e tape.Event) bool { return e.Kind == tape.Crash }
-		return o.Failure.Server != tape.None || slices.ContainsFunc(events, isCrash)
+		inServer := f.Server != tape.None
+		return inServer || slices.ContainsFunc(events, isCrash)
 	}
 	// Raft encodes the commands of the service, and trusts the index of its snapshots.
-	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(events, showsSnapshot)
+	return f.Finding.AboutEncoding || slices.ContainsFunc(events, showsSnapshot)
 }
 
 func showsSnapshot(e tape.Event) bool {

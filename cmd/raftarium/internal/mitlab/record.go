@@ -69,7 +69,7 @@ func (r *runner) header(o *outcome) []tape.Event {
 // untilFailure returns the events up to the failure, or all events of a run that has passed. A test ends by
 // disconnecting and crashing all servers. The result omits that, because the visualizer would show it as faults.
 func untilFailure(o *outcome) []tape.Event {
-	endsBeforeShutdown := o.reported != nil && (!o.course || o.hasStatesOfPanic())
+	endsBeforeShutdown := o.reported != nil && (!o.course || hasStatesOfPanic(o.events))
 	if endsBeforeShutdown {
 		return o.events[:o.EventsUntilFailure]
 	}
@@ -209,4 +209,17 @@ func (r *runner) property(f *job.Finding) string {
 		return clientProgress
 	}
 	return f.Rule
+}
+
+// maxRecordedLine limits a line of output in a recording, in bytes.
+const maxRecordedLine = 300
+
+// shortenPrints prepares the prints among some events for a recording.
+func shortenPrints(events []tape.Event) {
+	for i := range events {
+		if e := &events[i]; e.Kind == tape.Print {
+			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
+			e.N = 0 // a recording does not have the author
+		}
+	}
 }

@@ -14,7 +14,6 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
@@ -46,12 +45,13 @@ func (s spec) plannedSteps() (kept []job.Step) {
 	return kept
 }
 
-// outcome is the result of a run.
+// outcome is the result of a run. Verdict.Failure decides whether it has failed, and can differ from reported: if a
+// server votes twice at 1s and panics at 2s, Failure has the vote, and reported has the panic.
 type outcome struct {
 	spec
 	judge.Verdict
 	events       []tape.Event  // of the Raft group that the report shows
-	reported     *job.Finding  // the failure that ends the tape, or nil; the judge may find an earlier one
+	reported     *job.Finding  // the failure with which the process has ended, or nil
 	virtual      time.Duration // the simulated length of the run
 	cpu          time.Duration
 	addedLatency time.Duration // the longest delay that the probe has added to a client's request
@@ -135,112 +135,23 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 	if r.Total > 0 && used > r.Total {
 		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
 	}
-	o, err := r.readOutcome(s, p)
+	whole, err := r.readTape(p)
 	if err != nil {
 		return nil, err
 	}
 
-	whole := o.events
-	groups := splitGroups(whole, s.sharded)
-	verdict, shown := o.judgeGroups(groups, r.Warn)
-	o.Verdict = verdict
-	o.events = shown.events
-	o.groups = len(groups)
-	o.Warnings = append(o.Warnings, testerWarnings(p.output, whole)...)
-
+	groups := splitGroups(whole.events, s.sharded)
+	verdict, shown := judgeRun(s, whole, groups, r.Warn)
+	verdict.Warnings = append(verdict.Warnings, testerWarnings(p.output, whole.events)...)
+	o := &outcome{
+		spec: s, Verdict: verdict, events: shown.events, groups: len(groups),
+		reported: whole.reported, virtual: whole.length, cpu: p.cpu,
+		addedLatency: addedLatency(whole.events), stepsBegun: stepsBegun(whole.events),
+	}
 	if o.Failure != nil && (s.course || r.SavePrints) {
-		o.transcript, err = readTranscript(dir, p.output, whole)
-		o.transcript.prints = r.readPrints(o, p.output, whole, shown.countOnWholeTape(o.EventsUntilFailure))
+		o.transcript, err = readTranscript(dir, p.output, whole.events)
+		o.transcript.prints = r.readPrints(o, p.output, whole.events, shown.countOnWholeTape(o.EventsUntilFailure))
 	}
 	shortenPrints(o.events)
 	return o, err
-}
-
-// readOutcome returns an outcome with the events of all groups, and no verdict yet. If the process has failed in any
-// way, reported describes that, and the events have a Found for it.
-func (r *runner) readOutcome(s spec, p *process) (o *outcome, err error) {
-	events, end := p.events()
-	o = &outcome{spec: s, events: events, cpu: p.cpu, addedLatency: addedLatency(events), stepsBegun: stepsBegun(events)}
-	if end == nil {
-		if len(events) > 0 {
-			o.virtual = events[len(events)-1].At
-		}
-		o.addFailure(r.failureOfProcess(o, p), p.output)
-		return o, nil
-	}
-
-	o.virtual = end.At
-	if end.Kind == tape.Found {
-		o.reported, err = r.failureOfProbe(end, p)
-	} else if testFailed := end.N != 0; testFailed {
-		o.addFailure(r.failureOfCourseTest(events, p), p.output)
-	}
-	return o, err
-}
-
-// failureOfProcess explains a process that has died before the end of its test.
-func (r *runner) failureOfProcess(o *outcome, p *process) *job.Finding {
-	if p.timedOut {
-		const text = "The run has got too little processor time within %v by the clock. The machine may be overloaded or paused."
-		return &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(text, cpu.ClockLimit(r.Time))}
-	}
-	f := r.death(p.output, p.exit)
-	f.InUnrecordedStep = !o.hasStatesOfPanic()
-	return f
-}
-
-// failureOfProbe decodes the failure with which the probe has ended a run. The probe reports an endless loop whenever
-// virtual time stands still, but a real loop would have used the processor.
-func (r *runner) failureOfProbe(found *tape.Event, p *process) (*job.Finding, error) {
-	f, err := job.DecodeFinding(found)
-	nearlyIdle := p.cpu < r.Time/30 // less than a second, with the default limit
-	if err == nil && f.Rule == job.EndlessLoop && nearlyIdle {
-		f = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
-	}
-	return f, err
-}
-
-// failureOfCourseTest quotes a failed test of the course. A report shows it only if the judge finds no earlier failure.
-func (r *runner) failureOfCourseTest(events []tape.Event, p *process) *job.Finding {
-	text := "The test fails. Our checks have found no violation."
-	if len(r.Warn) > 0 {
-		text = "The test fails. Our checks have found no violation that --warn does not name."
-	}
-	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
-}
-
-// hasStatesOfPanic reports whether the probe has recorded the states of the servers at a panic.
-func (o *outcome) hasStatesOfPanic() bool {
-	return slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.PanicRemark })
-}
-
-// maxRecordedLine limits a line of output in a recording, in bytes.
-const maxRecordedLine = 300
-
-// shortenPrints prepares the prints among some events for a recording.
-func shortenPrints(events []tape.Event) {
-	for i := range events {
-		if e := &events[i]; e.Kind == tape.Print {
-			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
-			e.N = 0 // a recording does not have the author
-		}
-	}
-}
-
-// addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
-func (o *outcome) addFailure(f *job.Finding, output string) {
-	e := tape.Event{Kind: tape.Found, At: o.virtual, Server: tape.None, Finding: new(tape.Finding)}
-	o.reported = f
-
-	_, stack := crash(output)
-	if globalID, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
-		group, server := globalID/tape.MaxServers, globalID%tape.MaxServers
-		e.Server = server
-		f.Text = job.Name(e.Server) + " panics: " + f.Text
-		f.NamesServer = true
-		if slices.ContainsFunc(o.events, isGroupRemark) { // the next event belongs to the group that this remark names
-			o.events = append(o.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: group, Text: job.GroupRemark})
-		}
-	}
-	o.events = append(o.events, e)
 }

@@ -40,7 +40,7 @@ func (t target) runsService(test string) bool {
 		return true
 	}
 	isRaftTest := slices.Contains(Names(), test)
-	return t.kind != raftAlone && !isRaftTest
+	return t.kind != raftAlone && !isRaftTest // the random test and those of the course follow the target
 }
 
 // runsLock reports whether a test uses the lock on the single server.
@@ -48,24 +48,14 @@ func (t target) runsLock(test string) bool {
 	return isLockTest(test) || (t.kind == lockOnServer && !isSingleTest(test))
 }
 
-// findTarget returns the code that the selected tests need.
+// findTarget returns the code that the selected tests need. The course's tests, and ours without Raft, belong to one
+// package. Our other tests can share a program, because that of the service contains the Raft.
 func (o *Options) findTarget() target {
-	if pkg := o.singlePackage(); pkg != "" {
-		server, _ := o.Tree.Single()
-		if pkg == server {
-			return target{singleServer, pkg, build.Service{Package: server}}
-		}
-		return target{lockOnServer, pkg, build.Service{Package: server}}
+	if o.CoursePackage != "" {
+		return packageTarget(o.Tree, o.CoursePackage)
 	}
-
-	if pkg := o.CoursePackage; pkg != "" {
-		switch {
-		case o.Tree.IsSharded(pkg):
-			return target{shardedService, pkg, build.Service{Package: pkg}}
-		case o.Tree.IsService(pkg):
-			return target{kvService, pkg, o.Tree.Service()}
-		}
-		return target{raftAlone, pkg, o.Tree.Service()}
+	if pkg := o.packageWithoutRaft(); pkg != "" {
+		return packageTarget(o.Tree, pkg)
 	}
 
 	t := target{raftAlone, o.Tree.Raft, o.Tree.Service()}
@@ -78,21 +68,28 @@ func (o *Options) findTarget() target {
 	return t
 }
 
-// singlePackage returns the package of the single server or of its lock if the tests need it, and otherwise "".
-func (o *Options) singlePackage() string {
-	server, lock := o.Tree.Single()
-	if o.CoursePackage != "" {
-		if o.CoursePackage == server || o.CoursePackage == lock {
-			return o.CoursePackage
-		}
-		return ""
+// packageTarget classifies a package of the student.
+func packageTarget(tree *build.Tree, pkg string) target {
+	switch server, lock := tree.Single(); {
+	case pkg == server:
+		return target{singleServer, pkg, build.Service{Package: server}}
+	case pkg == lock:
+		return target{lockOnServer, pkg, build.Service{Package: server}}
+	case tree.IsSharded(pkg):
+		return target{shardedService, pkg, build.Service{Package: pkg}}
+	case tree.IsService(pkg):
+		return target{kvService, pkg, tree.Service()}
 	}
+	return target{raftAlone, pkg, tree.Service()}
+}
 
+// packageWithoutRaft returns the package of the single server or of its lock if our selected tests need it, or "".
+func (o *Options) packageWithoutRaft() string {
 	tests := o.Tests
 	if slices.Contains(tests, randomTest) { // it runs the code of the named folder
 		tests = o.defaultTests()
 	}
-	switch {
+	switch server, lock := o.Tree.Single(); {
 	case slices.ContainsFunc(tests, isLockTest):
 		return lock
 	case slices.ContainsFunc(tests, isSingleTest):

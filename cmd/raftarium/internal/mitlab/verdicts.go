@@ -13,53 +13,43 @@ import (
 // This file combines the verdicts on the Raft groups of a run into one. A report shows the failure and the events of
 // one group, but lists the checks and the warnings of all.
 
-// judgeGroups returns the verdict on a run, and the group to whose events it refers. o.events must be the whole tape.
-// tolerated has the rules of --warn.
-func (o *outcome) judgeGroups(groups []*group, tolerated []string) (v judge.Verdict, shown *group) {
-	ourTestOfRaft := !o.course && !o.service
-	verdicts := make([]judge.Verdict, len(groups))
-	for i, g := range groups {
-		verdicts[i] = judge.Check(g.events, ourTestOfRaft, o.reported, tolerated...)
-		if o.service && !o.sharded {
-			verdicts[i].CheckService(g.events)
-		}
-	}
-	number := groupToShow(groups, verdicts)
-	v = withChecksOf(verdicts[number], verdicts...)
-
-	if o.sharded {
-		ofService := judgeShards(o.events, v, groups[number])
-		decisive := v
-		if ofService.Failure != nil { // it precedes any failure of Raft
-			number = ofService.Group
-			groups[number].localize(&ofService, o.events)
-			decisive = ofService
-		}
-		v = withChecksOf(decisive, v, ofService)
+// judgeRun returns the verdict on a run, and the group to whose events it refers. tolerated has the rules of --warn.
+func judgeRun(s spec, whole wholeTape, groups []*group, tolerated []string) (judge.Verdict, *group) {
+	v, shown := judgeEachGroup(s, groups, whole.reported, tolerated)
+	if s.sharded {
+		v, shown = judgeShards(whole.events, groups, v, shown)
 	}
 
 	if f := v.Failure; f != nil {
-		allClerksObserved := o.service && (o.sharded || len(groups) == 1)
+		allClerksObserved := s.service && (s.sharded || len(groups) == 1)
 		if allClerksObserved && unfinished(f.Finding) {
-			f.Finding.Lines = append(judge.Overdue(o.events, f.At), f.Finding.Lines...)
+			f.Finding.Lines = append(judge.Overdue(whole.events, f.At), f.Finding.Lines...)
 		}
 		if len(groups) > 1 {
-			f.Finding.Lines = append(f.Finding.Lines, o.groupLine(f, groups, number))
+			f.Finding.Lines = append(f.Finding.Lines, groupLine(s, f, groups, shown))
 		}
 	}
-	return v, groups[number]
+	return v, groups[shown]
 }
 
-// groupToShow returns the number of the group that fails first. In a tie, it prefers the one with the most events.
-func groupToShow(groups []*group, verdicts []judge.Verdict) (best int) {
-	for i, v := range verdicts {
-		earlier := failsBefore(v.Failure, verdicts[best].Failure)
-		later := failsBefore(verdicts[best].Failure, v.Failure)
-		if earlier || (!later && len(groups[i].events) > len(groups[best].events)) {
-			best = i
+// judgeEachGroup judges each group by its own events. It returns the verdict and the number of the group that fails
+// first. In a tie, it prefers the one with the most events.
+func judgeEachGroup(s spec, groups []*group, reported *job.Finding, tolerated []string) (v judge.Verdict, shown int) {
+	ourTestOfRaft := !s.course && !s.service
+	verdicts := make([]judge.Verdict, len(groups))
+	for i, g := range groups {
+		verdicts[i] = judge.Check(g.events, ourTestOfRaft, reported, tolerated...)
+		if s.service && !s.sharded {
+			verdicts[i].CheckService(g.events)
+		}
+
+		earlier := failsBefore(verdicts[i].Failure, verdicts[shown].Failure)
+		later := failsBefore(verdicts[shown].Failure, verdicts[i].Failure)
+		if earlier || (!later && len(g.events) > len(groups[shown].events)) {
+			shown = i
 		}
 	}
-	return best
+	return withChecksOf(verdicts[shown], verdicts...), shown
 }
 
 // failsBefore orders failures by time, with nil last. At one instant, that of a server precedes that of the test.
@@ -90,21 +80,29 @@ func withChecksOf(v judge.Verdict, parts ...judge.Verdict) judge.Verdict {
 	return v
 }
 
-// judgeShards judges the clerks of a sharded service on the whole tape, because a key moves between groups. It stops
-// at the failure of ofRaft, which refers to the events of shown.
-func judgeShards(whole []tape.Event, ofRaft judge.Verdict, shown *group) judge.Verdict {
-	v := judge.Verdict{EventsUntilFailure: len(whole), Tolerance: ofRaft.Tolerance}
+// judgeShards adds the verdict on the clerks of a sharded service to the results of judgeEachGroup. It judges them on
+// the whole tape, because a key moves between groups. It stops at the failure of Raft, so its own takes precedence.
+//
+// ofRaft and the result count the events of one group. If a group has the events 2 and 3 of the whole tape, from 0,
+// its EventsUntilFailure of 1 is 3 there. countOnWholeTape converts in this direction, and localize converts back.
+func judgeShards(whole []tape.Event, groups []*group, ofRaft judge.Verdict, shown int) (judge.Verdict, int) {
+	ofClerks := judge.Verdict{EventsUntilFailure: len(whole), Tolerance: ofRaft.Tolerance}
 	if ofRaft.Failure != nil {
-		v.EventsUntilFailure = shown.countOnWholeTape(ofRaft.EventsUntilFailure)
+		ofClerks.EventsUntilFailure = groups[shown].countOnWholeTape(ofRaft.EventsUntilFailure)
 	}
-	v.CheckService(whole)
+	ofClerks.CheckService(whole)
 	// With shards, only the course's own test checks progress.
-	v.Judged = slices.DeleteFunc(v.Judged, func(p string) bool { return p == job.Progress })
-	return v
+	ofClerks.Judged = slices.DeleteFunc(ofClerks.Judged, func(p string) bool { return p == job.Progress })
+
+	if ofClerks.Failure == nil {
+		return withChecksOf(ofRaft, ofRaft, ofClerks), shown
+	}
+	groups[ofClerks.Group].localize(&ofClerks, whole)
+	return withChecksOf(ofClerks, ofRaft, ofClerks), ofClerks.Group
 }
 
 // groupLine returns a line of evidence like `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`.
-func (o *outcome) groupLine(f *judge.Failure, groups []*group, shown int) job.Line {
+func groupLine(s spec, f *judge.Failure, groups []*group, shown int) job.Line {
 	where := "the recording shows "
 	if f.Server != tape.None {
 		where = "in "
@@ -112,7 +110,7 @@ func (o *outcome) groupLine(f *judge.Failure, groups []*group, shown int) job.Li
 
 	name := groups[shown].name
 	line := fmt.Sprintf("Raft group %d of %d", shown+1, len(groups))
-	if gid, ok := job.GID(name); ok && o.sharded {
+	if gid, ok := job.GID(name); ok && s.sharded {
 		line = fmt.Sprint("group ", gid)
 	}
 	if name != "" {

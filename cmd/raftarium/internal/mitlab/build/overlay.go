@@ -18,6 +18,9 @@ import (
 
 // An overlay maps absolute paths in the student's tree to the texts that the compiler gets instead. Ours has the
 // student's files with hooks, the probe in the place of the course's labrpc, and a test function that starts the probe.
+//
+// Of the course's packages, labrpc simulates the network, and tester1 starts the servers. The tester of 2026 makes a
+// process (a daemon) for each server, and reaches it through tester1/sockrpc. We replace both, to keep one process.
 
 // removedFile is the text that hides a file from the compiler.
 const removedFile = ""
@@ -121,18 +124,25 @@ func withLanguage(text string) string {
 // For the tester of 2026, it also registers the function that starts a server.
 func (t *Tree) entryPoint(pkg string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "package %s\nimport \"testing\"\nimport %s %q\n", strings.TrimSuffix(t.files(pkg)[0].ast.Name.Name, "_test"), hook, t.prefix+"/labrpc")
+	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
+	line("package %s", strings.TrimSuffix(t.files(pkg)[0].ast.Name.Name, "_test"))
+	line(`import "testing"`)
+	line("import %s %q", hook, t.prefix+"/labrpc")
 	if server := t.function(pkg, startsProgram); server != nil && t.processes() {
-		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", server.Name.Name)
+		line("import %stester %q", job.Prefix, t.prefix+"/tester1")
+		line("func init() { %stester.RaftariumServer = %s }", job.Prefix, server.Name.Name)
 	}
-	fmt.Fprintf(&b, "func %s(t *testing.T) {\n%s.Main(t, map[string]func(*testing.T){\n", EntryPoint, hook)
+	line("func %s(t *testing.T) {", EntryPoint)
+	line("%s.Main(t, map[string]func(*testing.T){", hook)
 	for _, name := range t.tests(pkg) {
-		fmt.Fprintf(&b, "%q: %[1]s,\n", name)
+		line("%q: %s,", name, name)
 	}
 	return b.String() + "})\n}\n"
 }
 
-// startsProgram reports whether a function starts the services of a process, since 2026.
+// startsProgram reports whether a function starts the services of a process, since 2026. It has the type
+//
+//	func(*tester.TesterClnt, []*labrpc.ClientEnd, tester.Tgid, int, *tester.Persister) []any
 func startsProgram(d *ast.FuncDecl) bool {
 	return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
 		strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")

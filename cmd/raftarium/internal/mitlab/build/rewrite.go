@@ -28,8 +28,8 @@ var (
 )
 
 var (
-	// randomSources tells how to give a package a seeded source, as in uuid.SetRand(probe.Random).
-	randomSources = map[string]string{"crypto/rand": "Reader = ", "github.com/google/uuid": "SetRand"}
+	// randomSources has the statement that seeds a package. Its arguments are the package's name and a seeded reader.
+	randomSources = map[string]string{"crypto/rand": "%s.Reader = %s", "github.com/google/uuid": "%s.SetRand(%s)"}
 	// computeOnly has the course's packages that never block or print. Hooks would only slow them down.
 	computeOnly = []string{"labgob", "porcupine", "linearizability"}
 	// printers and loggers take an io.Writer first.
@@ -46,11 +46,12 @@ type observedCode struct {
 // rewrite returns the text of a file with its hooks.
 func (t *Tree) rewrite(pkg string, observed observedCode, f *file) string {
 	r := t.newRewriter(pkg, f)
-	r.addImport(hook, "labrpc", "Loop")
+	r.addImport(hook, "labrpc")      // the probe takes the place of this package of the course
+	r.declare("var _ %s.Loop", hook) // keeps the import in use
 	r.completeImports()
 	for name, full := range r.imports {
-		if set := randomSources[full]; set != "" && name != "_" && name != "." {
-			r.atInit("%s.%s(%s.Random)", name, set, hook)
+		if statement, ok := randomSources[full]; ok && name != "_" && name != "." {
+			r.atInit(statement, name, hook+".Random")
 		}
 	}
 
@@ -62,23 +63,32 @@ func (t *Tree) rewrite(pkg string, observed observedCode, f *file) string {
 		ast.Inspect(f.ast, r.visitRaft)
 	}
 
-	programStart := t.function(pkg, startsProgram)
-	for _, d := range f.functions() {
+	r.hookFunctions(observed)
+	return r.text()
+}
+
+// hookFunctions tells the probe of the functions that start a server, and lets it observe the calls of Raft and
+// of the service.
+func (r *rewriter) hookFunctions(observed observedCode) {
+	programStart := r.tree.function(r.pkg, startsProgram)
+	for _, d := range r.file.functions() {
 		if d == programStart { // the tester of 2026 calls the program in kvraft1 "kvraft"
-			r.atInit("%s.Programs[%q] = %s", hook, strings.TrimSuffix(path.Base(pkg), "1"), d.Name.Name)
+			r.atInit("%s.Programs[%q] = %s", hook, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)
 		}
-		if r.own() && pkg != t.Raft && callsMake(d) {
+		if r.inService() && callsMake(d) {
 			r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
 		}
 		if d.Recv.NumFields() == 1 {
 			r.observeMethod(d, observed)
 		}
-		if observed.service != "" && !f.isTest() {
+		if observed.service != "" && !r.file.isTest() {
 			r.observeService(d, observed.service)
 		}
 	}
-	return r.text()
 }
+
+// inService reports whether the file is the student's, and outside their Raft.
+func (r *rewriter) inService() bool { return r.own() && r.pkg != r.tree.Raft }
 
 // callsMake reports whether a function has a call like raft.Make(peers, me, persister, applyCh).
 func callsMake(d *ast.FuncDecl) bool {
@@ -104,7 +114,7 @@ func (r *rewriter) visit(n ast.Node) bool {
 		if strings.Contains(name, "porcupine.Check") || strings.Contains(name, "linearizability.Check") {
 			r.passThrough(hook+".RealTime", n.Fun) // their timeouts need the real clock
 		}
-		if r.own() && r.pkg != r.tree.Raft {
+		if r.inService() {
 			r.distinguishTimestamp(n)
 		}
 		r.followOutput(n)

@@ -84,10 +84,9 @@ func (r *rewriter) atInit(format string, args ...any) {
 	r.declare("func init() { %s }", fmt.Sprintf(format, args...))
 }
 
-// addImport imports a package of the tree under a name. It mentions one of its types, because Go refuses an unused import.
-func (r *rewriter) addImport(name, pkg, anyType string) {
+// addImport imports a package of the tree under a name.
+func (r *rewriter) addImport(name, pkg string) {
 	r.insert(r.file.ast.Name.End(), fmt.Sprintf("; import %s %q", name, r.tree.prefix+"/"+pkg))
-	r.declare("var _ %s.%s", name, anyType)
 }
 
 // redirectType turns a type like sync.Mutex into pkg.Mutex, and keeps the old import in use.

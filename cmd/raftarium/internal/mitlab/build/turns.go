@@ -76,11 +76,13 @@ func (t *Tree) addTurns(overlay map[string]string) {
 	}
 }
 
-// turnRewriter replaces the operations of one file that block or have a random order.
+// turnRewriter replaces the operations of one file that block or have a random order. It collects edits of the
+// text, whose positions all refer to the original. No edit may change the number of a line.
 type turnRewriter struct {
 	*rewriter
-	info *types.Info
-	uses map[ast.Node]channelUse // read-only
+	info     *types.Info
+	uses     map[ast.Node]channelUse // read-only
+	closings []edit                  // the second halves from enclose, outer nodes first
 }
 
 // channelUse is the context of a send or a receive.
@@ -135,17 +137,11 @@ func operationOf(clause *ast.CommClause) ast.Node {
 	return clause.Comm
 }
 
-// closing is a text to insert after the children of a node are rewritten. In `a <- <-b`, two calls end at one
-// position, and the inner one must close first. The zero value inserts nothing.
-type closing struct {
-	at   token.Pos
-	text string
-}
-
 // rewrite returns the new text of a file whose package is checked.
 func (c *checker) rewrite(f *file) string {
-	r := turnRewriter{c.tree.newRewriter(path.Dir(f.path), f), &c.info, channelUses(f.ast)}
-	r.addImport(turn, "labrpc/turn", "Timer")
+	r := turnRewriter{rewriter: c.tree.newRewriter(path.Dir(f.path), f), info: &c.info, uses: channelUses(f.ast)}
+	r.addImport(turn, "labrpc/turn")
+	r.declare("var _ %s.Timer", turn) // keeps the import in use
 	for _, pkg := range r.imports {
 		host, _, _ := strings.Cut(pkg, "/")
 		ofOtherModule := strings.Contains(host, ".") && c.files[pkg] == nil
@@ -154,58 +150,57 @@ func (c *checker) rewrite(f *file) string {
 		}
 	}
 
-	var stack []closing // one for each node on the path from the root
-	ast.Inspect(f.ast, func(n ast.Node) bool {
-		if n != nil {
-			stack = append(stack, r.open(n))
-			return true
-		}
-		if top := stack[len(stack)-1]; top.text != "" {
-			r.insert(top.at, top.text)
-		}
-		stack = stack[:len(stack)-1]
-		return true
-	})
+	for n := range ast.Preorder(f.ast) {
+		r.rewriteNode(n)
+	}
+	// Insertions at one position keep their order. In `a <- <-b`, two calls end together, and the inner one closes first.
+	slices.Reverse(r.closings)
+	r.edits = append(r.edits, r.closings...)
 	return r.text()
 }
 
-// warnUnrepeatable lets each run warn that the seed does not control something.
-func (r turnRewriter) warnUnrepeatable(subject string) { r.atInit("%s.Doubt(%q)", turn, subject) }
+// enclose puts two texts around a part of the file, whose nodes are still rewritten. after closes the brackets that
+// before opens.
+func (r *turnRewriter) enclose(from, to token.Pos, before, after string) {
+	r.insert(from, before)
+	r.closings = append(r.closings, edit{r.offset(to), r.offset(to), after})
+}
 
-func (r turnRewriter) place(n ast.Node) string {
+// warnUnrepeatable lets each run warn that the seed does not control something.
+func (r *turnRewriter) warnUnrepeatable(subject string) { r.atInit("%s.Doubt(%q)", turn, subject) }
+
+func (r *turnRewriter) place(n ast.Node) string {
 	return r.file.path + ":" + strconv.Itoa(r.line(n.Pos()))
 }
 
-// open rewrites the start of a node.
-func (r turnRewriter) open(n ast.Node) closing {
+// rewriteNode rewrites a node, but not its children.
+func (r *turnRewriter) rewriteNode(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.SelectorExpr:
 		r.member(n)
 	case *ast.UnaryExpr:
 		if n.Op == token.ARROW {
-			r.overwrite(n.OpPos, n.X.Pos(), " "+receiveCalls[r.uses[n]])
-			return closing{n.End(), ")"}
+			r.enclose(n.Pos(), n.End(), " "+receiveCalls[r.uses[n]], ")") // turn.Receive(<-ch)
+			r.overwrite(n.OpPos, n.X.Pos(), "")                           // turn.Receive(ch)
 		}
 	case *ast.SendStmt:
-		r.insert(n.Pos(), sendCalls[r.uses[n]])
-		r.overwrite(n.Arrow, n.Value.Pos(), ")(")
-		return closing{n.End(), ")"}
+		r.enclose(n.Pos(), n.End(), sendCalls[r.uses[n]], ")") // turn.Send(ch <- v)
+		r.overwrite(n.Arrow, n.Value.Pos(), ")(")              // turn.Send(ch )(v)
 	case *ast.GoStmt:
 		if r.isValue(n.Call.Fun) {
-			r.insert(n.Call.Pos(), " "+turn+"."+r.goWrapper(n.Call.Fun)+"(")
-			return closing{n.Call.Lparen, ")"}
+			r.enclose(n.Call.Pos(), n.Call.Lparen, " "+turn+"."+r.goWrapper(n.Call.Fun)+"(", ")")
+		} else {
+			r.warnUnrepeatable("the start of the goroutine at " + r.place(n))
 		}
-		r.warnUnrepeatable("the start of the goroutine at " + r.place(n))
 	case *ast.SelectStmt:
-		return r.selectStmt(n)
+		r.selectStmt(n)
 	case *ast.RangeStmt:
-		return r.rangeStmt(n)
+		r.rangeStmt(n)
 	}
-	return closing{}
 }
 
 // member replaces a member of the standard library, if package turn has its own.
-func (r turnRewriter) member(n *ast.SelectorExpr) {
+func (r *turnRewriter) member(n *ast.SelectorExpr) {
 	switch name := r.qualified(n); {
 	case slices.Contains(turnTypes, name):
 		r.redirectType(n, turn)
@@ -224,7 +219,7 @@ var drawing = regexp.MustCompile(`^(Int|Uint|Perm|Shuffle)|Float`)
 
 // goWrapper returns the function of package turn that lets a goroutine with f wait for its turn. Go accepts any
 // function. Go1 to Go3 avoid slow reflection, but only take one with so many parameters and no result.
-func (r turnRewriter) goWrapper(f ast.Expr) string {
+func (r *turnRewriter) goWrapper(f ast.Expr) string {
 	s, known := r.typeOf(f).(*types.Signature)
 	isPlain := known && !s.Variadic() && s.Results().Len() == 0
 	if isPlain && 1 <= s.Params().Len() && s.Params().Len() <= 3 {
@@ -234,7 +229,7 @@ func (r turnRewriter) goWrapper(f ast.Expr) string {
 }
 
 // isValue reports false for a built-in or generic function, which cannot be an argument.
-func (r turnRewriter) isValue(f ast.Expr) bool {
+func (r *turnRewriter) isValue(f ast.Expr) bool {
 	if s, ok := f.(*ast.SelectorExpr); ok {
 		f = s.Sel
 	}
@@ -248,7 +243,7 @@ func (r turnRewriter) isValue(f ast.Expr) bool {
 	return true
 }
 
-// selectStmt adds the first line and the last case below. open rewrites the other cases.
+// selectStmt adds the first line and the last case below. rewriteNode rewrites the other cases.
 //
 //	                   switch s := (&turn.Selection{}); { default:
 //	select {           select {
@@ -259,35 +254,34 @@ func (r turnRewriter) isValue(f ast.Expr) bool {
 // Go evaluates the operands in order. Each case registers its operation in s, and gets a proxy channel. Choose then
 // performs one operation, and makes only that proxy ready, so its own case never runs. A switch, unlike a block, can
 // take over the label of the select. With the endless loop, the statement can still be the last of a function.
-func (r turnRewriter) selectStmt(n *ast.SelectStmt) closing {
+func (r *turnRewriter) selectStmt(n *ast.SelectStmt) {
 	if len(n.Body.List) == 0 {
-		return closing{}
+		return
 	}
-	r.insert(n.Pos(), fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turn))
+	before := fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turn)
 
 	// A goroutine blocks in Choose. The directives give that call the line of the keyword, and then restore the line.
 	const lastCase = "; case /*line :%d:1*/ <-%s.Choose(%v): for {} /*line :%d:1*/ }"
 	hasDefault := slices.ContainsFunc(n.Body.List, func(s ast.Stmt) bool { return s.(*ast.CommClause).Comm == nil })
-	return closing{n.Body.Rbrace, fmt.Sprintf(lastCase, r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace))}
+	after := fmt.Sprintf(lastCase, r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace))
+	r.enclose(n.Pos(), n.Body.Rbrace, before, after)
 }
 
 // rangeStmt rewrites a loop over a channel or a map. If the type is unknown, turn.RangeUnknown examines the value in the run.
-func (r turnRewriter) rangeStmt(n *ast.RangeStmt) closing {
+func (r *turnRewriter) rangeStmt(n *ast.RangeStmt) {
 	switch t := r.typeOf(n.X).(type) {
 	case *types.Chan:
-		return r.loopWith("RangeChan", n, n.Key)
+		r.loopWith("RangeChan", n, n.Key)
 	case *types.Map:
 		_, pointerKeys := t.Key().(*types.Pointer)
-		if pointerKeys && job.OfCourse(r.file.path) {
-			return closing{} // the tester removes its clerks, whose order has no effect
+		testersClerks := pointerKeys && job.OfCourse(r.file.path) // it only removes them, so their order has no effect
+		if !testersClerks {
+			r.loopWith("RangeMap", n, n.Key, n.Value)
 		}
-		return r.loopWith("RangeMap", n, n.Key, n.Value)
 	default:
-		if t != types.Typ[types.Invalid] && !types.IsInterface(t) {
-			return closing{}
+		if t == types.Typ[types.Invalid] || types.IsInterface(t) {
+			r.enclose(n.X.Pos(), n.X.End(), fmt.Sprintf(" %s.RangeUnknown(%q, ", turn, r.place(n)), ")")
 		}
-		r.insert(n.X.Pos(), fmt.Sprintf(" %s.RangeUnknown(%q, ", turn, r.place(n)))
-		return closing{n.X.End(), ")"}
 	}
 }
 
@@ -296,7 +290,7 @@ func (r turnRewriter) rangeStmt(n *ast.RangeStmt) closing {
 //
 //	for k := range m {      for next, k, _ := turn.RangeMap(m); next(&k, nil); {
 //	for s.v = range ch {    for next, _ := turn.RangeChan(ch); next(&s.v); {
-func (r turnRewriter) loopWith(function string, n *ast.RangeStmt, variables ...ast.Expr) closing {
+func (r *turnRewriter) loopWith(function string, n *ast.RangeStmt, variables ...ast.Expr) {
 	declared := loopNext
 	pointers := ""
 	for _, v := range variables {
@@ -312,14 +306,15 @@ func (r turnRewriter) loopWith(function string, n *ast.RangeStmt, variables ...a
 			pointers += "&" + r.source(v) + ","
 		default: // it has no address, or perhaps another type
 			r.warnUnrepeatable("the order of the loop at " + r.place(n))
-			return closing{}
+			return
 		}
 	}
-	r.overwrite(n.For, n.X.Pos(), fmt.Sprintf("for %s := %s.%s(", declared, turn, function))
-	return closing{n.X.End(), fmt.Sprintf("); %s(%s);", loopNext, pointers)}
+	before := fmt.Sprintf("for %s := %s.%s(", declared, turn, function)
+	r.enclose(n.For, n.X.End(), before, fmt.Sprintf("); %s(%s);", loopNext, pointers))
+	r.overwrite(n.For, n.X.Pos(), "") // removes "for k := range"
 }
 
 // typeOf returns the underlying type of an expression, which may be the invalid type.
-func (r turnRewriter) typeOf(e ast.Expr) types.Type {
+func (r *turnRewriter) typeOf(e ast.Expr) types.Type {
 	return cmp.Or[types.Type](r.info.TypeOf(e), types.Typ[types.Invalid]).Underlying()
 }
