@@ -15,6 +15,10 @@ import (
 // Its methods return a layout in which one of three fields is set: exercises or lab, which name a folder to grade, or
 // unusable, which gives a reason. Only findLayout can also return an empty layout. Loose files are Go files outside
 // the folder of an exercise.
+//
+// A layout with exercises also names work that the grade may miss: stray is a loose file with a solution, and archive,
+// which besideArchivesIn sets, is an unopened archive with code. An unusable layout has forStudent if the student
+// gets another reason than the teacher.
 type opener struct {
 	root string // the root folder of the source
 	temp string // the folder for unpacked and copied files, which the caller removes
@@ -54,6 +58,7 @@ func (o opener) open(ctx context.Context, name string) layout {
 		return unusable("cannot be read: %v", withoutPath(err))
 	case info.IsDir():
 		found := o.openFolder(ctx, name)
+		// Loose files are stray beside exercises in this folder or from its archive, but not if they were copied for grading.
 		if found.exercises != "" && (isBelow(found.exercises, name) || hasArchives(name)) {
 			found.stray = cmp.Or(found.stray, straySolution(name, found.exercises))
 		}
@@ -72,20 +77,26 @@ func (o opener) open(ctx context.Context, name string) layout {
 // and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
 func (o opener) openFolder(ctx context.Context, dir string) layout {
 	found := findLayout(dir)
-	archives, loose := archivesIn(dir), looseFolders(dir)
+	archives := archivesIn(dir)
+	hasLoose := len(looseFolders(dir)) > 0
 	// The search for a lab also looks above dir, where it may find the teacher's own.
-	foreignLab := found.lab != "" && len(archives) > 0 && len(loose) == 0
-	switch {
-	case !found.isEmpty() && !foreignLab:
+	foreignLab := found.lab != "" && len(archives) > 0 && !hasLoose
+	if !found.isEmpty() && !foreignLab {
 		return found.besideArchivesIn(dir)
-	case len(archives) > 1:
-		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
-	case len(archives) == 1 && len(loose) > 0 && o.exercise != "":
-		return unusable("has both Go files and the archive %q", archives[0]).withAdvice(": keep only one of them")
-	case len(archives) == 0 || !isZip(archives[0]):
-		return o.openLoose(dir).besideArchivesIn(dir)
 	}
-	return o.openZipIn(ctx, dir, archives[0])
+
+	if len(archives) > 1 {
+		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
+	}
+	if len(archives) == 1 {
+		if hasLoose && o.exercise != "" { // either could be the solution
+			return unusable("has both Go files and the archive %q", archives[0]).withAdvice(": keep only one of them")
+		}
+		if isZip(archives[0]) {
+			return o.openZipIn(ctx, dir, archives[0])
+		}
+	}
+	return o.openLoose(dir).besideArchivesIn(dir)
 }
 
 // openZipIn opens the only archive of a submitted folder. The reason of an unusable result names the archive.
@@ -148,17 +159,15 @@ func (o opener) unpack(ctx context.Context, name, dir string) layout {
 	return found
 }
 
-// openLoose opens a folder that has neither folders of exercises nor a lab.
+// openLoose opens a folder that has neither folders of exercises nor a lab. Its loose files count if they are all in
+// one place, and their exercise is known.
 func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
-	if len(folders) != 1 || o.exercise == "" || renaming(dir) != "" {
-		return o.withoutExercises(dir)
+	misspelled := renaming(dir) != "" // the folder of an exercise has the wrong letter case
+	if len(folders) == 1 && o.exercise != "" && !misspelled {
+		return o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
 	}
-	return o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
-}
 
-// withoutExercises returns the unusable layout of a folder in which no exercise was found.
-func (o opener) withoutExercises(dir string) layout {
 	names := exerciseNames()
 	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
 	forTeacher, forStudent := advice(dir)
