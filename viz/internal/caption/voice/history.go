@@ -7,7 +7,7 @@ import (
 )
 
 // History records the kinds of actions that the user has already tried. The caption uses it to propose a step that
-// is new to them (see nextStep), and to find the operations that they follow. A cut is any action that cuts links.
+// is new to them (see nextExperiment), and to find the operations that they follow. A cut is any action that cuts links.
 type History struct {
 	fired      bool        // several clients have appended at once
 	firedInCut bool        // they have done so after the last cut

@@ -19,8 +19,7 @@ import (
 // A rate is virtual time per real time: at 1/25, a real second plays 40 ms. A hop is the way of one message from its
 // sender to its receiver. Speeds of messages are given in hops per real second, so that they look the same at any latency.
 //
-// Major news is a caption about an event with at least rankMajor. v.shown is the caption on the screen, and
-// v.readingLeft is the real time that the user still needs for it. Voice.Play and Voice.Arrive update both.
+// Major news is a caption about an event with at least rankMajor. v.shown is the caption on the screen.
 
 // The rates that do not depend on the latency.
 const (
@@ -74,7 +73,7 @@ type pace struct {
 func (v *Voice) Pace(run *RunState, real, untilStep, untilNote time.Duration) time.Duration {
 	p := &v.pace
 	p.sinceNews += real
-	if v.shown.rank >= rankMajor && v.shownFor == 0 { // it has appeared since the last tick
+	if v.shown.rank >= rankMajor && v.shown.age == 0 { // it has appeared since the last tick
 		p.sinceNews = 0
 	}
 
@@ -138,17 +137,18 @@ func (v *Voice) readingRate(run *RunState, hop, untilStep time.Duration) float64
 	// An election is over within two hops. It must not begin or end before the user has read the caption with its
 	// reason, and neither must the events after a heal. A caption about the user's own operation is no such reason,
 	// and that operation must not wait for the last votes of a won election.
-	isReading := v.readingLeft > 0
+	isReading := !v.shown.isRead()
 	showsReason := v.shown.rank >= rankMajor && run.userClient() == nil
 	showsIntroduction := run.Stats.Messages == 0
 	if isReading && (showsReason || showsIntroduction) && !run.CaptionCovered {
 		// Each limit spreads the virtual time until the event over the real time that the reader still needs.
+		secondsToRead := (v.shown.readAt - v.shown.age).Seconds()
 		lowestRate := holdingRate / 4 // time never stands still
 		if left, ok := run.untilElectionNews(); ok {
-			rate = min(rate, max(left.Seconds()/v.readingLeft.Seconds(), lowestRate))
+			rate = min(rate, max(left.Seconds()/secondsToRead, lowestRate))
 		}
 		if left, ok := v.untilRepairNews(run); ok {
-			rate = min(rate, max(left.Seconds()/v.readingLeft.Seconds(), lowestRate))
+			rate = min(rate, max(left.Seconds()/secondsToRead, lowestRate))
 		}
 	}
 

@@ -6,78 +6,46 @@ import (
 	"raftarium/raft"
 )
 
-// sentenceWithStep returns the caption of the shown fact. It proposes a step, unless news is still to come.
-func (v *Voice) sentenceWithStep(run *RunState) Sentence {
-	f := &v.shown
-	step := run.nextStep(f)
-	if step == Play {
-		return f.proposingPlay()
-	}
-
-	// A proposal waits for queued major news, but one that already shows stays. It also waits if only the next
-	// caption gives its reason (reasonComesFirst). A violation gets no proposal.
-	newsWaits := v.sentence.Next == NoStep && v.queue.hasMajorNews()
-	if step == NoStep || newsWaits || f.Tone == Violated || run.reasonComesFirst(f) {
-		return f.Sentence
-	}
-
-	// Without words, the proposal only highlights its button.
-	proposesInWords := run.ProposesSteps || run.WaitsAfterPartition || step == TimeOut
-	if !proposesInWords || f.rank == rankRoutine { // the routine of a workload would repeat the words for ever
+// proposing returns the sentence of a fact with a step other than Play: "S1 leads term 2. Press Heal." If the words
+// do not fit, the sentence proposes nothing.
+func (run *RunState) proposing(f *fact, step Step) Sentence {
+	// Without words, a step only highlights its button. The routine of a workload would repeat them for ever.
+	wantsWords := run.ProposesSteps || run.WaitsAfterPartition || step == TimeOut
+	if step == NoStep || !wantsWords || f.rank == rankRoutine {
 		s := f.Sentence
 		s.Next = step
 		return s
 	}
 
 	// News is not shortened for a proposal, because it would lose its reason. The state after it proposes the step.
-	wordings := f.wordings
-	if f.rank != rankState && f.remedy == NoStep {
+	wordings := f.wordings // the longest first
+	if isPlainNews := f.rank != rankState && f.remedy == NoStep; isPlainNews {
 		wordings = wordings[:1]
 	}
-	target := run.targetOf(step)
-	if s, fits := f.Sentence.withProposal(wordings, run.proposal(step, target)); fits {
+	proposals, target := run.proposal(step, f.Subject.Server)
+	s, fits := f.Sentence.withProposal(wordings, proposals)
+	if fits {
 		s.Next = step
 		s.Target = target
-		return s
 	}
-	return f.Sentence
+	return s
 }
 
-// targetOf returns the server on which a step acts. It returns None if the user has a choice, or if the
-// step acts on no single server.
-func (run *RunState) targetOf(step Step) raft.ID {
+// proposal returns the sentences that propose a step, the longest first, and the server that they name, or None.
+// subject is the server that the caption is about.
+func (run *RunState) proposal(step Step, subject raft.ID) (proposals []phrase, target raft.ID) {
 	switch step {
+	case TimeOut:
+		return []phrase{compose("Press Time out %v.", subject)}, subject
 	case Restart:
 		if crashed := run.crashedMembers(); len(crashed) == 1 {
-			return crashed[0]
+			return []phrase{compose("Restart %v.", crashed[0])}, crashed[0]
 		}
-	case TimeOut:
-		// awaitedTimeout may return nil, so propose TimeOut only in a state in which it has found a server.
-		return run.awaitedTimeout().ID
 	}
-	return raft.None
-}
-
-// reasonComesFirst reports whether news must show without a proposal, because only the later caption about the
-// state gives the reason for it. "Press Heal" makes sense after "S1 reaches only 2 of 5 servers", and not after a commit.
-func (run *RunState) reasonComesFirst(f *fact) bool {
-	hasReason := f.rank == rankState || f.lacksQuorum || f.remedy != NoStep
-	return !hasReason && !run.WaitsAfterPartition && (run.IsBlocked() || run.IsStalled() || run.describeState().remedy != NoStep)
-}
-
-// proposal returns the sentences that propose a step other than Play, the longest first.
-func (run *RunState) proposal(step Step, target raft.ID) []phrase {
-	switch {
-	case step == TimeOut:
-		return []phrase{compose("Press Time out %v.", target)}
-	case step == Restart && target != raft.None:
-		return []phrase{compose("Restart %v.", target)}
-	}
-	var proposals []phrase
 	for _, text := range run.untargetedProposal(step) {
 		proposals = append(proposals, phrase{text: text})
 	}
-	return proposals
+	return proposals, raft.None
 }
 
 // untargetedProposal is proposal for a step without a target.

@@ -1,138 +1,117 @@
 package voice
 
 import (
+	"time"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// lastUpdate is the state of the run at the last update of a Voice. News is what has happened since.
-type lastUpdate struct {
-	event netsim.EventID // 0 before the first update
+const (
+	// newsLifetime is the virtual time for which an event is news. It equals the shortest default
+	// election timeout, after which the cluster may be in another term.
+	newsLifetime = 150 * time.Millisecond
+	// maxNotesPerUpdate limits the work of one update at the highest speeds.
+	maxNotesPerUpdate = 64
+)
+
+// newsReader finds the news of a run, which is everything that has happened since its last update.
+type newsReader struct {
+	earlierAppends uint64 // completed before the reader began, so their summary is no news
+
+	// These describe the run as far as it has been read.
+	event     netsim.EventID
+	committed raft.Index // by the cluster
 	// uncommitted has those entries of each server. The view alone is not enough, because it reports an
 	// overwritten entry only after the disk has written its replacement.
 	uncommitted map[raft.ID][]raft.Entry
-	committed   raft.Index // by the cluster
-
-	appendsAtArrival uint64 // the number of completed Appends at the last Arrive; the summary of those is no news
 }
 
-// isArrival reports whether the Voice has seen no event yet, as during Arrive.
-func (u *lastUpdate) isArrival() bool { return u.event == 0 }
+// isPlaying is false until an update has seen an event. That update looks back on the time before a jump.
+func (r *newsReader) isPlaying() bool { return r.event != 0 }
 
-func (u *lastUpdate) record(run *RunState) {
-	u.event = run.Events
-	u.committed = run.Stats.Committed
-	for i := range run.Servers {
-		s := &run.Servers[i]
-		u.uncommitted[s.ID] = append(u.uncommitted[s.ID][:0], uncommitted(s)...)
-	}
-}
-
-// update queues the new facts, and drops those that are false or old.
-func (v *Voice) update(run *RunState) {
-	if len(v.queue.told) > maxToldTopics {
-		clear(v.queue.told)
-	}
-	v.readNotes(run)
-	v.readStates(run)
-	v.queue.dropOutdated(run, v.seen.isArrival())
-	v.seen.record(run)
-}
-
-// readNotes queues the news of the notes since the last update.
-func (v *Voice) readNotes(run *RunState) {
+// update queues the new facts, and drops those that are false or old. It reports whether an event has superseded the
+// caption on the screen, whose topic is shown.
+func (r *newsReader) update(run *RunState, q *newsQueue, shown topic) (superseded bool) {
+	q.limitTold()
 	first := len(run.Notes)
-	for first > 0 && run.Notes[first-1].ID > v.seen.event {
+	for first > 0 && run.Notes[first-1].ID > r.event {
 		first--
 	}
-
-	committed := v.seen.committed
 	for i := first; i < len(run.Notes); i++ {
-		n := &run.Notes[i]
-		// A note is skipped if too many follow it, or if it is too old for news. After the caption of a split vote,
-		// further elections are repetitions until one has a winner.
-		skipped := i < len(run.Notes)-maxNotesPerUpdate || run.Now.Sub(n.At) > newsLifetime
-		repeatedElection := n.Kind == cluster.NoteElection && v.queue.told[splitVoteTopic]
-		switch {
-		case skipped && n.Kind == cluster.NoteAction:
-			v.enqueue(fact{topic: actionTopic}) // this ends the caption of the previous action, which may be undone
-		case skipped && n.Says == cluster.SaysMembershipChange:
-			v.enqueue(fact{topic: membershipTopic})
-		case !skipped && !repeatedElection:
-			v.enqueue(run.news(i, beforeNote{uncommitted: v.seen.uncommitted[n.Server], committed: committed}))
+		if t, ok := run.supersededBy(i); ok {
+			q.dropTopic(t)
+			superseded = superseded || t == shown
 		}
-		if n.Says == cluster.SaysCommit { // one update can have several commits
-			committed = max(committed, n.Index)
+		r.readNote(run, q, i)
+	}
+	r.readStates(run, q)
+	run.dropOutdated(q, r.isPlaying())
+
+	r.event = run.Events
+	r.committed = run.Stats.Committed
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		r.uncommitted[s.ID] = append(r.uncommitted[s.ID][:0], uncommitted(s)...)
+	}
+	return superseded
+}
+
+// isRecent reports whether Notes[i] is new enough for a caption.
+func (run *RunState) isRecent(i int) bool {
+	return i >= len(run.Notes)-maxNotesPerUpdate && run.Now.Sub(run.Notes[i].At) <= newsLifetime
+}
+
+// supersededBy returns the topic whose earlier news ends with Notes[i], even if that note gets no caption. An action
+// may undo the previous one, as a heal undoes a partition, and a stage of a membership change ends the one before.
+func (run *RunState) supersededBy(i int) (_ topic, ok bool) {
+	n := &run.Notes[i]
+	if n.Kind == cluster.NoteAction { // a lesson's recent commentary leaves the caption of the last action alone
+		return actionTopic, n.Says != cluster.SaysCommentary || !run.isRecent(i)
+	}
+	return membershipTopic, n.Says == cluster.SaysMembershipChange
+}
+
+// readNote queues the news of Notes[i], if it has any.
+func (r *newsReader) readNote(run *RunState, q *newsQueue, i int) {
+	n := &run.Notes[i]
+	// After the caption of a split vote, further elections are repetitions until one has a winner.
+	repeatsElection := n.Kind == cluster.NoteElection && q.told[splitVoteTopic]
+	if run.isRecent(i) && !repeatsElection {
+		news := run.news(i, beforeNote{uncommitted: r.uncommitted[n.Server], committed: r.committed})
+		// Of several commits in a term, playing tells the first, and a jump the last.
+		isFurtherCommit := news.topic.kind == topicCommit && news.rank == rankMajor && q.has(news.topic)
+		if !isFurtherCommit || !r.isPlaying() {
+			q.replace(news)
 		}
-		if n.Says == cluster.SaysWin {
-			delete(v.queue.told, splitVoteTopic)
-		}
+	}
+
+	switch n.Says {
+	case cluster.SaysCommit:
+		r.committed = max(r.committed, n.Index)
+	case cluster.SaysWin:
+		q.forgetTold(splitVoteTopic)
 	}
 }
 
 // readStates queues the states that have no note, but whose beginning is news.
-func (v *Voice) readStates(run *RunState) {
-	states := []fact{run.cannotCommit(), run.splitVote(), run.violation()}
-	if run.Stats.Appends > v.seen.appendsAtArrival {
-		states = append(states, run.appendsSummary())
-	}
+func (r *newsReader) readStates(run *RunState, q *newsQueue) {
 	// A further candidate may have asked for votes while the news of a split vote has waited.
-	v.queue.drop(func(f fact) bool {
+	q.drop(func(f fact) bool {
 		return f.topic == splitVoteTopic && f.About.Elected != 0 && run.votesArePending(f.About.Elected)
 	})
+
+	states := []fact{run.cannotCommit(), run.splitVote(), run.violation()}
+	if run.Stats.Appends > r.earlierAppends {
+		states = append(states, run.appendsSummary())
+	}
 	for _, f := range states {
-		if f.Text == "" || v.queue.told[f.topic] || v.queue.has(f.topic) {
-			continue
-		}
-		if !v.seen.isArrival() { // an arrival does not know the start of a state
+		if r.isPlaying() { // after a jump, the beginning of a state is unknown
 			f.at = run.Now
 		}
-		v.enqueue(f)
-	}
-}
-
-// enqueue queues news, and ends a caption that it supersedes. While the run plays, a queued commit keeps its
-// place against later major ones.
-func (v *Voice) enqueue(news fact) {
-	if news.topic == (topic{}) { // the zero fact of a note without a caption
-		return
-	}
-	isMajorCommit := news.topic.kind == topicCommit && news.rank == rankMajor
-	if isMajorCommit && !v.seen.isArrival() && v.queue.has(news.topic) {
-		return
-	}
-
-	v.queue.replace(news)
-	if news.topic.supersedes() && v.shown.topic == news.topic {
-		v.shown.Text = "" // isTrue is false for a fact without a text, so showNext replaces it
-	}
-}
-
-// thinQueue drops or delays the news that would be in the way while the run plays.
-func (v *Voice) thinQueue(run *RunState) {
-	v.queue.drop(func(f fact) bool { return f.rank == rankSilent })
-	if run.IsStalled() {
-		v.queue.drop(fact.repeatsInAStall)
-	}
-	if run.userClient() != nil { // the user waits for the result of this client's operation
-		v.queue.drop(fact.delaysAResult)
-	}
-
-	if run.overwriteIsNear() {
-		v.queue.postponeSuccesses()
-	} else {
-		v.requeuePostponed(run)
-	}
-	v.queue.dropOvertakenSteps()
-}
-
-func (v *Voice) requeuePostponed(run *RunState) {
-	for _, f := range v.queue.postponed {
-		f.at = run.Now
-		if f.isTrue(run) {
-			v.enqueue(f)
+		if isNew := f.Text != "" && !q.told[f.topic] && !q.has(f.topic); isNew {
+			q.replace(f)
 		}
 	}
-	v.queue.postponed = nil
 }
