@@ -3,7 +3,6 @@ package shell
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/headline"
-	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/player/guide"
 )
 
@@ -37,18 +36,4 @@ func (m *model) newHeadlineSource() headline.Source {
 		in.Chapter = m.chapter()
 	}
 	return in
-}
-
-// headroom returns the height to reserve above the stage, for cards of the given width. It depends on the tallest
-// card of the lesson and not on the present one, so that the servers do not move from stop to stop.
-func (s *Shell) headroom(width float32) window.Headroom {
-	// The ruler reads s.headlineSource and s.headlineIn, which fillHeadline sets earlier in each layout.
-	ruler := headline.Ruler{Source: &s.headlineSource, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
-	room := window.Headroom{MaySqueeze: s.headlineSource.ShowsStops()}
-	if s.ruleLesson != nil {
-		room.Height = ruler.RoomFor(s.ruleLessonCard())
-	} else {
-		room.Height = s.stopsRoom.Height(&ruler)
-	}
-	return room
 }
