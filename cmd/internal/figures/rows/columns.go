@@ -91,3 +91,42 @@ func tableLabel(s *cluster.ServerView) (l label) {
 	}
 	return l
 }
+
+// placeFields places the columns from x on, and returns the end of the last. textWidths has the longest text of each.
+func (st *style) placeFields(columns []column, textWidths []float32, x float32, followsLog bool) (fields []span, end float32) {
+	if st.options.Disk {
+		return st.placeFieldsInStores(columns, textWidths, x)
+	}
+	for i, width := range textWidths {
+		if i > 0 || followsLog {
+			x += st.columnGap
+		}
+		fields = append(fields, span{x, width + st.padding})
+		x = fields[i].end()
+	}
+	return fields, x
+}
+
+// placeFieldsInStores is placeFields with boxes for the disk and the memory. Only the boxes have gaps between them:
+//
+//	 disk          memory
+//	[log|vote]    [vote|commit index]    [old voters]    [new voters]
+func (st *style) placeFieldsInStores(columns []column, textWidths []float32, x float32) (fields []span, end float32) {
+	if len(columns) == 0 {
+		return nil, x + storePadding
+	}
+	inMemory := func(i int) bool { return 0 <= i && i < len(columns) && columns[i].isInMemory() }
+	for i := range columns {
+		beginsMemory := inMemory(i) && !inMemory(i-1)
+		if beginsMemory || columns[i].isList() {
+			x += storePadding + st.columnGap
+		}
+		width := textWidths[i] + st.padding
+		if isAlone := beginsMemory && !inMemory(i+1); isAlone {
+			width = max(width, st.storeHeadingWidth(memoryHeading))
+		}
+		fields = append(fields, span{x, width})
+		x = fields[i].end()
+	}
+	return fields, x
+}

@@ -22,6 +22,14 @@ type horizontal struct {
 	stacked bool
 }
 
+// cellTexts has the width of the longest text in a cell, for each way to write it.
+type cellTexts struct {
+	usual float32
+	small float32 // in the smallest font
+	split float32 // in the smallest font, with a title such as "month=May" on two lines
+	pair  float32 // like small, for one entry of the wide column, which shows both entries of an overwrite
+}
+
 // The room beside the text of a narrow cell, on both sides together.
 const (
 	tightPadding = 6
@@ -31,40 +39,36 @@ const (
 // placer has the inputs for a horizontal layout. Its methods change nothing, so a caller can try several layouts.
 type placer struct {
 	style
-	need    demand
+	need    demand // the width of the longest text of each kind, or 0 if there is none
 	slots   []slot // without their places
 	columns []column
-	width   float32
+	width   float32 // of the figure
 	stacked bool
 }
 
 // arrangeColumns places the columns in the middle of a width, and reports whether all texts have enough room.
+//
+// As a log grows, its cells narrow until they need the smallest font. A phone then stacks the states, which frees their
+// column. The cells narrow further, until even a text on two lines does not fit.
 func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fits bool) {
-	const narrowestClient = 430
-
 	need := st.measure(tables)
 	p := placer{style: st, need: need, slots: st.slotsOf(tables), columns: tables[0].columns, width: width}
 	labels, gutter := p.arrowWidths()
 	nameX := labels + gutter
 
-	leastCell := max(need.splitCell, regularWidth("00")) + leastPadding
-	tightCell := need.tightCell + tightPadding
-	if st.wideIndex > 0 { // a table that does not fit would lose its wide column
-		tightCell = max(tightCell, leastCell)
-	}
-
 	// A trial at the left edge shows how wide the table is.
 	trial := p.fit(nameX)
-	isTooTight := trial.cellWidth < tightCell || trial.right > width
-	if st.narrow && isTooTight && need.state > 0 {
+	if st.narrow && need.state > 0 && p.isCramped(&trial) {
 		p.stacked = true
 		trial = p.fit(nameX)
 	}
-	var clientEnd float32
+	var clientEnd float32 // the card of a client may be longer than the rows of the servers
 	if need.client > 0 {
+		const narrowestClient = 430
 		clientEnd = min(nameX+max(need.client, narrowestClient), width)
 	}
 
+	// Centre it, at a whole pixel.
 	spare := max(width-max(trial.right, clientEnd), 0)
 	shift := float32(int(spare / 2))
 	h = p.fit(nameX + shift)
@@ -73,9 +77,21 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	h.gutter = gutter
 	h.right = max(h.right, clientEnd+shift)
 
-	cellsFit := len(h.slots) == 0 || h.cellWidth >= leastCell
+	cellsFit := len(h.slots) == 0 || h.cellWidth >= p.narrowestCell()
 	clientsFit := nameX+need.client <= width
 	return h, cellsFit && clientsFit && h.right <= width
+}
+
+// narrowestCell has room for a text on two lines, and for an index of two digits.
+func (p *placer) narrowestCell() float32 {
+	return max(p.need.cell.split, regularWidth("00")) + leastPadding
+}
+
+// isCramped reports whether the cells of a layout need the room of the states.
+func (p *placer) isCramped(h *horizontal) bool {
+	splitsTexts := h.cellWidth < p.need.cell.small+tightPadding
+	losesWideColumn := p.wideIndex > 0 && h.cellWidth < p.narrowestCell() // Arrange would try again without it
+	return splitsTexts || losesWideColumn || h.right > p.width
 }
 
 // arrowWidths returns the room for the words of the arrows, and that for their lines.
@@ -92,8 +108,8 @@ func (p *placer) arrowWidths() (labels, gutter float32) {
 
 // fit gives the cells the width that their texts want, and narrows them until the table ends within the figure.
 func (p *placer) fit(nameX float32) horizontal {
-	const plainPitch, commandPitch = 46, 84
-	wanted := max(p.need.cell+p.padding+p.cellGap, plainPitch)
+	const plainPitch, commandPitch = 46, 84 // a pitch is a cell with its gap; a plain cell has only a term
+	wanted := max(p.need.cell.usual+p.padding+p.cellGap, plainPitch)
 	if !p.narrow && !p.options.Plain { // a short log must not look lost on a laptop
 		wanted = max(wanted, commandPitch)
 	}
@@ -110,105 +126,26 @@ func (p *placer) fit(nameX float32) horizontal {
 func (p *placer) place(nameX, cellWidth float32) horizontal {
 	h := horizontal{nameX: nameX, cellWidth: cellWidth, stacked: p.stacked}
 	x := nameX + p.nameWidth
-	if p.options.Disk {
+	if p.options.Disk { // the log lies in the box of its disk
 		x += storePadding
 	}
 
-	h.logPlace = p.placeLog(x, cellWidth)
+	h.logPlace = p.placeLog(&p.need, p.slots, x, cellWidth)
 	x = h.log.end()
 	if p.stacked && p.options.Voters { // the box of a list runs through the lines of the states
 		x = max(x, h.log.x+p.need.stateLine)
 	}
 
-	for i := range p.columns {
-		isFirstInRow := x == h.log.x
-		if p.options.Disk || !isFirstInRow {
-			x += p.gapBefore(i)
-		}
-		h.fields = append(h.fields, span{x, p.fieldWidth(i)})
-		x = h.fields[i].end()
-	}
-	if p.options.Disk && len(p.columns) == 0 {
-		x += storePadding
-	}
+	hasLog := x != h.log.x
+	h.fields, h.right = p.placeFields(p.columns, p.need.fields, x, hasLog)
 
-	h.stateX = x + p.columnGap + 2
-	h.right = x
+	const stateIndent = 2
+	h.stateX = h.right + p.columnGap + stateIndent
 	if p.need.state > 0 && !p.stacked {
 		h.right = h.stateX + p.need.state
 	}
-	if p.need.hasSides {
+	if p.need.hasSides { // the brackets of a partition
 		h.right += p.sidesWidth
 	}
 	return h
-}
-
-// placeLog places a log that begins at left. A snapshot in one row shares its room with the first slots of the others,
-// so a gap grows up to the snapshot's end, and the entry after the snapshot begins there:
-//
-//	slots  1    2 to 12          13
-//	S1     [snapshot to 12     ] [x=m]
-//	S3     [x=a]
-func (p *placer) placeLog(left, cellWidth float32) (l logPlace) {
-	l.snapshot.x = left
-	if p.need.snapshot > 0 {
-		l.snapshot.w = p.need.snapshot + p.padding
-	}
-	besideSnapshot := l.snapshot.end() + p.cellGap
-
-	x := left
-	if p.options.omitsEntries() {
-		if !p.options.Logs { // the stub stands for the entries after the snapshot
-			x = besideSnapshot
-		}
-		l.stub = span{x, stubWidth}
-		x = l.stub.end() + p.cellGap
-	}
-
-	for _, s := range p.slots {
-		if s.first == p.need.afterSnapshot {
-			x = max(x, besideSnapshot)
-		}
-		s.span = span{x, cellWidth}
-		if s.isGap {
-			s.w = max(s.w, l.snapshot.end()-x)
-		} else if s.first == p.wideIndex {
-			s.w = 2*max(cellWidth, p.need.pairCell+tightPadding) + p.pairGap
-		}
-		l.slots = append(l.slots, s)
-		x = s.end() + p.cellGap
-	}
-
-	l.log = span{left, max(x-p.cellGap, l.snapshot.end()) - left}
-	isAloneOnDisk := p.options.Disk && !p.options.Vote
-	if isAloneOnDisk {
-		l.log.w = max(l.log.w, p.storeHeadingWidth(diskHeading))
-	}
-	return l
-}
-
-// gapBefore returns the room at the left of a column. The columns within the box of a disk or a memory have none.
-func (p *placer) gapBefore(column int) float32 {
-	beginsMemory := p.isInMemory(column) && !p.isInMemory(column-1)
-	switch {
-	case !p.options.Disk:
-		return p.columnGap
-	case beginsMemory || p.columns[column].isList():
-		return storePadding + p.columnGap
-	}
-	return 0
-}
-
-func (p *placer) fieldWidth(column int) float32 {
-	width := p.need.fields[column] + p.padding
-	isAloneInMemory := p.isInMemory(column) && !p.isInMemory(column-1) && !p.isInMemory(column+1)
-	if p.options.Disk && isAloneInMemory {
-		return max(width, p.storeHeadingWidth(memoryHeading))
-	}
-	return width
-}
-
-// isInMemory is false for a column that does not exist.
-func (p *placer) isInMemory(column int) bool {
-	return 0 <= column && column < len(p.columns) && p.columns[column].isInMemory()
 }

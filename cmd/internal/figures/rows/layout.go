@@ -112,9 +112,9 @@ func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 
 	// Uneven gaps suggest groups of servers. So all gaps get the room for words, unless the figure becomes too high.
 	demands := rowDemands(tables)
-	l.vertical = l.arrangeRows(tables, withEvenGaps(demands, tables[0]))
+	l.vertical = l.arrangeRows(&l.horizontal, tables, withEvenGaps(demands, tables[0]))
 	if l.footY+l.foot.height() > l.roomyHeight {
-		l.vertical = l.arrangeRows(tables, demands)
+		l.vertical = l.arrangeRows(&l.horizontal, tables, demands)
 	}
 
 	l.Height = l.footY + l.foot.height()

@@ -96,15 +96,11 @@ func (t *Table) markColumn(m mark) {
 
 // serverRows returns the first and the last row of a server.
 func (t *Table) serverRows() (first, last int) {
-	first = -1
+	first = slices.IndexFunc(t.rows, func(r row) bool { return !r.isClient() })
 	for i := range t.rows {
-		if t.rows[i].isClient() {
-			continue
+		if !t.rows[i].isClient() {
+			last = i
 		}
-		if first < 0 {
-			first = i
-		}
-		last = i
 	}
 	return first, last
 }

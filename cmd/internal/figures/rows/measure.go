@@ -16,11 +16,7 @@ type demand struct {
 	lanes       float32 // the number of arrows beside each other
 	hasSides    bool    // brackets show two overlapping sides of a partition
 
-	cell      float32 // in the usual font
-	tightCell float32 // in the smallest font
-	splitCell float32 // in the smallest font, with a title such as "month=May" on two lines
-	pairCell  float32 // of the wide column, in the smallest font
-
+	cell     cellTexts
 	snapshot float32
 	// afterSnapshot is the first index that stands beside a snapshot in some frame, or 0.
 	afterSnapshot raft.Index
@@ -66,11 +62,11 @@ func (st *style) measureRow(d *demand, r *row) {
 		d.fields[i] = max(d.fields[i], labelWidth(field, st.text))
 	}
 	for _, c := range slices.Concat(r.cells, r.overwritten) {
-		d.cell = max(d.cell, labelWidth(c.label, st.text))
-		d.tightCell = max(d.tightCell, labelWidth(c.label, smallText))
-		d.splitCell = max(d.splitCell, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
+		d.cell.usual = max(d.cell.usual, labelWidth(c.label, st.text))
+		d.cell.small = max(d.cell.small, labelWidth(c.label, smallText))
+		d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
 		if c.index == st.wideIndex {
-			d.pairCell = max(d.pairCell, labelWidth(st.options.withTerm(c).label, smallText))
+			d.cell.pair = max(d.cell.pair, labelWidth(st.options.withTerm(c).label, smallText))
 		}
 	}
 	if s := &r.snapshot; s.index > 0 {

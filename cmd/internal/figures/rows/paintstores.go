@@ -61,7 +61,7 @@ func (p *painter) stores() {
 		return
 	}
 	const belowTop = 10
-	y := p.headingY - p.headingHeight(p.table.columns) + storePadding + belowTop
+	y := p.headingY - p.headingHeight(&p.horizontal, p.table.columns) + storePadding + belowTop
 	heading := func(s span, words string, icon func(draw.Point)) {
 		x := s.x + (s.w-p.storeHeadingWidth(words))/2
 		icon(draw.Point{X: x + 7, Y: y})

@@ -102,13 +102,7 @@ func quoted(value []byte) string { return "“" + string(value) + "”" }
 
 func termWord(term raft.Term) string { return "term " + number(term) }
 
-// joined returns the texts that are not empty, with a separator between them.
+// joined returns the texts that are not empty, with a separator between them. It may change texts.
 func joined(separator string, texts ...string) string {
-	var kept []string
-	for _, text := range texts {
-		if text != "" {
-			kept = append(kept, text)
-		}
-	}
-	return strings.Join(kept, separator)
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }

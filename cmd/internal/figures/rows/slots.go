@@ -47,28 +47,6 @@ func (st *style) slotsOf(tables []*Table) (slots []slot) {
 	return slots
 }
 
-// logPlace has the places of the parts of a log. A part that no frame has is 0 wide.
-type logPlace struct {
-	log      span   // all parts together
-	snapshot span   // begins with the log, and covers the slots of the entries that it has replaced
-	stub     span   // stands for the entries that the figure leaves out
-	slots    []slot // in the order of their indexes
-}
-
-// cellsSpan returns the range of x of the indexes from first to last.
-func (l *logPlace) cellsSpan(first, last raft.Index) span {
-	from, to := l.log.x, l.log.x
-	for _, s := range l.slots {
-		if s.first <= first {
-			from = s.x
-		}
-		if s.first <= last {
-			to = s.end()
-		}
-	}
-	return span{from, to - from}
-}
-
 // indexLabel is the number above a slot.
 type indexLabel struct {
 	span

@@ -25,8 +25,11 @@ type rowPlace struct {
 	end   float32
 }
 
-// rowMargin is the room above a table, below its headings, and above the words of a mark.
-const rowMargin = 4
+const (
+	rowMargin = 4                          // above a table, below its headings, and above the words of a mark
+	stateRoom = lineHeight + 1             // a stacked state, and a pixel between it and the cells
+	noteRoom  = rowMargin + noteHeight + 2 // the words of a mark, with their margins above and below
+)
 
 // rowDemand has the extras that a row needs in some frame.
 type rowDemand struct{ sideHeading, progress, note, wall bool }
@@ -53,15 +56,16 @@ func rowDemands(tables []*Table) []rowDemand {
 func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
 	even := slices.Clone(demands)
 	first, last := t.serverRows()
-	needsWords := slices.ContainsFunc(demands[first:last], func(d rowDemand) bool { return d.note })
-	for i := first; i < last; i++ {
-		even[i].note = needsWords
+	aboveAServer := even[first:last] // words stand below their row, so those of the last server are in no gap
+	needsWords := slices.ContainsFunc(aboveAServer, func(d rowDemand) bool { return d.note })
+	for i := range aboveAServer {
+		aboveAServer[i].note = needsWords
 	}
 	return even
 }
 
-// arrangeRows returns the places of the rows. The layout must have its horizontal places already.
-func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) (v vertical) {
+// arrangeRows returns the places of the rows, for the columns of h.
+func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
 	firstServer, lastServer := tables[0].serverRows()
 	tallies := 0
 	for _, t := range tables {
@@ -71,10 +75,10 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) (v vertical) 
 	y := float32(rowMargin)
 	for i, d := range demands {
 		if i == firstServer {
-			y += l.headingHeight(tables[0].columns)
+			y += st.headingHeight(h, tables[0].columns)
 			v.headingY = y - rowMargin
 		}
-		v.rows = append(v.rows, l.placeRow(&tables[0].rows[i], d, y))
+		v.rows = append(v.rows, st.placeRow(h, &tables[0].rows[i], d, y))
 		y = v.rows[i].end
 		if i == lastServer {
 			v.talliesY = y
@@ -85,60 +89,62 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) (v vertical) 
 	return v
 }
 
-func (l *Layout) placeRow(r *row, d rowDemand, top float32) rowPlace {
+// placeRow places the parts of a row from top on. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
+// at 144. With a note, the words take 140 to 158, and the row ends at 164.
+func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPlace {
 	place := rowPlace{top: top}
 	y := top
 	if d.sideHeading {
-		y += l.sideRoom
+		y += st.sideRoom
 	}
-	if l.stacked && !r.isClient() {
+	if h.stacked && !r.isClient() {
 		place.state = y
-		y += lineHeight + 1
+		y += stateRoom
 	}
 
 	var inset float32 // of the cells in the box of their disk
-	if l.options.Disk && l.log.w > 0 && !r.isClient() {
+	if st.options.Disk && h.log.w > 0 && !r.isClient() {
 		inset = storePadding
 	}
 	place.cells = y + inset
-	y += l.heightOf(r) + 2*inset
+	y += st.heightOf(r) + 2*inset
 	if d.progress {
 		y += progressRoom
 	}
 
 	place.note = y + rowMargin
 	if d.note { // it may use half of the gap below it
-		y += rowMargin + noteHeight + 2 - l.rowGap/2
+		y += noteRoom - st.rowGap/2
 	}
-	y += l.rowGap
+	y += st.rowGap
 	if d.wall { // it lies in the middle of the gap, which it widens
-		place.wall = y + (l.wallRoom-l.rowGap)/2
-		y += l.wallRoom
+		place.wall = y + (st.wallRoom-st.rowGap)/2
+		y += st.wallRoom
 	}
 	place.end = y
 	return place
 }
 
-func (l *Layout) heightOf(r *row) float32 {
+func (st *style) heightOf(r *row) float32 {
 	const clientHeight = 30
 	if r.isClient() {
 		return clientHeight
 	}
-	return l.cellHeight
+	return st.cellHeight
 }
 
 // headingHeight returns the room above the first server: for the names of the stores, and those of the columns.
-func (l *Layout) headingHeight(columns []column) (h float32) {
+func (st *style) headingHeight(h *horizontal, columns []column) (height float32) {
 	const storeLine, gap = 20, 6
 	lines := 0
-	if len(l.slots) > 0 {
+	if len(h.slots) > 0 {
 		lines = 1
 	}
 	if slices.ContainsFunc(columns, func(c column) bool { return c.part != article.PartDisk && c.part != article.PartMemory }) {
 		lines = 2
 	}
-	if l.options.Disk {
-		h = storeLine
+	if st.options.Disk {
+		height = storeLine
 	}
-	return h + float32(lines*lineHeight) + l.indexRise() + gap
+	return height + float32(lines*lineHeight) + h.indexRise() + gap
 }
