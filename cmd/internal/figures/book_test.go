@@ -251,9 +251,9 @@ func TestTheLinkOfAFigureOpensItsMoment(t *testing.T) {
 // placesIn returns the places of the servers on the ring, and of the first column of the logs.
 func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
 	parts, size := f.arrange(&contents, narrow)
-	target := f.sceneFrame(contents, ui.Light, narrow, new(draw.List))
+	target := f.canvas(contents, ui.Light, narrow, new(draw.List))
 	for _, p := range parts {
-		p.draw(target, p.area)
+		p.paint(target, p.area)
 	}
 
 	places := map[string]draw.Point{"size": size}

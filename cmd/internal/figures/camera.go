@@ -15,6 +15,28 @@ type camera struct {
 	view cluster.View // of the session's present state
 }
 
+// shootAll yields each frame up to the end. The shots have no lengths yet.
+func (c *camera) shootAll(yield func(*cluster.View, shot) bool) {
+	v := &c.view
+	s := c.shoot()
+	s.hold = 0 // the first picture is no change
+	s.hasEvents = v.Events > 0
+	s.hasMoved = s.hasEvents && len(v.InFlight) > 0
+
+	firstMessages := v.Stats.Messages
+	firstState := visibleState(v)
+	for yield(v, s) && !c.isAtEnd() {
+		events := v.Events
+		next := c.advance(s)
+		next.hasEvents = v.Events != events
+		next.hasMoved = s.hasMoved
+		if next.hasEvents && !s.hasMoved {
+			next.hasMoved = v.Stats.Messages != firstMessages || len(v.InFlight) > 0 || visibleState(v) != firstState
+		}
+		s = next
+	}
+}
+
 func (c *camera) isAtEnd() bool {
 	return c.session.Events() >= c.end.Events && c.session.Now() >= c.end.At
 }

@@ -81,9 +81,9 @@ func TestTheMessageThatArrivesFirstIsClearlyNearest(t *testing.T) {
 func wayLeft(t *testing.T, b *storyboard, contents frame, m cluster.MessageView) float64 {
 	t.Helper()
 	parts, _ := b.arrange(&contents, false)
-	target := b.sceneFrame(contents, ui.Light, false, new(draw.List))
+	target := b.canvas(contents, ui.Light, false, new(draw.List))
 	for _, p := range parts {
-		p.draw(target, p.area)
+		p.paint(target, p.area)
 	}
 	placeOf := func(id string) draw.Point {
 		i := slices.IndexFunc(target.Tree.Nodes, func(n ui.Node) bool { return n.ID == id })

@@ -7,10 +7,12 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A frame has the contents of one instant. Its parts paint them on a canvas, and the result is a picture.
+
 // part is one view in a picture, such as the ring or the logs.
 type part struct {
 	maxWidth, height float32
-	draw             func(scene.Frame, draw.Rect)
+	paint            func(canvas scene.Frame, area draw.Rect)
 	isLogs           bool // the visualizer's logs, which a film must measure before it draws them
 }
 
@@ -29,20 +31,22 @@ func (p part) centredIn(room draw.Rect) placedPart {
 func (f *figure) picture(contents frame, theme ui.Theme, narrow bool) *picture.Picture {
 	parts, size := f.arrange(&contents, narrow)
 	p := &picture.Picture{Width: size.X, Height: size.Y, Background: theme.Panel}
-	target := f.sceneFrame(contents, theme, narrow, &p.List)
+	canvas := f.canvas(contents, theme, narrow, &p.List)
 	for _, part := range parts {
-		part.draw(target, part.area)
+		part.paint(canvas, part.area)
 	}
 	return p
 }
 
-// measure adds the room that the logs of a frame need to the figure's series.
-func (f *figure) measure(contents frame) {
+// addToSeries makes room for the logs of a frame in the layout that all frames share, at both widths.
+func (f *figure) addToSeries(contents frame) {
 	for _, narrow := range []bool{false, true} {
 		parts, _ := f.arrange(&contents, narrow)
 		for _, part := range parts {
 			if part.isLogs {
-				measureLogs(f.sceneFrame(contents, ui.Light, narrow, new(draw.List)), part.area)
+				canvas := f.canvas(contents, ui.Light, narrow, new(draw.List))
+				area := fitLogs(&canvas, part.area)
+				canvas.AddToSeries(area)
 			}
 		}
 	}
@@ -90,22 +94,22 @@ func (f *figure) ring(contents *frame, narrow bool) part {
 	return part{
 		maxWidth: wideFigure,
 		height:   f.clusterHeight(f.isLow(narrow)) + f.roomBelowClients(narrow),
-		draw:     func(target scene.Frame, area draw.Rect) { drawCluster(target, area, contents) },
+		paint:    func(canvas scene.Frame, area draw.Rect) { drawCluster(canvas, area, contents) },
 	}
 }
 
 // tables returns all parts but the ring, from the top.
 func (f *figure) tables(contents *frame, narrow bool) (parts []part) {
-	if f.rowLayouts != nil {
+	if f.logLayout(narrow).rows != nil {
 		parts = append(parts, f.rowsPart(contents, narrow))
 	} else if f.view.Logs {
-		parts = append(parts, part{maxWidth: wideFigure, height: f.logsHeight(narrow), draw: drawLogs, isLogs: true})
+		parts = append(parts, part{maxWidth: wideFigure, height: f.logsHeight(narrow), paint: drawLogs, isLogs: true})
 	}
 	if f.view.Service {
-		parts = append(parts, part{maxWidth: widestTable, height: f.serviceHeight(narrow, contents.view.Active), draw: drawService})
+		parts = append(parts, part{maxWidth: widestTable, height: f.serviceHeight(narrow, contents.view.Active), paint: drawService})
 	}
 	if f.view.Time {
-		parts = append(parts, part{maxWidth: wideFigure, height: f.timeline.height(f.isLow(narrow)), draw: f.timeline.draw})
+		parts = append(parts, part{maxWidth: wideFigure, height: f.timeline.height(f.isLow(narrow)), paint: f.timeline.draw})
 	}
 	if f.operations != nil {
 		parts = append(parts, f.operations.part(contents.notes))
@@ -113,53 +117,29 @@ func (f *figure) tables(contents *frame, narrow bool) (parts []part) {
 	return parts
 }
 
-// sceneFrame returns the input with which the parts draw the contents into a list.
-func (f *figure) sceneFrame(contents frame, theme ui.Theme, narrow bool, list *draw.List) scene.Frame {
-	theme.Background = theme.Panel
-	if !f.violations {
-		contents.view.Verdict.Violations = nil
-	}
-
-	target := scene.Frame{View: &contents.view, List: list, Tree: new(ui.Tree), Options: f.sceneOptions(&theme, narrow)}
-	target.Options.Subject = contents.subject
-	target.Options.Causes = contents.wrong
-	target.Options.Labels = !contents.marksMessages() // other labels would distract from those of the marked ones
-	if f.inBook {
-		scene.Mark(&target, contents.marked)
-	} else if f.isLow(narrow) { // there is no room for the count of an entry's copies
-		target.Options.Subject.Voters = 0
-	}
-	return target
-}
-
-func drawCluster(frame scene.Frame, area draw.Rect, contents *frame) {
+func drawCluster(canvas scene.Frame, area draw.Rect, contents *frame) {
 	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
-	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
-		frame.Options.Labels = false
+	if area.W <= halfCluster && len(canvas.View.InFlight) > maxLabels {
+		canvas.Options.Labels = false
 	}
-	ring := frame.Stage(area)
-	drawRingNotes(frame, ring, area, contents.notes)
+	ring := canvas.Stage(area)
+	drawRingNotes(canvas, ring, area, contents.notes)
 }
 
-func drawLogs(frame scene.Frame, area draw.Rect) {
-	area = fitLogs(&frame, area)
-	frame.Logs(area, scene.LogScroll{Follow: true})
-}
-
-func measureLogs(frame scene.Frame, area draw.Rect) {
-	area = fitLogs(&frame, area)
-	frame.AddToSeries(area)
+func drawLogs(canvas scene.Frame, area draw.Rect) {
+	area = fitLogs(&canvas, area)
+	canvas.Logs(area, scene.LogScroll{Follow: true})
 }
 
 // fitLogs gives the cells of narrow logs all the room, including a part of the table's own margin.
-func fitLogs(frame *scene.Frame, area draw.Rect) draw.Rect {
+func fitLogs(canvas *scene.Frame, area draw.Rect) draw.Rect {
 	const spareMargin = 5
-	frame.Options.Narrow = area.W < widestTable
-	if frame.Options.Narrow {
+	canvas.Options.Narrow = area.W < widestTable
+	if canvas.Options.Narrow {
 		area.X -= spareMargin
 		area.W += 2 * spareMargin
 	}
 	return area
 }
 
-func drawService(frame scene.Frame, area draw.Rect) { frame.Service(area, 0) }
+func drawService(canvas scene.Frame, area draw.Rect) { canvas.Service(area, 0) }

@@ -2,7 +2,6 @@ package figures
 
 import (
 	"raftarium/cmd/internal/figures/rows"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -11,40 +10,36 @@ import (
 )
 
 // film is the way to a stop of a teacher's lesson, with the captions of the visualizer. It keeps no frames, and plays
-// the run again for each use.
+// the run again for each use. The run is deterministic, so each use gets the same frames.
 type film struct {
-	figure
-	first, last *cluster.Session // at the two ends of the film; first is nil for a still figure
-	lastView    cluster.View
-	end         travel.Moment
-	whyNoRows   error // nil unless the lesson has asked for rows in vain
+	figure // draws a frame
 
-	// The results of plan.
-	shots   []shot
-	skipped int  // the number of shots at the beginning that the limits leave out
-	moves   bool // a message travels or a state changes, so the film is worth playing
+	start    *cluster.Session // never advances; nil for a still figure, which has only its last frame
+	end      travel.Moment
+	lastView cluster.View // at end
+	shots    []shot       // the timing of each frame of play, once the film is planned
+
+	// A lesson may ask for a table of package rows, in place of the visualizer's views. Then one of these is set.
+	history   *rows.History
+	whyNoRows error
 }
 
-// play plays the run, and calls visit for each frame. The view is valid only during that call.
-func (f *film) play(visit func(*cluster.View, shot)) {
+// play yields each frame from start to end, or none for a still figure. A view is valid only until the next one.
+func (f *film) play(yield func(*cluster.View, shot) bool) {
+	if f.start == nil {
+		return
+	}
 	options := f.sceneOptions(nil, false) // captions depend on neither the theme nor the width
 	if !f.view.Logs {
 		options.Hidden |= script.PartLogs
 	}
 	c := camera{
-		session:  f.first.Clone(),
+		session:  f.start.Clone(),
 		end:      f.end,
 		captions: sheet.Captions(options),
-		pacer:    pacer{showsMessages: f.showsMessages(), showsRefusals: f.view.Refusals, newsAt: f.first.Now()},
+		pacer:    pacer{showsMessages: f.showsMessages(), showsRefusals: f.view.Refusals, newsAt: f.start.Now()},
 	}
-
-	s := c.shoot()
-	s.hold = 0 // the first picture is no change
-	visit(&c.view, s)
-	for !c.isAtEnd() {
-		s = c.advance(s)
-		visit(&c.view, s)
-	}
+	c.shootAll(yield)
 }
 
 // hasRows reports whether package rows draws the film, in place of the visualizer's views.
@@ -52,46 +47,27 @@ func (f *film) hasRows() bool { return f.history != nil }
 
 func (f *film) showsMessages() bool { return f.view.Cluster || f.hasRows() }
 
-// plan chooses the length of each frame, and finds the room that the frames need.
+// plan chooses the length of each frame, and a layout that suits all frames. Call it once, for a film without rows.
 func (f *film) plan() {
-	if f.first == nil {
+	if f.start == nil {
 		return
 	}
-	f.play(func(v *cluster.View, _ shot) { f.makeRoomFor(v) })
-
-	f.series = &[2]scene.LogSeries{}
-	f.planShots(f.measure)
-	f.measure(f.atTheEnd())
-}
-
-// planShots chooses the length of each frame. It calls measure for the frames that may need more room than the one before.
-func (f *film) planShots(measure func(frame)) {
-	if f.first == nil {
-		return
-	}
-	var seenEvents netsim.EventID
-	var first cluster.Stats
-	var firstState string
-	f.play(func(v *cluster.View, s shot) {
-		if len(f.shots) == 0 {
-			first = v.Stats
-			firstState = visibleState(v)
-		}
+	for v, s := range f.play {
+		f.room.add(v)
 		f.shots = append(f.shots, s)
-
-		hasNewEvents := v.Events != seenEvents
-		seenEvents = v.Events
-		if hasNewEvents || f.hasRows() { // the arrow of a lost message goes without an event
-			measure(f.onTheWay(v))
-		}
-		if hasNewEvents && !f.moves {
-			hasMessages := v.Stats.Messages != first.Messages || len(v.InFlight) > 0
-			f.moves = hasMessages || visibleState(v) != firstState
-		}
-	})
-
+	}
 	setLengths(f.shots)
-	f.skipped = countSkipped(f.shots)
+
+	// The logs need a second pass, because their area depends on the servers of all frames. If S4 joins at the
+	// end, the first frame already has the height for four logs.
+	f.wide.series = new(scene.LogSeries)
+	f.narrow.series = new(scene.LogSeries)
+	for v, s := range f.play {
+		if s.hasEvents {
+			f.addToSeries(f.onTheWay(v))
+		}
+	}
+	f.addToSeries(f.atTheEnd())
 }
 
 // onTheWay returns the contents of a frame before the last one.

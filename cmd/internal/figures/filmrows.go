@@ -76,7 +76,11 @@ func (f *film) planRows(start *cluster.Session, r article.Request) error {
 	if !f.arrangeRows(options, tables) {
 		return errRowsTooWide
 	}
-	f.planShots(func(contents frame) { tables = append(tables, contents.table) })
+	for v, s := range f.play { // every frame counts, because the arrow of a lost message goes without an event
+		f.shots = append(f.shots, s)
+		tables = append(tables, f.onTheWay(v).table)
+	}
+	setLengths(f.shots)
 	if !f.arrangeRows(options, tables) {
 		return errRowsTooWide
 	}
@@ -96,10 +100,9 @@ func (f *film) arrangeRows(o rows.Options, tables []*rows.Table) bool {
 		return nil
 	}
 
-	wide := narrowestLayout(wideRows, 1.25*wideRows, false)
-	narrow := narrowestLayout(narrowRows, 1.6*narrowRows, true)
-	f.rowLayouts = &[2]*rows.Layout{wide, narrow}
-	return wide != nil && narrow != nil
+	f.wide.rows = narrowestLayout(wideRows, 1.25*wideRows, false)
+	f.narrow.rows = narrowestLayout(narrowRows, 1.6*narrowRows, true)
+	return f.wide.rows != nil && f.narrow.rows != nil
 }
 
 // marksOf returns the marks for the subject of a note: a ring around its server, and a frame around its entry.

@@ -9,7 +9,6 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
-	"raftarium/netsim/cluster"
 	"raftarium/viz/ui"
 )
 
@@ -144,11 +143,11 @@ func TestTheRowsOfAnyLessonAreLegible(t *testing.T) {
 			}
 		}
 		height := f.picture(f.atTheEnd(), ui.Light, true).Height
-		f.play(func(v *cluster.View, s shot) {
+		for v, s := range f.play {
 			if got := f.picture(f.onTheWay(v), ui.Light, true).Height; got != height {
 				t.Fatalf("seed %d: the frame at %v is %v high, want %v", seed, s.at, got, height)
 			}
-		})
+		}
 	}
 	if withRows < lessons/2 {
 		t.Errorf("%d of %d lessons got rows, want most", withRows, lessons)

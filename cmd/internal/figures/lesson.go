@@ -68,19 +68,23 @@ func (l *lesson) openFilm(ctx context.Context, r article.Request) (*film, error)
 	if err != nil {
 		return nil, err
 	}
-	f := &film{figure: l.figure(r), last: l.run.Session().Clone(), end: end}
-	f.last.View(&f.lastView)
+	f := &film{figure: figure{view: r.View, options: l.stops[r.Moment.Step-1].options}, end: end}
+	if r.View == (article.View{}) {
+		f.view = l.usualView(f.options)
+		f.namesViolations = true
+	}
+	l.run.Session().Clone().View(&f.lastView) // of a clone, because the run moves on
 	if f.lastView.Hidden.Has(script.PartLogs) {
 		f.view = article.View{Cluster: true}
 	}
 	// While a lesson hides the roles, its servers come before Raft, and need no room for the later cluster.
 	for _, s := range l.stops {
 		if !f.lastView.Hidden.Has(script.PartRoles) {
-			f.clusters = append(f.clusters, s.servers)
+			f.room.clusters = append(f.room.clusters, s.servers)
 		}
-		f.clientRoom = f.clientRoom || s.hasClients
+		f.room.hasClients = f.room.hasClients || s.hasClients
 	}
-	f.makeRoomFor(&f.lastView)
+	f.room.add(&f.lastView)
 	if r.Form == article.Still {
 		return f, nil
 	}
@@ -88,7 +92,7 @@ func (l *lesson) openFilm(ctx context.Context, r article.Request) (*film, error)
 	if err := l.seekBeginning(ctx, r, end); err != nil {
 		return nil, err
 	}
-	f.first = l.run.Session().Clone()
+	f.start = l.run.Session().Clone()
 	return f, nil
 }
 
@@ -131,17 +135,6 @@ func (l *lesson) seekBeginning(ctx context.Context, r article.Request, end trave
 		l.run.SeekEvent(end.Events - maxEvents)
 	}
 	return picture.Finish(ctx, l.run)
-}
-
-// figure returns the settings of the picture for a request.
-func (l *lesson) figure(r article.Request) figure {
-	s := &l.stops[r.Moment.Step-1]
-	f := figure{view: r.View, options: s.options}
-	if r.View == (article.View{}) {
-		f.view = l.usualView(s.options)
-		f.violations = true
-	}
-	return f
 }
 
 // usualView returns the parts with which the visualizer opens the lesson.

@@ -96,7 +96,7 @@ const (
 // part returns the chart as a part of a picture. The words of a mark on a client stand below its latest bar.
 func (o *operations) part(notes []article.Mark) part {
 	const rightMargin = 16
-	return part{maxWidth: wideFigure, height: float32(axisHeight + operationLane*len(o.clients)), draw: func(frame scene.Frame, area draw.Rect) {
+	return part{maxWidth: wideFigure, height: float32(axisHeight + operationLane*len(o.clients)), paint: func(frame scene.Frame, area draw.Rect) {
 		c := chart{timeline: &timeline{from: o.from, to: o.to}, list: frame.List, theme: frame.Options.Theme, now: frame.View.Now}
 		c.lanes = draw.Rect{X: area.X + laneNames, Y: area.Y, W: area.W - laneNames - rightMargin, H: area.H - axisHeight}
 		c.axis()

@@ -118,7 +118,7 @@ func (p *pacer) follows(v *cluster.View, m *cluster.MessageView) bool {
 // bringsNews reports whether a message will change something at its receiver, as a heartbeat normally does not.
 func bringsNews(v *cluster.View, m *cluster.MessageView) bool {
 	to := v.Server(m.To.Server)
-	if (to != nil && !to.Up) || isCut(v, m) {
+	if (to != nil && !to.Up) || v.IsCut(m.From, m.To) {
 		return false
 	}
 	switch payload := m.Payload.(type) {
@@ -141,13 +141,4 @@ func hasUncommittedEntry(s *cluster.ServerView) bool {
 	}
 	last := s.Raft.Entry(s.Raft.Last())
 	return last != nil && last.Index > s.Raft.Commit && last.Term == s.Raft.Term
-}
-
-func isCut(v *cluster.View, m *cluster.MessageView) bool {
-	for _, cut := range v.Network.Cuts {
-		if cut.From == m.From && cut.To == m.To {
-			return true
-		}
-	}
-	return false
 }

@@ -7,6 +7,33 @@ import (
 	"raftarium/raft"
 )
 
+// room has the things for which all frames of a figure keep room, even before they appear.
+type room struct {
+	clusters   [][]raft.ID     // the sets of servers that stand on the ring together
+	places     map[raft.ID]int // on the ring, for the clusters up to the last call of add
+	servers    []raft.ID       // those of all frames, sorted; each has a row in the tables
+	keys       int             // the columns of the service's table
+	hasClients bool
+}
+
+// add gives the servers of a frame their places on the ring and their rows, and its keys their columns.
+func (r *room) add(v *cluster.View) {
+	for i := range v.Servers {
+		r.keys = max(r.keys, len(v.Servers[i].KV.Keys))
+	}
+
+	servers := serversOf(v)
+	if r.places != nil && slices.Equal(servers, r.clusters[len(r.clusters)-1]) {
+		return
+	}
+	r.clusters = append(r.clusters, servers)
+	r.places = placesFor(r.clusters...)
+
+	r.servers = append(r.servers, servers...)
+	slices.Sort(r.servers)
+	r.servers = slices.Compact(r.servers)
+}
+
 // placesFor gives each server a place on the ring, for all figures of a lesson. clusters has the servers at each
 // stop. A server may take the place of one that it never meets, so a replacement leaves no gap.
 func placesFor(clusters ...[]raft.ID) map[raft.ID]int {

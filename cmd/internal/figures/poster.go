@@ -16,8 +16,8 @@ import (
 // poster returns the figure at rest, in all variants.
 func (f *film) poster() article.Figure {
 	drawn := f.posterOf(f.atTheEnd(), f.usedSpan())
-	drawn.HasFilm = f.moves
-	if f.moves {
+	drawn.HasFilm = len(f.shots) > 0 && f.shots[len(f.shots)-1].hasMoved
+	if drawn.HasFilm {
 		drawn.Line = f.shots[len(f.shots)-1].caption
 	}
 	return article.WithoutRows(drawn, f.whyNoRows)

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/ui"
@@ -60,11 +59,12 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 	var drawn []int
 	var drawnEvents netsim.EventID
 	next := 0
-	f.play(func(v *cluster.View, _ shot) {
+	skipped := countSkipped(f.shots)
+	for v := range f.play {
 		s := f.shots[next]
 		next++
-		if next <= f.skipped || err != nil {
-			return
+		if next <= skipped {
+			continue
 		}
 		switch {
 		case next == len(f.shots):
@@ -73,10 +73,10 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 			drawn, err = r.draw(&f.figure, f.onTheWay(v), narrow)
 			drawnEvents = v.Events
 		}
+		if err != nil {
+			return nil, err
+		}
 		r.add(reelFrame{elements: drawn, caption: s.caption, length: s.length})
-	})
-	if err != nil {
-		return nil, err
 	}
 
 	for {

@@ -25,6 +25,10 @@ const (
 type shot struct {
 	at      netsim.Time
 	caption string
+	// hasEvents means that events have happened since the frame before, or since the start of the run for the first.
+	hasEvents bool
+	// hasMoved means that a message has travelled or a state has changed up to this frame.
+	hasMoved bool
 	// hold is the real time that a reader needs to see the change in this frame, or 0.
 	hold time.Duration
 	// afterWrite means that the frame only adds the write to disk that belongs to the event of the frame before.
@@ -35,6 +39,9 @@ type shot struct {
 
 // setLengths gives each change and each caption the time that a reader needs.
 func setLengths(shots []shot) {
+	if len(shots) == 0 { // a still figure
+		return
+	}
 	holdAtChanges(shots)
 	shots[0].length = openingTime
 

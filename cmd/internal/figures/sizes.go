@@ -34,7 +34,7 @@ type extent struct{ base, perServer int }
 func (h extent) of(servers int) int { return h.base + h.perServer*servers }
 
 func (f *figure) clusterWidth() float32 {
-	if len(f.places) <= 3 {
+	if len(f.room.places) <= 3 {
 		return smallCluster
 	}
 	return halfCluster
@@ -43,7 +43,7 @@ func (f *figure) clusterWidth() float32 {
 func (f *figure) clusterHeight(low bool) float32 {
 	const pairHeight = 200  // two servers stand beside each other
 	const mostInLowRing = 5 // further servers do not make it higher
-	places := len(f.places)
+	places := len(f.room.places)
 	switch {
 	case places <= 2:
 		return pairHeight
@@ -57,7 +57,7 @@ func (f *figure) clusterHeight(low bool) float32 {
 func (f *figure) roomBelowClients(narrow bool) float32 {
 	const height = 28
 	isAlone := !f.view.Logs && !f.view.Service && !f.view.Time
-	if f.clientRoom && (narrow || !isAlone) {
+	if f.room.hasClients && (narrow || !isAlone) {
 		return height
 	}
 	return 0
@@ -69,7 +69,7 @@ func (f *figure) logsHeight(narrow bool) float32 {
 	const leastRow, leastLowRow = 40, 27
 	const copiesLine = 18   // for the count of an entry's copies
 	const progressLine = 10 // for the marks of matchIndex and nextIndex
-	servers := len(f.servers)
+	servers := len(f.room.servers)
 
 	// The base has the heading and the legend.
 	table := extent{base: 78, perServer: max(72-5*servers, leastRow)}
@@ -89,7 +89,7 @@ func (f *figure) serviceHeight(narrow bool, clients int) float32 {
 	table := extent{base: 90, perServer: 36}
 	lowTable := extent{base: 90, perServer: 26}
 	sessions := extent{base: 40, perServer: 22}
-	servers := len(f.servers)
+	servers := len(f.room.servers)
 
 	besideCluster := f.view.Cluster && !f.view.Logs
 	sessionsBelow := (narrow || besideCluster) && clients > 1

@@ -20,6 +20,7 @@ import (
 type storyboard struct {
 	figure
 	direction *article.Direction
+	history   *rows.History // nil unless package rows draws a part of the figure
 	// showsHarm means that the run lacks a rule, or has a violation at the last beat.
 	showsHarm bool
 	start     *cluster.Session // at the start of the run
@@ -72,11 +73,8 @@ func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyb
 		return nil, err
 	}
 
-	b := &storyboard{figure: l.figure(r), direction: d, start: l.run.Session().Clone()}
-	b.inBook = true
-	b.takesClicks = d.TakesClicks
-	b.view = r.View
-	b.violations = false
+	b := &storyboard{direction: d, start: l.run.Session().Clone()}
+	b.figure = figure{view: r.View, options: l.stops[r.Moment.Step-1].options, takesClicks: d.TakesClicks}
 	b.options.Asking = false
 	b.options.Subject = scene.Subject{}
 	b.timers = shortenedTimers(b.start.Clone(), end)
@@ -108,8 +106,8 @@ func (b *storyboard) makeRoomForAll(runs []*storyboard) error {
 	var tables []*rows.Table
 	for _, run := range runs {
 		err := run.play(func(contents frame, _ cut) {
-			b.makeRoomFor(&contents.view)
-			b.clientRoom = b.clientRoom || len(contents.view.Clients) > 0
+			b.room.add(&contents.view)
+			b.room.hasClients = b.room.hasClients || len(contents.view.Clients) > 0
 			tables = append(tables, contents.table)
 		})
 		if err != nil {

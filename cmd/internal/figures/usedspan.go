@@ -15,15 +15,15 @@ type span struct{ left, right float32 }
 func (f *figure) usedSpan() span {
 	whole := wideFigure + f.excessOfRows(false)
 	hasChart := f.view.Service || f.view.Time || f.operations != nil
-	hasOnlyRows := f.rowLayouts != nil && !f.view.Cluster
-	hasOnlyRing := f.rowLayouts == nil && !f.view.Logs
+	hasOnlyRows := f.wide.rows != nil && !f.view.Cluster
+	hasOnlyRing := f.wide.rows == nil && !f.view.Logs
 
 	used := whole
 	switch {
 	case hasChart:
 	case hasOnlyRows:
-		used = f.rowLayouts[0].UsedWidth() + 2*wideMargin
-	case hasOnlyRing && !f.clientRoom: // clients stand at the left edge
+		used = f.wide.rows.UsedWidth() + 2*wideMargin
+	case hasOnlyRing && !f.room.hasClients: // clients stand at the left edge
 		used = loneCluster
 	}
 	return span{(whole - used) / 2, (whole + used) / 2}

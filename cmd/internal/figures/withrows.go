@@ -38,29 +38,24 @@ func (b *storyboard) arrangeRows(tables []*rows.Table) {
 	if b.view.Cluster {
 		wide -= b.clusterWidth() + wideMargin
 	}
-	b.rowLayouts = &[2]*rows.Layout{
-		rows.Arrange(b.rowOptions(), tables, wide, false),
-		rows.Arrange(b.rowOptions(), tables, narrowRows, true),
-	}
+	b.wide.rows = rows.Arrange(b.rowOptions(), tables, wide, false)
+	b.narrow.rows = rows.Arrange(b.rowOptions(), tables, narrowRows, true)
 }
 
 // excessOfRows returns the width that the rows need beyond that of a usual picture.
 func (f *figure) excessOfRows(narrow bool) float32 {
 	switch {
-	case f.rowLayouts == nil:
+	case f.wide.rows == nil:
 		return 0
 	case narrow:
-		return f.rowLayouts[1].Width - narrowRows
+		return f.narrow.rows.Width - narrowRows
 	}
-	return max(f.rowLayouts[0].Width-wideRows, 0)
+	return max(f.wide.rows.Width-wideRows, 0)
 }
 
 func (f *figure) rowsPart(contents *frame, narrow bool) part {
-	layout := f.rowLayouts[0]
-	if narrow {
-		layout = f.rowLayouts[1]
-	}
-	return part{maxWidth: wideFigure + f.excessOfRows(narrow), height: layout.Height, draw: func(frame scene.Frame, area draw.Rect) {
+	layout := f.logLayout(narrow).rows
+	return part{maxWidth: wideFigure + f.excessOfRows(narrow), height: layout.Height, paint: func(frame scene.Frame, area draw.Rect) {
 		corner := draw.Point{X: area.X, Y: area.Y}
 		layout.Draw(frame.List, frame.Options.Theme, contents.table, corner)
 		if contents.targets != nil {
