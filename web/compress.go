@@ -126,22 +126,29 @@ const maxCachedFiles = 8
 
 // pruneCompressed removes all but the newest compressed files from a cache.
 func pruneCompressed(dir string, keep int) {
-	type file struct {
-		name string
-		used time.Time
-	}
-	var files []file
+	var files []cacheEntry
 	for _, to := range []form{brotliForm, gzipForm} {
 		names, _ := filepath.Glob(filepath.Join(dir, "*."+string(to)+"[0-9]*")) // the pattern is valid
 		for _, name := range names {
 			if info, err := os.Stat(name); err == nil {
-				files = append(files, file{name, info.ModTime()})
+				files = append(files, cacheEntry{name, info.ModTime()})
 			}
 		}
 	}
-	slices.SortFunc(files, func(a, b file) int { return b.used.Compare(a.used) })
-	for _, f := range files[min(keep, len(files)):] {
-		_ = os.Remove(f.name) // a file that cannot be removed does no harm
+	keepNewest(files, keep, os.Remove)
+}
+
+// cacheEntry is a file or a folder of the cache.
+type cacheEntry struct {
+	name string
+	used time.Time
+}
+
+// keepNewest removes all but the keep most recently used entries.
+func keepNewest(entries []cacheEntry, keep int, remove func(name string) error) {
+	slices.SortFunc(entries, func(a, b cacheEntry) int { return b.used.Compare(a.used) })
+	for _, e := range entries[min(keep, len(entries)):] {
+		_ = remove(e.name) // an entry that cannot be removed does no harm
 	}
 }
 

@@ -5,6 +5,7 @@
 package splice
 
 import (
+	"cmp"
 	"flag"
 	"math/rand/v2"
 	"regexp"
@@ -22,10 +23,7 @@ var inputs = flag.Int("splices", 0, "the number of spliced inputs for each parse
 // text. The test fails at a panic or an empty error, and also unless some texts are accepted and some refused.
 func Test(t *testing.T, samples []string, parse func(text string) error) {
 	t.Helper()
-	count := *inputs
-	if count == 0 {
-		count = slow.Count(1000, 10_000)
-	}
+	count := cmp.Or(*inputs, slow.Count(1000, 10_000))
 
 	s := newSplicer(samples)
 	accepted := 0

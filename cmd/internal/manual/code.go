@@ -1,6 +1,7 @@
 package manual
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"regexp"
@@ -30,10 +31,7 @@ var tokens = map[string]*regexp.Regexp{
 
 // highlight returns code as HTML, with its tokens marked.
 func highlight(code, language string) string {
-	pattern := tokens[language]
-	if pattern == nil {
-		pattern = tokens[""]
-	}
+	pattern := cmp.Or(tokens[language], tokens[""])
 
 	var out strings.Builder
 	written := 0

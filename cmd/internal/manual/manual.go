@@ -264,12 +264,7 @@ func (b *builder) render(name string, data any) (template.HTML, error) {
 
 // Has reports whether the page with this name is in the group.
 func (g group) Has(name string) bool {
-	for _, p := range g.Pages {
-		if p.Name == name {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(g.Pages, func(p *page) bool { return p.Name == name })
 }
 
 // builtIn returns the start of one of our scenarios. The address contains it if the library lacks it: because it

@@ -18,17 +18,15 @@ func prepareTable(table ast.Node, source []byte) (rows []string) {
 	}
 
 	longest := 0
-	for row := table.FirstChild().NextSibling(); row != nil; row = row.NextSibling() {
+	for _, cells := range tableRows(table) {
 		var texts []string
-		column := 0
-		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
+		for column, cell := range cells {
 			if column > 0 && len(labels) > 2 {
 				cell.SetAttributeString("data-label", []byte(labels[column]))
 			}
 			if text := plainText(cell, source); text != "" {
 				texts = append(texts, text)
 			}
-			column++
 		}
 		line := strings.Join(texts, " · ")
 		longest = max(longest, len(line))

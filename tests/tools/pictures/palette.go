@@ -34,13 +34,11 @@ func small(data []byte) ([]byte, error) {
 	pal := palette(counts)
 	to := image.NewPaletted(image.Rect(0, 0, bounds.Dx(), bounds.Dy()), pal)
 	nearest := make(map[color.RGBA]uint8, len(counts))
+	for c := range counts {
+		nearest[c] = uint8(pal.Index(c))
+	}
 	for i, c := range pixels {
-		n, ok := nearest[c]
-		if !ok {
-			n = uint8(pal.Index(c))
-			nearest[c] = n
-		}
-		to.Pix[i] = n
+		to.Pix[i] = nearest[c]
 	}
 	var b bytes.Buffer
 	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(&b, to)

@@ -101,6 +101,15 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	return out.Name(), "", nil
 }
 
+// buildHeadless builds a program that only runs tests, from files that should compile. So a fault in them is an error.
+func (b *builder) buildHeadless(ctx context.Context, folder, exercise string) (string, error) {
+	program, why, err := b.build(ctx, folder, exercise, true)
+	if why != "" {
+		return "", errors.New(why)
+	}
+	return program, err
+}
+
 // skeletonCompiles reports whether an exercise compiles with our own files. If it does not, this
 // machine has a fault, whatever file the error names.
 func (b *builder) skeletonCompiles(ctx context.Context, exercise, tags string) bool {
@@ -116,18 +125,13 @@ func blames(said, exercise string, files []string) bool {
 		return true
 	}
 	for _, file := range append([]string{"main.go"}, files...) {
-		name := filepath.Base(file)
-		for rest := said; ; {
-			before, after, found := strings.Cut(rest, name)
-			if !found {
-				break
-			}
+		parts := strings.Split(said, filepath.Base(file))
+		for _, before := range parts[:len(parts)-1] { // the text before each mention of the file
 			// Other packages have files with the same name.
 			if folder := strings.TrimRight(before, `/\`); folder == before && !partOfName(before) ||
 				folder != before && strings.HasSuffix(folder, exercise) {
 				return true
 			}
-			rest = after
 		}
 	}
 	return false

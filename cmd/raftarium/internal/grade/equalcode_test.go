@@ -73,7 +73,7 @@ func TestOnlyTheCodeChangesAFingerprint(t *testing.T) {
 // copyOf returns a submission with the same code as all others of this function, and some of 30 points.
 func copyOf(name, exercise string, points int, from origin) Submission {
 	s := Submission{Name: name, student: identify(name)}
-	s.add(&task{name: exercise, code: fingerprint{1}, origin: from, results: []lab.Result{{Points: points, Of: 30}}})
+	s.add(&task{name: exercise, findings: findings{code: fingerprint{1}, origin: from}, results: []lab.Result{{Points: points, Of: 30}}})
 	return s
 }
 

@@ -303,9 +303,8 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 
 // publicReport cleans a report. It returns "" if a line break hides a part of a path or of a seed from clean.
 func publicReport(report string, clean func(string) string) string {
-	unwrap := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	cleaned := clean(report)
-	if unwrap(cleaned) != clean(unwrap(report)) {
+	if oneLine(cleaned) != clean(oneLine(report)) {
 		return ""
 	}
 	return cleaned

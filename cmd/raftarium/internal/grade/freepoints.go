@@ -60,10 +60,7 @@ func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64)
 	if err := b.writePrecedingSolution(folder, e.Name); err != nil {
 		return nil, err
 	}
-	program, why, err := b.build(ctx, folder, e.Name, true)
-	if why != "" {
-		return nil, errors.New(why)
-	}
+	program, err := b.buildHeadless(ctx, folder, e.Name)
 	if err != nil {
 		return nil, err
 	}

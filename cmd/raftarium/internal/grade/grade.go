@@ -117,10 +117,15 @@ type Exercise struct {
 	// Reason is the common reason if all tests failed for the same one, such as a compile error.
 	Reason string `json:"reason,omitempty"`
 
-	isUntouched bool          // the submission lacks the exercise, or has only its skeleton
-	exam        *lab.Exercise // nil for a tree of the MIT labs
-	code        fingerprint   // zero unless the student's files were built
-	origin      origin        // of the points
+	exam *lab.Exercise // nil for a tree of the MIT labs
+	findings
+}
+
+// findings has the facts that grading learns about an exercise, besides the results of its tests.
+type findings struct {
+	isUntouched bool        // the submission lacks the exercise, or has only its skeleton
+	code        fingerprint // zero unless the student's files were built
+	origin      origin      // of the points
 	credit      lab.Credit
 	undone      *lab.Result // see [firstUndone]; it is nil without Options.Feedback, and for full points
 }
@@ -266,12 +271,7 @@ type task struct {
 	repeats    map[string]*repeat // by the name of the test
 	forStudent string             // replaces the reason of all results in the feedback, or is ""
 
-	// See [Exercise] for these fields.
-	isUntouched bool
-	code        fingerprint
-	origin      origin
-	credit      lab.Credit
-	undone      *lab.Result
+	findings
 }
 
 // gradeAll grades the tasks, several at once.
@@ -342,12 +342,8 @@ func (s *Submission) add(t *task) {
 	}
 
 	e := summed(t.name, t.results)
-	e.isUntouched = t.isUntouched
 	e.exam = t.exercise
-	e.code = t.code
-	e.origin = t.origin
-	e.credit = t.credit
-	e.undone = t.undone
+	e.findings = t.findings
 	for _, res := range t.results {
 		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
 		if t.failure != nil {
@@ -441,10 +437,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	process := lab.Process{
 		Program: program, Args: []string{"check"}, Dir: work, Limits: o.Limits,
 		Rebuild: func(ctx context.Context, folder string) (string, error) {
-			quiet, why, err := b.build(ctx, folder, e.Name, true)
-			if why != "" {
-				return "", errors.New(why)
-			}
+			quiet, err := b.buildHeadless(ctx, folder, e.Name)
 			if err != nil {
 				return "", err
 			}

@@ -85,6 +85,15 @@ func isFolder(name string) bool {
 // repeats all folders below __MACOSX, and its files as ._NAME.
 func isIgnored(name string) bool { return strings.HasPrefix(name, ".") || name == "__MACOSX" }
 
+// visibleNames lists the entries of a folder, without the ignored ones.
+func visibleNames(dir string) (names []string) {
+	entries, _ := os.ReadDir(dir) // a file, or a folder that cannot be read, has none
+	for _, e := range entries {
+		names = append(names, e.Name())
+	}
+	return slices.DeleteFunc(names, isIgnored)
+}
+
 // archiveEndings are the endings of the names of usual archives.
 var archiveEndings = []string{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar"}
 

@@ -3,7 +3,6 @@ package grade
 import (
 	"context"
 	"encoding/base64"
-	"errors"
 	"fmt"
 	"html/template"
 	"os"
@@ -57,10 +56,7 @@ func (d *illustrator) build(ctx context.Context) error {
 		return nil
 	}
 	d.builder.tags = ",pictures"
-	program, why, err := d.builder.build(ctx, d.folder, d.exercise.Name, true)
-	if why != "" {
-		return errors.New(why)
-	}
+	program, err := d.builder.buildHeadless(ctx, d.folder, d.exercise.Name)
 	d.program = program
 	return err
 }

@@ -42,17 +42,10 @@ func (d *download) canvasOwner(path string) gradebook.Owner {
 	path = absolute(path)
 	dir := filepath.Dir(path)
 	if d.canvas[dir] == nil {
-		entries, _ := os.ReadDir(dir) // in a folder that cannot be read, no name has an owner
-		var names []string
-		for _, e := range entries {
-			if !isIgnored(e.Name()) {
-				names = append(names, e.Name())
-			}
-		}
 		if d.canvas == nil {
 			d.canvas = map[string]map[string]gradebook.Owner{}
 		}
-		d.canvas[dir] = gradebook.CanvasOwners(names, d.book)
+		d.canvas[dir] = gradebook.CanvasOwners(visibleNames(dir), d.book)
 	}
 	return d.canvas[dir][filepath.Base(path)]
 }

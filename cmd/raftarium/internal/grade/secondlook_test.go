@@ -177,7 +177,7 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 	// submission has a letter for each exercise: b if it is begun, u if it is untouched, and n if it has no grade.
 	submission := func(states string) (s Submission) {
 		for i, state := range states {
-			e := Exercise{Name: exerciseNames()[i], Of: 10, isUntouched: state == 'u'}
+			e := Exercise{Name: exerciseNames()[i], Of: 10, findings: findings{isUntouched: state == 'u'}}
 			if state == 'n' {
 				e.NotGraded = e.Of
 			}

@@ -2,7 +2,6 @@ package grade
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -49,11 +48,7 @@ func patternFor(folder string) string {
 // topNames returns the names at the top of a folder or a zip file. Anything else has none.
 func topNames(arg string) (names []string) {
 	if !isZip(arg) {
-		entries, _ := os.ReadDir(arg) // a file has no entries
-		for _, e := range entries {
-			names = append(names, e.Name())
-		}
-		return slices.DeleteFunc(names, isIgnored)
+		return visibleNames(arg)
 	}
 
 	paths, _ := namesInZip(arg) // the grading reports a damaged archive

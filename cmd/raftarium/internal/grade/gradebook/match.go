@@ -20,9 +20,7 @@ func doubt(format string, args ...any) Match { return Match{Doubt: fmt.Sprintf(f
 
 // doubtAmong is like doubt, for a submission that has candidates.
 func doubtAmong(candidates []*Student, format string, args ...any) Match {
-	m := doubt(format, args...)
-	m.Candidates = candidates
-	return m
+	return Match{Doubt: fmt.Sprintf(format, args...), Candidates: candidates}
 }
 
 // Match returns a match for each submission. No student is in two of them. It is an error if no
@@ -153,13 +151,8 @@ func (b *Book) matchStudent(o Owner) Match {
 	return Match{Students: found}
 }
 
-func (b *Book) studentsWithID(id string) (found []*Student) {
-	for _, s := range b.Students {
-		if s.ID == id {
-			found = append(found, s)
-		}
-	}
-	return found
+func (b *Book) studentsWithID(id string) []*Student {
+	return filter(b.Students, func(s *Student) bool { return s.ID == id })
 }
 
 // membersOf has only a group's name to go by, because the table lacks the numbers of the groups.
