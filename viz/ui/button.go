@@ -61,11 +61,7 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	if b.Strong {
 		fill = t.Panel
 	}
-	switch b.Kind {
-	case Primary:
-		fill = t.Accent
-		line = 0
-		ink = t.OnAccent
+	switch b.Kind { // a Primary button is filled, and gets its colours below
 	case Danger:
 		line, ink = t.Danger, t.Danger
 	case Outlined:
@@ -183,9 +179,8 @@ func (c *Context) drawButtonLabel(r draw.Rect, b Button, ink draw.Color) {
 	if b.Centered {
 		x += max((end-x-w)/2, 0)
 	}
-	if b.Icon != draw.NoIcon && !b.IconAfter && !b.IconEnd {
-		b.Icon.Draw(c.List, draw.Point{X: x + size/2, Y: y}, size, ink)
-		x += size + iconGap
+	if !b.IconAfter && !b.IconEnd {
+		x += c.drawLeadingIcon(draw.Point{X: x, Y: y}, b.Icon, iconGap, ink)
 	}
 	c.List.Text(draw.Point{X: x, Y: y}, label, b.font(), c.Size(SizeBody), draw.Left, ink)
 

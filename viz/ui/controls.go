@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"cmp"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )
@@ -38,13 +40,8 @@ func (s *Slider) fraction() float32 {
 // for the knob. SliderValue converts a pointer position in it to a value.
 func (c *Context) Slider(r draw.Rect, s Slider) {
 	t := c.Theme
-	labelW, valueW := s.LabelWidth, s.ValueWidth
-	if labelW == 0 {
-		labelW = c.Size(72)
-	}
-	if valueW == 0 {
-		valueW = c.Size(56)
-	}
+	labelW := cmp.Or(s.LabelWidth, c.Size(72))
+	valueW := cmp.Or(s.ValueWidth, c.Size(56))
 	y := r.Y + r.H/2
 	ink := t.Text
 	filled := t.Accent

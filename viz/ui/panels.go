@@ -93,11 +93,7 @@ func (c *Context) Badge(r draw.Rect, b Badge) {
 	col = c.Theme.Readable(col, fill)
 	y := r.Y + r.H/2
 	x, end := r.X+badgePad, r.X+r.W-badgePad
-	if b.Icon != draw.NoIcon {
-		s := c.Size(iconSide)
-		b.Icon.Draw(c.List, draw.Point{X: x + s/2, Y: y}, s, col)
-		x += s + iconGap
-	}
+	x += c.drawLeadingIcon(draw.Point{X: x, Y: y}, b.Icon, iconGap, col)
 	c.Text(draw.Point{X: x, Y: y}, b.Label, draw.Sans, SizeBody, draw.Left, max(end-x, 1), col)
 
 	role := RoleStatus

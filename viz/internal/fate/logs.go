@@ -66,11 +66,8 @@ func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
 // firstEntry returns the first entry of a log that meets a condition, or nil. It is a binary search, so all later
 // entries must meet the condition too.
 func firstEntry(s *cluster.ServerView, meets func(*raft.Entry) bool) *raft.Entry {
-	first, last := s.Raft.FirstIndex(), s.Raft.Last()
-	if last < first {
-		return nil
-	}
-	skipped := sort.Search(int(last+1-first), func(k int) bool { return meets(s.Raft.Entry(first + raft.Index(k))) })
+	first := s.Raft.FirstIndex()
+	skipped := sort.Search(len(s.Raft.Log), func(k int) bool { return meets(s.Raft.Entry(first + raft.Index(k))) })
 	return s.Raft.Entry(first + raft.Index(skipped))
 }
 

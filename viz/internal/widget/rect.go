@@ -44,6 +44,13 @@ func CutBottom(r *draw.Rect, h float32) draw.Rect {
 //go:noinline
 func CutLeft(r *draw.Rect, w float32) draw.Rect { return plane.CutLeft(r, max(w, 0)) }
 
+// CutLeftWithGap is like CutLeft, but also removes the Gap before the next item of a row.
+func CutLeftWithGap(r *draw.Rect, w float32) draw.Rect {
+	item := CutLeft(r, w)
+	CutLeft(r, Gap)
+	return item
+}
+
 // CutRight cuts a strip of width w from the right of r and returns it.
 //
 //go:noinline

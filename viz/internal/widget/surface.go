@@ -74,6 +74,11 @@ func (c Surface) Link(id string, to Item) ui.Button {
 	return ui.Button{ID: c.On(id, to.Intent), Label: to.Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 }
 
+// ButtonInRow draws a button at the left of a row, and cuts it and a Gap from the row.
+func (c Surface) ButtonInRow(row *draw.Rect, b ui.Button) {
+	c.Button(CutLeftWithGap(row, c.ButtonWidth(b)), b)
+}
+
 // CloseButton returns the button that closes a card.
 func CloseButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}

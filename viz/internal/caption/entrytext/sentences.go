@@ -241,9 +241,4 @@ func serverList(ids []raft.ID, conjunction string) string {
 }
 
 // byCount returns the singular or the plural, by the number of servers.
-func byCount(ids []raft.ID, one, several string) string {
-	if len(ids) == 1 {
-		return one
-	}
-	return several
-}
+func byCount(ids []raft.ID, one, several string) string { return either(len(ids) == 1, one, several) }

@@ -118,8 +118,7 @@ func (p *page) buttonRows(list []ui.Button, width float32) (rows []widget.Row) {
 		rows = append(rows, widget.Row{Height: c.ControlHeight() + widget.Gap, Draw: func(r draw.Rect) {
 			r.H -= widget.Gap
 			for _, b := range line {
-				c.Button(widget.CutLeft(&r, c.ButtonWidth(b)), b)
-				widget.CutLeft(&r, widget.Gap)
+				c.ButtonInRow(&r, b)
 			}
 		}})
 	}

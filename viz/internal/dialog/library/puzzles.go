@@ -90,8 +90,7 @@ func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progres
 		{ID: c.On("puzzles/course", Continue{&l.Lessons[0]}), Label: "Take the course", Kind: ui.Primary},
 		{ID: c.On("puzzles/exercises", widget.OpenManual{Page: "exercises.html"}), Label: "Write your own Raft"},
 	} {
-		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
-		widget.CutLeft(&foot, widget.Gap)
+		c.ButtonInRow(&foot, b)
 	}
 }
 

@@ -26,7 +26,7 @@ func (l *list) drawPresets(r *draw.Rect) {
 			row = widget.CutTop(r, c.ControlHeight())
 			widget.CutTop(r, widget.Gap)
 		}
-		drawInRow(c, &row, b)
+		c.ButtonInRow(&row, b)
 	}
 
 	about := rule.Basic + " follows Figure 2 of the paper. " + rule.Paper + " adds the no-op, a new leader's empty entry. " +

@@ -127,8 +127,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 	c.Type = max(min(widget.BarType, widget.BarType*stretch), 1)
 
 	for _, s := range slots {
-		r := widget.CutLeft(&row, s.width*stretch)
-		widget.CutLeft(&row, widget.Gap)
+		r := widget.CutLeftWithGap(&row, s.width*stretch)
 		if s.ID == CounterID {
 			c.Label(r.Center(), s.ID, s.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
 		} else {

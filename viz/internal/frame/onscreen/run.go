@@ -27,10 +27,8 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 		s.drawer = NoDrawer // the stops need the logs
 	}
 
-	if from == FromSettings { // the user may go on with the same slider
-		return
-	}
 	switch from {
+	case FromSettings: // the user may go on with the same slider
 	case FromLink:
 		if s.ShowsLibrary() {
 			s.dialog = NoDialog

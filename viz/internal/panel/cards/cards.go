@@ -223,8 +223,7 @@ func (l *layout) buttonRow(buttons ...ui.Button) widget.Row {
 		for _, b := range buttons {
 			b.Centered = true
 			b.Strong = true
-			c.Button(widget.CutLeft(&r, width), b)
-			widget.CutLeft(&r, widget.Gap)
+			c.Button(widget.CutLeftWithGap(&r, width), b)
 		}
 	}}
 }

@@ -99,8 +99,7 @@ func (in *In) drawInFixedPlaces(c widget.Surface, row *draw.Rect, buttons []ui.B
 		labelWidth(c, in.solutionLabel()),
 	}
 	for i, b := range buttons {
-		c.Button(widget.CutLeft(row, widths[i]), b)
-		widget.CutLeft(row, widget.Gap)
+		c.Button(widget.CutLeftWithGap(row, widths[i]), b)
 	}
 }
 

@@ -72,7 +72,6 @@ func drawCentredLine(c widget.Surface, row draw.Rect, line []ui.Button) {
 
 	widget.CutLeft(&row, (row.W-total)/2)
 	for _, b := range line {
-		c.Button(widget.CutLeft(&row, width), b)
-		widget.CutLeft(&row, widget.Gap)
+		c.Button(widget.CutLeftWithGap(&row, width), b)
 	}
 }

@@ -76,7 +76,6 @@ func (in *In) drawOutcomes(c widget.Surface, r draw.Rect) {
 		boxes[1].draw(c, widget.CutTop(&r, boxes[1].height(c, r.W)))
 		return
 	}
-	boxes[0].draw(c, widget.CutLeft(&r, (r.W-widget.Gap)/2))
-	widget.CutLeft(&r, widget.Gap)
+	boxes[0].draw(c, widget.CutLeftWithGap(&r, (r.W-widget.Gap)/2))
 	boxes[1].draw(c, r)
 }

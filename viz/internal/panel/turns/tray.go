@@ -173,8 +173,7 @@ func (m offer) drawSlots(c widget.Surface, row draw.Rect, line trayLine) {
 	stretch := min((row.W-gaps)/(line.width(c, ofSlot)-gaps), largestStretch)
 
 	for _, s := range line {
-		place := widget.CutLeft(&row, ofSlot(s, c)*stretch)
-		widget.CutLeft(&row, widget.Gap)
+		place := widget.CutLeftWithGap(&row, ofSlot(s, c)*stretch)
 		i := slices.IndexFunc(s, func(move *lecture.Move) bool { return slices.Contains(m.moves, move) })
 		if i >= 0 {
 			m.drawMove(c, place, s[i], splits)

@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -81,11 +82,7 @@ func (in In) cellItems(t scene.Thing) []widget.Item {
 
 // keyOf returns the key of the command in a log cell. ok is false if the cell has no command.
 func (in In) keyOf(cell scene.Thing) (key string, ok bool) {
-	s := in.View.Server(cell.Server)
-	if s == nil {
-		return "", false
-	}
-	e := s.Raft.Entry(cell.Index)
+	e := facts.EntryAt(in.View, cell.Server, cell.Index)
 	if e == nil || e.Kind != raft.EntryCommand {
 		return "", false
 	}

@@ -1,6 +1,8 @@
 package inspector
 
 import (
+	"cmp"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
@@ -39,10 +41,7 @@ func (ins *inspector) addNumber(label string, n uint64) {
 // addColored adds a row whose value has a colour. An empty value becomes a dash, because a row without a value is
 // a heading.
 func (ins *inspector) addColored(label, value string, c draw.Color) {
-	if value == "" {
-		value = "–"
-	}
-	ins.rows = append(ins.rows, row{label: label, value: value, color: c})
+	ins.rows = append(ins.rows, row{label: label, value: cmp.Or(value, "–"), color: c})
 }
 
 // linkLastRow makes the last row a link that moves the playhead to an event at a time.

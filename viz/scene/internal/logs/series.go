@@ -63,9 +63,7 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.hasBadge = s.hasBadge || !lt.copiesBadge.Empty()
 	s.marks |= lt.usedMarks
 	s.wide = cmp.Or(lt.wide, s.wide)
-	if lt.Key != "" {
-		s.key = lt.Key
-	}
+	s.key = cmp.Or(lt.Key, s.key)
 	if lt.hasVotersColumn {
 		usual, _ := lt.columnSizes(lt.right - lt.Cells.X)
 		s.votersWidth = max(s.votersWidth, lt.stateColumnWidth(lt.right-lt.Cells.X, usual))

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -133,8 +134,5 @@ func (sv *service) clientLabel(x *cluster.Execution, missing bool) string {
 // token returns a value without the trailing space that separates appended values. It returns
 // quotes for an empty value.
 func token(value string) string {
-	if v := strings.TrimRight(value, " "); v != "" {
-		return v
-	}
-	return `""`
+	return cmp.Or(strings.TrimRight(value, " "), `""`)
 }
