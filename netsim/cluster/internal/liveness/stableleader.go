@@ -9,7 +9,8 @@ import (
 )
 
 // stableLeader follows the period in which a leader is linked to a majority. The cluster needs no
-// election then, so its bounds depend only on the leader's links and on its fastest majority.
+// election then, so its bounds depend only on the leader's links and on its fastest majority. A bound is the
+// time within which the cluster must make progress.
 //
 // It has three states:
 //
@@ -69,7 +70,8 @@ func (l *stableLeader) update(o *observation, fault Fault, changed bool) {
 	groupTiming := o.timingOf(group)
 	gainedServer := !group.subsetOf(l.group) // it may bring a higher term
 	changedWhileSettling := changed && !settled
-	if newPeriod || fault >= Disruption || gainedServer || changedWhileSettling {
+	mayStartElection := fault >= Disruption
+	if newPeriod || mayStartElection || gainedServer || changedWhileSettling {
 		l.mustStayFrom = o.now.Add(groupTiming.settlingTime())
 	}
 

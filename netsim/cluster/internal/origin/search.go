@@ -2,8 +2,14 @@ package origin
 
 import "slices"
 
-// This file searches for a run that ends with the picture. A level of the search is a position in s.spans, and is
-// usually one term. A state has the set of logs that each server can have. Each function makes one choice:
+// This file searches for a run that ends with the picture, which is the set of logs in the question. A level of the
+// search is a position in s.spans. It is one term, or if it is unbounded, any number of terms whose entries are all lost.
+//
+// A state has the set of logs that each server can have. After the first of three servers has won term 1 and appended
+// an entry, these are {"1"}, {empty, "1"} and {empty, "1"}. Only the last level matches these servers with those of
+// the picture, so until then they are called slots. s.tree has all logs, and a set has one bit for each.
+//
+// Each function makes one choice:
 //
 //	visit        which server leads the term, if any, and with which log?
 //	tryAppends   does it append an entry that is overwritten later?
