@@ -72,12 +72,23 @@ func TestAServiceWithoutItsSessionTableIsCaught(t *testing.T) {
 	}
 }
 
+// removeRecord replaces the folder of a finished simulation by a copy without one file or folder. The hosts
+// still have the originals open, so Windows would not delete those.
+func (s *simulation) removeRecord(name string) error {
+	originals := os.DirFS(s.folder)
+	s.folder = s.t.TempDir()
+	if err := os.CopyFS(s.folder, originals); err != nil {
+		return err
+	}
+	return os.RemoveAll(s.folder + name)
+}
+
 func TestGapsAreStatedAndAccuseNobody(t *testing.T) {
 	const first, second = "/s1/records/00000001.rec", "/s1/records/00000002.rec"
 	for want, damage := range map[string]func(*simulation) error{
-		"S1 has no record":                  func(s *simulation) error { return os.RemoveAll(s.folder + "/s1") },
-		"S1 lacks a record before number 2": func(s *simulation) error { return os.Remove(s.folder + first) },
-		"record 2 of S1 is missing":         func(s *simulation) error { return os.Remove(s.run(1).folder + second) },
+		"S1 has no record":                  func(s *simulation) error { return s.removeRecord("/s1") },
+		"S1 lacks a record before number 2": func(s *simulation) error { return s.removeRecord(first) },
+		"record 2 of S1 is missing":         func(s *simulation) error { return s.run(1).removeRecord(second) },
 		"00000002.rec is unreadable":        func(s *simulation) error { return os.Truncate(s.folder+second, 5) },
 		"message of S1 that no record":      func(s *simulation) error { return os.Truncate(s.folder+second, 4000) },
 		"rest of record 1 of S1 is unreadable": func(s *simulation) error {
