@@ -2,6 +2,7 @@ package grade
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"os"
 	"path/filepath"
@@ -107,7 +108,7 @@ func TestResultsAreWrittenThroughALink(t *testing.T) {
 			}
 			err := link(target, name)
 			if _, missing := os.Lstat(name); missing != nil {
-				t.Skipf("this user cannot create such a link: %v", err)
+				t.Skipf("this user cannot create such a link: %v", cmp.Or(err, missing))
 			}
 
 			write := func(w io.Writer) error { return WriteCSV(w, []Submission{{Name: "bo"}}) }
