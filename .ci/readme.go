@@ -94,9 +94,9 @@ func (r release) startPart() string {
 	if r.repository != "" {
 		archive = fmt.Sprintf("[%s](https://%s/releases/tag/%s)", archive, r.repository, r.version)
 	}
-	return "To run it on your own machine, unpack " + archive + ", and run this in its folder:\n\n" +
+	return "To run it on your own machine, unpack " + archive + ", and run this in its folder. It opens your browser.\n\n" +
 		"```\n" +
-		"./raftarium web      # open it in your browser\n" +
+		"./raftarium web\n" +
 		"```\n\n" +
 		"macOS blocks the program, because Apple has not notarised it. To allow it, first run\n" +
 		"`xattr -d com.apple.quarantine raftarium`. If Windows warns of it, choose *More info*, and then *Run anyway*.\n"

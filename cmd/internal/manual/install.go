@@ -33,9 +33,9 @@ func parseSource(source string) repository {
 const (
 	siteStart = "[Open the visualizer](" + visualizerLink + ") in your browser, or [install](#installation) the command.\n"
 
-	siteModule = "To use the packages in your own module, run these lines there:\n\n" +
+	siteModule = "To use the packages in your own module, run these lines there. Replace `../raftarium` with the folder of raftarium's source.\n\n" +
 		"```\n" +
-		"go mod edit -require raftarium@v0.0.0 -replace raftarium=../raftarium   # the folder of raftarium's source\n" +
+		"go mod edit -require raftarium@v0.0.0 -replace raftarium=../raftarium\n" +
 		"go mod tidy\n" +
 		"```\n"
 

@@ -126,3 +126,15 @@ func TestNamedPagesExist(t *testing.T) {
 		}
 	}
 }
+
+// By default, the zsh of macOS passes a typed comment to the program, as arguments.
+func TestTheCommandsOfTheReadmeHaveNoComments(t *testing.T) {
+	data, err := os.ReadFile(root + "/README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	withComment := regexp.MustCompile(`(?m)^(go|raftarium) .* #.*`)
+	for _, command := range withComment.FindAll(data, -1) {
+		t.Errorf("got %q, want its comment in the text around the command", command)
+	}
+}

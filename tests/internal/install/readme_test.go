@@ -58,7 +58,6 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		r.write(filepath.Join(mine, fmt.Sprintf("page%d_test.go", i)), renamed(t, source, "raftarium", gotool.Module()))
 	}
 	for line := range strings.Lines(lines) {
-		line, _, _ = strings.Cut(line, "#")
 		words := strings.Fields(line)
 		for i := range words {
 			words[i] = strings.Replace(words[i], "../raftarium", checkout, 1)
