@@ -78,6 +78,7 @@ func TestARightMachineIsSound(t *testing.T) {
 // Each common mistake with determinism and clones is detected and explained.
 func TestUnsoundMachinesAreReported(t *testing.T) {
 	shared := 0
+	clock := 0 // advances at each reading, which the clocks of Windows and macOS do not
 	for name, c := range map[string]struct {
 		sp   spoilt
 		want string
@@ -94,7 +95,8 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 			}
 		}}, "given the same event twice"},
 		"clock": {spoilt{state: func(_ *spoilt, b []byte) []byte {
-			return fmt.Append(b, time.Now().UnixNano())
+			clock++
+			return fmt.Append(b, clock)
 		}}, "AppendState of a node gives other bytes each time"},
 		"package variable": {spoilt{state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, shared)
