@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftarium/internal/litter"
+	"raftarium/internal/testutil/litter"
 	"raftarium/kv"
 	"raftarium/raft"
 )

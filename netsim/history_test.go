@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // resent returns the payloads of the copies that a Resend delivers, in the order of their arrival.

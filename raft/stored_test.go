@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/internal/heap"
+	"raftarium/internal/testutil/heap"
 	"raftarium/raft"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	hunting "raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 )

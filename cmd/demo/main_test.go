@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
 )
@@ -86,8 +86,8 @@ func TestTheStarterLinksNoServer(t *testing.T) {
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
 func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	allowed := []string{ // with the small packages that the list of scenarios needs
-		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/manual", "cmd/internal/article", "cmd/internal/marked", "internal/glossary",
-		"docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
+		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked", "internal/glossary",
+		"docs/scenarios", "netsim/cluster/script/plain", "internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	ours, others := dependencies(t, serverPackage)
 	if slices.Contains(others, "github.com/andybalholm/brotli") {

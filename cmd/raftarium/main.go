@@ -9,8 +9,8 @@ package main
 import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
-	"raftarium/cmd/internal/manual"
-	"raftarium/cmd/internal/models"
+	"raftarium/cmd/internal/site/manual"
+	"raftarium/cmd/internal/site/models"
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/cmd/raftarium/internal/cli"

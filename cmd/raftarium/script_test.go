@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )

@@ -8,7 +8,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/glossary"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // firstThree names the best results: by the scenario, or else by the question.

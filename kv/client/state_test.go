@@ -3,7 +3,7 @@ package client
 import (
 	"testing"
 
-	"raftarium/internal/statetest"
+	"raftarium/internal/testutil/statetest"
 	"raftarium/kv"
 	"raftarium/raft"
 )

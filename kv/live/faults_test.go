@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/record"
 	"raftarium/kv/live/replay"

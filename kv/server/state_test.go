@@ -3,8 +3,8 @@ package server
 import (
 	"testing"
 
-	"raftarium/internal/litter"
-	"raftarium/internal/statetest"
+	"raftarium/internal/testutil/litter"
+	"raftarium/internal/testutil/statetest"
 	"raftarium/kv"
 	"raftarium/kv/server/internal/store"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -33,8 +33,8 @@ func planForget(w *World, a script.Forget) (actionFunc, error) {
 	return func() string {
 		s.disk.log.truncate(length - a.Entries)
 		lost := fmt.Sprintf("lost its log from index %d on", s.disk.last()+1)
-		w.loseData(s, name(s.id)+" "+lost)
-		return name(s.id) + " is down and has " + lost
+		w.loseData(s, words.Name(s.id)+" "+lost)
+		return words.Name(s.id) + " is down and has " + lost
 	}, nil
 }
 
@@ -83,7 +83,7 @@ func planCorrupt(w *World, a script.Corrupt) (actionFunc, error) {
 
 	return func() (description string) {
 		defer w.recoverServer(leader)
-		description = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
+		description = fmt.Sprintf("%s's %s for %s was set to %d", words.Name(leader.id), field, words.Name(a.Follower), a.Index)
 		w.obs.actsOn([]raft.ID{leader.id})
 		w.obs.assumptionBroken()
 		w.judge.Corrupted(leader.id, a.Follower, match, description)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )
@@ -22,7 +23,7 @@ func planSlowDisk(w *World, a script.SlowDisk) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
-		return fmt.Sprintf("A durable write on %s takes %v", names(ids), a.Write)
+		return fmt.Sprintf("A durable write on %s takes %v", words.Names(ids), a.Write)
 	}, err
 }
 
@@ -36,7 +37,7 @@ func planTear(w *World, a script.Tear) (actionFunc, error) {
 		if len(ids) == 0 {
 			return "Every server is down already"
 		}
-		return names(ids) + byCount(len(ids), " crashes", " crash") + " during a write"
+		return words.Names(ids) + words.ByCount(len(ids), " crashes", " crash") + " during a write"
 	}, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -63,11 +64,11 @@ func (w *World) cutBothWays(a, b netsim.NodeID, cut bool) {
 func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	parts := make([]string, len(groups))
 	for i, g := range groups {
-		words := make([]string, len(g))
+		members := make([]string, len(g))
 		for j, e := range g {
-			words[j] = endpointName(e)
+			members[j] = endpointName(e)
 		}
-		parts[i] = listed(words)
+		parts[i] = words.List(members)
 	}
 	switch len(parts) {
 	case 1:
@@ -79,7 +80,7 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	named := slices.Concat(groups...)
 	unnamed := slices.DeleteFunc(servers, func(id raft.ID) bool { return slices.Contains(named, script.Endpoint{Server: id}) })
 	if len(unnamed) > 0 {
-		parts = append(parts, names(unnamed))
+		parts = append(parts, words.Names(unnamed))
 	}
 	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, "; "))
 }
@@ -87,7 +88,7 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	if err == nil && len(ids) == len(w.serverIDs()) {
-		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", names(ids))
+		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", words.Names(ids))
 	}
 	return func() string {
 		w.obs.actsOn(ids)
@@ -96,14 +97,14 @@ func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 				w.cutBothWays(serverNode(id), serverNode(other), true)
 			}
 		}
-		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
+		return words.Names(ids) + words.ByCount(len(ids), " is", " are") + " isolated"
 	}, err
 }
 
 func planBridge(w *World, a script.Bridge) (actionFunc, error) {
 	return func() string {
 		bridge(w, a.Server)
-		return "The network has two halves, connected through " + name(a.Server) + " only"
+		return "The network has two halves, connected through " + words.Name(a.Server) + " only"
 	}, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/liveness"
@@ -23,7 +24,7 @@ func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
 		if reply, found := w.firstReplyInFlight(a); found {
 			w.obs.actsOnLink(reply.From, reply.To)
 			w.sim.DropOnTheWay(reply.Payload)
-			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
+			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
 		}
 
 		w.repliesToLose = append(slices.Clip(w.repliesToLose), a) // a copy, because clones share the list

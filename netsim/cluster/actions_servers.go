@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -20,7 +21,7 @@ func planCrash(w *World, a script.Crash) (actionFunc, error) {
 	return func() string {
 		w.each(ids, w.crash)
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
-			return names(ids) + " " + p.Transition(ids[0], w.Now(), false)
+			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), false)
 		}
 		return actionText("%s crashes", "%s crash", ids, "Every server is down already")
 	}, err
@@ -42,7 +43,7 @@ func planRestart(w *World, a script.Restart) (actionFunc, error) {
 			w.announceServers()
 		}
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
-			return names(ids) + " " + p.Transition(ids[0], w.Now(), true)
+			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), true)
 		}
 		return actionText("%s restarts", "%s restart", ids, "Every server is up already")
 	}, err
@@ -84,7 +85,7 @@ func planTimeout(w *World, a script.Timeout) (actionFunc, error) {
 		if len(ids) == 0 {
 			return "No server has a running election timer"
 		}
-		return "The election " + byCount(len(ids), "timer", "timers") + " of " + names(ids) + byCount(len(ids), " is", " are") + " made to run out"
+		return "The election " + words.ByCount(len(ids), "timer", "timers") + " of " + words.Names(ids) + words.ByCount(len(ids), " is", " are") + " made to run out"
 	}, err
 }
 
@@ -95,7 +96,7 @@ func planTransfer(w *World, a script.Transfer) (actionFunc, error) {
 		leader.transferTarget = a.To
 		leader.transferTerm = leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
-		return name(leader.id) + " is asked to transfer leadership to " + name(a.To)
+		return words.Name(leader.id) + " is asked to transfer leadership to " + words.Name(a.To)
 	}, refuseTransfer(w, a.To)
 }
 
@@ -127,7 +128,7 @@ func planClock(w *World, a script.Clock) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
-		clocks := byCount(len(ids), "The clock of ", "The clocks of ") + names(ids) + byCount(len(ids), " runs", " run")
+		clocks := words.ByCount(len(ids), "The clock of ", "The clocks of ") + words.Names(ids) + words.ByCount(len(ids), " runs", " run")
 		switch {
 		case a.Drift == 0:
 			return clocks + " at normal speed"

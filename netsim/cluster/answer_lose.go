@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -53,7 +54,7 @@ func (s *Session) isUncommittedOnMajority(e proof.Position) bool {
 // loseEntry steers a copy of the run until an entry is lost, with a caption for each stage.
 func (search *exampleSearch) loseEntry(e proof.Position) (reason string, lost bool) {
 	holders := search.session.proofCluster().Holders(e)
-	search.endCaption("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
+	search.endCaption("%s %s %v.", words.Names(holders), words.ByCount(len(holders), "has", "have"), e)
 
 	if leader := search.usableLeader(); leader != nil && !search.has(leader, e) {
 		return search.loseToLeader(leader, e)
@@ -63,11 +64,11 @@ func (search *exampleSearch) loseEntry(e proof.Position) (reason string, lost bo
 
 // loseToLeader lets a leader that lacks the entry overwrite it.
 func (search *exampleSearch) loseToLeader(leader *server, e proof.Position) (reason string, lost bool) {
-	situation := fmt.Sprintf("%s leads term %d without the entry.", name(leader.id), leader.status.Term)
+	situation := fmt.Sprintf("%s leads term %d without the entry.", words.Name(leader.id), leader.status.Term)
 	search.addToCaption("%s", situation)
 	search.restartDown()
 	search.healLinks()
-	search.endCaption("%s sends AppendEntries.", name(leader.id))
+	search.endCaption("%s sends AppendEntries.", words.Name(leader.id))
 	return situation + " A leader overwrites entries that conflict with its log (§5.3).", search.overwrite(leader, e)
 }
 
@@ -94,7 +95,7 @@ func (search *exampleSearch) overwrite(s *server, e proof.Position) bool {
 		return false
 	}
 
-	search.addToCaption("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
+	search.addToCaption("%s has replicated its log and committed it up to index %d.", words.Name(s.id), s.status.Commit)
 	if len(search.session.proofCluster().Holders(e)) > 0 {
 		search.endCaption("No running server has %v, and no later leader can have it.", e)
 	} else {

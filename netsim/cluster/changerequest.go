@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
@@ -106,7 +107,7 @@ func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	next = raft.Config{Voters: slices.Clone(now.Voters), Learners: slices.Clone(now.Learners)}
 	for _, id := range r.ids {
 		if why := r.kind.edit(&next, id); why != "" {
-			return next, name(id) + " " + why
+			return next, words.Name(id) + " " + why
 		}
 	}
 	slices.Sort(next.Voters)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"

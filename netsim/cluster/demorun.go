@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -116,7 +117,7 @@ func joinIDs(ids []raft.ID, separator string) string {
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
 	if ids := run.serversThat(meets); len(ids) > 0 {
 		run.do("%s %s", verb, joinIDs(ids, " "))
-		run.addToCaption(byCount(len(ids), one, many), names(ids))
+		run.addToCaption(words.ByCount(len(ids), one, many), words.Names(ids))
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/raft"
@@ -40,25 +41,25 @@ func (search *exampleSearch) elect(id raft.ID) bool {
 		search.addToCaption("The other timers are slow.")
 	}
 
-	search.endCaption("%s times out and asks for votes.", name(id))
+	search.endCaption("%s times out and asks for votes.", words.Name(id))
 	if won := search.campaign(s, end); !won {
 		return false
 	}
 	if slowsClocks {
 		search.do("clock %s 0%%", joinIDs(others, " "))
 	}
-	search.endCaption("%s has won the election, and leads term %d.", name(id), s.status.Term)
+	search.endCaption("%s has won the election, and leads term %d.", words.Name(id), s.status.Term)
 	return true
 }
 
 // explainBallot explains which votes a candidate can get with a log that has the given end.
 func (search *exampleSearch) explainBallot(id raft.ID, end proof.Position, voters []raft.ID) {
 	if end.Index == 0 {
-		search.addToCaption("%s has an empty log.", name(id))
+		search.addToCaption("%s has an empty log.", words.Name(id))
 	} else {
-		search.addToCaption("The log of %s ends with %v.", name(id), end)
+		search.addToCaption("The log of %s ends with %v.", words.Name(id), end)
 	}
-	search.endCaption("It can get the %s of %s.", byCount(len(voters), "vote", "votes"), names(voters))
+	search.endCaption("It can get the %s of %s.", words.ByCount(len(voters), "vote", "votes"), words.Names(voters))
 }
 
 // connectVoters restores the links for an election. voters includes the candidate.
@@ -68,7 +69,7 @@ func (search *exampleSearch) connectVoters(voters []raft.ID) {
 	omitsSomeServer := len(voters) <= len(nonCandidates)
 	if search.tactics.votersOnly && omitsSomeServer {
 		search.do("partition %s", joinIDs(voters, " "))
-		search.addToCaption("The links between %s work again.", names(voters))
+		search.addToCaption("The links between %s work again.", words.Names(voters))
 	} else {
 		search.healLinks()
 	}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/raft"
 )
@@ -19,7 +20,7 @@ func (search *exampleSearch) provideRival(e proof.Position) (rival *server, situ
 		return nil, ""
 	}
 	rival = search.chooseCandidate(rivals)
-	search.addToCaption("%s lacks the entry.", name(rival.id))
+	search.addToCaption("%s lacks the entry.", words.Name(rival.id))
 	return rival, search.captionSoFar()
 }
 
@@ -38,7 +39,7 @@ func (search *exampleSearch) makeRival(e proof.Position) {
 		search.runUntil(search.roundTrip(), func() bool { return len(search.rivals(e)) > 0 })
 	case search.tactics.rivalry == byStaleLeader && len(staleLeaders) > 0:
 		search.cutLinks()
-		search.addToCaption("%s still acts as leader.", name(staleLeaders[0]))
+		search.addToCaption("%s still acts as leader.", words.Name(staleLeaders[0]))
 		search.storeOwnEntry(search.session.serverByID(staleLeaders[0]))
 	default:
 		search.applyVerb("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", search.hasUnsavedLog)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
@@ -60,15 +61,15 @@ func (w *World) stateText(f *script.Fact) string {
 	// The remaining facts are about the state of one server.
 	switch s := w.serverByID(f.Server); {
 	case s.offNetwork:
-		return name(s.id) + " is not in the cluster"
+		return words.Name(s.id) + " is not in the cluster"
 	case !s.up:
-		return name(s.id) + " is down"
+		return words.Name(s.id) + " is down"
 	case f.Kind == script.FactCommits:
-		return fmt.Sprintf("%s has commit index %d", name(s.id), s.status.Commit)
+		return fmt.Sprintf("%s has commit index %d", words.Name(s.id), s.status.Commit)
 	case s.leading():
-		return fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term)
+		return fmt.Sprintf("%s leads term %d", words.Name(s.id), s.status.Term)
 	default:
-		return fmt.Sprintf("%s is a %v in term %d", name(s.id), s.status.Role, s.status.Term)
+		return fmt.Sprintf("%s is a %v in term %d", words.Name(s.id), s.status.Role, s.status.Term)
 	}
 }
 
@@ -76,7 +77,7 @@ func (w *World) leadersText() string {
 	var parts []string
 	for i := range w.servers {
 		if s := &w.servers[i]; s.leading() {
-			parts = append(parts, fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term))
+			parts = append(parts, fmt.Sprintf("%s leads term %d", words.Name(s.id), s.status.Term))
 		}
 	}
 	if parts == nil {
@@ -88,9 +89,9 @@ func (w *World) leadersText() string {
 func (w *World) logText(s *server) string {
 	last, termAt := w.logOf(s)
 	if last == 0 {
-		return name(s.id) + " has an empty log"
+		return words.Name(s.id) + " has an empty log"
 	}
-	text := name(s.id) + " has the log"
+	text := words.Name(s.id) + " has the log"
 	for i := range min(last, maxShownInFact) {
 		text += " " + strconv.FormatUint(uint64(termAt(i+1)), 10)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -79,5 +80,5 @@ func (w *World) describeFlood(s *server) string {
 	if total == 0 {
 		return ""
 	}
-	return fmt.Sprintf("; %d of its %d messages in flight are %v to %s", counts[commonest], total, commonest.kind, name(commonest.to))
+	return fmt.Sprintf("; %d of its %d messages in flight are %v to %s", counts[commonest], total, commonest.kind, words.Name(commonest.to))
 }

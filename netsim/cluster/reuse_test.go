@@ -3,7 +3,7 @@ package cluster_test
 import (
 	"testing"
 
-	"raftarium/internal/litter"
+	"raftarium/internal/testutil/litter"
 	"raftarium/netsim/cluster"
 )
 

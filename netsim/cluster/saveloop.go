@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -62,7 +63,7 @@ func (w *World) largestBacklog() raft.Index {
 func saveContents(sv *raft.Save) string {
 	text := fmt.Sprintf("term %d, no vote", sv.State.Term)
 	if sv.State.Vote != raft.None {
-		text = fmt.Sprintf("term %d, a vote for %s", sv.State.Term, name(sv.State.Vote))
+		text = fmt.Sprintf("term %d, a vote for %s", sv.State.Term, words.Name(sv.State.Vote))
 	}
 	if sv.Snapshot != nil {
 		text += fmt.Sprintf(", a snapshot up to index %d", sv.Snapshot.Index)

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 )
 

@@ -3,7 +3,7 @@ package core
 import (
 	"testing"
 
-	"raftarium/internal/litter"
+	"raftarium/internal/testutil/litter"
 	"raftarium/raft"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 )
 

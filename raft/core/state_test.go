@@ -3,7 +3,7 @@ package core
 import (
 	"testing"
 
-	"raftarium/internal/statetest"
+	"raftarium/internal/testutil/statetest"
 )
 
 // filledNode returns a server without an empty field, whose log has the entries 2 to 7 in three pieces.

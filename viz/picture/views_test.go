@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/splice"
+	"raftarium/internal/testutil/splice"
 )
 
 func TestSplicedLinks(t *testing.T) {

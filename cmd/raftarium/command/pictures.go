@@ -8,7 +8,7 @@ import (
 	"io"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/cmd/internal/figures"
+	"raftarium/cmd/internal/site/figures"
 	"raftarium/cmd/raftarium/command/bare"
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"

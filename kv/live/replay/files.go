@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
 	kvserver "raftarium/kv/server"
@@ -66,7 +67,7 @@ func (f *file) readStart() error {
 	for i := range starts {
 		starts[i], err = p.Next()
 		if err == io.EOF {
-			return fmt.Errorf("it ends before the start of %s", name(p.Server))
+			return fmt.Errorf("it ends before the start of %s", words.Name(p.Server))
 		}
 		if err != nil {
 			return err
@@ -157,7 +158,7 @@ func checkOneRun(files []file) error {
 			return fmt.Errorf("%q and %q belong to different clusters: name the folders of one", a.path, b.path)
 		}
 		if compareFiles(a, b) == 0 {
-			return fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", a.path, b.path, b.Number, name(b.Server))
+			return fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", a.path, b.path, b.Number, words.Name(b.Server))
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"hash/crc32"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
 	"raftarium/netsim/cluster/recording/tape"
@@ -171,7 +172,7 @@ func (m *merger) start(s *server, ev *raft.Start) {
 	}
 	found := diskState{}.after(stored)
 	if !s.disk.explains(found) {
-		m.out.unrecorded(s.id, "%s starts with a term or a log that its records do not explain", name(s.id))
+		m.out.unrecorded(s.id, "%s starts with a term or a log that its records do not explain", words.Name(s.id))
 	}
 
 	m.out.tape.beginProcess(s.id)
@@ -202,6 +203,6 @@ func (m *merger) deliver(id messageID) {
 	if m.flying.has(id) {
 		m.out.tape.deliver(id.from, id.to, m.flying.take(id))
 	} else if validID(id.from) {
-		m.out.unrecorded(id.from, "%s gets a message of %s that no record of the sender has", name(id.to), name(id.from))
+		m.out.unrecorded(id.from, "%s gets a message of %s that no record of the sender has", words.Name(id.to), words.Name(id.from))
 	}
 }

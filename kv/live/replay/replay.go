@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
 	"raftarium/netsim"
@@ -106,10 +107,10 @@ func (m *merger) introduce(s *server, founders []raft.ID) {
 	case len(s.files) > 0:
 		m.out.run.Servers++
 		if first := s.files[0].Number; first != 1 {
-			m.out.unrecorded(s.id, "%s lacks a record before number %d", name(s.id), first)
+			m.out.unrecorded(s.id, "%s lacks a record before number %d", words.Name(s.id), first)
 		}
 	case isFounder:
-		m.out.unrecorded(s.id, "%s has no record", name(s.id))
+		m.out.unrecorded(s.id, "%s has no record", words.Name(s.id))
 	default:
 		return
 	}
@@ -146,7 +147,7 @@ func (m *merger) advanceClock(to int64) {
 	passed := time.Duration(max(to-m.clock, 0))
 	m.clock += int64(passed)
 	if passed > longestSilence {
-		note := fmt.Sprintf("At %s, %v without any step are shortened to 1 s.", seconds(m.out.run.Length), passed.Round(time.Second))
+		note := fmt.Sprintf("At %s, %v without any step are shortened to 1 s.", words.InSeconds(m.out.run.Length), passed.Round(time.Second))
 		m.out.run.Notes = append(m.out.run.Notes, note)
 		passed = time.Second
 	}
@@ -205,11 +206,11 @@ func (m *merger) endRecord(s *server, err error) {
 	// In these cases the process may have gone on. The tape then says "not recorded", and the checks end.
 	switch {
 	case err != io.EOF:
-		m.out.unrecorded(s.id, "the rest of record %d of %s is unreadable: %v", s.number, name(s.id), err)
+		m.out.unrecorded(s.id, "the rest of record %d of %s is unreadable: %v", s.number, words.Name(s.id), err)
 	case p.End == record.Full:
-		m.out.unrecorded(s.id, "record %d of %s reaches its size limit, and the server goes on", s.number, name(s.id))
+		m.out.unrecorded(s.id, "record %d of %s reaches its size limit, and the server goes on", s.number, words.Name(s.id))
 	case len(s.files) > 0 && s.files[0].Number != s.number+1:
-		m.out.unrecorded(s.id, "record %d of %s is missing", s.number+1, name(s.id))
+		m.out.unrecorded(s.id, "record %d of %s is missing", s.number+1, words.Name(s.id))
 	}
 
 	m.clients.disconnect(s.waiting)

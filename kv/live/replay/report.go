@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -42,7 +43,7 @@ const gapsInFeed = 1000
 func (r *report) gap(format string, args ...any) {
 	r.endChecks()
 	text := script.Visible(fmt.Sprintf(format, args...))
-	r.run.Gaps = append(r.run.Gaps, "At "+seconds(r.run.Length)+", "+text+".")
+	r.run.Gaps = append(r.run.Gaps, "At "+words.InSeconds(r.run.Length)+", "+text+".")
 	if len(r.run.Gaps) <= gapsInFeed {
 		r.tape.emit(raft.None, tape.Event{Kind: tape.Gap, Text: "Gap: " + text})
 	}
@@ -99,7 +100,7 @@ func (r *Run) preamble() (events []tape.Event) {
 
 	add(tape.Remark, "Real run")
 	if len(r.Gaps) > 0 {
-		add(tape.Remark, fmt.Sprintf("Gaps in the records: %d. The checkers stop at %s.", len(r.Gaps), seconds(r.Checked)))
+		add(tape.Remark, fmt.Sprintf("Gaps in the records: %d. The checkers stop at %s.", len(r.Gaps), words.InSeconds(r.Checked)))
 		add(tape.Unordered, "The records have gaps, so operations may be missing.")
 	}
 	for _, p := range r.Verdict.Judged {
@@ -118,7 +119,3 @@ func (r *Run) preamble() (events []tape.Event) {
 		"A process ends at its last recorded step. Pauses and partitions appear only as late or lost messages.")
 	return events
 }
-
-func seconds(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) }
-
-func name(id raft.ID) string { return fmt.Sprintf("S%d", id) }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/raft"
@@ -158,7 +159,7 @@ func (w *writer) endBeforeInput() {
 // end ends the recording before the run ends. Only the first reason counts.
 func (w *writer) end(reason string) {
 	if !w.ended() {
-		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", seconds(w.now), reason)
+		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", words.InSeconds(w.now), reason)
 		w.withdrawGuesses()
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

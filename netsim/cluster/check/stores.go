@@ -3,8 +3,8 @@ package check
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

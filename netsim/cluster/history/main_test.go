@@ -3,7 +3,7 @@ package history
 import (
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestMain(m *testing.M) { slow.Main(m) }

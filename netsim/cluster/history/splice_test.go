@@ -3,7 +3,7 @@ package history
 import (
 	"testing"
 
-	"raftarium/internal/splice"
+	"raftarium/internal/testutil/splice"
 )
 
 func TestSplicedHistories(t *testing.T) {

@@ -3,8 +3,8 @@ package history
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -17,10 +17,7 @@ func joinWords(items []string, conjunction string, most int) string {
 	if len(items) > most+1 {
 		items = append(slices.Clone(items[:most]), fmt.Sprint(len(items)-most, " others"))
 	}
-	if n := len(items) - 1; n > 0 {
-		return strings.Join(items[:n], ", ") + " " + conjunction + " " + items[n]
-	}
-	return strings.Join(items, "")
+	return words.Join(items, conjunction)
 }
 
 // Verdict returns the answer in one sentence.

@@ -3,7 +3,7 @@ package hunt
 import (
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -43,7 +44,7 @@ func describeKind(moves []*Move) string {
 		if i == len(moves)-2 {
 			separator = " or "
 		}
-		phrase.WriteString(separator + serverName(m.Place.Server))
+		phrase.WriteString(separator + words.Name(m.Place.Server))
 	}
 	if first.needs == connected {
 		phrase.WriteString(", which heals an earlier cut")

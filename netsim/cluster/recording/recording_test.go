@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"

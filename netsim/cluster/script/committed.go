@@ -1,6 +1,9 @@
 package script
 
-import "raftarium/raft"
+import (
+	"raftarium/internal/words"
+	"raftarium/raft"
+)
 
 // unsafeCommit finds a reason why the entries up to index Committed cannot be committed.
 //
@@ -80,5 +83,5 @@ func (p *picture) explainRival(entry, lastOnMajority Cell) *Contradiction {
 func (p *picture) explainLoss(copies []Cell, winner raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, append(copies, p.last(winner)),
 		"The committed entry at index %d can be lost. S%d does not have it, and can win an election with the votes of %s.",
-		p.Committed, winner, serverList(p.voters(winner)))
+		p.Committed, winner, words.Names(p.voters(winner)))
 }

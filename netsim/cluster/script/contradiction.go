@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -63,15 +64,6 @@ func (g Given) contradiction(n int) *Contradiction {
 
 func contradiction(rule string, cells []Cell, format string, args ...any) *Contradiction {
 	return &Contradiction{rule, fmt.Sprintf(format, args...), cells}
-}
-
-// serverList names at least one server, as in "S1, S2 and S4".
-func serverList(ids []raft.ID) string {
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = fmt.Sprintf("S%d", id)
-	}
-	return oneOf(words, "and")
 }
 
 // fallingTerm finds a log whose terms decrease, or an entry from a term that its server has not reached.
@@ -157,7 +149,7 @@ func (p *picture) tooFewInTerm() *Contradiction {
 		if reached := p.reached(term); len(reached) < p.quorum {
 			return contradiction(ruleMajority, p.copies(p.first[term]),
 				"The leader of term %d needed %d of %d votes, and each voter adopted its term. But only %s reached term %[1]d.",
-				term, p.quorum, len(p.servers), serverList(reached))
+				term, p.quorum, len(p.servers), words.Names(reached))
 		}
 	}
 	return nil
@@ -188,9 +180,9 @@ func (p *picture) explainLostElection(term raft.Term, voters []raft.ID) *Contrad
 	}
 	others := ""
 	if behind := p.serversWhere(func(id raft.ID) bool { return p.current[id-1] < term }); len(behind) > 0 {
-		others = fmt.Sprintf(", and %s never reached term %d", serverList(behind), term)
+		others = fmt.Sprintf(", and %s never reached term %d", words.Names(behind), term)
 	}
 	return contradiction(ruleRestriction, cells,
 		"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s.",
-		term, p.quorum, len(p.servers), log, serverList(refusing), others)
+		term, p.quorum, len(p.servers), log, words.Names(refusing), others)
 }

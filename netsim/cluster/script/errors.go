@@ -162,14 +162,6 @@ func column(line string, off int) int {
 	return utf8.RuneCountInString(line[:min(off, len(line))]) + 1
 }
 
-// oneOf joins at least one word as a sentence does: "a", "a or b", "a, b or c".
-func oneOf(words []string, last string) string {
-	if len(words) == 1 {
-		return words[0]
-	}
-	return strings.Join(words[:len(words)-1], ", ") + " " + last + " " + words[len(words)-1]
-}
-
 // Nearest returns the candidate that was most likely meant by word, or "" if none is close. About a third
 // of the letters may differ, and "_" counts as "-". Of equally close candidates, it returns the first.
 func Nearest(word string, candidates []string) string {

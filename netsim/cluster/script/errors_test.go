@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )

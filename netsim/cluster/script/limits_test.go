@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // repeated is a reader of n times the same text.

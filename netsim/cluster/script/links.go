@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -100,7 +101,7 @@ func unknownMove(word string) string {
 	if near := Nearest(word, standardMoves); near != "" {
 		return "no standard move has that name; did you mean `move " + near + "`?"
 	}
-	return "the standard moves are " + oneOf(standardMoves, "and") + "; any other needs a label, like " + moveExample
+	return "the standard moves are " + words.Join(standardMoves, "and") + "; any other needs a label, like " + moveExample
 }
 
 func checkMoveLabel(label string) *Error {

@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"raftarium/internal/words"
 )
 
 // This file reads the name of a property in the fact "violation".
@@ -23,7 +25,7 @@ func unknownProperty(name string) string {
 	for i, p := range properties {
 		names[i] = word(p)
 	}
-	return "`violation` takes a property: " + oneOf(names, "or")
+	return "`violation` takes a property: " + words.Join(names, "or")
 }
 
 // normalizeName returns a name in lower case, with one blank between its words.

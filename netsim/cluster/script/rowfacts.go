@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
@@ -86,5 +87,5 @@ func downRemarks(down []raft.ID) []string {
 	if len(down) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("The label does not stop %s: use the action `%v`.", serverList(down), crashOf(down))}
+	return []string{fmt.Sprintf("The label does not stop %s: use the action `%v`.", words.Names(down), crashOf(down))}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 )
 
 // A scenario can switch off a rule of the algorithm, such as the election restriction, to show what the

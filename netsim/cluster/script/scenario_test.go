@@ -12,7 +12,7 @@ import (
 	"testing/iotest"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"

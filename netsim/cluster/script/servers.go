@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/splice"
+	"raftarium/internal/testutil/splice"
 )
 
 // scenarioSamples returns real files without their comments, in which a mistake would have no effect.

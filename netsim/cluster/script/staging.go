@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"raftarium/internal/words"
 )
 
 // This file has two actions that tell the visualizer how to present a lesson. "hide" removes parts of the
@@ -77,7 +79,7 @@ func (Hide) format() int { return formatWithHide }
 
 func (a Hide) check(limits) *Error {
 	if a.Parts&^allParts != 0 {
-		return &Error{Want: "a lesson can hide only " + oneOf(partNames, "and")}
+		return &Error{Want: "a lesson can hide only " + words.Join(partNames, "and")}
 	}
 	return nil
 }
@@ -104,7 +106,7 @@ func (p *parser) hide() (action, *Error) {
 		}
 	}
 	if a.Parts == 0 && !none {
-		return nil, p.needs(t, "some of "+oneOf(partNames, "and")+", or `none`")
+		return nil, p.needs(t, "some of "+words.Join(partNames, "and")+", or `none`")
 	}
 	return a, nil
 }
@@ -114,7 +116,7 @@ func unknownPart(word string) string {
 	if near := Nearest(word, partNames); near != "" {
 		return "no part has that name; did you mean `" + near + "`?"
 	}
-	return "a lesson can hide " + oneOf(partNames, "and") + ", like `hide terms logs`; `hide none` shows all"
+	return "a lesson can hide " + words.Join(partNames, "and") + ", like `hide terms logs`; `hide none` shows all"
 }
 
 // Press hands the next action to the learner: "press Crash S1". At the stop before it, a button with

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -84,11 +85,11 @@ func serversExist(run limits) string {
 	case run.servers[n-1] == raft.ID(n):
 		return fmt.Sprintf("this run has s1 to s%d", n)
 	}
-	words := make([]string, n)
+	names := make([]string, n)
 	for i, id := range run.servers {
-		words[i] = id.String()
+		names[i] = id.String()
 	}
-	return "this run has " + oneOf(words, "and")
+	return "this run has " + words.Join(names, "and")
 }
 
 // clientsExist returns the error text that lists the clients of a run.

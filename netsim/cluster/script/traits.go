@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -164,7 +165,7 @@ func checkBug(name string, known *Known) *Error {
 	if m := Nearest(name, known.Bugs); m != "" {
 		return errorAt(name, "no seeded bug has that name; did you mean `%s`?", m)
 	}
-	return errorAt(name, "no seeded bug has that name; there are %s", oneOf(known.Bugs, "and"))
+	return errorAt(name, "no seeded bug has that name; there are %s", words.Join(known.Bugs, "and"))
 }
 
 // minTimer keeps servers from doing nothing but run their timers.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"raftarium/internal/words"
 )
 
 // The first word of a line is a verb, such as "crash", or the name of a header line, such as "servers".
@@ -145,7 +147,7 @@ func (v *VerbInfo) likeExamples() string {
 	for i, ex := range v.Examples {
 		quoted[i] = "`" + ex + "`"
 	}
-	return "like " + oneOf(quoted, "or")
+	return "like " + words.Join(quoted, "or")
 }
 
 // unknownVerb returns the error text for a word in the place of a verb.
@@ -159,7 +161,7 @@ func unknownVerb(word string) string {
 	if m := suggestName(word, verbs); m != "" {
 		return "no action has that name; did you mean `" + m + "`?"
 	}
-	return "no action has that name; there are " + oneOf(names(verbs), "and")
+	return "no action has that name; there are " + words.Join(names(verbs), "and")
 }
 
 // unknownHeader returns the error text for a word in the place of a header line's name.
@@ -176,7 +178,7 @@ func unknownHeader(word string, line string) string {
 	if m := suggestName(word, verbs); m != "" {
 		return "no line starts like that; did you mean the action `" + m + "`, with its time in front: `at 1s " + m + " ...`?"
 	}
-	return "no header line starts like that; there are " + oneOf(names(headers), "and") +
+	return "no header line starts like that; there are " + words.Join(names(headers), "and") +
 		", and after them lines like `at 1.5s crash s1`"
 }
 

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

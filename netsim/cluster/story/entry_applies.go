@@ -3,9 +3,9 @@ package story
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 )
 

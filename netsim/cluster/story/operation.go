@@ -1,10 +1,10 @@
 package story
 
 import (
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
 )
 
 // operation watches the client's side of an operation: its tries and its answer. Most steps are messages. The

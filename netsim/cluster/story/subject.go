@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

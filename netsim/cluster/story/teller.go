@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -183,7 +184,9 @@ func (t *Teller) tellRepeated(r *netsim.Record, kind Kind, server raft.ID, text 
 }
 
 // lastTime returns the detail of a line with repetitions, because the line itself has the time of the first.
-func lastTime(r *netsim.Record) string { return "The last time is at " + seconds(r.At) + "." }
+func lastTime(r *netsim.Record) string {
+	return "The last time is at " + words.InSeconds(r.At.Duration()) + "."
+}
 
 func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 

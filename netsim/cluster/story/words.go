@@ -1,12 +1,9 @@
 package story
 
 import (
-	"fmt"
-	"time"
-
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -17,11 +14,6 @@ func shortValue(value string) string {
 		return "…" + string(r[len(r)-maxRunes:])
 	}
 	return value
-}
-
-func seconds(t netsim.Time) string {
-	ms := t.Duration().Round(time.Millisecond).Milliseconds()
-	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)
 }
 
 // lossText returns the end of a sentence about a lost message, with the reason.

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 )
 

@@ -3,7 +3,7 @@ package travel
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/splice"
+	"raftarium/internal/testutil/splice"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	properties "raftarium/netsim/cluster/check"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestViewsInTheWindow(t *testing.T) {

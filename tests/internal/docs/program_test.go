@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 var temp string // the folder of the program, "" before it is built

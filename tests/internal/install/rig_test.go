@@ -21,7 +21,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/testdir"
 	"raftarium/tests/exercises/reference"
 )
 

@@ -3,7 +3,7 @@ package liveness
 import (
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestMain(m *testing.M) { slow.Main(m) }

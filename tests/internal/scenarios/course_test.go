@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/slow"
-	"raftarium/internal/solve"
+	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"

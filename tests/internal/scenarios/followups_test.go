@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/followup"
+	"raftarium/internal/puzzle/followup"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"

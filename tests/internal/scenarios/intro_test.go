@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )

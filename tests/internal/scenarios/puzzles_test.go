@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/slow"
-	"raftarium/internal/solve"
+	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/solve"
+	"raftarium/internal/puzzle/solve"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"

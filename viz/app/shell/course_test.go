@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"

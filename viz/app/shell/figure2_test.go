@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -69,7 +70,7 @@ func TestTheInspectorHasTheNamesOfFigure2(t *testing.T) {
 	l := &r.view.Leader().Raft
 	peer := l.Peers[0]
 	r.wantRows(scene.ThingServer(l.ID), map[string]any{
-		"currentTerm": l.Term, "votedFor": names.Server(l.ID), "commitIndex": l.Commit, "lastApplied": l.Applied,
+		"currentTerm": l.Term, "votedFor": words.Name(l.ID), "commitIndex": l.Commit, "lastApplied": l.Applied,
 	})
 	r.inspector.Scroll(draw.Point{Y: 160})
 	r.details().find("inspector/", fmt.Sprintf("matchIndex %d · nextIndex %d", peer.Match, peer.Next))

@@ -7,8 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/words"
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"

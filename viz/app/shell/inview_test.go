@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
+	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -301,7 +301,7 @@ func (r *rig) checkIslandHeadings() (headings int) {
 		for i := range r.view.Servers {
 			id := r.view.Servers[i].ID
 			at, _ := r.stage.Geometry().ServerPos(id)
-			if belongs := slices.Contains(strings.Fields(side.Label), names.Server(id)); side.Rect.Contains(at) != belongs {
+			if belongs := slices.Contains(strings.Fields(side.Label), words.Name(id)); side.Rect.Contains(at) != belongs {
 				r.t.Fatalf("%q of the %s is shown while %v is at %v", side.Value, side.Label, id, at)
 			}
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"

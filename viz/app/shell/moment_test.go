@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/turns"

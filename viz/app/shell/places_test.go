@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {

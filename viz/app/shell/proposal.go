@@ -3,12 +3,12 @@ package shell
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -66,7 +66,7 @@ func (s *Shell) timeoutCue() scene.Cue {
 	}
 	return scene.Cue{
 		ID:      s.surface().OnFor(timeoutID, script.Timeout{Servers: choices.Only(caption.Target)}, "timeout"),
-		Label:   "Time out " + names.Server(caption.Target),
+		Label:   "Time out " + words.Name(caption.Target),
 		Focused: s.focusVisible && s.focus == timeoutID,
 	}
 }

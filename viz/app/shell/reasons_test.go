@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
@@ -28,7 +28,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			}
 		}
 		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s, the leader being %s: offered %v", names.Server(v.ID), names.Server(r.leader()), offered)
+			t.Errorf("%s, the leader being %s: offered %v", words.Name(v.ID), words.Name(r.leader()), offered)
 		}
 	}
 }

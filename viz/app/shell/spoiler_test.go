@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/viz/internal/frame/headline"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/headline"

@@ -1,37 +1,31 @@
-// Package names formats servers, clients, times and the user's texts for the interface.
+// Package names formats links, lists of servers and the user's texts for the interface.
 package names
 
 import (
 	"strconv"
 	"strings"
 
-	"raftarium/kv"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// Server returns the name of a server: "S1".
-func Server(id raft.ID) string { return "S" + strconv.Itoa(int(id)) }
-
 // Servers formats a list of servers: "S1 S3".
 func Servers(ids []raft.ID) string {
-	words := make([]string, len(ids))
+	list := make([]string, len(ids))
 	for i, id := range ids {
-		words[i] = Server(id)
+		list[i] = words.Name(id)
 	}
-	return strings.Join(words, " ")
+	return strings.Join(list, " ")
 }
-
-// Client returns the name of a client: "C2".
-func Client(id kv.ClientID) string { return "C" + strconv.Itoa(int(id)) }
 
 // Endpoint returns the name of a server or a client.
 func Endpoint(e script.Endpoint) string {
 	if e.Client != 0 {
-		return Client(e.Client)
+		return words.Client(e.Client)
 	}
-	return Server(e.Server)
+	return words.Name(e.Server)
 }
 
 // Link returns the name of one direction of a link: "S1 → S2".

@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/cmd/internal/figures"
-	"raftarium/cmd/internal/manual"
-	"raftarium/cmd/internal/models"
+	"raftarium/cmd/internal/site/figures"
+	"raftarium/cmd/internal/site/manual"
+	"raftarium/cmd/internal/site/models"
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"

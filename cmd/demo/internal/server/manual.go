@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/cmd/internal/manual"
+	"raftarium/cmd/internal/site/manual"
 )
 
 const bookPackage = "./cmd/demo/internal/book"

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/testdir"
 	"raftarium/tests/builtin"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 const lectureHeader = "\"needs raftarium format 3\"\nservers 3\nworkload none\nfor 1s\n"

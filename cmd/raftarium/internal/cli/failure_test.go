@@ -14,7 +14,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestHistoryHasAStatusForEachAnswer(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/raft"
 )

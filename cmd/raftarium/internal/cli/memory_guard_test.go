@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // filling returns a context in which each check of the memory finds 100 MB more in use. The limit

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"

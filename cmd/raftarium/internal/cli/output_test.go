@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/testdir"
 )
 
 // Two flags may name the same file with different names, before it exists.

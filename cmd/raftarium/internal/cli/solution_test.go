@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
-	"raftarium/internal/solve"
+	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestRunPlaysTheSolutionOfATask(t *testing.T) {

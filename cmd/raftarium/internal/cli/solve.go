@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/internal/solve"
+	"raftarium/internal/puzzle/solve"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )

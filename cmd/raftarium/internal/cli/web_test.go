@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/web"
 )
 

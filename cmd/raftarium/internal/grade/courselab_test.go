@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
-	"raftarium/internal/slow"
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/testdir"
 	"raftarium/tests/exercises/lab"
 )
 

@@ -15,7 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"

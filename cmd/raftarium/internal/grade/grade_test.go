@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/testdir"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
 	"raftarium/tests/exercises/lab"

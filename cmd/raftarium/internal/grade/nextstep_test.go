@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // The first graded test of exercise 5 belongs to step 7.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/testdir"
 )
 
 // tinyCourse writes a module whose only exercise prints the author of node.go, and the folder of a submission.

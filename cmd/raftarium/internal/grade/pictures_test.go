@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestThePageShowsTheCausesOfAViolation(t *testing.T) {

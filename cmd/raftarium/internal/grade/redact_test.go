@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftarium/internal/testdir"
+	"raftarium/internal/testutil/testdir"
 )
 
 func TestAPathWithADriveIsPrivate(t *testing.T) {

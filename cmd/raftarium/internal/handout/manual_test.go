@@ -19,7 +19,7 @@ import (
 
 	"raftarium"
 	"raftarium/cmd/raftarium/internal/grade"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/reference"
 )
 

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // watching is a running `next --watch`.

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/cmd/internal/marked"
+	"raftarium/cmd/internal/site/marked"
 	"raftarium/tests/exercises/syllabus"
 )
 

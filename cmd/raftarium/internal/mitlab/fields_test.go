@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // conventions has edits of the small lab. STYLE selects a habit, which can be combined with a BUG.

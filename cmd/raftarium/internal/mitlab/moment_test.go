@@ -10,7 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // momentEdits connects the small lab with momentCode. BUG selects a variant.

@@ -10,7 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // waitingEdits connects the small lab with waitingCode, and adds two wrong values. BUG selects a variant.

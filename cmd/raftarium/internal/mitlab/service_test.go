@@ -13,7 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 // labWithAllServices returns one folder for the builds of all services, so that Go compiles the probe once.

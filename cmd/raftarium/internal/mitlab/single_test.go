@@ -13,7 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 const lockPackage = "kvsrv1/lock"

@@ -21,7 +21,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live"
 )

@@ -14,7 +14,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"

@@ -5,7 +5,7 @@ package driver
 import (
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestMain(m *testing.M) { slow.Main(m) }

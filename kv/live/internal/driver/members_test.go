@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"

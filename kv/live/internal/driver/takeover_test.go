@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 )
 
 func userKey(n int) []byte { return fmt.Appendf(nil, "/users/%d/profile/settings", n) }

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 )
 

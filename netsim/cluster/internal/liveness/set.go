@@ -4,8 +4,8 @@ import (
 	"iter"
 	"math/bits"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -8,7 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/slow"
+	"raftarium/internal/words"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"

@@ -3,7 +3,7 @@ package narration
 import (
 	"fmt"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

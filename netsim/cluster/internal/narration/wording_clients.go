@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/mark"
-	"raftarium/netsim/cluster/internal/words"
 )
 
 func requestText(n *Note) string {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

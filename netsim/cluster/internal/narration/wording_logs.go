@@ -3,7 +3,7 @@ package narration
 import (
 	"fmt"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 )
 
 func commitBrief(n *Note) string { return n.server() + " commits entry " + words.Digits(n.Index) }

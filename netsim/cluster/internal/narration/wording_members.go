@@ -3,7 +3,7 @@ package narration
 import (
 	"fmt"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 )
 
 // briefStages has the short forms of the stages whose sentence can be long.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/rulename"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -13,9 +13,9 @@ import (
 	"iter"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

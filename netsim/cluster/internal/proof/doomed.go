@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/rulename"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -75,7 +76,7 @@ func (c *Comparison) String() string {
 // CompareRequest returns the comparison of a vote or a check, and the rule of the paper that applies to it. The
 // comparison is nil for a snapshot of the present term, where the receiver compares nothing of this kind.
 func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison, rule string) {
-	from, server := names.Server(d.From), names.Server(d.Server)
+	from, server := words.Name(d.From), words.Name(d.Server)
 	c = &Comparison{Name: "Vote"}
 	switch d.Kind {
 	case raft.KindRequestVote:
@@ -100,7 +101,7 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 	case d.OtherVote != raft.None:
 		c.Sides = []Side{
 			{Heading{"candidate", "asks"}, []string{from}, d.Term},
-			{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{names.Server(d.OtherVote)}, d.Term},
+			{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{words.Name(d.OtherVote)}, d.Term},
 		}
 		c.Signs = []string{"≠"}
 		return c, "In Raft, a server has only one vote in each term."
@@ -115,7 +116,7 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 // addLastEntries adds the sides and the signs of the election restriction (§5.4.1), and returns its rule.
 func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
 	add := func(id raft.ID, index raft.Index, term raft.Term) {
-		name := names.Server(id)
+		name := words.Name(id)
 		unchanged := c.frame(v, Subject{id, index, term}) || index == 0
 		tense := either(unchanged && v.Server(id).Raft.Last() == index, "", " was")
 		side := termSide(name+"'s last entry"+tense, name+"'s last"+tense, term)
@@ -146,7 +147,7 @@ func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision)
 // addPreviousEntries adds the sides and the sign of the consistency check (§5.3), and returns its rule.
 func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
 	add := func(id raft.ID, term raft.Term) {
-		name := names.Server(id)
+		name := words.Name(id)
 		tense := either(c.frame(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
 		side := termSide(fmt.Sprint(name, "'s entry ", d.Index, tense), fmt.Sprint(name, " at ", d.Index, tense), term)
 		if term == 0 {
@@ -175,7 +176,7 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 		return nil
 	}
 	counted := v.Server(leader).Raft.Entry(count.Index)
-	server := names.Server(leader)
+	server := words.Name(leader)
 	entry := fmt.Sprint("entry ", count.Index)
 	if command := facts.CommandOf(counted); facts.IsOfClient(&command) && count.Index == index {
 		entry = Name(&command.Op)

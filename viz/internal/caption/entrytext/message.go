@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -63,12 +64,12 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	receiverIsDown := receiver != nil && !receiver.Up && facts.CoversInternals(v)
 	switch {
 	case !known && inFlight && receiverIsDown:
-		t.Reason = names.Server(receiver.ID) + " is down, so it gets no messages."
+		t.Reason = words.Name(receiver.ID) + " is down, so it gets no messages."
 	case !known || d.Unmatched:
 	case d.Sticky && !d.Yes:
-		t.Reason = names.Server(d.Server) + " ignores vote requests while it believes that a leader may be alive."
+		t.Reason = words.Name(d.Server) + " ignores vote requests while it believes that a leader may be alive."
 	case d.Event != 0 && !d.Replied:
-		t.Reason = names.Server(d.Server) + " made no reply when this request arrived."
+		t.Reason = words.Name(d.Server) + " made no reply when this request arrived."
 	default:
 		c, rule := CompareRequest(v, &d)
 		if c == nil {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
-	"raftarium/viz/internal/names"
 )
 
 // This file words the card of a request that got more than one entry, or whose entry was overwritten. A client that
@@ -124,7 +124,7 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 	}
 	outcome = fmt.Sprintf(outcome, article, index)
 	if d.wasRetried() {
-		return verdict, names.Client(d.command.Client) + " retried, and " + outcome
+		return verdict, words.Client(d.command.Client) + " retried, and " + outcome
 	}
 	return verdict, capitalize(outcome)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -187,9 +188,9 @@ func (d *describer) lackingMajority(r fate.Reason) string {
 	elect := "could elect a leader"
 	// The text names the winner only if the entry is of an earlier term.
 	if leader := d.View.Leader(); r.OfEarlierTerm && leader != nil && leader.ID == r.Winner {
-		elect = "could keep " + names.Server(r.Winner) + " as their leader"
+		elect = "could keep " + words.Name(r.Winner) + " as their leader"
 	} else if r.OfEarlierTerm {
-		elect = "could elect " + names.Server(r.Winner)
+		elect = "could elect " + words.Name(r.Winner)
 	}
 	without := "the others"
 	if len(others) <= longestList {
@@ -237,7 +238,7 @@ func serverList(ids []raft.ID, conjunction string) string {
 		return names.Servers(ids)
 	}
 	last := len(ids) - 1
-	return strings.ReplaceAll(names.Servers(ids[:last]), " ", ", ") + " " + conjunction + " " + names.Server(ids[last])
+	return strings.ReplaceAll(names.Servers(ids[:last]), " ", ", ") + " " + conjunction + " " + words.Name(ids[last])
 }
 
 // byCount returns the singular or the plural, by the number of servers.

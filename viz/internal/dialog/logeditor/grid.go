@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -100,7 +100,7 @@ func (e *Editor) drawIndexes(c widget.Surface, g grid, head draw.Rect, longest i
 // drawRow draws the log of one server. committed has the terms of the committed entries.
 func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committed []raft.Term) {
 	th, id := c.Theme, raft.ID(row+1)
-	log, name := e.Log(id), names.Server(id)
+	log, name := e.Log(id), words.Name(id)
 	// addCell lets a click move the cursor to a cell. If the cursor is there, it also draws the cursor.
 	addCell := func(column int, cell draw.Rect, label, value string) {
 		n := ui.Node{ID: fmt.Sprintf("editor/%d/%d", id, column+1), Role: ui.RoleImage, Label: label + " of " + name, Value: value, Rect: cell}

@@ -1,9 +1,9 @@
 package bar
 
 import (
+	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/headline"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -158,7 +158,7 @@ func (in *In) crashButton() ui.Button {
 		return b
 	}
 
-	b.Value = names.Server(t.Selected.Server)
+	b.Value = words.Name(t.Selected.Server)
 	if server := t.View.Server(t.Server()); server == nil {
 		b.Disabled = true
 	} else if !server.Up {

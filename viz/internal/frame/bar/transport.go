@@ -1,7 +1,7 @@
 package bar
 
 import (
-	"raftarium/internal/timetext"
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -105,6 +105,6 @@ func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
 	}
 	box := widget.CutRight(r, width)
 	at := draw.Point{X: box.X + clockInset, Y: box.Center().Y}
-	now := timetext.Short(in.Targets.View.Now.Duration())
+	now := words.Clock(in.Targets.View.Now.Duration())
 	c.Label(at, c.On("clock", widget.Command("time")), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
@@ -112,15 +113,15 @@ func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 func thingName(t scene.Thing) string {
 	switch t.Kind {
 	case scene.Server:
-		return names.Server(t.Server)
+		return words.Name(t.Server)
 	case scene.Client:
-		return names.Client(t.Client)
+		return words.Client(t.Client)
 	case scene.Message:
 		return "Message " + names.Event(t.Message)
 	case scene.Link:
 		return names.Link(t.From, t.To)
 	case scene.Cell:
-		return names.Server(t.Server) + ", index " + strconv.FormatUint(uint64(t.Index), 10)
+		return words.Name(t.Server) + ", index " + strconv.FormatUint(uint64(t.Index), 10)
 	}
 	return "Cluster"
 }

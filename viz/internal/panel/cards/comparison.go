@@ -1,10 +1,10 @@
 package cards
 
 import (
+	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -184,10 +184,10 @@ func (s *strip) drawSlots(r draw.Rect, g entrytext.Group) {
 			s.c.List.DashedBox(slot, slot.H/2, 0, th.Dim, 1.25, 4, 3)
 		case g.Leader:
 			s.c.List.Rect(slot, slot.H/2, th.Term(g.Term))
-			s.write(slot, names.Server(id), draw.SansBold, th.OnTerm)
+			s.write(slot, words.Name(id), draw.SansBold, th.OnTerm)
 		default:
 			s.c.List.Box(slot, slot.H/2, th.Panel, th.Term(g.Term), 2)
-			s.write(slot, names.Server(id), draw.SansBold, th.Text)
+			s.write(slot, words.Name(id), draw.SansBold, th.Text)
 		}
 	}
 }

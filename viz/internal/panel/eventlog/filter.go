@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/names"
 )
 
 // Filter selects the notes of the event log, and the events of the space-time view, by their kind, their
@@ -63,15 +63,15 @@ var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, ch
 
 // String returns the label of the filter's button.
 func (f Filter) String() string {
-	var words []string
+	var parts []string
 	if f.server != raft.None {
-		words = append(words, names.Server(f.server))
+		parts = append(parts, words.Name(f.server))
 	}
 	if f.client != 0 {
-		words = append(words, names.Client(f.client))
+		parts = append(parts, words.Client(f.client))
 	}
 	if f.kind != 0 {
-		words = append(words, noteKinds[f.kind].name)
+		parts = append(parts, noteKinds[f.kind].name)
 	}
-	return cmp.Or(strings.Join(words, " "), "Filter")
+	return cmp.Or(strings.Join(parts, " "), "Filter")
 }

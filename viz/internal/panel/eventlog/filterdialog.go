@@ -3,10 +3,10 @@ package eventlog
 import (
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -65,11 +65,11 @@ func (p *Panel) filterChoices(c widget.Surface, v *cluster.View) (choices []choi
 	}
 	add("Server", "All", Filter{kind: now.kind, server: raft.None, client: now.client})
 	for _, s := range v.Servers {
-		add("Server", names.Server(s.ID), Filter{kind: now.kind, server: s.ID, client: now.client})
+		add("Server", words.Name(s.ID), Filter{kind: now.kind, server: s.ID, client: now.client})
 	}
 	add("Client", "All", Filter{kind: now.kind, server: now.server})
 	for _, client := range v.Clients {
-		add("Client", names.Client(client.ID), Filter{kind: now.kind, server: now.server, client: client.ID})
+		add("Client", words.Client(client.ID), Filter{kind: now.kind, server: now.server, client: client.ID})
 	}
 	return choices
 }

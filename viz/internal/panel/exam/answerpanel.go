@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -199,7 +199,7 @@ func (p *AnswerPanel) OfferServers(c widget.Surface, v *cluster.View) {
 		}
 		c.Add(ui.Node{
 			ID:   c.On("outlook/server/"+strconv.Itoa(int(id)), p.AskAbout(v, scene.ThingServer(id))),
-			Role: ui.RoleImage, Label: "Can " + names.Server(id) + " win an election?", Rect: heading.Rect, Focusable: true,
+			Role: ui.RoleImage, Label: "Can " + words.Name(id) + " win an election?", Rect: heading.Rect, Focusable: true,
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
@@ -140,7 +141,7 @@ func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	for i, log := range question.Logs {
 		number := strconv.Itoa(i + 1)
 		if row := f.Tree.Find("logs/" + number); row != nil {
-			label := "Terms in the log of " + names.Server(raft.ID(i+1))
+			label := "Terms in the log of " + words.Name(raft.ID(i+1))
 			c.Add(ui.Node{ID: "practice/log/" + number, Role: ui.RoleText, Label: label, Value: fmt.Sprint(log), Rect: row.Rect})
 		}
 		if vote := f.Tree.Find("outlook/vote/" + number); vote != nil {

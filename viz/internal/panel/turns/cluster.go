@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -38,7 +38,7 @@ func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2,
 // addDecider tells screen readers which server decides.
 func (in *In) addDecider(c widget.Surface, g *scene.Geometry) {
 	if at, ok := g.ServerPos(in.Moment.Server); ok {
-		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: plane.Square(at, ringRadius(g))})
+		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: words.Name(in.Moment.Server) + " decides", Rect: plane.Square(at, ringRadius(g))})
 	}
 }
 

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -72,7 +72,7 @@ func voteExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) ex
 	case voter.Raft.Vote == voter.ID:
 		x.answer = "No, I voted for myself"
 	case voter.Raft.Vote != raft.None:
-		x.answer = "No, I voted for " + names.Server(voter.Raft.Vote)
+		x.answer = "No, I voted for " + words.Name(voter.Raft.Vote)
 	default:
 		x.answer = "No"
 	}
@@ -112,8 +112,8 @@ func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) 
 		return false
 	}
 
-	question := names.Server(x.asker) + ": " + x.question
-	answer := names.Server(in.Moment.Server) + ": " + x.answer
+	question := words.Name(x.asker) + ": " + x.question
+	answer := words.Name(in.Moment.Server) + ": " + x.answer
 	line := c.Size(17)
 	box := draw.Point{X: max(c.Width(draw.Sans, size, question), c.Width(draw.SansBold, size, answer)) + c.Size(12), Y: 2*line + c.Size(4)}
 

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -119,7 +119,7 @@ func (in *In) votesGiven(s *cluster.ServerView) (chips []chip) {
 		kind = repeated
 	}
 	for _, id := range candidates {
-		chips = append(chips, chip{text: names.Server(id), kind: kind})
+		chips = append(chips, chip{text: words.Name(id), kind: kind})
 	}
 	return chips
 }
@@ -131,9 +131,9 @@ func (in *In) voteInMemory(s *cluster.ServerView) []chip {
 	case s.Raft.Vote == raft.None:
 		return []chip{{text: "no vote"}}
 	case s.Saved.Vote != s.Raft.Vote || s.Saved.Term != s.Raft.Term:
-		return []chip{{text: names.Server(s.Raft.Vote), kind: unsaved}}
+		return []chip{{text: words.Name(s.Raft.Vote), kind: unsaved}}
 	}
-	return []chip{{text: names.Server(s.Raft.Vote), kind: ordinary}}
+	return []chip{{text: words.Name(s.Raft.Vote), kind: ordinary}}
 }
 
 func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
@@ -141,7 +141,7 @@ func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
 	if s.Saved.Vote == raft.None || s.Saved.Term != s.Raft.Term {
 		return []chip{{text: "no vote"}}
 	}
-	return []chip{{text: names.Server(s.Saved.Vote), kind: ordinary}}
+	return []chip{{text: words.Name(s.Saved.Vote), kind: ordinary}}
 }
 
 func (in *In) logInMemory(s *cluster.ServerView) (chips []chip) {
@@ -250,7 +250,7 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 	for i := range in.View.Servers {
 		s := &in.View.Servers[i]
 		row := widget.CutTop(&r, height)
-		node := ui.Node{ID: fmt.Sprint("state/", int(s.ID)), Role: ui.RoleText, Label: names.Server(s.ID), Rect: row}
+		node := ui.Node{ID: fmt.Sprint("state/", int(s.ID)), Role: ui.RoleText, Label: words.Name(s.ID), Rect: row}
 		if in.AtMoment && s.ID == in.Moment.Server {
 			c.List.Box(draw.Rect{X: row.X - 6, Y: row.Y, W: row.W + 10, H: row.H}, 6, c.Theme.Accent.Fade(0.08), c.Theme.Accent, 1.5)
 		}

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -31,7 +31,7 @@ func (m offer) splitLabel(move *lecture.Move) (first, second string) {
 	}
 	second, found := strings.CutPrefix(move.Name, move.Label+" ")
 	if !found {
-		second = names.Server(move.Place.Server)
+		second = words.Name(move.Place.Server)
 	}
 	return move.Label, second + m.suffix(move)
 }

@@ -1,10 +1,10 @@
 package choices
 
 import (
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 )
 
@@ -19,7 +19,7 @@ func (in In) AddServer() widget.Intent {
 // AddLabel returns the label of the button for [In.AddServer].
 func (in In) AddLabel() string {
 	if id := in.NextServer(); id != raft.None {
-		return "Add " + names.Server(id)
+		return "Add " + words.Name(id)
 	}
 	return "Add a server"
 }
@@ -46,7 +46,7 @@ func (in In) NextServer() raft.ID {
 
 // memberItems returns the possible membership changes for a server.
 func (in In) memberItems(s *cluster.ServerView) []widget.Item {
-	name, t := names.Server(s.ID), Only(s.ID)
+	name, t := words.Name(s.ID), Only(s.ID)
 	remove := actionItem("Remove "+name+" from the cluster", noKey, script.Remove{Servers: t})
 	switch {
 	// The server exists, but the configuration does not contain it.

@@ -3,6 +3,7 @@ package choices
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -76,7 +77,7 @@ func (in In) cellItems(t scene.Thing) []widget.Item {
 	if !ok || client == 0 {
 		return in.serverItems(t.Server)
 	}
-	get := actionItem("Get "+key+" through "+names.Client(client), "get", script.Do{Client: client, Op: kv.Op{Kind: kv.Get, Key: key}})
+	get := actionItem("Get "+key+" through "+words.Client(client), "get", script.Do{Client: client, Op: kv.Op{Kind: kv.Get, Key: key}})
 	return append([]widget.Item{get}, in.serverItems(t.Server)...)
 }
 
@@ -96,14 +97,14 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		return nil
 	}
 	if !s.Up {
-		return append([]widget.Item{actionItem("Restart "+names.Server(id), "crash", script.Restart{Servers: Only(id)})}, in.memberItems(s)...)
+		return append([]widget.Item{actionItem("Restart "+words.Name(id), "crash", script.Restart{Servers: Only(id)})}, in.memberItems(s)...)
 	}
 
-	pause := actionItem("Pause "+names.Server(id), "pause", script.Pause{Servers: Only(id)})
+	pause := actionItem("Pause "+words.Name(id), "pause", script.Pause{Servers: Only(id)})
 	if s.Paused {
-		pause = actionItem("Resume "+names.Server(id), "pause", script.Resume{Servers: Only(id)})
+		pause = actionItem("Resume "+words.Name(id), "pause", script.Resume{Servers: Only(id)})
 	}
-	items := []widget.Item{actionItem("Crash "+names.Server(id), "crash", script.Crash{Servers: Only(id)}), pause}
+	items := []widget.Item{actionItem("Crash "+words.Name(id), "crash", script.Crash{Servers: Only(id)}), pause}
 	if s.Election.Running && !s.Paused { // a leader has no election timer
 		items = append(items, actionItem("Let it time out", "timeout", script.Timeout{Servers: Only(id)}))
 	}
@@ -112,7 +113,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		items = append(items, actionItem("Transfer leadership here", "transfer", script.Transfer{To: id}))
 	}
 	if len(in.View.Servers) > 1 {
-		items = append(items, actionItem("Isolate "+names.Server(id), "isolate", script.Isolate{Servers: Only(id)}))
+		items = append(items, actionItem("Isolate "+words.Name(id), "isolate", script.Isolate{Servers: Only(id)}))
 	}
 
 	if len(in.View.Servers) > 2 {
@@ -141,9 +142,9 @@ func (in In) clientItems(id kv.ClientID) []widget.Item {
 	if leader := in.Leader(); leader != raft.None {
 		client, server := script.Endpoint{Client: id}, script.Endpoint{Server: leader}
 		if in.View.IsCut(client, server) || in.View.IsCut(server, client) {
-			items = append(items, actionItem("Mend the link to "+names.Server(leader), noKey, script.Mend{From: client, To: server}))
+			items = append(items, actionItem("Mend the link to "+words.Name(leader), noKey, script.Mend{From: client, To: server}))
 		} else {
-			items = append(items, actionItem("Cut off from "+names.Server(leader)+", the leader", noKey, script.Cut{From: client, To: server}))
+			items = append(items, actionItem("Cut off from "+words.Name(leader)+", the leader", noKey, script.Cut{From: client, To: server}))
 		}
 	}
 	return items

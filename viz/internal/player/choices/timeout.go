@@ -1,10 +1,10 @@
 package choices
 
 import (
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 )
 
@@ -15,9 +15,9 @@ func (in In) Timeout() widget.Intent {
 	case s == nil:
 		return widget.Say{Text: "No server has a running election timer."}
 	case !s.Up || s.Paused:
-		return widget.Say{Text: names.Server(s.ID) + " does not run, so it cannot time out. Select a running follower."}
+		return widget.Say{Text: words.Name(s.ID) + " does not run, so it cannot time out. Select a running follower."}
 	case s.Raft.Role == raft.Leader:
-		return widget.Say{Text: names.Server(s.ID) + " leads, so it has no election timer. Select a follower."}
+		return widget.Say{Text: words.Name(s.ID) + " leads, so it has no election timer. Select a follower."}
 	default:
 		return script.Timeout{Servers: Only(s.ID)}
 	}
@@ -26,7 +26,7 @@ func (in In) Timeout() widget.Intent {
 // TimeoutLabel returns the label of the button for [In.Timeout].
 func (in In) TimeoutLabel() string {
 	if s := in.timeoutSubject(); s != nil {
-		return "Time out " + names.Server(s.ID)
+		return "Time out " + words.Name(s.ID)
 	}
 	return "Time out"
 }

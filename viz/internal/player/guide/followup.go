@@ -1,7 +1,7 @@
 package guide
 
 import (
-	"raftarium/internal/followup"
+	"raftarium/internal/puzzle/followup"
 	"raftarium/netsim/cluster/lecture"
 )
 

@@ -4,7 +4,7 @@ package canvas
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/ui"
 )
 
@@ -23,9 +23,9 @@ type Canvas struct {
 	List  *draw.List
 	Tree  *ui.Tree
 
-	Texts   words.Builder // builds the texts of a frame, one at a time: finish a text before the next Begin
-	Entries facts.Entries // decodes log entries
-	Lines   []string      // the rows of the last text that was wrapped; the next one overwrites them
+	Texts   viewtext.Builder // builds the texts of a frame, one at a time: finish a text before the next Begin
+	Entries facts.Entries    // decodes log entries
+	Lines   []string         // the rows of the last text that was wrapped; the next one overwrites them
 
 	reserved    []draw.Rect  // the places that later labels must avoid; see room.go
 	highlighted []facts.OpID // see highlight.go

@@ -6,7 +6,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/ui"
 )
 
@@ -94,7 +94,7 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	cv.AddThing(me, ui.Node{
 		ID:    t.Begin().Str("client/").Num(uint64(c.ID)).End(),
 		Label: t.Begin().Str("Client ").Client(c.ID).End(),
-		Value: words.ClientState(t, c),
+		Value: viewtext.ClientState(t, c),
 		Role:  ui.RoleImage, Rect: r, Focusable: true, Selected: cv.Selected == me,
 	})
 }

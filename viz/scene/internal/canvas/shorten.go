@@ -4,7 +4,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/text"
 )
 
@@ -40,7 +40,7 @@ func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
 // for both ends.
 func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	const keptBytes = 4
-	end := words.LastBytes(s, keptBytes)
+	end := viewtext.LastBytes(s, keptBytes)
 	room := w - cv.Width(end, font, size) - text.Advance(font, cv.Pt(size), '…')
 	begin, _ := text.Fit(font, cv.Pt(size), s, room)
 	// begin is the number of bytes of the start that fit. Give up if there are none, or if the two ends would meet, so
@@ -64,7 +64,7 @@ func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 		r, n := utf8.DecodeLastRune(value[:from])
 		used += text.Advance(font, size, r)
 		if used > w {
-			return cv.Texts.Begin().Str(text.Ellipsis).Bytes(value[words.WordStart(value, kept):]).End()
+			return cv.Texts.Begin().Str(text.Ellipsis).Bytes(value[viewtext.WordStart(value, kept):]).End()
 		}
 		from -= n
 		if used+ellipsis <= w {

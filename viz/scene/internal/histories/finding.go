@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // The heading of the view states what the linearizability checker found for the key: an order that explains all
@@ -38,7 +38,7 @@ func (h *historyPlot) finding() finding {
 		return f
 	}
 
-	key := script.Visible(words.Tail(k.Key, keyBytes))
+	key := script.Visible(viewtext.Tail(k.Key, keyBytes))
 	t := h.Texts.Begin().Str("Key ").Str(key)
 	switch {
 	case k.Linearizable == check.No:

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/text"
 )
 
@@ -130,7 +130,7 @@ func (h *historyPlot) drawValue(rank int, from, to netsim.Time) {
 	whole := chart.Quote([]byte(h.Key.ValueAfter(rank)))
 	shown := whole
 	for n := len(whole) - len(text.Ellipsis) - 1; n > 0 && h.Width(shown, draw.Sans, canvas.Small) > box.W-4; n-- {
-		shown = words.Tail(whole, n)
+		shown = viewtext.Tail(whole, n)
 	}
 	h.Text(box.Center(), shown, draw.Sans, canvas.Small, draw.Center, h.Theme.Text)
 }

@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // addEventRow adds the number and a short description of the last event of the selected thing. The
@@ -22,9 +22,9 @@ func (ins *inspector) addEventRow(label string) {
 	t := ins.Texts.Begin().Num(uint64(r.ID)).Str(" · ")
 	switch {
 	case r.Kind == netsim.Delivery:
-		t.Str(words.MessageType(r.Payload)).Str(" from ").Endpoint(facts.EndpointOf(r.Peer))
+		t.Str(viewtext.MessageType(r.Payload)).Str(" from ").Endpoint(facts.EndpointOf(r.Peer))
 	case r.Kind == netsim.Lost:
-		t.Str(words.MessageType(r.Payload)).Str(" lost")
+		t.Str(viewtext.MessageType(r.Payload)).Str(" lost")
 	case r.Kind == netsim.Timer:
 		ins.writeTimer(t, r)
 	case r.Kind == netsim.Written && facts.CoversInternals(ins.View):
@@ -43,7 +43,7 @@ func (ins *inspector) addEventRow(label string) {
 // CoversInternals is true only in a simulation, where r.Key identifies the timer. CoversTimerNames is also true in a
 // recording of real servers. Both are false in the recording of a student's lab, which does not say why a server
 // acted.
-func (ins *inspector) writeTimer(t *words.Builder, r *netsim.Record) {
+func (ins *inspector) writeTimer(t *viewtext.Builder, r *netsim.Record) {
 	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
 	switch {
 	case facts.CoversInternals(ins.View) && ofClient:

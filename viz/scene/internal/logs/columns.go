@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/focus"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/text"
 )
 
@@ -243,9 +243,9 @@ func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 
 	w := lt.columns[columnState].w
 	v := columnValue{spoken: lt.Texts.Begin().Str(lt.Key).Str(" is").End()}
-	hasWords := slices.Contains(value[:min(len(value), words.MaxHead)], ' ')
+	hasWords := slices.Contains(value[:min(len(value), viewtext.MaxHead)], ' ')
 	if hasWords && facts.WasReplaced(lt.View, lt.Key, s.KV.Applied) {
-		v.text = lt.Fit(words.Head(value), draw.SansBold, canvas.Small, w)
+		v.text = lt.Fit(viewtext.Head(value), draw.SansBold, canvas.Small, w)
 	} else {
 		v.text = lt.ValueEnd(value, draw.SansBold, w)
 	}
@@ -310,7 +310,7 @@ func (lt *table) valueForTooltip(value []byte) string {
 	// A whole value can be too long to copy in each frame. The one extra byte makes Tail see that the value is too
 	// long, so that it adds an ellipsis.
 	end := value[max(len(value)-maxBytes-1, 0):]
-	return words.Tail(lt.Texts.Begin().Bytes(end).End(), maxBytes)
+	return viewtext.Tail(lt.Texts.Begin().Bytes(end).End(), maxBytes)
 }
 
 // anchor returns the point at which a text of the column is aligned.

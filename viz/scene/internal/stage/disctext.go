@@ -6,7 +6,7 @@ import (
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // A server's disc has up to four lines of text: its name, its role, its value (only while a lesson hides the logs),
@@ -24,7 +24,7 @@ func (st *stage) storedValue(s *cluster.ServerView) string {
 		key = facts.KeyInUse(st.View, &st.Entries, facts.MostApplied(st.View))
 	}
 	value, _ := facts.ValueAt(s, key)
-	return words.Head(value)
+	return viewtext.Head(value)
 }
 
 // discLine is a line of text in a disc. Its size is at scale 1.

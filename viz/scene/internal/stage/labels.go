@@ -12,7 +12,7 @@ import (
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // A label says what a message contains, such as "vote for me?". There is seldom room for all labels. So while the
@@ -28,7 +28,7 @@ type label struct {
 	at, dir  draw.Point // the place of its message, and the direction of flight
 	text     string
 	color    draw.Color
-	priority words.Priority
+	priority viewtext.Priority
 	message  *cluster.MessageView
 	placed   bool // it has found room, and has been drawn
 }
@@ -75,7 +75,7 @@ func (st *stage) addLabel(place *messagePlace, emphasized bool) {
 	}
 
 	if emphasized {
-		l.priority = words.Urgent
+		l.priority = viewtext.Urgent
 	}
 	if !place.hasLetters {
 		l.text = st.withOperation(place.message, l.text)
@@ -101,10 +101,10 @@ func (st *stage) markedLabel(m *cluster.MessageView, usual string) string {
 	return st.Texts.Begin().Str(usual).Str(", term ").Num(uint64(term)).End()
 }
 
-// shownLabel returns the label of a message, or "". It is that of words.MessageLabel, or a simpler one if a lesson
+// shownLabel returns the label of a message, or "". It is that of viewtext.MessageLabel, or a simpler one if a lesson
 // hides terms, roles or logs.
-func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words.Priority) {
-	text, priority = words.MessageLabel(&st.Texts, &st.Entries, st.View, m.Payload)
+func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority viewtext.Priority) {
+	text, priority = viewtext.MessageLabel(&st.Texts, &st.Entries, st.View, m.Payload)
 	switch payload := m.Payload.(type) {
 	case *raft.RequestVote:
 		if st.in.Hidden.Terms() {
@@ -124,7 +124,7 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 		case e != nil:
 			text = st.Texts.Begin().Str("copy of ").Str(st.Entries.Text(e)).End()
 		case len(payload.Entries) == 0:
-			text, priority = "heartbeat", words.Minor
+			text, priority = "heartbeat", viewtext.Minor
 		case st.in.Hidden.Logs(): // the entries are Raft's own, such as a no-op, and the user has not seen a log yet
 			text = ""
 		}
@@ -132,7 +132,7 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 		// A successful reply usually has no label. In such a lesson it gets one, unless it tells the leader nothing
 		// new.
 		if st.in.isSimplified() && payload.Success && !st.isRoutine(m) {
-			text, priority = "stored", words.Notable
+			text, priority = "stored", viewtext.Notable
 		}
 	}
 	return text, priority
@@ -164,7 +164,7 @@ func (st *stage) withOperation(m *cluster.MessageView, label string) string {
 func (st *stage) drawLabels(g *Geometry) {
 	placed := 0
 	// Urgent has the lowest number, and Minor the highest.
-	for priority := words.Urgent; priority <= words.Minor; priority++ {
+	for priority := viewtext.Urgent; priority <= viewtext.Minor; priority++ {
 		for i := range st.mem.labels {
 			l := &st.mem.labels[i]
 			if l.priority != priority {

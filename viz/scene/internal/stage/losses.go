@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // A lost message leaves a cross at the place of its loss, which fades within a moment of virtual time. The field
@@ -92,18 +92,18 @@ func (st *stage) addLossLabel(place *messagePlace, opacity float32) {
 	case st.IsMarked(thing.OfMessage(m.ID)):
 		l.text = "lost"
 		l.color = st.Theme.Danger
-		l.priority = words.Urgent
+		l.priority = viewtext.Urgent
 	case m.Why == "dropped":
 		l.text = "dropped"
 		if _, isReply := m.Payload.(*kv.Reply); isReply {
 			l.text = st.withOperation(m, "reply dropped")
 		}
 		l.color = st.Theme.Danger.Fade(opacity)
-		l.priority = words.Urgent
+		l.priority = viewtext.Urgent
 	case m.Why == "loss" && len(st.mem.messages) <= maxNamedLosses:
 		l.text = "lost"
 		l.color = st.Theme.Dim.Fade(opacity)
-		l.priority = words.Minor
+		l.priority = viewtext.Minor
 	default:
 		return
 	}

@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // The heading of each side of a partition says whether that side can commit, such as "Minority: 2 of 5". A side can
@@ -93,7 +93,7 @@ type voterCount struct {
 func (count voterCount) isMajority() bool { return count.running >= raft.Quorum(count.all) }
 
 // write writes "2 of 5", or "2 of 5 up" if the side has voters that do not run.
-func (count voterCount) write(t *words.Builder) *words.Builder {
+func (count voterCount) write(t *viewtext.Builder) *viewtext.Builder {
 	t.Num(uint64(count.running)).Str(" of ").Num(uint64(count.all))
 	if count.running < count.onSide {
 		t.Str(" up")

@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/focus"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // The stage shows the progress of an election in two ways. A candidate has a row of dots in its disc, one for each
@@ -51,7 +51,7 @@ func grantedBy(s *cluster.ServerView, voters []raft.ID) int {
 }
 
 // writeJointVotes writes the votes from each list of voters: "old 1/3, new 3/5".
-func writeJointVotes(t *words.Builder, s *cluster.ServerView) *words.Builder {
+func writeJointVotes(t *viewtext.Builder, s *cluster.ServerView) *viewtext.Builder {
 	c := &s.Raft.Config
 	t.Str("old ").Num(uint64(grantedBy(s, c.Outgoing))).Str("/").Num(uint64(len(c.Outgoing)))
 	return t.Str(", new ").Num(uint64(grantedBy(s, c.Voters))).Str("/").Num(uint64(len(c.Voters)))

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/splice"
+	"raftarium/internal/testutil/splice"
 )
 
 func TestSplicedTables(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -55,7 +56,7 @@ func (a *analysis) election(from netsim.Time, lead, period string) Section {
 
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
-			lead, name(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(c.config)),
+			lead, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(c.config)),
 		Rows: a.rows(statements),
 	}
 	if wasRefused {
@@ -85,7 +86,7 @@ func (c *campaign) describeLastRequest() Row {
 		joint = ", but its"
 	}
 	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
-		name(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
+		words.Upper(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
 	return Row{Text: text, Optional: agrees}
 }
 
@@ -96,7 +97,7 @@ func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (s
 		s := &a.view.Servers[i]
 		if runs(s) && !a.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
 			st := statement{server: s.ID}
-			st.add("is no voter for %s", name(candidate.ID))
+			st.add("is no voter for %s", words.Upper(candidate.ID))
 			st.add("its log is more up to date")
 			a.addOwnAttempts(&st, s, from)
 			statements = append(statements, st)
@@ -144,7 +145,7 @@ func (a *analysis) voter(c *campaign, id raft.ID, e *exchange) statement {
 	case e.hasRefusal():
 		a.explainRefusal(&st, s, c)
 	case s.Raft.Role == raft.Follower && s.Raft.Leader != raft.None:
-		st.add("takes %s for the leader", name(s.Raft.Leader))
+		st.add("takes %s for the leader", words.Upper(s.Raft.Leader))
 	case s.Raft.Sticky && s.Raft.Role != raft.Leader:
 		st.add("reports that it ignores requests for votes")
 	}
@@ -164,7 +165,7 @@ func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campa
 	case len(sharedTerms) > 1:
 		st.add("was a candidate too in %s of these terms", st.count(len(sharedTerms)))
 	case c.preVote && voter.Term > candidate.Term:
-		st.add("is in term %d, and %s in term %d", voter.Term, name(c.server.ID), candidate.Term)
+		st.add("is in term %d, and %s in term %d", voter.Term, words.Upper(c.server.ID), candidate.Term)
 	default:
 		st.add("its log is not more up to date")
 	}
@@ -216,7 +217,7 @@ func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after 
 func (a *analysis) describeWins(c *campaign, won int) string {
 	candidate := c.server.ID
 	if won == 0 {
-		return fmt.Sprintf("%s never got enough grants for a term before it asked again", name(candidate))
+		return fmt.Sprintf("%s never got enough grants for a term before it asked again", words.Upper(candidate))
 	}
 	text := "The grants were enough " + times(won)
 	if c.config.IsVoter(candidate) {
@@ -228,7 +229,7 @@ func (a *analysis) describeWins(c *campaign, won int) string {
 	case hasLed:
 		return text
 	case c.preVote && c.elections == 0:
-		return fmt.Sprintf("%s, but %s asked for no real vote", text, name(candidate))
+		return fmt.Sprintf("%s, but %s asked for no real vote", text, words.Upper(candidate))
 	}
-	return fmt.Sprintf("%s, but %s did not become leader", text, name(candidate))
+	return fmt.Sprintf("%s, but %s did not become leader", text, words.Upper(candidate))
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -49,13 +50,13 @@ func (a *analysis) lagging(s *cluster.ServerView) Section {
 	from := a.countFrom(max(since, l.from))
 	section := a.replication(l, []raft.ID{s.ID}, from)
 	section.Heading = fmt.Sprintf("%s has not advanced since %s: its log ends at %d, and its commitIndex is %d. %s leads term %d, and has committed up to %d. Since %s:",
-		name(s.ID), Time(since), s.Raft.Last(), s.Raft.Commit, name(l.server), l.term, leader.Commit, Time(from))
+		words.Upper(s.ID), Time(since), s.Raft.Last(), s.Raft.Commit, words.Upper(l.server), l.term, leader.Commit, Time(from))
 
 	if next := s.Raft.Last() + 1; next < leader.FirstIndex() {
-		section.remark(fmt.Sprintf("%s has entry %d only in its snapshot", name(l.server), next))
+		section.remark(fmt.Sprintf("%s has entry %d only in its snapshot", words.Upper(l.server), next))
 	}
 	if own, leaders := s.Raft.Entry(s.Raft.Last()), leader.Entry(s.Raft.Last()); own != nil && leaders != nil && own.Term != leaders.Term {
-		section.remark(fmt.Sprintf("Entry %d has term %d at %s, and term %d at %s", own.Index, own.Term, name(s.ID), leaders.Term, name(l.server)))
+		section.remark(fmt.Sprintf("Entry %d has term %d at %s, and term %d at %s", own.Index, own.Term, words.Upper(s.ID), leaders.Term, words.Upper(l.server)))
 	}
 	a.addOtherStuckFollowers(&section, s.ID)
 	return section
@@ -76,7 +77,7 @@ func (a *analysis) addOtherStuckFollowers(section *Section, described raft.ID) {
 	if len(others) > 1 {
 		verb = "have"
 	}
-	section.remark(fmt.Sprintf("%s %s not advanced since %s either", list(names(others)), verb, Time(since)))
+	section.remark(fmt.Sprintf("%s %s not advanced since %s either", words.List(names(others)), verb, Time(since)))
 }
 
 // replication returns a section without a heading: the messages between a leader and some followers since a time.
@@ -118,11 +119,11 @@ func lastRequest(e *exchange, follower raft.ID) string {
 	}
 	if chunks := filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		chunk := slices.MaxFunc(chunks, byArrival).Payload.(*raft.InstallSnapshot)
-		return fmt.Sprintf("The last chunk at %s had offset %d", name(follower), chunk.Offset)
+		return fmt.Sprintf("The last chunk at %s had offset %d", words.Upper(follower), chunk.Offset)
 	}
 
 	request := slices.MaxFunc(arrived, byArrival).Payload.(*raft.AppendEntries)
-	text := fmt.Sprintf("The last AppendEntries at %s had prevLogIndex %d and leaderCommit %d", name(follower), request.PrevIndex, request.Commit)
+	text := fmt.Sprintf("The last AppendEntries at %s had prevLogIndex %d and leaderCommit %d", words.Upper(follower), request.PrevIndex, request.Commit)
 	if n := len(e.replies); n > 0 && isRefusal(&e.replies[n-1]) {
 		if hint := e.replies[n-1].Payload.(*raft.AppendEntriesReply).ConflictIndex; hint != 0 {
 			text += fmt.Sprintf(". The last refusal suggested index %d", hint)
@@ -187,7 +188,7 @@ func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries boo
 		}
 		inTime := func(m message) bool { return hasArrived(&m) && m.ID <= l.last.ID }
 		if l.ended && len(filter(e.replies, hasArrived)) > 0 && !slices.ContainsFunc(e.replies, inTime) {
-			st.add("no reply arrived before %s stepped down", name(l.server))
+			st.add("no reply arrived before %s stepped down", words.Upper(l.server))
 		}
 		if len(missing) > 0 {
 			st.add("%s did not reach it (%s)", st.plural(len(missing), "message", "messages"), fates(missing))
@@ -213,7 +214,7 @@ func contents(st *statement, requests []message) string {
 	if chunks := filter(requests, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		items = append(items, st.plural(len(chunks), "chunk", "chunks")+" of "+snapshots(chunks))
 	}
-	return list(items)
+	return words.List(items)
 }
 
 // snapshots names the snapshots of some chunks. For a single one, it says how many of its bytes they have.

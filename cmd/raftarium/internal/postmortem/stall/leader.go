@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -45,10 +46,10 @@ func (a *analysis) uncommitted() Section {
 	from := a.countFrom(since)
 	section := a.replication(a.leadership(), a.otherVoters(a.leader), from)
 	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. For %s it needs %s%s",
-		name(a.leader.ID), st.Term, Time(since), entries(st.Commit+1, st.Last()), majorities(a.config(a.leader)), repliesSince(from, since))
+		words.Upper(a.leader.ID), st.Term, Time(since), entries(st.Commit+1, st.Last()), majorities(a.config(a.leader)), repliesSince(from, since))
 
 	if index := a.acknowledgedByMajority(); index > st.Commit {
-		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", name(a.leader.ID), index)
+		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(a.leader.ID), index)
 		if e := st.Entry(index); e != nil && e.Term != st.Term {
 			text += fmt.Sprintf(", which is from term %d", e.Term)
 		}
@@ -102,9 +103,9 @@ func (a *analysis) idleLeader() Section {
 		section = a.replication(l, a.otherVoters(a.leader), from)
 	}
 
-	section.Heading = fmt.Sprintf("%s has led term %d since %s. Its log ends at %d, and its commitIndex is %d", name(l.server), l.term, Time(l.won), st.Last(), st.Commit)
+	section.Heading = fmt.Sprintf("%s has led term %d since %s. Its log ends at %d, and its commitIndex is %d", words.Upper(l.server), l.term, Time(l.won), st.Last(), st.Commit)
 	if idle {
-		section.Heading = fmt.Sprintf("%s leads term %d, has committed its log, and has added no entry since %s", name(l.server), l.term, Time(since))
+		section.Heading = fmt.Sprintf("%s leads term %d, has committed its log, and has added no entry since %s", words.Upper(l.server), l.term, Time(since))
 	}
 	if len(section.Rows) > 0 {
 		section.Heading += repliesSince(from, since)
@@ -128,7 +129,7 @@ func (a *analysis) idleLeader() Section {
 // transfer describes the leadership transfer that the leader reports.
 func (a *analysis) transfer(from netsim.Time) string {
 	target := a.leader.Raft.Transferee
-	text := fmt.Sprintf("It reports a transfer of leadership to %s, ", name(target))
+	text := fmt.Sprintf("It reports a transfer of leadership to %s, ", words.Upper(target))
 	isRequest := func(m *message) bool { return m.Sent >= from && is[*raft.TimeoutNow](m) }
 	requests := a.exchange(serverNode(a.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
 	if len(requests) == 0 {
@@ -157,7 +158,7 @@ func (a *analysis) majorityReplies(from netsim.Time) bool {
 func (a *analysis) unapplied(s *cluster.ServerView) Section {
 	st := statement{server: s.ID}
 	st.addDisk(s)
-	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", name(s.ID), s.Raft.Commit, entries(applied(s)+1, s.Raft.Commit))
+	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entries(applied(s)+1, s.Raft.Commit))
 	return Section{Heading: heading, Rows: a.rows([]statement{st})}
 }
 
@@ -200,7 +201,7 @@ func (a *analysis) pastLeader(l *leadership) Section {
 	if from >= l.to {
 		from = max(l.from, a.completeFrom)
 	}
-	heading := fmt.Sprintf("%s led term %d from %s to %s", name(l.server), l.term, Time(l.won), Time(l.to))
+	heading := fmt.Sprintf("%s led term %d from %s to %s", words.Upper(l.server), l.term, Time(l.won), Time(l.to))
 	if !l.commits {
 		heading += ", and committed nothing"
 	}

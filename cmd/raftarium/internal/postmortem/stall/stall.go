@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -105,7 +106,7 @@ func (a *analysis) underLastingLeader() []Section {
 	}
 
 	from := a.countFrom(a.leadership().from)
-	election := a.election(from, name(a.leader.ID)+" still leads.", " since "+Time(from))
+	election := a.election(from, words.Upper(a.leader.ID)+" still leads.", " since "+Time(from))
 	election.Secondary = a.leader.Quorum
 	for i := range sections {
 		sections[i].Secondary = !election.Secondary

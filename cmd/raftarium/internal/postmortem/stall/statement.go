@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -147,8 +148,6 @@ func fillCounts(group []statement) string {
 	return text
 }
 
-func name(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
-
 // names returns the names of some servers in increasing order. A long series becomes one item: "S1-S9".
 func names(ids []raft.ID) (items []string) {
 	const shortestSeries = 6
@@ -158,31 +157,23 @@ func names(ids []raft.ID) (items []string) {
 			n++
 		}
 		if n >= shortestSeries {
-			items = append(items, name(ids[0])+"-"+name(ids[n-1]))
+			items = append(items, words.Upper(ids[0])+"-"+words.Upper(ids[n-1]))
 			ids = ids[n:]
 		} else {
-			items = append(items, name(ids[0]))
+			items = append(items, words.Upper(ids[0]))
 			ids = ids[1:]
 		}
 	}
 	return items
 }
 
-// list joins items: "a, b and c".
-func list(items []string) string {
-	if n := len(items); n > 1 {
-		return strings.Join(items[:n-1], ", ") + " and " + items[n-1]
-	}
-	return strings.Join(items, "")
-}
-
 // majorities names the servers that a decision needs: "2 of S1, S2 and S3".
 func majorities(c *raft.Config) string {
 	of := func(voters []raft.ID) string {
 		if len(voters) == 1 {
-			return name(voters[0])
+			return words.Upper(voters[0])
 		}
-		return fmt.Sprintf("%d of %s", raft.Quorum(len(voters)), list(names(voters)))
+		return fmt.Sprintf("%d of %s", raft.Quorum(len(voters)), words.List(names(voters)))
 	}
 	if len(c.Outgoing) == 0 {
 		return of(c.Voters)
@@ -220,7 +211,7 @@ func trigger(r *netsim.Record) string {
 	switch r.Kind {
 	case netsim.Delivery:
 		if m, ok := r.Payload.(raft.Message); ok {
-			return fmt.Sprintf("on %v from %s", m.Kind(), name(raft.ID(r.Peer)))
+			return fmt.Sprintf("on %v from %s", m.Kind(), words.Upper(raft.ID(r.Peer)))
 		}
 		return "on a client's request"
 	case netsim.Timer:

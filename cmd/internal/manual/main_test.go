@@ -1,9 +1,0 @@
-package manual
-
-import (
-	"testing"
-
-	"raftarium/internal/slow"
-)
-
-func TestMain(m *testing.M) { slow.Main(m) }

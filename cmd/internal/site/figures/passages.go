@@ -1,0 +1,188 @@
+package figures
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/site/figures/rows"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+)
+
+// This file has the pace of a storyboard. A passage is its part between two beats.
+
+// The real times of a storyboard.
+const (
+	// passingTime is the time in which a passage goes over everything but the messages that matter.
+	passingTime = time.Second
+	// longestPassage limits a passage with many such messages.
+	longestPassage = 4 * time.Second
+	// struckTime shows the first step of an overwrite.
+	struckTime = 800 * time.Millisecond
+)
+
+// settleTime is the virtual time within which events share a frame. It covers the write to a disk that follows an
+// event, because the picture shows an overwritten entry only after that.
+const settleTime = 500 * time.Microsecond
+
+// holdTime returns the time for which a film holds at a beat: a look at the picture, and the reading of the sentence.
+func holdTime(beat article.Beat) time.Duration {
+	const look, word = 900 * time.Millisecond, 230 * time.Millisecond
+	return look + word*time.Duration(len(strings.Fields(beat.Sentence)))
+}
+
+// pace returns the instants of the frames that lead to each beat.
+func (b *storyboard) pace() [][]netsim.Time {
+	beats := b.direction.Beats
+	passages := make([][]netsim.Time, len(beats))
+	s := b.sessionAt(instantOf(beats[0]))
+	for i := 1; i < len(beats); i++ {
+		if b.hasOnlyRows() {
+			passages[i] = b.followArrows(s, i)
+		} else {
+			passages[i] = thinnedOut(b.followMessages(s, beats[i]), int(longestPassage/frameTime))
+		}
+	}
+	return passages
+}
+
+// eventInstants plays a session up to end, and returns an instant after each group of events.
+func eventInstants(s *cluster.Session, end netsim.Time) (instants []netsim.Time) {
+	for !s.AdvanceWithin(end, 1) {
+		advance(s, min(s.Now().Add(settleTime), end))
+		instants = append(instants, s.Now())
+	}
+	return instants
+}
+
+// followMessages plays a session up to a beat, and returns the instants of its frames. They are close together while
+// a message that matters is in flight.
+func (b *storyboard) followMessages(s *cluster.Session, beat article.Beat) (instants []netsim.Time) {
+	end := instantOf(beat)
+	var view cluster.View
+	s.View(&view)
+	passingStep := max(end.Sub(s.Now())/(passingTime/frameTime), view.Network.Latency.Max/followedFrames, shortestStep)
+
+	// followingStep returns the step that the messages in flight ask for, or passingStep.
+	followingStep := func() time.Duration {
+		v := b.frameOf(s, &view).view
+		step := passingStep
+		for i := range v.InFlight {
+			if m := &v.InFlight[i]; bringsNews(&v, m) || isMarked(m, beat) {
+				step = min(step, max(m.Due.Sub(m.Sent)/followedFrames, shortestStep))
+			}
+		}
+		return step
+	}
+
+	for s.Now() < end {
+		step := followingStep()
+		target := min(s.Now().Add(step), end)
+		for !s.AdvanceWithin(target, 1) {
+			if followingStep() < step { // an event has sent a message that matters
+				target = s.Now()
+			}
+		}
+		instants = append(instants, s.Now())
+	}
+	return instants
+}
+
+// isMarked reports whether a message may be one that a beat marks.
+func isMarked(m *cluster.MessageView, beat article.Beat) bool {
+	const flights = 2 // a marked message may have been lost shortly before
+	isRecent := instantOf(beat).Sub(m.Sent) <= flights*m.Due.Sub(m.Sent)
+	return isRecent && slices.ContainsFunc(beat.Marks, func(mark article.Mark) bool {
+		return mark.Kind == article.MarkMessages && rows.Endpoint(mark.Nodes[0]) == m.From
+	})
+}
+
+// thinnedOut returns at most n of the instants, evenly spread, with the last one.
+func thinnedOut(instants []netsim.Time, n int) []netsim.Time {
+	if len(instants) <= n {
+		return instants
+	}
+	kept := make([]netsim.Time, n)
+	for i := range kept {
+		kept[i] = instants[(i+1)*len(instants)/n-1]
+	}
+	return kept
+}
+
+// record draws the frames of the storyboard, and returns them as a script for film.js of the manual.
+func (b *storyboard) record(narrow bool) (script []byte, err error) {
+	var r reel
+	var passage []reelFrame
+	var shown []int // the elements of the last picture, without its marks
+	var shownTable *rows.Table
+	drawFrame := func(contents frame) []int {
+		elements, drawErr := r.draw(&b.figure, contents, narrow)
+		if err == nil {
+			err = drawErr
+		}
+		return elements
+	}
+
+	_ = b.play(func(contents frame, c cut) { // makeRoomForAll has checked the marks
+		if !c.atBeat && b.hasOnlyRows() && contents.table.Equal(shownTable) { // this only saves the time to draw it
+			return
+		}
+		elements := drawFrame(contents)
+		if !c.atBeat {
+			if !slices.Equal(elements, shown) { // a film never waits between its beats
+				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(contents, c)})
+			}
+			shown = elements
+			shownTable = contents.table
+			return
+		}
+
+		shorten(passage, longestPassage)
+		r.frames = append(r.frames, passage...)
+		r.beats = append(r.beats, len(r.frames))
+		r.frames = append(r.frames, reelFrame{elements: elements, length: holdTime(b.direction.Beats[c.beat])})
+		passage = nil
+		shownTable = b.unmarkedTable(&contents.view)
+		shown = drawFrame(frame{view: contents.view, table: shownTable})
+	})
+	if err != nil {
+		return nil, err
+	}
+	return r.script()
+}
+
+func (b *storyboard) frameLength(contents frame, c cut) time.Duration {
+	switch {
+	case c.struck:
+		return struckTime
+	case b.hasOnlyRows() && !contents.table.HasMessageInFlight():
+		return changeTime
+	}
+	return frameTime
+}
+
+// shorten speeds up a passage that would take longer than limit. Its overwrites keep their time, as long as they need
+// no more than half of it.
+func shorten(passage []reelFrame, limit time.Duration) {
+	var overwrites, others time.Duration
+	for _, frame := range passage {
+		if frame.length == struckTime {
+			overwrites += frame.length
+		} else {
+			others += frame.length
+		}
+	}
+
+	forOverwrites := min(overwrites, limit/2)
+	forOthers := min(others, limit-forOverwrites)
+	for i := range passage {
+		frame := &passage[i]
+		if frame.length == struckTime {
+			frame.length = time.Duration(float64(frame.length) * float64(forOverwrites) / float64(overwrites))
+		} else {
+			frame.length = time.Duration(float64(frame.length) * float64(forOthers) / float64(others))
+		}
+	}
+}

@@ -1,0 +1,133 @@
+package rows
+
+import (
+	"raftarium/cmd/internal/article"
+	"raftarium/internal/words"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// column is a column at the right of the logs.
+type column struct {
+	part    article.Part
+	heading label
+	key     string    // of a value
+	list    voterList // of a list of voters
+}
+
+// columns returns the columns of the figure. Those on the disk come first, then those in memory, and then the lists.
+func (h *History) columns() (columns []column) {
+	o := &h.options
+	if o.Vote {
+		columns = append(columns, column{part: article.PartDisk}, column{part: article.PartMemory})
+	}
+	if o.Commit {
+		columns = append(columns, column{part: article.PartCommit, heading: label{"commit", "index"}})
+	}
+	if o.Values {
+		for _, key := range h.keys {
+			if o.Key == "" || o.Key == key {
+				columns = append(columns, column{part: article.PartValue, heading: label{"value", "of " + key}, key: key})
+			}
+		}
+	}
+	if o.Sessions {
+		columns = append(columns, column{part: article.PartTable, heading: label{"session", "table"}})
+	}
+	if o.Voters {
+		columns = append(columns, h.listColumns()...)
+	}
+	return columns
+}
+
+func (c *column) isList() bool { return c.part == article.PartOldList || c.part == article.PartNewList }
+
+func (c *column) isInMemory() bool { return c.part != article.PartDisk && !c.isList() }
+
+// field returns the text of a server in a column.
+func (h *History) field(c column, v *cluster.View, s *cluster.ServerView) label {
+	switch {
+	case c.isList():
+		return c.member(v, s.ID)
+	case c.part == article.PartDisk:
+		return voteLabel(s.Saved.Term, s.Saved.Vote)
+	case !s.Up && h.options.Disk: // the box of its memory says that
+		return label{}
+	case !s.Up:
+		return label{detail: "lost"}
+	case c.part == article.PartMemory:
+		return voteLabel(s.Raft.Term, s.Raft.Vote)
+	case c.part == article.PartCommit:
+		return label{title: number(s.Raft.Commit)}
+	case c.part == article.PartTable:
+		return tableLabel(s)
+	}
+
+	for _, pair := range s.KV.Keys {
+		if pair.Key == c.key {
+			return label{title: string(pair.Value)}
+		}
+	}
+	return label{detail: "none"}
+}
+
+func voteLabel(term raft.Term, vote raft.ID) label {
+	if vote == raft.None {
+		return label{"no vote", termWord(term)}
+	}
+	return label{"voted for " + words.Name(vote), termWord(term)}
+}
+
+// tableLabel returns a session table, with the first client on a line of its own.
+func tableLabel(s *cluster.ServerView) (l label) {
+	if len(s.KV.Sessions) == 0 {
+		return label{detail: "empty"}
+	}
+	for i, session := range s.KV.Sessions {
+		if name := requestName(session.Client, session.Seq); i == 0 {
+			l.title = name
+		} else {
+			l.detail = joined(", ", l.detail, name)
+		}
+	}
+	return l
+}
+
+// placeFields places the columns from x on, and returns the end of the last. textWidths has the longest text of each.
+func (st *style) placeFields(columns []column, textWidths []float32, x float32, followsLog bool) (fields []span, end float32) {
+	if st.options.Disk {
+		return st.placeFieldsInStores(columns, textWidths, x)
+	}
+	for i, width := range textWidths {
+		if i > 0 || followsLog {
+			x += st.columnGap
+		}
+		fields = append(fields, span{x, width + st.padding})
+		x = fields[i].end()
+	}
+	return fields, x
+}
+
+// placeFieldsInStores is placeFields with boxes for the disk and the memory. Only the boxes have gaps between them:
+//
+//	 disk          memory
+//	[log|vote]    [vote|commit index]    [old voters]    [new voters]
+func (st *style) placeFieldsInStores(columns []column, textWidths []float32, x float32) (fields []span, end float32) {
+	if len(columns) == 0 {
+		return nil, x + storePadding
+	}
+	inMemory := func(i int) bool { return 0 <= i && i < len(columns) && columns[i].isInMemory() }
+	for i := range columns {
+		beginsMemory := inMemory(i) && !inMemory(i-1)
+		if beginsMemory || columns[i].isList() {
+			x += storePadding + st.columnGap
+		}
+		width := textWidths[i] + st.padding
+		if isAlone := beginsMemory && !inMemory(i+1); isAlone {
+			width = max(width, st.storeHeadingWidth(memoryHeading))
+		}
+		fields = append(fields, span{x, width})
+		x = fields[i].end()
+	}
+	return fields, x
+}

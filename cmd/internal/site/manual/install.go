@@ -1,0 +1,78 @@
+package manual
+
+import (
+	"net/url"
+	"regexp"
+	"strings"
+
+	"raftarium/cmd/internal/site/marked"
+)
+
+// repository describes the address of the source files.
+type repository struct {
+	home     string // the address that the header links to, or ""
+	releases string // "" if home is not known to be a repository
+}
+
+// special matches the characters of an address that a shell or Markdown would interpret.
+var special = regexp.MustCompile(`[^\pL\pN:/%@\[\]+,._~-]`)
+
+// parseSource finds the repository in the address of the source files: it is the part before "/blob/".
+func parseSource(source string) repository {
+	source = special.ReplaceAllStringFunc(source, func(character string) string {
+		return strings.ReplaceAll(url.QueryEscape(character), "+", "%20")
+	})
+	end := strings.LastIndex(source, "/blob/") // an owner or a repository may be called blob too
+	if end < len("https://") {
+		return repository{home: source}
+	}
+	// GitLab has "/-" between a repository and its pages.
+	return repository{home: strings.TrimSuffix(source[:end], "/-"), releases: source[:end] + "/releases"}
+}
+
+const (
+	siteStart = "[Open the visualizer](" + visualizerLink + ") in your browser, or [install](#installation) the command.\n"
+
+	siteModule = "To use the packages in your own module, run these lines there. Replace `../raftarium` with the folder of raftarium's source.\n\n" +
+		"```\n" +
+		"go mod edit -require raftarium@v0.0.0 -replace raftarium=../raftarium\n" +
+		"go mod tidy\n" +
+		"```\n"
+
+	installCommand = "go install ./cmd/raftarium\n"
+	installResult  = "This puts the command into your `GOBIN`, which is `~/go/bin` by default, or `%USERPROFILE%\\go\\bin` on Windows. Add that folder to your `PATH`.\n"
+)
+
+// readmeForSite replaces the marked parts of the README. They are written for a reader who has a checkout.
+func (b *builder) readmeForSite(readme string) (string, error) {
+	parts := map[string]string{"page": "", "start": siteStart, "installation": parseSource(b.Source).installation(), "module": siteModule}
+	for name, part := range parts {
+		var err error
+		if readme, err = marked.Replace(readme, name, part); err != nil {
+			return "", err
+		}
+	}
+	return readme, nil
+}
+
+// installation returns the steps that give a reader the command, as Markdown. They clone the repository,
+// because `go install` accepts its address only after the first release.
+func (r repository) installation() string {
+	const inFolder = " Then run this in its folder, with [Go](https://go.dev/dl) 1.26 or 1.27:\n\n" +
+		"```\n" + installCommand + "```\n\n" + installResult
+	if r.home == "" {
+		return "Get raftarium from the owner of this site." + inFolder
+	}
+	if r.releases == "" {
+		return "Get [raftarium's source](" + r.home + ")." + inFolder
+	}
+	return "With git, and [Go](https://go.dev/dl) 1.26 or 1.27, run:\n\n" +
+		"```\n" +
+		"git clone " + r.home + " raftarium\n" +
+		"cd raftarium\n" +
+		installCommand +
+		"```\n\n" +
+		installResult +
+		"Without Go, look in the [releases](" + r.releases + ") for an archive for Linux, macOS or Windows.\n" +
+		"On a Mac, first run `xattr -d com.apple.quarantine raftarium` in its folder, because macOS blocks a download that Apple has not notarised.\n"
+}

@@ -1,0 +1,233 @@
+package manual
+
+import (
+	"html"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"raftarium"
+	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
+)
+
+const sourceAddress = "https://example.org/blob/main/"
+
+var reference = regexp.MustCompile(`<(\w+) [^>]*?(?:href|src|srcset)="([^"]*)"`)
+
+func build(t *testing.T, o Options) map[string][]byte {
+	t.Helper()
+	files, err := Build(raftarium.Source, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+var sampleManual = sync.OnceValues(func() (map[string][]byte, error) {
+	return Build(raftarium.Source, Options{Article: sampleArticle})
+})
+
+// buildOnce returns the manual with sample figures. Tests share it, and must not change it.
+func buildOnce(t *testing.T) map[string][]byte {
+	t.Helper()
+	files, err := sampleManual()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+// wantInOrder fails the test unless a page has the texts in this order.
+func wantInOrder(t *testing.T, files map[string][]byte, name string, texts ...string) {
+	t.Helper()
+	rest := string(files[name])
+	for _, text := range texts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, text); !found {
+			t.Errorf("%s lacks %q at its place in %q", name, text, texts)
+			return
+		}
+	}
+}
+
+func TestNoLinkIsDead(t *testing.T) {
+	course := []scenarios.Scenario{scenarios.New("own #1?", "")}
+	for _, o := range []Options{{Source: sourceAddress, Course: course, Article: sampleArticle}, {}} {
+		files := build(t, o)
+		for name, data := range files {
+			if path.Ext(name) != ".html" {
+				continue
+			}
+			for _, match := range reference.FindAllStringSubmatch(string(data), -1) {
+				address := html.UnescapeString(match[2])
+				if strings.HasPrefix(address, "#") {
+					address = name + address
+				}
+				loadsExternal := match[1] != "a" && strings.Contains(address, "//") && !strings.HasPrefix(address, "data:")
+				if loadsExternal || !leadsSomewhere(address, files, o) {
+					t.Errorf("%s refers to %s, which the site lacks", name, address)
+				}
+			}
+		}
+		if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Source != "") {
+			t.Errorf("with the repository %q, a source file is a link: %v", o.Source, got)
+		}
+		if got := strings.Count(string(files["questions.html"]), `href="../index.html#`); got < len(scenarios.Questions()) {
+			t.Errorf("the questions and lessons have %d links to the visualizer, want at least %d", got, len(scenarios.Questions()))
+		}
+	}
+}
+
+func leadsSomewhere(address string, files map[string][]byte, o Options) bool {
+	target, anchor, _ := strings.Cut(address, "#")
+	target, _, _ = strings.Cut(target, "?")
+	if file, ok := strings.CutPrefix(target, sourceAddress); ok {
+		_, err := os.Stat("../../../../" + file)
+		return err == nil
+	}
+	switch {
+	case strings.Contains(target, ":"):
+		return true
+	case target == "../index.html":
+		return opens(anchor, o)
+	case anchor == "":
+		return files[target] != nil
+	}
+	return strings.Contains(string(files[target]), ` id="`+anchor+`"`)
+}
+
+func opens(fragment string, o Options) bool {
+	start, err := link.Parse(fragment)
+	if start.Open != "" {
+		_, found := scenarios.Find(start.Open)
+		if len(o.Course) > 0 && !strings.HasPrefix(start.Open, "puzzle-") { // see puzzleStart
+			return start.Open == o.Course[0].Name
+		}
+		return found
+	}
+	if start.Scenario != "" {
+		_, err = script.Parse(strings.NewReader(start.Scenario), "the link")
+	}
+	return err == nil
+}
+
+func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
+	files := buildOnce(t)
+	var pages []string
+	nextLink := regexp.MustCompile(`rel="next" href="([^"]*)"`)
+	for name := "index.html"; ; {
+		pages = append(pages, name)
+		match := nextLink.FindSubmatch(files[name])
+		if match == nil || len(pages) > len(files) {
+			break
+		}
+		next := string(match[1])
+		wantInOrder(t, files, next, `aria-label="On this page"`, `rel="prev" href="`+name+`"`)
+		name = next
+	}
+
+	var list []string
+	for _, name := range pages {
+		list = append(list, `<a href="`+name+`"`)
+	}
+	for name := range files {
+		if path.Ext(name) != ".html" {
+			continue
+		}
+		if !slices.Contains(pages, name) {
+			t.Errorf("the links to the next page never reach %s", name)
+		}
+		wantInOrder(t, files, name, append(list, "<main")...)
+	}
+
+	described := regexp.MustCompile(`</a> <span dir="auto">[^<]+</span>`).FindAll(files["index.html"], -1)
+	if len(described) != len(pages)-1 {
+		t.Errorf("the front page describes %d pages, want %d", len(described), len(pages)-1)
+	}
+	wantInOrder(t, files, "intro.html", `rel="next" href="lesson-1.html"`)
+	wantInOrder(t, files, "01-election.html", `rel="next" href="02-replication.html"`)
+}
+
+func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
+	slow.Test(t, "builds a manual of its own")
+	files := build(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}})
+	delete(files, wholeBookPage) // it only repeats the chapters
+	entries := readIndex(t, files).Sections
+	lines := map[string]string{}
+	for _, e := range entries {
+		lines[e.File+"#"+e.Anchor] = strings.Join(e.Lines, "\n")
+	}
+
+	headings := 0
+	heading := regexp.MustCompile(`<h\d id="([^"]*)"`)
+	for name, data := range files {
+		for _, match := range heading.FindAllSubmatch(data, -1) {
+			headings++
+			if _, found := lines[name+"#"+string(match[1])]; !found {
+				t.Errorf("the index lacks %s#%s", name, match[1])
+			}
+		}
+	}
+	if len(entries) != headings {
+		t.Errorf("the index has %d sections, want %d", len(entries), headings)
+	}
+	if got := lines["commands.html#raftarium-grade"]; !strings.Contains(got, "\n--seeds-from FILE · ") {
+		t.Errorf("the flags of grade are %q, want a line for --seeds-from", got)
+	}
+	if got := lines["course-own.html#question-1"]; got != "Who wins?\nAfterwards\nLater\nSuppose" {
+		t.Errorf("a question has the lines %q, want them without its answer", got)
+	}
+}
+
+func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
+	const code = "if a < b { // \"x\"\n\tf(\"<i> // y\") }\n"
+	want := `<span class="keyword">if</span> a &lt; b { <span class="comment">// &#34;x&#34;</span>` + "\n\t" +
+		`f(<span class="string">&#34;&lt;i&gt; // y&#34;</span>) }` + "\n"
+	if got := highlight(code, "go"); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
+	files := buildOnce(t)
+	first := regexp.MustCompile(`href="\.\./index\.html#([^"]*)"`).FindSubmatch(files["exams.html"])
+	start, err := link.Parse(html.UnescapeString(string(first[1])))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sc, err := script.Parse(strings.NewReader(start.Scenario), "the link")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if logs, load := len(sc.Config.Given.Logs), sc.Config.Workload; logs != 5 || load != script.NoWorkload {
+		t.Errorf("the example has %d logs and the workload %q, want 5 and none", logs, load)
+	}
+}
+
+func TestEveryPageHasAnAudience(t *testing.T) {
+	files, _ := fs.Glob(raftarium.Source, "docs/*.md")
+	exercises, _ := fs.Glob(raftarium.Source, "tests/exercises/[0-9]*/README.md")
+	chapters, _ := fs.Glob(raftarium.Source, "docs/book/*.md")
+	for _, file := range slices.Concat(files, exercises, chapters) {
+		if pageName(file) == "" {
+			t.Errorf("%s is missing from audiences", file)
+		}
+	}
+}
+
+func TestAnchorsAreThoseOfGitHub(t *testing.T) {
+	used := anchors{}
+	for _, c := range [][2]string{{"1. Raft's log", "1-rafts-log"}, {"run --at", "run---at"}, {"Keys", "keys"}, {"Keys?", "keys-1"}} {
+		if got := used.add(c[0]); got != c[1] {
+			t.Errorf("%q has the anchor %q, want %q", c[0], got, c[1])
+		}
+	}
+}

@@ -1,0 +1,246 @@
+// Package followup adds client operations to a finished puzzle. They show a consequence that its moves leave open:
+// two leaders of one term commit different writes, an entry of a leader's own term protects an older one, and
+// a read on real Raft returns the write that the flaw has lost.
+//
+// The operations run in a session of their own. They are no part of the attempt, so they change neither its result
+// nor its number of moves.
+package followup
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftarium/internal/words"
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Run is the run of a puzzle's moves with the added ones.
+type Run struct {
+	// EndsReplay means that the added turns complete a replay on real Raft. The run then shows at once, and
+	// has no label, title or text.
+	EndsReplay bool
+
+	Label       string // of the button that shows the run
+	Title, Text string // state its result
+
+	Turns []Turn
+	View  cluster.View // after the last turn
+}
+
+// Turn is a move with its effect.
+type Turn struct {
+	Name, Effect string
+	Added        bool // the player has not made this move
+}
+
+// TwoLeaders plays the winning moves of a puzzle, and then lets a client write at each of two leaders of one
+// term. It returns nil unless both commit their write at the same index.
+func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
+	r := start(code, task, false)
+	r.replay(moves)
+	first, second, found := leadersOfOneTerm(r.view())
+	if !found {
+		return nil
+	}
+
+	index := r.write(first, "cat")
+	r.cutOff(first) // the second leader then reaches the server that voted for both
+	if other := r.write(second, "dog"); index == 0 || other != index {
+		return nil
+	}
+
+	const text = "Both clients got an OK, but %s has cat and %s has dog. Index and term are equal, so a follower confirms dog but keeps cat."
+	return r.finish(Run{
+		Label: "Write at both leaders",
+		Title: fmt.Sprintf("Two different writes are committed as entry %d.", index),
+		Text:  fmt.Sprintf(text, words.Name(first), words.Name(second)),
+	})
+}
+
+// leadersOfOneTerm returns two servers that lead the same term. The first one reaches a majority.
+func leadersOfOneTerm(v *cluster.View) (first, second raft.ID, found bool) {
+	for i := range v.Servers {
+		for k := range v.Servers {
+			a, b := &v.Servers[i], &v.Servers[k]
+			if i != k && leads(a) && leads(b) && a.Raft.Term == b.Raft.Term && a.Quorum {
+				return a.ID, b.ID, true
+			}
+		}
+	}
+	return raft.None, raft.None, false
+}
+
+// currentTermCommit is the rule by which a leader does not count the copies of an old entry (section 5.4.2).
+const currentTermCommit = "current-term-commit"
+
+// OwnTerm plays the winning moves of a puzzle on real Raft. After the move in which the rule acts, it lets a
+// client write at the leader that does not commit an old entry. It returns nil if the puzzle is about another
+// rule, or if the write does not commit.
+func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.Moment) *Run {
+	if m == nil || !slices.Contains(task.Rules, currentTermCommit) {
+		return nil
+	}
+	r := start(code, task, true)
+	r.replay(moves[:m.Move+1])
+	leader := r.view().Server(m.Server)
+	if leader == nil || !leads(leader) || leader.Raft.Commit == leader.Raft.Last() {
+		return nil
+	}
+	old := leader.Raft.Entry(leader.Raft.Last())
+	if old.Term == leader.Raft.Term || r.write(leader.ID, "fox") == 0 {
+		return nil
+	}
+	r.replay(moves[m.Move+1:])
+
+	const text = "A majority stores fox, which is of %s's own term %d. That commits entry %d too, because this majority elects no server that lacks fox."
+	return r.finish(Run{
+		Label: "Protect the old entry",
+		Title: "An entry of the leader's own term protects the old one.",
+		Text:  fmt.Sprintf(text, words.Name(leader.ID), leader.Raft.Term, old.Index),
+	})
+}
+
+// Read plays the winning moves of a puzzle on real Raft. If the last one is a read that is not possible there,
+// because its server does not lead, the client reads at a real leader instead. Otherwise Read returns nil.
+func Read(code cluster.Code, task *lecture.Task, moves []string) *Run {
+	flawed := start(code, task, false)
+	flawed.replay(moves)
+	if len(moves) == 0 || len(flawed.played) < len(moves) {
+		return nil
+	}
+	last := flawed.played[len(moves)-1]
+	get, isOperation := last.Actions[len(last.Actions)-1].(script.Do)
+	if !isOperation || get.Op.Kind != kv.Get {
+		return nil
+	}
+
+	r := start(code, task, true)
+	r.replay(moves)
+	if slices.Contains(r.played, last) {
+		return nil
+	}
+	get.Via = r.elect()
+	if get.Via == raft.None {
+		return nil
+	}
+	r.play(&lecture.Move{Name: last.Label + " at " + words.Name(get.Via), Actions: []script.Action{get}}, true)
+	return r.finish(Run{EndsReplay: true})
+}
+
+func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
+
+// runner plays the turns of a Run. After an error, it does nothing, and its view is empty.
+type runner struct {
+	task    *lecture.Task
+	session *cluster.Session
+	err     error
+	played  []*lecture.Move // those of the player
+	turns   []Turn
+}
+
+func start(code cluster.Code, task *lecture.Task, real bool) *runner {
+	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real)
+	return &runner{task: task, session: s, err: err}
+}
+
+// view returns a view that later turns do not change.
+func (r *runner) view() *cluster.View {
+	v := new(cluster.View)
+	if r.err == nil {
+		r.session.Clone().View(v)
+	}
+	return v
+}
+
+func (r *runner) play(m *lecture.Move, added bool) {
+	if r.err != nil {
+		return
+	}
+	turn := Turn{Name: m.Name, Added: added}
+	turn.Effect, r.err = r.task.Narrate(r.session, m)
+	r.turns = append(r.turns, turn)
+}
+
+// replay plays moves of the player, and skips those that are not possible.
+func (r *runner) replay(names []string) {
+	for _, name := range names {
+		if r.err != nil {
+			return
+		}
+		m := lecture.Find(r.task.Offered(r.session, r.played), name)
+		if m == nil {
+			r.turns = append(r.turns, Turn{Name: name, Effect: r.task.Impossible(r.session, name)})
+			continue
+		}
+		r.played = append(r.played, m)
+		r.play(m, false)
+	}
+}
+
+// write lets a new client put a value at a leader. It returns the index of the entry, or 0 if the client gets no OK.
+func (r *runner) write(leader raft.ID, value string) raft.Index {
+	clients := len(r.view().Clients) + 1
+	put := script.Do{Client: kv.ClientID(clients), Via: leader, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
+	r.play(&lecture.Move{
+		Name:    fmt.Sprintf("Save %s at %s", value, words.Name(leader)),
+		Actions: []script.Action{script.Clients{N: clients}, put},
+	}, true)
+
+	v := r.view()
+	c, s := v.Client(put.Client), v.Server(leader)
+	if c == nil || c.Busy || c.GaveUp || !leads(s) || s.Raft.Commit < s.Raft.Last() {
+		return 0
+	}
+	return s.Raft.Last()
+}
+
+// elect returns a leader that reaches a majority, or None. Without one, it lets the server with the best log
+// time out. That may need a second timeout, because the first one only tells it the newest term.
+func (r *runner) elect() raft.ID {
+	const mostTimeouts = 2
+	for timeouts := 0; ; timeouts++ {
+		v := r.view()
+		if l := v.Leader(); l != nil && l.Quorum {
+			return l.ID
+		}
+		connected := slices.DeleteFunc(v.Servers, func(s cluster.ServerView) bool { return !s.Quorum })
+		if len(connected) == 0 || timeouts == mostTimeouts {
+			return raft.None
+		}
+		id := slices.MaxFunc(connected, compareLogs).ID
+		timeout := script.Timeout{Servers: script.Target{IDs: []raft.ID{id}}}
+		r.play(&lecture.Move{Name: "Time out " + words.Name(id), Actions: []script.Action{timeout}}, true)
+	}
+}
+
+// compareLogs orders servers by their last entries, as a voter does (section 5.4.1).
+func compareLogs(a, b cluster.ServerView) int {
+	lastTerm := func(s *raft.Status) raft.Term {
+		if e := s.Entry(s.Last()); e != nil {
+			return e.Term
+		}
+		return s.Snapshot.Term
+	}
+	return cmp.Or(cmp.Compare(lastTerm(&a.Raft), lastTerm(&b.Raft)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
+}
+
+// cutOff is the standard move of that name.
+func (r *runner) cutOff(id raft.ID) {
+	isolate := script.Isolate{Servers: script.Target{IDs: []raft.ID{id}}}
+	r.play(&lecture.Move{Name: "Cut off " + words.Name(id), Actions: []script.Action{script.Heal{}, isolate}}, true)
+}
+
+// finish adds the turns and the last view to a run. It returns nil after an error.
+func (r *runner) finish(run Run) *Run {
+	if r.err != nil {
+		return nil
+	}
+	run.Turns = r.turns
+	r.session.View(&run.View)
+	return &run
+}

@@ -1,0 +1,137 @@
+package solve_test
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+const header = `servers 3
+clients 2
+latency 5ms
+election 1h..2h
+snapshot 100
+without pre-vote leader-stickiness check-quorum
+workload none
+at 5ms timeout s1
+`
+
+// tasks has moves whose effects show only in later turns. All their lines have the same time.
+var tasks = map[string]string{
+	"pause": `move "Pause" pause s2
+		move "Resume" resume s2
+		move "Write" put c1 x a
+		move isolate`,
+	"session table": `without sessions-in-snapshot
+		move "Pay" append c1 x $
+		move "Lose" lose reply c1
+		move "Write a lot" put c2 y ` + strings.Repeat("a", 100) + `
+		move "Reboot" crash s1
+		move "Reboot" restart s1
+		move "Elect" timeout s1`,
+	"disk": `without persistent-vote
+		move "Slow" disk s2 300ms
+		move "Crash" crash s2
+		move "Restart" restart s2
+		move timeout wait`,
+	"links": `move "Slow" latency s1 s2 150ms
+		move "Lossy" loss 100%
+		move "Write" put c1 x a
+		move wait`,
+	"history": `without reads-through-log
+		move isolate
+		move "Elect" timeout s2
+		move "Write" put c1 x a via leader
+		move "Read" get c2 x via leader`,
+}
+
+func start(t *testing.T, lines string) solve.Position {
+	t.Helper()
+	text := header
+	for line := range strings.Lines(lines + "\ngoal s3 term 99 \"Never.\"\nsolution Wait\nnote Play.\n") {
+		text += "at 200ms " + strings.TrimSpace(line) + "\n"
+	}
+	sc, err := script.Parse(strings.NewReader(text), "task")
+	if err != nil {
+		t.Fatal(err)
+	}
+	stops, err := lecture.Stops(builtin.Code(), sc)
+	if err != nil || stops[0].Turns == nil {
+		t.Fatalf("got the stops %v and the error %v, want a task", stops, err)
+	}
+	first, err := solve.Start(builtin.Code(), stops[0].Turns, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return first
+}
+
+// outcomes maps all that a player can see at the end of a turn to the fewest moves that lead there.
+func outcomes(t *testing.T, s *solve.Search, first solve.Position) map[string]int {
+	t.Helper()
+	fewest := map[string]int{}
+	s.Visit = func(p solve.Position) error {
+		var v cluster.View
+		p.View(&v)
+		seen := fmt.Sprintln(p.Holds(script.Fact{Kind: script.FactViolation, Property: "linearizability"}))[:4]
+		for _, s := range v.Servers {
+			seen += fmt.Sprintln(s.Up, s.Paused, s.Raft.Role, s.Raft.Term, s.Raft.Vote, s.Raft.Commit, s.Raft.Log, s.Raft.Snapshot, s.KV.Keys, s.KV.Sessions)
+		}
+		for _, c := range v.Clients {
+			seen += fmt.Sprintln(c.Busy, c.Completed, c.Last.Value)
+		}
+		if _, known := fewest[seen]; !known {
+			fewest[seen] = len(p.Played)
+		}
+		return nil
+	}
+	if err := s.Run(first); err != nil {
+		t.Fatal(err)
+	}
+	return fewest
+}
+
+func TestMergingLosesNoOutcome(t *testing.T) {
+	for name, lines := range tasks {
+		t.Run(name, func(t *testing.T) {
+			first := start(t, lines)
+			merged := solve.Search{Depth: slow.Count(3, 5)}
+			unmerged := solve.Search{Depth: merged.Depth, Unmerged: true}
+			got := outcomes(t, &merged, first)
+			want := outcomes(t, &unmerged, first)
+			if !maps.Equal(got, want) {
+				t.Errorf("got %d outcomes, want the %d of the unmerged search, each after as many moves", len(got), len(want))
+			}
+			if merged.Done.Positions >= unmerged.Done.Positions {
+				t.Errorf("visited %d positions, want fewer than the unmerged %d", merged.Done.Positions, unmerged.Done.Positions)
+			}
+		})
+	}
+}
+
+func TestALimitEndsTheSearchAfterTheShorterSequences(t *testing.T) {
+	first := start(t, "move timeout wait")
+	for _, limit := range []solve.Work{{Positions: 20}, {Events: 1000}} {
+		longest := 0
+		s := solve.Search{Depth: 9, Limit: limit, Visit: func(p solve.Position) error {
+			if len(p.Played) < longest {
+				t.Errorf("%v comes after a sequence of %d moves", p, longest)
+			}
+			longest = len(p.Played)
+			return nil
+		}}
+		err := s.Run(first)
+		if !errors.Is(err, solve.ErrLimit) || s.Searched < longest-1 || s.Searched > longest {
+			t.Errorf("limit %v: got %v at depth %d, want the limit at a sequence of %d moves", limit, err, s.Searched, longest)
+		}
+	}
+}

@@ -1,0 +1,96 @@
+// Package words formats names, lists, plurals and times for the messages that users read.
+package words
+
+import (
+	"fmt"
+	"math/bits"
+	"strconv"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// Integer is a type of numbers in messages.
+type Integer interface {
+	~int | ~int32 | ~int64 | ~uint8 | ~uint16 | ~uint32 | ~uint64
+}
+
+// Digits formats a number. It is faster than package fmt.
+func Digits[N Integer](n N) string {
+	if n < 0 {
+		return strconv.FormatInt(int64(n), 10)
+	}
+	return strconv.FormatUint(uint64(n), 10)
+}
+
+// Name returns a server's name in a sentence: "S1".
+func Name(id raft.ID) string {
+	if id == raft.None {
+		return Upper(id)
+	}
+	if int(id) < len(serverNames) {
+		return serverNames[id]
+	}
+	return "S" + Digits(id)
+}
+
+// serverNames has the usual names by ID, because the narration of each commit needs several.
+var serverNames = [...]string{1: "S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"}
+
+// Client returns a client's name in a sentence: "C1".
+func Client(id kv.ClientID) string { return "C" + Digits(id) }
+
+// Upper returns the name of a server, a client or an endpoint in a sentence: "C1".
+func Upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
+
+// Names lists servers: "S1, S2 and S3".
+func Names(ids []raft.ID) string {
+	list := make([]string, len(ids))
+	for i, id := range ids {
+		list[i] = Name(id)
+	}
+	return List(list)
+}
+
+// Set lists a set of servers, in which bit 0 stands for S1.
+func Set(set uint32) string {
+	var ids []raft.ID
+	for ; set != 0; set &= set - 1 {
+		ids = append(ids, raft.ID(bits.TrailingZeros32(set)+1))
+	}
+	return Names(ids)
+}
+
+// List joins items: "a, b and c".
+func List(items []string) string { return Join(items, "and") }
+
+// Join is List with another conjunction: "a, b or c".
+func Join(items []string, conjunction string) string {
+	if n := len(items); n > 1 {
+		return strings.Join(items[:n-1], ", ") + " " + conjunction + " " + items[n-1]
+	}
+	return strings.Join(items, "")
+}
+
+// ByCount selects the singular or the plural.
+func ByCount[N Integer](n N, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}
+
+// Plural returns a number with its noun: "1 entry" or "5 entries".
+func Plural[N Integer](n N, one, many string) string { return Digits(n) + " " + ByCount(n, one, many) }
+
+// Count is Plural for a noun whose plural ends in "s".
+func Count[N Integer](n N, noun string) string { return Plural(n, noun, noun+"s") }
+
+// Span names a range of log entries: "entry 3" or "entries 3-5".
+func Span(first, last raft.Index) string {
+	if first == last {
+		return "entry " + Digits(first)
+	}
+	return "entries " + Digits(first) + "-" + Digits(last)
+}

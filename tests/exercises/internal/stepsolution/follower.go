@@ -1,0 +1,71 @@
+package stepsolution
+
+import "raftarium/raft"
+
+func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+	if !n.at.has(1, 7) || !n.followLeader(from, m.Term, out) {
+		return
+	}
+	reply := &raft.AppendEntriesReply{Term: n.term}
+	if n.at.has(8, 4) {
+		reply.Round = m.Round
+	}
+
+	if n.at.has(2, 7) && !n.hasPrevious(m) {
+		reply.Index = m.PrevIndex
+		n.describeConflict(reply)
+		out.Send(from, 0, reply)
+		return
+	}
+
+	reply.Success = true
+	if n.at.has(2, 5) {
+		n.store(m.Entries)
+		reply.Index = m.PrevIndex + raft.Index(len(m.Entries))
+	}
+	switch {
+	case n.at.has(2, 13):
+		n.commit = max(n.commit, min(m.Commit, reply.Index))
+	case n.at.has(2, 6):
+		n.commit = max(n.commit, min(m.Commit, n.lastIndex()))
+	}
+	out.Send(from, 0, reply)
+}
+
+// hasPrevious is the consistency check.
+func (n *node) hasPrevious(m *raft.AppendEntries) bool {
+	if n.at.has(5, 4) && m.PrevIndex < n.snapshot.Index {
+		return true
+	}
+	return m.PrevIndex <= n.lastIndex() && n.termAt(m.PrevIndex) == m.PrevTerm
+}
+
+func (n *node) store(entries []raft.Entry) {
+	for _, e := range entries {
+		if n.at.has(5, 4) && e.Index <= n.snapshot.Index {
+			continue
+		}
+		if n.at.has(2, 9) && e.Index <= n.lastIndex() && n.termAt(e.Index) != e.Term {
+			n.removeFrom(e.Index)
+		}
+		if e.Index == n.lastIndex()+1 {
+			n.appendEntry(e)
+		}
+	}
+}
+
+// describeConflict completes the refusal of a failed consistency check.
+func (n *node) describeConflict(refusal *raft.AppendEntriesReply) {
+	isShort := refusal.Index > n.lastIndex()
+	switch {
+	case isShort && n.at.has(4, 1):
+		refusal.ConflictIndex = n.lastIndex() + 1
+	case !isShort && n.at.has(4, 2):
+		first := refusal.Index
+		refusal.ConflictTerm = n.termAt(first)
+		for first > n.snapshot.Index+1 && n.termAt(first-1) == refusal.ConflictTerm {
+			first--
+		}
+		refusal.ConflictIndex = first
+	}
+}

@@ -1,0 +1,174 @@
+package stepsolution
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// node is a Raft server. Each exercise has its methods in a file of its own.
+type node struct {
+	at      stage
+	id      raft.ID
+	servers []raft.ID
+	timing  raft.Timing
+
+	role   raft.Role
+	term   raft.Term
+	vote   raft.ID
+	leader raft.ID
+	voters []raft.ID // may have repetitions before the last step of exercise 1
+
+	log      []raft.Entry
+	commit   raft.Index
+	applied  raft.Index
+	next     map[raft.ID]raft.Index
+	match    map[raft.ID]raft.Index
+	proposed []awaited
+
+	saves       raft.SaveSeq
+	savedState  raft.HardState
+	changedFrom raft.Index // the first index that has changed in this step, or 0
+	writing     []write    // the leader's saves that are not durable yet
+	ownMatch    raft.Index // the last index that the leader has on its own disk
+
+	snapshot    raft.Snapshot
+	newSnapshot bool // it has changed in this step
+
+	round uint64
+	heard map[raft.ID]uint64 // the latest round that each follower has confirmed
+	reads []read
+
+	config      raft.Config
+	configIndex raft.Index
+	changes     []awaited
+}
+
+// awaited is an accepted request, with the index of its entry.
+type awaited struct {
+	handle raft.Handle
+	index  raft.Index
+}
+
+// Step handles one event.
+func (n *node) Step(ev raft.Event, out *raft.Effects) {
+	switch ev := ev.(type) {
+	case *raft.Start:
+		n.start(ev, out)
+	case *raft.TimerFired:
+		n.timerFired(ev.Key, out)
+	case *raft.Deliver:
+		n.deliver(ev.From, ev.Msg, out)
+	case *raft.Propose:
+		n.propose(ev.Proposals, out)
+	case *raft.Saved:
+		n.saved(ev.Seq, out)
+	case *raft.Compact:
+		n.compact(ev)
+	case *raft.Read:
+		n.read(ev.Handle, out)
+	case *raft.ChangeMembership:
+		n.changeMembership(ev, out)
+	}
+
+	n.advanceCommit()
+	n.apply(out)
+	n.answerReads(out)
+	n.finishChange(out)
+	n.save(out)
+}
+
+func (n *node) start(ev *raft.Start, out *raft.Effects) {
+	*n = node{
+		at: n.at, id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing,
+		next: map[raft.ID]raft.Index{}, match: map[raft.ID]raft.Index{}, heard: map[raft.ID]uint64{},
+	}
+	if n.at.has(1, 1) {
+		n.setElectionTimer(out)
+	}
+	n.restore(ev)
+	n.restoreSnapshot(ev.Snapshot, out)
+	n.readConfig()
+}
+
+func (n *node) deliver(from raft.ID, m raft.Message, out *raft.Effects) {
+	if !n.at.has(1, 4) {
+		return
+	}
+	if m.MessageTerm() > n.term {
+		n.enterTerm(m.MessageTerm())
+		n.becomeFollower(out)
+	}
+	switch m := m.(type) {
+	case *raft.RequestVote:
+		n.requestVote(from, m, out)
+	case *raft.RequestVoteReply:
+		n.requestVoteReply(from, m, out)
+	case *raft.AppendEntries:
+		n.appendEntries(from, m, out)
+	case *raft.AppendEntriesReply:
+		n.appendEntriesReply(from, m, out)
+	case *raft.InstallSnapshot:
+		n.installSnapshot(from, m, out)
+	}
+}
+
+// Clone returns an independent copy of the node.
+func (n *node) Clone() raft.Machine {
+	c := *n
+	c.voters = slices.Clone(n.voters)
+	c.log = slices.Clip(n.log)
+	c.next = maps.Clone(n.next)
+	c.match = maps.Clone(n.match)
+	c.proposed = slices.Clone(n.proposed)
+	c.writing = slices.Clone(n.writing)
+	c.heard = maps.Clone(n.heard)
+	c.reads = slices.Clone(n.reads)
+	c.changes = slices.Clone(n.changes)
+	return &c
+}
+
+// AppendState appends all fields. The node has no pointers, and fmt sorts the keys of maps.
+func (n *node) AppendState(b []byte) []byte {
+	withoutLog := *n
+	withoutLog.log = nil
+	b = fmt.Appendf(b, "%v", withoutLog)
+	for i := range n.log {
+		b = n.log[i].AppendTo(b)
+	}
+	return b
+}
+
+// Inspect reports the state of the node.
+func (n *node) Inspect(st *raft.Status) {
+	st.Reset()
+	st.ID = n.id
+	st.Quorum = raft.Quorum(len(n.servers))
+	st.Role = n.role
+	st.Term = n.term
+	st.Vote = n.vote
+	st.Leader = n.leader
+	if n.role == raft.Candidate && n.at.has(1, 12) {
+		st.Votes = append(st.Votes, n.voters...)
+	}
+	st.Log = n.log
+	st.Commit = n.commit
+	st.Applied = n.applied
+	st.Reads = len(n.reads)
+	if n.role == raft.Leader && n.at.has(2, 6) {
+		for _, id := range n.others() {
+			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: n.next[id], Match: n.match[id]})
+		}
+	}
+	if n.at.has(5, 1) {
+		st.First = n.snapshot.Index + 1
+		st.Snapshot = raft.SnapshotStatus{Index: n.snapshot.Index, Term: n.snapshot.Term, Size: len(n.snapshot.Data)}
+	}
+	if n.at.has(9, 1) {
+		st.Config = n.config
+		st.ConfigIndex = n.configIndex
+		st.Quorum = raft.Quorum(len(n.config.Voters))
+	}
+}

@@ -1,0 +1,65 @@
+package stepsolution
+
+import (
+	"slices"
+
+	"raftarium/raft"
+)
+
+// write is a leader's save in progress, with the last index of the log at its start.
+type write struct {
+	seq  raft.SaveSeq
+	last raft.Index
+}
+
+// save ends each step.
+func (n *node) save(out *raft.Effects) {
+	s := raft.Save{Seq: n.saves + 1, State: raft.HardState{Term: n.term, Vote: n.vote}}
+	if n.at.has(3, 3) && n.changedFrom != 0 {
+		s.From = n.changedFrom
+		s.Entries = n.entriesFrom(n.changedFrom)
+	}
+	if n.at.has(5, 2) && n.newSnapshot {
+		snapshot := n.snapshot
+		s.Snapshot = &snapshot
+	}
+	n.changedFrom = 0
+	n.newSnapshot = false
+
+	stateCounts := n.at.has(3, 5) || (n.at.has(3, 1) && n.vote != raft.None)
+	stateChanged := stateCounts && s.State != n.savedState
+	if stateChanged || s.From != 0 || s.Snapshot != nil {
+		out.Saves = append(out.Saves, s)
+		n.saves = s.Seq
+		n.savedState = s.State
+		if n.role == raft.Leader {
+			n.writing = append(n.writing, write{s.Seq, n.lastIndex()})
+		}
+	}
+
+	if n.at.has(3, 2) {
+		for i := range out.Sends {
+			out.Sends[i].After = n.saves
+		}
+	}
+}
+
+func (n *node) restore(ev *raft.Start) {
+	if !n.at.has(3, 4) {
+		return
+	}
+	n.term = ev.State.Term
+	n.vote = ev.State.Vote
+	n.savedState = ev.State
+	n.log = slices.Clip(ev.Log)
+}
+
+func (n *node) saved(seq raft.SaveSeq, out *raft.Effects) {
+	for len(n.writing) > 0 && n.writing[0].seq <= seq {
+		n.ownMatch = n.writing[0].last
+		n.writing = n.writing[1:]
+	}
+	if n.at.has(3, 6) && n.role == raft.Candidate && seq == n.saves {
+		n.checkVictory(out)
+	}
+}

@@ -1,0 +1,148 @@
+package stepsolution_test
+
+import (
+	"slices"
+	"testing"
+
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
+	"raftarium/tests/exercises/internal/stepsolution"
+	"raftarium/tests/exercises/lab"
+)
+
+func grade(e *lab.Exercise, code cluster.Code, o lab.Options) []lab.Result {
+	o.Whole = true
+	return e.Run(course.Complete(code), o, nil, nil)
+}
+
+// expectRisingPoints grades the solution before and after each step of an exercise.
+func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
+	t.Helper()
+	var points []int
+	for step := range len(e.Steps) + 1 {
+		code := stepsolution.After(e.Number, step)
+		results := grade(e, code, o)
+		run := func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) { return grade(checks, code, o), nil }
+		if _, err := e.Award(results, o, run); err != nil {
+			t.Fatal(err)
+		}
+		sum, _ := lab.Sum(results)
+		points = append(points, sum)
+	}
+	t.Logf("%s: %v", e.Name, points)
+	if !slices.IsSorted(points) {
+		t.Errorf("%s, seeds %v: the points after 0 to %d steps are %v, want them never to fall", e.Name, o.Seeds, len(e.Steps), points)
+	}
+}
+
+func TestACorrectStepNeverLowersThePoints(t *testing.T) {
+	slow.Test(t, "grades the solution after each step")
+	for _, e := range catalog.All() {
+		if len(e.Steps) > 0 {
+			expectRisingPoints(t, &e, lab.Options{})
+		}
+	}
+}
+
+func TestUntouchedCodePassesTheChecksOfNoStep(t *testing.T) {
+	for _, e := range catalog.All() {
+		if e.CreditsSteps != (len(e.Steps) > 0) {
+			t.Errorf("%s has %d steps, but CreditsSteps is %t", e.Name, len(e.Steps), e.CreditsSteps)
+		}
+		checks := e
+		checks.Tests = e.Checks
+		for i, step := range e.Steps {
+			o := lab.Options{Only: step.Tests, UntilFailure: true}
+			results := grade(&checks, stepsolution.After(e.Number, 0), o)
+			if len(results) == 0 { // a step without checks counts if its tests pass
+				results = grade(&e, stepsolution.After(e.Number, 0), o)
+			}
+			if results[len(results)-1].Passed {
+				t.Errorf("%s: untouched code passes all %d checks of step %d", e.Name, len(results), i+1)
+			}
+		}
+	}
+}
+
+// After the first steps of exercise 5, a leader panics if a follower lags. With some seeds, that fails every test.
+func TestTheFirstSnapshotCostsNoPointsWithOtherSeeds(t *testing.T) {
+	slow.Test(t, "grades the solution after each step of exercise 5")
+	for _, first := range []uint64{11, 31} {
+		o := lab.Options{Seeds: []uint64{first, first + 1, first + 2}, Skip: []string{lab.HuntName}}
+		expectRisingPoints(t, &catalog.All()[5], o)
+	}
+}
+
+// alteration replaces the Step of a node.
+type alteration func(node raft.Machine, ev raft.Event, out *raft.Effects)
+
+type alteredNode struct {
+	raft.Machine
+	step alteration
+}
+
+func (n alteredNode) Step(ev raft.Event, out *raft.Effects) { n.step(n.Machine, ev, out) }
+func (n alteredNode) Clone() raft.Machine                   { return alteredNode{n.Machine.Clone(), n.step} }
+
+func alter(code cluster.Code, step alteration) cluster.Code {
+	newNode := code.Raft.New
+	code.Raft.New = func() raft.Machine { return alteredNode{newNode(), step} }
+	return code
+}
+
+func sendNoHeartbeats(node raft.Machine, ev raft.Event, out *raft.Effects) {
+	node.Step(ev, out)
+	out.Sends = slices.DeleteFunc(out.Sends, func(s raft.Send) bool { return s.Msg.Kind() == raft.KindAppendEntries })
+}
+
+func timeOutOnlyInTermZero(node raft.Machine, ev raft.Event, out *raft.Effects) {
+	var st raft.Status
+	node.Inspect(&st)
+	if timer, ok := ev.(*raft.TimerFired); ok && timer.Key == raft.TimerElection && st.Term > 0 {
+		return
+	}
+	node.Step(ev, out)
+}
+
+func ignoreCompact(node raft.Machine, ev raft.Event, out *raft.Effects) {
+	if _, ok := ev.(*raft.Compact); !ok {
+		node.Step(ev, out)
+	}
+}
+
+func TestNoTestPassesWithoutItsSubject(t *testing.T) {
+	exercises := catalog.All()
+	for _, c := range []struct {
+		lacks    string
+		exercise int
+		code     cluster.Code
+		tests    []string
+	}{
+		{"heartbeats", 1, alter(stepsolution.After(1, 12), sendNoHeartbeats), []string{"stays", "quiet", "late-words"}},
+		{"repeated heartbeats", 1, stepsolution.After(1, 7), []string{"quiet"}},
+		{"a second election", 1, alter(stepsolution.After(1, 12), timeOutOnlyInTermZero), []string{"no-majority", "two-halves", "many-elections"}},
+		{"snapshots", 5, stepsolution.After(5, 0), []string{"install", "install-and-crash", "old-snapshots", "churn", "deterministic"}},
+		{"snapshots", 7, alter(stepsolution.After(7, 3), ignoreCompact), []string{"churn"}},
+		{"a session table", 7, stepsolution.After(7, 0), []string{"lost-answer", "two-leaders", "after-a-crash", "duplicate"}},
+		{"reads", 8, stepsolution.After(8, 0), []string{"confirms-again"}},
+		{"pending reads", 8, stepsolution.After(8, 1), []string{"lost"}},
+		{"a wait for its first commit", 8, stepsolution.After(8, 4), []string{"new-leader"}},
+		{"changes of membership", 9, stepsolution.After(9, 0), []string{"churn"}},
+	} {
+		for seed := range uint64(slow.Count(1, 5)) {
+			results := grade(&exercises[c.exercise], c.code, lab.Options{Only: c.tests, Seeds: []uint64{seed + 1}})
+			if len(results) != len(c.tests) {
+				t.Fatalf("exercise %d has %d of the tests %v", c.exercise, len(results), c.tests)
+			}
+			for _, res := range results {
+				if res.Passed {
+					t.Errorf("exercise %d, seed %d: code without %s passes %s", c.exercise, seed+1, c.lacks, res.Name)
+				}
+				t.Logf("%d %s, without %s: %s", c.exercise, res.Name, c.lacks, res.Reason)
+			}
+		}
+	}
+}

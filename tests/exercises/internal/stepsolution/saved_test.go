@@ -1,0 +1,99 @@
+package stepsolution_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/internal/stepsolution"
+	"raftarium/tests/exercises/lab"
+)
+
+// oneByOneNode expects a Saved for each Save while it has a certain role. It ignores one that skips a number.
+type oneByOneNode struct {
+	raft.Machine
+	role    raft.Role
+	durable raft.SaveSeq
+}
+
+func (n *oneByOneNode) Step(ev raft.Event, out *raft.Effects) {
+	if saved, ok := ev.(*raft.Saved); ok {
+		var st raft.Status
+		n.Inspect(&st)
+		if st.Role == n.role && saved.Seq != n.durable+1 {
+			return
+		}
+		n.durable = saved.Seq
+	}
+	n.Machine.Step(ev, out)
+}
+
+// holdingNode holds its messages back by itself. Those of the kind stuck wait for a Saved of each earlier Save.
+type holdingNode struct {
+	raft.Machine
+	stuck      string
+	held       []raft.Send
+	durable    raft.SaveSeq
+	hasSkipped bool
+}
+
+func (n *holdingNode) Step(ev raft.Event, out *raft.Effects) {
+	n.Machine.Step(ev, out)
+	if saved, ok := ev.(*raft.Saved); ok {
+		n.hasSkipped = n.hasSkipped || saved.Seq != n.durable+1
+		n.durable = saved.Seq
+	}
+
+	sends := slices.Concat(n.held, out.Sends)
+	n.held = nil
+	out.Sends = nil
+	for _, s := range sends {
+		isStuck := n.hasSkipped && s.Msg.Kind().String() == n.stuck
+		if s.After > n.durable || isStuck {
+			n.held = append(n.held, s)
+		} else {
+			out.Send(s.To, 0, s.Msg)
+		}
+	}
+}
+
+func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
+	const exercise, step = 3, 6
+	type wrapper func(raft.Machine) raft.Machine
+	oneByOne := func(role raft.Role) wrapper {
+		return func(m raft.Machine) raft.Machine { return &oneByOneNode{Machine: m, role: role} }
+	}
+	holding := func(stuck string) wrapper {
+		return func(m raft.Machine) raft.Machine { return &holdingNode{Machine: m, stuck: stuck} }
+	}
+
+	e := ladder.Of(&catalog.All()[exercise]).Exercise()
+	for _, c := range []struct {
+		check string
+		wrap  wrapper
+		want  string // "" if the node is right
+	}{
+		{"counts-all-saved", oneByOne(raft.Leader), "Expected the commit index 3, but found the commit index 1"},
+		{"counts-all-saved", oneByOne(raft.Candidate), "Expected a leader, but found a candidate"},
+		{"counts-all-saved", holding(""), ""},
+		{"sends-all-saved", oneByOne(raft.Leader), "st.Commit 3"},
+		{"sends-all-saved", holding(new(raft.RequestVote).Kind().String()), "Expected a RequestVote of term 2"},
+		{"sends-all-saved", holding(new(raft.RequestVoteReply).Kind().String()), "Expected a vote for S2"},
+		{"sends-all-saved", holding(new(raft.AppendEntriesReply).Kind().String()), "Expected a reply with Success"},
+		{"sends-all-saved", holding(new(raft.AppendEntries).Kind().String()), "st.Commit 3"},
+		{"sends-all-saved", holding(""), ""},
+	} {
+		code := stepsolution.After(exercise, step)
+		newNode := code.Raft.New
+		code.Raft.New = func() raft.Machine { return c.wrap(newNode()) }
+
+		err := e.RunOnce(course.Complete(code), lab.Once{Test: c.check, Seed: 1})
+		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
+			t.Errorf("%s: got the failure %v, want %q", c.check, err, c.want)
+		}
+	}
+}

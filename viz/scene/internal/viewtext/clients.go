@@ -1,0 +1,49 @@
+package viewtext
+
+import "raftarium/netsim/cluster"
+
+// ClientState describes a client for a screen reader.
+func ClientState(t *Builder, c *cluster.ClientView) string {
+	t.Begin()
+	switch {
+	case c.Busy:
+		writeOutstanding(t, c)
+	case c.GaveUp: // the operation was for one named server ("via"), and ended without a result
+		t.Str("idle, no result for ").Op(&c.Op)
+	default:
+		t.Str("idle, ").Num(uint64(c.Completed)).Str(" done")
+	}
+
+	if c.Last.Expired {
+		t.Str(", the session of the last operation had ended: it may or may not have happened")
+	}
+	if c.Swallowed { // the session table recognized a retry
+		t.Str(", a duplicate of the last operation was ignored")
+	}
+
+	if c.Queued > 0 {
+		t.Str(", ").Num(uint64(c.Queued)).Str(" waiting")
+	}
+	return t.End()
+}
+
+// writeOutstanding describes the operation for which a client waits, and what the client is doing about it.
+func writeOutstanding(t *Builder, c *cluster.ClientView) {
+	t.Op(&c.Op).Str(", number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
+	switch {
+	case c.Registration.Seq != 0 && c.Try == 0: // the request for a session is outstanding, the operation not yet sent
+		t.Str(", registers a session first")
+	case c.Resting && c.Refused: // Resting is the wait after any refusal; Refused means that its status was Busy
+		t.Str(", backs off because the leader is busy")
+	case c.Resting:
+		t.Str(", backs off before its next try")
+	default:
+		t.Str(", asks ").Server(c.Server)
+	}
+	if c.TimedOut {
+		t.Str(", after a timeout")
+	}
+	if n := len(c.Outstanding); n > 1 {
+		t.Str(", ").Num(uint64(n - 1)).Str(" more outstanding")
+	}
+}

@@ -1,0 +1,44 @@
+package viewtext_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/scene/internal/viewtext"
+)
+
+func TestLongValuesShowThatTheyAreCut(t *testing.T) {
+	op := scenetest.AppendOp("x", strings.Repeat("a", 40))
+	var w viewtext.Builder
+	if got, want := w.Begin().ShortOp(&op).End(), "x+=…"+strings.Repeat("a", 12); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got, want := w.Begin().Op(&op).End(), "append x …"+strings.Repeat("a", 24); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	op = kv.Op{Kind: kv.Put, Key: "y", Value: "short"}
+	if got, want := w.Begin().ShortOp(&op).End(), "y=short"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// A value that lost its beginning starts with a whole word if possible.
+func TestAValueIsCutBeforeAWord(t *testing.T) {
+	for _, c := range []struct {
+		value string
+		from  int
+		want  string
+	}{
+		{"1.137 2.137 2.138", 2, " 2.137 2.138"},
+		{"1.137 2.137 2.138", 6, "2.137 2.138"},
+		{"1.137 2.137 2.138", 0, "1.137 2.137 2.138"},
+		{"a longestword b", 3, "ongestword b"}, // the word is most of the value
+		{"abcdef", 2, "cdef"},
+	} {
+		if got := c.value[viewtext.WordStart([]byte(c.value), c.from):]; got != c.want {
+			t.Errorf("%q from %d is %q, want %q", c.value, c.from, got, c.want)
+		}
+	}
+}
