@@ -55,10 +55,17 @@ type call struct {
 	inDoubt int
 	// For the text of an error: the last refusal of a server, and the last error of a connection.
 	lastRefusal, lastFailure error
+	redirect                 redirect // in the last response, if that named a leader
 
 	// The goroutines of endpoints note the progress of slow transfers here, so Client.mu guards these fields.
 	upload   upload
 	download activity // of a slow response from the target; the call's own is that one, or may wait behind it
+}
+
+// redirect is a follower's response that names the leader.
+type redirect struct {
+	from   *endpoint
+	leader raft.ID // the number of the leader's endpoint, or None
 }
 
 // notify drops an event if too many wait. The call then times out and retries.
@@ -154,7 +161,7 @@ func (k *call) handleConnection(ev *event) {
 		k.send(k.schedule.refused(k.client.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
 	default: // its first failure counts as a timeout
 		k.failed = append(k.failed, ev.from)
-		k.lastFailure = ev.err
+		k.lastFailure = fmt.Errorf("%w%s", ev.err, ev.from.origin())
 		k.send(k.schedule.timedOut(k.client.allNumbers()))
 	}
 }
@@ -164,7 +171,7 @@ func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 	delete(k.unanswered, from)
 	k.settleDoubt(r.Status)
 
-	hint := raft.None
+	k.redirect = redirect{from: from}
 	switch r.Status {
 	case kv.OK:
 		k.client.leader.Store(uint32(from.number))
@@ -175,14 +182,14 @@ func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 		k.lastRefusal = fmt.Errorf("%s: %s", from.address, r.Value)
 	case kv.NotLeader:
 		if len(r.Value) > 0 {
-			hint = k.client.learnLeader(r.Leader, string(r.Value))
+			k.redirect.leader = k.client.learnLeader(r.Leader, string(r.Value))
 		} else {
 			k.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
 		}
 	default:
 		return true, k.fail(r.Status, k.explain(from, r))
 	}
-	k.send(k.schedule.refused(k.client.allNumbers(), from.number, r.Status, hint))
+	k.send(k.schedule.refused(k.client.allNumbers(), from.number, r.Status, k.redirect.leader))
 	return false, nil
 }
 

@@ -3,9 +3,11 @@ package remote
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -203,4 +205,50 @@ func TestStatusGivesUpOnASilentServer(t *testing.T) {
 		r := c.Status(t.Context())
 		return len(r) == 2 && r[1].Lag == 7 && r[1].Err.Error() == r[1].Address+" does not reply"
 	})
+}
+
+// redirectingServer starts a follower that names a leader. It calls refused before each response.
+func redirectingServer(t *testing.T, leader string, refused func()) string {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		conn := wire.Accept(w, r, wire.Status{ID: 1, Cluster: "fake"})
+		if conn == nil {
+			return
+		}
+		defer conn.Close()
+		for b, err := conn.Receive(1000); err == nil; b, err = conn.Receive(1000) {
+			request, _ := wire.DecodeRequest(b)
+			refused()
+			conn.Send(&wire.Response{Tag: request.Tag, Status: kv.NotLeader, Leader: 2, Value: []byte(leader)})
+		}
+	}))
+	t.Cleanup(s.Close)
+	return s.Listener.Addr().String()
+}
+
+func TestErrorExplainsALeadersAddressThatTheUserHasNotGiven(t *testing.T) {
+	for _, isGiven := range []bool{false, true} {
+		ctx, cancel := context.WithCancel(livetest.Context(t))
+		leader := livetest.Address(t) // nothing listens there
+		var requests atomic.Int64
+		follower := redirectingServer(t, leader, func() {
+			if requests.Add(1) == 3 {
+				cancel()
+			}
+		})
+		addresses := []string{follower}
+		if isGiven {
+			addresses = append(addresses, leader)
+		}
+		c, err := New("", addresses, wire.Security{})
+		livetest.Must(t, err)
+
+		_, err = c.Do(ctx, kv.Op{Kind: kv.Get, Key: "x"})
+		c.Abort()
+		cancel()
+
+		explanation := follower + " says that the leader is at " + leader
+		if got := strings.Contains(fmt.Sprint(err), explanation); got == isGiven {
+			t.Errorf("the leader's address is given: %v; got %q, want %q only for an address that isn't", isGiven, err, explanation)
+		}
+	}
 }

@@ -78,6 +78,9 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		}
 		c.learn(raft.None, address)
 	}
+	for _, e := range c.endpoints {
+		e.given = true
+	}
 	c.leader.Store(1)
 	c.emptyCalls.New = emptyCall
 	c.ctx, c.cancel = context.WithCancel(context.Background())
