@@ -40,6 +40,8 @@ func lowestLimit() memoryLimit {
 type memoryGuard struct {
 	limit memoryLimit
 	used  func() uint64 // bytes that stay in use after a garbage collection
+	// addressesLeft returns the bytes by which the heap can still grow. It is nil without `ulimit -v`.
+	addressesLeft func() uint64
 }
 
 // memoryGuardKey is the key of a context's own memoryGuard, for tests.
@@ -57,6 +59,12 @@ func guardMemory(ctx context.Context) *memoryGuard {
 // processGuard reads the limits once: later, they would not include the memory of the run itself.
 var processGuard = sync.OnceValue(func() *memoryGuard {
 	g := &memoryGuard{limit: lowestLimit()}
+	if _, _, limited := addressSpace(); limited {
+		g.addressesLeft = func() uint64 {
+			left, _, _ := addressSpace()
+			return left
+		}
+	}
 	unused := uint64(ballast)
 	if g.limit.bytes < littleMemory || runtime.GOOS == "js" {
 		unused = 0
@@ -80,15 +88,46 @@ func liveBytes() uint64 {
 
 // full returns an error that names the limit if seven tenths of it are in use. The rest is
 // for the report and for the garbage collector.
-func (g *memoryGuard) full() error { return g.room(0) }
-
-// room is like full, after an allocation of so many bytes.
-func (g *memoryGuard) room(bytes uint64) error {
-	if n := g.used() + bytes; n > g.limit.bytes/10*7 {
-		return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
-			megabytes(n), g.limit.cause, megabytes(g.limit.bytes))}
+func (g *memoryGuard) full() error {
+	if used := g.used(); used > g.usable() {
+		return g.refusal(used)
 	}
 	return nil
+}
+
+func (g *memoryGuard) usable() uint64 { return g.limit.bytes / 10 * 7 }
+
+// largeBlocks is the size from which an allocation may not fit into the gaps between the small objects of a run.
+const largeBlocks = 32 << 20
+
+// room is like full, after an allocation of so many bytes in a few blocks.
+func (g *memoryGuard) room(bytes uint64) error {
+	if bytes < largeBlocks {
+		return g.full()
+	}
+
+	runtime.GC() // the last collection may be from when the run was a quarter of its size
+	if needed := g.used() + bytes; needed > g.usable() {
+		return g.refusal(needed)
+	}
+	if g.addressesLeft == nil {
+		return nil
+	}
+
+	// Large blocks need new addresses, because Go neither moves objects nor returns the addresses of its garbage.
+	// So the temporary copies that are made along the way count too.
+	withCopies := 2 * bytes
+	if left := g.addressesLeft(); withCopies > left {
+		taken := g.limit.bytes - min(left, g.limit.bytes)
+		return g.refusal(taken + withCopies)
+	}
+	return nil
+}
+
+// refusal returns the error for a run that needs so many bytes.
+func (g *memoryGuard) refusal(bytes uint64) error {
+	return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
+		megabytes(bytes), g.limit.cause, megabytes(g.limit.bytes))}
 }
 
 // memoryError is the error of a memoryGuard.

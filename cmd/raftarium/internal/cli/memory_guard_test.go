@@ -59,3 +59,27 @@ func TestAHuntEndsBeforeTheMemoryDoes(t *testing.T) {
 		t.Errorf("status %d, %s", status, stderr)
 	}
 }
+
+func TestLargeBlocksNeedUnusedAddresses(t *testing.T) {
+	const mb = 1 << 20
+	for _, c := range []struct {
+		name        string
+		left, bytes uint64
+		fits        bool
+	}{
+		{"the heap can grow", 700 * mb, 300 * mb, true},
+		{"garbage has taken the addresses", 200 * mb, 300 * mb, false},
+		{"there is no room for temporary copies", 400 * mb, 300 * mb, false},
+		{"small blocks fit between the objects", 0, 10 * mb, true},
+		{"the blocks exceed the limit", 2000 * mb, 700 * mb, false},
+	} {
+		guard := memoryGuard{
+			limit:         memoryLimit{1000 * mb, "the test"},
+			used:          func() uint64 { return 100 * mb },
+			addressesLeft: func() uint64 { return c.left },
+		}
+		if err := guard.room(c.bytes); outOfMemory(err) == c.fits {
+			t.Errorf("%s: got the error %v, want the blocks to fit: %v", c.name, err, c.fits)
+		}
+	}
+}

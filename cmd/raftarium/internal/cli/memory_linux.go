@@ -25,19 +25,8 @@ func systemLimits() []memoryLimit {
 	if n, ok := groupLimit(os.ReadFile, string(groups)); ok {
 		limits = append(limits, memoryLimit{n, "the container (cgroup)"})
 	}
-	stat, _ := os.ReadFile("/proc/self/statm")
-	if pages, _, ok := bytes.Cut(stat, []byte(" ")); ok {
-		var most syscall.Rlimit
-		// The heap cannot use the memory that the process has already reserved, nor the stacks of
-		// later threads.
-		reserved, err := strconv.ParseUint(string(pages), 10, 64)
-		if err == nil && syscall.Getrlimit(syscall.RLIMIT_AS, &most) == nil && most.Cur < 1<<62 {
-			reserved = reserved*uint64(os.Getpagesize()) + threadStacks
-			if most.Cur > reserved+2*heapArena {
-				reserved += (most.Cur - reserved) % heapArena
-			}
-			limits = append(limits, memoryLimit{most.Cur - min(most.Cur, reserved), "ulimit -v, less the " + megabytes(reserved) + " of addresses that Go reserves,"})
-		}
+	if left, reserved, limited := addressSpace(); limited {
+		limits = append(limits, memoryLimit{left, "ulimit -v, less the " + megabytes(reserved) + " of addresses that Go reserves,"})
 	}
 	if info, err := os.ReadFile("/proc/meminfo"); err == nil {
 		if n := memoryLeft(string(info)); n > 0 {
@@ -45,6 +34,24 @@ func systemLimits() []memoryLimit {
 		}
 	}
 	return limits
+}
+
+// addressSpace returns the bytes by which the heap can still grow under `ulimit -v`, and the bytes that it can't use: those
+// that the process has already reserved, and the stacks of later threads.
+func addressSpace() (left, reserved uint64, limited bool) {
+	stat, _ := os.ReadFile("/proc/self/statm")
+	size, _, _ := bytes.Cut(stat, []byte(" "))
+	pages, err := strconv.ParseUint(string(size), 10, 64)
+	var most syscall.Rlimit
+	if err != nil || syscall.Getrlimit(syscall.RLIMIT_AS, &most) != nil || most.Cur >= 1<<62 {
+		return 0, 0, false
+	}
+
+	reserved = pages*uint64(os.Getpagesize()) + threadStacks
+	if most.Cur > reserved+2*heapArena {
+		reserved += (most.Cur - reserved) % heapArena
+	}
+	return most.Cur - min(most.Cur, reserved), reserved, true
 }
 
 // groupLimit returns the lowest memory limit of the control groups in the text of /proc/self/cgroup

@@ -79,7 +79,7 @@ func TestLostInputIsReported(t *testing.T) {
 
 func TestEveryReplayHasTheMemoryGuard(t *testing.T) {
 	var used atomic.Uint64
-	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{memoryLimit{1000, "the test"}, used.Load})
+	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{limit: memoryLimit{1000, "the test"}, used: used.Load})
 	endless := func(ctx context.Context, _ io.Writer, _ Drawing) (string, error) {
 		used.Store(900)
 		<-ctx.Done()
