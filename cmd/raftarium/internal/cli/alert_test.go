@@ -1,0 +1,39 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
+	faulty := filepath.Join(t.TempDir(), "faulty.raft")
+	if err := os.WriteFile(faulty, []byte("servers 3\nat 1s crash s9\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		args   []string
+		window error
+		want   string // a part of the alert, or "" for none
+	}{
+		{nil, nil, ""},
+		{nil, errors.New("no graphics driver"), "no graphics driver"},
+		{[]string{faulty}, nil, "s9"},
+		{[]string{"run", faulty}, nil, ""}, // a script must never wait for a click
+	} {
+		p := program()
+		p.Window = func(context.Context, Opening) error { return c.window }
+		var got string
+		Main(t.Context(), p, append([]string{}, c.args...), Streams{
+			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
+			Alert: func(message string) { got += message },
+		})
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%q: got the alert %q, want %q", c.args, got, c.want)
+		}
+	}
+}
