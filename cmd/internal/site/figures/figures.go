@@ -9,8 +9,8 @@
 // package rows, so that the visualizer's logs need no switches for it.
 //
 //   - A figure shows a real run, with three liberties. A timer that the scenario ends early is drawn with
-//     that shorter length, so that it visibly runs out. An overwrite takes two frames, although a server
-//     deletes and stores in one step, and so can a commit with its snapshot. And the picture of a beat
+//     that shorter length, so that it visibly runs out. An overwrite takes several frames, although a server
+//     deletes and stores in one step, and a commit with its snapshot can take two. And the picture of a beat
 //     omits the heartbeats that it does not mark.
 //   - A film is measured before it is drawn. That finds the room that all its frames need, and those of the
 //     other choices of its figure, so that no server or cell moves.

@@ -65,7 +65,10 @@ func (f *film) planRows(start *cluster.Session, r article.Request) error {
 		f.view.Refusals = false
 		f.view.Accepted = false
 	}
-	options := rows.Options{View: f.view, RowParts: article.DirectionOf(r).RowParts, Automatic: true}
+	options := rows.Options{View: f.view, RowParts: article.DirectionOf(r).RowParts, Automatic: true, Subject: f.options.Subject.Index}
+	if f.start != nil {
+		options.PreviousStop = f.start.Events()
+	}
 	f.history = rows.Record(start, f.end, options)
 	if n := f.history.Rows(); n > maxRows {
 		return fmt.Errorf("it has %d servers and clients, and there are rows for %d", n, maxRows)

@@ -23,8 +23,7 @@ const (
 	struckTime = 800 * time.Millisecond
 )
 
-// settleTime is the virtual time within which events share a frame. It covers the write to a disk that follows an
-// event, because the picture shows an overwritten entry only after that.
+// settleTime is the virtual time within which events share a frame. It covers the write to a disk that follows an event.
 const settleTime = 500 * time.Microsecond
 
 // holdTime returns the time for which a film holds at a beat: a look at the picture, and the reading of the sentence.
@@ -117,22 +116,17 @@ func (b *storyboard) record(narrow bool) (script []byte, err error) {
 	var passage []reelFrame
 	var shown []int // the elements of the last picture, without its marks
 	var shownTable *rows.Table
-	drawFrame := func(contents frame) []int {
-		elements, drawErr := r.draw(&b.figure, contents, narrow)
-		if err == nil {
-			err = drawErr
-		}
-		return elements
-	}
+	drawFrame := func(contents frame) []int { return r.draw(&b.figure, contents, narrow) }
 
 	_ = b.play(func(contents frame, c cut) { // makeRoomForAll has checked the marks
 		if !c.atBeat && b.hasOnlyRows() && contents.table.Equal(shownTable) { // this only saves the time to draw it
 			return
 		}
+		passage = append(passage, overwriteFrames(shownTable, contents, drawFrame)...)
 		elements := drawFrame(contents)
 		if !c.atBeat {
 			if !slices.Equal(elements, shown) { // a film never waits between its beats
-				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(contents, c)})
+				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(contents)})
 			}
 			shown = elements
 			shownTable = contents.table
@@ -147,20 +141,28 @@ func (b *storyboard) record(narrow bool) (script []byte, err error) {
 		shownTable = b.unmarkedTable(&contents.view)
 		shown = drawFrame(frame{view: contents.view, table: shownTable})
 	})
-	if err != nil {
-		return nil, err
-	}
 	return r.script()
 }
 
-func (b *storyboard) frameLength(contents frame, c cut) time.Duration {
-	switch {
-	case c.struck:
-		return struckTime
-	case b.hasOnlyRows() && !contents.table.HasMessageInFlight():
+func (b *storyboard) frameLength(contents frame) time.Duration {
+	if b.hasOnlyRows() && !contents.table.HasMessageInFlight() {
 		return changeTime
 	}
 	return frameTime
+}
+
+// overwriteFrames draws the steps of the overwrites between the last table of a film, which may be nil, and its next frame.
+func overwriteFrames(before *rows.Table, next frame, draw func(frame) []int) (frames []reelFrame) {
+	if before == nil {
+		return nil
+	}
+	for _, step := range rows.OverwriteSteps(before, next.table) {
+		frames = append(frames, reelFrame{elements: draw(frame{view: next.view, table: step}), length: frameTime})
+	}
+	if len(frames) > 0 {
+		frames[0].length = struckTime
+	}
+	return frames
 }
 
 // shorten speeds up a passage that would take longer than limit. Its overwrites keep their time, as long as they need

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/internal/site/figures/rows"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
@@ -26,6 +27,7 @@ type reel struct {
 	colours  numbering[[2]draw.Color] // in the light and in the dark theme
 	frames   []reelFrame
 	beats    []int // the frames at which a storyboard holds
+	err      error // the reason why a frame could not be drawn
 }
 
 type reelFrame struct {
@@ -58,6 +60,18 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 	var r reel
 	var drawn []int
 	var drawnEvents netsim.EventID
+	var drawnTable *rows.Table
+	drawFrame := func(contents frame) []int { return r.draw(&f.figure, contents, narrow) }
+	show := func(contents frame, caption string) {
+		for _, step := range overwriteFrames(drawnTable, contents, drawFrame) {
+			step.caption = caption
+			r.add(step)
+		}
+		drawn = drawFrame(contents)
+		drawnEvents = contents.view.Events
+		drawnTable = contents.table
+	}
+
 	next := 0
 	skipped := countSkipped(f.shots)
 	for v := range f.play {
@@ -68,13 +82,9 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 		}
 		switch {
 		case next == len(f.shots):
-			drawn, err = r.draw(&f.figure, f.atTheEnd(), narrow)
+			show(f.atTheEnd(), s.caption)
 		case f.showsMessages() || v.Events != drawnEvents:
-			drawn, err = r.draw(&f.figure, f.onTheWay(v), narrow)
-			drawnEvents = v.Events
-		}
-		if err != nil {
-			return nil, err
+			show(f.onTheWay(v), s.caption)
 		}
 		r.add(reelFrame{elements: drawn, caption: s.caption, length: s.length})
 	}
@@ -102,11 +112,12 @@ func (r *reel) add(frame reelFrame) {
 
 // draw returns the numbers of the elements of a frame. In place of its colour, an element has the number of a
 // pair of colours, so that one film serves both themes.
-func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int, err error) {
+func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int) {
 	light := f.picture(contents, ui.Light, narrow)
 	dark := f.picture(contents, ui.Dark, narrow)
 	if len(light.List.Cmds) != len(dark.List.Cmds) {
-		return nil, errors.New("a frame has other shapes in the dark theme than in the light one")
+		r.err = errors.New("a frame has other shapes in the dark theme than in the light one")
+		return nil
 	}
 	for i := range light.List.Cmds {
 		c, other := &light.List.Cmds[i], &dark.List.Cmds[i]
@@ -118,7 +129,7 @@ func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int, err
 	for _, element := range elementsOf(light) {
 		elements = append(elements, r.elements.number(element))
 	}
-	return elements, nil
+	return elements
 }
 
 // pair returns the number of a pair of colours, as a colour with the opacity of the first.
@@ -161,6 +172,9 @@ type frameData struct {
 
 // script returns the frames as a script, because a page from a file may load no other kind of data.
 func (r *reel) script() ([]byte, error) {
+	if r.err != nil {
+		return nil, r.err
+	}
 	data := filmData{Beats: r.beats}
 	var used numbering[int]
 	var captions numbering[string]

@@ -19,7 +19,7 @@ import (
 func (b *storyboard) hasOnlyRows() bool { return b.history != nil && !b.view.Cluster }
 
 func (b *storyboard) rowOptions() rows.Options {
-	o := rows.Options{View: b.view, RowParts: b.direction.RowParts}
+	o := rows.Options{View: b.view, RowParts: b.direction.RowParts, FirstBeat: b.earlierEvents}
 	for _, n := range b.direction.Nodes {
 		o.Nodes = append(o.Nodes, rows.Endpoint(n))
 	}

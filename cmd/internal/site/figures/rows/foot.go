@@ -34,7 +34,7 @@ const (
 	stub
 	belief
 	// These are last, because they come and go.
-	struckCell
+	redCorner
 	skippedCell
 	shapeCount
 )
@@ -56,8 +56,8 @@ func (l *Layout) explain(t *Table, s shape) string {
 		return "other entries"
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
-	case s == struckCell && t.hasOverwrite():
-		return "overwritten"
+	case s == redCorner && len(t.groups) > 0:
+		return "an entry was overwritten here"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
 		return "committed, but skipped as a duplicate"
 	case s == belief:
@@ -159,8 +159,9 @@ func (p *painter) shape(s shape, at draw.Point) {
 		p.stubBox(box)
 	case s == tick:
 		draw.Check(p.list, at, 5, th.OK)
-	case s == struckCell:
-		p.struckBox(box)
+	case s == redCorner:
+		p.list.Rect(box, 3, th.Line)
+		p.corner(box)
 	case p.options.Match && p.options.Next:
 		p.list.Circle(draw.Point{X: at.X - 4, Y: at.Y}, 3, th.Text, 0, 0)
 		draw.ArrowHead(p.list, draw.Point{X: at.X + 4, Y: at.Y}, draw.Point{Y: -1}, 7, th.Text)

@@ -14,17 +14,19 @@ import (
 
 // History has the facts about a run that the view of a single instant lacks.
 type History struct {
-	options  Options
-	nodes    []script.Endpoint // the rows
-	messages []*Message        // in the order of sending
-	servers  map[raft.ID]*serverHistory
-	keys     []string // all keys of the service, sorted
-	lists    []voterList
+	options    Options
+	nodes      []script.Endpoint // the rows
+	messages   []*Message        // in the order of sending
+	servers    map[raft.ID]*serverHistory
+	keys       []string // all keys of the service, sorted
+	lists      []voterList
+	overwrites []overwrite // in the order of their events
 }
 
 type serverHistory struct {
 	joined    netsim.Time
 	savedTerm raft.Term
+	log       []raft.Entry // after the latest event, or empty while the server is down
 	// wiped is the time at which the server lost its disk, or 0.
 	wiped     netsim.Time
 	snapshots map[raft.Index]snapshot
@@ -53,6 +55,7 @@ func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 		h.recordVoters(&v)
 		for i := range v.Servers {
 			h.recordServer(s, &v.Servers[i])
+			h.recordOverwrite(v.Events, &v.Servers[i])
 		}
 	}
 
@@ -167,6 +170,27 @@ func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) 
 	if _, known := past.snapshots[index]; !known && index > 0 {
 		past.snapshots[index] = readSnapshot(session.Clone(), s.ID, s.Raft.Snapshot)
 	}
+}
+
+// recordOverwrite compares a server's log with that before an event. A view learns of an overwrite only when the disk has
+// it, so the old entries would be missing from the picture until then.
+func (h *History) recordOverwrite(event netsim.EventID, s *cluster.ServerView) {
+	past := h.servers[s.ID]
+	if !s.Up || !h.options.Logs { // a crash loses unsaved entries, but does not overwrite them
+		past.log = nil
+		return
+	}
+
+	w := overwrite{event: event, server: s.ID, logEnd: s.Raft.Last()}
+	for _, e := range past.log {
+		if e.Index >= s.Raft.FirstIndex() && !holds(&s.Raft, cell{index: e.Index, term: e.Term}) {
+			w.cells = append(w.cells, h.options.cellOf(&e))
+		}
+	}
+	if len(w.cells) > 0 && event > h.options.FirstBeat {
+		h.overwrites = append(h.overwrites, w)
+	}
+	past.log = append(past.log[:0], s.Raft.Log...)
 }
 
 // readSnapshot returns the contents of the snapshot that a server has just made or received. Only the service can

@@ -27,7 +27,6 @@ type cellTexts struct {
 	usual float32
 	small float32 // in the smallest font
 	split float32 // in the smallest font, with a title such as "month=May" on two lines
-	pair  float32 // like small, for one entry of the wide column, which shows both entries of an overwrite
 }
 
 // The room beside the text of a narrow cell, on both sides together.
@@ -54,7 +53,7 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	need := st.measure(tables)
 	p := placer{style: st, need: need, slots: st.slotsOf(tables), columns: tables[0].columns, width: width}
 	labels, gutter := p.arrowWidths()
-	nameX := labels + gutter
+	nameX := max(labels+gutter, need.groupLabel-st.nameWidth)
 
 	// A trial at the left edge shows how wide the table is.
 	trial := p.fit(nameX)
@@ -90,8 +89,7 @@ func (p *placer) narrowestCell() float32 {
 // isCramped reports whether the cells of a layout need the room of the states.
 func (p *placer) isCramped(h *horizontal) bool {
 	splitsTexts := h.cellWidth < p.need.cell.small+tightPadding
-	losesWideColumn := p.wideIndex > 0 && h.cellWidth < p.narrowestCell() // Arrange would try again without it
-	return splitsTexts || losesWideColumn || h.right > p.width
+	return splitsTexts || h.right > p.width
 }
 
 // arrowWidths returns the room for the words of the arrows, and that for their lines.

@@ -27,7 +27,6 @@ type sizes struct {
 	lowCell    float32 // the height of a cell with one line
 	rowGap     float32
 	cellGap    float32
-	pairGap    float32 // for the arrow from an overwritten entry to its successor
 	padding    float32 // beside the text of a cell or a field, on both sides together
 	columnGap  float32
 	nameWidth  float32
@@ -42,11 +41,11 @@ type sizes struct {
 var (
 	wideSizes = sizes{
 		text: 14, cellHeight: 36, rowGap: 8, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
-		roomyHeight: 380, sidesWidth: 60, sideRoom: 17, wallRoom: 8, pairGap: 20, lowCell: 32,
+		roomyHeight: 380, sidesWidth: 60, sideRoom: 17, wallRoom: 8, lowCell: 32,
 	}
 	narrowSizes = sizes{
 		text: 12, cellHeight: 31, rowGap: 6, cellGap: 3, padding: 12, columnGap: 5, nameWidth: 36, laneWidth: 7,
-		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, pairGap: 12, lowCell: 26,
+		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, lowCell: 26,
 	}
 )
 
@@ -55,24 +54,21 @@ type style struct {
 	options Options
 	narrow  bool // for a phone
 	sizes
-	// wideIndex is the column that has room for both entries of an overwrite, or 0.
-	wideIndex raft.Index
 }
 
 func styleFor(o Options, tables []*Table, narrow bool) style {
 	const snapshotPadding = 12
-	st := style{options: o, narrow: narrow, sizes: wideSizes, wideIndex: wideColumn(tables)}
+	st := style{options: o, narrow: narrow, sizes: wideSizes}
 	if narrow {
 		st.sizes = narrowSizes
 	}
 
 	hasOnlyValues := !o.Logs && !o.Vote && !o.Sessions && !o.Voters
 	hasOneLine := o.Plain || o.besideRing() || hasOnlyValues
-	hasHalves := slices.ContainsFunc(tables, (*Table).hasOverwrite) // each half of a cell needs a line
 	switch {
 	case slices.ContainsFunc(tables, (*Table).hasSnapshot):
 		st.cellHeight = snapshotLine*st.snapshotLines() + snapshotPadding
-	case hasOneLine && !hasHalves:
+	case hasOneLine:
 		st.cellHeight = st.lowCell
 	}
 	return st
@@ -104,10 +100,6 @@ type Layout struct {
 func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 	l := &Layout{Width: width, style: styleFor(o, tables, narrow)}
 	l.horizontal, l.Fits = arrangeColumns(l.style, tables, width)
-	if !l.Fits && l.wideIndex > 0 { // a long log may still fit with cells that two entries share
-		l.wideIndex = 0
-		l.horizontal, l.Fits = arrangeColumns(l.style, tables, width)
-	}
 	l.foot = l.arrangeFoot(tables)
 
 	// Uneven gaps suggest groups of servers. So all gaps get the room for words, unless the figure becomes too high.

@@ -41,8 +41,6 @@ func (st *style) placeLog(need *demand, slots []slot, left, cellWidth float32) (
 		s.span = span{x, cellWidth}
 		if s.isGap {
 			s.w = max(s.w, l.snapshot.end()-x)
-		} else if s.first == st.wideIndex { // an overwritten entry stands beside its successor
-			s.w = 2*max(cellWidth, need.cell.pair+tightPadding) + st.pairGap
 		}
 		l.slots = append(l.slots, s)
 		x = s.end() + st.cellGap

@@ -2,7 +2,6 @@ package rows
 
 import (
 	"cmp"
-	"slices"
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -16,8 +15,9 @@ type demand struct {
 	lanes       float32 // the number of arrows beside each other
 	hasSides    bool    // brackets show two overlapping sides of a partition
 
-	cell     cellTexts
-	snapshot float32
+	cell       cellTexts
+	groupLabel float32 // in its shortest form, with its gap
+	snapshot   float32
 	// afterSnapshot is the first index that stands beside a snapshot in some frame, or 0.
 	afterSnapshot raft.Index
 
@@ -37,6 +37,15 @@ func (st *style) measure(tables []*Table) demand {
 		for _, b := range t.bundles() {
 			d.lanes = max(d.lanes, float32(b.lane+1))
 			d.arrowLabels = max(d.arrowLabels, labelWidth(b.label, arrowText), regularWidth(b.status))
+		}
+		for _, c := range t.allCells() {
+			d.cell.usual = max(d.cell.usual, labelWidth(c.label, st.text))
+			d.cell.small = max(d.cell.small, labelWidth(c.label, smallText))
+			d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
+		}
+		for _, g := range t.groups {
+			labels := t.labelsOf(g)
+			d.groupLabel = max(d.groupLabel, regularWidth(labels[len(labels)-1])+groupLabelGap)
 		}
 		d.hasSides = d.hasSides || t.bridge > 0
 		if len(t.tallies) > 0 {
@@ -60,14 +69,6 @@ func (st *style) measureRow(d *demand, r *row) {
 	d.stateLine = max(d.stateLine, boldWidth(r.state.title, smallText)+st.padding+regularWidth(r.state.detail))
 	for i, field := range r.fields {
 		d.fields[i] = max(d.fields[i], labelWidth(field, st.text))
-	}
-	for _, c := range slices.Concat(r.cells, r.overwritten) {
-		d.cell.usual = max(d.cell.usual, labelWidth(c.label, st.text))
-		d.cell.small = max(d.cell.small, labelWidth(c.label, smallText))
-		d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
-		if c.index == st.wideIndex {
-			d.cell.pair = max(d.cell.pair, labelWidth(st.options.withTerm(c).label, smallText))
-		}
 	}
 	if s := &r.snapshot; s.index > 0 {
 		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, st.text))

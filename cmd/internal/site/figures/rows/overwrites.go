@@ -1,129 +1,113 @@
 package rows
 
 import (
-	"cmp"
 	"slices"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 )
 
-// One column of a figure is wide enough for an overwritten entry beside its successor, each with its command and its
-// term. In the other columns, the two share a cell:
+// An overwritten entry moves to a row below the logs, and leaves a red corner in its place:
 //
-//	 entry 2               3
-//	[v=a   ] -> [v=b   ]  [get v]  overwritten
-//	[term 2]    [term 3]  [no-op]
+//	              entry 1   2
+//	S1            [v=0]     [v=b]
+//	S2            [v=0]     [v=b◢
+//	S3            [v=0]     [v=b◢
+//	        S2 and S3 had   [v=a]
 
-// wideColumn returns the index of that column, or 0 if no frame has an overwrite. It is a marked entry that has replaced
-// another one, or else the beginning of the latest overwrite. The order of the tables does not matter, so all choices of
-// a figure get the same column.
-func wideColumn(tables []*Table) raft.Index {
-	type candidate struct {
-		event netsim.EventID
-		index raft.Index
+// overwrite is an event in which a running server has replaced or removed entries.
+type overwrite struct {
+	event  netsim.EventID
+	server raft.ID
+	cells  []cell     // the old entries
+	logEnd raft.Index // the server's last index afterwards
+}
+
+// group is a row below the logs. It has the entries that some servers have lost.
+type group struct {
+	owners []int // the rows of those servers, from the top
+	cells  []cell
+}
+
+// holds reports whether a log has the entry of a cell.
+func holds(log *raft.Status, c cell) bool {
+	e := log.Entry(c.index)
+	return e != nil && e.Term == c.term
+}
+
+// groupsAt returns the rows below the logs of a table, in the order of their overwrites, so that a new one moves no other.
+func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (groups []group) {
+	const growthLimit = 8 // entries, after which an overwrite is no longer news
+
+	past := slices.DeleteFunc(slices.Clone(overwrites), func(w overwrite) bool { return w.event > v.Events })
+	for i, w := range past {
+		s := v.Server(w.server)
+		owner := t.rowOf(script.Endpoint{Server: w.server})
+		if s == nil || owner < 0 {
+			continue
+		}
+		cells := slices.DeleteFunc(slices.Clone(w.cells), func(c cell) bool {
+			isOmitted := c.index < max(s.Raft.FirstIndex(), raft.Index(o.From))
+			overwritesAgain := func(later overwrite) bool { return later.server == w.server && findCell(later.cells, c.index) != nil }
+			return isOmitted || holds(&s.Raft, c) || slices.ContainsFunc(past[i+1:], overwritesAgain)
+		})
+
+		isOld := w.event <= o.PreviousStop || s.Raft.Last() >= w.logEnd+growthLimit
+		stays := slices.Equal(w.cells, past[len(past)-1].cells) || findCell(cells, o.Subject) != nil
+		if len(cells) == 0 || (isOld && !stays) {
+			continue
+		}
+
+		at := slices.IndexFunc(groups, func(g group) bool { return slices.Equal(g.cells, cells) })
+		if at < 0 {
+			at = len(groups)
+			groups = append(groups, group{cells: cells})
+		}
+		groups[at].owners = append(groups[at].owners, owner)
+		slices.Sort(groups[at].owners)
 	}
-	var subjects, beginnings []candidate
-	for _, t := range tables {
-		for _, r := range t.rows {
-			for _, c := range r.cells {
-				if r.overwrittenAt(c.index) == nil {
-					continue
-				}
-				if t.marksEntry(c.index) {
-					subjects = append(subjects, candidate{r.lastOverwrite.Event, c.index})
-				}
-				if c.index >= r.lastOverwrite.From { // the figure may omit the column From itself
-					beginnings = append(beginnings, candidate{r.lastOverwrite.Event, c.index})
-				}
+	return groups
+}
+
+// OverwriteSteps returns the frames that lead from one table to the next if a server overwrites entries between them.
+// The first one strikes the old entries through. They then slide down, and the new ones slide in from the leader's row.
+func OverwriteSteps(before, after *Table) (steps []*Table) {
+	const framesOfSlide = 14
+
+	emptied := *before
+	emptied.rows = slices.Clone(before.rows)
+	var leaving, arriving []slide
+	for k, g := range after.groups {
+		first := g.cells[0]
+		stays := func(c cell) bool { return c.index < first.index }
+		for _, i := range g.owners {
+			old, now := &before.rows[i], &after.rows[i]
+			if c := old.cellAt(first.index); c == nil || c.term != first.term {
+				continue
+			}
+			emptied.rows[i].cells = slices.DeleteFunc(slices.Clone(old.cells), func(c cell) bool { return !stays(c) })
+			leaving = append(leaving, slide{from: i, to: k, cells: g.cells, overwritten: true})
+			if leader := slices.IndexFunc(after.rows, func(r row) bool { return r.role == raft.Leader && r.term == now.term }); leader >= 0 {
+				arriving = append(arriving, slide{from: leader, to: i, cells: slices.DeleteFunc(slices.Clone(now.cells), stays)})
 			}
 		}
 	}
 
-	latestThenLeftmost := func(a, b candidate) int {
-		return cmp.Or(cmp.Compare(b.event, a.event), cmp.Compare(a.index, b.index))
-	}
-	for _, candidates := range [][]candidate{subjects, beginnings} {
-		if len(candidates) > 0 {
-			return slices.MinFunc(candidates, latestThenLeftmost).index
+	addSteps := func(base Table, slides []slide) {
+		for frame := 0; frame < framesOfSlide && len(slides) > 0; frame++ {
+			step := base
+			step.slides = slices.Clone(base.slides)
+			for _, s := range slides {
+				s.covered = float32(frame) / framesOfSlide
+				step.slides = append(step.slides, s)
+			}
+			steps = append(steps, &step)
 		}
 	}
-	return 0
-}
-
-// marksEntry reports whether a mark is about one index alone.
-func (t *Table) marksEntry(i raft.Index) bool {
-	return slices.ContainsFunc(t.marks, func(m mark) bool { return m.first == i && m.last == i })
-}
-
-// withTerm returns a cell that names its term, even in a figure that usually has the number of the request there.
-func (o *Options) withTerm(c cell) cell {
-	if !o.Plain && !c.unsaved {
-		c.label.detail = termWord(c.term)
-	}
-	c.halves = label{}
-	return c
-}
-
-// pairRects returns the places of an overwritten entry and of its successor in the wide column.
-func (p *painter) pairRects(row int) (old, successor draw.Rect) {
-	old = p.cellRect(row, p.wideIndex)
-	old.W = (old.W - p.pairGap) / 2
-	successor = old
-	successor.X += old.W + p.pairGap
-	return old, successor
-}
-
-// overwrite draws an overwritten entry of a row, with its successor if it has one.
-func (p *painter) overwrite(row int, old cell) {
-	r := &p.table.rows[row]
-	switch successor := r.cellAt(old.index); {
-	case old.index == p.wideIndex:
-		left, right := p.pairRects(row)
-		p.struckCell(p.options.withTerm(old), left)
-		if successor != nil {
-			p.successorArrow(span{left.X + left.W, p.pairGap}, left.Center().Y)
-			p.cell(p.options.withTerm(*successor), right, r.up)
-		}
-	case successor != nil:
-		p.sharedCell(row, old, *successor)
-	default:
-		p.struckCell(old, p.cellRect(row, old.index))
-	}
-}
-
-func (p *painter) successorArrow(gap span, y float32) {
-	const width, headSize = 1.5, 6
-	head := draw.Point{X: gap.end() - headSize, Y: y}
-	p.list.Line(p.theme.Text, width, draw.Point{X: gap.x + 1, Y: y}, head)
-	draw.ArrowHead(p.list, head, draw.Point{X: 1}, headSize, p.theme.Text)
-}
-
-// sharedCell draws an overwritten entry above its successor. Both show a command or both a term, because a command above
-// a term would read as one entry.
-func (p *painter) sharedCell(row int, old, successor cell) {
-	const gap = 1
-	if old.label.title == "" || successor.label.title == "" {
-		for _, c := range []*cell{&old, &successor} {
-			c.label.title = termWord(c.term)
-			c.halves = label{"term", number(c.term)}
-		}
-	}
-
-	half := p.cellRect(row, old.index)
-	half.H = (half.H - gap) / 2
-	p.struckCell(old, half)
-	half.Y += half.H + gap
-	p.cell(successor, half, p.table.rows[row].up)
-}
-
-// entriesRect returns the rectangle around some entries of a row, without an overwritten one at their left.
-func (p *painter) entriesRect(row int, first, last raft.Index) draw.Rect {
-	place := p.cellsSpan(first, last)
-	if first == p.wideIndex && p.table.rows[row].overwrittenAt(first) != nil {
-		_, successor := p.pairRects(row)
-		place = span{successor.X, place.end() - successor.X}
-	}
-	return p.rect(row, place)
+	addSteps(emptied, leaving)
+	emptied.groups = after.groups
+	addSteps(emptied, arriving)
+	return steps
 }

@@ -18,12 +18,7 @@ func (p *painter) logOf(i int) {
 		p.stubBox(p.rect(i, p.stub))
 	}
 	for _, c := range r.cells {
-		if r.overwrittenAt(c.index) == nil {
-			p.cell(c, p.cellRect(i, c.index), r.up)
-		}
-	}
-	for _, c := range r.overwritten {
-		p.overwrite(i, c)
+		p.cell(c, p.cellRect(i, c.index), r.up)
 	}
 	for _, c := range r.believed {
 		box := p.cellRect(i, c.index)
@@ -74,11 +69,6 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 // cellText writes the label of a cell in the largest size that fits, and splits a title that is too long for any.
 func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	const padding, plainText = 4, 16
-	if box.H < p.cellHeight {
-		p.halfText(c, box, ink)
-		return
-	}
-
 	size := p.text
 	if p.options.Plain {
 		size = max(min(plainText, box.W*0.7), smallText)
@@ -96,26 +86,72 @@ func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	p.writeLabel(at, c.label, size, draw.Center, ink, ink)
 }
 
-// halfText writes the one line for which the half of a cell has room: the title, or its end if it is too long.
-func (p *painter) halfText(c cell, box draw.Rect, ink draw.Color) {
-	title := c.label.title
-	if boldWidth(title, smallText) > box.W-2 && c.halves.title != "" {
-		title = c.halves.detail
-	}
-	p.writeBold(box.Center().X, box.Center().Y, title, smallText, draw.Center, ink)
-}
-
 // struckCell draws an overwritten entry.
 func (p *painter) struckCell(c cell, box draw.Rect) {
-	p.struckBox(box)
-	p.cellText(c, box, p.theme.Text)
+	th := p.theme
+	p.list.Box(box.Inset(0.5), min(cornerRadius, box.W/5), th.Panel.Mix(p.termColour(c.term), 0.28), th.Danger, 1.5)
+	p.list.Line(th.Danger.Fade(0.45), 1, draw.Point{X: box.X + 3, Y: box.Y + box.H - 3}, draw.Point{X: box.X + box.W - 3, Y: box.Y + 3})
+	p.cellText(c, box, th.Text)
 }
 
-func (p *painter) struckBox(box draw.Rect) {
-	p.list.Box(box.Inset(0.5), 3, p.theme.Panel.Mix(p.theme.Danger, 0.1), p.theme.Danger, 1.25)
-	from := draw.Point{X: box.X + 2, Y: box.Y + box.H - 2}
-	to := draw.Point{X: box.X + box.W - 2, Y: box.Y + 2}
-	p.list.Line(p.theme.Danger.Fade(0.6), 1.25, from, to)
+const groupLabelGap = 6 // between the label of a group and its cells
+
+// groupY returns the top of the cells of a group.
+func (p *painter) groupY(k int) float32 {
+	return p.groupsY + p.rowGap + (p.rowGap+p.cellHeight)*float32(k)
+}
+
+// groups draws the overwritten entries below the logs.
+func (p *painter) groups() {
+	if len(p.table.groups) > 0 {
+		p.list.Line(p.theme.Line, 1, draw.Point{X: p.nameX, Y: p.groupsY}, draw.Point{X: p.log.end(), Y: p.groupsY})
+	}
+	for k, g := range p.table.groups {
+		for _, c := range g.cells {
+			place := p.cellsSpan(c.index, c.index)
+			p.struckCell(c, draw.Rect{X: place.x, Y: p.groupY(k), W: place.w, H: p.cellHeight})
+		}
+		label, x := p.placeGroupLabel(g)
+		p.write(x, p.groupY(k)+p.cellHeight/2, label, draw.Left, p.theme.Danger)
+	}
+}
+
+// placeGroupLabel returns the longest label that fits at the left of a group's cells or at their right, and its x.
+// The layout has room for the shortest one at the left.
+func (p *painter) placeGroupLabel(g group) (label string, x float32) {
+	cells := p.cellsSpan(g.cells[0].index, g.cells[len(g.cells)-1].index)
+	for _, label = range p.table.labelsOf(g) {
+		width := regularWidth(label) + groupLabelGap
+		x = cells.x - width
+		if x >= p.nameX-p.gutter {
+			break
+		}
+		if cells.end()+width <= p.right {
+			return label, cells.end() + groupLabelGap
+		}
+	}
+	return label, x
+}
+
+// corners marks the places that the overwritten entries have left.
+func (p *painter) corners() {
+	for _, g := range p.table.groups {
+		for _, owner := range g.owners {
+			for _, c := range g.cells {
+				p.corner(p.cellRect(owner, c.index).Inset(0.5))
+			}
+		}
+	}
+}
+
+// corner has a seam, which sets it off from an orange cell.
+func (p *painter) corner(box draw.Rect) {
+	size := p.text - 4.5
+	tip := draw.Point{X: box.X + box.W, Y: box.Y + box.H}
+	top := draw.Point{X: tip.X, Y: tip.Y - size}
+	left := draw.Point{X: tip.X - size, Y: tip.Y}
+	p.list.Line(p.theme.Panel, 1.5, top, left)
+	p.list.Polygon(p.theme.Danger, top, tip, left)
 }
 
 // snapshotRect returns the place of a snapshot in a row. Its width does not depend on the number of entries that it has
@@ -153,15 +189,22 @@ func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
 func (p *painter) slides() {
 	for _, s := range p.table.slides {
 		eased := s.covered * s.covered * (3 - 2*s.covered)
-		distance := (p.rows[s.to].cells - p.rows[s.from].cells) * eased
+		var goal float32
+		if s.overwritten {
+			goal = p.groupY(s.to)
+		} else {
+			goal = p.rows[s.to].cells
+		}
+		distance := (goal - p.rows[s.from].cells) * eased
 		for _, c := range s.cells {
-			if p.table.rows[s.from].cellAt(c.index) == nil { // the figure omits its column
-				continue
-			}
 			box := p.cellRect(s.from, c.index)
 			box.Y += distance
-			p.list.Rect(box.Inset(-2), cornerRadius, p.theme.Panel)
-			p.cell(c, box, true)
+			if s.overwritten {
+				p.struckCell(c, box)
+			} else if p.table.rows[s.from].cellAt(c.index) != nil { // the figure may omit its column
+				p.list.Rect(box.Inset(-2), cornerRadius, p.theme.Panel)
+				p.cell(c, box, true)
+			}
 		}
 		if s.snapshot.index > 0 {
 			box := p.snapshotRect(s.from, s.snapshot.index)

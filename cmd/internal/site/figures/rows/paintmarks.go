@@ -119,7 +119,7 @@ func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
 		if i < last && isDashed(i+1) == isDashed(i) {
 			continue
 		}
-		box := p.entriesRect(row, groupStart, i)
+		box := p.rect(row, p.cellsSpan(groupStart, i))
 		if isDashed(i) {
 			p.dashedOutline(box, t)
 		} else {

@@ -17,6 +17,7 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -30,6 +31,11 @@ type Options struct {
 	// Automatic lets the run choose the rows. Each client that sends a request has one, and the servers on one side of
 	// a partition are neighbours.
 	Automatic bool
+
+	// The figure omits the overwrites up to the event FirstBeat. Of those up to PreviousStop, it keeps only the latest one,
+	// and that of the index Subject. Each of the three may be 0.
+	FirstBeat, PreviousStop netsim.EventID
+	Subject                 raft.Index
 }
 
 // besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the

@@ -23,11 +23,11 @@ type slot struct {
 func (st *style) slotsOf(tables []*Table) (slots []slot) {
 	var used []raft.Index
 	for _, t := range tables {
+		for _, c := range t.allCells() {
+			used = append(used, c.index)
+		}
 		for i := range t.rows {
 			r := &t.rows[i]
-			for _, c := range slices.Concat(r.cells, r.overwritten) {
-				used = append(used, c.index)
-			}
 			if st.options.Next && r.progress.next > 0 {
 				used = append(used, r.progress.next)
 			}

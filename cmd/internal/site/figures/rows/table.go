@@ -3,9 +3,11 @@ package rows
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -28,6 +30,7 @@ type Moment struct {
 type Table struct {
 	columns    []column
 	rows       []row
+	groups     []group    // of overwritten entries
 	committed  raft.Index // the last index that is committed in the cluster, if the figure has ticks
 	arrows     []arrow
 	slides     []slide
@@ -52,21 +55,17 @@ type row struct {
 	fields  []label // by column
 	wall    bool    // no message passes between this row and the next
 
-	disk          diskState
-	snapshot      snapshot
-	hasOmitted    bool // the log has entries that the figure leaves out
-	cells         []cell
-	overwritten   []cell
-	lastOverwrite cluster.Overwrite
-	believed      []cell // copies that the leader counts, although they do not exist
-	progress      progress
+	disk       diskState
+	snapshot   snapshot
+	hasOmitted bool // the log has entries that the figure leaves out
+	cells      []cell
+	believed   []cell // copies that the leader counts, although they do not exist
+	progress   progress
 }
 
 func (r *row) isClient() bool { return r.node.Server == raft.None }
 
 func (r *row) cellAt(i raft.Index) *cell { return findCell(r.cells, i) }
-
-func (r *row) overwrittenAt(i raft.Index) *cell { return findCell(r.overwritten, i) }
 
 func findCell(cells []cell, i raft.Index) *cell {
 	if at := slices.IndexFunc(cells, func(c cell) bool { return c.index == i }); at >= 0 {
@@ -98,19 +97,40 @@ type arrow struct {
 	lost     bool
 }
 
-// slide is the cargo of a message, on its way between two rows.
+// slide is the cargo of a message on its way between two rows, or overwritten entries on their way out of a log.
 type slide struct {
-	from, to int
-	covered  float32
-	cells    []cell
-	snapshot snapshot
+	from, to    int
+	covered     float32
+	cells       []cell
+	snapshot    snapshot
+	overwritten bool // to is then the number of a group
 }
 
 // Equal reports whether two tables look the same.
 func (t *Table) Equal(other *Table) bool { return reflect.DeepEqual(t, other) }
 
-func (t *Table) hasOverwrite() bool {
-	return slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 })
+// allCells returns the cells in the logs and below them.
+func (t *Table) allCells() (cells []cell) {
+	for i := range t.rows {
+		cells = append(cells, t.rows[i].cells...)
+	}
+	for _, g := range t.groups {
+		cells = append(cells, g.cells...)
+	}
+	return cells
+}
+
+// labelsOf returns the labels for a group, from the longest to the shortest.
+func (t *Table) labelsOf(g group) []string {
+	var names []string
+	for _, i := range g.owners {
+		names = append(names, nameOf(t.rows[i].node))
+	}
+	labels := []string{words.List(names) + " had", strings.Join(names, ", ")}
+	if len(names) > 2 {
+		labels = append(labels, number(len(names))+" servers")
+	}
+	return labels
 }
 
 func (t *Table) hasSnapshot() bool {
@@ -133,6 +153,7 @@ func (h *History) Describe(m Moment) *Table {
 			t.rows = append(t.rows, h.serverRow(v, node, t.columns))
 		}
 	}
+	t.groups = groupsAt(t, v, h.overwrites, &h.options)
 	for h.options.Ticks && v.Ledger.CommittedTerm(t.committed+1) != 0 {
 		t.committed++
 	}
@@ -231,7 +252,11 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 	t.arrows = append(t.arrows, a)
 
 	hasCargo := len(message.cells) > 0 || message.snapshot > 0
-	if m.Moving && hasCargo && !message.lost && now < message.End && h.options.Logs {
+	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // such entries wait until the old ones have left
+		old := t.rows[a.to].cellAt(c.index)
+		return old != nil && old.term != c.term
+	})
+	if m.Moving && hasCargo && !conflicts && !message.lost && now < message.End && h.options.Logs {
 		t.slides = append(t.slides, slide{
 			from:     a.from,
 			to:       a.to,

@@ -12,6 +12,7 @@ type vertical struct {
 	headingY float32 // the bottom of the headings, which stand above the first server
 	rows     []rowPlace
 	talliesY float32 // the top of the counts of votes or copies, below the last server
+	groupsY  float32 // the line between the logs and the overwritten entries
 	footY    float32
 }
 
@@ -36,6 +37,7 @@ type rowDemand struct{ sideHeading, progress, note, wall bool }
 
 func rowDemands(tables []*Table) []rowDemand {
 	demands := make([]rowDemand, len(tables[0].rows))
+	hasGroups := slices.ContainsFunc(tables, func(t *Table) bool { return len(t.groups) > 0 })
 	for _, t := range tables {
 		for i := range t.rows {
 			r, d := &t.rows[i], &demands[i]
@@ -46,7 +48,11 @@ func rowDemands(tables []*Table) []rowDemand {
 			demands[side.first].sideHeading = true
 		}
 		for _, m := range t.marks {
-			demands[m.row].note = demands[m.row].note || m.words != ""
+			isLast := m.row == len(t.rows)-1 && !t.rows[m.row].isClient() && len(t.tallies) == 0
+			usesRoomOfGroups := isLast && hasGroups && len(t.groups) == 0
+			if m.words != "" && !usesRoomOfGroups {
+				demands[m.row].note = true
+			}
 		}
 	}
 	return demands
@@ -67,9 +73,10 @@ func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
 // arrangeRows returns the places of the rows, for the columns of h.
 func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
 	firstServer, lastServer := tables[0].serverRows()
-	tallies := 0
+	tallies, groups := 0, 0
 	for _, t := range tables {
 		tallies = max(tallies, len(t.tallies))
+		groups = max(groups, len(t.groups))
 	}
 
 	y := float32(rowMargin)
@@ -83,6 +90,11 @@ func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand
 		if i == lastServer {
 			v.talliesY = y
 			y += tallyHeight * float32(tallies)
+			v.groupsY = y
+			y += (st.rowGap + st.cellHeight) * float32(groups)
+			if groups > 0 {
+				y += rowMargin
+			}
 		}
 	}
 	v.footY = y

@@ -1,0 +1,139 @@
+package rows
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// lostWrite begins a run in which S1 stores x=a as entry 2 while it is cut off, and S2 overwrites it after 250 ms.
+const lostWrite = `at 100ms partition s1 c1 | s2 s3
+at 100ms put c1 x a via s1
+at 150ms timeout s2
+at 250ms partition s1 s2 s3 | c1
+`
+
+var onlyLogs = Options{View: article.View{Logs: true}}
+
+func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
+	checked := 0
+	for seed := range uint64(40) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		servers := []int{3, 5, 7}[random.IntN(3)]
+		minority := 1 + random.IntN(servers/2)
+		names := []string{"s1", "s2", "s3", "s4", "s5", "s6", "s7"}[:servers]
+		scenario := fmt.Sprintf("servers %d\nlatency 10ms\nelection 1h..2h\nworkload none\n", servers)
+		scenario += "without leader-stickiness pre-vote check-quorum\nat 10ms timeout s1\n"
+		scenario += fmt.Sprintf("at 100ms partition %s c1 c2 c3 | %s\n", strings.Join(names[:minority], " "), strings.Join(names[minority:], " "))
+		for client := range 1 + random.IntN(3) {
+			scenario += fmt.Sprintf("at 100ms put c%d x %c via s1\n", client+1, 'a'+client)
+		}
+		s := open(t, scenario+fmt.Sprintf("at 170ms timeout s%d\nat 250ms partition %s | c1 c2 c3", servers, strings.Join(names, " ")))
+		h := Record(s.Clone(), after(400), onlyLogs)
+		v := viewAt(s, ms(400))
+		table := h.Describe(Moment{View: v})
+
+		for narrow, width := range map[bool]float32{false: 720, true: 347} {
+			var list draw.List
+			l := Arrange(onlyLogs, []*Table{table}, width, narrow)
+			l.Draw(&list, &ui.Light, table, draw.Point{})
+			for _, e := range v.Server(1).Overwritten {
+				checked++
+				column := l.rect(servers-1, l.cellsSpan(e.Index, e.Index))
+				got := placesOf(&list, onlyLogs.cellOf(&e).label.title)
+				if len(got) != 1 || got[0].X != column.Center().X || got[0].Y < column.Y+column.H || column.W != l.cellsSpan(1, 1).w {
+					t.Errorf("seed %d: entry %d is at %v, want it once below %v, in a column as wide as the first", seed, e.Index, got, column)
+				}
+			}
+
+			corners := slices.DeleteFunc(slices.Clone(list.Cmds), func(c draw.Cmd) bool { return c.Op != draw.OpPolygon || c.Fill != ui.Light.Danger })
+			if want := minority*len(v.Server(1).Overwritten) + 1; len(corners) != want {
+				t.Errorf("seed %d: the picture has %d red corners, want %d with that of the legend", seed, len(corners), want)
+			}
+			label := table.labelsOf(table.groups[0])
+			if !slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool {
+				return slices.Contains(label, c.Text) && c.Fill == ui.Light.Danger && c.Center.X >= 0
+			}) {
+				t.Errorf("seed %d, %v wide: the picture has none of the labels %q", seed, width, label)
+			}
+		}
+	}
+	if checked < 80 {
+		t.Errorf("the runs have %d overwritten entries, want some in each", checked)
+	}
+}
+
+func TestOnlyTheLatestOverwriteAndTheSubjectsStay(t *testing.T) {
+	s := open(t, fmt.Sprintf(quietCluster, ""))
+	v := viewAt(s, ms(100))
+	lost := func(i raft.Index) []cell { return []cell{{index: i, term: 9}} }
+	for _, c := range []struct {
+		name      string
+		options   Options
+		logEnd    raft.Index // at each overwrite; the logs now end at 9
+		lastIndex raft.Index // of the latest overwrite, which is that of S1
+		want      string
+	}{
+		{"recent", Options{}, 2, 4, "2:S1 3:S2 4:S1 "},
+		{"in the same place", Options{}, 2, 2, "3:S2 2:S1 "},
+		{"with the same entries", Options{}, 2, 3, "2:S1 3:S1, S2 "},
+		{"eight entries later", Options{}, 1, 4, "4:S1 "},
+		{"at the next stop", Options{PreviousStop: 3}, 2, 4, "4:S1 "},
+		{"the subject", Options{PreviousStop: 3, Subject: 3}, 1, 4, "3:S2 4:S1 "},
+	} {
+		for i := range v.Servers {
+			v.Servers[i].Raft.Log = make([]raft.Entry, 9)
+		}
+		table := Record(s.Clone(), after(100), Options{}).Describe(Moment{View: v})
+		overwrites := []overwrite{{1, 1, lost(2), c.logEnd}, {2, 2, lost(3), c.logEnd}, {3, 1, lost(c.lastIndex), c.logEnd}}
+		got := ""
+		for _, g := range groupsAt(table, v, overwrites, &c.options) {
+			got += fmt.Sprintf("%d:%s ", g.cells[0].index, table.labelsOf(g)[1])
+		}
+		if got != c.want {
+			t.Errorf("%s: the rows below the logs are %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestAnOldEntryIsStruckAndSlidesDownBeforeTheNewOneArrives(t *testing.T) {
+	for _, disk := range []string{"", "at 250ms disk s1 30ms"} {
+		s := open(t, fmt.Sprintf(quietCluster, "")+lostWrite+disk)
+		h := Record(s.Clone(), after(400), onlyLogs)
+		before := h.Describe(Moment{View: viewAt(s, ms(250))})
+		then := before
+		for at := 251; at < 400 && then.rows[0].cellAt(2).term == 1; at++ { // a slow disk does not have the new entry yet
+			before = then
+			then = h.Describe(Moment{View: viewAt(s, ms(at))})
+		}
+		l := Arrange(onlyLogs, []*Table{before, then}, 720, false)
+
+		var phases []string
+		var lastY float32
+		for _, table := range slices.Concat([]*Table{before}, OverwriteSteps(before, then), []*Table{then}) {
+			var list draw.List
+			l.Draw(&list, &ui.Light, table, draw.Point{})
+			old := placesOf(&list, "x=a")
+			if len(old) != 1 || old[0].Y < lastY {
+				t.Fatalf("%q: the old entry is at %v, want it once, and not above %v", disk, old, lastY)
+			}
+			isStruck := slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool { return c.Stroke == ui.Light.Danger })
+			phases = append(phases, fmt.Sprintf("struck %v, moves %v, %d no-ops", isStruck, lastY > 0 && old[0].Y > lastY, len(placesOf(&list, "no-op"))))
+			lastY = old[0].Y
+		}
+		want := []string{
+			"struck false, moves false, 5 no-ops", "struck true, moves false, 5 no-ops", "struck true, moves true, 5 no-ops",
+			"struck true, moves true, 6 no-ops", "struck true, moves false, 6 no-ops",
+		}
+		if got := slices.Compact(phases); !slices.Equal(got, want) {
+			t.Errorf("%q: the frames show %q, want %q", disk, got, want)
+		}
+	}
+}
