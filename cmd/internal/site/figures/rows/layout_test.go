@@ -1,6 +1,8 @@
 package rows
 
 import (
+	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"raftarium/cmd/internal/article"
@@ -27,6 +29,27 @@ func TestTheNumbersOfColumnsNeverRunTogether(t *testing.T) {
 					t.Fatalf("%d entries, %v wide: %d is %v from the next number, want more than %v", length, width, i, gap, space)
 				}
 			}
+		}
+	}
+}
+
+func TestASnapshotBeginsAtTheEdgeOfAColumn(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		last := 1 + raft.Index(random.IntN(12))
+		compacted := row{node: script.Endpoint{Server: 1}, snapshot: snapshot{index: last, term: 1}, cells: []cell{{index: last + 1}}}
+		behind := row{node: script.Endpoint{Server: 2}}
+		for i := range raft.Index(random.IntN(int(last) + 2)) {
+			behind.cells = append(behind.cells, cell{index: i + 1, label: label{title: "x=a"}})
+		}
+		table := &Table{rows: []row{compacted, behind}}
+
+		var list draw.List
+		l := Arrange(onlyLogs, []*Table{table}, 720, false)
+		l.Draw(&list, &ui.Light, table, draw.Point{})
+		box := list.Cmds[slices.IndexFunc(list.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Stroke == ui.Light.Text })].Rect
+		if !slices.ContainsFunc(l.slots, func(s slot) bool { return s.x <= box.X && box.X <= s.x+1 }) {
+			t.Errorf("seed %d: the snapshot begins at %v, want the beginning of one of the columns %v", seed, box.X, l.slots)
 		}
 	}
 }

@@ -11,8 +11,9 @@ func (p *painter) cellRect(row int, i raft.Index) draw.Rect { return p.rect(row,
 func (p *painter) logOf(i int) {
 	r := &p.table.rows[i]
 	if r.snapshot.index > 0 {
-		p.freedRoom(i, r.snapshot.index)
-		p.snapshotBox(&r.snapshot, p.snapshotRect(i, r.snapshot.index))
+		box := p.snapshotRect(i, r.snapshot.index)
+		p.write((p.log.x+box.X)/2, box.Center().Y, deletedWords(r.snapshot.index, box.X-p.log.x), draw.Center, p.theme.Dim)
+		p.snapshotBox(&r.snapshot, box)
 	}
 	if r.hasOmitted {
 		p.stubBox(p.rect(i, p.stub))
@@ -154,24 +155,30 @@ func (p *painter) corner(box draw.Rect) {
 	p.list.Polygon(p.theme.Danger, top, tip, left)
 }
 
-// snapshotRect returns the place of a snapshot in a row. Its width does not depend on the number of entries that it has
-// replaced. It ends with the column of the last one, so that the next entry stands beside it.
+// snapshotRect returns the place of a snapshot in a row. It ends with the column of its last entry, so that the next entry
+// stands beside it. It begins with the last column that leaves it enough room, so it stays small however many entries it
+// has replaced. But if the columns before it are too narrow to say why they are empty, it covers those too.
 func (p *painter) snapshotRect(row int, last raft.Index) draw.Rect {
-	place := p.snapshot
-	place.x = max(place.x, p.cellsSpan(last, last).end()-place.w)
-	return p.rect(row, place)
+	end := max(p.cellsSpan(last, last).end(), p.snapshot.end())
+	x := p.log.x
+	for _, s := range p.slots {
+		if s.x <= end-p.snapshot.w && deletedWords(last, s.x-p.log.x) != "" {
+			x = s.x
+		}
+	}
+	return p.rect(row, span{x, end - x})
 }
 
-// freedRoom names the deleted entries in the empty columns before the snapshot of a row, if the words fit there.
-func (p *painter) freedRoom(row int, last raft.Index) {
-	freed := p.rect(row, span{p.log.x, p.snapshotRect(row, last).X - p.log.x})
-	words := "1 to " + number(last) + " deleted"
-	if longer := "entries " + words; regularWidth(longer)+p.padding < freed.W {
-		words = longer
+// deletedWords names the entries that a snapshot has replaced, or returns "" if no words fit into a width.
+func deletedWords(last raft.Index, width float32) string {
+	const margins = 12
+	short := "1 to " + number(last) + " deleted"
+	for _, words := range []string{"entries " + short, short} {
+		if regularWidth(words)+margins < width {
+			return words
+		}
 	}
-	if regularWidth(words) < freed.W {
-		p.write(freed.Center().X, freed.Center().Y, words, draw.Center, p.theme.Dim)
-	}
+	return ""
 }
 
 func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
