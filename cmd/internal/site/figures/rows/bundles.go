@@ -64,20 +64,20 @@ func (b *bundle) sharesEnd(a arrow) bool {
 }
 
 // words returns a bundle as a line of text, such as "S1 → S2, S3: heartbeat, lost". A phone has no room beside it.
-func (t *Table) words(b *bundle, width float32) string {
+func (b *bundle) words(rows []row, width float32) string {
 	var senders, receivers []int
 	for _, a := range b.arrows {
 		senders = append(senders, a.from)
 		receivers = append(receivers, a.to)
 	}
-	names := func(rows []int) (text string) {
+	names := func(ends []int) (text string) {
 		const mostNames = 4
-		slices.Sort(rows)
-		if rows = slices.Compact(rows); len(rows) > mostNames {
-			return number(len(rows)) + " servers"
+		slices.Sort(ends)
+		if ends = slices.Compact(ends); len(ends) > mostNames {
+			return number(len(ends)) + " servers"
 		}
-		for _, i := range rows {
-			text = joined(", ", text, nameOf(t.rows[i].node))
+		for _, i := range ends {
+			text = joined(", ", text, nameOf(rows[i].node))
 		}
 		return text
 	}

@@ -10,6 +10,7 @@ import (
 
 // foot is the layout of the lines below the rows: the words of the arrows on a phone, the cut links, and the legend.
 type foot struct {
+	x, width                            float32 // the start of each line, and the width of the figure
 	messageLines, cutLines, legendLines int
 	legend                              []legendItem
 	right                               float32 // the end of the longest line of cut links or of the legend
@@ -42,8 +43,7 @@ const (
 const legendIcon = 17 // the room of the shape before its words
 
 // explain returns the words of the legend for a shape, or "" if the table does not have it.
-func (l *Layout) explain(t *Table, s shape) string {
-	o := &l.options
+func explain(o *Options, t *Table, s shape) string {
 	hasCommits := o.showsCommits()
 	switch {
 	case s == solidCell && hasCommits:
@@ -74,11 +74,12 @@ func hasSkippedCell(r row) bool {
 	return slices.ContainsFunc(r.cells, func(c cell) bool { return c.skipped })
 }
 
-func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
+func arrangeFoot(st *style, tables []*Table, nameX, width float32) foot {
 	const itemGap = 14
+	f := foot{x: footX(st, nameX), width: width}
 	var widths [shapeCount]float32
 	for _, t := range tables {
-		if bundles := len(t.bundles()); l.narrow && bundles > 0 {
+		if bundles := len(t.bundles()); st.narrow && bundles > 0 {
 			if t.moving { // nobody reads more than a line while the film plays
 				bundles = 1
 			}
@@ -86,21 +87,20 @@ func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
 		}
 		if t.cuts != "" {
 			f.cutLines = 1
-			f.right = max(f.right, l.footX()+regularWidth(t.cuts))
+			f.right = max(f.right, f.x+regularWidth(t.cuts))
 		}
 		for s := range shapeCount {
-			widths[s] = max(widths[s], regularWidth(l.explain(t, s)))
+			widths[s] = max(widths[s], regularWidth(explain(&st.options, t, s)))
 		}
 	}
 
-	left := l.footX()
-	x := l.Width // so that the first item begins a line
+	x := width // so that the first item begins a line
 	for s := range shapeCount {
 		if widths[s] == 0 {
 			continue
 		}
-		if x+legendIcon+widths[s] > l.Width {
-			x = left
+		if x+legendIcon+widths[s] > width {
+			x = f.x
 			f.legendLines++
 		}
 		f.legend = append(f.legend, legendItem{shape: s, x: x, line: f.legendLines - 1})
@@ -110,39 +110,40 @@ func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
 	return f
 }
 
-func (l *Layout) footX() float32 {
-	if l.narrow {
+func footX(st *style, nameX float32) float32 {
+	if st.narrow {
 		return 6
 	}
-	if l.options.besideRing() {
-		return min(l.nameX, 30)
+	if st.options.besideRing() {
+		return min(nameX, 30)
 	}
-	return l.nameX + 2
+	return nameX + 2
 }
 
-func (p *painter) drawFoot() {
-	x := p.footX()
-	y := p.footY + footLine/2
-	for i, b := range p.table.bundles() {
-		if i < p.foot.messageLines {
-			p.writeBold(x, y+footLine*float32(i), p.table.words(&b, p.Width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
+// draw writes the lines of a table from top on.
+func (f *foot) draw(p cellPainter, t *Table, top float32) {
+	x := f.x
+	y := top + footLine/2
+	for i, b := range t.bundles() {
+		if i < f.messageLines {
+			p.writeBold(x, y+footLine*float32(i), b.words(t.rows, f.width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
 		}
 	}
-	y += footLine * float32(p.foot.messageLines)
+	y += footLine * float32(f.messageLines)
 
-	p.write(x, y, p.table.cuts, draw.Left, p.theme.Danger)
-	y += footLine * float32(p.foot.cutLines)
+	p.write(x, y, t.cuts, draw.Left, p.theme.Danger)
+	y += footLine * float32(f.cutLines)
 
-	for _, item := range p.foot.legend {
-		if words := p.explain(p.table, item.shape); words != "" {
+	for _, item := range f.legend {
+		if words := explain(&p.style.options, t, item.shape); words != "" {
 			at := draw.Point{X: item.x + 6, Y: y + footLine*float32(item.line)}
-			p.shape(item.shape, at)
+			drawShape(p, item.shape, at)
 			p.write(item.x+legendIcon, at.Y, words, draw.Left, p.theme.Dim)
 		}
 	}
 }
 
-func (p *painter) shape(s shape, at draw.Point) {
+func drawShape(p cellPainter, s shape, at draw.Point) {
 	th := p.theme
 	box := draw.Rect{X: at.X - 6, Y: at.Y - 6, W: 12, H: 12}
 	switch {
@@ -162,10 +163,10 @@ func (p *painter) shape(s shape, at draw.Point) {
 	case s == redCorner:
 		p.list.Rect(box, 3, th.Line)
 		p.corner(box)
-	case p.options.Match && p.options.Next:
+	case p.style.options.Match && p.style.options.Next:
 		p.list.Circle(draw.Point{X: at.X - 4, Y: at.Y}, 3, th.Text, 0, 0)
 		draw.ArrowHead(p.list, draw.Point{X: at.X + 4, Y: at.Y}, draw.Point{Y: -1}, 7, th.Text)
-	case p.options.Match:
+	case p.style.options.Match:
 		p.list.Circle(at, 4, th.Text, 0, 0)
 	default:
 		draw.ArrowHead(p.list, at, draw.Point{Y: -1}, 9, th.Text)

@@ -1,86 +1,10 @@
 package rows
 
 import (
-	"slices"
-
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
-
-// The sizes that a laptop and a phone share, in CSS pixels.
-const (
-	smallText    = 12 // no text is smaller
-	lineHeight   = 14
-	noteHeight   = 18 // of the words of a mark
-	progressRoom = 28 // for matchIndex and nextIndex
-	tallyHeight  = 22
-	footLine     = 18
-	snapshotLine = 17
-	stubWidth    = 14 // stands for the entries that a figure leaves out
-	storePadding = 4  // between the box of a disk or a memory and its contents
-)
-
-// sizes has the sizes in which a laptop and a phone differ.
-type sizes struct {
-	text       float32 // the font size of titles
-	cellHeight float32
-	lowCell    float32 // the height of a cell with one line
-	rowGap     float32
-	cellGap    float32
-	padding    float32 // beside the text of a cell or a field, on both sides together
-	columnGap  float32
-	nameWidth  float32
-	laneWidth  float32 // of an arrow
-	// roomyHeight is the height up to which a figure can afford even gaps.
-	roomyHeight float32
-	sidesWidth  float32 // of the brackets for two overlapping sides of a partition
-	sideRoom    float32 // for the heading of a minority
-	wallRoom    float32
-}
-
-var (
-	wideSizes = sizes{
-		text: 14, cellHeight: 36, rowGap: 8, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
-		roomyHeight: 380, sidesWidth: 60, sideRoom: 17, wallRoom: 8, lowCell: 32,
-	}
-	narrowSizes = sizes{
-		text: 12, cellHeight: 31, rowGap: 6, cellGap: 3, padding: 12, columnGap: 5, nameWidth: 36, laneWidth: 7,
-		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, lowCell: 26,
-	}
-)
-
-// style has the author's choices and the sizes, which are known before anything has a place.
-type style struct {
-	options Options
-	narrow  bool // for a phone
-	sizes
-}
-
-func styleFor(o Options, tables []*Table, narrow bool) style {
-	const snapshotPadding = 12
-	st := style{options: o, narrow: narrow, sizes: wideSizes}
-	if narrow {
-		st.sizes = narrowSizes
-	}
-
-	hasOnlyValues := !o.Logs && !o.Vote && !o.Sessions && !o.Voters
-	hasOneLine := o.Plain || o.besideRing() || hasOnlyValues
-	switch {
-	case slices.ContainsFunc(tables, (*Table).hasSnapshot):
-		st.cellHeight = snapshotLine*st.snapshotLines() + snapshotPadding
-	case hasOneLine:
-		st.cellHeight = st.lowCell
-	}
-	return st
-}
-
-// snapshotLines returns the number of lines in a snapshot: its heading, its values, and perhaps its session table.
-func (st *style) snapshotLines() float32 {
-	if st.options.Sessions {
-		return 3
-	}
-	return 2
-}
 
 // Layout has the places of the rows and the columns. They are the same in all frames of a figure, so that nothing jumps,
 // and do not change after [Arrange] has returned.
@@ -90,23 +14,27 @@ type Layout struct {
 	Fits bool
 
 	style
+	columns []column
 	horizontal
 	vertical
-	foot foot
+	disk, memory span // the boxes of the stores; memory is empty if no column is in memory
+	foot         foot
 }
 
 // Arrange returns the layout for all frames of a figure, in a width. All tables must have the same rows and columns.
 // narrow selects the sizes of a phone.
 func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
-	l := &Layout{Width: width, style: styleFor(o, tables, narrow)}
+	l := &Layout{Width: width, style: styleFor(o, tables, narrow), columns: tables[0].columns}
 	l.horizontal, l.Fits = arrangeColumns(l.style, tables, width)
-	l.foot = l.arrangeFoot(tables)
+	l.disk = diskSpan(&l.horizontal, l.columns)
+	l.memory = memorySpan(&l.horizontal, l.columns)
+	l.foot = arrangeFoot(&l.style, tables, l.nameX, width)
 
 	// Uneven gaps suggest groups of servers. So all gaps get the room for words, unless the figure becomes too high.
 	demands := rowDemands(tables)
-	l.vertical = l.arrangeRows(&l.horizontal, tables, withEvenGaps(demands, tables[0]))
+	l.vertical = arrangeRows(&l.style, &l.horizontal, tables, withEvenGaps(demands, tables[0]))
 	if l.footY+l.foot.height() > l.roomyHeight {
-		l.vertical = l.arrangeRows(&l.horizontal, tables, demands)
+		l.vertical = arrangeRows(&l.style, &l.horizontal, tables, demands)
 	}
 
 	l.Height = l.footY + l.foot.height()
@@ -134,4 +62,135 @@ func (l *Layout) ServerRects(t *Table) map[raft.ID]draw.Rect {
 // rect returns a part of the row of a server.
 func (l *Layout) rect(row int, s span) draw.Rect {
 	return draw.Rect{X: s.x, Y: l.rows[row].cells, W: s.w, H: l.cellHeight}
+}
+
+// middle returns the height of the middle of a row.
+func (l *Layout) middle(row int) float32 { return l.rows[row].cells + l.rows[row].height/2 }
+
+func (l *Layout) cellRect(row int, i raft.Index) draw.Rect { return l.rect(row, l.cellsSpan(i, i)) }
+
+// disc returns the middle and the radius of the shape of a server.
+func (l *Layout) disc(row int) (draw.Point, float32) {
+	radius := min(l.cellHeight/2, l.nameWidth*0.39, 17)
+	return draw.Point{X: l.nameX + radius + 2, Y: l.middle(row)}, radius
+}
+
+// card returns the shape of a client.
+func (l *Layout) card(i int) draw.Rect {
+	return draw.Rect{X: l.nameX + 2, Y: l.rows[i].cells, W: l.right - l.nameX - 4, H: l.rows[i].height}
+}
+
+// storeBox returns the box of a disk or a memory in a row.
+func (l *Layout) storeBox(row int, s span) draw.Rect {
+	place := &l.rows[row]
+	box := draw.Rect{X: s.x, Y: place.cells, W: s.w, H: l.cellHeight}
+	if l.log.w > 0 {
+		box.Y -= storePadding
+		box.H += 2 * storePadding
+	}
+	return box
+}
+
+// snapshotRect returns the place of a snapshot in a row. It ends with the column of its last entry, so that the next entry
+// stands beside it. It begins with the last column that leaves it enough room, so it stays small however many entries it
+// has replaced. But if the columns before it are too narrow to say why they are empty, it covers those too.
+func (l *Layout) snapshotRect(row int, last raft.Index) draw.Rect {
+	end := max(l.cellsSpan(last, last).end(), l.snapshot.end())
+	x := l.log.x
+	for _, s := range l.slots {
+		if s.x <= end-l.snapshot.w && deletedWords(last, s.x-l.log.x) != "" {
+			x = s.x
+		}
+	}
+	return l.rect(row, span{x, end - x})
+}
+
+// groupY returns the top of the cells of a group.
+func (l *Layout) groupY(k int) float32 {
+	return l.groupsY + l.rowGap + (l.rowGap+l.cellHeight)*float32(k)
+}
+
+func (l *Layout) matchPointer(i int, match raft.Index) pointer {
+	cell := l.cellRect(i, match)
+	t := pointer{sign: draw.Point{X: cell.X + cell.W - 5, Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
+	t.w = boldWidth(t.words, smallText)
+	t.x = max(t.sign.X+5-t.w, l.log.x-9)
+	return t
+}
+
+func (l *Layout) nextPointer(i int, numbers progress) pointer {
+	const gap = 12
+	cell := l.cellRect(i, numbers.next)
+	t := pointer{sign: draw.Point{X: cell.Center().X, Y: cell.Y + cell.H + 9}, words: "nextIndex " + number(numbers.next)}
+	t.w = boldWidth(t.words, smallText)
+	t.x = t.sign.X - t.w/2
+	if l.options.Match {
+		t.x = max(t.x, l.matchPointer(i, numbers.match).end()+gap)
+	}
+	return t
+}
+
+// Draw paints a table of the layout, with its top left corner at a point. Each painter gets the parts of the table that it
+// shows, and changes nothing but the list. The order of the calls goes from the back to the front.
+func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point) {
+	first := len(list.Cmds)
+	p := pen{list: list, theme: theme}
+	cells := cellPainter{pen: p, style: &l.style}
+	logs := logPainter{cellPainter: cells, layout: l}
+	groups := groupPainter{cellPainter: cells, layout: l}
+	nodes := nodePainter{pen: p, layout: l}
+	stores := storePainter{pen: p, layout: l}
+	lists := listPainter{pen: p, layout: l}
+	arrows := arrowPainter{pen: p, layout: l, rows: t.rows}
+	marks := markPainter{pen: p, layout: l, rows: t.rows}
+
+	drawMinorityGrounds(p, l, t.minorities)
+	drawHeadings(p, l, t.committed)
+	drawSides(p, l, t.bridge)
+	lists.lists(t.rows, t.tallies)
+	stores.stores(t.rows)
+	marks.behindCells(t.marks)
+
+	for i := range t.rows {
+		switch r := &t.rows[i]; {
+		case r.isClient():
+			nodes.client(i, r, t.stateTone(i))
+		case !r.absent:
+			nodes.name(i, r)
+			logs.log(i, r)
+			nodes.fields(i, r)
+			nodes.state(i, r, t.stateTone(i))
+		}
+		if t.rows[i].wall {
+			drawWall(p, l, i)
+		}
+	}
+
+	drawMinorityHeadings(p, l, t.minorities)
+	lists.tallies(t.tallies)
+	arrows.arrows(t.bundles())
+	groups.groups(t.groups)
+	logs.slides(t.slides, t.rows)
+	marks.inFrontOfCells(t.marks)
+	groups.corners(t.groups)
+	marks.notes(t.marks)
+	l.foot.draw(cells, t, l.footY)
+
+	move(list, first, at)
+}
+
+// move shifts the commands of a list, from the one at first on.
+func move(list *draw.List, first int, by draw.Point) {
+	for i := first; i < len(list.Cmds); i++ {
+		c := &list.Cmds[i]
+		c.Rect.X += by.X
+		c.Rect.Y += by.Y
+		c.Center.X += by.X
+		c.Center.Y += by.Y
+		points := list.Points(c)
+		for k := range points {
+			points[k].X += by.X
+			points[k].Y += by.Y
+		}
+	}
 }

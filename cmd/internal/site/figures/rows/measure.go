@@ -27,7 +27,14 @@ type demand struct {
 	fields    []float32 // by column
 }
 
-func (st *style) measure(tables []*Table) demand {
+// cellTexts has the width of the longest text in a cell, for each way to write it.
+type cellTexts struct {
+	usual float32
+	small float32 // in the smallest font
+	split float32 // in the smallest font, with a title such as "month=May" on two lines
+}
+
+func measure(st *style, tables []*Table) demand {
 	d := demand{fields: make([]float32, len(tables[0].columns))}
 	for i, c := range tables[0].columns {
 		d.fields[i] = max(regularWidth(c.heading.title), regularWidth(c.heading.detail))
@@ -44,8 +51,7 @@ func (st *style) measure(tables []*Table) demand {
 			d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
 		}
 		for _, g := range t.groups {
-			labels := t.labelsOf(g)
-			d.groupLabel = max(d.groupLabel, regularWidth(labels[len(labels)-1])+groupLabelGap)
+			d.groupLabel = max(d.groupLabel, regularWidth(g.labels[len(g.labels)-1])+groupLabelGap)
 		}
 		d.hasSides = d.hasSides || t.bridge > 0
 		if len(t.tallies) > 0 {
@@ -57,14 +63,14 @@ func (st *style) measure(tables []*Table) demand {
 			if r := &t.rows[i]; r.isClient() {
 				d.client = max(d.client, st.clientWidth(r))
 			} else if !r.absent {
-				st.measureRow(&d, r)
+				d.addRow(st, r)
 			}
 		}
 	}
 	return d
 }
 
-func (st *style) measureRow(d *demand, r *row) {
+func (d *demand) addRow(st *style, r *row) {
 	d.state = max(d.state, labelWidth(r.state, st.text))
 	d.stateLine = max(d.stateLine, boldWidth(r.state.title, smallText)+st.padding+regularWidth(r.state.detail))
 	for i, field := range r.fields {
@@ -74,20 +80,6 @@ func (st *style) measureRow(d *demand, r *row) {
 		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, st.text))
 		d.afterSnapshot = min(cmp.Or(d.afterSnapshot, s.index+1), s.index+1)
 	}
-}
-
-// clientWidth returns the width that the card of a client needs.
-func (st *style) clientWidth(r *row) float32 {
-	const iconAndMargins = 37
-	texts := boldWidth(st.clientName(r), st.text) + text.Width(draw.Sans, st.text, r.request) + boldWidth(r.state.title, st.text)
-	return iconAndMargins + st.padding + texts
-}
-
-func (st *style) clientName(r *row) string {
-	if st.narrow {
-		return nameOf(r.node)
-	}
-	return "client " + nameOf(r.node)
 }
 
 func regularWidth(s string) float32 { return text.Width(draw.Sans, smallText, s) }

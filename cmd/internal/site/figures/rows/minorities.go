@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 )
 
 // A side of a partition without a majority has an amber ground and a heading, as in the visualizer.
@@ -109,20 +108,4 @@ func countVoters(side []*cluster.ServerView, voters []raft.ID) (present, running
 		}
 	}
 	return present, running
-}
-
-func (p *painter) minorityGrounds() {
-	const margin, amber, opacity = 2, 0xf2b84b, 0.16
-	for _, m := range p.table.minorities {
-		top := p.rows[m.first].top - margin
-		bottom := p.rows[m.last].note - margin
-		ground := draw.Rect{X: p.nameX - margin, Y: top, W: min(p.right+margin, p.Width) - p.nameX + margin, H: bottom - top}
-		p.list.Rect(ground, cornerRadius, draw.RGB(amber).Fade(opacity))
-	}
-}
-
-func (p *painter) minorityHeadings() {
-	for _, m := range p.table.minorities {
-		p.writeBold(p.nameX+2, p.rows[m.first].top+lineHeight/2, m.heading, smallText, draw.Left, p.theme.Warning)
-	}
 }

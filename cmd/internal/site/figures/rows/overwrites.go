@@ -2,7 +2,9 @@ package rows
 
 import (
 	"slices"
+	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -27,7 +29,8 @@ type overwrite struct {
 
 // group is a row below the logs. It has the entries that some servers have lost.
 type group struct {
-	owners []int // the rows of those servers, from the top
+	owners []int    // the rows of those servers, from the top
+	labels []string // from the longest to the shortest
 	cells  []cell
 }
 
@@ -67,6 +70,7 @@ func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (gr
 		}
 		groups[at].owners = append(groups[at].owners, owner)
 		slices.Sort(groups[at].owners)
+		groups[at].labels = groupLabels(t.rows, groups[at].owners)
 	}
 	return groups
 }
@@ -110,4 +114,16 @@ func OverwriteSteps(before, after *Table) (steps []*Table) {
 	emptied.groups = after.groups
 	addSteps(emptied, arriving)
 	return steps
+}
+
+func groupLabels(rows []row, owners []int) []string {
+	var names []string
+	for _, i := range owners {
+		names = append(names, nameOf(rows[i].node))
+	}
+	labels := []string{words.List(names) + " had", strings.Join(names, ", ")}
+	if len(names) > 2 {
+		labels = append(labels, number(len(names))+" servers")
+	}
+	return labels
 }

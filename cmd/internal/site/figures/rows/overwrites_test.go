@@ -57,7 +57,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 			if want := minority*len(v.Server(1).Overwritten) + 1; len(corners) != want {
 				t.Errorf("seed %d: the picture has %d red corners, want %d with that of the legend", seed, len(corners), want)
 			}
-			label := table.labelsOf(table.groups[0])
+			label := table.groups[0].labels
 			if !slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool {
 				return slices.Contains(label, c.Text) && c.Fill == ui.Light.Danger && c.Center.X >= 0
 			}) {
@@ -95,7 +95,7 @@ func TestOnlyTheLatestOverwriteAndTheSubjectsStay(t *testing.T) {
 		overwrites := []overwrite{{1, 1, lost(2), c.logEnd}, {2, 2, lost(3), c.logEnd}, {3, 1, lost(c.lastIndex), c.logEnd}}
 		got := ""
 		for _, g := range groupsAt(table, v, overwrites, &c.options) {
-			got += fmt.Sprintf("%d:%s ", g.cells[0].index, table.labelsOf(g)[1])
+			got += fmt.Sprintf("%d:%s ", g.cells[0].index, g.labels[1])
 		}
 		if got != c.want {
 			t.Errorf("%s: the rows below the logs are %q, want %q", c.name, got, c.want)

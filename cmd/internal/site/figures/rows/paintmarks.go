@@ -14,24 +14,31 @@ const (
 	columnWidth  = 1.25
 )
 
-// columnMarks draws the frames around columns of the logs, from the index down to the last server. They lie behind the cells.
-func (p *painter) columnMarks() {
+// markPainter draws the marks of a beat, and their words.
+type markPainter struct {
+	pen
+	layout *Layout
+	rows   []row // the marked things
+}
+
+// behindCells draws the frames around columns of the logs, from the index down to the last server.
+func (p *markPainter) behindCells(marks []mark) {
 	const margin, tint = 2, 0.09
-	for _, m := range p.table.marks {
+	for _, m := range marks {
 		if m.kind != columnMark {
 			continue
 		}
-		box := p.target(m).Inset(-p.cellGap / 2)
-		top := p.headingY - lineHeight - p.indexRise() - margin
+		box := p.target(m).Inset(-p.layout.cellGap / 2)
+		top := p.layout.headingY - lineHeight - p.layout.indexRise() - margin
 		box.H += box.Y - top + margin
 		box.Y = top
 		p.list.Box(box, cornerRadius+margin, p.colour(m.tone).Fade(tint), p.colour(m.tone), columnWidth)
 	}
 }
 
-// marks draws all other marks, which lie in front of the cells.
-func (p *painter) marks() {
-	for _, m := range p.table.marks {
+// inFrontOfCells draws all other marks.
+func (p *markPainter) inFrontOfCells(marks []mark) {
+	for _, m := range marks {
 		switch m.kind {
 		case nameMark:
 			p.markName(m)
@@ -46,57 +53,58 @@ func (p *painter) marks() {
 }
 
 // target returns the rectangle that a mark is about. For a column, that is its lowest cell.
-func (p *painter) target(m mark) draw.Rect {
+func (p *markPainter) target(m mark) draw.Rect {
 	switch m.kind {
 	case nameMark:
 		return p.nameRect(m.row)
 	case partMark:
 		return p.partRect(m.row, m.part)
 	}
-	return p.rect(m.row, p.cellsSpan(m.first, m.last))
+	return p.layout.rect(m.row, p.layout.cellsSpan(m.first, m.last))
 }
 
-func (p *painter) nameRect(row int) draw.Rect {
-	if p.table.rows[row].isClient() {
-		return p.card(row)
+func (p *markPainter) nameRect(row int) draw.Rect {
+	if p.rows[row].isClient() {
+		return p.layout.card(row)
 	}
-	at, radius := p.disc(row)
+	at, radius := p.layout.disc(row)
 	return draw.Rect{X: at.X - radius, Y: at.Y - radius, W: 2 * radius, H: 2 * radius}
 }
 
-func (p *painter) partRect(row int, part article.Part) draw.Rect {
+func (p *markPainter) partRect(row int, part article.Part) draw.Rect {
 	switch part {
 	case article.PartDisk:
-		return p.storeBox(row, p.diskSpan()).Inset(1)
+		return p.layout.storeBox(row, p.layout.disk).Inset(1)
 	case article.PartMemory:
-		return p.storeBox(row, p.memorySpan()).Inset(1)
+		return p.layout.storeBox(row, p.layout.memory).Inset(1)
 	case article.PartSnapshot:
-		return p.snapshotRect(row, p.table.rows[row].snapshot.index)
+		return p.layout.snapshotRect(row, p.rows[row].snapshot.index)
 	case article.PartNext:
-		return p.nextPointer(row).box()
+		return p.layout.nextPointer(row, p.rows[row].progress).box()
 	case article.PartMatch:
-		return p.matchPointer(row).box()
+		return p.layout.matchPointer(row, p.rows[row].progress.match).box()
 	}
 	var box draw.Rect
-	for i, c := range p.table.columns {
+	for i, c := range p.layout.columns {
 		if c.part == part { // of several values, the last
-			box = p.rect(row, p.fields[i]).Inset(2)
+			box = p.layout.rect(row, p.layout.fields[i]).Inset(2)
 		}
 	}
 	return box
 }
 
-func (p *painter) markName(m mark) {
+func (p *markPainter) markName(m mark) {
 	box := p.nameRect(m.row)
-	if p.table.rows[m.row].isClient() {
+	if p.rows[m.row].isClient() {
 		p.outline(box, m.tone)
 		return
 	}
 	p.list.Circle(box.Center(), box.W/2+ringWidth, 0, p.colour(m.tone), ringWidth)
-	p.name(m.row) // again, because a leader's star lies in front of the ring
+	server := nodePainter{pen: p.pen, layout: p.layout}
+	server.name(m.row, &p.rows[m.row]) // again, because a leader's star lies in front of the ring
 }
 
-func (p *painter) markPart(m mark) {
+func (p *markPainter) markPart(m mark) {
 	const pointerRadius, tint = 4, 0.1
 	box := p.partRect(m.row, m.part)
 	if m.part == article.PartNext || m.part == article.PartMatch { // the usual line would cover their small words
@@ -108,10 +116,10 @@ func (p *painter) markPart(m mark) {
 
 // outlineCells draws a line around some cells of a row, with dashes around the cells that have them. If the entries 1 to 3
 // are marked and the server has committed 2, then 1 and 2 share a solid line, and 3 gets a dashed one.
-func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
+func (p *markPainter) outlineCells(row int, first, last raft.Index, t tone) {
 	isDashed := func(i raft.Index) bool {
-		c := p.table.rows[row].cellAt(i)
-		return c != nil && (c.unsaved || (p.options.showsCommits() && !c.committed))
+		c := p.rows[row].cellAt(i)
+		return c != nil && (c.unsaved || (p.layout.options.showsCommits() && !c.committed))
 	}
 
 	groupStart := first
@@ -119,7 +127,7 @@ func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
 		if i < last && isDashed(i+1) == isDashed(i) {
 			continue
 		}
-		box := p.rect(row, p.cellsSpan(groupStart, i))
+		box := p.layout.rect(row, p.layout.cellsSpan(groupStart, i))
 		if isDashed(i) {
 			p.dashedOutline(box, t)
 		} else {
@@ -130,12 +138,12 @@ func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
 }
 
 // outlineShape returns the distance of a line around a box, which stays clear of the next cell, and the box's corner radius.
-func (p *painter) outlineShape(box draw.Rect) (distance, radius float32) {
-	return min(p.cellGap/2, 2), min(cornerRadius, box.W/3)
+func (p *markPainter) outlineShape(box draw.Rect) (distance, radius float32) {
+	return min(p.layout.cellGap/2, 2), min(cornerRadius, box.W/3)
 }
 
 // outline draws a line around a box. A seam in the colour of the background sets it off from a cell of a similar colour.
-func (p *painter) outline(box draw.Rect, t tone) {
+func (p *markPainter) outline(box draw.Rect, t tone) {
 	const seamInset, seamWidth = 1.5, 2
 	distance, radius := p.outlineShape(box)
 	p.list.Box(box.Inset(seamInset-distance), radius, 0, p.theme.Panel, seamWidth)
@@ -143,7 +151,7 @@ func (p *painter) outline(box draw.Rect, t tone) {
 }
 
 // dashedOutline first erases the dashes of the cells, because two rows of dashes would blur into a solid line.
-func (p *painter) dashedOutline(box draw.Rect, t tone) {
+func (p *markPainter) dashedOutline(box draw.Rect, t tone) {
 	const eraserInset, eraserWidth, dash, dashGap = 0.5, 3, 6, 4
 	distance, radius := p.outlineShape(box)
 	p.list.Box(box.Inset(eraserInset), radius, 0, p.theme.Panel, eraserWidth)
@@ -152,13 +160,13 @@ func (p *painter) dashedOutline(box draw.Rect, t tone) {
 
 // comparison outlines the cells that a follower compares. Their sign stands on a line between them if the follower is
 // directly below the leader and the gap has room for it. Otherwise it stands at the top right corner of the follower's cell.
-func (p *painter) comparison(m mark) {
+func (p *markPainter) comparison(m mark) {
 	p.outlineCells(m.leader, m.first, m.first, marked)
 	p.outlineCells(m.row, m.first, m.last, m.tone)
 
-	radius := p.text/2 + 1.5
+	radius := p.layout.text/2 + 1.5
 	follower := p.target(m)
-	leader := p.cellRect(m.leader, m.first)
+	leader := p.layout.cellRect(m.leader, m.first)
 	gap := follower.Y - leader.Y - leader.H
 	fitsBetween := m.row == m.leader+1 && gap >= 2*radius
 	if !fitsBetween {
@@ -174,7 +182,7 @@ func (p *painter) comparison(m mark) {
 }
 
 // sign draws a disc with = for the tone agreeing, and with ≠ for any other.
-func (p *painter) sign(at draw.Point, radius float32, t tone) {
+func (p *markPainter) sign(at draw.Point, radius float32, t tone) {
 	const strokeWidth = 1.6
 	stroke := func(x1, y1, x2, y2 float32) { // from the middle of the disc
 		p.list.Line(p.theme.Panel, strokeWidth, draw.Point{X: at.X + x1, Y: at.Y + y1}, draw.Point{X: at.X + x2, Y: at.Y + y2})
@@ -185,4 +193,33 @@ func (p *painter) sign(at draw.Point, radius float32, t tone) {
 	if t != agreeing {
 		stroke(-2.5, 5, 2.5, -5) // the slash
 	}
+}
+
+func (p *markPainter) notes(marks []mark) {
+	const cornerRoom = noteHeight / 2            // the tip keeps away from the round corners
+	previous := make([]span, len(p.layout.rows)) // the latest note below each row
+	for _, m := range marks {
+		if m.words == "" {
+			continue
+		}
+		targetX := p.target(m).Center().X
+		place := p.placeNote(NoteWidth(m.words), targetX, previous[m.row])
+		previous[m.row] = place
+
+		box := draw.Rect{X: place.x, Y: p.layout.rows[m.row].note + 1, W: place.w, H: noteHeight}
+		tipX := max(min(targetX, place.end()-cornerRoom), place.x+cornerRoom)
+		DrawNote(p.list, p.theme, m.words, box, draw.Point{X: tipX, Y: box.Y - tipHeight}, p.colour(m.tone))
+	}
+}
+
+// placeNote centres a note below its target. If it would cover the previous note of its row, it follows that one instead.
+func (p *markPainter) placeNote(width, targetX float32, previous span) span {
+	const gap = 4
+	place := span{max(targetX-width/2, p.layout.nameX), width} // the arrows are at the left of the names
+	overlaps := place.x < previous.end()+gap && previous.x < place.end()+gap
+	if previous.w > 0 && overlaps {
+		place.x = previous.end() + gap
+	}
+	place.x = min(place.x, p.layout.Width-width)
+	return place
 }

@@ -226,7 +226,7 @@ func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
 	for _, at := range []int{75, 150, 205, 220} { // saved, committed, crashed and restarted
 		table := h.Describe(Moment{View: viewAt(s, ms(at))})
 		var list draw.List
-		p := painter{Layout: Arrange(o, []*Table{table}, 720, false), table: table, list: &list, theme: &ui.Light}
+		p := cellPainter{pen: pen{list: &list, theme: &ui.Light}, style: &Arrange(o, []*Table{table}, 720, false).style}
 		p.cell(*table.rows[0].cellAt(2), draw.Rect{W: 80, H: 36}, table.rows[0].up)
 		if first == nil {
 			first = list.Cmds

@@ -20,7 +20,7 @@ type slot struct {
 
 // slotsOf returns the columns of the logs, without their places. If the frames show the entries 1, 13 and 14, the
 // slots are 1, a gap from 2 to 12, 13 and 14.
-func (st *style) slotsOf(tables []*Table) (slots []slot) {
+func slotsOf(o *Options, tables []*Table) (slots []slot) {
 	var used []raft.Index
 	for _, t := range tables {
 		for _, c := range t.allCells() {
@@ -28,7 +28,7 @@ func (st *style) slotsOf(tables []*Table) (slots []slot) {
 		}
 		for i := range t.rows {
 			r := &t.rows[i]
-			if st.options.Next && r.progress.next > 0 {
+			if o.Next && r.progress.next > 0 {
 				used = append(used, r.progress.next)
 			}
 		}
@@ -36,7 +36,7 @@ func (st *style) slotsOf(tables []*Table) (slots []slot) {
 		used = slices.Compact(used)
 	}
 
-	next := raft.Index(max(st.options.From, 1))
+	next := raft.Index(max(o.From, 1))
 	for _, i := range used {
 		if i > next {
 			slots = append(slots, slot{first: next, last: i - 1, isGap: true})
@@ -59,10 +59,10 @@ type indexLabel struct {
 //
 //	        11
 //	8 9 10      12
-func (st *style) placeIndexes(slots []slot) (labels []indexLabel) {
+func placeIndexes(slots []slot, hasTicks bool) (labels []indexLabel) {
 	const leastGap = 5
 	var tickRoom float32
-	if st.options.Ticks {
+	if hasTicks {
 		tickRoom = 14
 	}
 
@@ -88,10 +88,36 @@ func (st *style) placeIndexes(slots []slot) (labels []indexLabel) {
 // digitLine is the height of a line that has only digits.
 const digitLine = 10
 
-// indexRise returns the height that the raised numbers add to the headings.
-func (h *horizontal) indexRise() (rise float32) {
-	for _, l := range h.indexes {
-		rise = max(rise, l.rise)
+// logPlace has the places of the parts of a log. A part that no frame has is 0 wide.
+type logPlace struct {
+	log      span   // all parts together
+	snapshot span   // begins with the log, and covers the slots of the entries that it has replaced
+	stub     span   // stands for the entries that the figure leaves out
+	slots    []slot // in the order of their indexes
+}
+
+// cellsSpan returns the range of x of the indexes from first to last.
+func (l *logPlace) cellsSpan(first, last raft.Index) span {
+	from, to := l.log.x, l.log.x
+	for _, s := range l.slots {
+		if s.first <= first {
+			from = s.x
+		}
+		if s.first <= last {
+			to = s.end()
+		}
 	}
-	return rise
+	return span{from, to - from}
+}
+
+// deletedWords names the entries that a snapshot has replaced, or returns "" if no words fit into a width.
+func deletedWords(last raft.Index, width float32) string {
+	const margins = 12
+	short := "1 to " + number(last) + " deleted"
+	for _, words := range []string{"entries " + short, short} {
+		if regularWidth(words)+margins < width {
+			return words
+		}
+	}
+	return ""
 }

@@ -3,11 +3,9 @@ package rows
 import (
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -118,19 +116,6 @@ func (t *Table) allCells() (cells []cell) {
 		cells = append(cells, g.cells...)
 	}
 	return cells
-}
-
-// labelsOf returns the labels for a group, from the longest to the shortest.
-func (t *Table) labelsOf(g group) []string {
-	var names []string
-	for _, i := range g.owners {
-		names = append(names, nameOf(t.rows[i].node))
-	}
-	labels := []string{words.List(names) + " had", strings.Join(names, ", ")}
-	if len(names) > 2 {
-		labels = append(labels, number(len(names))+" servers")
-	}
-	return labels
 }
 
 func (t *Table) hasSnapshot() bool {
@@ -272,4 +257,16 @@ func share(from, to, now netsim.Time) float32 { return float32(now-from) / float
 
 func (t *Table) rowOf(node script.Endpoint) int {
 	return slices.IndexFunc(t.rows, func(r row) bool { return r.node == node })
+}
+
+// stateTone returns the tone of a row's state. A mark on the row's name colours it, unless it is a reply.
+func (t *Table) stateTone(i int) tone {
+	shown := t.rows[i].tone
+	for _, m := range t.marks {
+		isReply := shown == agreeing || shown == refusing
+		if m.kind == nameMark && m.row == i && (!isReply || m.tone == harmful) {
+			shown = m.tone
+		}
+	}
+	return shown
 }

@@ -18,12 +18,13 @@ type vertical struct {
 
 // rowPlace has the y at which each part of a row begins, in their order.
 type rowPlace struct {
-	top   float32 // the heading of a minority, if one begins here
-	state float32 // only in a stacked layout
-	cells float32
-	note  float32 // the words of a mark
-	wall  float32 // the line of a partition, if any frame has one here
-	end   float32
+	top    float32 // the heading of a minority, if one begins here
+	state  float32 // only in a stacked layout
+	cells  float32
+	height float32 // of the cells, or of the card of a client
+	note   float32 // the words of a mark
+	wall   float32 // the line of a partition, if any frame has one here
+	end    float32
 }
 
 const (
@@ -71,7 +72,7 @@ func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
 }
 
 // arrangeRows returns the places of the rows, for the columns of h.
-func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
+func arrangeRows(st *style, h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
 	firstServer, lastServer := tables[0].serverRows()
 	tallies, groups := 0, 0
 	for _, t := range tables {
@@ -82,10 +83,10 @@ func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand
 	y := float32(rowMargin)
 	for i, d := range demands {
 		if i == firstServer {
-			y += st.headingHeight(h, tables[0].columns)
+			y += headingHeight(st, h, tables[0].columns)
 			v.headingY = y - rowMargin
 		}
-		v.rows = append(v.rows, st.placeRow(h, &tables[0].rows[i], d, y))
+		v.rows = append(v.rows, placeRow(st, h, &tables[0].rows[i], d, y))
 		y = v.rows[i].end
 		if i == lastServer {
 			v.talliesY = y
@@ -103,8 +104,8 @@ func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand
 
 // placeRow places the parts of a row from top on. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
 // at 144. With a note, the words take 140 to 158, and the row ends at 164.
-func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPlace {
-	place := rowPlace{top: top}
+func placeRow(st *style, h *horizontal, r *row, d rowDemand, top float32) rowPlace {
+	place := rowPlace{top: top, height: st.heightOf(r)}
 	y := top
 	if d.sideHeading {
 		y += st.sideRoom
@@ -119,7 +120,7 @@ func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPl
 		inset = storePadding
 	}
 	place.cells = y + inset
-	y += st.heightOf(r) + 2*inset
+	y += place.height + 2*inset
 	if d.progress {
 		y += progressRoom
 	}
@@ -137,16 +138,8 @@ func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPl
 	return place
 }
 
-func (st *style) heightOf(r *row) float32 {
-	const clientHeight = 30
-	if r.isClient() {
-		return clientHeight
-	}
-	return st.cellHeight
-}
-
 // headingHeight returns the room above the first server: for the names of the stores, and those of the columns.
-func (st *style) headingHeight(h *horizontal, columns []column) (height float32) {
+func headingHeight(st *style, h *horizontal, columns []column) (height float32) {
 	const storeLine, gap = 20, 6
 	lines := 0
 	if len(h.slots) > 0 {

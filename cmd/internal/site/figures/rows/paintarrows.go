@@ -16,9 +16,14 @@ const (
 	lanesGap = 8 // to the room of the first lane
 )
 
-// arrows draws the messages of the table at the left of the names.
-func (p *painter) arrows() {
-	bundles := p.table.bundles()
+// arrowPainter draws the messages at the left of the names.
+type arrowPainter struct {
+	pen
+	layout *Layout
+	rows   []row // their walls stop the lost messages
+}
+
+func (p *arrowPainter) arrows(bundles []bundle) {
 	outerLane := 0
 	for _, b := range bundles {
 		outerLane = max(outerLane, b.lane)
@@ -28,19 +33,21 @@ func (p *painter) arrows() {
 		}
 		for _, a := range b.arrows {
 			p.arrow(a, route{
-				start: draw.Point{X: p.nameX - tailGap, Y: p.endY(&b, a.from, spread)},
-				end:   draw.Point{X: p.nameX - headGap, Y: p.endY(&b, a.to, spread)},
+				start: draw.Point{X: p.layout.nameX - tailGap, Y: p.endY(&b, a.from, spread)},
+				end:   draw.Point{X: p.layout.nameX - headGap, Y: p.endY(&b, a.to, spread)},
 				laneX: p.laneX(b.lane),
 			})
 		}
 	}
 
-	if !p.narrow { // a phone has the words below the rows
+	if !p.layout.narrow { // a phone has the words below the rows
 		p.arrowLabels(bundles, outerLane)
 	}
 }
 
-func (p *painter) laneX(lane int) float32 { return p.nameX - lanesGap - p.laneWidth*float32(lane+1) }
+func (p *arrowPainter) laneX(lane int) float32 {
+	return p.layout.nameX - lanesGap - p.layout.laneWidth*float32(lane+1)
+}
 
 // spreadOf returns the distance by which a bundle reaches beyond the middles of its first and its last row. It is negative
 // in the inner lane, so that a request and its reply do not cover each other:
@@ -55,19 +62,19 @@ func spreadOf(lane int) float32 {
 }
 
 // endY returns the height at which the arrows of a bundle leave a row or reach it.
-func (p *painter) endY(b *bundle, row int, spread float32) float32 {
+func (p *arrowPainter) endY(b *bundle, row int, spread float32) float32 {
 	switch row {
 	case b.top:
-		return p.middle(row) - spread
+		return p.layout.middle(row) - spread
 	case b.bottom:
-		return p.middle(row) + spread
+		return p.layout.middle(row) + spread
 	}
-	return p.middle(row)
+	return p.layout.middle(row)
 }
 
 // arrow draws a whole arrow. It is solid as far as its message has come, and dotted from there on. The message itself is
 // a dot, or a cross if it is lost.
-func (p *painter) arrow(a arrow, r route) {
+func (p *arrowPainter) arrow(a arrow, r route) {
 	const width, headSize, dash, dashGap = 2, 9, 2, 3
 	const dotRadius, crossRadius, crossWidth = 4.5, 5, 2.5
 
@@ -99,19 +106,19 @@ func (p *painter) arrow(a arrow, r route) {
 
 // placeOfLoss returns the part of a route after which a lost message ends: at the uppermost line of a partition that it
 // crosses, or else in the middle.
-func (p *painter) placeOfLoss(a arrow, r route) float32 {
+func (p *arrowPainter) placeOfLoss(a arrow, r route) float32 {
 	for i := min(a.from, a.to); i < max(a.from, a.to); i++ {
-		if p.table.rows[i].wall {
-			return r.partAt(p.rows[i].wall)
+		if p.rows[i].wall {
+			return r.partAt(p.layout.rows[i].wall)
 		}
 	}
 	return 0.5
 }
 
 // arrowLabels writes the words of each bundle at its left, and moves those down that would cover others.
-func (p *painter) arrowLabels(bundles []bundle, outerLane int) {
+func (p *arrowPainter) arrowLabels(bundles []bundle, outerLane int) {
 	const labelGap, laneGap = 6, 9
-	middle := func(b bundle) float32 { return (p.middle(b.top) + p.middle(b.bottom)) / 2 }
+	middle := func(b bundle) float32 { return (p.layout.middle(b.top) + p.layout.middle(b.bottom)) / 2 }
 	slices.SortStableFunc(bundles, func(a, b bundle) int { return cmp.Compare(middle(a), middle(b)) })
 
 	x := p.laneX(outerLane) - laneGap

@@ -1,0 +1,56 @@
+package rows
+
+import (
+	"raftarium/viz/draw"
+)
+
+const groupLabelGap = 6 // between the label of a group and its cells
+
+// groupPainter draws the overwritten entries, and marks the places that they have left.
+type groupPainter struct {
+	cellPainter
+	layout *Layout
+}
+
+// groups draws the overwritten entries below the logs.
+func (p *groupPainter) groups(groups []group) {
+	if len(groups) > 0 {
+		p.list.Line(p.theme.Line, 1, draw.Point{X: p.layout.nameX, Y: p.layout.groupsY}, draw.Point{X: p.layout.log.end(), Y: p.layout.groupsY})
+	}
+	for k, g := range groups {
+		for _, c := range g.cells {
+			place := p.layout.cellsSpan(c.index, c.index)
+			p.struckCell(c, draw.Rect{X: place.x, Y: p.layout.groupY(k), W: place.w, H: p.layout.cellHeight})
+		}
+		label, x := p.placeLabel(g)
+		p.write(x, p.layout.groupY(k)+p.layout.cellHeight/2, label, draw.Left, p.theme.Danger)
+	}
+}
+
+// placeLabel returns the longest label that fits at the left of a group's cells or at their right, and its x.
+// The layout has room for the shortest one at the left.
+func (p *groupPainter) placeLabel(g group) (label string, x float32) {
+	cells := p.layout.cellsSpan(g.cells[0].index, g.cells[len(g.cells)-1].index)
+	for _, label = range g.labels {
+		width := regularWidth(label) + groupLabelGap
+		x = cells.x - width
+		if x >= p.layout.nameX-p.layout.gutter {
+			break
+		}
+		if cells.end()+width <= p.layout.right {
+			return label, cells.end() + groupLabelGap
+		}
+	}
+	return label, x
+}
+
+// corners marks the places that the overwritten entries have left.
+func (p *groupPainter) corners(groups []group) {
+	for _, g := range groups {
+		for _, owner := range g.owners {
+			for _, c := range g.cells {
+				p.corner(p.layout.cellRect(owner, c.index).Inset(0.5))
+			}
+		}
+	}
+}
