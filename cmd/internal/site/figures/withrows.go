@@ -109,7 +109,7 @@ func (b *storyboard) arrowsOf(m article.Mark, beat int) (arrows []*rows.Message,
 	from := rows.Endpoint(m.Nodes[0])
 	for _, receiver := range m.Nodes[1:] {
 		to := rows.Endpoint(receiver)
-		latest := b.history.Latest(from, to, b.instantBefore(beat), instantOf(b.direction.Beats[beat]))
+		latest := b.history.Traffic.Latest(from, to, b.instantBefore(beat), instantOf(b.direction.Beats[beat]))
 		if latest == nil {
 			return nil, fmt.Errorf("no message from %v to %v has been in flight since the beat before", from, to)
 		}
@@ -130,7 +130,7 @@ func (b *storyboard) markedArrows(beat int) (arrows []*rows.Message) {
 
 // arrowsBefore returns the messages of the passage to a beat: those that bring news on the way, and those that it marks.
 func (b *storyboard) arrowsBefore(beat int) []*rows.Message {
-	arrows := b.history.News(b.instantBefore(beat), instantOf(b.direction.Beats[beat]))
+	arrows := b.history.Traffic.News(b.instantBefore(beat), instantOf(b.direction.Beats[beat]))
 	for _, m := range b.markedArrows(beat) {
 		if !slices.Contains(arrows, m) {
 			arrows = append(arrows, m)

@@ -17,8 +17,8 @@ type bundle struct {
 	lane        int    // from 0, beside the names
 }
 
-// bundles groups the arrows of a table, and gives overlapping bundles different lanes.
-func (t *Table) bundles() (bundles []bundle) {
+// bundlesOf groups the arrows of a table, and gives overlapping bundles different lanes.
+func bundlesOf(t *Table) (bundles []bundle) {
 	for _, a := range t.arrows {
 		status := ""
 		if a.lost {

@@ -1,6 +1,8 @@
 package rows
 
 import (
+	"slices"
+
 	"raftarium/cmd/internal/article"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
@@ -15,9 +17,8 @@ type column struct {
 	list    voterList // of a list of voters
 }
 
-// columns returns the columns of the figure. Those on the disk come first, then those in memory, and then the lists.
-func (h *History) columns() (columns []column) {
-	o := &h.options
+// columnsOf returns the columns of the figure. Those on the disk come first, then those in memory, and then the lists.
+func columnsOf(o *Options, keys []string, lists voterLists) (columns []column) {
 	if o.Vote {
 		columns = append(columns, column{part: article.PartDisk}, column{part: article.PartMemory})
 	}
@@ -25,7 +26,7 @@ func (h *History) columns() (columns []column) {
 		columns = append(columns, column{part: article.PartCommit, heading: label{"commit", "index"}})
 	}
 	if o.Values {
-		for _, key := range h.keys {
+		for _, key := range keys {
 			if o.Key == "" || o.Key == key {
 				columns = append(columns, column{part: article.PartValue, heading: label{"value", "of " + key}, key: key})
 			}
@@ -35,7 +36,7 @@ func (h *History) columns() (columns []column) {
 		columns = append(columns, column{part: article.PartTable, heading: label{"session", "table"}})
 	}
 	if o.Voters {
-		columns = append(columns, h.listColumns()...)
+		columns = append(columns, lists.columns()...)
 	}
 	return columns
 }
@@ -44,14 +45,22 @@ func (c *column) isList() bool { return c.part == article.PartOldList || c.part 
 
 func (c *column) isInMemory() bool { return c.part != article.PartDisk && !c.isList() }
 
-// field returns the text of a server in a column.
-func (h *History) field(c column, v *cluster.View, s *cluster.ServerView) label {
+// member returns the name of a server, if the column is a list that has it and that exists by now.
+func (c *column) member(v *cluster.View, id raft.ID) label {
+	if v.Now < c.list.since || !slices.Contains(c.list.voters, id) {
+		return label{}
+	}
+	return label{title: words.Name(id)}
+}
+
+// field returns the text of a server in the column.
+func (c *column) field(o *Options, v *cluster.View, s *cluster.ServerView) label {
 	switch {
 	case c.isList():
 		return c.member(v, s.ID)
 	case c.part == article.PartDisk:
 		return voteLabel(s.Saved.Term, s.Saved.Vote)
-	case !s.Up && h.options.Disk: // the box of its memory says that
+	case !s.Up && o.Disk: // the box of its memory says that
 		return label{}
 	case !s.Up:
 		return label{detail: "lost"}

@@ -79,7 +79,7 @@ func arrangeFoot(st *style, tables []*Table, nameX, width float32) foot {
 	f := foot{x: footX(st, nameX), width: width}
 	var widths [shapeCount]float32
 	for _, t := range tables {
-		if bundles := len(t.bundles()); st.narrow && bundles > 0 {
+		if bundles := len(bundlesOf(t)); st.narrow && bundles > 0 {
 			if t.moving { // nobody reads more than a line while the film plays
 				bundles = 1
 			}
@@ -124,7 +124,7 @@ func footX(st *style, nameX float32) float32 {
 func (f *foot) draw(p cellPainter, t *Table, top float32) {
 	x := f.x
 	y := top + footLine/2
-	for i, b := range t.bundles() {
+	for i, b := range bundlesOf(t) {
 		if i < f.messageLines {
 			p.writeBold(x, y+footLine*float32(i), b.words(t.rows, f.width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
 		}

@@ -1,10 +1,13 @@
 package rows
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
+	"raftarium/cmd/internal/article"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -12,50 +15,31 @@ import (
 	"raftarium/raft"
 )
 
-// History has the facts about a run that the view of a single instant lacks.
+// History has the facts about a run that the view of a single instant lacks. It does not change after [Record] has returned.
 type History struct {
+	Traffic Traffic
+
 	options    Options
 	nodes      []script.Endpoint // the rows
-	messages   []*Message        // in the order of sending
+	columns    []column
 	servers    map[raft.ID]*serverHistory
 	keys       []string // all keys of the service, sorted
-	lists      []voterList
+	lists      voterLists
 	overwrites []overwrite // in the order of their events
-}
-
-type serverHistory struct {
-	joined    netsim.Time
-	savedTerm raft.Term
-	log       []raft.Entry // after the latest event, or empty while the server is down
-	// wiped is the time at which the server lost its disk, or 0.
-	wiped     netsim.Time
-	snapshots map[raft.Index]snapshot
-	// electorates has the configuration with which the server has started an election, by term. Counted by a later
-	// configuration, the votes of a leader could seem to be too few.
-	electorates map[raft.Term]raft.Config
-}
-
-// voterList is a set of voters that the cluster has had or has tried to get.
-type voterList struct {
-	voters []raft.ID
-	since  netsim.Time
-	term   raft.Term  // of the leader that has introduced it
-	index  raft.Index // of its entry
 }
 
 // Record plays a session from the start of its run up to end.
 func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 	h := &History{options: o, nodes: o.Nodes, servers: map[raft.ID]*serverHistory{}}
-	known := map[netsim.EventID]*Message{}
+	h.Traffic.byID = map[netsim.EventID]*Message{}
 	var v cluster.View
 	for done := false; !done; {
 		done = s.Events() >= end.Events || s.AdvanceWithin(end.At, 1)
 		s.View(&v)
-		h.recordMessages(&v, known)
-		h.recordVoters(&v)
+		h.Traffic.record(&o, &v)
+		h.lists.record(&v)
 		for i := range v.Servers {
 			h.recordServer(s, &v.Servers[i])
-			h.recordOverwrite(v.Events, &v.Servers[i])
 		}
 	}
 
@@ -65,37 +49,31 @@ func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 		}
 	}
 	if o.Automatic {
-		h.groupBySides(&v)
-		h.addClients(&v)
+		groupBySides(h.nodes, &v)
+		h.nodes = withClients(h.nodes, &h.Traffic, &v)
 	}
+	h.Traffic.findRows(h.nodes)
+	h.columns = columnsOf(&o, h.keys, h.lists)
 	return h
 }
 
-// groupBySides orders the servers by the first server that each can reach, so that walls can show a partition.
-func (h *History) groupBySides(last *cluster.View) {
-	side := map[script.Endpoint]int{}
-	for _, node := range h.nodes {
-		side[node] = slices.IndexFunc(h.nodes, func(other script.Endpoint) bool { return !last.IsCut(node, other) })
+func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) {
+	if h.servers[s.ID] == nil {
+		h.servers[s.ID] = newServerHistory(session.Now())
 	}
-	slices.SortStableFunc(h.nodes, func(a, b script.Endpoint) int { return side[a] - side[b] })
-}
+	past := h.servers[s.ID]
+	past.record(session, s)
 
-// addClients gives a row to each client that has sent a request. It stands above the servers, unless a partition
-// separates it from the first of them.
-func (h *History) addClients(last *cluster.View) {
-	var above, below []script.Endpoint
-	for i := range last.Clients {
-		client := script.Endpoint{Client: last.Clients[i].ID}
-		if !slices.ContainsFunc(h.messages, func(m *Message) bool { return m.From == client }) {
-			continue
-		}
-		if last.IsCut(client, h.nodes[0]) {
-			below = append(below, client)
-		} else {
-			above = append(above, client)
+	cells := past.recordLog(&h.options, s)
+	if event := session.Events(); len(cells) > 0 && event > h.options.FirstBeat {
+		h.overwrites = append(h.overwrites, overwrite{event: event, server: s.ID, cells: cells, logEnd: s.Raft.Last()})
+	}
+
+	for _, pair := range s.KV.Keys {
+		if at, found := slices.BinarySearch(h.keys, pair.Key); !found {
+			h.keys = slices.Insert(h.keys, at, pair.Key)
 		}
 	}
-	h.nodes = slices.Concat(above, h.nodes, below)
 }
 
 // Rows returns the number of rows.
@@ -104,125 +82,185 @@ func (h *History) Rows() int { return len(h.nodes) }
 // Shows reports whether a server or a client has a row.
 func (h *History) Shows(e script.Endpoint) bool { return slices.Contains(h.nodes, e) }
 
-func (h *History) recordMessages(v *cluster.View, known map[netsim.EventID]*Message) {
-	for _, list := range [][]cluster.MessageView{v.InFlight, v.Lost} {
-		for i := range list {
-			m := &list[i]
-			if known[m.ID] == nil {
-				known[m.ID] = h.options.describeMessage(v, m)
-				h.messages = append(h.messages, known[m.ID])
-			}
-			// While a reply is in flight, an earlier one may bring its news.
-			reply, isReply := m.Payload.(*raft.AppendEntriesReply)
-			if to := v.Server(m.To.Server); isReply && !m.Lost && to != nil && to.Raft.Role == raft.Leader {
-				describeAppendReply(known[m.ID], reply, to)
-			}
-			if m.Lost {
-				known[m.ID].lost = true
-				known[m.ID].End = m.LostAt
-			}
+// CheckMajority returns an error unless the servers of a mark have rows, and are a majority of the list that it names.
+func (h *History) CheckMajority(m article.Mark) error {
+	k := slices.IndexFunc(h.columns, func(c column) bool { return c.part == m.Part })
+	if k < 0 {
+		return fmt.Errorf("the figure shows no %s", m.Part)
+	}
+
+	voters := h.columns[k].list.voters
+	named := map[article.Node]bool{}
+	for _, node := range m.Nodes {
+		if e := Endpoint(node); !h.Shows(e) || !slices.Contains(voters, e.Server) {
+			return fmt.Errorf("the picture does not show S%d among the %s", node.ID, m.Part)
+		}
+		named[node] = true
+	}
+	if len(named) != len(m.Nodes) || len(named) < raft.Quorum(len(voters)) {
+		return fmt.Errorf("a majority needs %d different servers", raft.Quorum(len(voters)))
+	}
+	return nil
+}
+
+// Moment is an instant of a film.
+type Moment struct {
+	View *cluster.View
+	// Messages have arrows. They must have been sent by now.
+	Messages []*Message
+	// Moving is set between two beats, where entries and snapshots slide. Since is then the time of the earlier beat.
+	Moving bool
+	Since  netsim.Time
+	// Marks must be true of the view.
+	Marks []article.Mark
+}
+
+// Describe returns the table of an instant.
+func (h *History) Describe(m Moment) *Table {
+	v := m.View
+	t := &Table{columns: h.columns, moving: m.Moving}
+	for _, node := range h.nodes {
+		if node.Server == raft.None {
+			t.rows = append(t.rows, clientRow(&h.options, v, node))
+		} else {
+			t.rows = append(t.rows, h.serverRow(v, node))
 		}
 	}
+	t.groups = groupsAt(t, v, h.overwrites, &h.options)
+	for h.options.Ticks && v.Ledger.CommittedTerm(t.committed+1) != 0 {
+		t.committed++
+	}
+
+	addMarks(t, &h.options, m)
+	if h.options.besideRing() {
+		return t
+	}
+	for _, message := range m.Messages {
+		h.addMessage(t, message, m)
+	}
+	t.addCuts(v)
+	h.addVoteTallies(t, v)
+	return t
 }
 
-func (h *History) recordVoters(v *cluster.View) {
-	list := voterList{voters: slices.Clone(v.Config.Voters), since: v.Now}
-	if leader := v.Leader(); leader != nil {
-		list.term = leader.Raft.Term
-		list.index = leader.Raft.ConfigIndex
-	}
+// DescribeWithNews is like Describe, but chooses the messages itself: the latest ones in flight that are not routine. A
+// lost message keeps its arrow for lossTime.
+func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
+	const mostBundles = 3 // the words of further arrows would have no room
 
-	// An earlier list also returns when a server wins that lacks the last change. Only a later entry makes it new again.
-	known := h.lists
-	if n := len(known); n > 0 && list.index > known[n-1].index {
-		known = known[n-1:]
+	t := h.Describe(m)
+	for _, message := range slices.Backward(h.Traffic.newsAt(m.View, lossTime)) {
+		extended := *t
+		h.addMessage(&extended, message, m)
+		if len(bundlesOf(&extended)) > min(mostBundles, len(t.rows)-1) {
+			break
+		}
+		*t = extended
 	}
-	isKnown := slices.ContainsFunc(known, func(l voterList) bool { return slices.Equal(l.voters, list.voters) })
-	if len(list.voters) > 0 && !isKnown {
-		h.lists = append(h.lists, list)
-	}
+	return t
 }
 
-func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) {
-	past := h.servers[s.ID]
-	if past == nil {
-		past = &serverHistory{joined: session.Now(), snapshots: map[raft.Index]snapshot{}, electorates: map[raft.Term]raft.Config{}}
-		h.servers[s.ID] = past
+func (h *History) serverRow(v *cluster.View, node script.Endpoint) row {
+	o := &h.options
+	r := row{node: node, fields: make([]label, len(h.columns))}
+	past := h.servers[node.Server]
+	s := v.Server(node.Server)
+	if s == nil {
+		r.absent = past == nil || v.Now < past.joined
+		r.state = label{title: "removed"}
+		r.tone = quiet
+		if past != nil && past.wiped != 0 {
+			r.disk = diskFailed
+		}
+		for i, c := range h.columns {
+			r.fields[i] = c.member(v, node.Server)
+		}
+		return r
 	}
 
-	if s.Saved.Term < past.savedTerm { // only the loss of a disk lowers the term on it
-		past.wiped = session.Now()
+	r.up = s.Up
+	r.role = s.Raft.Role
+	r.term = s.Raft.Term
+	if !o.besideRing() {
+		w := stateWriter{options: o, traffic: &h.Traffic, lists: h.lists, electorates: past.electorates}
+		r.state, r.tone = w.stateOf(v, s)
 	}
-	past.savedTerm = s.Saved.Term
-
-	if _, known := past.electorates[s.Raft.Term]; !known && s.Raft.Role != raft.Follower {
-		c := &s.Raft.Config
-		past.electorates[s.Raft.Term] = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing)}
+	for i, c := range h.columns {
+		r.fields[i] = c.field(o, v, s)
 	}
+	if o.Logs || o.Snapshots {
+		r.snapshot = past.snapshotAt(o, s.Raft.Snapshot.Index)
+	}
+	describeLog(o, &r, v, s)
+	describeProgress(o, &r, v, s)
 
-	for _, pair := range s.KV.Keys {
-		if at, found := slices.BinarySearch(h.keys, pair.Key); !found {
-			h.keys = slices.Insert(h.keys, at, pair.Key)
+	if past.wiped != 0 && past.wiped <= v.Now && s.Raft.Last() == 0 {
+		r.disk = diskFailed
+		if s.Up {
+			r.disk = diskReplaced
 		}
 	}
+	return r
+}
 
-	index := s.Raft.Snapshot.Index
-	if _, known := past.snapshots[index]; !known && index > 0 {
-		past.snapshots[index] = readSnapshot(session.Clone(), s.ID, s.Raft.Snapshot)
+func (h *History) addMessage(t *Table, message *Message, m Moment) {
+	// A beat just before a message arrives shows the result of its check, so that message counts as arrived.
+	const almost = 100 * time.Microsecond
+
+	now := m.View.Now
+	a := arrow{from: t.rowOf(message.From), to: t.rowOf(message.To), label: message.label, tone: message.tone, covered: 1}
+	if now.Add(almost) < message.End {
+		a.covered = share(message.Sent, message.End, now)
+		if message.lost {
+			a.covered /= 2
+		}
+	} else if message.lost {
+		a.lost = true
+		a.tone = harmful
+	}
+	for _, mark := range m.Marks {
+		isAbout := mark.Kind == article.MarkMessages && Endpoint(mark.Nodes[0]) == message.From
+		if isAbout && mark.Words != "" {
+			a.label.detail = mark.Words
+		}
+		if isAbout && mark.Wrong {
+			a.tone = harmful
+		}
+	}
+	t.arrows = append(t.arrows, a)
+
+	hasCargo := len(message.cells) > 0 || message.snapshot > 0
+	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // such entries wait until the old ones have left
+		old := t.rows[a.to].cellAt(c.index)
+		return old != nil && old.term != c.term
+	})
+	if m.Moving && hasCargo && !conflicts && !message.lost && now < message.End && h.options.Logs {
+		t.slides = append(t.slides, slide{
+			from:     a.from,
+			to:       a.to,
+			covered:  share(max(message.Sent, m.Since), message.End, now),
+			cells:    message.cells,
+			snapshot: h.servers[message.From.Server].snapshotAt(&h.options, message.snapshot),
+		})
 	}
 }
 
-// recordOverwrite compares a server's log with that before an event. A view learns of an overwrite only when the disk has
-// it, so the old entries would be missing from the picture until then.
-func (h *History) recordOverwrite(event netsim.EventID, s *cluster.ServerView) {
-	past := h.servers[s.ID]
-	if !s.Up || !h.options.Logs { // a crash loses unsaved entries, but does not overwrite them
-		past.log = nil
+// share returns the part of the time between two instants that has passed.
+func share(from, to, now netsim.Time) float32 { return float32(now-from) / float32(max(to-from, 1)) }
+
+// addVoteTallies counts the votes that have reached each candidate, in an election after the change.
+func (h *History) addVoteTallies(t *Table, v *cluster.View) {
+	if !h.options.Voters || len(h.lists) == 1 {
 		return
 	}
-
-	w := overwrite{event: event, server: s.ID, logEnd: s.Raft.Last()}
-	for _, e := range past.log {
-		if e.Index >= s.Raft.FirstIndex() && !holds(&s.Raft, cell{index: e.Index, term: e.Term}) {
-			w.cells = append(w.cells, h.options.cellOf(&e))
+	termOfChange := h.lists[len(h.lists)-1].term
+	for _, node := range h.nodes {
+		candidate := v.Server(node.Server)
+		if candidate == nil || candidate.Raft.Role == raft.Follower || candidate.Raft.Term <= termOfChange {
+			continue
 		}
+		words := "for " + words.Name(candidate.ID)
+		electorate := h.servers[candidate.ID].electorates[candidate.Raft.Term]
+		t.addTally("votes "+words, words, &electorate, func(id raft.ID) bool { return h.Traffic.hasVoteOf(candidate, id, v.Now) })
 	}
-	if len(w.cells) > 0 && event > h.options.FirstBeat {
-		h.overwrites = append(h.overwrites, w)
-	}
-	past.log = append(past.log[:0], s.Raft.Log...)
-}
-
-// readSnapshot returns the contents of the snapshot that a server has just made or received. Only the service can
-// decode it, so this restarts the server in a copy of the run, and looks at the state that it loads.
-func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) snapshot {
-	var v cluster.View
-	wait := func(d time.Duration) {
-		for end := s.Now().Add(d); !s.AdvanceTo(end); {
-		}
-		s.View(&v)
-	}
-
-	s.View(&v)
-	writes := time.Duration(v.Server(id).Writing + 1)
-	wait(writes * v.Server(id).DiskTime)
-	for _, verb := range []string{"crash ", "restart "} {
-		_, _ = s.Do(verb + id.String()) // after a failure, the check below finds another index
-		wait(0)
-	}
-
-	read := snapshot{index: status.Index, term: status.Term}
-	if loaded := &v.Server(id).KV; loaded.Applied == status.Index {
-		read.values = valuesText(loaded.Keys)
-		read.sessions = sessionsText(loaded.Sessions)
-	}
-	return read
-}
-
-// hasVoteOf reports whether a server's vote has reached a candidate by now, in the candidate's present term.
-func (h *History) hasVoteOf(candidate *cluster.ServerView, voter raft.ID, now netsim.Time) bool {
-	return voter == candidate.ID || slices.ContainsFunc(h.messages, func(m *Message) bool {
-		isVote := m.grants && m.From.Server == voter && m.candidate == candidate.ID && m.term == candidate.Raft.Term
-		return isVote && m.End <= now && !m.lost
-	})
 }

@@ -168,7 +168,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 
 	drawMinorityHeadings(p, l, t.minorities)
 	lists.tallies(t.tallies)
-	arrows.arrows(t.bundles())
+	arrows.arrows(bundlesOf(t))
 	groups.groups(t.groups)
 	logs.slides(t.slides, t.rows)
 	marks.inFrontOfCells(t.marks)

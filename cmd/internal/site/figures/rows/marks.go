@@ -1,8 +1,6 @@
 package rows
 
 import (
-	"slices"
-
 	"raftarium/cmd/internal/article"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -29,7 +27,8 @@ const (
 	comparisonMark
 )
 
-func (h *History) addMarks(t *Table, m Moment) {
+// addMarks turns the marks of an author into those of a table.
+func addMarks(t *Table, o *Options, m Moment) {
 	for _, authored := range m.Marks {
 		base := mark{
 			first: raft.Index(authored.First),
@@ -44,7 +43,7 @@ func (h *History) addMarks(t *Table, m Moment) {
 
 		switch authored.Kind {
 		case article.MarkNodes:
-			if h.options.besideRing() { // which has the words
+			if o.besideRing() { // which has the words
 				base.words = ""
 			}
 			t.markRows(base, nameMark, authored.Nodes)
@@ -57,7 +56,7 @@ func (h *History) addMarks(t *Table, m Moment) {
 		case article.MarkColumn:
 			t.markColumn(base)
 		case article.MarkCopies:
-			h.markCopies(t, base, m.View, m.View.Server(Endpoint(authored.Nodes[0]).Server))
+			markCopies(t, o, base, m.View, m.View.Server(Endpoint(authored.Nodes[0]).Server))
 		case article.MarkEqual, article.MarkDifferent:
 			base.leader = t.rowOf(Endpoint(authored.Nodes[0]))
 			base.tone = refusing
@@ -69,44 +68,8 @@ func (h *History) addMarks(t *Table, m Moment) {
 	}
 }
 
-// markRows adds a mark for each node that has a row. Neighbouring rows share their words, below the last of them.
-func (t *Table) markRows(base mark, kind markKind, nodes []article.Node) {
-	var rows []int
-	for _, n := range nodes {
-		if i := t.rowOf(Endpoint(n)); i >= 0 {
-			rows = append(rows, i)
-		}
-	}
-	for _, i := range rows {
-		m := base
-		m.kind = kind
-		m.row = i
-		if slices.Contains(rows, i+1) {
-			m.words = ""
-		}
-		t.marks = append(t.marks, m)
-	}
-}
-
-func (t *Table) markColumn(m mark) {
-	m.kind = columnMark
-	_, m.row = t.serverRows()
-	t.marks = append(t.marks, m)
-}
-
-// serverRows returns the first and the last row of a server.
-func (t *Table) serverRows() (first, last int) {
-	first = slices.IndexFunc(t.rows, func(r row) bool { return !r.isClient() })
-	for i := range t.rows {
-		if !t.rows[i].isClient() {
-			last = i
-		}
-	}
-	return first, last
-}
-
 // markCopies frames the column of a server's entry, and marks and counts the copies of that entry.
-func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.ServerView) {
+func markCopies(t *Table, o *Options, m mark, v *cluster.View, owner *cluster.ServerView) {
 	entry := owner.Raft.Entry(m.first)
 	hasCopy := func(id raft.ID) bool {
 		s := v.Server(id)
@@ -122,7 +85,7 @@ func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.S
 		}
 	}
 
-	if h.options.Voters {
+	if o.Voters {
 		config := owner.Raft.Config
 		if own, err := raft.DecodeConfig(entry.Data); entry.Kind == raft.EntryConfig && err == nil {
 			config = own // the leader may have gone on to the next one

@@ -41,7 +41,7 @@ func measure(st *style, tables []*Table) demand {
 	}
 
 	for _, t := range tables {
-		for _, b := range t.bundles() {
+		for _, b := range bundlesOf(t) {
 			d.lanes = max(d.lanes, float32(b.lane+1))
 			d.arrowLabels = max(d.arrowLabels, labelWidth(b.label, arrowText), regularWidth(b.status))
 		}

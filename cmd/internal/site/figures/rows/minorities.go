@@ -17,27 +17,28 @@ type minority struct {
 	heading     string // "Minority: 2 of 5"
 }
 
-// addMinorities finds the minorities between the walls of the table.
-func (t *Table) addMinorities(v *cluster.View) {
+// minoritiesOf returns the minorities between the walls of some rows.
+func minoritiesOf(rows []row, v *cluster.View) (minorities []minority) {
 	var shown []int // the rows of the servers since the last wall
-	for i := range t.rows {
-		r := &t.rows[i]
+	for i := range rows {
+		r := &rows[i]
 		if !r.isClient() && !r.absent {
 			shown = append(shown, i)
 		}
-		endsSide := r.wall || i == len(t.rows)-1
+		endsSide := r.wall || i == len(rows)-1
 		if !endsSide || len(shown) == 0 {
 			continue
 		}
 
-		side := sideOf(v, t.rows[shown[0]].node.Server)
-		isElsewhere := func(k int) bool { return !slices.Contains(side, v.Server(t.rows[k].node.Server)) }
+		side := sideOf(v, rows[shown[0]].node.Server)
+		isElsewhere := func(k int) bool { return !slices.Contains(side, v.Server(rows[k].node.Server)) }
 		isOneSide := len(side) < len(v.Servers) && !slices.ContainsFunc(shown, isElsewhere)
 		if heading := minorityHeading(v, side); isOneSide && heading != "" {
-			t.minorities = append(t.minorities, minority{first: shown[0], last: shown[len(shown)-1], heading: heading})
+			minorities = append(minorities, minority{first: shown[0], last: shown[len(shown)-1], heading: heading})
 		}
 		shown = nil
 	}
+	return minorities
 }
 
 // sideOf returns the servers that a chain of links joins to one, including those that the figure omits.

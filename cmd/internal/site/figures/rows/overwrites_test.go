@@ -47,7 +47,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 			for _, e := range v.Server(1).Overwritten {
 				checked++
 				column := l.rect(servers-1, l.cellsSpan(e.Index, e.Index))
-				got := placesOf(&list, onlyLogs.cellOf(&e).label.title)
+				got := placesOf(&list, cellOf(&onlyLogs, &e).label.title)
 				if len(got) != 1 || got[0].X != column.Center().X || got[0].Y < column.Y+column.H || column.W != l.cellsSpan(1, 1).w {
 					t.Errorf("seed %d: entry %d is at %v, want it once below %v, in a column as wide as the first", seed, e.Index, got, column)
 				}

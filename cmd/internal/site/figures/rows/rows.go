@@ -17,40 +17,10 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/internal/words"
 	"raftarium/kv"
-	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// Options has an author's choices for all frames of a figure.
-type Options struct {
-	article.View
-	article.RowParts
-	// Nodes has the rows, from the top. If it is empty, all servers have one.
-	Nodes []script.Endpoint
-	// Automatic lets the run choose the rows. Each client that sends a request has one, and the servers on one side of
-	// a partition are neighbours.
-	Automatic bool
-
-	// The figure omits the overwrites up to the event FirstBeat. Of those up to PreviousStop, it keeps only the latest one,
-	// and that of the index Subject. Each of the three may be 0.
-	FirstBeat, PreviousStop netsim.EventID
-	Subject                 raft.Index
-}
-
-// besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the
-// messages, so the rows leave them out.
-func (o *Options) besideRing() bool { return o.Cluster }
-
-// omitsEntries reports whether a stub stands for the entries before From, or for those after a snapshot.
-func (o *Options) omitsEntries() bool { return (o.Logs && o.From > 1) || (o.Snapshots && !o.Logs) }
-
-// showsCommits reports whether a cell says that its server knows it to be committed. That knowledge is only in memory, so
-// the cells in the box of a disk are plain, and stay the same in a crash.
-func (o *Options) showsCommits() bool { return o.Logs && !o.Plain && !o.Disk }
-
-// showsVotes reports whether the rows say how each server has answered a candidate.
-func (o *Options) showsVotes() bool { return o.Refusals && !o.Accepted }
 
 // Endpoint returns the server or the client that an author names.
 func Endpoint(n article.Node) script.Endpoint {
@@ -110,4 +80,31 @@ func termWord(term raft.Term) string { return "term " + number(term) }
 // joined returns the texts that are not empty, with a separator between them. It may change texts.
 func joined(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+}
+
+// groupBySides orders the servers by the first server that each can reach, so that walls can show a partition.
+func groupBySides(nodes []script.Endpoint, last *cluster.View) {
+	side := map[script.Endpoint]int{}
+	for _, node := range nodes {
+		side[node] = slices.IndexFunc(nodes, func(other script.Endpoint) bool { return !last.IsCut(node, other) })
+	}
+	slices.SortStableFunc(nodes, func(a, b script.Endpoint) int { return side[a] - side[b] })
+}
+
+// withClients gives a row to each client that has sent a request. It stands above the servers, unless a partition
+// separates it from the first of them.
+func withClients(servers []script.Endpoint, traffic *Traffic, last *cluster.View) []script.Endpoint {
+	var above, below []script.Endpoint
+	for i := range last.Clients {
+		client := script.Endpoint{Client: last.Clients[i].ID}
+		if !traffic.hasSent(client) {
+			continue
+		}
+		if last.IsCut(client, servers[0]) {
+			below = append(below, client)
+		} else {
+			above = append(above, client)
+		}
+	}
+	return slices.Concat(above, servers, below)
 }

@@ -291,7 +291,7 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 	o := Options{View: article.View{Logs: true}, Nodes: []script.Endpoint{{Server: 1}, {Server: 3}}}
 	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1")
 	h := Record(s.Clone(), after(85), o)
-	sent := h.News(ms(70), ms(85))
+	sent := h.Traffic.News(ms(70), ms(85))
 	if len(sent) != 1 {
 		t.Fatalf("%d messages bring news, want the one with entry 2 for S3", len(sent))
 	}
@@ -312,7 +312,7 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), after(300), Options{})
 	for since, want := range map[int]string{60: "entry 2", 200: "heartbeat"} {
-		if got := h.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
+		if got := h.Traffic.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
 			t.Errorf("after %d ms, the message is %q, want %q", since, got, want)
 		}
 	}
@@ -321,7 +321,7 @@ func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
 func TestAnElectionThatItsCandidateRepeatsHasNoArrows(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 100ms timeout s2\nat 115ms timeout s2"), after(140), Options{})
 	terms := map[raft.Term]int{}
-	for _, m := range h.News(ms(99), ms(140)) {
+	for _, m := range h.Traffic.News(ms(99), ms(140)) {
 		terms[m.term]++
 	}
 	if terms[2] != 0 || terms[3] != 4 {
@@ -348,7 +348,7 @@ func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
 		var tables []*Table
 		for at := 1; at < 800; at += 37 {
 			v := viewAt(s, ms(at))
-			inFlight := slices.DeleteFunc(h.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
+			inFlight := slices.DeleteFunc(h.Traffic.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
 			table := h.Describe(Moment{View: v, Messages: inFlight, Moving: true})
 			checkLogs(t, seed, &o, table, v)
 			tables = append(tables, table)

@@ -4,52 +4,21 @@ import (
 	"slices"
 
 	"raftarium/internal/words"
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// This file has the words with which a row says what its server or client is and does.
-
-func (h *History) clientRow(v *cluster.View, node script.Endpoint) row {
-	r := row{node: node, up: true}
-	c := v.Client(node.Client)
-	if c == nil || (!c.Busy && c.Completed == 0 && !c.GaveUp) {
-		return r
-	}
-
-	operation := operationText(c.Op)
-	if c.Op.Kind == kv.Append { // the first use of += should say what it means
-		operation = "append " + c.Op.Value + " to " + c.Op.Key
-	}
-	r.request = "request: " + operation
-	if h.options.Sessions {
-		r.request = "request #" + number(c.Seq) + ": " + operation
-	}
-
-	switch {
-	case c.Busy:
-		r.state.title = "waits for a reply"
-	case c.GaveUp:
-		r.state.title = "has no result"
-	case c.Last.Expired:
-		r.state.title = "has lost its session"
-	case c.LastOp.Kind == kv.CompareAndSwap:
-		r.state.title = "has heard “" + cluster.SwapResult(c.Last.Swapped) + "”"
-	case c.LastOp.Kind == kv.Get:
-		r.state.title = "has read " + quoted(c.Last.Value)
-		r.tone = agreeing
-	default:
-		r.state.title = "has heard “done”"
-		r.tone = agreeing
-	}
-	return r
+// stateWriter chooses the words with which a row says what its server is and does.
+type stateWriter struct {
+	options     *Options
+	traffic     *Traffic // for the votes that a candidate has received
+	lists       voterLists
+	electorates map[raft.Term]raft.Config // of this server
 }
 
-func (h *History) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
-	o := &h.options
+func (w *stateWriter) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
+	o := w.options
 	if !s.Up {
 		return label{title: "crashed"}, quiet
 	}
@@ -57,24 +26,24 @@ func (h *History) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) 
 		return label{"paused", s.Raft.Role.String()}, quiet
 	}
 
-	state, t := h.roleOf(v, s)
+	state, t := w.roleOf(v, s)
 	if s.Raft.Role == raft.Follower && o.Accepted {
 		state, t = replyToLeader(v, s, state, t)
 	}
 	if s.Raft.Role == raft.Follower && o.showsVotes() {
 		state, t = replyToCandidate(v, s, state, t)
 	}
-	if o.Voters && len(h.lists) > 1 && !isLearner(s) {
+	if o.Voters && len(w.lists) > 1 && !isLearner(s) {
 		if s.Raft.Role == raft.Leader {
 			state.title += ", " + termWord(s.Raft.Term)
 		}
-		state.detail = h.listsInUse(s)
+		state.detail = w.lists.inUse(s)
 	}
 	return state, t
 }
 
-func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
-	o := &h.options
+func (w *stateWriter) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
+	o := w.options
 	if isLearner(s) {
 		return label{title: "learner"}, neutral
 	}
@@ -92,24 +61,24 @@ func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}
 	asksForVotes := s.Raft.Role == raft.Candidate && o.showsVotes()
 	if asksForVotes || o.Vote { // with Vote, the columns have the term
-		state.detail = h.votesOf(s, v.Now)
+		state.detail = w.votesOf(s, v.Now)
 	}
 	return state, neutral
 }
 
 // votesOf says how many votes a candidate or a leader has received in its election.
-func (h *History) votesOf(s *cluster.ServerView, now netsim.Time) string {
+func (w *stateWriter) votesOf(s *cluster.ServerView, now netsim.Time) string {
 	among := func(voters []raft.ID) string {
 		votes := 0
 		for _, id := range voters {
-			if h.hasVoteOf(s, id, now) {
+			if w.traffic.hasVoteOf(s, id, now) {
 				votes++
 			}
 		}
 		return number(votes) + " of " + number(len(voters))
 	}
 
-	electorate := h.servers[s.ID].electorates[s.Raft.Term]
+	electorate := w.electorates[s.Raft.Term]
 	if len(electorate.Outgoing) > 0 {
 		return among(electorate.Outgoing) + " old, " + among(electorate.Voters) + " new"
 	}
