@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/cmd/internal/article"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -28,33 +27,16 @@ type outage struct {
 	firstSucceeds bool
 }
 
-// experiment returns the figure of many elections with a limit of the election timeout. Its link opens one of them.
-func (l *lesson) experiment(ctx context.Context, longestTimeout time.Duration) (drawn article.Figure, err error) {
-	sc := *l.scenario
-	sc.Config.Timing.ElectionMax = longestTimeout
-	outages, err := l.elections(ctx, sc)
-	if err != nil {
-		return drawn, err
-	}
-	drawn = article.WithElections(dotsFigure(outages), &article.Elections{
-		Average:      averageLength(outages),
-		IsLowerBound: hasEndless(outages),
-		Empty:        dotsFigure(nil),
-	})
-	drawn.Run, err = runUpTo(l.code, &sc, l.stops[0].Future, l.stops[0].At)
-	return drawn, err
-}
-
-// elections runs a variant of the lesson with many seeds. Its first stop comes just after the crash of the leader.
+// elections runs a scenario with many seeds. Its leader must crash at the time crash.
 // The outages are in the order of their lengths.
-func (l *lesson) elections(ctx context.Context, sc script.Scenario) (outages []outage, err error) {
+func elections(ctx context.Context, code cluster.Code, sc script.Scenario, crash netsim.Time) (outages []outage, err error) {
 	sc.Config.For = 0
 	for seed := range uint64(electionRuns) {
 		if err := context.Cause(ctx); err != nil {
 			return nil, err
 		}
 		sc.Config.Seed = seed + 1
-		o, err := outageOf(l.code, &sc, l.stops[0].At)
+		o, err := outageOf(code, &sc, crash)
 		if err != nil {
 			return nil, err
 		}

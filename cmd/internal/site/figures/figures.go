@@ -2,7 +2,7 @@
 //
 // A figure is a picture of one moment, with a film of the way there. There are two kinds of films. A storyboard is a
 // figure of the book, which goes from one beat of its author to the next. A film is a figure of a teacher's course,
-// which has the captions of the visualizer. For both, draw.go draws a frame, and reel.go writes the frames as a script
+// which has the captions of the visualizer. For both, figure.go draws a frame, and reel.go writes the frames as a script
 // for the manual's player.
 //
 // A film is recorded when the manual is built, so that a page needs no WebAssembly. The book has its own
@@ -47,44 +47,4 @@ func Article(ctx context.Context, code cluster.Code, sc *script.Scenario, reques
 		a.Figures = append(a.Figures, f)
 	}
 	return a, nil
-}
-
-// recorder is a film or a storyboard.
-type recorder interface {
-	record(narrow bool) ([]byte, error)
-	preview() ([]byte, error)
-	poster() article.Figure
-}
-
-// draw returns the figure for a request.
-func (l *lesson) draw(ctx context.Context, r article.Request) (drawn article.Figure, err error) {
-	var f recorder
-	switch d := article.DirectionOf(r); {
-	case d == nil:
-		f, err = l.film(ctx, r)
-	case d.Screen != "":
-		return screenFigure(ctx, l.code, d.Screen)
-	case d.LongestTimeout != 0:
-		return l.experiment(ctx, d.LongestTimeout)
-	case len(d.Beats) == 0:
-		f, err = l.filmWithRows(ctx, r)
-	default:
-		f, err = l.storyboard(ctx, r)
-	}
-	if err != nil {
-		return drawn, err
-	}
-
-	switch r.Form {
-	case article.WideFilm, article.NarrowFilm:
-		file, err := f.record(r.Form == article.NarrowFilm)
-		return article.Figure{File: string(file)}, err
-	case article.Preview:
-		file, err := f.preview()
-		return article.Figure{File: string(file)}, err
-	default:
-		drawn = f.poster()
-		drawn.Run, err = l.runOf(r)
-		return drawn, err
-	}
 }

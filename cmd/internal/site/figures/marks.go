@@ -10,21 +10,31 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/scene"
 )
+
+// markChecker checks that the marks of a storyboard are true of its pictures.
+type markChecker struct {
+	view        article.View
+	direction   *article.Direction
+	history     *rows.History // nil unless package rows draws a part of the figure
+	hasOnlyRows bool
+	arrows      arrowPlan // only with a history
+	// showsHarm means that the run lacks a rule, or has a violation at the last beat.
+	showsHarm bool
+}
 
 // mark checks a mark of a beat, and adds it to the ring of its frame. The error says why the mark is not true of the
 // picture, and continues the sentence "the beat marks this, but".
-func (b *storyboard) mark(f *frame, m article.Mark, beat int) error {
-	if m.Kind == article.MarkMajority && b.history != nil { // it may name a server that has left
-		return b.history.CheckMajority(m)
+func (c *markChecker) mark(f *frame, m article.Mark, beat int) error {
+	if m.Kind == article.MarkMajority && c.history != nil { // it may name a server that has left
+		return c.history.CheckMajority(m)
 	}
 	for _, n := range m.Nodes {
-		if err := b.checkNode(&f.view, n, m.Role); err != nil {
+		if err := c.checkNode(&f.view, n, m.Role); err != nil {
 			return err
 		}
 	}
-	if m.Wrong && !b.showsHarm {
+	if m.Wrong && !c.showsHarm {
 		return errors.New("the run has all rules, and the checkers have found no violation by the last beat")
 	}
 
@@ -32,28 +42,28 @@ func (b *storyboard) mark(f *frame, m article.Mark, beat int) error {
 	case m.Kind == article.MarkNodes:
 		f.markNodes(m)
 		return nil
-	case m.Kind == article.MarkMessages && b.view.Cluster:
+	case m.Kind == article.MarkMessages && c.view.Cluster:
 		return f.markMessages(m.Nodes[0], m.Nodes[1:])
-	case m.Kind == article.MarkMessages && b.hasOnlyRows():
-		_, err := b.arrowsOf(m, beat)
+	case m.Kind == article.MarkMessages && c.hasOnlyRows:
+		_, err := c.arrows.named(m, beat)
 		return err
 	case m.Kind == article.MarkMessages:
 		return errors.New("the figure shows neither the cluster nor rows")
 	case m.Kind == article.MarkPart:
-		return b.checkPart(&f.view, m)
-	case !b.view.Logs:
+		return c.checkPart(&f.view, m)
+	case !c.view.Logs:
 		return errors.New("the figure does not show the logs")
-	case m.First < b.direction.From:
-		return fmt.Errorf("the figure shows the logs from entry %d on", b.direction.From)
+	case m.First < c.direction.From:
+		return fmt.Errorf("the figure shows the logs from entry %d on", c.direction.From)
 	}
 	return checkEntries(&f.view, m)
 }
 
 // checkNode returns an error unless the picture has a node, in a role if that is not "".
-func (b *storyboard) checkNode(v *cluster.View, n article.Node, role string) error {
-	lacksRow := b.hasOnlyRows() && !b.history.Shows(rows.Endpoint(n))
+func (c *markChecker) checkNode(v *cluster.View, n article.Node, role string) error {
+	lacksRow := c.hasOnlyRows && !c.history.Shows(rows.Endpoint(n))
 	if n.IsClient {
-		showsClients := b.view.Cluster || b.hasOnlyRows() || b.operations != nil
+		showsClients := c.view.Cluster || c.hasOnlyRows || c.direction.Operations
 		if !showsClients || lacksRow || v.Client(kv.ClientID(n.ID)) == nil {
 			return fmt.Errorf("the picture does not show C%d", n.ID)
 		}
@@ -74,68 +84,21 @@ func (b *storyboard) checkNode(v *cluster.View, n article.Node, role string) err
 	return nil
 }
 
-func (f *frame) markNodes(m article.Mark) {
-	if m.Wrong {
-		f.wrong = append(f.wrong, thingsOf(m.Nodes)...)
-	} else {
-		f.marked = append(f.marked, thingsOf(m.Nodes)...)
-	}
-	if m.Words != "" {
-		f.notes = append(f.notes, m)
-	}
-}
-
-func thingsOf(nodes []article.Node) (things []scene.Thing) {
-	for _, n := range nodes {
-		if n.IsClient {
-			things = append(things, scene.ThingClient(kv.ClientID(n.ID)))
-		} else {
-			things = append(things, scene.ThingServer(raft.ID(n.ID)))
-		}
-	}
-	return things
-}
-
-// markMessages marks the latest message from a sender to each receiver. It is in flight, or has just been lost.
-func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
-	visible := slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
-		return m.Lost && f.view.Now.Sub(m.LostAt) > lossTime
-	})
-	for _, receiver := range receivers {
-		from := rows.Endpoint(sender)
-		to := rows.Endpoint(receiver)
-		var latest *cluster.MessageView
-		for i := range visible {
-			if m := &visible[i]; m.From == from && m.To == to && (latest == nil || m.ID > latest.ID) {
-				latest = m
-			}
-		}
-		if latest == nil {
-			return fmt.Errorf("no message from %v to %v is in flight or has just been lost", from, to)
-		}
-		if !latest.Lost && f.view.IsCut(from, to) { // its whole arrow would say that it arrives
-			return fmt.Errorf("the message from %v to %v is on a cut link: choose the instant of its loss", from, to)
-		}
-		f.marked = append(f.marked, scene.ThingMessage(latest.ID))
-	}
-	return nil
-}
-
 // checkPart returns an error unless the rows of a mark's servers have the part that it names.
-func (b *storyboard) checkPart(v *cluster.View, m article.Mark) error {
-	d := b.direction
-	hasMemory := d.Vote || b.view.Commit || b.view.Values || b.view.Sessions
+func (c *markChecker) checkPart(v *cluster.View, m article.Mark) error {
+	d := c.direction
+	hasMemory := d.Vote || c.view.Commit || c.view.Values || c.view.Sessions
 	shows := map[article.Part]bool{
 		article.PartDisk:     d.Disk,
 		article.PartMemory:   d.Disk && hasMemory,
-		article.PartCommit:   b.view.Commit,
-		article.PartValue:    b.view.Values,
-		article.PartTable:    b.view.Sessions,
-		article.PartSnapshot: b.view.Logs || d.Snapshots,
+		article.PartCommit:   c.view.Commit,
+		article.PartValue:    c.view.Values,
+		article.PartTable:    c.view.Sessions,
+		article.PartSnapshot: c.view.Logs || d.Snapshots,
 		article.PartNext:     d.Next,
 		article.PartMatch:    d.Match,
 	}
-	if b.history == nil || !shows[m.Part] {
+	if c.history == nil || !shows[m.Part] {
 		return fmt.Errorf("the figure shows no %s", m.Part)
 	}
 

@@ -6,8 +6,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
-	"raftarium/viz/scene"
 )
 
 // A figure of the book shows one idea. This file removes the things from its view that the idea does not need.
@@ -41,21 +39,4 @@ func omitOverwrites(v *cluster.View, since netsim.EventID) {
 			s.Overwritten = nil
 		}
 	}
-}
-
-// omitHeartbeats removes the heartbeats and their replies from the picture of a beat, unless it marks them. A
-// reader would otherwise look for their part in the sentence.
-func (f *frame) omitHeartbeats() {
-	omitMessages(&f.view, func(m cluster.MessageView) bool {
-		if slices.Contains(f.marked, scene.ThingMessage(m.ID)) {
-			return false
-		}
-		switch payload := m.Payload.(type) {
-		case *raft.AppendEntries:
-			return len(payload.Entries) == 0
-		case *raft.AppendEntriesReply:
-			return !bringsNews(&f.view, &m)
-		}
-		return false
-	})
 }

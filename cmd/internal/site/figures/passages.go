@@ -11,7 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// This file has the pace of a storyboard. A passage is its part between two beats.
+// A passage is the part of a storyboard between two beats.
 
 // The real times of a storyboard.
 const (
@@ -32,58 +32,10 @@ func holdTime(beat article.Beat) time.Duration {
 	return look + word*time.Duration(len(strings.Fields(beat.Sentence)))
 }
 
-// pace returns the instants of the frames that lead to each beat.
-func (b *storyboard) pace() [][]netsim.Time {
-	beats := b.direction.Beats
-	passages := make([][]netsim.Time, len(beats))
-	s := b.sessionAt(instantOf(beats[0]))
-	for i := 1; i < len(beats); i++ {
-		if b.hasOnlyRows() {
-			passages[i] = b.followArrows(s, i)
-		} else {
-			passages[i] = thinnedOut(b.followMessages(s, beats[i]), int(longestPassage/frameTime))
-		}
-	}
-	return passages
-}
-
 // eventInstants plays a session up to end, and returns an instant after each group of events.
 func eventInstants(s *cluster.Session, end netsim.Time) (instants []netsim.Time) {
 	for !s.AdvanceWithin(end, 1) {
 		advance(s, min(s.Now().Add(settleTime), end))
-		instants = append(instants, s.Now())
-	}
-	return instants
-}
-
-// followMessages plays a session up to a beat, and returns the instants of its frames. They are close together while
-// a message that matters is in flight.
-func (b *storyboard) followMessages(s *cluster.Session, beat article.Beat) (instants []netsim.Time) {
-	end := instantOf(beat)
-	var view cluster.View
-	s.View(&view)
-	passingStep := max(end.Sub(s.Now())/(passingTime/frameTime), view.Network.Latency.Max/followedFrames, shortestStep)
-
-	// followingStep returns the step that the messages in flight ask for, or passingStep.
-	followingStep := func() time.Duration {
-		v := b.frameOf(s, &view).view
-		step := passingStep
-		for i := range v.InFlight {
-			if m := &v.InFlight[i]; bringsNews(&v, m) || isMarked(m, beat) {
-				step = min(step, max(m.Due.Sub(m.Sent)/followedFrames, shortestStep))
-			}
-		}
-		return step
-	}
-
-	for s.Now() < end {
-		step := followingStep()
-		target := min(s.Now().Add(step), end)
-		for !s.AdvanceWithin(target, 1) {
-			if followingStep() < step { // an event has sent a message that matters
-				target = s.Now()
-			}
-		}
 		instants = append(instants, s.Now())
 	}
 	return instants
@@ -108,47 +60,6 @@ func thinnedOut(instants []netsim.Time, n int) []netsim.Time {
 		kept[i] = instants[(i+1)*len(instants)/n-1]
 	}
 	return kept
-}
-
-// record draws the frames of the storyboard, and returns them as a script for film.js of the manual.
-func (b *storyboard) record(narrow bool) (script []byte, err error) {
-	var r reel
-	var passage []reelFrame
-	var shown []int // the elements of the last picture, without its marks
-	var shownTable *rows.Table
-	drawFrame := func(contents frame) []int { return r.draw(&b.figure, contents, narrow) }
-
-	_ = b.play(func(contents frame, c cut) { // makeRoomForAll has checked the marks
-		if !c.atBeat && b.hasOnlyRows() && contents.table.Equal(shownTable) { // this only saves the time to draw it
-			return
-		}
-		passage = append(passage, overwriteFrames(shownTable, contents, drawFrame)...)
-		elements := drawFrame(contents)
-		if !c.atBeat {
-			if !slices.Equal(elements, shown) { // a film never waits between its beats
-				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(contents)})
-			}
-			shown = elements
-			shownTable = contents.table
-			return
-		}
-
-		shorten(passage, longestPassage)
-		r.frames = append(r.frames, passage...)
-		r.beats = append(r.beats, len(r.frames))
-		r.frames = append(r.frames, reelFrame{elements: elements, length: holdTime(b.direction.Beats[c.beat])})
-		passage = nil
-		shownTable = b.unmarkedTable(&contents.view)
-		shown = drawFrame(frame{view: contents.view, table: shownTable})
-	})
-	return r.script()
-}
-
-func (b *storyboard) frameLength(contents frame) time.Duration {
-	if b.hasOnlyRows() && !contents.table.HasMessageInFlight() {
-		return changeTime
-	}
-	return frameTime
 }
 
 // overwriteFrames draws the steps of the overwrites between the last table of a film, which may be nil, and its next frame.

@@ -34,6 +34,26 @@ func (r *room) add(v *cluster.View) {
 	r.servers = slices.Compact(r.servers)
 }
 
+func (r *room) clusterWidth() float32 {
+	if len(r.places) <= 3 {
+		return smallCluster
+	}
+	return halfCluster
+}
+
+func (r *room) clusterHeight(low bool) float32 {
+	const pairHeight = 200  // two servers stand beside each other
+	const mostInLowRing = 5 // further servers do not make it higher
+	places := len(r.places)
+	switch {
+	case places <= 2:
+		return pairHeight
+	case low:
+		return float32(extent{base: 135, perServer: 25}.of(min(places, mostInLowRing)))
+	}
+	return float32(extent{base: 280, perServer: 12}.of(places))
+}
+
 // placesFor gives each server a place on the ring, for all figures of a lesson. clusters has the servers at each
 // stop. A server may take the place of one that it never meets, so a replacement leaves no gap.
 func placesFor(clusters ...[]raft.ID) map[raft.ID]int {

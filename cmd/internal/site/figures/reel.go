@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/internal/site/figures/rows"
-	"raftarium/netsim"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/ui"
@@ -53,49 +51,6 @@ func (n *numbering[T]) number(value T) int {
 		n.values = append(n.values, value)
 	}
 	return number
-}
-
-// record draws the frames of the film, and returns them as a script for film.js of the manual.
-func (f *film) record(narrow bool) (script []byte, err error) {
-	var r reel
-	var drawn []int
-	var drawnEvents netsim.EventID
-	var drawnTable *rows.Table
-	drawFrame := func(contents frame) []int { return r.draw(&f.figure, contents, narrow) }
-	show := func(contents frame, caption string) {
-		for _, step := range overwriteFrames(drawnTable, contents, drawFrame) {
-			step.caption = caption
-			r.add(step)
-		}
-		drawn = drawFrame(contents)
-		drawnEvents = contents.view.Events
-		drawnTable = contents.table
-	}
-
-	next := 0
-	skipped := countSkipped(f.shots)
-	for v := range f.play {
-		s := f.shots[next]
-		next++
-		if next <= skipped {
-			continue
-		}
-		switch {
-		case next == len(f.shots):
-			show(f.atTheEnd(), s.caption)
-		case f.showsMessages() || v.Events != drawnEvents:
-			show(f.onTheWay(v), s.caption)
-		}
-		r.add(reelFrame{elements: drawn, caption: s.caption, length: s.length})
-	}
-
-	for {
-		script, err = r.script()
-		if err != nil || len(r.frames) == 1 || compressesTo(script, maxFilmSize) {
-			return script, err
-		}
-		r.frames = r.frames[len(r.frames)/2:]
-	}
 }
 
 // add adds a frame, or lengthens the last one if they look the same.

@@ -15,7 +15,8 @@ type groupPainter struct {
 // groups draws the overwritten entries below the logs.
 func (p *groupPainter) groups(groups []group) {
 	if len(groups) > 0 {
-		p.list.Line(p.theme.Line, 1, draw.Point{X: p.layout.nameX, Y: p.layout.groupsY}, draw.Point{X: p.layout.log.end(), Y: p.layout.groupsY})
+		y := p.layout.groupsY
+		p.list.Line(p.theme.Line, 1, draw.Point{X: p.layout.nameX, Y: y}, draw.Point{X: p.layout.log.end(), Y: y})
 	}
 	for k, g := range groups {
 		for _, c := range g.cells {

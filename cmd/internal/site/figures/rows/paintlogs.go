@@ -15,7 +15,8 @@ type logPainter struct {
 func (p *logPainter) log(i int, r *row) {
 	if r.snapshot.index > 0 {
 		box := p.layout.snapshotRect(i, r.snapshot.index)
-		p.write((p.layout.log.x+box.X)/2, box.Center().Y, deletedWords(r.snapshot.index, box.X-p.layout.log.x), draw.Center, p.theme.Dim)
+		left := p.layout.log.x
+		p.write((left+box.X)/2, box.Center().Y, deletedWords(r.snapshot.index, box.X-left), draw.Center, p.theme.Dim)
 		p.snapshotBox(&r.snapshot, box)
 	}
 	if r.hasOmitted {

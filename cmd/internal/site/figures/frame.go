@@ -1,0 +1,95 @@
+package figures
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/site/figures/rows"
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// frame has the contents of one picture.
+type frame struct {
+	view  cluster.View
+	table *rows.Table // the same instant for package rows, if the figure uses that
+
+	// The things that the text beside the picture is about. A teacher's note has a subject, and the book has marks.
+	subject       scene.Subject
+	marked, wrong []scene.Thing
+	notes         []article.Mark // the marks with words
+
+	// targets, if not nil, gets the places of the servers while the frame is drawn.
+	targets *targets
+}
+
+func (f *frame) marksMessages() bool {
+	return slices.ContainsFunc(f.marked, func(t scene.Thing) bool { return t.Kind == scene.Message })
+}
+
+func (f *frame) markNodes(m article.Mark) {
+	if m.Wrong {
+		f.wrong = append(f.wrong, thingsOf(m.Nodes)...)
+	} else {
+		f.marked = append(f.marked, thingsOf(m.Nodes)...)
+	}
+	if m.Words != "" {
+		f.notes = append(f.notes, m)
+	}
+}
+
+func thingsOf(nodes []article.Node) (things []scene.Thing) {
+	for _, n := range nodes {
+		if n.IsClient {
+			things = append(things, scene.ThingClient(kv.ClientID(n.ID)))
+		} else {
+			things = append(things, scene.ThingServer(raft.ID(n.ID)))
+		}
+	}
+	return things
+}
+
+// markMessages marks the latest message from a sender to each receiver. It is in flight, or has just been lost.
+func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
+	visible := slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
+		return m.Lost && f.view.Now.Sub(m.LostAt) > lossTime
+	})
+	for _, receiver := range receivers {
+		from := rows.Endpoint(sender)
+		to := rows.Endpoint(receiver)
+		var latest *cluster.MessageView
+		for i := range visible {
+			if m := &visible[i]; m.From == from && m.To == to && (latest == nil || m.ID > latest.ID) {
+				latest = m
+			}
+		}
+		if latest == nil {
+			return fmt.Errorf("no message from %v to %v is in flight or has just been lost", from, to)
+		}
+		if !latest.Lost && f.view.IsCut(from, to) { // its whole arrow would say that it arrives
+			return fmt.Errorf("the message from %v to %v is on a cut link: choose the instant of its loss", from, to)
+		}
+		f.marked = append(f.marked, scene.ThingMessage(latest.ID))
+	}
+	return nil
+}
+
+// omitHeartbeats removes the heartbeats and their replies from the picture of a beat, unless it marks them. A
+// reader would otherwise look for their part in the sentence.
+func (f *frame) omitHeartbeats() {
+	omitMessages(&f.view, func(m cluster.MessageView) bool {
+		if slices.Contains(f.marked, scene.ThingMessage(m.ID)) {
+			return false
+		}
+		switch payload := m.Payload.(type) {
+		case *raft.AppendEntries:
+			return len(payload.Entries) == 0
+		case *raft.AppendEntriesReply:
+			return !bringsNews(&f.view, &m)
+		}
+		return false
+	})
+}
