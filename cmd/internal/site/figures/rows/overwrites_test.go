@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -134,6 +135,53 @@ func TestAnOldEntryIsStruckAndSlidesDownBeforeTheNewOneArrives(t *testing.T) {
 		}
 		if got := slices.Compact(phases); !slices.Equal(got, want) {
 			t.Errorf("%q: the frames show %q, want %q", disk, got, want)
+		}
+	}
+}
+
+func TestTheLabelOfOverwrittenEntriesMovesOrShrinksToFit(t *testing.T) {
+	const logEnd = 6
+	for _, c := range []struct {
+		servers     int
+		first, last raft.Index
+		want        string
+		atRight     bool
+	}{
+		{2, 4, 6, "S1 and S2 had", false},
+		{2, 1, 2, "S1 and S2 had", true},
+		{2, 1, 6, "S1, S2", false},
+		{4, 1, 6, "4 servers", false},
+	} {
+		var table Table
+		var g group
+		for i := range c.servers {
+			r := row{node: script.Endpoint{Server: raft.ID(i + 1)}, up: true}
+			for index := range raft.Index(logEnd) {
+				r.cells = append(r.cells, cell{index: index + 1, term: 2})
+			}
+			table.rows = append(table.rows, r)
+			g.owners = append(g.owners, i)
+		}
+		g.cells = table.rows[0].cells[c.first-1 : c.last]
+		g.labels = groupLabels(table.rows, g.owners)
+		table.groups = []group{g}
+
+		var list draw.List
+		l := Arrange(onlyLogs, []*Table{&table}, 347, true)
+		l.Draw(&list, &ui.Light, &table, draw.Point{})
+		places := placesOf(&list, c.want)
+		if len(places) != 1 {
+			t.Errorf("%+v: the picture has the label %d times, want once", c, len(places))
+			continue
+		}
+
+		free := span{0, l.cellsSpan(c.first, c.last).x}
+		if c.atRight {
+			free.x = l.cellsSpan(c.first, c.last).end()
+			free.w = l.Width - free.x
+		}
+		if x := places[0].X; x < free.x || x+regularWidth(c.want) > free.end() {
+			t.Errorf("%+v: the label begins at %v, want all of it within %v", c, x, free)
 		}
 	}
 }
