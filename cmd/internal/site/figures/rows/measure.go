@@ -2,7 +2,6 @@ package rows
 
 import (
 	"cmp"
-	"slices"
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -16,8 +15,9 @@ type demand struct {
 	lanes       float32 // the number of arrows beside each other
 	hasSides    bool    // brackets show two overlapping sides of a partition
 
-	cell     cellTexts
-	snapshot float32
+	cell       cellTexts
+	groupLabel float32 // in its shortest form, with its gap
+	snapshot   float32
 	// afterSnapshot is the first index that stands beside a snapshot in some frame, or 0.
 	afterSnapshot raft.Index
 
@@ -27,16 +27,31 @@ type demand struct {
 	fields    []float32 // by column
 }
 
-func (st *style) measure(tables []*Table) demand {
+// cellTexts has the width of the longest text in a cell, for each way to write it.
+type cellTexts struct {
+	usual float32
+	small float32 // in the smallest font
+	split float32 // in the smallest font, with a title such as "month=May" on two lines
+}
+
+func measure(st *style, tables []*Table) demand {
 	d := demand{fields: make([]float32, len(tables[0].columns))}
 	for i, c := range tables[0].columns {
 		d.fields[i] = max(regularWidth(c.heading.title), regularWidth(c.heading.detail))
 	}
 
 	for _, t := range tables {
-		for _, b := range t.bundles() {
+		for _, b := range bundlesOf(t) {
 			d.lanes = max(d.lanes, float32(b.lane+1))
 			d.arrowLabels = max(d.arrowLabels, labelWidth(b.label, arrowText), regularWidth(b.status))
+		}
+		for _, c := range t.allCells() {
+			d.cell.usual = max(d.cell.usual, labelWidth(c.label, st.text))
+			d.cell.small = max(d.cell.small, labelWidth(c.label, smallText))
+			d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
+		}
+		for _, g := range t.groups {
+			d.groupLabel = max(d.groupLabel, regularWidth(g.labels[len(g.labels)-1])+groupLabelGap)
 		}
 		d.hasSides = d.hasSides || t.bridge > 0
 		if len(t.tallies) > 0 {
@@ -48,45 +63,23 @@ func (st *style) measure(tables []*Table) demand {
 			if r := &t.rows[i]; r.isClient() {
 				d.client = max(d.client, st.clientWidth(r))
 			} else if !r.absent {
-				st.measureRow(&d, r)
+				d.addRow(st, r)
 			}
 		}
 	}
 	return d
 }
 
-func (st *style) measureRow(d *demand, r *row) {
+func (d *demand) addRow(st *style, r *row) {
 	d.state = max(d.state, labelWidth(r.state, st.text))
 	d.stateLine = max(d.stateLine, boldWidth(r.state.title, smallText)+st.padding+regularWidth(r.state.detail))
 	for i, field := range r.fields {
 		d.fields[i] = max(d.fields[i], labelWidth(field, st.text))
 	}
-	for _, c := range slices.Concat(r.cells, r.overwritten) {
-		d.cell.usual = max(d.cell.usual, labelWidth(c.label, st.text))
-		d.cell.small = max(d.cell.small, labelWidth(c.label, smallText))
-		d.cell.split = max(d.cell.split, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
-		if c.index == st.wideIndex {
-			d.cell.pair = max(d.cell.pair, labelWidth(st.options.withTerm(c).label, smallText))
-		}
-	}
 	if s := &r.snapshot; s.index > 0 {
 		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, st.text))
 		d.afterSnapshot = min(cmp.Or(d.afterSnapshot, s.index+1), s.index+1)
 	}
-}
-
-// clientWidth returns the width that the card of a client needs.
-func (st *style) clientWidth(r *row) float32 {
-	const iconAndMargins = 37
-	texts := boldWidth(st.clientName(r), st.text) + text.Width(draw.Sans, st.text, r.request) + boldWidth(r.state.title, st.text)
-	return iconAndMargins + st.padding + texts
-}
-
-func (st *style) clientName(r *row) string {
-	if st.narrow {
-		return nameOf(r.node)
-	}
-	return "client " + nameOf(r.node)
 }
 
 func regularWidth(s string) float32 { return text.Width(draw.Sans, smallText, s) }

@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 )
 
 // A side of a partition without a majority has an amber ground and a heading, as in the visualizer.
@@ -18,27 +17,28 @@ type minority struct {
 	heading     string // "Minority: 2 of 5"
 }
 
-// addMinorities finds the minorities between the walls of the table.
-func (t *Table) addMinorities(v *cluster.View) {
+// minoritiesOf returns the minorities between the walls of some rows.
+func minoritiesOf(rows []row, v *cluster.View) (minorities []minority) {
 	var shown []int // the rows of the servers since the last wall
-	for i := range t.rows {
-		r := &t.rows[i]
+	for i := range rows {
+		r := &rows[i]
 		if !r.isClient() && !r.absent {
 			shown = append(shown, i)
 		}
-		endsSide := r.wall || i == len(t.rows)-1
+		endsSide := r.wall || i == len(rows)-1
 		if !endsSide || len(shown) == 0 {
 			continue
 		}
 
-		side := sideOf(v, t.rows[shown[0]].node.Server)
-		isElsewhere := func(k int) bool { return !slices.Contains(side, v.Server(t.rows[k].node.Server)) }
+		side := sideOf(v, rows[shown[0]].node.Server)
+		isElsewhere := func(k int) bool { return !slices.Contains(side, v.Server(rows[k].node.Server)) }
 		isOneSide := len(side) < len(v.Servers) && !slices.ContainsFunc(shown, isElsewhere)
 		if heading := minorityHeading(v, side); isOneSide && heading != "" {
-			t.minorities = append(t.minorities, minority{first: shown[0], last: shown[len(shown)-1], heading: heading})
+			minorities = append(minorities, minority{first: shown[0], last: shown[len(shown)-1], heading: heading})
 		}
 		shown = nil
 	}
+	return minorities
 }
 
 // sideOf returns the servers that a chain of links joins to one, including those that the figure omits.
@@ -109,20 +109,4 @@ func countVoters(side []*cluster.ServerView, voters []raft.ID) (present, running
 		}
 	}
 	return present, running
-}
-
-func (p *painter) minorityGrounds() {
-	const margin, amber, opacity = 2, 0xf2b84b, 0.16
-	for _, m := range p.table.minorities {
-		top := p.rows[m.first].top - margin
-		bottom := p.rows[m.last].note - margin
-		ground := draw.Rect{X: p.nameX - margin, Y: top, W: min(p.right+margin, p.Width) - p.nameX + margin, H: bottom - top}
-		p.list.Rect(ground, cornerRadius, draw.RGB(amber).Fade(opacity))
-	}
-}
-
-func (p *painter) minorityHeadings() {
-	for _, m := range p.table.minorities {
-		p.writeBold(p.nameX+2, p.rows[m.first].top+lineHeight/2, m.heading, smallText, draw.Left, p.theme.Warning)
-	}
 }

@@ -5,169 +5,79 @@ import (
 	"raftarium/viz/draw"
 )
 
-func (p *painter) cellRect(row int, i raft.Index) draw.Rect { return p.rect(row, p.cellsSpan(i, i)) }
+// logPainter draws the logs of the servers, and the entries that slide between them.
+type logPainter struct {
+	cellPainter
+	layout *Layout
+}
 
-// logOf draws the log in a row, with the leader's beliefs about it.
-func (p *painter) logOf(i int) {
-	r := &p.table.rows[i]
+// log draws the log in a row, with the leader's beliefs about it.
+func (p *logPainter) log(i int, r *row) {
 	if r.snapshot.index > 0 {
-		p.freedRoom(i, r.snapshot.index)
-		p.snapshotBox(&r.snapshot, p.snapshotRect(i, r.snapshot.index))
+		box := p.layout.snapshotRect(i, r.snapshot.index)
+		left := p.layout.log.x
+		p.write((left+box.X)/2, box.Center().Y, deletedWords(r.snapshot.index, box.X-left), draw.Center, p.theme.Dim)
+		p.snapshotBox(&r.snapshot, box)
 	}
 	if r.hasOmitted {
-		p.stubBox(p.rect(i, p.stub))
+		p.stubBox(p.layout.rect(i, p.layout.stub))
 	}
 	for _, c := range r.cells {
-		if r.overwrittenAt(c.index) == nil {
-			p.cell(c, p.cellRect(i, c.index), r.up)
-		}
-	}
-	for _, c := range r.overwritten {
-		p.overwrite(i, c)
+		p.cell(c, p.layout.cellRect(i, c.index), r.up)
 	}
 	for _, c := range r.believed {
-		box := p.cellRect(i, c.index)
+		box := p.layout.cellRect(i, c.index)
 		p.list.DashedBox(box.Inset(1), cornerRadius, 0, p.theme.Dim, 1.25, 1.5, 3)
 		p.write(box.Center().X, box.Center().Y, "no copy", draw.Center, p.theme.Dim)
 	}
-	p.progress(i)
-}
-
-func (p *painter) stubBox(box draw.Rect) {
-	p.list.Rect(box, 3, p.theme.Line.Mix(p.theme.Down, 0.3))
-	p.write(box.Center().X, box.Center().Y-3, "…", draw.Center, p.theme.Text)
-}
-
-// cell draws an entry. It is solid if its server knows that it is committed, and paler if its server is down.
-func (p *painter) cell(c cell, box draw.Rect, up bool) {
-	th := p.theme
-	colour := p.termColour(c.term)
-	radius := min(cornerRadius, box.W/5)
-	ink := th.Text
-	if !up && !p.options.Disk {
-		ink = th.Dim.Mix(th.Text, 0.4)
-	}
-
-	switch {
-	case c.unsaved:
-		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Warning, 1.25, 1.5, 3)
-		ink = th.Warning
-	case p.options.Disk: // a crash does not change it, and its line sets it off from the grey of the disk
-		p.list.Box(box, radius, th.Panel.Mix(colour, 0.34), th.Panel, 1.5)
-	case p.options.Plain && up:
-		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
-	case p.options.Plain:
-		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.12))
-	case c.skipped:
-		p.list.Box(box.Inset(1), radius, th.Panel.Mix(colour, 0.3), colour, 1.75)
-	case c.committed:
-		p.list.Rect(box, radius, colour)
-		ink = th.OnTerm
-	case up:
-		p.list.DashedBox(box.Inset(1), radius, th.Panel.Mix(colour, 0.12), colour, 1.75, 4, 3)
-	default:
-		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Panel.Mix(colour, 0.65), 1.75, 4, 3)
-	}
-	p.cellText(c, box, ink)
-}
-
-// cellText writes the label of a cell in the largest size that fits, and splits a title that is too long for any.
-func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
-	const padding, plainText = 4, 16
-	if box.H < p.cellHeight {
-		p.halfText(c, box, ink)
-		return
-	}
-
-	size := p.text
-	if p.options.Plain {
-		size = max(min(plainText, box.W*0.7), smallText)
-	}
-	for size > smallText && boldWidth(c.label.title, size) > box.W-2*padding {
-		size--
-	}
-
-	at := box.Center()
-	if boldWidth(c.label.title, size) > box.W-padding && c.halves.title != "" {
-		p.write(at.X, at.Y-lineHeight/2, c.halves.title, draw.Center, ink)
-		p.writeBold(at.X, at.Y+lineHeight/2, c.halves.detail, size, draw.Center, ink)
-		return
-	}
-	p.writeLabel(at, c.label, size, draw.Center, ink, ink)
-}
-
-// halfText writes the one line for which the half of a cell has room: the title, or its end if it is too long.
-func (p *painter) halfText(c cell, box draw.Rect, ink draw.Color) {
-	title := c.label.title
-	if boldWidth(title, smallText) > box.W-2 && c.halves.title != "" {
-		title = c.halves.detail
-	}
-	p.writeBold(box.Center().X, box.Center().Y, title, smallText, draw.Center, ink)
-}
-
-// struckCell draws an overwritten entry.
-func (p *painter) struckCell(c cell, box draw.Rect) {
-	p.struckBox(box)
-	p.cellText(c, box, p.theme.Text)
-}
-
-func (p *painter) struckBox(box draw.Rect) {
-	p.list.Box(box.Inset(0.5), 3, p.theme.Panel.Mix(p.theme.Danger, 0.1), p.theme.Danger, 1.25)
-	from := draw.Point{X: box.X + 2, Y: box.Y + box.H - 2}
-	to := draw.Point{X: box.X + box.W - 2, Y: box.Y + 2}
-	p.list.Line(p.theme.Danger.Fade(0.6), 1.25, from, to)
-}
-
-// snapshotRect returns the place of a snapshot in a row. Its width does not depend on the number of entries that it has
-// replaced. It ends with the column of the last one, so that the next entry stands beside it.
-func (p *painter) snapshotRect(row int, last raft.Index) draw.Rect {
-	place := p.snapshot
-	place.x = max(place.x, p.cellsSpan(last, last).end()-place.w)
-	return p.rect(row, place)
-}
-
-// freedRoom names the deleted entries in the empty columns before the snapshot of a row, if the words fit there.
-func (p *painter) freedRoom(row int, last raft.Index) {
-	freed := p.rect(row, span{p.log.x, p.snapshotRect(row, last).X - p.log.x})
-	words := "1 to " + number(last) + " deleted"
-	if longer := "entries " + words; regularWidth(longer)+p.padding < freed.W {
-		words = longer
-	}
-	if regularWidth(words) < freed.W {
-		p.write(freed.Center().X, freed.Center().Y, words, draw.Center, p.theme.Dim)
-	}
-}
-
-func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
-	th := p.theme
-	p.list.Box(box.Inset(0.75), cornerRadius, th.Panel.Mix(p.termColour(s.term), 0.22), th.Text, 1.5)
-
-	at := box.Center()
-	at.Y -= snapshotLine * (p.snapshotLines() - 1) / 2
-	p.write(at.X, at.Y, s.heading(), draw.Center, th.Text)
-	p.writeBold(at.X, at.Y+snapshotLine, s.values, p.text, draw.Center, th.Text)
-	p.write(at.X, at.Y+2*snapshotLine, s.sessions, draw.Center, th.Text)
+	p.progress(i, r.progress)
 }
 
 // slides draws the entries and the snapshots that are on their way from one row to another.
-func (p *painter) slides() {
-	for _, s := range p.table.slides {
+func (p *logPainter) slides(slides []slide, rows []row) {
+	for _, s := range slides {
 		eased := s.covered * s.covered * (3 - 2*s.covered)
-		distance := (p.rows[s.to].cells - p.rows[s.from].cells) * eased
+		var goal float32
+		if s.overwritten {
+			goal = p.layout.groupY(s.to)
+		} else {
+			goal = p.layout.rows[s.to].cells
+		}
+		distance := (goal - p.layout.rows[s.from].cells) * eased
 		for _, c := range s.cells {
-			if p.table.rows[s.from].cellAt(c.index) == nil { // the figure omits its column
-				continue
-			}
-			box := p.cellRect(s.from, c.index)
+			box := p.layout.cellRect(s.from, c.index)
 			box.Y += distance
-			p.list.Rect(box.Inset(-2), cornerRadius, p.theme.Panel)
-			p.cell(c, box, true)
+			if s.overwritten {
+				p.struckCell(c, box)
+			} else if rows[s.from].cellAt(c.index) != nil { // the figure may omit its column
+				p.list.Rect(box.Inset(-2), cornerRadius, p.theme.Panel)
+				p.cell(c, box, true)
+			}
 		}
 		if s.snapshot.index > 0 {
-			box := p.snapshotRect(s.from, s.snapshot.index)
+			box := p.layout.snapshotRect(s.from, s.snapshot.index)
 			box.Y += distance
 			p.snapshotBox(&s.snapshot, box)
 		}
+	}
+}
+
+// progress draws the numbers that the leader keeps for the follower of a row.
+func (p *logPainter) progress(i int, numbers progress) {
+	if numbers.leader == raft.None {
+		return
+	}
+	ink := p.theme.Text
+	if p.layout.options.Match {
+		t := p.layout.matchPointer(i, numbers.match)
+		p.list.Line(ink, 2, draw.Point{X: min(p.layout.log.x, t.sign.X), Y: t.sign.Y}, t.sign)
+		p.list.Circle(t.sign, 4, ink, 0, 0)
+		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
+	}
+	if p.layout.options.Next {
+		t := p.layout.nextPointer(i, numbers)
+		draw.ArrowHead(p.list, t.sign, draw.Point{Y: -1}, 8, ink)
+		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
 	}
 }
 
@@ -183,45 +93,4 @@ const wordsBelowSign = 12
 // box returns the rectangle around the sign and the words.
 func (t pointer) box() draw.Rect {
 	return draw.Rect{X: t.x - 2, Y: t.sign.Y - 4, W: t.w + 4, H: wordsBelowSign + 11}
-}
-
-func (p *painter) matchPointer(i int) pointer {
-	match := p.table.rows[i].progress.match
-	cell := p.cellRect(i, match)
-	t := pointer{sign: draw.Point{X: cell.X + cell.W - 5, Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
-	t.w = boldWidth(t.words, smallText)
-	t.x = max(t.sign.X+5-t.w, p.log.x-9)
-	return t
-}
-
-func (p *painter) nextPointer(i int) pointer {
-	const gap = 12
-	next := p.table.rows[i].progress.next
-	cell := p.cellRect(i, next)
-	t := pointer{sign: draw.Point{X: cell.Center().X, Y: cell.Y + cell.H + 9}, words: "nextIndex " + number(next)}
-	t.w = boldWidth(t.words, smallText)
-	t.x = t.sign.X - t.w/2
-	if p.options.Match {
-		t.x = max(t.x, p.matchPointer(i).end()+gap)
-	}
-	return t
-}
-
-// progress draws the numbers that the leader keeps for the follower of a row.
-func (p *painter) progress(i int) {
-	if p.table.rows[i].progress.leader == raft.None {
-		return
-	}
-	ink := p.theme.Text
-	if p.options.Match {
-		t := p.matchPointer(i)
-		p.list.Line(ink, 2, draw.Point{X: min(p.log.x, t.sign.X), Y: t.sign.Y}, t.sign)
-		p.list.Circle(t.sign, 4, ink, 0, 0)
-		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
-	}
-	if p.options.Next {
-		t := p.nextPointer(i)
-		draw.ArrowHead(p.list, t.sign, draw.Point{Y: -1}, 8, ink)
-		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
-	}
 }

@@ -12,17 +12,19 @@ type vertical struct {
 	headingY float32 // the bottom of the headings, which stand above the first server
 	rows     []rowPlace
 	talliesY float32 // the top of the counts of votes or copies, below the last server
+	groupsY  float32 // the line between the logs and the overwritten entries
 	footY    float32
 }
 
 // rowPlace has the y at which each part of a row begins, in their order.
 type rowPlace struct {
-	top   float32 // the heading of a minority, if one begins here
-	state float32 // only in a stacked layout
-	cells float32
-	note  float32 // the words of a mark
-	wall  float32 // the line of a partition, if any frame has one here
-	end   float32
+	top    float32 // the heading of a minority, if one begins here
+	state  float32 // only in a stacked layout
+	cells  float32
+	height float32 // of the cells, or of the card of a client
+	note   float32 // the words of a mark
+	wall   float32 // the line of a partition, if any frame has one here
+	end    float32
 }
 
 const (
@@ -36,6 +38,7 @@ type rowDemand struct{ sideHeading, progress, note, wall bool }
 
 func rowDemands(tables []*Table) []rowDemand {
 	demands := make([]rowDemand, len(tables[0].rows))
+	hasGroups := slices.ContainsFunc(tables, func(t *Table) bool { return len(t.groups) > 0 })
 	for _, t := range tables {
 		for i := range t.rows {
 			r, d := &t.rows[i], &demands[i]
@@ -46,7 +49,11 @@ func rowDemands(tables []*Table) []rowDemand {
 			demands[side.first].sideHeading = true
 		}
 		for _, m := range t.marks {
-			demands[m.row].note = demands[m.row].note || m.words != ""
+			isLast := m.row == len(t.rows)-1 && !t.rows[m.row].isClient() && len(t.tallies) == 0
+			usesRoomOfGroups := isLast && hasGroups && len(t.groups) == 0
+			if m.words != "" && !usesRoomOfGroups {
+				demands[m.row].note = true
+			}
 		}
 	}
 	return demands
@@ -65,24 +72,30 @@ func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
 }
 
 // arrangeRows returns the places of the rows, for the columns of h.
-func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
+func arrangeRows(st *style, h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
 	firstServer, lastServer := tables[0].serverRows()
-	tallies := 0
+	tallies, groups := 0, 0
 	for _, t := range tables {
 		tallies = max(tallies, len(t.tallies))
+		groups = max(groups, len(t.groups))
 	}
 
 	y := float32(rowMargin)
 	for i, d := range demands {
 		if i == firstServer {
-			y += st.headingHeight(h, tables[0].columns)
+			y += headingHeight(st, h, tables[0].columns)
 			v.headingY = y - rowMargin
 		}
-		v.rows = append(v.rows, st.placeRow(h, &tables[0].rows[i], d, y))
+		v.rows = append(v.rows, placeRow(st, h, &tables[0].rows[i], d, y))
 		y = v.rows[i].end
 		if i == lastServer {
 			v.talliesY = y
 			y += tallyHeight * float32(tallies)
+			v.groupsY = y
+			y += (st.rowGap + st.cellHeight) * float32(groups)
+			if groups > 0 {
+				y += rowMargin
+			}
 		}
 	}
 	v.footY = y
@@ -91,8 +104,8 @@ func (st *style) arrangeRows(h *horizontal, tables []*Table, demands []rowDemand
 
 // placeRow places the parts of a row from top on. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
 // at 144. With a note, the words take 140 to 158, and the row ends at 164.
-func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPlace {
-	place := rowPlace{top: top}
+func placeRow(st *style, h *horizontal, r *row, d rowDemand, top float32) rowPlace {
+	place := rowPlace{top: top, height: st.heightOf(r)}
 	y := top
 	if d.sideHeading {
 		y += st.sideRoom
@@ -107,7 +120,7 @@ func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPl
 		inset = storePadding
 	}
 	place.cells = y + inset
-	y += st.heightOf(r) + 2*inset
+	y += place.height + 2*inset
 	if d.progress {
 		y += progressRoom
 	}
@@ -125,16 +138,8 @@ func (st *style) placeRow(h *horizontal, r *row, d rowDemand, top float32) rowPl
 	return place
 }
 
-func (st *style) heightOf(r *row) float32 {
-	const clientHeight = 30
-	if r.isClient() {
-		return clientHeight
-	}
-	return st.cellHeight
-}
-
 // headingHeight returns the room above the first server: for the names of the stores, and those of the columns.
-func (st *style) headingHeight(h *horizontal, columns []column) (height float32) {
+func headingHeight(st *style, h *horizontal, columns []column) (height float32) {
 	const storeLine, gap = 20, 6
 	lines := 0
 	if len(h.slots) > 0 {
