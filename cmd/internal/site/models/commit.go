@@ -3,103 +3,107 @@ package models
 import (
 	"fmt"
 
+	"raftarium/cmd/internal/site/models/internal/sim"
 	"raftarium/raft"
 )
 
-// commit is the model of chapter 6. The knobs 1 to 3 are the lengths of the logs of S2 to S4. The reader wins if S1
-// commits entry 2 while S5 could still be elected.
+// commit is the model of chapter 6. The reader drags the ends of three followers' logs.
 var commit = model{
-	draw: drawCommit, height: 392, wrongLabel: "Commit any term", raftLabel: "Commit own term",
-	tour: []position{{wrongRule, 2, 1, 1}, {wrongRule, 2, 2, 1}, {raftRule, 2, 2, 1}, {raftRule, 3, 2, 2}, {raftRule, 3, 3, 1}},
+	view:       simulateAndDraw(sim.Commit, drawCommit),
+	height:     392,
+	wrongLabel: "Commit any term",
+	raftLabel:  "Commit own term",
+	tour: []sim.Position{
+		sim.CommitPosition{Rule: sim.WrongRule, S2: 2, S3: 1, S4: 1},
+		sim.CommitPosition{Rule: sim.WrongRule, S2: 2, S3: 2, S4: 1},
+		sim.CommitPosition{Rule: sim.RaftRule, S2: 2, S3: 2, S4: 1},
+		sim.CommitPosition{Rule: sim.RaftRule, S2: 3, S3: 2, S4: 2},
+		sim.CommitPosition{Rule: sim.RaftRule, S2: 3, S3: 3, S4: 1},
+	},
 }
 
-const oldEntry, ownEntry = 2, 3 // the indexes of the entries of S1 from the terms 2 and 4
+func drawCommit(o sim.CommitOutcome, s screen) view {
+	const headingY, notesShare = 49, 0.33
+	const lastFollower = 4
+	p := &picture{screen: s}
+	logs := newLogTable(p, sim.OwnEntry, notesShare)
+	rows := grid{left: 72, step: 64} // its columns are ranges of y
 
-// playFigure8 plays Figure 8 of the paper, until S1 leads term 4 and has copied its log as far as the position says.
-func playFigure8(at position) *cluster {
-	c := newCluster(5, at.rulesOff("current-term-commit"))
-	limits := upTo{2: at[1], 3: at[2], 4: at[3]}
-	c.campaign(3, 1, 1, 2, 4, 5)
-	c.propose(3, "v=0")
-	c.replicate(3, upTo{1: 1, 2: 1, 4: 1, 5: 1})
-	c.campaign(1, 2, 2, 3, 4, 5)
-	c.propose(1, "v=a")
-	c.replicate(1, upTo{2: limits[2]})
-	c.campaign(5, 3, 3, 4)
-	c.propose(5, "v=b")
-	c.start(5) // its crash makes it forget its commit index
-	c.campaign(1, 4, 2, 3, 4)
-	c.replicate(1, limits)
-	c.propose(1, "get v")
-	c.replicate(1, limits)
-	return c
-}
+	logs.drawCommitted(o.Committed, rows.column(lastFollower).to)
+	logs.drawNote(logRow{y: headingY}, label{"small dim", "if S5 asks\nfor votes"})
 
-func drawCommit(p *picture, at position) {
-	const headingY = 49
-	rows := grid{left: 72, step: 64}
-	now, future := playFigure8(at), playFigure8(at)
-	future.campaign(5, 5, 1, 2, 3, 4)
-	p.won = now.committed >= oldEntry && future.leads(5)
-
-	g := p.logGrid(ownEntry, 0.33)
-	p.committedGround(g.columns(1, now.committed), rows.column(4).to)
-	p.note(0, "small dim", g, ownEntry, headingY, "if S5 asks\nfor votes")
-	copies := map[int]int{}
-	for id := 1; id <= 5; id++ {
-		y := rows.column(id).middle()
-		for _, e := range now.log(id) {
-			style := "dashed"
-			if e.Index <= now.status(id).Commit {
-				style = "solid"
-			}
-			if now.stores(1, e) {
-				copies[int(e.Index)]++
-			} else if now.committed >= oldEntry {
-				style = p.conflictStyle()
-			}
-			p.cell(id, style, g, y, e)
+	var sliders []slider
+	for i, server := range o.Now {
+		row := logRow{id: server.ID, y: rows.column(server.ID).middle()}
+		for _, e := range server.Log {
+			logs.drawCell(row, e, commitStyle(o, server, e))
 		}
-		role := now.role(id)
-		if id == 5 {
-			role = crashed
-		} else if id != 1 {
-			p.logEnd(id, id-1, g, y, 1, ownEntry)
+		if isFollower := !server.Leads() && !server.Crashed; isFollower {
+			withLength := func(length int) sim.Position { return o.At.WithLog(server.ID, length) }
+			logs.drawRoom(row, server.Log)
+			sliders = append(sliders, logs.endSlider(row, server.Log, 1, withLength))
 		}
-		p.rowServer(id, role, now.status(id).Term, y)
-		style, text := outlook(future, id, p.won)
-		p.note(id, style, g, ownEntry, y, text)
-	}
-	for index := 1; index <= ownEntry; index++ {
-		style, label := indexLabel(index, now.committed)
-		p.text(key("index", index), style, point{g.column(index).middle(), headingY}, fmt.Sprintf("entry %s\non %d of 5", label, copies[index]))
+		logs.drawServer(row, server)
+		logs.drawNote(row, nextElectionNote(o, o.Future[i]))
 	}
 
-	switch {
-	case p.won:
-		p.say("S1 has committed `v=a`, and told its followers. But S5 could still win, and overwrite this confirmed write with `v=b`.")
-	case now.committed == ownEntry:
-		p.say("A majority has entry 3, from term 4. So S1 has committed it together with `v=a`, and told its followers. That same majority refuses S5.")
-	case copies[oldEntry] >= raft.Quorum(5):
-		p.say("`v=a` is on %d of 5, but it is from an earlier term, so S1 does not commit it. That is wise, because S5 could still win.", copies[oldEntry])
-	default:
-		p.say("`v=a` is on %d of 5, which is no majority, so S1 does not commit it. If S5 wins and overwrites it, no promise is broken.", copies[oldEntry])
+	for index := 1; index <= sim.OwnEntry; index++ {
+		heading := indexLabel(index, o.Committed)
+		heading.text = fmt.Sprintf("entry %s\non %d of 5", heading.text, o.Copies(index))
+		logs.drawHeading(index, headingY, heading)
 	}
+	return view{picture: p, sentence: commitSentence(o), won: o.Won(), sliders: sliders}
 }
 
-// outlook describes the part of a server in the next election of S5.
-func outlook(future *cluster, id int, isHarmful bool) (style, text string) {
-	own, rival := future.lastTerm(id), future.lastTerm(5)
-	terms := fmt.Sprintf("\nterm %d %s %d", own, sign(own, rival), rival)
+// commitStyle returns the style of an entry in a server's log.
+func commitStyle(o sim.CommitOutcome, s sim.Server, e raft.Entry) string {
 	switch {
-	case id != 5 && future.votes(5, id) == 0:
-		return "", "refuses" + terms
-	case id != 5:
-		return "small dim", "would vote" + terms
-	case isHarmful:
-		return "bad", "could win"
-	case future.leads(5):
-		return "warning", "could win"
+	case o.Committed >= sim.OldEntry && !o.Leader().Log.Has(e):
+		return conflictStyle(o.Won())
+	case int(e.Index) <= s.Commit:
+		return "solid"
 	}
-	return "good", "cannot win"
+	return "dashed"
+}
+
+// nextElectionNote describes the part of a server in the next election of S5. s is its state after that election.
+func nextElectionNote(o sim.CommitOutcome, s sim.Server) label {
+	rival := o.Rival()
+	if s.ID == rival.ID {
+		return rivalNote(o)
+	}
+
+	ownTerm := s.Log.LastTerm()
+	rivalTerm := rival.Log.LastTerm()
+	terms := fmt.Sprintf("\nterm %d %s %d", ownTerm, comparisonSign(ownTerm, rivalTerm), rivalTerm)
+	if s.VotesFor(rival.ID) {
+		return label{"small dim", "would vote" + terms}
+	}
+	return label{"", "refuses" + terms}
+}
+
+func rivalNote(o sim.CommitOutcome) label {
+	switch {
+	case o.Won():
+		return label{"bad", "could win"}
+	case o.Rival().Leads():
+		return label{"warning", "could win"}
+	}
+	return label{"good", "cannot win"}
+}
+
+func commitSentence(o sim.CommitOutcome) string {
+	copies := o.Copies(sim.OldEntry)
+	switch {
+	case o.Won():
+		return "S1 has committed `v=a`, and told its followers. But S5 could still win, and overwrite this confirmed write with `v=b`."
+	case o.Committed == sim.OwnEntry:
+		return "A majority has entry 3, from term 4. So S1 has committed it together with `v=a`, and told its followers. " +
+			"That same majority refuses S5."
+	case copies >= raft.Quorum(len(o.Now)):
+		return fmt.Sprintf("`v=a` is on %d of 5, but it is from an earlier term, so S1 does not commit it. "+
+			"That is wise, because S5 could still win.", copies)
+	}
+	return fmt.Sprintf("`v=a` is on %d of 5, which is no majority, so S1 does not commit it. "+
+		"If S5 wins and overwrites it, no promise is broken.", copies)
 }

@@ -3,50 +3,75 @@ package models
 import (
 	"fmt"
 	"strings"
+
+	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
 // fingerSize is the least width and height of a control, in pixels.
 const fingerSize = 44
 
-// slider lets the reader set a knob to a value from least to most. Each value has the column with its number: a tap
-// there chooses the value, and a drag by the width of a column changes it by one.
+// slider lets the reader choose a value from least to most. Each value has the column with its number: a tap there
+// chooses the value, and a drag by the width of a column changes it by one.
 type slider struct {
-	knob, least, most int
-	grid              grid
-	lane              span // the range of y that takes taps and drags
-	grip              point
-	name, value       string // for a screen reader
+	id          int // the index of the knob that it sets
+	value       int
+	least, most int
+	to          func(value int) sim.Position
+
+	grid grid
+	lane span // the range of y that takes taps and drags
+	grip point
+
+	name, valueText string // for a screen reader
 }
 
-func (s screen) gripRadius() float64 { return s.em/2 + 6 }
-
-func (p *picture) slider(s slider) {
+// targets returns the position for each value, from least to most.
+func (s slider) targets() []sim.Position {
+	var all []sim.Position
 	for value := s.least; value <= s.most; value++ {
-		p.moves = append(p.moves, p.at.with(s.knob, value))
+		all = append(all, s.to(value))
 	}
-
-	x := s.grid.columns(s.least, s.most)
-	lane := fmt.Sprintf(`<g data-knob="%d">%s</g>`, s.knob, rectangle(x.length(), s.lane.length()))
-	const format = `<g data-knob="%d" role="slider" tabindex="0" aria-label="%s" aria-valuemin="%d" aria-valuemax="%d" ` +
-		`aria-valuenow="%d" aria-valuetext="%s">%s<path d="M-3-4-7 0-3 4M3-4 7 0 3 4"/></g>`
-	discs := circle("aura", fingerSize/2) + circle("knob", p.gripRadius())
-	grip := fmt.Sprintf(format, s.knob, s.name, s.least, s.most, p.at[s.knob], s.value, discs)
-
-	// All lanes lie behind all grips, so that no lane covers the grip of its neighbour.
-	p.controls = append([]string{piece(key("lane", s.knob), "lane", point{x.middle(), s.lane.middle()}, lane)}, p.controls...)
-	p.controls = append(p.controls, piece(key("grip", s.knob), "grip", s.grip, grip))
+	return all
 }
 
-// button lets a click on some shapes lead to a position. If that is the present one, the button is disabled.
-// It names only the knobs that change, as in {"2":0}, so that many rows of the table can share its piece.
-func (p *picture) button(key, style string, at point, shapes, name string, to position) {
-	p.moves = append(p.moves, to)
+func (s slider) lanePiece() string {
+	x := s.grid.columns(s.least, s.most)
+	lane := fmt.Sprintf(`<g data-knob="%d">%s</g>`, s.id, rectangle(x.length(), s.lane.length()))
+	return piece(key("lane", s.id), "lane", point{x.middle(), s.lane.middle()}, lane)
+}
+
+func (s slider) gripPiece(size screen) string {
+	const arrows = `<path d="M-3-4-7 0-3 4M3-4 7 0 3 4"/>`
+	shapes := circle("aura", fingerSize/2) + circle("knob", size.gripRadius()) + arrows
+	values := fmt.Sprintf(`aria-valuemin="%d" aria-valuemax="%d" aria-valuenow="%d" aria-valuetext="%s"`,
+		s.least, s.most, s.value, s.valueText)
+	grip := fmt.Sprintf(`<g data-knob="%d" role="slider" tabindex="0" aria-label="%s" %s>%s</g>`, s.id, s.name, values, shapes)
+	return piece(key("grip", s.id), "grip", s.grip, grip)
+}
+
+// button lets a click on some shapes lead to a position. If that is the current one, the button is disabled.
+type button struct {
+	key, style string
+	place      point
+	shapes     string
+	name       string // for a screen reader
+	to         sim.Position
+}
+
+func (b button) piece(at sim.Position) string {
+	const format = `<g role="button" tabindex="0" aria-label="%s" aria-disabled="%t" data-to='%s'>%s</g>`
+	return piece(b.key, b.style, b.place, fmt.Sprintf(format, b.name, b.to == at, changedKnobs(at, b.to), b.shapes))
+}
+
+// changedKnobs describes a move for model.js. For example, {"2":0} leads from "1 3 2" to "1 3 0". It names only the
+// knobs that change, so that many rows of the table can share the piece of a control.
+func changedKnobs(from, to sim.Position) string {
+	before := from.Knobs()
 	var changes []string
-	for knob, value := range to {
-		if value != p.at[knob] {
+	for knob, value := range to.Knobs() {
+		if value != before[knob] {
 			changes = append(changes, fmt.Sprintf(`"%d":%d`, knob, value))
 		}
 	}
-	const format = `<g role="button" tabindex="0" aria-label="%s" aria-disabled="%t" data-to='{%s}'>%s</g>`
-	p.controls = append(p.controls, piece(key, style, at, fmt.Sprintf(format, name, changes == nil, strings.Join(changes, ","), shapes)))
+	return "{" + strings.Join(changes, ",") + "}"
 }

@@ -1,147 +1,228 @@
 package models
 
 import (
-	"slices"
+	"fmt"
+	"math"
 
+	"raftarium/cmd/internal/site/models/internal/sim"
 	"raftarium/raft"
 )
 
 // crashes is the model of the introduction. The reader crashes and restarts three servers, and lets C1 save words.
-// The reader would win if C1 read another word than the last confirmed one.
-var crashes = model{draw: drawCrashes, height: 336, tour: []position{
-	{1, 1, 1, 1, 1, 1, 1, 0}, // S1 leads
-	{1, 1, 0, 2, 2, 1, 1, 0}, // S3 has crashed, and misses a word
-	{0, 1, 0, 2, 2, 1, 0, 2}, // S1 has crashed too
-	{0, 1, 1, 2, 2, 1, 0, 3}, // S3 is back, and asks for votes
-	{0, 1, 1, 2, 2, 1, 0, 2},
-	{0, 1, 1, 2, 2, 2, 2, 0},
-}}
-
-// Three knobs are 1 for each server that runs, and three count the words on its disk. Two more name the leader and
-// the candidate, or are 0. At most one of these exists, and it runs. C1 saves a word only while the service answers,
-// so each word is confirmed, and on at least two disks. Terms are left out, because they would grow without end.
-const leaderKnob, candidateKnob = 6, 7
-
-func runsKnob(id int) int  { return id - 1 }
-func wordsKnob(id int) int { return id + 2 }
-
-var savedWords = []string{"hello", "cat", "dog"}
-
-// service is the cluster of the introduction in one position.
-type service struct {
-	*cluster
-	at        position
-	running   []int
-	confirmed int // the number of words
+// S1 is at the top of the picture, S2 and S3 are below it, and the client is in the corner.
+var crashes = model{
+	view:   simulateAndDraw(sim.Crashes, drawCrashes),
+	height: 336,
+	tour: []sim.Position{
+		sim.CrashesPosition{Words: [3]int{1, 1, 1}, Leader: 1},
+		// S3 crashes, and misses a word. Then S1 crashes too.
+		sim.CrashesPosition{Down: [3]bool{false, false, true}, Words: [3]int{2, 2, 1}, Leader: 1},
+		sim.CrashesPosition{Down: [3]bool{true, false, true}, Words: [3]int{2, 2, 1}, Candidate: 2},
+		// S3 is back, but only S2 can win.
+		sim.CrashesPosition{Down: [3]bool{true, false, false}, Words: [3]int{2, 2, 1}, Candidate: 3},
+		sim.CrashesPosition{Down: [3]bool{true, false, false}, Words: [3]int{2, 2, 1}, Candidate: 2},
+		sim.CrashesPosition{Down: [3]bool{true, false, false}, Words: [3]int{2, 2, 2}, Leader: 2},
+	},
 }
 
-// playService saves the words in term 1. The leader or the candidate of the position then asks for votes in term 2.
-func playService(at position) service {
-	counts := at[wordsKnob(1) : wordsKnob(3)+1]
-	s := service{cluster: newCluster(3, nil), at: at, confirmed: slices.Max(counts)}
-	writer := 1 + slices.Index(counts, s.confirmed)
-	s.campaign(writer, 1, 1, 2, 3)
-	s.propose(writer, savedWords[:s.confirmed]...)
-	s.replicate(writer, upTo{1: counts[0], 2: counts[1], 3: counts[2]})
-	for id := 1; id <= 3; id++ {
-		s.start(id)
-		if at[runsKnob(id)] == 1 {
-			s.running = append(s.running, id)
+func drawCrashes(o sim.CrashesOutcome, s screen) view {
+	p := &picture{screen: s}
+	v := view{picture: p, sentence: crashesSentence(o), won: o.Won()}
+	if o.Next != o.At {
+		v.then = o.Next
+	}
+
+	drawRingMessages(p, o)
+	for _, server := range o.Servers {
+		drawRingServer(p, o, server)
+		v.buttons = append(v.buttons, powerButton(o.At, server, s))
+	}
+	drawClient(p, o.Answer)
+	v.buttons = append(v.buttons, saveButton(o, s))
+	return v
+}
+
+func ringRadius(s screen) float64 { return 2.1 * s.em }
+
+func ringPlace(s screen, id int) point {
+	const topY, bottomY = 52, 212
+	middle := s.width / 2
+	spread := s.width/5 + 2*s.em
+	places := []point{{middle, topY}, {middle - spread, bottomY}, {middle + spread, bottomY}}
+	return places[id-1]
+}
+
+// drawRingMessages draws the messages of the leader or the candidate.
+func drawRingMessages(p *picture, o sim.CrashesOutcome) {
+	sender := max(o.At.Leader, o.At.Candidate)
+	if sender == 0 {
+		return
+	}
+
+	from := ringPlace(p.screen, sender)
+	for _, receiver := range o.Servers {
+		if receiver.ID == sender {
+			continue
 		}
+		to := ringPlace(p.screen, receiver.ID)
+		message := messageLabel(o.At, receiver)
+		p.arrow(key("message", sender, receiver.ID), message.style, from, to, ringRadius(p.screen)+p.em/2)
+		p.text(key("label", sender, receiver.ID), "small halo "+message.style, midpoint(from, to), message.text)
 	}
-
-	if leader := at[leaderKnob]; leader != 0 {
-		s.campaign(leader, 2, 1, 2, 3) // its voters may have crashed since
-	} else if candidate := at[candidateKnob]; candidate != 0 {
-		s.campaign(candidate, 2, s.running...)
-	}
-	return s
 }
 
-// request gives the leader a word to save, or "" for a read, and lets it copy its log to all running servers. It
-// returns the position after that, and the leader's last word if it has committed the request.
-func (s service) request(command string) (after position, word string) {
-	leader := s.at[leaderKnob]
-	s.propose(leader, command)
-	limits := upTo{}
-	for _, id := range s.running {
-		limits[id] = len(s.log(leader))
-	}
-	s.replicate(leader, limits)
-
-	after = s.at
-	for _, id := range s.running {
-		stored := slices.DeleteFunc(slices.Clone(s.log(id)), func(e raft.Entry) bool { return len(e.Data) == 0 })
-		after = after.with(wordsKnob(id), len(stored))
-		if id == leader && s.committed == len(s.log(leader)) {
-			word = string(stored[len(stored)-1].Data)
-		}
-	}
-	return after, word
-}
-
-// toggled returns the position after a server has crashed or restarted. A crash ends its role.
-func toggled(at position, id int) position {
-	if at[leaderKnob] == id || at[candidateKnob] == id {
-		at = at.with(leaderKnob, 0).with(candidateKnob, 0)
-	}
-	return at.with(runsKnob(id), 1-at[runsKnob(id)])
-}
-
-func drawCrashes(p *picture, at position) {
-	s := playService(at)
-	word := ""
-	if at[leaderKnob] != 0 {
-		word = s.tellRead(p)
-	} else {
-		s.tellElection(p)
-	}
-	s.drawMessages(p)
-	for id := 1; id <= 3; id++ {
-		s.drawServer(p, id)
-	}
-	s.drawClient(p, word)
-}
-
-// tellRead lets C1 read, and returns the word that it gets, or "" while it waits.
-func (s service) tellRead(p *picture) string {
-	leader := s.at[leaderKnob]
-	after, word := s.request("")
-	p.won = word != "" && word != savedWords[s.confirmed-1]
+func messageLabel(at sim.CrashesPosition, receiver sim.Server) label {
 	switch {
-	case !slices.Equal(after, s.at):
-		p.then = after
-		p.say("The leader S%d finds a log that is behind, and sends the missing words.", leader)
-		if len(s.running) == 2 {
-			return "" // the majority for the read needs that log
-		}
-	case word == "":
-		p.say("S%d is alone, and one of three is no majority. So C1 waits until you restart a second server.", leader)
-	case len(s.running) == 3:
-		p.say("Three servers keep a word for the client C1. Their leader S%d answers with the latest one, `%s`.", leader, word)
-	default:
-		p.say("One server is down, but two of three are enough. C1 gets its latest word, `%s`, from the leader S%d.", word, leader)
+	case receiver.Crashed:
+		return label{"flowing dim", "no answer"}
+	case at.Candidate != 0:
+		return label{"flowing accent", "vote for me?"}
+	case len(at.WordsOf(receiver.ID)) < at.Confirmed():
+		return label{"flowing accent", "missing words"}
 	}
-	return word
+	return label{"flowing accent", "heartbeat"}
 }
 
-func (s service) tellElection(p *picture) {
-	switch candidate := s.at[candidateKnob]; {
-	case len(s.running) == 0:
-		p.say("All three servers are down, but their words are on their disks. Restart any of them.")
-	case candidate == 0:
-		// The server with the fewest words times out first, which is the reader's best chance.
-		first := slices.MinFunc(s.running, func(a, b int) int { return s.at[wordsKnob(a)] - s.at[wordsKnob(b)] })
-		p.then = s.at.with(candidateKnob, first)
-		p.say("No leader is heard, so the timers run down.")
-	case s.leads(candidate):
-		p.then = s.at.with(leaderKnob, candidate).with(candidateKnob, 0)
-		p.say("S%d has timed out. It asks for votes, and gets a majority.", candidate)
-	case len(s.running) == 1:
-		p.say("S%d asks for votes, but nobody answers, and its own vote is no majority. So C1 waits until you restart a second server.", candidate)
-	default:
-		other := slices.IndexFunc(s.running, func(id int) bool { return id != candidate })
-		p.then = s.at.with(candidateKnob, s.running[other])
-		p.say("S%d asks for votes, but it cannot win, because it has missed the confirmed word `%s`.", candidate, savedWords[s.confirmed-1])
+func isRunningFollower(s sim.Server) bool { return s.Role == raft.Follower && !s.Crashed }
+
+// drawRingServer draws a server with its timer, its role and its words.
+func drawRingServer(p *picture, o sim.CrashesOutcome, s sim.Server) {
+	const wordHeight, lineHeight = 36, 36
+	centre := ringPlace(p.screen, s.ID)
+	radius := ringRadius(p.screen)
+
+	s.Term = 1 // the introduction has no terms, so all servers have one colour
+	drawServer(p, s, centre, radius)
+	if isRunningFollower(s) {
+		drawTimer(p, o, s.ID)
 	}
+
+	// The role and the words stand below a server, but beside S1, where no message crosses them.
+	stored := o.At.WordsOf(s.ID)
+	step := 2.6*p.em + p.width/40
+	cells := grid{centre.x - step*float64(len(stored))/2, step}
+	role := roleLabel(o.At, s)
+	rolePlace := point{centre.x, centre.y + radius + lineHeight/2 + 4}
+	if s.ID == 1 {
+		cells.left = centre.x + radius + 0.9*p.em
+		rolePlace = point{cells.left + 2, centre.y - lineHeight/2 - 6}
+		role.style += " start"
+	}
+
+	p.text(key("role", s.ID), role.style, rolePlace, role.text)
+	y := around(rolePlace.y+lineHeight, wordHeight)
+	for i, word := range stored {
+		p.box(key("word", s.ID, i), "cell word term1 "+roleName(s), cells.column(i+1).grown(-2), y, word)
+	}
+}
+
+// roleLabel returns the role of a server, or its vote during an election.
+func roleLabel(at sim.CrashesPosition, s sim.Server) label {
+	switch {
+	case at.Candidate == 0 || !isRunningFollower(s):
+		return label{roleName(s), roleName(s)}
+	case s.VotesFor(at.Candidate):
+		return label{"good", "votes for " + serverName(at.Candidate)}
+	}
+	return label{"warning", "refuses " + serverName(at.Candidate)}
+}
+
+// drawTimer draws the election timer of a follower, which model.css moves. The timer of the next candidate runs out.
+func drawTimer(p *picture, o sim.CrashesOutcome, id int) {
+	style := "running"
+	if o.At.Leader != 0 {
+		style = "refreshed"
+	} else if o.Next.Candidate == id {
+		style = "expiring"
+	}
+
+	// A circle with the length 100 is scaled to the disc, so that the style sheet can measure the arc in percent.
+	const unitRadius = 100 / (2 * math.Pi)
+	arc := circle("track", unitRadius) + circle("arc", unitRadius)
+	scaled := fmt.Sprintf(`<g transform="rotate(-90) scale(%.2f)">%s</g>`, ringRadius(p.screen)/unitRadius, arc)
+	p.add(key("timer", id), "timer term1 "+style, ringPlace(p.screen, id), scaled)
+}
+
+// powerButton returns the button on a server's disc, which crashes or restarts it.
+func powerButton(at sim.CrashesPosition, server sim.Server, s screen) button {
+	action := "Crash "
+	if server.Crashed {
+		action = "Restart "
+	}
+	return button{
+		key:    key("power", server.ID),
+		style:  "power",
+		place:  ringPlace(s, server.ID),
+		shapes: circle("aura", ringRadius(s)+s.em/2),
+		name:   action + serverName(server.ID),
+		to:     at.Toggled(server.ID),
+	}
+}
+
+// clientBox returns the place of C1.
+func clientBox(s screen) (x, y span) {
+	return around(ringPlace(s, 2).x-s.width/20, 8.4*s.em), span{2, 66}
+}
+
+// drawClient draws C1 with the word that it reads, which is "" while it waits.
+func drawClient(p *picture, word string) {
+	const nameY, answerY = 21, 45
+	answer := label{"good", "reads " + word}
+	if word == "" {
+		answer = label{"warning", "waits"}
+	}
+
+	x, y := clientBox(p.screen)
+	p.box("client", "client", x, y, "")
+	p.text("name", "small dim", point{x.middle(), nameY}, "client C1")
+	p.text("answer", answer.style, point{x.middle(), answerY}, answer.text)
+}
+
+// saveButton returns the button below C1, which saves the next word.
+func saveButton(o sim.CrashesOutcome, s screen) button {
+	name := "All saved"
+	if saved := o.At.Confirmed(); saved < len(sim.SavedWords) {
+		name = "Save “" + sim.SavedWords[saved] + "”"
+	}
+
+	x, y := clientBox(s)
+	return button{
+		key:    "save",
+		style:  "action",
+		place:  point{x.middle(), y.to + 6 + fingerSize/2},
+		shapes: rectangle(x.length(), fingerSize) + textShape(name),
+		name:   name,
+		to:     o.AfterSave,
+	}
+}
+
+func crashesSentence(o sim.CrashesOutcome) string {
+	leader := o.At.Leader
+	candidate := o.At.Candidate
+
+	switch o.State {
+	case sim.CatchingUp:
+		return fmt.Sprintf("The leader S%d finds a log that is behind, and sends the missing words.", leader)
+	case sim.LeaderAlone:
+		return fmt.Sprintf("S%d is alone, and one of three is no majority. So C1 waits until you restart a second server.", leader)
+	case sim.AllDown:
+		return "All three servers are down, but their words are on their disks. Restart any of them."
+	case sim.AwaitingTimer:
+		return "No leader is heard, so the timers run down."
+	case sim.CandidateWins:
+		return fmt.Sprintf("S%d has timed out. It asks for votes, and gets a majority.", candidate)
+	case sim.CandidateAlone:
+		return fmt.Sprintf("S%d asks for votes, but nobody answers, and its own vote is no majority. "+
+			"So C1 waits until you restart a second server.", candidate)
+	case sim.CandidateLoses:
+		return fmt.Sprintf("S%d asks for votes, but it cannot win, because it has missed the confirmed word `%s`.",
+			candidate, o.At.LatestWord())
+	}
+
+	if len(o.At.Running()) == len(o.Servers) {
+		return fmt.Sprintf("Three servers keep a word for the client C1. Their leader S%d answers with the latest one, `%s`.",
+			leader, o.Answer)
+	}
+	return fmt.Sprintf("One server is down, but two of three are enough. C1 gets its latest word, `%s`, from the leader S%d.",
+		o.Answer, leader)
 }

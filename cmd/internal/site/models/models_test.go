@@ -7,27 +7,48 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/cmd/internal/site/models/internal/sim"
 )
+
+// followsRaft reports whether the servers follow Raft's rule in a position. They always do in a model without a switch.
+func followsRaft(at sim.Position) bool {
+	switchable, hasSwitch := at.(sim.Switchable)
+	return !hasSwitch || switchable.WithRule(sim.RaftRule) == at
+}
+
+// movesFromOpening returns the least number of moves that lead to each position.
+func movesFromOpening(m model) map[sim.Position]int {
+	distances := map[sim.Position]int{m.tour[0]: 0}
+	for _, at := range m.reachable() { // the nearest positions come first
+		for _, next := range m.successors(at) {
+			if _, found := distances[next]; !found {
+				distances[next] = distances[at] + 1
+			}
+		}
+	}
+	return distances
+}
 
 func TestOnlyTheWrongRuleLetsTheReaderWin(t *testing.T) {
 	for name, m := range byName {
-		hasSwitch := m.raftLabel != ""
-		nearestWin := len(m.tour[0]) + 1 // in moves from the opening
-		for _, p := range m.reachable() {
-			if !p.won {
+		var winsAfter []int
+		for at, moves := range movesFromOpening(m) {
+			if !m.view(at, laptop).won {
 				continue
 			}
-			if !hasSwitch || p.at[ruleKnob] == raftRule {
-				t.Errorf("%s: the reader beats Raft in %v", name, p.at)
+			if followsRaft(at) {
+				t.Errorf("%s: the reader beats Raft in %+v", name, at)
 			}
-			moves := 0
-			for knob, value := range m.tour[0] {
-				moves += count(p.at[knob] != value)
-			}
-			nearestWin = min(nearestWin, moves)
+			winsAfter = append(winsAfter, moves)
 		}
-		if hasSwitch && (nearestWin < 1 || nearestWin > 2) {
-			t.Errorf("%s opens %d moves before a win, want 1 or 2", name, nearestWin)
+		if m.raftLabel == "" {
+			continue
+		}
+		if len(winsAfter) == 0 {
+			t.Errorf("%s cannot be won, want a win with the wrong rule", name)
+		} else if nearest := slices.Min(winsAfter); nearest < 1 || nearest > 2 {
+			t.Errorf("%s opens %d moves before a win, want 1 or 2", name, nearest)
 		}
 	}
 }
@@ -37,41 +58,50 @@ func TestATourGoesFromTheWrongRuleToRaft(t *testing.T) {
 		all := m.reachable()
 		showsWin := false
 		for _, at := range m.tour {
-			i := slices.IndexFunc(all, func(p *picture) bool { return slices.Equal(p.at, at) })
-			if i < 0 {
-				t.Fatalf("%s: no reader can reach %v", name, at)
+			if !slices.Contains(all, at) {
+				t.Fatalf("%s: no reader can reach %+v", name, at)
 			}
-			showsWin = showsWin || all[i].won
+			showsWin = showsWin || m.view(at, laptop).won
 		}
-		changesRule := m.tour[0][ruleKnob] == wrongRule && m.tour[len(m.tour)-1][ruleKnob] == raftRule
+		changesRule := !followsRaft(m.tour[0]) && followsRaft(m.tour[len(m.tour)-1])
 		if isComplete := showsWin && changesRule; m.raftLabel != "" && !isComplete {
-			t.Errorf("%s has the tour %v, want the wrong rule, a win, and then Raft's rule", name, m.tour)
+			t.Errorf("%s has the tour %+v, want the wrong rule, a win, and then Raft's rule", name, m.tour)
+		}
+	}
+}
+
+func TestEachPositionHasItsOwnRow(t *testing.T) {
+	for name, m := range byName {
+		if rows, positions := len(newTable(m).Rows), len(m.reachable()); rows != positions {
+			t.Errorf("%s has %d rows, want one for each of its %d positions: is a field missing from Knobs?", name, rows, positions)
 		}
 	}
 }
 
 func TestEachPictureIsWellFormed(t *testing.T) {
 	for name, m := range byName {
-		for _, p := range m.reachable() {
-			text := strings.Join(slices.Concat(p.pieces, p.controls), "")
+		for _, at := range m.reachable() {
+			v := m.view(at, laptop)
+			text := strings.Join(v.pieces(at), "")
 			var svg struct {
 				Pieces []struct {
 					Key string `xml:"data-key,attr"`
 				} `xml:"g"`
 			}
 			err := xml.Unmarshal([]byte("<svg>"+text+"</svg>"), &svg)
-			if err != nil || p.sentence == "" || strings.Contains(text+p.sentence, "%!") {
-				t.Fatalf("%s %v has the error %v, the sentence %q and the picture %s", name, p.at, err, p.sentence, text)
+			if err != nil || v.sentence == "" || strings.Contains(text+v.sentence, "%!") {
+				t.Fatalf("%s %+v has the error %v, the sentence %q and the picture %s", name, at, err, v.sentence, text)
 			}
+
 			keys := map[string]bool{}
 			for _, piece := range svg.Pieces {
 				keys[piece.Key] = true
 			}
 			if len(keys) != len(svg.Pieces) {
-				t.Errorf("%s %v has %d keys, want one for each of its %d pieces", name, p.at, len(keys), len(svg.Pieces))
+				t.Errorf("%s %+v has %d keys, want one for each of its %d pieces", name, at, len(keys), len(svg.Pieces))
 			}
-			if grips := strings.Count(text, `role="slider"`); grips > 3 {
-				t.Errorf("%s %v has %d grips, want at most 3", name, p.at, grips)
+			if len(v.sliders) > 3 {
+				t.Errorf("%s %+v has %d grips, want at most 3", name, at, len(v.sliders))
 			}
 		}
 	}
@@ -80,7 +110,8 @@ func TestEachPictureIsWellFormed(t *testing.T) {
 func TestEachTableIsSmall(t *testing.T) {
 	const limit = 30_000
 	for name, m := range byName {
-		script, err := m.script()
+		table := newTable(m)
+		script, err := table.script()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -88,7 +119,7 @@ func TestEachTableIsSmall(t *testing.T) {
 		w := gzip.NewWriter(&compressed)
 		_, _ = w.Write(script) // a buffer takes everything
 		_ = w.Close()
-		t.Logf("%s: %d positions, %d bytes, %d compressed", name, len(m.reachable()), len(script), compressed.Len())
+		t.Logf("%s: %d positions, %d bytes, %d compressed", name, len(table.Rows), len(script), compressed.Len())
 		if compressed.Len() > limit {
 			t.Errorf("the table of %s has %d bytes when compressed, want at most %d", name, compressed.Len(), limit)
 		}

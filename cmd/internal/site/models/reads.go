@@ -3,114 +3,181 @@ package models
 import (
 	"fmt"
 
-	"raftarium/netsim/cluster/history"
+	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
-// reads is the model of chapter 9. C2 changes x from old to new, C3 reads new, and C1 reads old. The reader would win
-// with a linearizable history in which C1 asks after C3 has its answer.
-var reads = model{draw: drawReads, height: 372, tour: []position{{10, 6}, {17, 15}, {17, 21}, {2, 4}, {8, 15}}}
+// reads is the model of chapter 9. The reader drags two reads along the time of a write.
+var reads = model{
+	view:   simulateAndDraw(sim.Reads, drawReads),
+	height: 372,
+	tour: []sim.Position{
+		sim.ReadsPosition{NewRead: 10, OldRead: 6},
+		sim.ReadsPosition{NewRead: 17, OldRead: 15},
+		sim.ReadsPosition{NewRead: 17, OldRead: 21},
+		sim.ReadsPosition{NewRead: 2, OldRead: 4},
+		sim.ReadsPosition{NewRead: 8, OldRead: 15},
+	},
+}
 
-// The knobs are the times at which the reads begin. The fractions keep each start apart from each end, so the reader
-// always sees which comes first.
+// The heights of the rows, from the top, and the height of a bar.
 const (
-	newReadKnob, oldReadKnob = 0, 1
-
-	earliestRead, latestRead = 1, 21
-	readLength               = 4.5
-	writeStart, writeEnd     = 8.25, 18.25
+	writeY    = 58
+	newReadY  = 152
+	oldReadY  = 246
+	valueY    = 344
+	barHeight = 44
 )
 
-const writeY, newReadY, oldReadY, valueY, barHeight = 58, 152, 246, 344, 44
-
-func readTime(start int) span { return span{float64(start), float64(start) + readLength} }
-
-func isLinearizable(newRead, oldRead span) bool {
-	const format = "C0 0 0.5 Put(x,old)\nC2 %g %g Put(x,new)\nC3 %g %g Get(x)=new\nC1 %g %g Get(x)=old\n"
-	h, err := history.Read(fmt.Sprintf(format, writeStart, writeEnd, newRead.from, newRead.to, oldRead.from, oldRead.to))
-	if err != nil {
-		panic(err) // only the numbers vary, and a test visits all of them
-	}
-	return h.Check().Order != nil
+// bar is the drawing of a client's operation.
+type bar struct {
+	client string
+	style  string
+	x      span
+	y      float64
 }
 
-func drawReads(p *picture, at position) {
-	linearizable := isLinearizable(readTime(at[newReadKnob]), readTime(at[oldReadKnob]))
+// contradiction is a line from the end of an operation that makes a read impossible, with the fact that holds there.
+type contradiction struct {
+	from point
+	fact string
+}
 
-	// From here on, times are places on the axis.
-	axis := span{3.2 * p.em, p.width - 0.8*p.em} // the label of a read may be wider than its bar
-	unit := axis.length() / (latestRead + readLength - earliestRead)
-	place := func(t span) span {
-		return span{axis.from + unit*(t.from-earliestRead), axis.from + unit*(t.to-earliestRead)}
+// readsLayout has the places of the operations on the axis of time.
+type readsLayout struct {
+	axis   span
+	starts grid // the middle of each column is the middle of a read that starts at the column's number
+
+	write, newRead, oldRead bar
+	contradiction           contradiction
+}
+
+func layOutReads(o sim.ReadsOutcome, s screen) readsLayout {
+	axis := span{3.2 * s.em, s.width - 0.8*s.em} // the label of a read may be wider than its bar
+	unit := axis.length() / (sim.LatestRead + sim.ReadLength - sim.EarliestRead)
+	place := func(op sim.Operation) span {
+		return span{axis.from + unit*(op.Start-sim.EarliestRead), axis.from + unit*(op.End-sim.EarliestRead)}
 	}
-	write := place(span{writeStart, writeEnd})
-	newRead, oldRead := place(readTime(at[newReadKnob])), place(readTime(at[oldReadKnob]))
-	p.won = linearizable && oldRead.from > newRead.to
+	l := readsLayout{
+		axis:    axis,
+		starts:  grid{axis.from + unit*(sim.ReadLength-1)/2, unit},
+		write:   bar{client: "C2", style: "violet", x: place(o.Write), y: writeY},
+		newRead: bar{client: "C3", style: "violet", x: place(o.NewRead), y: newReadY},
+		oldRead: bar{client: "C1", style: "dim", x: place(o.OldRead), y: oldReadY},
+	}
 
-	newStyle, oldStyle := "violet", "dim"
-	var limit point // the end of an operation that another one contradicts
-	fact := "x is new by now"
 	switch {
-	case linearizable:
-		p.say("One server could have given these answers. Each operation takes effect at its dot: C1 reads `old`, then `x` changes, and then C3 reads `new`.")
-	case newRead.to < write.from:
-		newStyle, limit = "bad", point{write.from, writeY}
-		fact = "x is still old"
-		p.say("You have found an impossible read. C3 gets `new` before C2 has even asked to write it.")
-	case oldRead.from > write.to:
-		oldStyle, limit = "bad", point{write.to, writeY}
-		p.say("You have found a stale read. C1 asks after C2 has heard “done”, so a correct service must not answer `old`.")
+	case o.Linearizable:
+	case o.NewRead.Precedes(o.Write):
+		l.newRead.style = "bad"
+		l.contradiction = contradiction{point{l.write.x.from, writeY}, "x is still old"}
+	case o.Write.Precedes(o.OldRead):
+		l.oldRead.style = "bad"
+		l.contradiction = contradiction{point{l.write.x.to, writeY}, "x is new by now"}
 	default:
-		oldStyle, limit = "bad", point{newRead.to, newReadY}
-		p.say("You have found a stale read, although C2 still waits when C1 asks. C3 has already read `new`, so the write has taken effect.")
+		l.oldRead.style = "bad"
+		l.contradiction = contradiction{point{l.newRead.x.to, newReadY}, "x is new by now"}
 	}
-
-	p.text("time", "small dim end", point{axis.to, writeY + p.em}, "time →")
-	p.text("server", "small dim start", point{0, valueY}, "one\nserver")
-	if linearizable {
-		drawOrder(p, axis, write, newRead, oldRead)
-	} else {
-		p.line("limit", "dotted bad", limit, point{limit.x, oldReadY + barHeight - 8})
-		p.text("fact", "small bad", point{limit.x, (oldReadY + valueY) / 2}, fact)
-		p.box("impossible", "operation bad", axis, around(valueY, barHeight), "no correct service does this")
-	}
-	drawOperation(p, "C2", "violet", axis, write, writeY, "sets x to new")
-	p.text("asks", "small dim", point{write.from, writeY - barHeight + 6}, "asks")
-	p.text("done", "small good", point{write.to, writeY - barHeight + 6}, "hears “done”")
-	p.line("reply", "thick good", point{write.to, writeY - barHeight/2}, point{write.to, writeY + barHeight/2})
-
-	stops := grid{axis.from + unit*(readLength-1)/2, unit} // the middle of a column is that of a read
-	drawRead := func(knob int, client, style, value string, x span, y float64) {
-		drawOperation(p, client, style, axis, x, y, "")
-		p.text("result"+client, "halo "+style, point{x.middle(), y - barHeight + 3}, "gets "+value)
-		p.slider(slider{
-			knob: knob, least: earliestRead, most: latestRead, grid: stops, lane: around(y, 2*barHeight), grip: point{x.middle(), y},
-			name: "Start of the read of " + client, value: fmt.Sprint("time ", at[knob]),
-		})
-	}
-	drawRead(newReadKnob, "C3", newStyle, "new", newRead, newReadY)
-	drawRead(oldReadKnob, "C1", oldStyle, "old", oldRead, oldReadY)
+	return l
 }
 
-func drawOperation(p *picture, client, style string, axis, x span, y float64, label string) {
-	p.box(client, "client", span{1, 2.4 * p.em}, around(y, 2*p.em), client)
-	p.line("before"+client, "rail", point{axis.from, y}, point{x.from, y})
-	p.line("after"+client, "rail", point{axis.to, y}, point{x.to, y})
-	p.box("bar"+client, "operation "+style, x, around(y, barHeight), label)
+func drawReads(o sim.ReadsOutcome, s screen) view {
+	p := &picture{screen: s}
+	l := layOutReads(o, s)
+
+	p.text("time", "small dim end", point{l.axis.to, writeY + p.em}, "time →")
+	p.text("server", "small dim start", point{0, valueY}, "one\nserver")
+	if o.Linearizable {
+		drawOrder(p, l)
+	} else {
+		drawContradiction(p, l)
+	}
+	drawWrite(p, l)
+	drawRead(p, l, l.newRead, "new")
+	drawRead(p, l, l.oldRead, "old")
+
+	newRead := readSlider(l, l.newRead, 0, o.At.NewRead, func(start int) sim.Position {
+		return sim.ReadsPosition{NewRead: start, OldRead: o.At.OldRead}
+	})
+	oldRead := readSlider(l, l.oldRead, 1, o.At.OldRead, func(start int) sim.Position {
+		return sim.ReadsPosition{NewRead: o.At.NewRead, OldRead: start}
+	})
+	return view{picture: p, sentence: readsSentence(o), won: o.Won(), sliders: []slider{newRead, oldRead}}
 }
 
 // drawOrder gives each operation an instant. Only one order can fit: the old read, the write, the new read. Each dot
 // lies in the middle of the room that this order leaves it.
-func drawOrder(p *picture, axis, write, newRead, oldRead span) {
+func drawOrder(p *picture, l readsLayout) {
+	write := l.write.x
+	newRead := l.newRead.x
+	oldRead := l.oldRead.x
 	change := span{max(write.from, oldRead.from), min(write.to, newRead.to)}.middle()
-	p.box("old", "operation dim", span{axis.from, change}, around(valueY, barHeight), "x is old")
-	p.box("new", "operation violet", span{change, axis.to}, around(valueY, barHeight), "x is new")
-	for i, dot := range []point{
+	p.box("old", "operation dim", span{l.axis.from, change}, around(valueY, barHeight), "x is old")
+	p.box("new", "operation violet", span{change, l.axis.to}, around(valueY, barHeight), "x is new")
+
+	instants := []point{
 		{span{oldRead.from, min(change, oldRead.to)}.middle(), oldReadY},
 		{change, writeY},
 		{span{max(change, newRead.from), newRead.to}.middle(), newReadY},
-	} {
-		dot.y += barHeight / 2
+	}
+	for i, instant := range instants {
+		dot := point{instant.x, instant.y + barHeight/2}
 		p.line(key("drop", i), "dotted dim", dot, point{dot.x, valueY - barHeight/2})
 		p.add(key("instant", i), "dot", dot, circle("", 0.3*p.em))
 	}
+}
+
+func drawContradiction(p *picture, l readsLayout) {
+	c := l.contradiction
+	p.line("limit", "dotted bad", c.from, point{c.from.x, oldReadY + barHeight - 8})
+	p.text("fact", "small bad", point{c.from.x, (oldReadY + valueY) / 2}, c.fact)
+	p.box("impossible", "operation bad", l.axis, around(valueY, barHeight), "no correct service does this")
+}
+
+func drawBar(p *picture, axis span, b bar, text string) {
+	p.box(b.client, "client", span{1, 2.4 * p.em}, around(b.y, 2*p.em), b.client)
+	p.line("before"+b.client, "rail", point{axis.from, b.y}, point{b.x.from, b.y})
+	p.line("after"+b.client, "rail", point{axis.to, b.y}, point{b.x.to, b.y})
+	p.box("bar"+b.client, "operation "+b.style, b.x, around(b.y, barHeight), text)
+}
+
+func drawWrite(p *picture, l readsLayout) {
+	const labelY = writeY - barHeight + 6
+	x := l.write.x
+	drawBar(p, l.axis, l.write, "sets x to new")
+	p.text("asks", "small dim", point{x.from, labelY}, "asks")
+	p.text("done", "small good", point{x.to, labelY}, "hears “done”")
+	p.line("reply", "thick good", point{x.to, writeY - barHeight/2}, point{x.to, writeY + barHeight/2})
+}
+
+func drawRead(p *picture, l readsLayout, read bar, value string) {
+	drawBar(p, l.axis, read, "")
+	p.text("result"+read.client, "halo "+read.style, point{read.x.middle(), read.y - barHeight + 3}, "gets "+value)
+}
+
+func readSlider(l readsLayout, read bar, id, start int, to func(start int) sim.Position) slider {
+	return slider{
+		id:        id,
+		value:     start,
+		least:     sim.EarliestRead,
+		most:      sim.LatestRead,
+		to:        to,
+		grid:      l.starts,
+		lane:      around(read.y, 2*barHeight),
+		grip:      point{read.x.middle(), read.y},
+		name:      "Start of the read of " + read.client,
+		valueText: fmt.Sprint("time ", start),
+	}
+}
+
+func readsSentence(o sim.ReadsOutcome) string {
+	switch {
+	case o.Linearizable:
+		return "One server could have given these answers. " +
+			"Each operation takes effect at its dot: C1 reads `old`, then `x` changes, and then C3 reads `new`."
+	case o.NewRead.Precedes(o.Write):
+		return "You have found an impossible read. C3 gets `new` before C2 has even asked to write it."
+	case o.Write.Precedes(o.OldRead):
+		return "You have found a stale read. C1 asks after C2 has heard “done”, so a correct service must not answer `old`."
+	}
+	return "You have found a stale read, although C2 still waits when C1 asks. C3 has already read `new`, so the write has taken effect."
 }

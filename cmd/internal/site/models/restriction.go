@@ -1,105 +1,153 @@
 package models
 
-import "fmt"
+import (
+	"fmt"
 
-// restriction is the model of chapter 5. S3 asks S2 for its vote, and the reader wins if S3 then leads without a
-// committed entry.
-var restriction = model{
-	draw: drawRestriction, height: 350, wrongLabel: "Length only", raftLabel: "Term, then length",
-	tour: []position{{wrongRule, 2, 5}, {wrongRule, 4, 5}, {raftRule, 4, 5}, {raftRule, 2, 6}, {raftRule, 3, 6}},
-}
-
-const (
-	voterLogKnob, candidateLogKnob = 1, 2 // the lengths of the logs of S2 and S3
-
-	commonEntries = 2 // from term 1, in all logs
-	longestLog    = 6
+	"raftarium/cmd/internal/site/models/internal/sim"
+	"raftarium/internal/words"
 )
 
-// playRestriction lets S3 fill its own log in term 2. S1 leads term 3, copies its entries only to S2, and crashes.
-func playRestriction(at position) *cluster {
-	c := newCluster(3, at.rulesOff("compare-last-terms"))
-	c.campaign(1, 1, 2, 3)
-	c.propose(1, blanks(commonEntries)...)
-	c.replicate(1, upTo{2: commonEntries, 3: commonEntries})
-	c.campaign(3, 2, 2)
-	c.propose(3, blanks(at[candidateLogKnob]-commonEntries)...)
-	c.campaign(1, 3, 2)
-	c.replicate(1, upTo{2: commonEntries})
-	c.propose(1, blanks(longestLog-commonEntries)...)
-	c.replicate(1, upTo{2: at[voterLogKnob]})
-	c.campaign(3, 4, 2)
-	return c
+// restriction is the model of chapter 5. The reader drags the ends of the voter's log and the candidate's log.
+var restriction = model{
+	view:       simulateAndDraw(sim.Restriction, drawRestriction),
+	height:     350,
+	wrongLabel: "Length only",
+	raftLabel:  "Term, then length",
+	tour: []sim.Position{
+		sim.RestrictionPosition{Rule: sim.WrongRule, VoterLog: 2, CandidateLog: 5},
+		sim.RestrictionPosition{Rule: sim.WrongRule, VoterLog: 4, CandidateLog: 5},
+		sim.RestrictionPosition{Rule: sim.RaftRule, VoterLog: 4, CandidateLog: 5},
+		sim.RestrictionPosition{Rule: sim.RaftRule, VoterLog: 2, CandidateLog: 6},
+		sim.RestrictionPosition{Rule: sim.RaftRule, VoterLog: 3, CandidateLog: 6},
+	},
 }
 
-func drawRestriction(p *picture, at position) {
-	const indexY, crashedY, voterY, candidateY = 44, 88, 164, 308
-	c := playRestriction(at)
-	p.won = c.leads(3) && !c.stores(3, c.log(1)[c.committed-1])
+var (
+	oldLeaderRow = logRow{id: 1, y: 88}
+	voterRow     = logRow{id: 2, y: 164}
+	candidateRow = logRow{id: 3, y: 308}
+)
 
-	g := p.logGrid(longestLog, 0.29)
-	p.committedGround(g.columns(1, c.committed), voterY+frameHeight/2+6)
-	p.text("index", "small dim", p.rowStart(indexY), "index")
-	for index := 1; index <= longestLog; index++ {
-		style, label := indexLabel(index, c.committed)
-		p.text(key("index", index), style, point{g.column(index).middle(), indexY}, label)
+func drawRestriction(o sim.RestrictionOutcome, s screen) view {
+	const indexY, notesShare = 44, 0.29
+	p := &picture{screen: s}
+	logs := newLogTable(p, sim.LongestLog, notesShare)
+
+	logs.drawCommitted(o.Committed, voterRow.y+frameHeight/2+6)
+	p.text("index", "small dim", logs.rowStart(indexY), "index")
+	for index := 1; index <= sim.LongestLog; index++ {
+		logs.drawHeading(index, indexY, indexLabel(index, o.Committed))
 	}
-	roles := []string{crashed, c.role(2), c.role(3)}
-	for i, y := range []float64{crashedY, voterY, candidateY} {
-		id := i + 1
-		p.rowServer(id, roles[i], c.status(id).Term, y)
-		for _, e := range c.log(id) {
-			style := ""
-			if int(e.Index) <= c.committed && !c.stores(1, e) {
-				style = p.conflictStyle()
-			}
-			p.cell(id, style, g, y, e)
+
+	drawRestrictionLog(logs, oldLeaderRow, o.OldLeader, o)
+	drawRestrictionLog(logs, voterRow, o.Voter, o)
+	drawRestrictionLog(logs, candidateRow, o.Candidate, o)
+	logs.drawRoom(voterRow, o.Voter.Log)
+	logs.drawRoom(candidateRow, o.Candidate.Log)
+	drawLogComparison(p, logs, o)
+	drawRestrictionNotes(logs, o)
+
+	voterEnd := logs.endSlider(voterRow, o.Voter.Log, sim.CommonEntries, func(length int) sim.Position {
+		next := o.At
+		next.VoterLog = length
+		return next
+	})
+	candidateEnd := logs.endSlider(candidateRow, o.Candidate.Log, sim.CommonEntries, func(length int) sim.Position {
+		next := o.At
+		next.CandidateLog = length
+		return next
+	})
+	return view{picture: p, sentence: restrictionSentence(o), won: o.Won(), sliders: []slider{voterEnd, candidateEnd}}
+}
+
+func drawRestrictionLog(logs logTable, row logRow, s sim.Server, o sim.RestrictionOutcome) {
+	logs.drawServer(row, s)
+	for _, e := range s.Log {
+		style := ""
+		if int(e.Index) <= o.Committed && !o.OldLeader.Log.Has(e) {
+			style = conflictStyle(o.Won())
 		}
+		logs.drawCell(row, e, style)
 	}
-	p.logEnd(2, voterLogKnob, g, voterY, commonEntries, longestLog)
-	p.logEnd(3, candidateLogKnob, g, candidateY, commonEntries, longestLog)
-
-	comparison, reason := compareLogs(c, at)
-	upper, lower := g.column(len(c.log(2))), g.column(len(c.log(3)))
-	p.box("voter", "frame accent", upper, around(voterY, frameHeight), "")
-	p.box("candidate", "frame accent", lower, around(candidateY, frameHeight), "")
-	tag := point{(upper.middle() + lower.middle()) / 2, (voterY + candidateY) / 2}
-	const elbow = `<path d="M0 0v%dh%.0fv%[1]d"/>`
-	p.add("tie", "accent", point{upper.middle(), voterY + frameHeight/2}, fmt.Sprintf(elbow, (candidateY-voterY-frameHeight)/2, lower.from-upper.from))
-	p.add("comparison", "tag outlined accent", tag, rectangle(12*p.em, 1.9*p.em)+words(comparison))
-
-	vote, result := "votes\nfor S3", "wins"
-	style := ""
-	switch missing := entries(commonEntries+1, c.committed); {
-	case p.won:
-		style = "bad"
-		p.say("%s, so S2 votes for it. S3 leads, and can overwrite the committed %s.", reason, missing)
-	case c.leads(3):
-		p.say("%s, so S2 votes for it. That does no harm, because S3 has both committed entries.", reason)
-	default:
-		vote, result = "refuses\nS3", "loses"
-		p.say("%s, so S2 refuses. That protects the committed %s, which S3 lacks.", reason, missing)
-	}
-	p.note(1, "dim", g, longestLog, crashedY, "crashed\nled term 3")
-	p.note(2, "", g, longestLog, voterY, vote)
-	p.note(3, style, g, longestLog, candidateY, result+"\nhas "+votesText(c.votes(3, 2, 3)))
 }
 
-// compareLogs returns what the voter compares, as a formula and as the beginning of a sentence. The formula names the
-// shorter log first, because the end of that log is on its left.
-func compareLogs(c *cluster, at position) (formula, reason string) {
-	left, right := 2, 3
-	if len(c.log(3)) < len(c.log(2)) {
-		left, right = 3, 2
+// drawLogComparison frames the last entries of the voter and the candidate, and ties them to their comparison.
+func drawLogComparison(p *picture, logs logTable, o sim.RestrictionOutcome) {
+	upper := logs.column(len(o.Voter.Log))
+	lower := logs.column(len(o.Candidate.Log))
+	p.box("voter", "frame accent", upper, around(voterRow.y, frameHeight), "")
+	p.box("candidate", "frame accent", lower, around(candidateRow.y, frameHeight), "")
+
+	from := point{upper.middle(), voterRow.y + frameHeight/2}
+	to := point{lower.middle(), candidateRow.y - frameHeight/2}
+	halfHeight := (to.y - from.y) / 2
+	elbow := fmt.Sprintf(`<path d="M0 0v%gh%.0fv%g"/>`, halfHeight, lower.from-upper.from, halfHeight)
+	p.add("tie", "accent", from, elbow)
+
+	tag := rectangle(12*p.em, 1.9*p.em) + textShape(comparisonFormula(o))
+	p.add("comparison", "tag outlined accent", midpoint(from, to), tag)
+}
+
+func drawRestrictionNotes(logs logTable, o sim.RestrictionOutcome) {
+	votes := sim.CountVotes(o.Candidate.ID, []sim.Server{o.Voter, o.Candidate})
+	tally := "\nhas " + words.Count(votes, "vote")
+	vote := label{text: "refuses\nS3"}
+	result := label{text: "loses" + tally}
+	if o.Candidate.Leads() {
+		vote.text = "votes\nfor S3"
+		result.text = "wins" + tally
 	}
-	if a, b := c.lastTerm(left), c.lastTerm(right); at[ruleKnob] == raftRule && a != b {
-		age := byOrder(c.lastTerm(3), c.lastTerm(2), "an earlier", "the same", "a later")
-		return fmt.Sprintf("term %d %s term %d", a, sign(a, b), b), "The log of S3 ends in " + age + " term"
+	if o.Won() {
+		result.style = "bad"
 	}
-	reason = "The log of S3 is " + byOrder(len(c.log(3)), len(c.log(2)), "shorter", "just as long", "longer")
-	if at[ruleKnob] == raftRule {
-		reason += " and ends in the same term"
+
+	logs.drawNote(oldLeaderRow, label{"dim", "crashed\nled term 3"})
+	logs.drawNote(voterRow, vote)
+	logs.drawNote(candidateRow, result)
+}
+
+// lastTermsDecide reports whether the voter compares the last terms of the logs, and not their lengths.
+func lastTermsDecide(o sim.RestrictionOutcome) bool {
+	return o.At.Rule == sim.RaftRule && o.Voter.Log.LastTerm() != o.Candidate.Log.LastTerm()
+}
+
+// comparisonFormula names the shorter log first, because the end of that log is on the left of the formula.
+func comparisonFormula(o sim.RestrictionOutcome) string {
+	left, right := o.Voter.Log, o.Candidate.Log
+	if len(right) < len(left) {
+		left, right = right, left
 	}
-	a, b := len(c.log(left)), len(c.log(right))
-	return fmt.Sprintf("length %d %s length %d", a, sign(a, b), b), reason
+
+	if lastTermsDecide(o) {
+		return fmt.Sprintf("term %d %s term %d", left.LastTerm(), comparisonSign(left.LastTerm(), right.LastTerm()), right.LastTerm())
+	}
+	return fmt.Sprintf("length %d %s length %d", len(left), comparisonSign(len(left), len(right)), len(right))
+}
+
+// comparisonClause says how the candidate's log compares with the voter's, as the beginning of a sentence.
+func comparisonClause(o sim.RestrictionOutcome) string {
+	candidate, voter := o.Candidate.Log, o.Voter.Log
+	if lastTermsDecide(o) {
+		age := byOrder(candidate.LastTerm(), voter.LastTerm(), "an earlier", "the same", "a later")
+		return "The log of S3 ends in " + age + " term"
+	}
+
+	clause := "The log of S3 is " + byOrder(len(candidate), len(voter), "shorter", "just as long", "longer")
+	if o.At.Rule == sim.RaftRule {
+		clause += " and ends in the same term"
+	}
+	return clause
+}
+
+func restrictionSentence(o sim.RestrictionOutcome) string {
+	reason := comparisonClause(o)
+	missing := entriesText(sim.CommonEntries+1, o.Committed)
+
+	switch {
+	case o.Won():
+		return fmt.Sprintf("%s, so S2 votes for it. S3 leads, and can overwrite the committed %s.", reason, missing)
+	case o.Candidate.Leads():
+		return fmt.Sprintf("%s, so S2 votes for it. That does no harm, because S3 has both committed entries.", reason)
+	}
+	return fmt.Sprintf("%s, so S2 refuses. That protects the committed %s, which S3 lacks.", reason, missing)
 }

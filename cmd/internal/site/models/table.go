@@ -1,10 +1,12 @@
 package models
 
 import (
+	"bytes"
 	"encoding/json"
-	"fmt"
-	"slices"
+	"strconv"
 	"strings"
+
+	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
 // table is all that model.js knows of a model.
@@ -12,6 +14,8 @@ type table struct {
 	Pool []string       `json:"pool"` // each distinct sentence and piece of a picture
 	Rows map[string]row `json:"rows"` // by the key of their position
 	Tour []string       `json:"tour"`
+
+	poolIndex map[string]int
 }
 
 // row describes one position. Its numbers are indexes of the pool.
@@ -23,59 +27,62 @@ type row struct {
 	Then     string `json:"then,omitempty"`
 }
 
-// reachable returns a laptop's picture of every position to which the reader's moves can lead from the opening.
-func (m model) reachable() (all []*picture) {
-	visited := map[string]bool{}
-	for queue := []position{m.tour[0]}; len(queue) > 0; queue = queue[1:] {
-		at := queue[0]
-		if visited[at.key()] {
-			continue
+func newTable(m model) *table {
+	t := &table{Rows: map[string]row{}, poolIndex: map[string]int{}}
+	for _, at := range m.reachable() {
+		wide := m.view(at, laptop)
+		narrow := m.view(at, phone)
+		r := row{
+			Sentence: t.intern(wide.sentenceHTML()),
+			Wide:     t.internAll(wide.pieces(at)),
+			Narrow:   t.internAll(narrow.pieces(at)),
+			Won:      wide.won,
 		}
-		visited[at.key()] = true
-
-		p := m.pictureOf(at, laptop)
-		all = append(all, p)
-		queue = append(queue, p.moves...)
-		if p.then != nil {
-			queue = append(queue, p.then)
+		if wide.then != nil {
+			r.Then = positionKey(wide.then)
 		}
-		if m.raftLabel != "" {
-			queue = append(queue, at.with(ruleKnob, wrongRule), at.with(ruleKnob, raftRule))
-		}
+		t.Rows[positionKey(at)] = r
 	}
-	return all
+
+	for _, at := range m.tour {
+		t.Tour = append(t.Tour, positionKey(at))
+	}
+	return t
+}
+
+// intern returns the index of a text in the pool, and adds the text if it is new.
+func (t *table) intern(text string) int {
+	index, found := t.poolIndex[text]
+	if !found {
+		index = len(t.Pool)
+		t.poolIndex[text] = index
+		t.Pool = append(t.Pool, text)
+	}
+	return index
+}
+
+func (t *table) internAll(texts []string) []int {
+	var indexes []int
+	for _, text := range texts {
+		indexes = append(indexes, t.intern(text))
+	}
+	return indexes
 }
 
 // script returns the table as a script, because a page that was opened from a disk may load no other data.
-func (m model) script() ([]byte, error) {
-	t := table{Rows: map[string]row{}}
-	indexes := map[string]int{}
-	pool := func(texts ...string) (list []int) {
-		for _, text := range texts {
-			if _, known := indexes[text]; !known {
-				indexes[text] = len(t.Pool)
-				t.Pool = append(t.Pool, text)
-			}
-			list = append(list, indexes[text])
-		}
-		return list
-	}
-
-	for _, wide := range m.reachable() {
-		narrow := m.pictureOf(wide.at, phone)
-		t.Rows[wide.at.key()] = row{
-			Sentence: pool(wide.sentence)[0], Won: wide.won, Then: wide.then.key(),
-			Wide:   pool(slices.Concat(wide.pieces, wide.controls)...),
-			Narrow: pool(slices.Concat(narrow.pieces, narrow.controls)...),
-		}
-	}
-	for _, at := range m.tour {
-		t.Tour = append(t.Tour, at.key())
-	}
-
-	var data strings.Builder
-	encoder := json.NewEncoder(&data)
+func (t *table) script() ([]byte, error) {
+	script := bytes.NewBufferString("document.currentScript.table = ")
+	encoder := json.NewEncoder(script)
 	encoder.SetEscapeHTML(false)
 	err := encoder.Encode(t)
-	return fmt.Appendf(nil, "document.currentScript.table = %s", data.String()), err
+	return script.Bytes(), err
+}
+
+// positionKey returns the name of a position in a table, such as "1 3 2".
+func positionKey(at sim.Position) string {
+	var numbers []string
+	for _, value := range at.Knobs() {
+		numbers = append(numbers, strconv.Itoa(value))
+	}
+	return strings.Join(numbers, " ")
 }

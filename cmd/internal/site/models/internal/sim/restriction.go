@@ -1,0 +1,69 @@
+package sim
+
+// The lengths of the logs in [Restriction] lie between these limits.
+const (
+	CommonEntries = 2 // from term 1, in all logs
+	LongestLog    = 6
+)
+
+// RestrictionPosition is a position in the model of the election restriction.
+type RestrictionPosition struct {
+	Rule         Rule
+	VoterLog     int // the number of entries of S2
+	CandidateLog int // the number of entries of S3
+}
+
+// Knobs implements [Position].
+func (at RestrictionPosition) Knobs() []int {
+	return []int{int(at.Rule), at.VoterLog, at.CandidateLog}
+}
+
+// WithRule implements [Switchable].
+func (at RestrictionPosition) WithRule(rule Rule) Position {
+	at.Rule = rule
+	return at
+}
+
+// RestrictionOutcome is the result of [Restriction].
+type RestrictionOutcome struct {
+	At        RestrictionPosition
+	OldLeader Server
+	Voter     Server
+	Candidate Server
+	Committed int // the last index that the old leader has committed
+}
+
+// Won reports whether the candidate leads although it lacks a committed entry.
+func (o RestrictionOutcome) Won() bool {
+	lastCommitted := o.OldLeader.Log.At(o.Committed)
+	return o.Candidate.Leads() && !o.Candidate.Log.Has(lastCommitted)
+}
+
+// Restriction lets S3 ask S2 for its vote after the leader S1 has crashed.
+func Restriction(at RestrictionPosition) RestrictionOutcome {
+	c := newCluster(3, at.Rule.rulesOff("compare-last-terms"))
+	c.campaign(election{candidate: 1, term: 1, reaches: []int{2, 3}})
+	c.propose(1, blanks(CommonEntries)...)
+	c.replicate(1, upTo{2: CommonEntries, 3: CommonEntries})
+
+	// S3 fills its own log, and copies nothing.
+	c.campaign(election{candidate: 3, term: 2, reaches: []int{2}})
+	c.propose(3, blanks(at.CandidateLog-CommonEntries)...)
+
+	// S1 copies its entries only to S2, and crashes.
+	c.campaign(election{candidate: 1, term: 3, reaches: []int{2}})
+	c.replicate(1, upTo{2: CommonEntries})
+	c.propose(1, blanks(LongestLog-CommonEntries)...)
+	c.replicate(1, upTo{2: at.VoterLog})
+	oldLeader := c.server(1)
+	oldLeader.Crashed = true
+
+	c.campaign(election{candidate: 3, term: 4, reaches: []int{2}})
+	return RestrictionOutcome{
+		At:        at,
+		OldLeader: oldLeader,
+		Voter:     c.server(2),
+		Candidate: c.server(3),
+		Committed: c.committed,
+	}
+}
