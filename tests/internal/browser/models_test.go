@@ -127,7 +127,35 @@ func useAModel(t *testing.T, r *rig) {
 	r.ok(r.Key(kb.Escape))
 	r.untilPosition("1 7 2")
 	r.tapElement(".again")
-	r.untilPosition("0 3 4")
+	r.untilPosition("1 3 4")
+}
+
+func deliverVoteRequests(_ *testing.T, r *rig) {
+	dragTo := func(grip, server string) {
+		fromX, y := r.placeOfPiece(grip)
+		toX, _ := r.placeOfPiece(server)
+		r.ok(r.Drag(fromX, y, fromX+1.5*(toX-fromX), y)) // a grip stands between two servers
+	}
+	voteOfS3 := element(`.live > [data-key="vote[3]"] text`) + `.textContent`
+	r.readModel("lesson-2.html")
+	r.tapElement(".rules button:last-child")
+
+	dragTo("grip[2]", "server[3]")
+	r.untilIs(voteOfS3, "for S5")
+	dragTo("grip[1]", "server[3]")
+	r.untilPosition("1 3 3 1")
+	r.untilIs(voteOfS3, "for S5")
+
+	dragTo("grip[2]", "server[3]") // backwards
+	r.ok(r.Key(kb.ArrowRight, kb.End))
+	r.untilPosition("1 3 3 1")
+
+	r.tapElement(".again")
+	r.untilIs(voteOfS3, "not")
+	dragTo("grip[1]", "server[3]")
+	dragTo("grip[2]", "server[3]")
+	r.untilPosition("1 3 3 0")
+	r.untilIs(voteOfS3, "for S1")
 }
 
 func touchAModel(_ *testing.T, r *rig) {

@@ -13,7 +13,7 @@ const fingerSize = 44
 // slider lets the reader choose a value from least to most. Each value has the column with its number: a tap there
 // chooses the value, and a drag by the width of a column changes it by one.
 type slider struct {
-	id          int // the index of the knob that it sets
+	id          int // unique among the sliders of a model
 	value       int
 	least, most int
 	to          func(value int) sim.Position
@@ -36,17 +36,38 @@ func (s slider) targets() []sim.Position {
 
 func (s slider) lanePiece() string {
 	x := s.grid.columns(s.least, s.most)
-	lane := fmt.Sprintf(`<g data-knob="%d">%s</g>`, s.id, rectangle(x.length(), s.lane.length()))
+	lane := fmt.Sprintf(`<g data-slider="%d">%s</g>`, s.id, rectangle(x.length(), s.lane.length()))
 	return piece(key("lane", s.id), "lane", point{x.middle(), s.lane.middle()}, lane)
 }
 
-func (s slider) gripPiece(size screen) string {
-	const arrows = `<path d="M-3-4-7 0-3 4M3-4 7 0 3 4"/>`
-	shapes := circle("aura", fingerSize/2) + circle("knob", size.gripRadius()) + arrows
+// gripPiece returns the grip in the position at. It lists the move to each value, from least to most.
+func (s slider) gripPiece(at sim.Position, size screen) string {
+	var moves []string
+	for _, to := range s.targets() {
+		moves = append(moves, changedKnobs(at, to))
+	}
+	forScript := fmt.Sprintf(`data-slider="%d" data-moves='[%s]'`, s.id, strings.Join(moves, ","))
+	role := fmt.Sprintf(`role="slider" tabindex="0" aria-label="%s" aria-disabled="%t"`, s.name, s.least == s.most)
 	values := fmt.Sprintf(`aria-valuemin="%d" aria-valuemax="%d" aria-valuenow="%d" aria-valuetext="%s"`,
 		s.least, s.most, s.value, s.valueText)
-	grip := fmt.Sprintf(`<g data-knob="%d" role="slider" tabindex="0" aria-label="%s" %s>%s</g>`, s.id, s.name, values, shapes)
-	return piece(key("grip", s.id), "grip", s.grip, grip)
+
+	shapes := circle("aura", fingerSize/2) + circle("knob", size.gripRadius()) + s.arrows()
+	return piece(key("grip", s.id), "grip", s.grip, fmt.Sprintf(`<g %s %s %s>%s</g>`, forScript, role, values, shapes))
+}
+
+// arrows returns the signs for the directions in which the grip can move.
+func (s slider) arrows() string {
+	canGoLeft := s.value > s.least
+	canGoRight := s.value < s.most
+	switch {
+	case canGoLeft && canGoRight:
+		return `<path d="M-3-4-7 0-3 4M3-4 7 0 3 4"/>`
+	case canGoLeft:
+		return `<path d="M2-5-3 0 2 5"/>`
+	case canGoRight:
+		return `<path d="M-2-5 3 0-2 5"/>`
+	}
+	return ""
 }
 
 // button lets a click on some shapes lead to a position. If that is the current one, the button is disabled.

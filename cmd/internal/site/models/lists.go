@@ -63,6 +63,8 @@ func listsSentence(o sim.RivalsOutcome) string {
 		return "S2 has a majority of the old list, and S5 a majority of the new. Nobody has voted twice, yet both lead."
 	case s5.Leads() && o.At.Rule == sim.RaftRule:
 		return "S5 leads with a majority of each list. That takes two of the three old voters, so too few are left for S2."
+	case s5.Leads() && s3.VotesFor(s5.ID):
+		return "S5 leads, and has also taken the vote of S3, which S2 needed. Start again, and let S5 reach fewer voters."
 	case s5.Leads():
 		return "S5 leads with a majority of the new list. S2 knows only the old list, in which two votes are enough."
 	case len(s3.Refused) > 0:

@@ -70,10 +70,15 @@ func TestATourGoesFromTheWrongRuleToRaft(t *testing.T) {
 	}
 }
 
-func TestEachPositionHasItsOwnRow(t *testing.T) {
+func TestEachPositionHasItsOwnKey(t *testing.T) {
 	for name, m := range byName {
-		if rows, positions := len(newTable(m).Rows), len(m.reachable()); rows != positions {
-			t.Errorf("%s has %d rows, want one for each of its %d positions: is a field missing from Knobs?", name, rows, positions)
+		byKey := map[string]sim.Position{}
+		for _, at := range m.reachable() {
+			key := positionKey(at)
+			if other, isTaken := byKey[key]; isTaken {
+				t.Errorf("%s: %+v and %+v share the key %q, want each field in Knobs", name, at, other, key)
+			}
+			byKey[key] = at
 		}
 	}
 }

@@ -80,13 +80,13 @@ func drawBand(p *picture, o sim.RivalsOutcome, b band, reach int, tally string) 
 	p.text(key("tally", id), result.style+align, point{textX, b.tallyY}, result.text)
 }
 
-// reachSliders returns the grips of both bands. The left band can grow up to the column leftLimit.
+// reachSliders returns the grips of both bands. A band can only grow, the left one up to the column leftLimit.
 func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 	g := rivalsGrid(s)
 	left := slider{
 		id:        1,
 		value:     o.At.Left,
-		least:     1,
+		least:     o.At.Left,
 		most:      leftLimit,
 		to:        func(column int) sim.Position { return o.At.DeliverLeft(column) },
 		grid:      g,
@@ -99,7 +99,7 @@ func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 		id:        2,
 		value:     o.At.Right,
 		least:     2,
-		most:      sim.RivalColumns,
+		most:      o.At.Right,
 		to:        func(column int) sim.Position { return o.At.DeliverRight(column) },
 		grid:      g,
 		lane:      around(rightBand.requestY, 2*fingerSize),

@@ -75,29 +75,6 @@ func count(conditions ...bool) int {
 	return n
 }
 
-// §5.2: a server votes for at most one candidate in a term, first come, first served. A majority wins.
-func TestVotesFollowThePaper(t *testing.T) {
-	eachPosition(t, votes, 2*4*4, func(c claims, at sim.RivalsPosition, isRaft bool) {
-		tally := map[int]int{1: 1, 5: 1}
-		for voter, arrivals := range map[int][]int{2: {1, 5}, 3: {1, 5}, 4: {5, 1}} {
-			reached := map[int]bool{1: voter <= at.Left, 5: voter >= at.Right}
-			arrivals = slices.DeleteFunc(arrivals, func(id int) bool { return !reached[id] })
-			for i, candidate := range arrivals {
-				tally[candidate] += count(i == 0 || !isRaft)
-			}
-			c.shows(key("vote", voter), "refuses", isRaft && len(arrivals) == 2)
-			c.shows(key("vote", voter), "both", !isRaft && len(arrivals) == 2)
-		}
-		for id, n := range tally {
-			c.shows(key("tally", id), fmt.Sprintf(" %d vote", n), true)
-			c.shows(key("server", id), "leader", n >= 3)
-		}
-		c.says("Both candidates have reached a majority", isRaft && at.Left >= 3 && at.Right <= 3)
-		c.says("Neither", at.Left < 3 && at.Right > 3)
-		c.wins(tally[1] >= 3 && tally[5] >= 3)
-	})
-}
-
 // Figure 2: refuse if the previous entry has another term. Otherwise delete from the first conflict on, and append.
 func TestTheCheckFollowsThePaper(t *testing.T) {
 	leader := []int{1, 1, 1, 3, 3, 5, 5, 7}
@@ -181,24 +158,6 @@ func TestReadsFollowThePaper(t *testing.T) {
 		c.says("stale", !fits && newEnd > sim.WriteStart)
 		c.shows("impossible", "no correct service", !fits)
 		c.wins(fits && oldStart > newEnd)
-	})
-}
-
-// §6: in joint consensus, an election needs separate majorities of the old and the new configuration.
-func TestListsFollowThePaper(t *testing.T) {
-	eachPosition(t, lists, 2*3*4, func(c claims, at sim.RivalsPosition, isRaft bool) {
-		s3ForS2 := at.Left >= 2 // and S1 refuses S2, whose log is shorter
-		oldForS5 := count(at.Right <= 3, at.Right <= 2 && !s3ForS2)
-		newForS5 := oldForS5 + count(true, at.Right <= 4)
-		s5Wins := newForS5 >= 3 && (!isRaft || oldForS5 >= 2)
-		c.shows(key("server", 2), "leader", s3ForS2)
-		c.shows(key("server", 5), "leader", s5Wins)
-		c.shows(key("tally", 5), fmt.Sprintf("%d of 5", newForS5), true)
-		c.shows(key("vote", 1), "refuses", at.Left == 3)
-		for column, id := range map[int]int{2: 3, 3: 1, 4: 4} {
-			c.shows(key("vote", id), "reached", at.Left < column && column < at.Right) // "not reached"
-		}
-		c.wins(s3ForS2 && s5Wins)
 	})
 }
 

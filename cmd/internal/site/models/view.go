@@ -45,11 +45,11 @@ func (v view) pieces(at sim.Position) []string {
 	all := slices.Clone(v.picture.pieces)
 
 	// All lanes lie behind all grips, so that no lane covers the grip of its neighbour.
-	for _, s := range slices.Backward(v.sliders) {
+	for _, s := range v.sliders {
 		all = append(all, s.lanePiece())
 	}
 	for _, s := range v.sliders {
-		all = append(all, s.gripPiece(v.picture.screen))
+		all = append(all, s.gripPiece(at, v.picture.screen))
 	}
 	for _, b := range v.buttons {
 		all = append(all, b.piece(at))

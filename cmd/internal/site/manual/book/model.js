@@ -82,7 +82,7 @@
       svg.addEventListener('touchstart', (event) => this.drag?.holdsGrip && event.preventDefault(), { passive: false }); // no scrolling
       svg.addEventListener('keydown', (event) => this.pressKey(event));
       svg.addEventListener('click', (event) => this.turn(JSON.parse(event.target.closest('[data-to]')?.dataset.to ?? '{}')));
-      figure.querySelector('.again').addEventListener('click', () => this.play(this.table.tour[0]));
+      figure.querySelector('.again').addEventListener('click', () => this.startAgain());
       for (const button of figure.querySelectorAll('.rules button')) {
         button.addEventListener('click', () => this.turn({ [switchKnob]: button.value }));
       }
@@ -136,17 +136,31 @@
       if (this.hasWon && switchKnob in changes) this.answer.open = true;
     }
 
-    // press begins a drag on a grip, or in its lane. The lane has a column for each value of the knob.
+    // slide moves a grip to a value. The grip lists the knobs that change for each of its values.
+    slide(grip, value) {
+      const moves = JSON.parse(grip.dataset.moves);
+      this.turn(moves[within(grip, value) - numberOf(grip, 'min')]);
+    }
+
+    // startAgain returns to the opening, but leaves the switch on its side.
+    startAgain() {
+      const knobs = this.table.tour[0].split(' ');
+      const rule = this.figure.querySelector('.rules [aria-pressed=true]');
+      if (rule) knobs[switchKnob] = rule.value;
+      this.play(knobs.join(' '));
+    }
+
+    // press begins a drag on a grip, or in its lane. The lane has a column for each value of the grip.
     press(event) {
-      const knob = event.target.closest('[data-knob]')?.dataset.knob;
-      if (!knob || event.button !== 0 || this.drag) return;
-      const [lane, grip] = this.svg.querySelectorAll(`[data-knob="${knob}"]`);
+      const slider = event.target.closest('[data-slider]')?.dataset.slider;
+      if (!slider || event.button !== 0 || this.drag) return;
+      const [lane, grip] = this.svg.querySelectorAll(`[data-slider="${slider}"]`);
       const { left, width } = lane.getBoundingClientRect();
       const columnWidth = width / (numberOf(grip, 'max') - numberOf(grip, 'min') + 1);
       this.drag = {
         grip, columnWidth, pointerId: event.pointerId, holdsGrip: grip.contains(event.target), hasMoved: false,
         startX: event.clientX, startValue: numberOf(grip, 'now'),
-        tappedValue: within(grip, numberOf(grip, 'min') + Math.floor((event.clientX - left) / columnWidth)),
+        tappedValue: numberOf(grip, 'min') + Math.floor((event.clientX - left) / columnWidth),
       };
       this.svg.setPointerCapture(event.pointerId);
     }
@@ -160,7 +174,7 @@
       const exact = within(grip, startValue + (event.clientX - startX) / columnWidth);
       grip.classList.add('held');
       grip.style.transform = `translateX(${(exact - Math.round(exact)) * columnWidth / this.svg.getScreenCTM().a}px)`;
-      this.turn({ [grip.dataset.knob]: Math.round(exact) });
+      this.slide(grip, Math.round(exact));
     }
 
     release(event) {
@@ -169,15 +183,15 @@
       this.drag = null;
       grip.classList.remove('held');
       grip.style.transform = '';
-      if (event.type === 'pointerup' && !hasMoved && !holdsGrip) this.turn({ [grip.dataset.knob]: tappedValue });
+      if (event.type === 'pointerup' && !hasMoved && !holdsGrip) this.slide(grip, tappedValue);
     }
 
     pressKey(event) {
       if (event.altKey || event.ctrlKey || event.metaKey) return;
       const control = event.target;
-      const { knob, to } = control.dataset;
+      const { moves, to } = control.dataset;
       const change = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity }[event.key];
-      if (knob && change) this.turn({ [knob]: within(control, numberOf(control, 'now') + change) });
+      if (moves && change) this.slide(control, numberOf(control, 'now') + change);
       else if (to && [' ', 'Enter'].includes(event.key)) this.turn(JSON.parse(to));
       else return;
       event.preventDefault();

@@ -23,7 +23,7 @@
       shape.removeAttribute('style');
       for (const name of modelStyles) shape.setAttribute(name, style.getPropertyValue(name));
     });
-    for (const control of svg.querySelectorAll('[data-knob], [data-to]')) control.parentNode.remove();
+    for (const control of svg.querySelectorAll('[data-slider], [data-to]')) control.parentNode.remove();
     for (const halo of svg.querySelectorAll('.halo text')) halo.parentNode.appendChild(halo.cloneNode(true)).setAttribute('stroke', 'none');
 
     const paper = figure.querySelector('.paper');

@@ -13,10 +13,16 @@ type RivalsPosition struct {
 	// Left and Right are the columns of the farthest servers that the two requests have reached. With 2 and 3, the
 	// left candidate has reached the columns 1 and 2, and the right one 3 to 5.
 	Left, Right int
+
+	// RightFirst counts the voters that got the left request after the right one. They are the last ones that the left
+	// request has reached. At any other voter with both requests, the left one came first.
+	RightFirst int
 }
 
 // Knobs implements [Position].
-func (at RivalsPosition) Knobs() []int { return []int{int(at.Rule), at.Left, at.Right} }
+func (at RivalsPosition) Knobs() []int {
+	return []int{int(at.Rule), at.Left, at.Right, at.RightFirst}
+}
 
 // WithRule implements [Switchable].
 func (at RivalsPosition) WithRule(rule Rule) Position {
@@ -24,15 +30,21 @@ func (at RivalsPosition) WithRule(rule Rule) Position {
 	return at
 }
 
-// DeliverLeft returns the position after the left candidate's request has reached a column.
+// DeliverLeft returns the position after the left candidate's request has reached all voters up to a column. A request
+// that has arrived cannot be taken back, because its voter might then change its vote.
 func (at RivalsPosition) DeliverLeft(column int) RivalsPosition {
-	at.Left = column
+	for at.Left < column {
+		at.Left++
+		if at.Left >= at.Right {
+			at.RightFirst++
+		}
+	}
 	return at
 }
 
-// DeliverRight returns the position after the right candidate's request has reached a column.
+// DeliverRight is like DeliverLeft for the right candidate.
 func (at RivalsPosition) DeliverRight(column int) RivalsPosition {
-	at.Right = column
+	at.Right = min(at.Right, column)
 	return at
 }
 
@@ -45,9 +57,10 @@ func (at RivalsPosition) arrivals(row []int) []voteRequest {
 		fromRight := voteRequest{candidate: row[RivalColumns-1], voter: voter}
 		reachedByLeft := column <= at.Left
 		reachedByRight := column >= at.Right
+		leftCameFirst := column <= at.Left-at.RightFirst
 
 		switch {
-		case reachedByLeft && reachedByRight && column <= 3:
+		case reachedByLeft && reachedByRight && leftCameFirst:
 			requests = append(requests, fromLeft, fromRight)
 		case reachedByLeft && reachedByRight:
 			requests = append(requests, fromRight, fromLeft)
