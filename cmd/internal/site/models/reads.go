@@ -38,8 +38,9 @@ type bar struct {
 
 // contradiction is a line from the end of an operation that makes a read impossible, with the fact that holds there.
 type contradiction struct {
-	from point
-	fact string
+	client string // of the impossible read
+	from   point
+	fact   string
 }
 
 // readsLayout has the places of the operations on the axis of time.
@@ -48,7 +49,7 @@ type readsLayout struct {
 	starts grid // the middle of each column is the middle of a read that starts at the column's number
 
 	write, newRead, oldRead bar
-	contradiction           contradiction
+	contradictions          []contradiction // one for each impossible read
 }
 
 func layOutReads(o sim.ReadsOutcome, s screen) readsLayout {
@@ -65,17 +66,18 @@ func layOutReads(o sim.ReadsOutcome, s screen) readsLayout {
 		oldRead: bar{client: "C1", style: "dim", x: place(o.OldRead), y: oldReadY},
 	}
 
-	switch {
-	case o.Linearizable:
-	case o.NewRead.Precedes(o.Write):
-		l.newRead.style = "bad"
-		l.contradiction = contradiction{point{l.write.x.from, writeY}, "x is still old"}
-	case o.Write.Precedes(o.OldRead):
-		l.oldRead.style = "bad"
-		l.contradiction = contradiction{point{l.write.x.to, writeY}, "x is new by now"}
-	default:
-		l.oldRead.style = "bad"
-		l.contradiction = contradiction{point{l.newRead.x.to, newReadY}, "x is new by now"}
+	refute := func(read *bar, from point, fact string) {
+		read.style = "bad"
+		l.contradictions = append(l.contradictions, contradiction{client: read.client, from: from, fact: fact})
+	}
+	if o.NewReadIsEarly() {
+		refute(&l.newRead, point{l.write.x.from, writeY}, "x is still old")
+	}
+	if o.OldReadIsLate() {
+		refute(&l.oldRead, point{l.write.x.to, writeY}, "x is new by now")
+	}
+	if o.ReadsConflict() {
+		refute(&l.oldRead, point{l.newRead.x.to, newReadY}, "x is new by now")
 	}
 	return l
 }
@@ -89,7 +91,7 @@ func drawReads(o sim.ReadsOutcome, s screen) view {
 	if o.Linearizable {
 		drawOrder(p, l)
 	} else {
-		drawContradiction(p, l)
+		drawContradictions(p, l)
 	}
 	drawWrite(p, l)
 	drawRead(p, l, l.newRead, "new")
@@ -126,10 +128,11 @@ func drawOrder(p *picture, l readsLayout) {
 	}
 }
 
-func drawContradiction(p *picture, l readsLayout) {
-	c := l.contradiction
-	p.line("limit", "dotted bad", c.from, point{c.from.x, oldReadY + barHeight - 8})
-	p.text("fact", "small bad", point{c.from.x, (oldReadY + valueY) / 2}, c.fact)
+func drawContradictions(p *picture, l readsLayout) {
+	for _, c := range l.contradictions {
+		p.line("limit"+c.client, "dotted bad", c.from, point{c.from.x, oldReadY + barHeight - 8})
+		p.text("fact"+c.client, "small bad", point{c.from.x, (oldReadY + valueY) / 2}, c.fact)
+	}
 	p.box("impossible", "operation bad", l.axis, around(valueY, barHeight), "no correct service does this")
 }
 
@@ -174,9 +177,11 @@ func readsSentence(o sim.ReadsOutcome) string {
 	case o.Linearizable:
 		return "One server could have given these answers. " +
 			"Each operation takes effect at its dot: C1 reads `old`, then `x` changes, and then C3 reads `new`."
-	case o.NewRead.Precedes(o.Write):
+	case o.NewReadIsEarly() && o.OldReadIsLate():
+		return "Both reads are impossible. C3 gets `new` before C2 has asked to write it, and C1 gets `old` after C2 has heard “done”."
+	case o.NewReadIsEarly():
 		return "You have found an impossible read. C3 gets `new` before C2 has even asked to write it."
-	case o.Write.Precedes(o.OldRead):
+	case o.OldReadIsLate():
 		return "You have found a stale read. C1 asks after C2 has heard “done”, so a correct service must not answer `old`."
 	}
 	return "You have found a stale read, although C2 still waits when C1 asks. C3 has already read `new`, so the write has taken effect."

@@ -156,6 +156,15 @@ func TestReadsFollowThePaper(t *testing.T) {
 		}
 		c.says("One server could", fits)
 		c.says("stale", !fits && newEnd > sim.WriteStart)
+
+		// C1 is also wrong if it contradicts C3, unless the read of C3 is itself impossible.
+		newIsWrong := newEnd < sim.WriteStart
+		oldIsWrong := oldStart > sim.WriteEnd || (!newIsWrong && oldStart > newEnd)
+		c.shows("barC3", "bad", newIsWrong)
+		c.shows("barC1", "bad", oldIsWrong)
+		c.shows("factC3", "still old", newIsWrong)
+		c.shows("factC1", "new by now", oldIsWrong)
+		c.says("Both reads", newIsWrong && oldIsWrong)
 		c.shows("impossible", "no correct service", !fits)
 		c.wins(fits && oldStart > newEnd)
 	})

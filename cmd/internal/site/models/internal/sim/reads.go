@@ -37,6 +37,17 @@ type ReadsOutcome struct {
 	Linearizable            bool
 }
 
+// NewReadIsEarly reports whether C3 has the new value before the write has started.
+func (o ReadsOutcome) NewReadIsEarly() bool { return o.NewRead.Precedes(o.Write) }
+
+// OldReadIsLate reports whether C1 asks for the old value after the write has ended.
+func (o ReadsOutcome) OldReadIsLate() bool { return o.Write.Precedes(o.OldRead) }
+
+// ReadsConflict reports whether each read is possible by itself, but the two are not possible together.
+func (o ReadsOutcome) ReadsConflict() bool {
+	return !o.Linearizable && !o.NewReadIsEarly() && !o.OldReadIsLate()
+}
+
 // Won reports whether the checker allows a read of the old value after a read of the new one.
 func (o ReadsOutcome) Won() bool { return o.Linearizable && o.NewRead.Precedes(o.OldRead) }
 
