@@ -63,6 +63,17 @@ func fitEachPosition(t *testing.T, r *rig) {
 	}
 }
 
+func findRaftOnEachSwitch(t *testing.T, r *rig) {
+	const sidesFromLeft = `(e) => [...e.querySelectorAll('small')]
+		.sort((a, b) => a.getBoundingClientRect().left - b.getBoundingClientRect().left)
+		.map((side) => side.textContent).join(' | ')`
+	r.read("whole-book.html")
+	switches := visible(".rules, .options:has(.without)")
+	if got, want := r.js(`[...new Set(`+switches+`.map(`+sidesFromLeft+`))]`), "Not Raft | Raft"; got != want {
+		t.Errorf("the switches of the book have the sides %q, want only %q", got, want)
+	}
+}
+
 func crashTheLeader(t *testing.T, r *rig) {
 	r.readModel("intro.html")
 	r.js(`scrollTo(0, 0)`)

@@ -48,7 +48,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`,
 		">Play<", ">Back<", ">2 of 2<", ">From the start<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
 		`id="question-2"`, "Who wins?", `class="choice right"><summary>S2`,
-		`class="runs"`, "checked>With the rule", `class="without">Without it`,
+		`class="runs"`, "checked><small>Raft</small> With the rule", `class="without"><small>Not Raft</small> Without it`,
 		`data-film="lesson-6.2"`, `data-shared="2"`, "Shared", "Shared too", "No harm", `step=3"`,
 		`data-film="lesson-6.3"`, `data-shared="2"`, "Shared", "Shared too", "The harm", `href="../index.html#s=`,
 		"<figure>", "A still picture",

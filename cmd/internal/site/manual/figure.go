@@ -3,6 +3,7 @@ package manual
 import (
 	"fmt"
 	"html/template"
+	"slices"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
@@ -57,6 +58,11 @@ type choice struct {
 	Opening      *figure
 	IsPrediction bool   // a chosen run waits for the reader
 	BarsTitle    string // names the quantity that the bars of the options show, or is ""
+}
+
+// IsSwitch reports whether the reader chooses between a run with a rule and one without it.
+func (c choice) IsSwitch() bool {
+	return slices.ContainsFunc(c.Options, func(o option) bool { return o.Harmful })
 }
 
 type option struct {
