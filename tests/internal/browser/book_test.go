@@ -489,7 +489,9 @@ func showTheTellingCase(t *testing.T, r *rig) {
 	r.js(`dispatchEvent(new Event('afterprint'))`)
 
 	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	defer r.read("lesson-5.html") // with scripts again, for the next test
 	defer emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{})
 	r.emulateMedia()
+	r.read("lesson-5.html")
 	check("without scripts")
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -167,6 +168,76 @@ func deliverVoteRequests(_ *testing.T, r *rig) {
 	dragTo("grip[2]", "server[3]")
 	r.untilPosition("1 3 3 0")
 	r.untilIs(voteOfS3, "for S1")
+}
+
+func readWithoutTheScriptingFeature(t *testing.T, r *rig) {
+	r.readModel("lesson-5.html")
+
+	// A browser treats a feature that it lacks like one with an unknown name.
+	r.js(`[...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]).filter((rule) => rule.media).forEach(({media}) => {
+		media.mediaText = media.mediaText.replaceAll('scripting', 'unknown-feature');
+	})`)
+	if got, want := r.js(visible(modelFigure+" :is(svg, .outcome p, .telling)")+`.map((e) => e.classList)`), "model live,live"; got != want {
+		t.Errorf("the model shows the parts %q, want %q", got, want)
+	}
+}
+
+func fadeOnlyNewPieces(t *testing.T, r *rig) {
+	r.readModel("intro.html")
+	fading := r.js(`((svg) => {
+		const isFade = (animation) => animation.animationName === 'model-appear';
+		const fades = () => svg.getAnimations({subtree: true}).filter(isFade);
+		fades().forEach((fade) => fade.finish());
+		svg.querySelector('[aria-label^="Save"]').dispatchEvent(new Event('click', {bubbles: true}));
+		return fades().map((fade) => fade.effect.target.dataset.key);
+	})(` + element("svg.live") + `)`)
+	if want := "word[1 1],word[2 1],word[3 1]"; fading != want {
+		t.Errorf("the first click fades in %q, want only %q", fading, want)
+	}
+}
+
+func presentAModel(_ *testing.T, r *rig) {
+	r.readModel("lesson-4.html")
+	r.present(modelFigure)
+	r.untilPosition("0 3 4")
+	fromX, y := r.placeOfPiece("grip[1]")
+	toX, _ := r.placeOfPiece("index[1]")
+	r.ok(r.Drag(fromX, y, toX, y))
+	r.untilPosition("0 1 4")
+	r.ok(r.Key(kb.ArrowRight))
+	r.untilPosition("0 6 4") // the next step of the tour
+
+	r.tapElement(".rules button:last-child")
+	r.ok(r.Key(" ", " "))
+	r.untilPosition("1 5 4")
+
+	r.js(element("[role=slider]") + `.focus()`)
+	r.ok(r.Key(kb.ArrowRight, kb.ArrowRight))
+	r.untilPosition("1 7 4")
+
+	r.readModel("intro.html")
+	r.present(modelFigure)
+	r.js(element(`[aria-label="Crash S2"]`) + `.focus()`)
+	r.ok(r.Key(" "))
+	r.untilPosition("1 0 1 1 1 1 1 0")
+}
+
+// On a Mac, Ctrl+click opens a context menu. The page sees the press of the button, but never its release.
+func openAContextMenuOnAGrip(t *testing.T, r *rig) {
+	r.readModel("lesson-4.html")
+	fromX, y := r.placeOfPiece("grip[1]")
+	toX, _ := r.placeOfPiece("index[6]")
+	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, fromX, y,
+		chromedp.ButtonLeft, chromedp.ClickCount(1), chromedp.ButtonModifiers(kb.ModifierCtrl))))
+	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, fromX+20, y)))
+	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, toX, y)))
+	if got, want := r.js(element(modelFigure)+`.dataset.position`), "0 3 4"; got != want {
+		t.Errorf("a mouse without a pressed button has moved the model to %q, want %q", got, want)
+	}
+
+	nextX, _ := r.placeOfPiece("index[5]")
+	r.ok(r.Drag(fromX, y, nextX, y))
+	r.untilPosition("0 5 4")
 }
 
 func touchAModel(_ *testing.T, r *rig) {

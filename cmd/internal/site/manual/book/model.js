@@ -168,6 +168,10 @@
     // pull keeps the grip below the pointer. At 2.3 columns, the picture is that of 2, and the grip is 0.3 further on.
     pull(event) {
       if (this.drag?.pointerId !== event.pointerId) return;
+      if (event.pointerType === 'mouse' && event.buttons === 0) { // a context menu has swallowed the pointerup
+        this.release(event);
+        return;
+      }
       const { grip, columnWidth, startX, startValue } = this.drag;
       this.drag.hasMoved ||= Math.abs(event.clientX - startX) > tapDistance;
       if (!this.drag.hasMoved) return;

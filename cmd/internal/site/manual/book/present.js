@@ -141,8 +141,8 @@
   const directions = { PageDown: 1, ArrowRight: 1, ArrowDown: 1, ' ': 1, PageUp: -1, ArrowLeft: -1, ArrowUp: -1 };
 
   function pressKey(event) {
-    const pressesControl = event.key === ' ' && event.target.matches('button, summary, select, [type=checkbox]');
-    const movesGrip = /^(Arrow|Home|End)/.test(event.key) && event.target.matches('[role=slider]:focus-visible');
+    const pressesControl = event.key === ' ' && event.target.matches('button, [role=button], summary, select, [type=checkbox]');
+    const movesGrip = /^(Arrow|Home|End)/.test(event.key) && event.target.matches('[role=slider]');
     if (event.ctrlKey || event.metaKey || event.altKey || pressesControl || movesGrip) return;
 
     const direction = directions[event.key];
@@ -188,6 +188,13 @@
   stage.addEventListener('change', (event) => {
     const chosen = slides.find((slide) => slide.radio === event.target);
     if (chosen) pending = show(chosen, 'start');
+  });
+
+  // Only Tab gives the focus to a control of a model. After a drag or a click, the keys must still turn the slides.
+  stage.addEventListener('mousedown', (event) => {
+    if (!event.target.closest('.board, .rules')) return;
+    event.preventDefault();
+    presentation.focus();
   });
 
   // In full screen, the browser takes Escape for itself.
