@@ -395,7 +395,7 @@ func compareTimeouts(_ *testing.T, r *rig) {
 		r.choose(tried + 1)
 		r.untilIs(visible(".bar")+`.length`, strconv.Itoa(tried+1))
 	}
-	r.untilIs(element(".answer")+`.open`, "true")
+	r.untilIs(element(experiment+" + .answer")+`.open`, "true")
 }
 
 func predictVotes(_ *testing.T, r *rig) {
