@@ -395,7 +395,7 @@ func compareTimeouts(_ *testing.T, r *rig) {
 		r.choose(tried + 1)
 		r.untilIs(visible(".bar")+`.length`, strconv.Itoa(tried+1))
 	}
-	r.untilIs(element(".answer")+`.open`, "true")
+	r.untilIs(element(experiment+" + .answer")+`.open`, "true")
 }
 
 func predictVotes(_ *testing.T, r *rig) {
@@ -489,7 +489,9 @@ func showTheTellingCase(t *testing.T, r *rig) {
 	r.js(`dispatchEvent(new Event('afterprint'))`)
 
 	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	defer r.read("lesson-5.html") // with scripts again, for the next test
 	defer emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{})
 	r.emulateMedia()
+	r.read("lesson-5.html")
 	check("without scripts")
 }
