@@ -9,16 +9,21 @@ import "raftarium/raft"
 // Not detected: a leader that changes its log only in memory, or in the step in which it
 // becomes leader, before any sign that it leads.
 
-// checkAppendOnly checks a Save that may have changed existing entries. The requested log already
-// includes the Save. Before it, the log ended at index last, with the chain hash end.
-func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
-	term := save.State.Term
-	leads := s.sentLeaderTerm == term || s.statusLeaderTerm == term
-	if term == 0 || !leads {
+// rewrite describes a Save that may have changed existing entries.
+type rewrite struct {
+	from   raft.Index // the Save's From
+	before logEnd     // of the requested log before the Save
+}
+
+// checkAppendOnly checks such a Save. The server's term and its requested log already include it.
+func checkAppendOnly(f *findings, committed *committedLog, s *server, r rewrite) {
+	leads := s.sentLeaderTerm == s.term || s.statusLeaderTerm == s.term
+	if s.term == 0 || !leads {
 		return
 	}
-	if s.requested.len() < last || j.record.chain(&s.requested, last) != end {
-		j.findings.fail(LeaderAppendOnly, id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
-			id, term, save.From, last).locate(save.From)
+	last := r.before.index
+	if s.requested.len() < last || committed.chainOf(&s.requested, last) != r.before.chain {
+		f.fail(LeaderAppendOnly, s.id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
+			s.id, s.term, r.from, last).locate(r.from)
 	}
 }

@@ -23,6 +23,20 @@ type outsideFault struct {
 	erasedVote raft.ID
 }
 
+// lostData records that server id has lost data of its disk, which now has the given state.
+func (a *assumptions) lostData(id raft.ID, state raft.HardState, now Moment, text string) {
+	fault := outsideFault{Moment: now, text: text}
+	if state == (raft.HardState{}) {
+		fault.erasedVote = id
+	}
+	a.storage = append(slices.Clip(a.storage), fault)
+}
+
+// corrupted records that a fault has changed the memory of a running server.
+func (a *assumptions) corrupted(now Moment, text string) {
+	a.failStop = append(slices.Clip(a.failStop), outsideFault{Moment: now, text: text})
+}
+
 // String returns a sentence for each broken assumption, with ". " before each.
 func (a assumptions) String() (text string) {
 	if len(a.storage) > 0 {
@@ -54,56 +68,4 @@ func listFaults(faults []outsideFault) string {
 		parts[last] = "and " + parts[last]
 	}
 	return strings.Join(parts, ", ")
-}
-
-// LostData records that the disk of a crashed server now has this state, and its log only up to
-// index last. event describes the fault, such as "S2 lost its disk".
-func (j *Judge) LostData(id raft.ID, state raft.HardState, last raft.Index, event string) {
-	fault := outsideFault{Moment: j.now, text: event}
-	if state == (raft.HardState{}) {
-		fault.erasedVote = id
-	}
-	broken := &j.findings.brokenAssumptions
-	broken.storage = append(slices.Clip(broken.storage), fault)
-
-	if s := j.server(id); s != nil {
-		s.state = state
-		s.durable.truncate(min(int(last), s.durable.len()))
-		s.requested.truncate(min(int(last), s.requested.len()))
-	}
-}
-
-// Corrupted records that a fault has overwritten a leader's nextIndex and matchIndex for a follower.
-// match is the new matchIndex, for which the judge does not blame the leader. event describes the
-// fault.
-func (j *Judge) Corrupted(leader, follower raft.ID, match raft.Index, event string) {
-	broken := &j.findings.brokenAssumptions
-	broken.failStop = append(slices.Clip(broken.failStop), outsideFault{Moment: j.now, text: event})
-	if s := j.server(leader); s != nil && follower >= 1 && int(follower) <= len(s.checkedMatch) {
-		s.checkedMatch[follower-1] = match
-	}
-}
-
-// BrokenAssumptions describes the assumptions of Raft that faults have broken so far, or returns "".
-func (j *Judge) BrokenAssumptions() string {
-	return strings.TrimPrefix(j.findings.brokenAssumptions.String(), ". ")
-}
-
-// withBrokenAssumptions adds the broken assumptions to the text of a violation. It names all faults, because any of
-// them may be a cause.
-func (f *findings) withBrokenAssumptions(v Violation) Violation {
-	v.Text += f.brokenAssumptions.String()
-	return v
-}
-
-// blameForgottenVote narrows the faults in the text of a second vote to its cause. Only the loss of its own disk,
-// after the first vote, lets a correct server forget that vote.
-func (f *findings) blameForgottenVote(v *Violation, firstVote Moment) {
-	var causes assumptions
-	for _, fault := range f.brokenAssumptions.storage {
-		if fault.erasedVote == v.Server && fault.Event >= firstVote.Event {
-			causes.storage = append(causes.storage, fault)
-		}
-	}
-	v.Text = strings.TrimSuffix(v.Text, f.brokenAssumptions.String()) + causes.String()
 }

@@ -66,36 +66,3 @@ func placePoints(calls []Call, order []int) {
 		earliest = c.Point
 	}
 }
-
-// Operation returns the operation of Calls[i].
-func (h *KeyHistory) Operation(i int) Operation { return h.Calls[i].r.operation(h.Key) }
-
-// Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
-func (h *KeyHistory) Seq(i int) uint64 {
-	r := h.Calls[i].r
-	if r.client == h.service.givenClient {
-		return uint64(r.number)
-	}
-	return h.service.clients[r.client-1].seqs.firstOf(r.number, h.service.window)
-}
-
-// ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
-// returns the last 24 bytes.
-func (h *KeyHistory) ValueAfter(rank int) (end string) {
-	// Go back through the Appends, to an operation that shows or replaces the whole value. For a Put of "a"
-	// and Appends of "b" and "c", end becomes "c", "bc" and "abc".
-	for _, i := range slices.Backward(h.Order[:rank]) {
-		r := h.Calls[i].r
-		if r.kind == kv.Get {
-			return tailOf(string(r.tail[:r.tailLen]) + end)
-		}
-		if r.reads() { // a CompareAndSwap that has failed
-			continue
-		}
-		end = tailOf(r.value) + end
-		if r.replaces() || len(end) >= len(r.tail) {
-			break
-		}
-	}
-	return tailOf(end)
-}

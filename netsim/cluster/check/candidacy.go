@@ -15,10 +15,10 @@ import (
 
 // candidacy has the facts about a server that decide its election in a term. A server has at most one for each term:
 //
-//	it asks for votes              recordCandidacy adds it
-//	it saves in that term          completeCandidacy updates its configurations
-//	it first sends as the leader   the judge checks its votes, and endCandidacy drops it
-//	it campaigns in a later term   recordCandidacy drops it, unless it may have won
+//	it asks for votes              add stores it
+//	it saves in that term          update copies its configurations again
+//	it first sends as the leader   the judge checks its votes, and end drops it
+//	it campaigns in a later term   dropLost drops it, unless it may have won
 type candidacy struct {
 	term           raft.Term
 	lastIndex      raft.Index // of its log
@@ -28,47 +28,15 @@ type candidacy struct {
 	config, previous configuration
 }
 
-// recordCandidacy returns the candidacy of a server in a term. The first call for a term records it: at the first
-// RequestVote or, for the only voter of a cluster, at its first sign of leadership.
-func (rec *record) recordCandidacy(id raft.ID, s *server, term raft.Term) *candidacy {
-	for k := range s.candidacies {
-		if s.candidacies[k].term == term {
-			return &s.candidacies[k]
-		}
-	}
-
-	// The server can no longer win its earlier terms. But it may have won one, whose first message still waits.
-	s.candidacies = slices.DeleteFunc(s.candidacies, func(c candidacy) bool {
-		votes := rec.votesFor(id, c.term)
-		mayHaveWon := c.config.isQuorum(votes) || c.previous.isQuorum(votes)
-		return c.term < term && !mayHaveWon
-	})
-
+func newCandidacy(s *server, term raft.Term) candidacy {
 	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), appliedAtStart: s.applied}
 	c.setConfigs(s.configs)
-	s.candidacies = append(s.candidacies, c)
-	return &s.candidacies[len(s.candidacies)-1]
+	return c
 }
 
-// recordRequestVote records the candidacy in a RequestVote. The message has the end of the log even if the server
-// saves nothing.
-func (rec *record) recordRequestVote(id raft.ID, s *server, m *raft.RequestVote) {
-	c := rec.recordCandidacy(id, s, m.Term)
-	c.lastIndex = max(c.lastIndex, m.LastIndex)
-}
-
-// completeCandidacy updates the candidacy in a server's present term after a Save. A candidate may request the Save
-// of its last entries only after it has asked for votes.
-func (s *server) completeCandidacy() {
-	if n := len(s.candidacies); n > 0 && s.candidacies[n-1].term == s.term {
-		s.candidacies[n-1].setConfigs(s.configs)
-	}
-}
-
-// endCandidacy drops the candidacy of an election that has been checked.
-func (s *server) endCandidacy(term raft.Term) {
-	s.candidacies = slices.DeleteFunc(s.candidacies, func(c candidacy) bool { return c.term == term })
-}
+// recordRequest records a RequestVote of the candidate. The message has the end of the log even if the server saves
+// nothing.
+func (c *candidacy) recordRequest(m *raft.RequestVote) { c.lastIndex = max(c.lastIndex, m.LastIndex) }
 
 // setConfigs copies the last two configurations of a log. It skips those of the candidacy's own term, because the
 // server has appended them after its win.
@@ -79,4 +47,45 @@ func (c *candidacy) setConfigs(configs []configuration) {
 	}
 	c.config = configs[n]
 	c.previous = configs[max(n-1, 0)]
+}
+
+// candidacies has the elections of one server, until each is checked or lost.
+type candidacies []candidacy
+
+// find returns the candidacy in a term, or nil.
+func (list candidacies) find(term raft.Term) *candidacy {
+	for k := range list {
+		if list[k].term == term {
+			return &list[k]
+		}
+	}
+	return nil
+}
+
+func (list *candidacies) add(c candidacy) *candidacy {
+	*list = append(*list, c)
+	return &(*list)[len(*list)-1]
+}
+
+// dropLost drops the candidacies of server id before a term, because it can no longer win them. But it may have won
+// one, whose first message still waits.
+func (list *candidacies) dropLost(servers []server, id raft.ID, term raft.Term) {
+	*list = slices.DeleteFunc(*list, func(c candidacy) bool {
+		votes := votesFor(servers, id, c.term)
+		mayHaveWon := c.config.isQuorum(votes) || c.previous.isQuorum(votes)
+		return c.term < term && !mayHaveWon
+	})
+}
+
+// update updates the candidacy in a server's present term after a Save. A candidate may request the Save of its last
+// entries only after it has asked for votes.
+func (list candidacies) update(term raft.Term, configs []configuration) {
+	if n := len(list); n > 0 && list[n-1].term == term {
+		list[n-1].setConfigs(configs)
+	}
+}
+
+// end drops the candidacy of an election that has been checked.
+func (list *candidacies) end(term raft.Term) {
+	*list = slices.DeleteFunc(*list, func(c candidacy) bool { return c.term == term })
 }

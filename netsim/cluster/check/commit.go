@@ -9,16 +9,15 @@ import "raftarium/raft"
 // state machine safety.
 
 // checkCommit checks the commit index in a server's status against the previous one.
-func (j *Judge) checkCommit(id raft.ID, s *server, commit raft.Index) {
+func checkCommit(f *findings, s *server, commit raft.Index) {
 	if commit < s.commit {
-		j.failRegression(id, s.commit, commit)
+		failRegression(f, s, commit)
 	}
-	s.commit = commit
 }
 
 // failRegression is separate, so that checkCommit, which runs for every status, stays small.
 //
 //go:noinline
-func (j *Judge) failRegression(id raft.ID, from, to raft.Index) {
-	j.findings.fail(CommitMonotonic, id, "the commit index of %v went back from %d to %d", id, from, to).locate(from)
+func failRegression(f *findings, s *server, to raft.Index) {
+	f.fail(CommitMonotonic, s.id, "the commit index of %v went back from %d to %d", s.id, s.commit, to).locate(s.commit)
 }

@@ -17,6 +17,7 @@
 //	commit.go        the commit index never decreases
 //	durable.go       a server acknowledges only what is on its disk; keepcommitted.go keeps it there
 //	leadertruth.go   a leader's matchIndex is true
+//	contract.go      a node's Saves and answers fit its log
 //	snapshots.go     snapshots, section 7
 //	members.go       majorities while the membership changes, section 6; onapply.go has etcd's variant
 //	transfer.go      leadership transfers
@@ -27,16 +28,21 @@
 //	witness.go       linearizability, by the order of the log; linear.go tries all other orders
 //	progress.go      the cluster does not stall; the rules are in internal/progress
 //
-// The judge (judge.go, restart.go, saving.go, saved.go, operations.go, verdict.go) has four parts, each with its own
-// state and its own clone:
+// A rule without state is a plain function, such as checkCommit. A rule that has to remember something is a type with
+// all its methods in the rule's file, such as ballots. Both get the findings as their first parameter, and report there.
 //
-//	record.go          the logs, terms and votes of the servers, the committed log, and the leaders
-//	service.go         the operations of the clients, and a model of the store; it reads the record
-//	internal/progress  the deadlines; it reads the other parts through progressrun.go
+// The judge only coordinates. Its methods are in judge.go for servers, judge_clients.go for clients, and
+// judge_verdict.go for questions. They pass each observation to the rules and to these parts, none of which knows the
+// judge:
+//
+//	record.go          the logs, terms and votes of each server (server.go), the committed log, and the leaders
+//	service.go         the operations of the clients (clients.go), a model of the store (model.go), and the
+//	                   history (historytable.go)
+//	internal/progress  the deadlines; it reads the record and the clients through progressRun
 //	findings.go        the violations
 //
-// The rules of safety are methods of the judge, because they have no state of their own. They update the record as
-// they check it: log matching, for example, runs for each entry in the middle of a Save.
+// No verdict depends on [History] and [KeyHistory], which explain a run to a reader. The latter uses ordering.go,
+// proof.go and reduction.go.
 //
 // The files use these words:
 //

@@ -51,7 +51,7 @@ func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
 		p.client[1] = seq - 1
 		p.do(1, 1, app("x", fmt.Sprint(k)), "")
 	}
-	c := &p.j.service.clients[0]
+	c := &p.j.service.clients.list[0]
 	for k, seq := range []uint64{900, 3, 1 << 60, 0, 40} {
 		if got := c.seqs.numberOf(seq); got != uint32(k+1) {
 			t.Errorf("sequence number %d belongs to operation %d, want %d", seq, got, k+1)

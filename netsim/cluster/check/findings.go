@@ -3,9 +3,11 @@ package check
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/raft"
 )
 
@@ -19,7 +21,8 @@ const maxPerProperty = 8
 
 // findings collects the violations of a run.
 type findings struct {
-	now *Moment // the judge's
+	// now is the present event. Each violation gets it, and a rule stores it in order to cite that event later.
+	now Moment
 
 	judged   []Property                // see Config.Judged
 	unjudged [1 + len(properties)]bool // by propertyIndex
@@ -35,21 +38,21 @@ type findings struct {
 	stalled         bool
 }
 
-func newFindings(owner *Judge, judged []Property) findings {
-	f := findings{now: &owner.now, judged: judged}
+func newFindings(judged []Property) findings {
+	f := findings{judged: judged}
 	for _, p := range properties {
 		f.unjudged[propertyIndex(p)] = judged != nil && p != Contract && !slices.Contains(judged, p)
 	}
 	return f
 }
 
-// clone returns the findings for a clone of the judge.
-func (f *findings) clone(owner *Judge) findings {
+func (f *findings) clone() findings {
 	c := *f
-	c.now = &owner.now
 	c.violations = slices.Clip(f.violations)
 	return c
 }
+
+func (f *findings) at(now Moment) { f.now = now }
 
 // propertyIndex returns the position of a property in lists. 0 is for the properties of other
 // checkers.
@@ -70,6 +73,19 @@ func (f *findings) stopJudging(ended ...Property) {
 	for _, p := range ended {
 		f.unjudged[propertyIndex(p)] = true
 	}
+}
+
+// ignoreAll drops all further violations. Unlike stopJudging, it leaves Verdict.Judged as it is.
+func (f *findings) ignoreAll() {
+	for i := range f.unjudged {
+		f.unjudged[i] = true
+	}
+}
+
+// adopt is like report, but it also takes a violation after ignoreAll. It lets that property count again.
+func (f *findings) adopt(v Violation) {
+	f.unjudged[propertyIndex(v.Property)] = false
+	f.report(v)
 }
 
 // isFlawless reports whether there is no violation so far, and all properties are checked.
@@ -128,20 +144,23 @@ func (f *findings) admit(p Property) bool {
 	return true
 }
 
-// locate sets the log index of a violation, and returns the violation. v is nil if fail did not store
-// it.
-func (v *Violation) locate(index raft.Index) *Violation {
-	if v != nil {
-		v.Index = index
-	}
+// withBrokenAssumptions adds the broken assumptions to the text of a violation. It names all faults, because any of
+// them may be a cause.
+func (f *findings) withBrokenAssumptions(v Violation) Violation {
+	v.Text += f.brokenAssumptions.String()
 	return v
 }
 
-// cite adds the earlier event that contradicts the violation.
-func (v *Violation) cite(m Moment, format string, args ...any) {
-	if v != nil {
-		v.Against = Against{m, sentence(format, args)}
+// blameForgottenVote narrows the faults in the text of a second vote to its cause. Only the loss of its own disk,
+// after the first vote, lets a correct server forget that vote.
+func (f *findings) blameForgottenVote(v *Violation, firstVote Moment) {
+	var causes assumptions
+	for _, fault := range f.brokenAssumptions.storage {
+		if fault.erasedVote == v.Server && fault.Event >= firstVote.Event {
+			causes.storage = append(causes.storage, fault)
+		}
 	}
+	v.Text = strings.TrimSuffix(v.Text, f.brokenAssumptions.String()) + causes.String()
 }
 
 // sentence formats the text of a violation, with the names of servers and clients.
@@ -165,3 +184,6 @@ func displayName(arg any) any {
 	}
 	return arg
 }
+
+// timeText formats a time like the clock in the interface. Violation.At is exact.
+func timeText(t netsim.Time) string { return words.Clock(t.Duration()) }

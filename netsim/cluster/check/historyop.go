@@ -1,6 +1,10 @@
 package check
 
 import (
+	"fmt"
+	"strconv"
+
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 )
@@ -57,15 +61,22 @@ func (r *historyOp) op(key string) kv.Op {
 	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
 }
 
-// setTail keeps the last bytes of a Get's result.
-func (r *historyOp) setTail(b []byte) {
-	b = b[max(len(b)-tailSize, 0):]
-	r.tailLen = uint8(copy(r.tail[:], b))
+// setResult copies the result of an operation. read is the digest of a Get's result.
+func (r *historyOp) setResult(o *operation, result *kv.Result, read digest) {
+	switch o.kind {
+	case kv.Get:
+		r.resultDigest = read
+		end := result.Value[max(len(result.Value)-tailSize, 0):]
+		r.tailLen = uint8(copy(r.tail[:], end))
+	case kv.CompareAndSwap:
+		r.old = o.old
+		r.swapped = result.Swapped
+	}
 }
 
 // setCall copies the fields that do not depend on a result.
-func (r *historyOp) setCall(id kv.ClientID, o *operation) {
-	r.client = id
+func (r *historyOp) setCall(o *operation) {
+	r.client = o.client
 	r.number = o.number
 	r.kind = o.kind
 	r.key = int32(o.key)
@@ -75,9 +86,9 @@ func (r *historyOp) setCall(id kv.ClientID, o *operation) {
 }
 
 // pendingRecord returns the record of an operation without a result.
-func pendingRecord(id kv.ClientID, o *operation) historyOp {
+func pendingRecord(o *operation) historyOp {
 	r := historyOp{old: o.old, swapped: o.swapped, ret: noReturn, retAt: never}
-	r.setCall(id, o)
+	r.setCall(o)
 	return r
 }
 
@@ -88,3 +99,54 @@ func (r *historyOp) operation(key string) Operation {
 		ResultLen: r.resultDigest.n, ResultTail: string(r.tail[:r.tailLen]), Swapped: r.swapped && !r.pending(),
 	}
 }
+
+// step executes the operation on a state of type valueHash. It reports whether this gives the client's
+// result, and returns the next state.
+func (r *historyOp) step(state any) (bool, any) {
+	v := state.(valueHash)
+	switch r.kind {
+	case kv.Get:
+		return r.pending() || v.digest() == r.resultDigest, state
+	case kv.CompareAndSwap:
+		equal := v.equals(r.old)
+		if fits := r.pending() || equal == r.swapped; !fits || !equal {
+			return fits, state
+		}
+		v = valueHash{}
+	case kv.Put:
+		v = valueHash{}
+	}
+	v.writeString(r.value)
+	return true, v
+}
+
+// startInLogOrder returns the tick at which a write was applied, if it was outstanding then, and
+// otherwise the tick of the invocation. Porcupine tries operations in the order of their start, so these
+// ticks save it most of its steps. They only shorten the operations, so an order that fits them also
+// fits the real history, even if the witness has a bug.
+func (r *historyOp) startInLogOrder() uint64 {
+	appliedInTime := r.call < r.appliedTick && r.appliedTick < r.ret
+	if appliedInTime && !r.reads() {
+		return r.appliedTick
+	}
+	return r.call
+}
+
+// result describes the result of an operation.
+func (r *historyOp) result() string {
+	tail := strconv.Quote(string(r.tail[:r.tailLen]))
+	switch {
+	case r.pending():
+		return "did not return"
+	case r.kind == kv.CompareAndSwap:
+		return words.SwapResult(r.swapped)
+	case r.kind != kv.Get:
+		return "returned"
+	case r.resultDigest.n > uint64(r.tailLen):
+		return fmt.Sprintf("returned %d bytes that end in %s", r.resultDigest.n, tail)
+	}
+	return "returned " + tail
+}
+
+// tailOf returns the last bytes of s.
+func tailOf(s string) string { return s[max(len(s)-tailSize, 0):] }

@@ -41,8 +41,10 @@ type KeyHistory struct {
 	// Adopted means that the proof is the failure at the end of a recording.
 	Adopted bool
 
-	service *service
-	key     int // position in the model's keys
+	// The history only reads these parts of the judge. They are nil for a key that the run has not used.
+	service   *service
+	recording *recording
+	key       int // position in the model's keys
 
 	phase       phase
 	recordsRead int        // number of the judge's records that collecting has looked at
@@ -51,33 +53,48 @@ type KeyHistory struct {
 	reduction   *reduction // set when reducing begins
 }
 
-// Keys returns the keys in the order of their first use, and those of them whose results the order of
-// the log does not explain.
-func (j *Judge) Keys() (all, suspect []string) {
-	svc := &j.service
-	for i := range svc.model.keys {
-		k := &svc.model.keys[i]
-		all = append(all, k.name)
-		if svc.recordedVerdict.refutes(k.name) {
-			suspect = slices.Insert(suspect, 0, k.name)
-		} else if k.rejected {
-			suspect = append(suspect, k.name)
-		}
-	}
-	return all, suspect
-}
-
-// KeyHistory starts the history of a key. The judge must get no further event until Work has returned
-// true. It needs Config.KeepHistory.
-func (j *Judge) KeyHistory(key string) *KeyHistory {
-	svc := &j.service
+func newKeyHistory(svc *service, recorded *recording, key string) *KeyHistory {
 	k, used := svc.model.names[key]
 	if !used {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
 	state := &svc.model.keys[k]
-	calls := make([]Call, 0, state.records+len(svc.clients))
-	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, key: k}
+	calls := make([]Call, 0, state.records+len(svc.clients.list))
+	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, recording: recorded, key: k}
+}
+
+// Operation returns the operation of Calls[i].
+func (h *KeyHistory) Operation(i int) Operation { return h.Calls[i].r.operation(h.Key) }
+
+// Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
+func (h *KeyHistory) Seq(i int) uint64 {
+	r := h.Calls[i].r
+	if r.client == h.service.clients.given {
+		return uint64(r.number)
+	}
+	c := h.service.clients.find(r.client)
+	return c.seqs.firstOf(r.number, c.window)
+}
+
+// ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
+// returns the last 24 bytes.
+func (h *KeyHistory) ValueAfter(rank int) (end string) {
+	// Go back through the Appends, to an operation that shows or replaces the whole value. For a Put of "a"
+	// and Appends of "b" and "c", end becomes "c", "bc" and "abc".
+	for _, i := range slices.Backward(h.Order[:rank]) {
+		r := h.Calls[i].r
+		if r.kind == kv.Get {
+			return tailOf(string(r.tail[:r.tailLen]) + end)
+		}
+		if r.reads() { // a CompareAndSwap that has failed
+			continue
+		}
+		end = tailOf(r.value) + end
+		if r.replaces() || len(end) >= len(r.tail) {
+			break
+		}
+	}
+	return tailOf(end)
 }
 
 // Work continues the computation for about the given number of steps, and reports whether the history is
@@ -101,15 +118,15 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 
 // collect takes the next record of the judge, or starts the search. Like the other phases, it returns its cost in steps.
 func (h *KeyHistory) collect() int {
-	svc := h.service
-	if h.recordsRead == svc.history.n {
+	history := &h.service.history
+	if h.recordsRead == history.len() {
 		return h.startSearch()
 	}
-	r := tableRef(&svc.history, h.recordsRead)
+	r := history.at(h.recordsRead)
 	h.recordsRead++
 
 	// In a recording, each redirect leaves a Get without a result behind, which says nothing about the key.
-	isRedirectedGet := svc.recordedVerdict.recorded && r.kind == kv.Get && r.pending()
+	isRedirectedGet := h.recording.playedBack && r.kind == kv.Get && r.pending()
 	if int(r.key) == h.key && !isRedirectedGet {
 		h.insert(r)
 	}
@@ -118,7 +135,7 @@ func (h *KeyHistory) collect() int {
 
 // startSearch adds the operations that have not ended, unless the history of the key was cut off before them.
 func (h *KeyHistory) startSearch() int {
-	for _, r := range h.service.outstandingRecords() {
+	for _, r := range h.service.clients.outstandingRecords() {
 		if int(r.key) == h.key && r.call < h.keyState().cutoff {
 			h.insert(r)
 		}
@@ -129,7 +146,27 @@ func (h *KeyHistory) startSearch() int {
 	return len(h.Calls)
 }
 
+// useRecordedVerdict completes a history if the recording decides it.
+func (h *KeyHistory) useRecordedVerdict() {
+	if h.recording.unordered != "" {
+		h.Linearizable, h.Reason = Unknown, h.recording.unordered
+	}
+	if !h.recording.refutes(h.Key) {
+		return
+	}
+	h.Linearizable = No
+	h.Reason = h.recording.reason
+	h.Adopted = true
+	for i, call := range h.Calls {
+		if h.recording.isInProof(call.r.client, h.Seq(i)) {
+			h.Proof = append(h.Proof, i)
+		}
+	}
+}
+
 func (h *KeyHistory) keyState() *keyState { return &h.service.model.keys[h.key] }
+
+func (h *KeyHistory) prover() prover { return prover{h.Calls, h.keyState().rejectedResults} }
 
 // insert adds a record to Calls. Records arrive in the order of their returns, so its place is near the end.
 func (h *KeyHistory) insert(r *historyOp) {
@@ -156,7 +193,7 @@ func (h *KeyHistory) advance() int {
 		cost += len(h.Calls)
 	}
 	if triesEarly || answer == No {
-		if p := h.prove(blocked); p != nil {
+		if p := h.prover().prove(blocked); p != nil {
 			h.refute(p)
 			return cost
 		}
@@ -169,7 +206,7 @@ func (h *KeyHistory) advance() int {
 		h.Linearizable = Unknown
 	case No:
 		h.phase = reducing
-		h.reduction = h.newReduction(blocked)
+		h.reduction = newReduction(h.prover(), blocked)
 		cost += len(h.Calls)
 	}
 	return cost
@@ -179,7 +216,7 @@ func (h *KeyHistory) advance() int {
 func (h *KeyHistory) reduce() int {
 	done, cost := h.reduction.step()
 	if done {
-		h.refute(h.proofOf(h.reduction))
+		h.refute(h.prover().proofOf(h.reduction))
 	}
 	return cost
 }

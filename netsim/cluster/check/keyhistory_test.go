@@ -104,7 +104,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 	for seed := range uint64(slow.Count(300, 800)) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
-		want, _ := linearize(j.service.byKey()[0], finalSteps)
+		want, _ := linearize(firstKeyOps(j), finalSteps)
 		if h.Linearizable != map[porcupine.CheckResult]Answer{porcupine.Ok: Yes, porcupine.Illegal: No}[want] {
 			t.Fatalf("seed %d: %s (%s), but porcupine says %s", seed, h.Linearizable, h.Reason, want)
 		}

@@ -16,43 +16,57 @@ import "raftarium/raft"
 //
 // Not detected: a wrong matchIndex that the status does not show.
 
-// checkMatchIndices checks each match index in a leader's status that has changed since the last check.
-func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
-	for k := range st.Peers {
-		p := &st.Peers[k]
-		if i := int(p.ID) - 1; i >= 0 && i < len(s.checkedMatch) && s.checkedMatch[i] == p.Match {
-			continue
-		}
-		j.checkMatchIndex(id, s, st.Term, p)
+// matchIndexes has, by ID-1, a leader's last match index for each follower that was checked. It may be too short for
+// a server that has joined.
+type matchIndexes []raft.Index
+
+func (checked matchIndexes) has(peer *raft.PeerStatus) bool {
+	i := int(peer.ID) - 1
+	return i >= 0 && i < len(checked) && checked[i] == peer.Match
+}
+
+func (checked *matchIndexes) add(peer *raft.PeerStatus) {
+	for int(peer.ID) > len(*checked) {
+		*checked = append(*checked, 0)
+	}
+	(*checked)[peer.ID-1] = peer.Match
+}
+
+// excuse lets a match index count as checked, because a fault has set it.
+func (checked matchIndexes) excuse(follower raft.ID, match raft.Index) {
+	if follower >= 1 && int(follower) <= len(checked) {
+		checked[follower-1] = match
 	}
 }
 
-// checkMatchIndex checks a leader's match index for a follower.
-func (j *Judge) checkMatchIndex(id raft.ID, leader *server, term raft.Term, peer *raft.PeerStatus) {
-	if peer.ID < 1 || int(peer.ID) > len(j.record.servers) || peer.ID == id {
+// checkMatchIndices checks each match index in a leader's status that has changed since the last check.
+func checkMatchIndices(f *findings, rec *record, leader *server, st *raft.Status) {
+	for k := range st.Peers {
+		if peer := &st.Peers[k]; !leader.checkedMatch.has(peer) {
+			checkMatchIndex(f, rec, leader, peer)
+		}
+	}
+}
+
+// checkMatchIndex checks a leader's match index for a follower. The leader's status must have been recorded.
+func checkMatchIndex(f *findings, rec *record, leader *server, peer *raft.PeerStatus) {
+	if peer.ID < 1 || int(peer.ID) > len(rec.servers) || peer.ID == leader.id {
 		return
 	}
-	for int(peer.ID) > len(leader.checkedMatch) {
-		leader.checkedMatch = append(leader.checkedMatch, 0)
-	}
-	leader.checkedMatch[peer.ID-1] = peer.Match
-	follower := &j.record.servers[peer.ID-1]
+	leader.checkedMatch.add(peer)
+
+	follower := &rec.servers[peer.ID-1]
+	term := leader.statusLeaderTerm
 	if peer.Match == 0 || follower.state.Term > term {
 		return
 	}
-	at := int(peer.Match)
-	if peer.Match > raft.Index(follower.durable.len()) || !j.record.matchesLeaderLog(leader, at, &follower.durable) {
-		j.failMatchIndex(id, term, peer, follower)
-	}
-}
 
-//go:noinline
-func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, peer *raft.PeerStatus, follower *server) {
-	if peer.Match > raft.Index(follower.durable.len()) {
-		j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
-			id, term, peer.ID, peer.Match, follower.durable.len()).locate(peer.Match)
-		return
+	switch {
+	case peer.Match > raft.Index(follower.durable.len()):
+		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
+			leader.id, term, peer.ID, peer.Match, follower.durable.len()).locate(peer.Match)
+	case !matchesLeaderLog(&rec.committed, leader, int(peer.Match), &follower.durable):
+		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
+			leader.id, term, peer.ID, peer.Match).locate(peer.Match)
 	}
-	j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
-		id, term, peer.ID, peer.Match).locate(peer.Match)
 }

@@ -2,10 +2,10 @@ package check
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/raft"
 )
 
@@ -15,68 +15,61 @@ import (
 
 // unappliedWrite is a write that returned before the model executed it.
 type unappliedWrite struct {
+	client    kv.ClientID
 	number    uint32
 	op        kv.Op
-	at        netsim.Time
-	event     netsim.EventID
-	appliedBy uint32 // set of the servers that had applied it
+	returned  Moment
+	appliedBy uint32 // set of the servers that had reported it as executed
 }
 
-// notApplied handles a write that returned although the model has not executed it.
-func (svc *service) notApplied(id kv.ClientID, c *client, o *operation) {
-	var appliedBy uint32
-	for i, done := range svc.performed {
-		if int(id) <= len(done) && done[id-1].has(o.number) {
-			appliedBy |= 1 << i
-		}
-	}
-	c.unappliedWrites = append(c.unappliedWrites, unappliedWrite{o.number, svc.opOf(o), svc.now.At, svc.now.Event, appliedBy})
-	svc.rejectKey(o.key)
-	if !svc.model.unknownEffect {
-		svc.findings.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, opText(svc.opOf(o)), svc.missingWriteText(appliedBy, "no server has applied it"))
-	}
+// unappliedWrites has such writes of one client, until the model executes them.
+type unappliedWrites []unappliedWrite
+
+func (list *unappliedWrites) add(o *operation, now Moment, appliedBy uint32) *unappliedWrite {
+	*list = append(*list, unappliedWrite{o.client, o.number, o.op(), now, appliedBy})
+	return &(*list)[len(*list)-1]
 }
 
-// removeUnapplied removes an operation from unappliedWrites, and reports whether it was there.
-func (c *client) removeUnapplied(number uint32) bool {
-	for k := range c.unappliedWrites {
-		if c.unappliedWrites[k].number == number {
-			c.unappliedWrites = append(c.unappliedWrites[:k], c.unappliedWrites[k+1:]...)
+// remove removes an operation, and reports whether it was there.
+func (list *unappliedWrites) remove(number uint32) bool {
+	for k := range *list {
+		if (*list)[k].number == number {
+			*list = slices.Delete(*list, k, k+1)
 			return true
 		}
 	}
 	return false
 }
 
-// appendLostWrites appends a violation for each acknowledged write that no server ever applied.
-func (svc *service) appendLostWrites(vs []Violation) []Violation {
-	if svc.model.unknownEffect {
-		return vs
-	}
-	for k := range svc.clients {
-		for _, m := range svc.clients[k].unappliedWrites {
-			if len(vs) >= MaxViolations {
-				return vs
-			}
-			vs = append(vs, svc.findings.withBrokenAssumptions(Violation{
-				Property: ExactlyOnce, At: m.at, Event: m.event,
-				Text: fmt.Sprintf("%v was told that %s is done, %s", displayName(kv.ClientID(k+1)), opText(m.op), svc.missingWriteText(m.appliedBy, "no server ever applied it")),
-			}))
-		}
-	}
-	return vs
+// failEarlyResult reports a write that has just returned.
+func failEarlyResult(f *findings, committed *committedLog, w *unappliedWrite) {
+	f.fail(AckDurable, raft.None, "%s", w.describe(committed, "no server has applied it"))
 }
 
-// missingWriteText returns the end of the sentence about an acknowledged write that is not in the
-// committed log. by is the set of servers that have reported the write as executed. never is the text
-// for the usual case, in which no server has applied anything but the committed log.
-func (svc *service) missingWriteText(by uint32, never string) string {
-	const lacks = "but it has no effect in the entries that were applied first"
-	switch {
-	case by != 0:
-		return "and " + words.Set(by) + " applied it, " + lacks
-	case svc.record.diverged:
-		return lacks
+// lostWrites returns a violation for each acknowledged write that no server ever applied, but at most room of them.
+func lostWrites(all []client, committed *committedLog, room int) (found []Violation) {
+	for k := range all {
+		for _, w := range all[k].unappliedWrites {
+			if len(found) >= room {
+				return found
+			}
+			text := w.describe(committed, "no server ever applied it")
+			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Text: text})
+		}
 	}
-	return "but " + never
+	return found
+}
+
+// describe returns the text of a violation. never is its end in the usual case, in which no server has applied anything
+// but the committed log.
+func (w *unappliedWrite) describe(committed *committedLog, never string) string {
+	const lacks = "but it has no effect in the entries that were applied first"
+	told := fmt.Sprintf("%v was told that %s is done, ", displayName(w.client), opText(w.op))
+	switch {
+	case w.appliedBy != 0:
+		return told + "and " + words.Set(w.appliedBy) + " applied it, " + lacks
+	case committed.diverged:
+		return told + lacks
+	}
+	return told + "but " + never
 }

@@ -85,7 +85,7 @@ func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
 		write(1, app("x", "."))
 	}
 	p.result(2, "first") // the value at the invocation
-	if n := len(p.j.service.model.versions.ring); n != 2*versionsKept {
+	if n := len(p.j.service.witness.versions.ring); n != 2*versionsKept {
 		t.Errorf("%d versions are kept, with %d writes while a Get was outstanding", n, versionsKept+1)
 	}
 	p.invoke(2, get("x"))
@@ -101,14 +101,14 @@ func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
 	if got := p.j.Final().Linearizable; got != Yes || len(p.j.Violations()) != 0 {
 		t.Errorf("the search says %q, %+v", got, p.j.Violations())
 	}
-	kept := len(p.j.service.model.versions.ring)
-	if kept != 8*versionsKept || len(c.service.model.versions.ring) != kept {
-		t.Errorf("%d versions are kept, %d by a clone", kept, len(c.service.model.versions.ring))
+	kept := len(p.j.service.witness.versions.ring)
+	if kept != 8*versionsKept || len(c.service.witness.versions.ring) != kept {
+		t.Errorf("%d versions are kept, %d by a clone", kept, len(c.service.witness.versions.ring))
 	}
 	for range 9 * versionsKept {
 		write(1, app("x", "."))
 	}
-	if n := len(p.j.service.model.versions.ring); n != kept {
+	if n := len(p.j.service.witness.versions.ring); n != kept {
 		t.Errorf("without a Get they grow from %d to %d", kept, n)
 	}
 }

@@ -43,21 +43,21 @@ const (
 	trialSteps    = 1 << 17
 )
 
-// newReduction starts a reduction. No order explains the history up to the return of Calls[blocked].
-func (h *KeyHistory) newReduction(blocked int) *reduction {
-	last := lastRelevant(h.Calls, blocked)
-	candidates, results := h.candidatesUpTo(last)
-	red := &reduction{calls: h.Calls, last: last}
+// newReduction starts a reduction. No order explains the history up to the return of the call blocked.
+func newReduction(pr prover, blocked int) *reduction {
+	last := lastRelevant(pr.calls, blocked)
+	candidates, results := candidatesUpTo(pr, last)
+	red := &reduction{calls: pr.calls, last: last}
 
 	// A write that is no candidate has no return in any trial, so it matters only if a Get has seen it. If the only
 	// result is "ab", such an Append of "c" is not in the pool, and one of "b" is tried only on the value "a". But a
 	// CompareAndSwap can depend on any write.
-	hasSwap := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	hasSwap := slices.ContainsFunc(pr.calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
 	if !hasSwap {
 		red.resultPrefixes = prefixesOf(results)
 	}
-	for i, c := range h.Calls {
-		if c.r.call >= h.Calls[last].r.ret {
+	for i, c := range pr.calls {
+		if c.r.call >= pr.calls[last].r.ret {
 			break // this call and all later ones began after the failure
 		}
 		mayHaveSeen := func(candidate int) bool { return hasSwap || strings.Contains(results[candidate], c.r.value) }
@@ -87,15 +87,15 @@ func lastRelevant(calls []Call, blocked int) int {
 
 // candidatesUpTo returns the latest operations that return no later than last, in increasing order, and the results
 // of the Gets among them. It omits a Get whose result is too long or not known in full.
-func (h *KeyHistory) candidatesUpTo(last int) (candidates []int, results map[int]string) {
+func candidatesUpTo(pr prover, last int) (candidates []int, results map[int]string) {
 	results = map[int]string{}
-	for i, c := range slices.Backward(h.Calls) {
+	for i, c := range slices.Backward(pr.calls) {
 		hasRoom := len(candidates) < maxCandidates || i == last
-		if c.r.ret > h.Calls[last].r.ret || !hasRoom {
+		if c.r.ret > pr.calls[last].r.ret || !hasRoom {
 			continue
 		}
 		if c.r.kind == kv.Get {
-			result, known := h.wholeResult(i)
+			result, known := pr.wholeResult(i)
 			if !known || len(result) > longestResult {
 				continue
 			}

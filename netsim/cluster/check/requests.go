@@ -16,110 +16,89 @@ import (
 //	B with number 5   violation: 5 stands for A
 //	B with number 6   violation: C1 was not asked for B
 
-// checkRequest implements [Judge.Requested].
-func (svc *service) checkRequest(id kv.ClientID, to raft.ID, r *kv.Request) {
-	c := svc.client(id)
-	if c == nil || r == nil {
-		return
-	}
+// Not detected: a client that sends no request at all. That is a stall, which package progress reports.
+
+// requestCheck checks the requests of all clients. It records their sequence numbers in client.seqs.
+type requestCheck struct {
+	scratch []byte // for an encoded command; it has no content between two calls
+}
+
+// check checks a request that client c sends to a server.
+func (rc *requestCheck) check(f *findings, c *client, to raft.ID, r *kv.Request) {
 	switch {
-	case r.Client != id:
-		svc.findings.fail(Contract, raft.None, "%v sent a request in the name of %v", id, r.Client)
+	case r.Client != c.id:
+		f.fail(Contract, raft.None, "%v sent a request in the name of %v", c.id, r.Client)
 	case c.operations == 0:
-		svc.findings.fail(Contract, raft.None, "%v sent a request to %v before it was asked for anything", id, to)
-	case svc.isFirstRequest(c, r): // a shortcut for checkNewSeq
+		f.fail(Contract, raft.None, "%v sent a request to %v before it was asked for anything", c.id, to)
+	case isFirstRequest(c, r): // a shortcut for checkNewSeq
 		c.seqs.addHighest(r.Seq, c.ops[0].number)
-		svc.recordRequest(&c.ops[0], r)
+		rc.record(&c.ops[0], r)
 	case r.Op.Kind == kv.Register:
 		// The client makes this operation by itself, and it changes no value.
 	default:
 		if number := c.seqs.numberOf(r.Seq); number != 0 {
-			svc.checkKnownSeq(c, number, r)
+			rc.checkKnownSeq(f, c, number, r)
 		} else {
-			svc.checkNewSeq(c, r)
+			rc.checkNewSeq(f, c, r)
 		}
 	}
 }
 
 // isFirstRequest reports whether a request is the first one of the client's only operation, with its highest
 // sequence number so far. This is the most common case.
-func (svc *service) isFirstRequest(c *client, r *kv.Request) bool {
+func isFirstRequest(c *client, r *kv.Request) bool {
 	if len(c.ops) != 1 {
 		return false
 	}
 	o := &c.ops[0]
-	return o.isOpen() && !o.requested && c.seqs.allBelow(r.Seq) && svc.equalsOp(o, &r.Op)
+	return o.isOpen() && !o.requested && c.seqs.allBelow(r.Seq) && o.equals(&r.Op)
 }
 
 // checkNewSeq checks a request with a sequence number that the client has not used before.
-func (svc *service) checkNewSeq(c *client, r *kv.Request) {
-	switch o := svc.matchingOperation(c, &r.Op); {
+func (rc *requestCheck) checkNewSeq(f *findings, c *client, r *kv.Request) {
+	switch o := c.matchingOperation(&r.Op); {
 	case o != nil:
 		c.seqs.insert(r.Seq, o.number)
-		svc.recordRequest(o, r)
+		rc.record(o, r)
 	case c.hasOutstanding():
-		svc.failWrongOperation(r, c.last())
+		failWrongOperation(f, r, c.last())
 	default:
-		svc.findings.fail(Contract, raft.None, "%v sent a new request, sequence number %d, with no operation outstanding", c.id, r.Seq)
+		f.fail(Contract, raft.None, "%v sent a new request, sequence number %d, with no operation outstanding", c.id, r.Seq)
 	}
 }
 
 // checkKnownSeq checks a request whose sequence number stands for the operation with the given number.
-func (svc *service) checkKnownSeq(c *client, number uint32, r *kv.Request) {
+func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *kv.Request) {
 	o := c.operationByNumber(number)
 	if o == nil {
 		// That operation is over. A late retry of it does no harm, but a new operation would count as its duplicate.
-		if newer := svc.matchingOperation(c, &r.Op); newer != nil {
-			svc.findings.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s",
-				c.id, r.Seq, opText(svc.opOf(newer)))
+		if newer := c.matchingOperation(&r.Op); newer != nil {
+			f.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s",
+				c.id, r.Seq, opText(newer.op()))
 		}
 		return
 	}
 
-	sameOperation := svc.equalsOp(o, &r.Op)
+	sameOperation := o.equals(&r.Op)
 	isLatestSeq := o.seq == r.Seq
 	switch {
 	case sameOperation && isLatestSeq:
 		// A plain retry needs no record.
 	case sameOperation:
-		svc.recordRequest(o, r)
+		rc.record(o, r)
 	case isLatestSeq:
-		svc.findings.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", c.id, r.Op, r.Seq, svc.opOf(o))
+		f.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", c.id, r.Op, r.Seq, o.op())
 	default:
-		svc.failWrongOperation(r, o)
+		failWrongOperation(f, r, o)
 	}
 }
 
-func (svc *service) failWrongOperation(r *kv.Request, asked *operation) {
-	svc.findings.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, svc.opOf(asked))
+func failWrongOperation(f *findings, r *kv.Request, asked *operation) {
+	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, asked.op())
 }
 
-// matchingOperation returns the outstanding operation that equals op, or nil. Of several, it returns the one whose
-// request is due first.
-func (svc *service) matchingOperation(c *client, op *kv.Op) (found *operation) {
-	for k := range c.ops {
-		o := &c.ops[k]
-		matches := o.isOpen() && svc.equalsOp(o, op)
-		if matches && (found == nil || o.isDueBefore(found)) {
-			found = o
-		}
-	}
-	return found
-}
-
-// isDueBefore puts the operations without a request first, and otherwise the older one.
-func (o *operation) isDueBefore(other *operation) bool {
-	if o.requested != other.requested {
-		return !o.requested
-	}
-	return o.number < other.number
-}
-
-// recordRequest records the latest request of an operation.
-func (svc *service) recordRequest(o *operation, r *kv.Request) {
-	svc.scratch = r.Command.AppendTo(svc.scratch[:0])
-	o.requested = true
-	o.seq = r.Seq
-	o.session = r.Session
-	o.command = hashBytes(svc.scratch)
+// record records the latest request of an operation.
+func (rc *requestCheck) record(o *operation, r *kv.Request) {
+	rc.scratch = r.Command.AppendTo(rc.scratch[:0])
+	o.recordRequest(r, hashBytes(rc.scratch))
 }

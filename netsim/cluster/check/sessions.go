@@ -22,6 +22,7 @@ import (
 
 // sessions is the judge's session table.
 type sessions struct {
+	limit  int          // see Config.Sessions; 0 if clients do not register
 	reuses bool         // see kv.ServerStatus.ReusesSessions
 	list   []sessionUse // by increasing id
 	// expired contains the indices of commands with an ended session, in increasing
@@ -39,17 +40,20 @@ type sessionUse struct {
 
 func (t *sessions) clone() sessions {
 	// expired only grows.
-	return sessions{reuses: t.reuses, list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
+	return sessions{limit: t.limit, reuses: t.reuses, list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
 }
 
-func (t *sessions) has(id raft.Index) bool {
-	return slices.ContainsFunc(t.list, func(s sessionUse) bool { return s.id == id })
+func (t *sessions) declareReuse() { t.reuses = true }
+
+// hasEnded reports whether clients register, and this session does not exist.
+func (t *sessions) hasEnded(id raft.Index) bool {
+	return t.limit != 0 && !slices.ContainsFunc(t.list, func(s sessionUse) bool { return s.id == id })
 }
 
 // open adds the session that an entry registers. If the table is full, the least recently
 // used session ends.
-func (t *sessions) open(limit int, c *kv.Command, index raft.Index) {
-	if limit == 0 {
+func (t *sessions) open(c *kv.Command, index raft.Index) {
+	if t.limit == 0 {
 		return
 	}
 	// A registration is a repetition if it has the client and the nonce of a session. Without a nonce,
@@ -61,7 +65,7 @@ func (t *sessions) open(limit int, c *kv.Command, index raft.Index) {
 		t.list[repeated].used = index
 		return
 	}
-	if len(t.list) >= limit {
+	if len(t.list) >= t.limit {
 		oldest := slices.MinFunc(t.list, func(a, b sessionUse) int { return int(a.used) - int(b.used) })
 		t.list = slices.DeleteFunc(t.list, func(s sessionUse) bool { return s.id == oldest.id })
 	}
@@ -74,8 +78,11 @@ func (t *sessions) end(id raft.Index) {
 }
 
 // use records that the command at an index uses a session. It returns false if the
-// session does not exist.
-func (t *sessions) use(id, index raft.Index) bool {
+// session does not exist. If clients do not register, each command counts as alive.
+func (t *sessions) use(id, index raft.Index) (alive bool) {
+	if t.limit == 0 {
+		return true
+	}
 	for i := range t.list {
 		if t.list[i].id == id {
 			t.list[i].used, t.list[i].active = index, true
@@ -86,20 +93,15 @@ func (t *sessions) use(id, index raft.Index) bool {
 	return false
 }
 
-// useSession is sessions.use for any run. If clients do not register, each command counts as alive.
-func (svc *service) useSession(session, index raft.Index) (alive bool) {
-	return svc.sessionLimit == 0 || svc.sessions.use(session, index)
-}
-
-// checkSession checks a server's decision about a command's session, and reports whether the
+// check checks a server's decision about a command's session, and reports whether the
 // command should take effect.
-func (svc *service) checkSession(id raft.ID, p *kv.Performed) bool {
-	_, expired := slices.BinarySearch(svc.sessions.expired, p.Index)
+func (t *sessions) check(f *findings, id raft.ID, p *kv.Performed) bool {
+	_, expired := slices.BinarySearch(t.expired, p.Index)
 	switch {
 	case expired && !p.Expired:
-		svc.findings.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq).locate(p.Index)
+		f.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq).locate(p.Index)
 	case !expired && p.Expired:
-		svc.findings.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index).locate(p.Index)
+		f.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index).locate(p.Index)
 	}
 	return !expired && !p.Expired
 }

@@ -5,45 +5,44 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
-	"raftarium/raft"
 )
 
 // A server may report that it has skipped a duplicate, and execute it all the same. So the judge also compares the
 // server's keys and values with the model. A key with an empty value counts as absent.
 
 // checkStore implements [Judge.Store].
-func (svc *service) checkStore(id raft.ID, st *kv.ServerStatus) {
-	upToDate := st.Applied == raft.Index(svc.record.committed.lastIndex())
-	if !upToDate || svc.model.unknownEffect || svc.model.storesMayDiffer {
+func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
+	upToDate := st.Applied == m.lastIndex()
+	if !upToDate || m.trust != exact {
 		return
 	}
 
 	missingKeys := 0 // those of the model, less those of the server
-	for k := range svc.model.keys {
-		if svc.model.keys[k].val.n > 0 {
+	for k := range m.keys {
+		if m.keys[k].val.n > 0 {
 			missingKeys++
 		}
 	}
 	for k := range st.Keys {
 		if stored := &st.Keys[k]; len(stored.Value) > 0 {
 			missingKeys--
-			svc.checkValue(id, st.Applied, stored)
+			checkValue(f, m, s, stored)
 		}
 	}
 	if missingKeys > 0 {
-		svc.findings.fail(ExactlyOnce, id, "%v lacks %s at index %d that the committed operations wrote", id, words.Count(missingKeys, "key"), st.Applied)
+		f.fail(ExactlyOnce, s.id, "%v lacks %s at index %d that the committed operations wrote", s.id, words.Count(missingKeys, "key"), st.Applied)
 	}
 }
 
 // checkValue compares one key of a server with the model.
-func (svc *service) checkValue(id raft.ID, applied raft.Index, stored *kv.KeyValue) {
-	position, known := svc.model.names[stored.Key]
+func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
+	position, known := m.names[stored.Key]
 	if !known {
-		svc.findings.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d, which nobody wrote",
-			id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, applied)
+		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q at index %d, which nobody wrote",
+			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied)
 		return
 	}
-	key := &svc.model.keys[position]
+	key := &m.keys[position]
 	got, want := key.hasher.digest(stored.Value), key.val.digest()
 	if got == want {
 		return
@@ -53,8 +52,8 @@ func (svc *service) checkValue(id raft.ID, applied raft.Index, stored *kv.KeyVal
 	if gotText == wantText {
 		wantText = "another value of this length and end"
 	}
-	svc.findings.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d; performing each operation of the log once gives %s",
-		id, gotText, stored.Key, applied, wantText)
+	f.fail(ExactlyOnce, s.id, "%v holds %s for key %q at index %d; performing each operation of the log once gives %s",
+		s.id, gotText, stored.Key, s.applied, wantText)
 }
 
 // valueText describes a value by its size and its last bytes.

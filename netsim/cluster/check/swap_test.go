@@ -34,7 +34,7 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 	for seed := range uint64(slow.Count(600, 1500)) {
 		j := guessedSwaps(rand.New(rand.NewPCG(seed, 3)))
 		h := keyHistory(j, "x")
-		found, _ := linearize(j.service.byKey()[0], finalSteps)
+		found, _ := linearize(firstKeyOps(j), finalSteps)
 		want := found == porcupine.Ok
 		if h.Linearizable != map[bool]Answer{true: Yes, false: No}[want] {
 			t.Fatalf("seed %d: porcupine says %s, the ordering %s (%s)", seed, found, h.Linearizable, h.Reason)

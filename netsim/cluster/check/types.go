@@ -66,6 +66,21 @@ type Violation struct {
 // had voted for itself.
 func (v *Violation) AfterOwnVote() bool { return v.afterOwnVote }
 
+// locate sets the log index of a violation, and returns the violation. v is nil if findings.fail did not store it.
+func (v *Violation) locate(index raft.Index) *Violation {
+	if v != nil {
+		v.Index = index
+	}
+	return v
+}
+
+// cite adds the earlier event that contradicts the violation.
+func (v *Violation) cite(m Moment, format string, args ...any) {
+	if v != nil {
+		v.Against = Against{m, sentence(format, args)}
+	}
+}
+
 // Against is the earlier one of two contradictory events. Either of them may be the
 // fault.
 type Against struct {

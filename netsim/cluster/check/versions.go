@@ -1,10 +1,8 @@
 package check
 
-import "raftarium/kv"
-
 // A Get without a log entry may return any value that its key had while the Get was outstanding. So the
-// model keeps the values that the last versionsKept writes have replaced. If an outstanding Get began
-// before those writes, the model keeps more, up to maxVersions.
+// witness keeps the values that the last versionsKept writes have replaced. If an outstanding Get began
+// before those writes, the witness keeps more, up to maxVersions.
 const (
 	versionsKept = 256
 	maxVersions  = 1 << 17
@@ -64,18 +62,4 @@ func (r *versionRing) hadValue(key int, val digest, since uint64) bool {
 		}
 	}
 	return false
-}
-
-// oldestGet returns the tick of the oldest outstanding Get's invocation, or the current
-// tick if there is none.
-func (svc *service) oldestGet() uint64 {
-	oldest := svc.tick
-	for i := range svc.clients {
-		for k := range svc.clients[i].ops {
-			if o := &svc.clients[i].ops[k]; o.isAwaited() && o.kind == kv.Get {
-				oldest = min(oldest, o.callTick)
-			}
-		}
-	}
-	return oldest
 }

@@ -29,6 +29,9 @@ func (m *hashedLog) len() int { return m.offset + m.tail.n }
 // reaches reports whether index n is that of an entry, or the last one of the snapshot.
 func (m *hashedLog) reaches(n int) bool { return m.base <= n && n <= m.len() }
 
+// add appends the chain hash of the next entry.
+func (m *hashedLog) add(chain uint64) { tableAdd(&m.tail, chain) }
+
 // compact replaces the entries up to index n by a snapshot. If the log reaches index n, the later
 // entries stay. Otherwise, or if the snapshot is older than the previous one, only the snapshot
 // remains.
@@ -49,18 +52,13 @@ func (m *hashedLog) truncate(n int) {
 	tableTruncate(&m.tail, n-m.offset)
 }
 
-// shareCommitted saves memory. Nearly all of each log equals the committed log, so the logs can use its
-// chunks (see table) in place of their own. It runs whenever the committed log has filled a chunk. It
-// tries the chunk before that one too, because a server that lags behind may have completed it only
-// now.
-func (rec *record) shareCommitted() {
-	fullChunks := rec.committed.lastIndex() / chunkLen
-	for k := max(fullChunks-2, 0); k < fullChunks; k++ {
-		for i := range rec.servers {
-			rec.servers[i].requested.shareChunk(&rec.committed, k)
-			rec.servers[i].durable.shareChunk(&rec.committed, k)
-		}
+// replaceChain sets the chain hash of a log at index at. If it differs, the later entries are dropped.
+func (m *hashedLog) replaceChain(committed *committedLog, at int, chain uint64) {
+	if at <= m.len() && committed.chainOf(m, at) == chain {
+		return // a write would copy a chunk that clones share
 	}
+	m.truncate(at - 1)
+	m.add(chain)
 }
 
 // shareChunk uses chunk k of the committed log, if this log has an equal chunk for the same indexes.
@@ -73,46 +71,8 @@ func (m *hashedLog) shareChunk(committed *committedLog, k int) {
 
 func (m *hashedLog) clone() hashedLog { return hashedLog{m.base, tableClone(&m.tail), m.offset} }
 
-// chain returns the chain hash of a log at index at, which is at most its length.
-func (rec *record) chain(m *hashedLog, at int) uint64 {
-	if at <= m.base {
-		return rec.committedChain(at)
-	}
-	return tableGet(&m.tail, at-1-m.offset)
-}
-
-// replaceChain sets the chain hash of a log at index at. If it differs, the later entries are dropped.
-func (rec *record) replaceChain(m *hashedLog, at int, chain uint64) {
-	if at <= m.len() && rec.chain(m, at) == chain {
-		return // a write would copy a chunk that clones share
-	}
-	m.truncate(at - 1)
-	tableAdd(&m.tail, chain)
-}
-
-// termIn returns the term of a log's entry at an index, which is at most its length, or 0 if that is unknown.
-func (rec *record) termIn(m *hashedLog, at int) raft.Term { return rec.termAt(at, rec.chain(m, at)) }
-
-// committedChain returns the chain hash of the committed log at index at, or 0 if no server has
-// applied that index.
-func (rec *record) committedChain(at int) uint64 {
-	if at > rec.committed.lastIndex() {
-		return 0
-	}
-	return rec.committed.chainAt(at)
-}
-
 // maxIndex is larger than the indices of any run.
 const maxIndex = 1 << 30
 
 // clampIndex limits the index in a snapshot to maxIndex.
 func clampIndex(i raft.Index) int { return int(min(i, maxIndex)) }
-
-// CommittedTerm returns the term of the entry that was applied first at an index, 0 if none
-// was.
-func (j *Judge) CommittedTerm(i raft.Index) raft.Term {
-	if i < 1 || i > raft.Index(j.record.committed.lastIndex()) {
-		return 0
-	}
-	return j.record.termAt(int(i), j.record.committedChain(int(i)))
-}

@@ -7,6 +7,54 @@ import (
 	"raftarium/netsim"
 )
 
+// historyTable has a record for each operation that has ended, in that order. The searches for a linearization read it.
+type historyTable struct {
+	enabled bool             // see Config.KeepHistory
+	records table[historyOp] // only grows
+}
+
+func (h *historyTable) clone() historyTable { return historyTable{h.enabled, tableClone(&h.records)} }
+
+func (h *historyTable) len() int { return h.records.n }
+
+// at returns a record, only for reading.
+func (h *historyTable) at(k int) *historyOp { return tableRef(&h.records, k) }
+
+// find returns the record of a client's operation, or nil.
+func (h *historyTable) find(client kv.ClientID, number uint32) *historyOp {
+	for k := h.len() - 1; k >= 0; k-- {
+		if r := h.at(k); r.client == client && r.number == number {
+			return r
+		}
+	}
+	return nil
+}
+
+// keeps reports whether an operation that ends gets a record.
+func (h *historyTable) keeps(key *keyState, o *operation) bool {
+	return h.enabled && o.callTick <= key.cutoff
+}
+
+// addReturned adds an operation that returns now, and returns its record, in which the caller sets any result.
+func (h *historyTable) addReturned(key *keyState, o *operation, tick uint64, now Moment) *historyOp {
+	key.countRecord(tick)
+
+	// Filling the element in place is faster than a copy. Its memory is zero, because the history only grows.
+	r := tableNext(&h.records)
+	r.setCall(o)
+	r.ret, r.retAt = tick, now.At
+	r.event = now.Event
+	return r
+}
+
+// addPending adds an operation that ends without a result.
+func (h *historyTable) addPending(key *keyState, o *operation, tick uint64) {
+	if o.kind != kv.Get {
+		key.countRecord(tick)
+	}
+	tableAdd(&h.records, pendingRecord(o))
+}
+
 // keyRecords has the facts about one key that its records in the history lack. Clones of the judge share the records,
 // so these never change. A tick is a step of a counter, which also orders the events of one instant.
 //

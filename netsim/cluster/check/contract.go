@@ -1,0 +1,64 @@
+package check
+
+import (
+	"raftarium/internal/words"
+	"raftarium/raft"
+)
+
+// A node must use its interface as package raft describes it, or the other rules could not follow its log:
+//
+//   - It numbers its Saves 1, 2, 3 and so on, from each start.
+//   - A Save leaves no gap in the log, and replaces no entry that the snapshot covers. Each entry names its index.
+//   - Within a term, a leader accepts proposals at increasing indices.
+//
+// Example: a Save from index 8 is a violation if the log ends at index 5.
+//
+// Not detected here: a node that panics, or that modifies a sent message. The simulation reports these faults.
+
+// checkSaveNumber checks the number of a server's next Save.
+func checkSaveNumber(f *findings, s *server, seq raft.SaveSeq) {
+	if seq != s.lastSeq+1 {
+		f.fail(Contract, s.id, "%v asked for save %d after save %d: they are numbered 1, 2, 3 and so on", s.id, seq, s.lastSeq)
+	}
+}
+
+// checkFrom returns the index from which a Save replaces the requested log, or 0 if it names none or an invalid one.
+func checkFrom(f *findings, s *server, save *raft.Save) int {
+	switch log := &s.requested; {
+	case save.From == 0:
+		if len(save.Entries) > 0 {
+			f.fail(Contract, s.id, "%v asked to save %s from index 0: a save with entries names the index of the first",
+				s.id, words.Plural(len(save.Entries), "entry", "entries"))
+		}
+	case save.From > raft.Index(log.len())+1:
+		f.fail(Contract, s.id, "%v asked to save entries from index %d on, but its log ends at index %d",
+			s.id, save.From, log.len())
+	case save.From <= raft.Index(log.base):
+		f.fail(Contract, s.id, "%v asked to save entries from index %d on, but its snapshot covers the log up to index %d",
+			s.id, save.From, log.base)
+	default:
+		return int(save.From)
+	}
+	return 0
+}
+
+//go:noinline
+func failMisplacedEntry(f *findings, id raft.ID, says raft.Index, at int) {
+	f.fail(Contract, id, "%v asked to save an entry that says index %d at index %d", id, says, at)
+}
+
+// lastProposal is the last proposal that a server has accepted since its start.
+type lastProposal struct {
+	term  raft.Term
+	index raft.Index
+}
+
+// check checks and records the next proposal that server id accepts.
+func (last *lastProposal) check(f *findings, id raft.ID, a *raft.Answer) {
+	reusesIndex := a.Term == last.term && a.Index <= last.index
+	if reusesIndex || a.Term < last.term {
+		f.fail(Contract, id, "%v accepted a proposal at index %d of term %d after one at index %d of term %d",
+			id, a.Index, a.Term, last.index, last.term)
+	}
+	*last = lastProposal{term: a.Term, index: a.Index}
+}
