@@ -11,8 +11,9 @@ import "raftarium/raft"
 
 // rewrite describes a Save that may have changed existing entries.
 type rewrite struct {
-	from   raft.Index // the Save's From
-	before logEnd     // of the requested log before the Save
+	from     raft.Index // the Save's From
+	oldLast  int        // the last index of the requested log before the Save
+	oldChain uint64     // the chain hash there
 }
 
 // checkAppendOnly checks such a Save. The server's term and its requested log already include it.
@@ -21,9 +22,8 @@ func checkAppendOnly(f *findings, committed *committedLog, s *server, r rewrite)
 	if s.term == 0 || !leads {
 		return
 	}
-	last := r.before.index
-	if s.requested.len() < last || committed.chainOf(&s.requested, last) != r.before.chain {
+	if s.requested.len() < r.oldLast || committed.chainOf(&s.requested, r.oldLast) != r.oldChain {
 		f.fail(LeaderAppendOnly, s.id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
-			s.id, s.term, r.from, last).locate(r.from)
+			s.id, s.term, r.from, r.oldLast).locate(r.from)
 	}
 }

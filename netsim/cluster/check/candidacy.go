@@ -28,12 +28,6 @@ type candidacy struct {
 	config, previous configuration
 }
 
-func newCandidacy(s *server, term raft.Term) candidacy {
-	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), appliedAtStart: s.applied}
-	c.setConfigs(s.configs)
-	return c
-}
-
 // recordRequest records a RequestVote of the candidate. The message has the end of the log even if the server saves
 // nothing.
 func (c *candidacy) recordRequest(m *raft.RequestVote) { c.lastIndex = max(c.lastIndex, m.LastIndex) }
@@ -62,7 +56,10 @@ func (list candidacies) find(term raft.Term) *candidacy {
 	return nil
 }
 
-func (list *candidacies) add(c candidacy) *candidacy {
+// add stores the present facts about a server as its candidacy in a term.
+func (list *candidacies) add(s *server, term raft.Term) *candidacy {
+	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), appliedAtStart: s.applied}
+	c.setConfigs(s.configs)
 	*list = append(*list, c)
 	return &(*list)[len(*list)-1]
 }

@@ -29,7 +29,7 @@
 //	progress.go      the cluster does not stall; the rules are in internal/progress
 //
 // A rule without state is a plain function, such as checkCommit. A rule that has to remember something is a type with
-// all its methods in the rule's file, such as ballots. Both get the findings as their first parameter, and report there.
+// all its methods in the rule's file, such as castVotes. Both kinds report to the findings, which they get as f.
 //
 // The judge only coordinates. Its methods are in judge.go for servers, judge_clients.go for clients, and
 // judge_verdict.go for questions. They pass each observation to the rules and to these parts, none of which knows the

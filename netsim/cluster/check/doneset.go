@@ -35,4 +35,13 @@ func (s *doneSet) add(number uint32, anyOrder bool) {
 	s.max = number
 }
 
+// addIfNext adds the number that follows the maximum, which is the most common case. It reports false for any other.
+func (s *doneSet) addIfNext(number uint32) bool {
+	isNext := number != 0 && number == s.max+1
+	if isNext {
+		s.max = number
+	}
+	return isNext
+}
+
 func (s *doneSet) clone() doneSet { return doneSet{s.max, slices.Clone(s.missing)} }

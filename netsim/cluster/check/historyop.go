@@ -63,13 +63,13 @@ func (r *historyOp) op(key string) kv.Op {
 
 // setResult copies the result of an operation. read is the digest of a Get's result.
 func (r *historyOp) setResult(o *operation, result *kv.Result, read digest) {
-	switch o.kind {
+	switch o.op.Kind {
 	case kv.Get:
 		r.resultDigest = read
 		end := result.Value[max(len(result.Value)-tailSize, 0):]
 		r.tailLen = uint8(copy(r.tail[:], end))
 	case kv.CompareAndSwap:
-		r.old = o.old
+		r.old = o.op.Old
 		r.swapped = result.Swapped
 	}
 }
@@ -78,16 +78,16 @@ func (r *historyOp) setResult(o *operation, result *kv.Result, read digest) {
 func (r *historyOp) setCall(o *operation) {
 	r.client = o.client
 	r.number = o.number
-	r.kind = o.kind
+	r.kind = o.op.Kind
 	r.key = int32(o.key)
-	r.value = o.value
+	r.value = o.op.Value
 	r.call, r.callAt = o.callTick, o.callAt
 	r.appliedTick, r.appliedAt = o.appliedTick, o.appliedAt
 }
 
 // pendingRecord returns the record of an operation without a result.
 func pendingRecord(o *operation) historyOp {
-	r := historyOp{old: o.old, swapped: o.swapped, ret: noReturn, retAt: never}
+	r := historyOp{old: o.op.Old, swapped: o.swapped, ret: noReturn, retAt: never}
 	r.setCall(o)
 	return r
 }

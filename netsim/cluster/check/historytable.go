@@ -49,7 +49,7 @@ func (h *historyTable) addReturned(key *keyState, o *operation, tick uint64, now
 
 // addPending adds an operation that ends without a result.
 func (h *historyTable) addPending(key *keyState, o *operation, tick uint64) {
-	if o.kind != kv.Get {
+	if o.op.Kind != kv.Get {
 		key.countRecord(tick)
 	}
 	tableAdd(&h.records, pendingRecord(o))

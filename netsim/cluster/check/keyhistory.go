@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 )
 
 // The visualizer shows why the history of a key is linearizable or not. It computes that explanation in small
@@ -42,9 +43,9 @@ type KeyHistory struct {
 	Adopted bool
 
 	// The history only reads these parts of the judge. They are nil for a key that the run has not used.
-	service   *service
-	recording *recording
-	key       int // position in the model's keys
+	service  *service
+	playback *playback
+	key      int // position in the model's keys
 
 	phase       phase
 	recordsRead int        // number of the judge's records that collecting has looked at
@@ -53,14 +54,14 @@ type KeyHistory struct {
 	reduction   *reduction // set when reducing begins
 }
 
-func newKeyHistory(svc *service, recorded *recording, key string) *KeyHistory {
+func newKeyHistory(svc *service, recorded *playback, key string) *KeyHistory {
 	k, used := svc.model.names[key]
 	if !used {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
 	state := &svc.model.keys[k]
 	calls := make([]Call, 0, state.records+len(svc.clients.list))
-	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, recording: recorded, key: k}
+	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, playback: recorded, key: k}
 }
 
 // Operation returns the operation of Calls[i].
@@ -126,7 +127,7 @@ func (h *KeyHistory) collect() int {
 	h.recordsRead++
 
 	// In a recording, each redirect leaves a Get without a result behind, which says nothing about the key.
-	isRedirectedGet := h.recording.playedBack && r.kind == kv.Get && r.pending()
+	isRedirectedGet := h.playback.active && r.kind == kv.Get && r.pending()
 	if int(r.key) == h.key && !isRedirectedGet {
 		h.insert(r)
 	}
@@ -148,17 +149,17 @@ func (h *KeyHistory) startSearch() int {
 
 // useRecordedVerdict completes a history if the recording decides it.
 func (h *KeyHistory) useRecordedVerdict() {
-	if h.recording.unordered != "" {
-		h.Linearizable, h.Reason = Unknown, h.recording.unordered
+	if h.playback.unordered != "" {
+		h.Linearizable, h.Reason = Unknown, h.playback.unordered
 	}
-	if !h.recording.refutes(h.Key) {
+	if !h.playback.refutes(h.Key) {
 		return
 	}
 	h.Linearizable = No
-	h.Reason = h.recording.reason
+	h.Reason = h.playback.reason
 	h.Adopted = true
 	for i, call := range h.Calls {
-		if h.recording.isInProof(call.r.client, h.Seq(i)) {
+		if h.playback.isInProof(call.r.client, h.Seq(i)) {
 			h.Proof = append(h.Proof, i)
 		}
 	}
@@ -237,4 +238,64 @@ func (h *KeyHistory) accept(path []move) {
 		h.Calls[m.call].Rank = k + 1
 	}
 	placePoints(h.Calls, h.Order)
+}
+
+// Call is an operation in a KeyHistory.
+type Call struct {
+	// Rank is its place in the linearization, counted from 1, or 0 if it has none. Point is the instant at
+	// which it takes effect there. If possible, this is the instant of its first application.
+	Rank  int
+	Point netsim.Time
+	r     *historyOp
+}
+
+// Client returns the client of the operation.
+func (c *Call) Client() kv.ClientID { return c.r.client }
+
+// Interval returns the times of the invocation and the return. Without a result, the latter is after
+// the end of any run.
+func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
+
+// Writes reports whether the operation can change the value. A Get and a failed CompareAndSwap cannot.
+func (c *Call) Writes() bool { return !c.r.reads() }
+
+// Precedes reports whether the operation returned before another was invoked, also within one instant.
+func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
+
+// preferredPoint returns the time of the first application. Without one, it returns the middle of the interval, or
+// its start if it has no end.
+func (c *Call) preferredPoint() netsim.Time {
+	switch {
+	case c.r.appliedAt != 0:
+		return c.r.appliedAt
+	case c.r.pending():
+		return c.r.callAt
+	}
+	return c.r.callAt + (c.r.retAt-c.r.callAt)/2
+}
+
+// placePoints gives each call of a linearization its Point. The points lie within the intervals of their calls, and
+// do not decrease along the order. If a read and a write prefer points in the wrong order, the read gives way.
+//
+// Example: a Put is applied at 8 ms. A Get from 0 ms to 10 ms returns its value, and so follows it in the order. The
+// Get prefers 5 ms, but gets 8 ms.
+func placePoints(calls []Call, order []int) {
+	// Move each point before the points of later writes, and before the returns of all later calls.
+	latest := never
+	for _, i := range slices.Backward(order) {
+		c := &calls[i]
+		latest = min(latest, c.r.retAt)
+		c.Point = min(latest, c.preferredPoint())
+		if c.Writes() {
+			latest = c.Point
+		}
+	}
+
+	// Move each point after its invocation, and after all earlier points.
+	var earliest netsim.Time
+	for _, i := range order {
+		c := &calls[i]
+		c.Point = max(c.Point, c.r.callAt, earliest)
+		earliest = c.Point
+	}
 }

@@ -26,7 +26,7 @@ type unappliedWrite struct {
 type unappliedWrites []unappliedWrite
 
 func (list *unappliedWrites) add(o *operation, now Moment, appliedBy uint32) *unappliedWrite {
-	*list = append(*list, unappliedWrite{o.client, o.number, o.op(), now, appliedBy})
+	*list = append(*list, unappliedWrite{o.client, o.number, o.op, now, appliedBy})
 	return &(*list)[len(*list)-1]
 }
 

@@ -51,7 +51,7 @@ func isFirstRequest(c *client, r *kv.Request) bool {
 		return false
 	}
 	o := &c.ops[0]
-	return o.isOpen() && !o.requested && c.seqs.allBelow(r.Seq) && o.equals(&r.Op)
+	return o.isOpen() && !o.requested && c.seqs.allBelow(r.Seq) && o.op == r.Op
 }
 
 // checkNewSeq checks a request with a sequence number that the client has not used before.
@@ -74,12 +74,12 @@ func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *
 		// That operation is over. A late retry of it does no harm, but a new operation would count as its duplicate.
 		if newer := c.matchingOperation(&r.Op); newer != nil {
 			f.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s",
-				c.id, r.Seq, opText(newer.op()))
+				c.id, r.Seq, opText(newer.op))
 		}
 		return
 	}
 
-	sameOperation := o.equals(&r.Op)
+	sameOperation := o.op == r.Op
 	isLatestSeq := o.seq == r.Seq
 	switch {
 	case sameOperation && isLatestSeq:
@@ -87,14 +87,14 @@ func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *
 	case sameOperation:
 		rc.record(o, r)
 	case isLatestSeq:
-		f.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", c.id, r.Op, r.Seq, o.op())
+		f.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", c.id, r.Op, r.Seq, o.op)
 	default:
 		failWrongOperation(f, r, o)
 	}
 }
 
 func failWrongOperation(f *findings, r *kv.Request, asked *operation) {
-	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, asked.op())
+	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, asked.op)
 }
 
 // record records the latest request of an operation.

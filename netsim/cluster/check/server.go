@@ -8,8 +8,8 @@ import (
 
 // server is the judge's record of a server. Its own fields outlast a crash.
 //
-// Only the methods of [record] change the two groups of fields about its data. A rule that remembers something about
-// each server has a field here, or in process, whose type is in that rule's file.
+// Only the methods of record change its logs, its term, its state and its configurations. A rule that remembers
+// something about each server has a field here or in process, and the type of that field is in the rule's file.
 type server struct {
 	id raft.ID
 	process
@@ -17,14 +17,14 @@ type server struct {
 	// The data that it has asked to save.
 	requested hashedLog
 	term      raft.Term
-	configs   []configuration // those in the requested log, after the initial one or that of the snapshot
+	configs   []configuration // never empty: the initial one or that of the snapshot, and then those in the log
 
 	// The data on its disk.
 	durable hashedLog
 	state   raft.HardState
 
 	// The messages of the whole run.
-	votes       ballots
+	votes       castVotes
 	timeoutNows timeoutNows
 	sentUpTo    int // the last index that it has sent as a leader; its next leadership resets this
 }
@@ -77,7 +77,8 @@ func (s *server) forgetMemory() {
 	s.process = process{pending: s.pending, candidacies: s.candidacies[:0], checkedMatch: s.checkedMatch}
 }
 
-// recordStatus records the server's own report, and tells whether it is the first as the leader of its term.
+// recordStatus records the server's own report, and tells whether it is the first as the leader of its term. A rule that
+// compares two reports must run before it.
 func (s *server) recordStatus(st *raft.Status) (leadsNewTerm bool) {
 	s.commit = st.Commit
 	s.leading = st.Role == raft.Leader

@@ -13,7 +13,7 @@ import (
 // checkStore implements [Judge.Store].
 func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 	upToDate := st.Applied == m.lastIndex()
-	if !upToDate || m.trust != exact {
+	if !upToDate || m.accuracy != exact {
 		return
 	}
 

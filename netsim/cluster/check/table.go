@@ -132,6 +132,9 @@ func tableClone[T any](t *table[T]) table[T] {
 	return table[T]{n: t.n, frozen: slices.Clip(t.frozen), chunks: slices.Clone(recent)}
 }
 
+// The remaining functions save allocations and memory, and never change the contents of a table. They own the fields
+// spare and ahead, whose chunks no table reads.
+
 // maxChunksAhead is the maximum number of chunks in one allocation.
 const maxChunksAhead = 16
 
