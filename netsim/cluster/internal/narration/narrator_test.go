@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/words"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
