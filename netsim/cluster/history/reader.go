@@ -17,10 +17,11 @@ type reader struct {
 	*History
 	reading
 	wordlikeForms []wordlikeForm
+	intervals     map[int]interval // the times of a table's rows as they are written, by line
 }
 
 func (how reading) newReader() *reader {
-	return &reader{History: &History{initial: map[string]state{}}, reading: how}
+	return &reader{History: &History{initial: map[string]state{}}, reading: how, intervals: map[int]interval{}}
 }
 
 // readOperations reads the lines, without the checks of the whole history.
@@ -41,6 +42,12 @@ func (how reading) readOperations(all []string) (*History, error) {
 	}
 	if len(r.Ops) == 0 {
 		return nil, errors.New("there is no operation: write each like " + bothForms)
+	}
+
+	if !r.Diagram {
+		if err := setTimes(r.History, r.intervals); err != nil {
+			return nil, err
+		}
 	}
 
 	// The names of the clients and keys show which of the ignored lines matter after all.

@@ -71,7 +71,7 @@ func (h *History) checkInstants() error {
 		for _, other := range switches {
 			if other.Start == o.Start && other.Client != o.Client {
 				return fmt.Errorf("line %d: at time %v, both %s and %s get a reply and begin on another key: start one operation later, like %v",
-					o.Line, o.Start, other.Client, o.Client, o.Start+unit/10)
+					o.Line, h.FormatTime(o.Start), other.Client, o.Client, h.FormatTime(o.Start+unit/10))
 			}
 		}
 		switches = append(switches, o)

@@ -102,11 +102,6 @@ func isTableRow(words []word) bool {
 	return isClearVerb && hasArgument && (isTime(start) || isTime(end))
 }
 
-func isTime(w word) bool {
-	_, ok := parseTime(w)
-	return ok
-}
-
 func isEnd(w word) bool { return isTime(w) || oneOf(w.text, neverWords) }
 
 // isHalfOpen reports whether the first brackets of a row are like [0,2) or (0,2].
@@ -159,19 +154,15 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 			"remove other columns, and blanks in a name", quoteStart(client))
 	}
 
-	start, end := words[startColumn], words[endColumn]
-	o := Op{Line: number, Client: client, End: Never}
-	var ok bool
-	if o.Start, ok = parseTime(start); !ok {
-		return fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteStart(start.text))
+	times, err := readInterval(words[startColumn], words[endColumn])
+	if err != nil {
+		return err
 	}
-	if !oneOf(end.text, neverWords) {
-		if o.End, ok = parseTime(end); !ok {
-			return fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteStart(end.text))
-		}
-	}
-	if o.End < o.Start {
-		return fmt.Errorf("the end %v is before the start %v: write it like `c1 0 4 put x 1`", o.End, o.Start)
+	r.intervals[number] = times
+
+	o := Op{Line: number, Client: client} // setTimes completes it
+	if times.pending {
+		o.End = Never
 	}
 	return r.addOperation(o, words[operationColumn:])
 }

@@ -82,7 +82,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 	}
 	for _, i := range shown {
 		o := &a.Ops[i]
-		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), o.End)
+		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), a.FormatTime(o.End))
 	}
 	for n, s := range a.Order {
 		o, effect := &a.Ops[s.Op], ""

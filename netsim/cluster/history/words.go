@@ -141,16 +141,6 @@ func trimPunctuation(text string) string {
 	return strings.TrimLeftFunc(text, func(r rune) bool { return isPunctuation(r) && r != '-' })
 }
 
-// parseTime reads a decimal number with at most 12 digits before its point and 6 after it.
-func parseTime(w word) (Time, bool) {
-	whole, fraction, _ := strings.Cut(w.text, ".")
-	if !isDigits(whole) || !isDigits(fraction+"0") || len(whole) > 12 || len(fraction) > 6 {
-		return 0, false
-	}
-	n, err := strconv.ParseInt(whole+(fraction + "000000")[:6], 10, 64)
-	return Time(n), err == nil
-}
-
 // parseVersion reads "3", "v3" or "version 3" at the start of words, and returns the other words.
 func parseVersion(words []word) (version int, rest []word) {
 	rest = words

@@ -62,7 +62,7 @@ func (p *writtenPlot) drawAxis() {
 			break
 		}
 		at := draw.Point{X: p.x(t), Y: p.area.Y + p.Pt(10)}
-		label := t.String()
+		label := p.FormatTime(t)
 		belowLabel := p.Pt(axisHeight - 4)
 		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + belowLabel, W: 1, H: p.height() - belowLabel}, 0, p.Theme.Line)
 		half := p.Width(label, draw.Sans, canvas.Small)/2 + 2
@@ -94,7 +94,7 @@ func (p *writtenPlot) drawBar(i int) {
 	fill := th.Raised.Mix(th.Dim, 0.18)
 	line := th.Dim
 	ink := th.Text
-	words := "from " + o.Start.String() + " to " + o.End.String()
+	words := "from " + p.FormatTime(o.Start) + " to " + p.FormatTime(o.End)
 	switch {
 	case !p.Asking && slices.Contains(p.Proof, i): // Proof has the indexes of the operations that no order explains
 		fill = th.Background.Mix(th.Danger, 0.2)
@@ -106,7 +106,7 @@ func (p *writtenPlot) drawBar(i int) {
 	}
 
 	if o.Pending() {
-		words = "from " + o.Start.String() + ", without a reply"
+		words = "from " + p.FormatTime(o.Start) + ", without a reply"
 		p.List.DashedBox(r, 3, fill, line, 1.25, 5, 3)
 	} else {
 		p.List.Box(r, min(3, r.W/2), fill, line, 1.25)

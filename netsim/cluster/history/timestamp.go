@@ -1,0 +1,127 @@
+package history
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// Real logs have Unix times in milliseconds, microseconds or nanoseconds, which a [Time] is too small for. So the
+// reader first keeps the times of a table as they are written, and then counts large ones from the earliest. It
+// never rounds, because that could make two operations overlap, and so change the answer.
+
+// The limits of written times. The last two are in whole units.
+const (
+	maxWholeDigits = 19
+	maxDecimals    = 6
+	firstLargeTime = 1_000_000_000_000 // a history with only smaller times counts them from 0
+	maxSpan        = 4_000_000_000_000 // in millionths, it stays well below Never
+)
+
+// timestamp is a time as it is written.
+type timestamp struct {
+	whole    uint64
+	fraction Time // less than one unit
+}
+
+func (t timestamp) String() string { return decimal(t.whole, t.fraction) }
+
+func (t timestamp) before(other timestamp) bool {
+	if t.whole != other.whole {
+		return t.whole < other.whole
+	}
+	return t.fraction < other.fraction
+}
+
+// since returns the time after an origin, which must be at most maxSpan earlier.
+func (t timestamp) since(origin uint64) Time { return Time(t.whole-origin)*unit + t.fraction }
+
+// isTime reports whether a word is a decimal number. It may have too many digits for parseTimestamp.
+func isTime(w word) bool {
+	whole, fraction, _ := strings.Cut(w.text, ".")
+	return isDigits(whole) && isDigits(fraction+"0")
+}
+
+// parseTimestamp reads a word for which isTime is true.
+func parseTimestamp(w word) (timestamp, error) {
+	whole, fraction, _ := strings.Cut(w.text, ".")
+	fraction = strings.TrimRight(fraction, "0")
+	if len(strings.TrimLeft(whole, "0")) > maxWholeDigits {
+		return timestamp{}, fmt.Errorf("the time %s has more than %d digits: subtract the earliest time from all, like `c1 0 4 put x 1`",
+			quoteStart(w.text), maxWholeDigits)
+	}
+	if len(fraction) > maxDecimals {
+		return timestamp{}, fmt.Errorf("the time %s has more than %d decimals, and rounding could change the answer: "+
+			"write all times in a smaller unit, like 1500000001 for 1.500000001", quoteStart(w.text), maxDecimals)
+	}
+
+	// Both have only digits, and few enough.
+	units, _ := strconv.ParseUint(whole, 10, 64)
+	millionths, _ := strconv.Atoi(fraction + strings.Repeat("0", maxDecimals-len(fraction)))
+	return timestamp{units, Time(millionths)}, nil
+}
+
+// interval has the written times of an operation.
+type interval struct {
+	start, end timestamp
+	pending    bool // it has no reply; end then equals start
+}
+
+// readInterval reads the columns START and END of a row.
+func readInterval(start, end word) (times interval, err error) {
+	if !isTime(start) {
+		return times, fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteStart(start.text))
+	}
+	if !isEnd(end) {
+		return times, fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteStart(end.text))
+	}
+	if !isTime(end) {
+		times.pending = true
+		end = start
+	}
+
+	if times.start, err = parseTimestamp(start); err != nil {
+		return times, err
+	}
+	if times.end, err = parseTimestamp(end); err != nil {
+		return times, err
+	}
+	if times.end.before(times.start) {
+		return times, fmt.Errorf("the end %v is before the start %v: write it like `c1 0 4 put x 1`", times.end, times.start)
+	}
+	return times, nil
+}
+
+// setTimes sets the origin of a table and the times of its operations. intervals has the written times by line.
+func setTimes(h *History, intervals map[int]interval) error {
+	firstLine := h.Ops[0].Line
+	lastLine := firstLine
+	for _, o := range h.Ops {
+		if intervals[o.Line].start.before(intervals[firstLine].start) {
+			firstLine = o.Line
+		}
+		if intervals[lastLine].end.before(intervals[o.Line].end) {
+			lastLine = o.Line
+		}
+	}
+
+	earliest, latest := intervals[firstLine].start, intervals[lastLine].end
+	if latest.whole >= firstLargeTime {
+		h.origin = earliest.whole
+	}
+	if latest.whole-h.origin > maxSpan {
+		return fmt.Errorf("line %d: the time %v is too long after %v in line %d. Times are never rounded, so they can span at most "+
+			"%d units, which in nanoseconds is 66 minutes: check that all have the same unit, or use a larger one",
+			lastLine, latest, earliest, firstLine, uint64(maxSpan))
+	}
+
+	for i := range h.Ops {
+		o := &h.Ops[i]
+		times := intervals[o.Line]
+		o.Start = times.start.since(h.origin)
+		if !o.Pending() {
+			o.End = times.end.since(h.origin)
+		}
+	}
+	return nil
+}
