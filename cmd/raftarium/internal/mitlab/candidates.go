@@ -18,9 +18,24 @@ type missingField struct {
 	unread []string
 }
 
+// canConfirmFields reports whether a run is fit for a trial of fields: it has applied entries, and is worth repeating.
+func canConfirmFields(o *outcome) bool {
+	return o.repeatable() && slices.Contains(o.Judged, judge.StateMachineSafety)
+}
+
+// soleCandidates returns the fields that are the only ones to fit a meaning that a run has missed.
+func soleCandidates(o *outcome) (list []job.Mapping) {
+	for _, w := range o.Warnings {
+		if w.Rule == job.NotJudged && w.Text != judge.OffsetReason && len(w.Lines) == 1 {
+			m, _ := job.ParseMapping(w.Lines[0]) // the probe wrote it
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
 // noteMissingField records the candidates in a warning about omitted checks, if it has any.
 func (s *search) noteMissingField(o *outcome, w tape.Finding) {
-	hasEvidence := o.repeatable() && slices.Contains(o.Judged, judge.StateMachineSafety) // entries were applied
 	field, known := s.missing[w.Text]
 	if !known {
 		for _, line := range w.Lines {
@@ -28,7 +43,7 @@ func (s *search) noteMissingField(o *outcome, w tape.Finding) {
 			field.candidates = append(field.candidates, m)
 		}
 	}
-	if hasEvidence && len(o.Unread) > len(field.unread) {
+	if canConfirmFields(o) && len(o.Unread) > len(field.unread) {
 		field.run = o.spec
 		field.unread = o.Unread
 	}
@@ -41,6 +56,9 @@ func (s *search) adviseFields(ctx context.Context) error {
 		field := s.missing[reason]
 		if len(field.candidates) == 0 {
 			continue
+		}
+		if s.Total > 0 { // advice must not use up the time of a submission
+			field.unread = nil // so there is no trial run
 		}
 		confirmed, err := s.confirmedCandidates(ctx, field)
 		if err != nil {
@@ -66,7 +84,7 @@ func (s *search) adviseFields(ctx context.Context) error {
 // the log, the missing field, and more fields than before. A name alone is no evidence: votedFor.Term looks
 // as much like a vote as votedFor.CandidateId.
 func (r *runner) confirmedCandidates(ctx context.Context, field missingField) (confirmed []job.Mapping, err error) {
-	if len(field.unread) == 0 || r.Total > 0 { // advice must not use up the time of a submission
+	if len(field.unread) == 0 {
 		return nil, nil
 	}
 	for _, m := range field.candidates {

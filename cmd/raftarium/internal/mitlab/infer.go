@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// inference has the meanings of reply fields that were inferred from behaviour.
+// inference has the meanings of fields that were inferred from behaviour.
 type inference struct {
 	sync.Mutex
 	done   bool
@@ -23,12 +23,13 @@ func (i *inference) result() (fields []job.Mapping, done bool) {
 	return i.fields, i.done
 }
 
-// run makes a run. If it is the first with unreadable replies, run infers their meaning and repeats it.
+// run makes a run. If it is the first with unreadable replies, or with a missing field for which only one of the
+// student's fits, run infers their meaning and repeats it.
 func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
 	var done bool
 	s.inferred, done = r.inference.result()
 	o, err := r.runWithinMemory(ctx, s)
-	if err != nil || done || !o.repeatable() || !slices.ContainsFunc(o.events, judge.UnreadReply) {
+	if err != nil || done || !o.repeatable() || !needsInference(o) {
 		return o, err
 	}
 	if s.inferred, err = r.infer(ctx); err != nil || s.inferred == nil {
@@ -37,7 +38,12 @@ func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
 	return r.runWithinMemory(ctx, s)
 }
 
-// infer always uses the same runs, so that a replay command reads the replies as its search did.
+// needsInference reports whether infer may make more of a run readable.
+func needsInference(o *outcome) bool {
+	return len(soleCandidates(o)) > 0 || slices.ContainsFunc(o.events, judge.UnreadReply)
+}
+
+// infer always uses the same runs, so that a replay command reads the fields as its search did.
 func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 	i := &r.inference
 	i.Lock()
@@ -45,9 +51,57 @@ func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 	if i.done || r.Race { // with the race detector, no states are read
 		return i.fields, nil
 	}
+
+	// The fields come first, because the meaning of a reply shows only in a readable log.
+	fields, err := r.inferFields(ctx)
+	if err != nil {
+		return nil, err
+	}
+	results, err := r.inferResults(ctx, fields)
+	if err != nil {
+		return nil, err
+	}
+	i.fields = slices.Concat(fields, results)
+	i.done = true
+	return i.fields, nil
+}
+
+// inferFields returns each field that is the only one to fit a missing meaning, and that a trial run confirms.
+func (r *runner) inferFields(ctx context.Context) (fields []job.Mapping, err error) {
+	tests := []string{"backup"}
+	if r.Tree.Snapshots() { // only a snapshot shows that lastIncludedIndex is missing
+		tests = append(tests, snapshotTest)
+	}
+	for len(tests) > 0 {
+		o, err := r.runWithinMemory(ctx, spec{test: tests[0], config: script.DefaultConfig(), inferred: fields})
+		if err != nil || !o.repeatable() {
+			return fields, err
+		}
+		if !canConfirmFields(o) {
+			tests = tests[1:]
+			continue
+		}
+
+		untried := slices.DeleteFunc(soleCandidates(o), func(m job.Mapping) bool { return slices.Contains(fields, m) })
+		confirmed, err := r.confirmedCandidates(ctx, missingField{candidates: untried, run: o.spec, unread: o.Unread})
+		if err != nil {
+			return nil, err
+		}
+		if len(confirmed) == 0 {
+			tests = tests[1:]
+			continue
+		}
+		// One field can be the only candidate for two meanings, so take one, and look at the same test again.
+		fields = append(fields, confirmed[0])
+	}
+	return fields, nil
+}
+
+// inferResults returns the fields of replies that mean voteGranted or success. fields has the other inferred meanings.
+func (r *runner) inferResults(ctx context.Context, fields []job.Mapping) ([]job.Mapping, error) {
 	replies := judge.Replies{}
 	for _, test := range []string{"election", "backup", "partitions"} {
-		o, err := r.runWithinMemory(ctx, spec{test: test, config: script.DefaultConfig()})
+		o, err := r.runWithinMemory(ctx, spec{test: test, config: script.DefaultConfig(), inferred: fields})
 		if err != nil {
 			return nil, err
 		}
@@ -56,6 +110,5 @@ func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 			break
 		}
 	}
-	i.fields, i.done = replies.Infer(), true
-	return i.fields, nil
+	return replies.Infer(), nil
 }

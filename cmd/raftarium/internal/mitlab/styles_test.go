@@ -138,7 +138,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 	dir := edited(t, append(withVerdicts("Stored"), "course/labrpc", "example.com/student/labs-2017/labrpc")...)
 	os.Remove(filepath.Join(dir, "go.mod"))
 	r := variant(t, dir, "raft", "persistence")
-	expectReport(t, r, 0, allJudged, "inferred from your replies: success=Info:stored, voteGranted=Info:granted")
+	expectReport(t, r, 0, allJudged, "inferred from trial runs: success=Info:stored, voteGranted=Info:granted")
 	for _, bug := range []string{"unsaved-vote", "unsaved-log"} {
 		t.Setenv("BUG", bug)
 		r.inference, r.Seeds = inference{}, []uint64{1, 2, 3}
@@ -153,7 +153,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 	edits := withVerdicts(`map[bool]string{true: Stored, false: "alive"}[len(u.Cargo) > 0]`)
 	r := variant(t, edited(t, append(edits, "Log", "Diary", "Entries", "Cargo")...), "raft", "persistence")
-	expectReport(t, r, 0, "which field of Update this is", "Try --field entries=Cargo")
+	expectReport(t, r, 0, "inferred from trial runs: entries=Cargo")
 	mapped := func(texts ...string) *runner {
 		for _, text := range texts {
 			r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))

@@ -141,5 +141,6 @@ func SkipReason(test string) string {
 	case strings.HasPrefix(test, memoryTests):
 		return "it would also measure the memory of our checks: use go test"
 	}
-	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots"
+	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots: " +
+		"Snapshot(int, []byte), and SnapshotValid, Snapshot and SnapshotIndex in ApplyMsg"
 }

@@ -160,11 +160,14 @@ func findAtDepth(t reflect.Type, match matcher, enters func(reflect.Type) bool, 
 	return paths
 }
 
-// isOwnStruct reports whether inner is another struct of the same package as outer, or one without a type name, which
-// has no package. The probe does not look into foreign structs, such as a Persister.
+// courseTypes are structs of the course that can share the package of the Raft. Their fields aren't the student's.
+var courseTypes = []string{"Persister", "ApplyMsg"}
+
+// isOwnStruct reports whether inner is another struct that the student has declared: one of the same package as outer,
+// or one without a type name, which has no package. The probe looks only into these.
 func isOwnStruct(inner, outer reflect.Type) bool {
 	isOwn := inner.Name() == "" || inner.PkgPath() == outer.PkgPath()
-	return inner.Kind() == reflect.Struct && isOwn && inner != outer
+	return inner.Kind() == reflect.Struct && isOwn && inner != outer && !slices.Contains(courseTypes, inner.Name())
 }
 
 // typeFits reports whether the probe can read a field of a type as f. The caller holds mu.

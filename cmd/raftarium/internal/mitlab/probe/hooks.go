@@ -60,7 +60,11 @@ func Offer[T any](ch chan<- T) func(T) T {
 	at := caller(0)
 	return func(v T) T {
 		inc.maybeStall(at, job.ApplySend)
-		inc.noteApplySend(readApply(reflect.ValueOf(v)), at)
+		m := readApply(reflect.ValueOf(v))
+		if thisJob.Service && m.lacks != nil && !m.announcesSnapshot { // the checks of a service follow each command
+			refuseApplyMsg(m.lacks...)
+		}
+		inc.noteApplySend(m, at)
 		return v
 	}
 }
@@ -78,6 +82,10 @@ func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	switch {
 	case !thisJob.Course && !thisJob.Service:
 		inc.applySites.add(m, at)
+	case m.lacks != nil && m.announcesSnapshot:
+		warn(job.NotJudged, "checks that need the snapshots on applyCh, because "+lackOf(m.lacks...))
+	case m.lacks != nil:
+		warn(job.NotJudged, "checks that need the commands on applyCh, because "+lackOf(m.lacks...))
 	case m.isCommand:
 		inc.lastSentIndex = m.index
 		pacing.highestApplied = max(pacing.highestApplied, m.index)

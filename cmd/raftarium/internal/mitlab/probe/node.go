@@ -71,6 +71,9 @@ func decodeSnapshot(b []byte) (index, newestCommand int, ok bool) {
 func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	var snapshot []byte
 	if thisJob.Snapshots {
+		if _, readable := persister.Interface().(snapshotReader); !readable { // the service could not restart
+			Refuse("The Persister has no method ReadSnapshot() []byte. Restore the course's persister.go.")
+		}
 		snapshot = savedSnapshot(persister.Interface())
 	}
 	n := &node{unreadableSnapshot: len(snapshot) > 0} // until serve has decoded it
@@ -130,6 +133,11 @@ func (n *node) apply(m applyMsg) {
 	if n.crashed.Load() {
 		return
 	}
+	isNeeded := thisJob.Snapshots || !m.announcesSnapshot
+	if m.lacks != nil && isNeeded {
+		refuseApplyMsg(m.lacks...)
+	}
+
 	mu.Lock()
 	m.sentAt = n.applySites.take(m)
 	mu.Unlock()
@@ -156,8 +164,13 @@ func (n *node) install(m applyMsg) {
 	if m.index <= 0 && len(m.snapshot) == 0 { // some Rafts announce at their start that they have no snapshot
 		return
 	}
-	if r, ok := n.raft.(conditionalInstaller); ok && !r.CondInstallSnapshot(m.term, m.index, m.snapshot) {
-		return
+	if r, ok := n.raft.(conditionalInstaller); ok {
+		if m.term == tape.Unknown {
+			refuseApplyMsg("SnapshotTerm int")
+		}
+		if !r.CondInstallSnapshot(m.term, m.index, m.snapshot) {
+			return
+		}
 	}
 	if n.crashed.Load() { // during CondInstallSnapshot
 		return

@@ -45,9 +45,12 @@ func snapshotRemark(server int, data []byte) tape.Event {
 	return tape.Event{Kind: tape.Remark, Server: server, N: index, Text: job.SnapshotRemark}
 }
 
+// snapshotReader is the course's Persister.
+type snapshotReader interface{ ReadSnapshot() []byte }
+
 // savedSnapshot returns the snapshot in a Persister, or nil.
 func savedSnapshot(persister any) []byte {
-	if p, ok := persister.(interface{ ReadSnapshot() []byte }); ok {
+	if p, ok := persister.(snapshotReader); ok {
 		return p.ReadSnapshot()
 	}
 	return nil

@@ -48,6 +48,11 @@ func readInt(v reflect.Value) int {
 // isInteger reports whether readInt can read values of a type.
 func isInteger(t reflect.Type) bool { return readInt(reflect.Zero(t)) == 0 }
 
+// isBytes reports whether a value is a slice of bytes.
+func isBytes(v reflect.Value) bool {
+	return v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8
+}
+
 // commandText returns a short text for a command. The judge compares commands by this text, so it is the same
 // before and after an RPC. A long text is cut, and ends in a hash of the whole.
 func commandText(v reflect.Value) string {

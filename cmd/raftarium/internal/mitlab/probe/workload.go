@@ -240,7 +240,8 @@ func (d *driver) enqueueRandomOperation() {
 // should.
 func (d *driver) expectSnapshot() {
 	for _, persister := range d.persisters {
-		if len(savedSnapshot(persister.Interface())) > 0 {
+		disk, readable := persister.Interface().(snapshotReader)
+		if !readable || len(disk.ReadSnapshot()) > 0 {
 			return
 		}
 	}

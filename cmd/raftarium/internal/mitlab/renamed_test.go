@@ -1,0 +1,53 @@
+package mitlab
+
+import (
+	"slices"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+)
+
+// The rule: a correct Raft is never accused because of a part of the lab's interface that the probe has not found.
+func TestARenamedPartOfTheInterfaceIsNamedAndNotBlamed(t *testing.T) {
+	const conditionalInstall = "func (r *Raft) CondInstallSnapshot(term, index int, _ []byte) bool { return term > 0 }; func (r *Raft) Kill() {"
+	for _, c := range []struct {
+		edits  []string
+		status int
+		text   string
+	}{
+		{[]string{"CommandIndex", "CommandId"}, statusNotJudged, "ApplyMsg has no field `CommandIndex int`"},
+		{[]string{"SnapshotTerm", "LastTerm"}, 0, "state machine safety"},
+		{[]string{"SnapshotTerm", "LastTerm", "func (r *Raft) Kill() {", conditionalInstall}, statusNotJudged, "no field `SnapshotTerm int`"},
+		{[]string{"ReadSnapshot", "LoadImage"}, statusNotJudged, "The Persister has no method ReadSnapshot"},
+		{[]string{"snapshot", "picture", "firstBase", "earliest", "Base", "Cut"}, 0, "checks that need lastIncludedIndex"},
+		{[]string{"Term, Retry int", "Epoch, Retry int", "a.Term", "a.Epoch"}, 0, "state machine safety"},
+	} {
+		t.Run(c.edits[1], func(t *testing.T) {
+			expectReport(t, variant(t, edited(t, c.edits...), "raft", snapshotTest), c.status, c.text)
+		})
+	}
+}
+
+func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
+	r := variant(t, edited(t, "Entries", "Entry"), "raft", "persistence")
+	report := expectReport(t, r, 0, allJudged, "inferred from trial runs: entries=Entry")
+	if len(report.Unread)+len(report.Reasons) > 0 {
+		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+	}
+
+	t.Setenv("BUG", "unsaved-log")
+	r.inference = inference{}
+	r.Seeds = []uint64{1, 2, 3}
+	if _, failed := searched(t, r); failed == nil || failed.rule() != judge.Persistence {
+		t.Errorf("the search misses the bug, want the rule %q", judge.Persistence)
+	}
+
+	// Only Spare fits leaderCommit, but it never agrees with commitIndex.
+	t.Setenv("BUG", "")
+	dir := edited(t, "PrevTerm, Commit int", "PrevTerm, Spare int; Done float64",
+		"r.commit, append", "-5, float64(r.commit), append", "u.Commit", "int(u.Done)")
+	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it: --field leaderCommit=NAME")
+	if slices.Contains(report.Inferred, "leaderCommit=Spare") {
+		t.Errorf("inferred %q, want no field", report.Inferred)
+	}
+}
