@@ -17,6 +17,7 @@ func (s *Scenario) Check(known *Known) error {
 	configErrors := s.Config.check(known)
 	for _, err := range configErrors {
 		s.Source.placeInHeader(err)
+		s.Source.addReading(err)
 	}
 	slices.SortStableFunc(configErrors, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
 	for _, err := range configErrors {

@@ -74,5 +74,18 @@ func (s Source) readPicture() (*Scenario, error) {
 	return sc, nil
 }
 
+// addReading ends an error about the given logs with the remarks on their reading. The logs may be wrong only because
+// a heading was taken for a server, and the error calls the servers S1 and S2 whatever their labels are.
+func (s Source) addReading(err *Error) {
+	if lookup(givenHeaders, err.header) == nil {
+		return
+	}
+	if p, isPicture, _ := s.picture(); isPicture {
+		for _, remark := range p.Remarks {
+			err.Want += "\n  " + remark
+		}
+	}
+}
+
 // crashOf returns the action that stops some servers.
 func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }

@@ -22,11 +22,25 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 		{"C1: |-Wx1-| |-Rx1-|", "Yes, this history", StatusOK},
 		{"C1: |-Wx1-| |-Rx0-|", "`initial x 0`", StatusNotLinear},
 		{crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", StatusLinearUnsure},
+		{"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", StatusOK},
 		{"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
 	} {
 		if status, out, errs := command(t.Context(), program(), c.text, false, "history", "-"); status != c.status || !strings.Contains(out+errs, c.want) {
 			t.Errorf("status %d, want %d and %q:\n%s%s", status, c.status, c.want, out, errs)
 		}
+	}
+}
+
+func TestHistoryAsJSONHasUnixTimesAsWritten(t *testing.T) {
+	_, out, errs := command(t.Context(), program(), "c1 1700000000000000001 1700000000000000003 put x 1", false, "history", "-", "--json")
+	var j historyJSON
+	if err := json.Unmarshal([]byte(out), &j); err != nil {
+		t.Fatal(err, errs)
+	}
+	put := j.Operations[0]
+	const want = "1700000000000000001 1700000000000000002 1700000000000000003"
+	if got := fmt.Sprintf("%s %s %s", put.Start, put.Point, *put.End); got != want {
+		t.Errorf("got the times %s, want %s", got, want)
 	}
 }
 

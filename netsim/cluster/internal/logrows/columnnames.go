@@ -23,6 +23,8 @@ func checkHeading(head, firstLog *row) error {
 	switch {
 	case !sharesBorders(head, firstLog): // the columns are not apparent
 		return checkNames(head, words, nil)
+	case head.isNumeric() && countsUp(indexes(head)): // in "index 1, 2, 3", the first cell has an index too
+		return checkNames(head, words, nil)
 	case head.kind == unlabelled:
 		return checkNames(head, nil, words)
 	}

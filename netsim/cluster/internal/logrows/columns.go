@@ -45,9 +45,9 @@ func checkColumns(rows []row, heading *row) error {
 	columns := findColumns(rows, heading)
 	for _, r := range rows {
 		words, _ := r.entries(r.hasPairs()) // readLogs reports the error
-		if heading != nil && len(words) > len(heading.indexes()) {
+		if heading != nil && len(words) > len(indexes(heading)) {
 			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`",
-				len(words), len(heading.indexes()))
+				len(words), len(indexes(heading)))
 		}
 		if index, found := r.findHole(columns); found {
 			return r.fail("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", index, ErrHole)

@@ -18,7 +18,7 @@ import (
 type serverFacts struct {
 	name   string // the label, or ""
 	kind   kind   // its form
-	number int    // of the server, from 1, if kind is numbered or lettered
+	number int    // of the server, from 1, if kind is numbered or lettered; sortByLabel gives one to each row
 
 	term         raft.Term // the current term, if hasTerm is set
 	hasTerm      bool
@@ -37,6 +37,7 @@ func (f *serverFacts) readLabel(l label) {
 		f.name = strings.Join(strings.Fields(l.text), " ")
 		f.kind, f.number = kindOf(f.name)
 		f.leader = isLeaderLabel(f.name)
+		f.down = isDownLabel(f.name)
 	}
 }
 
@@ -53,7 +54,7 @@ func (f *serverFacts) readRemark(text string) (ignored []string) {
 			f.readTerm(part)
 		case isLeaderLabel(part) && partKind != numbered: // "new leader", but not "leader s3"
 			f.leader = true
-		case oneOf(part, "crashed down dead failed offline stopped"):
+		case oneOf(part, downWords):
 			f.down = true
 		case f.down && saysRestarted(part): // "crashed, then restarted" has no effect as a whole
 			f.down = false

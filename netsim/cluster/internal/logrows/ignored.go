@@ -28,6 +28,11 @@ func ignoredRemarks(around, rows []row) (remarks []string) {
 	} else if len(texts) > 1 {
 		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q and %d more.", texts[0], len(texts)-1))
 	}
+	for _, r := range around {
+		if mayBeServer(r) {
+			remarks = append(remarks, fmt.Sprintf("If line %d is a server's log, write it like `Name: 1 2`, or `Name: -` for an empty log.", r.line))
+		}
+	}
 	hasCommands := func(r row) bool { return hasInline(r.annotations) }
 	if slices.ContainsFunc(rows, hasCommands) {
 		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
@@ -36,6 +41,19 @@ func ignoredRemarks(around, rows []row) (remarks []string) {
 		remarks = append(remarks, fmt.Sprintf("The answer does not check %.40q. For a present leader, write a label like `S1 (leader, term 3)`.", texts[i]))
 	}
 	return remarks
+}
+
+// mayBeServer reports whether an ignored line could be a log after all, as "Carol 1" and "Old leader:" could.
+func mayBeServer(r row) bool {
+	const longestLabel = 3 // in words
+	words := tokens(r.typed)
+	label := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !hasLetter(word) })
+	isTitle := anyOneOf(words, titleWords+" logs") || namesNoServer(r.name)
+	if r.kind != other || isTitle || len(words) == 0 || len(label) > longestLabel {
+		return false
+	}
+	endsInNumber := !hasLetter(words[len(words)-1])
+	return endsInNumber || (r.punctuated && !hasLetter(r.cells))
 }
 
 // checkSkipped refuses ignored text that describes a further server, or states current terms. rows has the logs,

@@ -24,6 +24,7 @@ type label struct {
 //	colon         (a) leader: 1 1      (a) leader   the list marker
 //	list marker   2. 1 1               2.           "no label", because it begins with no letter
 //	no label      1 | 1                             the first cell
+//	several words new leader 1 1       new leader   the bare label, which would be "new"
 //	first cell    follower 1 | 1 | 1   follower 1   the bare label, which would be "follower"
 //	bare label    s1 1 1               s1
 func cutLabel(line string) (l label, rest string) {
@@ -41,6 +42,9 @@ func cutLabel(line string) (l label, rest string) {
 	}
 	if strings.IndexFunc(text, unicode.IsLetter) != 0 { // "1 1"
 		return label{}, line // with its first tabs, which may be empty cells
+	}
+	if l, rest, ok := cutLabelOfWords(text); ok {
+		return l, rest
 	}
 	if cell := beforeAny(text, "|\t["); cell != text && len(strings.Fields(cell)) <= 2 { // "server 1 | 1 | 1"
 		return label{text: cell, punctuated: true}, text[len(cell):]
@@ -62,10 +66,31 @@ func cutLabelWithTerm(text string) (l label, rest string, ok bool) {
 	part := func(name string) string { return match[labelWithTerm.SubexpIndex(name)] }
 
 	nameKind, _ := kindOf(part("name"))
-	namesServer := nameKind != other && !hasAny(part("name"), ":", "term")
+	isServer := nameKind != other || describedRole.MatchString(strings.TrimRight(part("name"), " ,"))
+	namesServer := isServer && !hasAny(part("name"), ":", "term")
 	endIsCertain := part("preposition") != "" || part("colon") != ""
 	l = label{text: strings.TrimRight(part("name"), " ,"), term: part("term"), punctuated: true}
 	return l, part("rest"), namesServer && endIsCertain
+}
+
+// wordsAndNumbers matches two to four words, a gap, and numbers or a dash.
+var wordsAndNumbers = regexp.MustCompile(`^(\pL[\pL'/-]*(?: [\pL/][\pL'/-]*){1,3})([ \t|,;\[]+)[-\d]\PL*$`)
+
+// cutLabelOfWords cuts a label of several words that has no colon. A title such as "final exam 2" has the same form. So
+// the label must end in "leader" or be like "follower a", or else a border or a wide gap must set it apart from a log.
+func cutLabelOfWords(text string) (l label, rest string, ok bool) {
+	match := wordsAndNumbers.FindStringSubmatch(text)
+	if match == nil {
+		return label{}, "", false
+	}
+	words, gap := match[1], match[2]
+	rest = text[len(words):]
+
+	first, second, _ := strings.Cut(words, " ")
+	isLetteredRole := slices.Contains(roleWords, first) && len(second) == 1
+	hasClearEnd := isLetteredRole || strings.HasSuffix(words, " leader")
+	precedesLog := gap != " " && (describesServer(words) || len(tokens(rest)) > 1)
+	return label{text: words, punctuated: true}, rest, hasClearEnd || precedesLog
 }
 
 // cutListMarker splits "(a) 1 1" or "2. 1 1" after its first word.

@@ -22,8 +22,9 @@ import (
 //	Which server can be elected?   around
 type layout struct {
 	logs    []row
-	heading *row  // the row with the indexes, or nil
-	around  []row // the lines above the logs, and then those below them, from the last one upwards
+	heading *row   // the row with the indexes, or nil
+	guess   string // a note on the first row if it could be a heading or a log, or ""
+	around  []row  // the lines above the logs, and then those below them, from the last one upwards
 }
 
 // findLayout refuses a table that seems to have another form than one row of terms for each server.
@@ -31,13 +32,15 @@ func findLayout(rows []row) (layout, error) {
 	above, table, below := trimText(rows)
 	l := layout{logs: table, around: slices.Concat(above, below)}
 
-	if isHeading(table) {
+	first := readFirstRow(table)
+	if first.isHeading {
 		l.heading = &table[0]
 		l.logs = table[1:]
-		return l, cmp.Or(checkUnlabelled(l.heading, l.logs), checkHeading(l.heading, &l.logs[0]))
 	}
-	if err := checkFirstIndex(table); err != nil {
-		return l, err
+	l.guess = first.note(l.logs)
+
+	if first.isHeading {
+		return l, cmp.Or(first.checkFirstIndex(), checkUnlabelled(l.heading, l.logs), checkHeading(l.heading, &l.logs[0]))
 	}
 	if len(above) == 0 || len(table) == 0 {
 		return l, nil
@@ -72,11 +75,17 @@ func (r *row) isListOfServers() bool {
 	return r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":")
 }
 
+// titleWords mark a line with a number as a part of an exam's text.
+const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer"
+
 // isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
 func (r *row) isTitle() bool {
-	mayBeLog := r.punctuated && r.isNumeric() && !hasAny(r.name, "commit", "question", "points") // "Others: 1"
-	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells)                                    // "index 1 2"
-	return r.kind == other && !mayBeLog && !mayBeHeading
+	hasTitleWord := anyOneOf(tokens(r.name), titleWords) || hasAny(r.name, "commit", "question")
+	hasEntries := r.isNumeric() || r.saysEmpty()
+
+	mayBeLog := r.punctuated && hasEntries && !hasTitleWord   // "Others: 1"
+	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) // "index 1 2"
+	return r.kind == other && !mayBeLog && !r.isShortRow() && !mayBeHeading
 }
 
 // isProse reports whether a row is like "Which server can win?". Its first word counts as a label.

@@ -26,6 +26,21 @@ var (
 
 	// letterLabel matches "a" and "server a".
 	letterLabel = regexp.MustCompile(`^((` + strings.Join(serverWords, "|") + `) )?[a-z]$`)
+	// shortRole matches "f1", the first follower.
+	shortRole = regexp.MustCompile(`^[lfc]\d+$`)
+	// describedRole matches "new leader" and "the slow follower".
+	describedRole = regexp.MustCompile(`^(the )?\pL+[ -](leader|follower|candidate)$`)
+	// describedServer matches "old leader s1" and "s1, the leader". One of its two groups is the server.
+	describedServer = regexp.MustCompile(`^(?:(?:\pL+ ){1,2}?(` + serverName + `)|(` + serverName + `)[ ,-]+(?:\pL+ ){0,2}\pL+)$`)
+)
+
+const (
+	serverName = `(?:s|server |node )\d+`
+	// serverNouns can stand for one server in a label of several words.
+	serverNouns = "leader follower candidate voter learner server node replica peer primary secondary backup standby master slave"
+	downWords   = "crashed down dead failed offline stopped"
+	// descriptions can stand beside the name or the role of a server.
+	descriptions = "log of the new old current former previous stale slow leader follower candidate " + downWords
 )
 
 // highestServer returns the highest number in the names of servers in a text, or 0.
@@ -59,6 +74,13 @@ func kindOf(text string) (kind, int) {
 		return lettered, int(letter-'a') + 1
 	}
 
+	if match := describedServer.FindStringSubmatch(text); match != nil {
+		server := match[1] + match[2]
+		if allOneOf(tokens(strings.Replace(text, server, "", 1)), descriptions) {
+			return kindOf(server)
+		}
+	}
+
 	for _, roleWord := range roleWords {
 		rest, hasRole := strings.CutPrefix(text, roleWord)
 		switch {
@@ -77,6 +99,19 @@ func namesSeveral(afterRole string) bool {
 	isPlural := strings.HasPrefix(afterRole, "s")
 	isList := hasAny(strings.TrimPrefix(afterRole, "-"), "-", ",", "&", "/", " and ", " to ")
 	return isPlural || isList
+}
+
+// describesServer reports whether a label is like "slow node" or "host b".
+func describesServer(text string) bool {
+	words := tokens(text)
+	endsInLetter := len(words) > 1 && len(words[len(words)-1]) == 1
+	return anyOneOf(words, serverNouns) || endsInLetter
+}
+
+// isDownLabel reports whether a label is like "crashed follower" or "s2, down".
+func isDownLabel(text string) bool {
+	words := slices.DeleteFunc(tokens(text), hasDigit)
+	return anyOneOf(words, downWords) && allOneOf(words, descriptions+" "+serverNouns)
 }
 
 // isLeaderLabel reports whether a text calls its server the present leader, unlike "old leader" or "leader

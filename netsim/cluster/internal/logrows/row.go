@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -126,6 +127,25 @@ func (r *row) words() []string { return splitWords(r.cells) }
 func (r *row) isNumeric() bool { return len(tokens(r.cells)) > 0 && !hasLetter(r.cells) }
 
 func (r *row) isListOfNumbers() bool { return r.isNumeric() && len(tokens(r.cells)) > 1 }
+
+// saysEmpty reports whether a row marks its log as empty, unlike one that merely has nothing after its label.
+func (r *row) saysEmpty() bool {
+	return oneOf(strings.Trim(r.cells, " "+tableBorders), "- [] empty") || slices.Contains(r.remarks, "(empty)")
+}
+
+// isShortRow reports whether a row is like "F2 1" or "F2:".
+func (r *row) isShortRow() bool {
+	return shortRole.MatchString(r.name) && !hasLetter(r.cells) && (r.punctuated || r.cells != "")
+}
+
+// suggestsServer reports whether the label seems to name one server, as "s1", "old leader" and "host b" do.
+// An arbitrary name such as "alice" could be anything.
+func (r *row) suggestsServer() bool {
+	if r.kind != other {
+		return r.kind != unlabelled
+	}
+	return describesServer(r.name) || hasDigit(r.name)
+}
 
 func (r *row) fail(format string, args ...any) error {
 	return &Error{r.line, fmt.Errorf(format, args...)}
