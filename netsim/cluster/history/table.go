@@ -99,7 +99,8 @@ func isTableRow(words []word) bool {
 
 	isClearVerb := isVerb(verb) && len(verb.text) >= len("put") // unlike "a" and "we"
 	hasArgument := len(words) > operationColumn+1
-	return isClearVerb && hasArgument && (isTime(start) || isTime(end))
+	hasNumber := isTime(start) || isTime(end) || withExponent.MatchString(start.text)
+	return isClearVerb && hasArgument && hasNumber
 }
 
 func isEnd(w word) bool { return isTime(w) || oneOf(w.text, neverWords) }

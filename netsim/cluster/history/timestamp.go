@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -42,6 +43,9 @@ func isTime(w word) bool {
 	return isDigits(whole) && isDigits(fraction+"0")
 }
 
+// withExponent matches "1.7E+12", which a spreadsheet makes of a Unix time.
+var withExponent = regexp.MustCompile(`^\d+(\.\d+)?[eE]\+?\d+$`)
+
 // parseTimestamp reads a word for which isTime is true.
 func parseTimestamp(w word) (timestamp, error) {
 	whole, fraction, _ := strings.Cut(w.text, ".")
@@ -69,6 +73,11 @@ type interval struct {
 
 // readInterval reads the columns START and END of a row.
 func readInterval(start, end word) (times interval, err error) {
+	for _, w := range []word{start, end} {
+		if withExponent.MatchString(w.text) {
+			return times, fmt.Errorf("the time %s has an exponent, and may have been rounded: write all its digits, like 1700000000001", quoteStart(w.text))
+		}
+	}
 	if !isTime(start) {
 		return times, fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteStart(start.text))
 	}

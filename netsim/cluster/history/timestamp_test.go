@@ -65,6 +65,7 @@ func TestTimesThatDoNotFitAreRefusedWithTheReason(t *testing.T) {
 		"c1 1700000000.123456789 1700000001 put x 1":                     "more than 6 decimals",
 		"c1 17000000000000000000 17000000000000000001 put x 1":           "more than 19 digits",
 		"c1 1700000000020 1700000000001 put x 1":                         "the end 1700000000001 is before the start 1700000000020",
+		"c1,1.7E+12,1.7E+12,put x 1":                                     "has an exponent",
 		"c1 1700000000001ms 1700000000020 put x 1":                       "a number without a unit",
 		"c1 0 1 put x 1\nc1 2.0000001 2.0000002 get x -> 1 # very close": "line 2: the time \"2.0000001\" has more than 6 decimals",
 	} {

@@ -112,7 +112,8 @@ func resemblesHeader(name, value string) bool {
 		startsLikeNumber := value[0] <= '9' // digits and signs come before all letters
 		return startsLikeNumber && len(value) <= len("999")
 	case "log", "term":
-		return strings.HasPrefix(value, "s") // as in "s1" or "server 1"
+		word := strings.TrimRight(value, "0123456789,:=[]-")
+		return word == "s" || word == "server" // as in "s1" or "server 1", but not "slot"
 	}
 	return false
 }

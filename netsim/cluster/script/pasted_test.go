@@ -25,6 +25,7 @@ func TestPastedLogs(t *testing.T) {
 		"1 1 2\n1\n-", "112\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
 		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
 		"\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\nS3", "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |",
+		"Log slot 1 2 3\nS1: 1 1 2\nS2: 1\nS3: -",
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
 		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
