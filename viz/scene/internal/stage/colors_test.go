@@ -11,9 +11,9 @@ import (
 )
 
 func TestARetryHasNoColourOfATerm(t *testing.T) {
-	st := stage{Canvas: &canvas.Canvas{Theme: &ui.Dark}}
+	cv := &canvas.Canvas{Theme: &ui.Dark}
 	try := func(n uint32) draw.Color {
-		return st.messageColor(&cluster.MessageView{Payload: &kv.Request{Try: n}})
+		return messageColor(cv, &cluster.MessageView{Payload: &kv.Request{Try: n}})
 	}
 	if try(2) != try(1) {
 		t.Error("a retry has a colour of its own, which says term to whoever reads colours")

@@ -29,7 +29,9 @@ const (
 	cueTip     = 0.5 // the gap that the tip bridges
 )
 
-type cuePlace struct {
+// placedCue is a cue with its place. The zero value draws nothing.
+type placedCue struct {
+	cue     *Cue
 	rect    draw.Rect
 	size    float32    // the font size, at scale 1
 	towards draw.Point // the direction of its tip, or zero
@@ -45,11 +47,8 @@ var (
 // placeCue finds the place of the cue, and reserves it. It takes the first place that covers nothing, or else the one
 // that covers the least. It avoids the servers, and the rectangles that are reserved so far. So call it after the cards
 // and texts have reserved theirs, and before the messages do, because the button must stand still.
-//
-// tags has the tag of each server, which is a remark at its disc or its button Restart.
-func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
+func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placedCue) {
 	const large = 16 // the font size that it tries first
-	cue := &st.in.Cue
 	if cue.ID == "" {
 		return best
 	}
@@ -58,76 +57,68 @@ func (st *stage) placeCue(g *Geometry, tags []tag) (best cuePlace) {
 	directions := besideThing
 	hasTip := !target.Empty()
 	if !hasTip {
-		target = plane.SquareWithin(g.middle(), 2*g.Radius, g.Area)
+		target = plane.SquareWithin(g.servers.middle(), 2*g.Radius, g.Area)
 		directions = amidServers
 	}
 
 	var leastCovered float32
 	for _, size := range [...]float32{large, canvas.Body} {
 		button := draw.Rect{
-			W: st.Width(cue.Label, draw.SansBold, size) + st.Pt(2*cuePadding*size),
-			H: max(st.Pt(cueHeight*size), st.MinHitSize()),
+			W: cv.Width(cue.Label, draw.SansBold, size) + cv.Pt(2*cuePadding*size),
+			H: max(cv.Pt(cueHeight*size), cv.MinHitSize()),
 		}
-		gap := st.Pt(cueTip*size) + st.subjectGap(g.Radius)
+		gap := cv.Pt(cueTip*size) + subjectGap(cv.Style, g.Radius)
 		for _, direction := range directions {
 			at := target.Center()
 			at.X += direction.X * ((target.W+button.W)/2 + gap)
 			at.Y += direction.Y * ((target.H+button.H)/2 + gap)
 
-			place := cuePlace{rect: plane.CentredWithin(button, at, g.Area), size: size, target: target.Center()}
+			place := placedCue{cue: cue, rect: plane.CentredWithin(button, at, g.Area), size: size, target: target.Center()}
 			if hasTip {
 				place.towards = draw.Point{X: -direction.X, Y: -direction.Y}
 			} else {
-				place.rect = st.clearOfRestart(g, tags, place.rect)
+				place.rect = clearOfRestart(cv, g.Area, tags, place.rect)
 			}
-			if covered := st.coveredArea(g, place.rect); best.rect.Empty() || covered < leastCovered {
+			if covered := coveredArea(cv, g, place.rect); best.rect.Empty() || covered < leastCovered {
 				best, leastCovered = place, covered
 			}
 		}
 	}
-	st.Reserve(best.rect)
+	cv.Reserve(best.rect)
 	return best
 }
 
 // clearOfRestart moves a rectangle up or down, out of the hit area of a button Restart, if the area has room.
-func (st *stage) clearOfRestart(g *Geometry, tags []tag, r draw.Rect) draw.Rect {
-	for i := range tags {
-		if !tags[i].button {
-			continue
-		}
-		hit, ok := st.restartArea(g, i, tags[i].rect)
-		if !ok || !plane.Overlap(hit, r) {
+func clearOfRestart(cv *canvas.Canvas, area draw.Rect, tags []tag, r draw.Rect) draw.Rect {
+	for _, t := range tags {
+		if t.kind != restartButton || !plane.Overlap(t.hit, r) {
 			continue
 		}
 
 		moved := r
-		moved.Y = hit.Y + hit.H + st.Pt(1)
-		if r.Center().Y < hit.Center().Y {
-			moved.Y = hit.Y - r.H - st.Pt(1)
+		moved.Y = t.hit.Y + t.hit.H + cv.Pt(1)
+		if r.Center().Y < t.hit.Center().Y {
+			moved.Y = t.hit.Y - r.H - cv.Pt(1)
 		}
-		if plane.Inside(moved, g.Area) {
+		if plane.Inside(moved, area) {
 			r = moved
 		}
 	}
 	return r
 }
 
-// subjectGap returns the distance between a server's disc of radius r and the ring that marks it as the subject of
-// the caption.
-func (st *stage) subjectGap(r float32) float32 { return max(r*0.14, st.Pt(4)) }
-
 // coveredArea returns the area of the servers, cards and texts below a rectangle, in square points.
-func (st *stage) coveredArea(g *Geometry, r draw.Rect) (area float32) {
+func coveredArea(cv *canvas.Canvas, g *Geometry, r draw.Rect) (area float32) {
 	add := func(other draw.Rect) {
 		if common := r.Intersect(other); !common.Empty() {
 			area += common.W * common.H
 		}
 	}
 
-	for _, taken := range st.Reserved() {
+	for _, taken := range cv.Reserved() {
 		add(taken)
 	}
-	if g.coversServer(r.Inset(-st.Pt(2)), raft.None) {
+	if g.coversServer(r.Inset(-cv.Pt(2)), raft.None) {
 		for _, s := range g.servers {
 			add(plane.SquareWithin(s.at, 2*g.Radius, g.Area))
 		}
@@ -135,35 +126,34 @@ func (st *stage) coveredArea(g *Geometry, r draw.Rect) (area float32) {
 	return area
 }
 
-// drawCue draws the cue, and adds its node.
-func (st *stage) drawCue(p cuePlace) {
-	cue := &st.in.Cue
-	th := st.Theme
-	r := p.rect
-	if cue.ID == "" {
+// draw draws the cue, and adds its node. hoverID is the ID of the node under the pointer.
+func (p placedCue) draw(cv *canvas.Canvas, hoverID string) {
+	if p.cue == nil {
 		return
 	}
+	cue, r := p.cue, p.rect
+	th := cv.Theme
 
 	fill := th.Accent
-	if st.in.HoverID == cue.ID {
+	if hoverID == cue.ID {
 		fill = fill.Mix(th.Text, 0.15)
 	}
-	st.List.Rect(r, r.H/2, fill)
+	cv.List.Rect(r, r.H/2, fill)
 	if cue.Focused {
-		st.List.Box(r.Inset(-4), r.H/2+4, 0, th.Text, 2)
+		cv.List.Box(r.Inset(-4), r.H/2+4, 0, th.Text, 2)
 	}
 
 	if p.towards != (draw.Point{}) {
-		tip := st.Pt(cueTip * p.size)
+		tip := cv.Pt(cueTip * p.size)
 		at := plane.Shifted(r.Center(), p.towards, r.W/2, 0)
 		// A tip at the top or the bottom slides towards the target, but stays off the round ends of the button.
 		if p.towards.Y != 0 {
 			at = plane.Shifted(r.Center(), p.towards, r.H/2, 0)
 			at.X = min(max(p.target.X, r.X+r.H/2), r.X+r.W-r.H/2)
 		}
-		st.DrawTriangle(at, p.towards, 2*tip, 3.6*tip, fill)
+		cv.DrawTriangle(at, p.towards, 2*tip, 3.6*tip, fill)
 	}
 
-	st.Text(r.Center(), st.Fit(cue.Label, draw.SansBold, p.size, r.W), draw.SansBold, p.size, draw.Center, th.OnAccent)
-	st.Tree.Add(ui.Node{ID: cue.ID, Role: ui.RoleButton, Label: cue.Label, Rect: r, Focusable: true})
+	cv.Text(r.Center(), cv.Fit(cue.Label, draw.SansBold, p.size, r.W), draw.SansBold, p.size, draw.Center, th.OnAccent)
+	cv.Tree.Add(ui.Node{ID: cue.ID, Role: ui.RoleButton, Label: cue.Label, Rect: r, Focusable: true})
 }

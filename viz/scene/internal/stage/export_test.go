@@ -24,11 +24,11 @@ type Place struct {
 
 func (g *Geometry) place(e script.Endpoint) Place {
 	port, _ := g.port(e)
-	p := Place{Endpoint: e, At: port.at, Side: port.side}
-	if p.Side != noSide {
-		p.Island = g.sides[p.Side].rect
+	p := Place{Endpoint: e, At: port.at, Side: port.region}
+	if p.Side != noRegion {
+		p.Island = g.regions[p.Side].rect
 	}
-	if c := g.client(e.Client); c != nil && !c.overflows {
+	if c := g.clients.find(e.Client); c != nil && !c.overflows {
 		p.Card = c.rect
 	}
 	return p
@@ -49,14 +49,14 @@ func (g *Geometry) Clients() (all []Place) {
 }
 
 func (g *Geometry) Covers(r draw.Rect) bool      { return g.coversServer(r, raft.None) }
-func (g *Geometry) Nearest(p draw.Point) float32 { return g.distanceToNearestServer(p) }
+func (g *Geometry) Nearest(p draw.Point) float32 { return g.servers.distanceToNearest(p) }
 
 // Unit returns the scale of the shapes of messages.
-func (g *Geometry) Unit() float32 { return (&stage{Canvas: new(canvas.Canvas)}).messageScale(g) }
+func (g *Geometry) Unit() float32 { return messageScale(canvas.Style{}, g.Radius) }
 
 // Path returns the direction and the length of the path between two endpoints, and its points.
 func (g *Geometry) Path(from, to script.Endpoint) (dir draw.Point, length float32, at func(float32) draw.Point) {
-	w, _ := g.path(from, to)
+	w, _ := newPath(g, from, to)
 	return w.dir, w.length, w.at
 }
 
@@ -68,7 +68,7 @@ type Spot struct {
 }
 
 func (mem *Memory) Spots() (all []Spot) {
-	for _, s := range mem.messages {
+	for _, s := range mem.traffic.places {
 		all = append(all, Spot{Message: s.message, At: s.point, Sender: mem.geometry.place(s.message.From)})
 	}
 	return all
@@ -76,7 +76,7 @@ func (mem *Memory) Spots() (all []Spot) {
 
 // Labels returns the labels that the messages asked for.
 func (mem *Memory) Labels() (all []string) {
-	for _, l := range mem.labels {
+	for _, l := range mem.traffic.labels {
 		all = append(all, l.text)
 	}
 	return all

@@ -24,22 +24,22 @@ type majority struct {
 // majorityOf counts the voters on a side. It uses the configuration in the side's most up-to-date log, because the
 // sides may know different ones during a membership change. preview means that the side would only result from a
 // drop of the server that the user drags. The view knows nothing about its links then, so only the count decides.
-func (st *stage) majorityOf(part *side, preview bool) majority {
-	config := &st.mostUpToDate(part).Raft.Config
+func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bool) majority {
+	config := &mostUpToDate(v, side).Raft.Config
 	if len(config.Voters) == 0 { // that server knows no configuration
-		config = &st.View.Config
+		config = &v.Config
 	}
-	voters := st.countVoters(part, config.Voters)
-	connected := preview || st.hasQuorum(part)
+	voters := countVoters(v, side, config.Voters)
+	connected := preview || hasQuorum(v, side)
 	m := majority{canCommit: connected && voters.isMajority()}
 
 	// t collects the count. In joint consensus, the switch writes its first half: "old 2 of 3, new ". So nothing
-	// may call st.Texts.Begin before the count is complete.
-	t := st.Texts.Begin()
+	// may call t.Begin before the count is complete.
+	t.Begin()
 	m.title = "No majority:" // it stays if a side has half of the voters, or if too few of them run
 	switch {
 	case len(config.Outgoing) > 0:
-		old := st.countVoters(part, config.Outgoing)
+		old := countVoters(v, side, config.Outgoing)
 		old.write(t.Str("old ")).Str(", new ")
 		m.canCommit = m.canCommit && old.isMajority()
 		if m.canCommit {
@@ -60,9 +60,9 @@ func (st *stage) majorityOf(part *side, preview bool) majority {
 
 // hasQuorum reports whether a server of a side is connected in both directions to a majority of its configuration.
 // Counting is not enough, because a chain of links already puts two servers on one side.
-func (st *stage) hasQuorum(part *side) bool {
-	for i := range st.View.Servers {
-		if s := &st.View.Servers[i]; part.set.has(s.ID) && s.Quorum {
+func hasQuorum(v *cluster.View, side serverSet) bool {
+	for i := range v.Servers {
+		if s := &v.Servers[i]; side.has(s.ID) && s.Quorum {
 			return true
 		}
 	}
@@ -70,10 +70,10 @@ func (st *stage) hasQuorum(part *side) bool {
 }
 
 // mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1). The side must not be empty.
-func (st *stage) mostUpToDate(part *side) (newest *cluster.ServerView) {
-	for i := range st.View.Servers {
-		s := &st.View.Servers[i]
-		if !part.set.has(s.ID) {
+func mostUpToDate(v *cluster.View, side serverSet) (newest *cluster.ServerView) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if !side.has(s.ID) {
 			continue
 		}
 		if newest == nil || facts.CompareLogs(s, newest) > 0 {
@@ -102,9 +102,9 @@ func (count voterCount) write(t *viewtext.Builder) *viewtext.Builder {
 }
 
 // countVoters counts voters on a side. Without a list of voters, it counts all servers with a vote.
-func (st *stage) countVoters(part *side, voters []raft.ID) (count voterCount) {
-	for i := range st.View.Servers {
-		s := &st.View.Servers[i]
+func countVoters(v *cluster.View, side serverSet, voters []raft.ID) (count voterCount) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
 		votes := slices.Contains(voters, s.ID)
 		if len(voters) == 0 {
 			votes = facts.HasVote(s)
@@ -114,7 +114,7 @@ func (st *stage) countVoters(part *side, voters []raft.ID) (count voterCount) {
 		}
 
 		count.all++
-		if part.set.has(s.ID) {
+		if side.has(s.ID) {
 			count.onSide++
 			if facts.IsRunning(s) {
 				count.running++

@@ -5,10 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/plane"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/viewtext"
 )
@@ -72,51 +69,11 @@ func progressOfVotes(s *cluster.ServerView) [2]voteProgress {
 	return [2]voteProgress{{have: len(granted(s)), need: max(s.Raft.Quorum, 1)}}
 }
 
-// drawVoteDots draws a dot for each vote that the server needs, with a gap between two majorities. A filled
-// dot is a vote. A ring is a pre-vote, which is only a promise. The dots are at a height above the middle c of
-// a disc of radius r.
-func (st *stage) drawVoteDots(s *cluster.ServerView, c draw.Point, r, height float32) {
-	const gap = 0.6 // of the distance between dots
-	all := progressOfVotes(s)
-	places := float32(all[0].need) // the width of the row, in distances between dots
-	if all[1].need > 0 {
-		places += gap + float32(all[1].need)
-	}
-
-	color := st.StrokeColor(st.Theme.Term(s.Raft.Term))
-	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2) // the radius; many dots shrink, so that the row is about r wide
-	step := dot * 2.9
-	at := draw.Point{X: c.X - step*(places-1)/2, Y: c.Y - height}
-	row := draw.Rect{X: at.X - dot, Y: at.Y - dot, W: step*(places-1) + 2*dot, H: 2 * dot}
-
-	for _, progress := range all {
-		for i := range progress.need {
-			switch {
-			case i >= progress.have:
-				st.List.Circle(at, dot, 0, color.Fade(0.8), 1)
-			case facts.InPreVote(s):
-				st.List.Circle(at, dot, 0, color, 1)
-				st.List.Circle(at, dot*0.5, color, 0, 0)
-			default:
-				st.List.Circle(at, dot+0.5, color, 0, 0)
-			}
-			at.X += step
-		}
-		at.X += step * gap
-	}
-
-	kind := canvas.VoteDots
-	if facts.InPreVote(s) {
-		kind = canvas.PreVoteDots
-	}
-	st.AddSymbol(canvas.Symbol{Kind: kind, Rect: row, Whole: plane.Square(c, r)})
-}
-
 // showsVote reports whether a server's vote for another server is worth a tag. It is while that server is a
 // candidate. After it has won, the vote stays until the winner has committed an entry of its term, the voter knows
 // the leader, and no other candidate of that term remains. A lesson may end the tag sooner.
-func (st *stage) showsVote(s *cluster.ServerView) bool {
-	candidate := st.View.Server(s.Raft.Vote)
+func showsVote(v *cluster.View, in *In, s *cluster.ServerView) bool {
+	candidate := v.Server(s.Raft.Vote)
 	// There is no tag without a vote, for a server's vote for itself, or if the candidate has crashed or is in another
 	// term.
 	if candidate == nil || candidate == s || !candidate.Up || candidate.Raft.Term != s.Raft.Term {
@@ -125,16 +82,16 @@ func (st *stage) showsVote(s *cluster.ServerView) bool {
 	if candidate.Raft.Role != raft.Leader {
 		return candidate.Raft.Role == raft.Candidate
 	}
-	if !st.in.Focus.Shows(focus.Votes) {
+	if !in.Focus.Shows(focus.Votes) {
 		return false
 	}
 
 	// A lesson that hides the roles, the terms or the logs does not wait for the first commit.
-	justElected := !commitsInTerm(&candidate.Raft) && !st.in.isSimplified()
+	justElected := !commitsInTerm(&candidate.Raft) && !in.isSimplified()
 	isRival := func(other cluster.ServerView) bool {
 		return other.Up && other.Raft.Role == raft.Candidate && other.Raft.Term == s.Raft.Term
 	}
-	return justElected || s.Raft.Leader == raft.None || slices.ContainsFunc(st.View.Servers, isRival)
+	return justElected || s.Raft.Leader == raft.None || slices.ContainsFunc(v.Servers, isRival)
 }
 
 // commitsInTerm reports whether a leader has committed an entry of its term, or has none to commit.

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"math"
 
 	"raftarium/netsim"
@@ -17,10 +18,6 @@ import (
 // the partition.
 //
 // A place on a path is given as the distance from its start, measured along the straight line, without the bends.
-//
-// A partition divides the servers into sides. Either each side moves to an island, a rectangle of its own, or the
-// servers keep their places and an enclosure, a dashed line, runs around the smaller sides. With enclosures, all
-// servers have the side 0.
 
 // path is the way of the messages from one endpoint to another.
 type path struct {
@@ -37,46 +34,8 @@ type bend struct {
 	right        float32 // the distance of its peak from the straight line; negative is to the left
 }
 
-// maxServersForBends is the maximum number of servers at which paths bend. More servers leave no room for it.
-const maxServersForBends = 9
-
-// port is the place at which the links of a server or a client begin.
-type port struct {
-	at        draw.Point // the middle of a server, or a point beside a card
-	clearance float32    // the distance from there at which links begin
-	side      int        // its position in Geometry.sides, or noSide
-}
-
-// port returns the port of an endpoint. ok is false if that is not on the stage.
-func (g *Geometry) port(e script.Endpoint) (p port, ok bool) {
-	if e.Server != raft.None {
-		s := g.server(e.Server)
-		if s == nil {
-			return port{}, false
-		}
-		return port{at: s.at, clearance: g.Radius, side: s.side}, true
-	}
-	c := g.client(e.Client)
-	if c == nil {
-		return port{}, false
-	}
-
-	// The port of a client is at the edge of its card that faces the servers: below it, at its left, or at its right.
-	p.side = c.side
-	r := c.rect
-	switch {
-	case g.inRow(c):
-		p.at = draw.Point{X: r.X + r.W/2, Y: r.Y + r.H + g.Radius*0.15}
-	case c.side != noSide && g.sides[c.side].mirrored:
-		p.at = draw.Point{X: r.X - g.Radius*0.2, Y: r.Center().Y}
-	default:
-		p.at = draw.Point{X: r.X + r.W + g.Radius*0.2, Y: r.Center().Y}
-	}
-	return p, true
-}
-
-// path returns the path between two endpoints. ok is false if one of them is not on the stage.
-func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
+// newPath returns the path between two endpoints. ok is false if one of them is not on the stage.
+func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
 	// laneOffset is the distance of a path from the straight link, and minBlocked the least length of a path that ends
 	// at the line between two islands. Both are in radii of a server.
 	const laneOffset, minBlocked = 0.14, 0.2
@@ -91,21 +50,27 @@ func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
 	toRight := min(sender.clearance+receiver.clearance, g.Radius) * laneOffset
 	route.start = plane.Shifted(sender.at, route.dir, sender.clearance, toRight)
 
-	// A client with noSide stands on no island, so no line lies between it and a server.
-	route.blocked = sender.side != receiver.side && sender.side != noSide && receiver.side != noSide
+	// A client with noRegion stands on no island, so no line lies between it and a server.
+	route.blocked = sender.region != receiver.region && sender.region != noRegion && receiver.region != noRegion
 	if route.blocked {
-		toLine := plane.ExitDistance(route.start, route.dir, g.linesAround(sender.side, receiver.side))
+		toLine := plane.ExitDistance(route.start, route.dir, linesAround(g, sender.region, receiver.region))
 		route.length = plane.Clamp(toLine, g.Radius*minBlocked, route.length)
 	}
-	if len(g.servers) <= maxServersForBends {
-		g.addBends(&route, from.Server, to.Server, g.boundsOfPath(sender.side, receiver.side))
+	if !g.isCrowded() {
+		bounds := g.Area
+		if g.hasIslands() && sender.region != noRegion && receiver.region != noRegion { // stay on the sender's island
+			bounds = g.regions[sender.region].rect
+		}
+		route.addBends(g, from.Server, to.Server, bounds)
 	}
 
-	// If the servers keep their places in a partition, its line is an enclosure around some of them. This step
-	// follows addBends, because the crossing is on the bent path.
-	if toLine, crosses := g.enclosureCrossing(&route, from.Server, to.Server); crosses {
+	// Without islands, the line between two sides is an enclosure. This step follows addBends, because the crossing is on
+	// the bent path.
+	a, b := g.servers.find(from.Server), g.servers.find(to.Server)
+	if !g.hasIslands() && a != nil && b != nil && a.side != b.side {
+		// One of them has an enclosure, because only one side can have more than half of the servers.
+		route.length = cmp.Or(g.enclosureOf(a.id), g.enclosureOf(b.id)).crossing(&route, a.id)
 		route.blocked = true
-		route.length = toLine
 	}
 	return route, true
 }
@@ -113,24 +78,16 @@ func (g *Geometry) path(from, to script.Endpoint) (route path, ok bool) {
 // linesAround returns the rectangle at whose edges the paths from one island to another end. The lines of the
 // partition run there, in the middle of the gaps. The gaps among the later islands are half as wide as that after
 // the first.
-func (g *Geometry) linesAround(from, to int) draw.Rect {
+func linesAround(g *Geometry, from, to int) draw.Rect {
 	if from == 0 || to == 0 {
-		return g.sides[from].rect.Inset(-g.islandGap / 2)
+		return g.regions[from].rect.Inset(-g.islandGap / 2)
 	}
-	return g.sides[from].rect.Inset(-g.islandGap / 4)
-}
-
-// boundsOfPath returns the area in which a path between two sides should stay: the sender's island, or else the stage.
-func (g *Geometry) boundsOfPath(from, to int) draw.Rect {
-	if g.partitioned() && from != noSide && to != noSide {
-		return g.sides[from].rect
-	}
-	return g.Area
+	return g.regions[from].rect.Inset(-g.islandGap / 4)
 }
 
 // addBends lets a path pass around the servers between its ends, within bounds if it can. If more servers are in the
 // way than route.bends has room for, the path runs through the remaining ones.
-func (g *Geometry) addBends(route *path, from, to raft.ID, bounds draw.Rect) {
+func (route *path) addBends(g *Geometry, from, to raft.ID, bounds draw.Rect) {
 	clearance := g.Radius * 1.3 // the distance that the path keeps from the middle of a server
 	n := 0
 	for i := range g.servers {
@@ -190,15 +147,4 @@ func (route *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 		t *= 2
 	}
 	return min(max(t, 0), 1)
-}
-
-// moveOutOfCards moves a token of radius r out of the cards in a column of clients, to their right.
-func (g *Geometry) moveOutOfCards(p draw.Point, r float32) draw.Point {
-	for i := range g.clients {
-		c := &g.clients[i]
-		if right := c.rect.X + c.rect.W; !g.inRow(c) && p.X > right-r && c.rect.Inset(-r).Contains(p) {
-			p.X = right + r
-		}
-	}
-	return p
 }

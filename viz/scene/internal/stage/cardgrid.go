@@ -1,8 +1,12 @@
 package stage
 
-import "raftarium/viz/draw"
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+)
 
-// Each client has a card, and the cards of one side of the network form a grid. With more clients, the cards get
+// Each client has a card, and the cards of one island, or of the shared clients,
+// form a grid. With more clients, the cards get
 // smaller in a few steps, from two lines of text down to a name. If even the smallest cards have no room, the last
 // place of the grid shows the number of the remaining clients, such as "+12".
 
@@ -41,12 +45,12 @@ const overflowScore = 0.5
 type cardDirection uint8
 
 const (
-	inColumns cardDirection = iota // the grid has as few columns as possible
-	inRows                         // the grid has as few rows as possible
+	asFewColumns cardDirection = iota // the grid has as few columns as possible
+	asFewRows                         // the grid has as few rows as possible
 )
 
-// arrangeCards arranges n cards of the largest possible size in box.
-func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) cardGrid {
+// newCardGrid arranges n cards of the largest possible size in box.
+func newCardGrid(style canvas.Style, n int, box draw.Rect, direction cardDirection) cardGrid {
 	// A card takes at most maxWidthShare of the width of box. The space between two cards of a column may grow to
 	// maxRowGaps usual gaps.
 	const maxWidthShare, maxRowGaps = 0.74, 3
@@ -54,8 +58,8 @@ func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) c
 		return cardGrid{}
 	}
 
-	horizontal := direction == inRows
-	size, columns, rows := a.largestCardSize(n, box)
+	horizontal := direction == asFewRows
+	size, columns, rows := largestCardSize(style, n, box)
 	grid := cardGrid{clients: n, shown: n, aboveServers: horizontal, score: size.score}
 	switch {
 	case columns*rows < n:
@@ -70,9 +74,9 @@ func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) c
 	}
 	grid.columns = columns
 
-	gap := a.Pt(size.gap)
-	grid.size.X = max(min(a.Pt(size.most.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), a.Pt(size.least.X))
-	grid.size.Y = max(min(a.Pt(size.most.Y), (box.H+gap)/float32(rows)-gap), a.Pt(size.least.Y))
+	gap := style.Pt(size.gap)
+	grid.size.X = max(min(style.Pt(size.most.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), style.Pt(size.least.X))
+	grid.size.Y = max(min(style.Pt(size.most.Y), (box.H+gap)/float32(rows)-gap), style.Pt(size.least.Y))
 	grid.step = draw.Point{X: grid.size.X + gap, Y: grid.size.Y + gap}
 	if !horizontal && rows > 1 { // a column spreads over its box
 		grid.step.Y = max(min((box.H-grid.size.Y)/float32(rows-1), grid.size.Y+maxRowGaps*gap), grid.step.Y)
@@ -89,12 +93,12 @@ func (a *arranger) arrangeCards(n int, box draw.Rect, direction cardDirection) c
 
 // largestCardSize returns the first of cardSizes at which n cards fit into box, or else the last. It also returns the
 // numbers of columns and rows that have room, at least one each.
-func (a *arranger) largestCardSize(n int, box draw.Rect) (size *cardSize, columns, rows int) {
+func largestCardSize(style canvas.Style, n int, box draw.Rect) (size *cardSize, columns, rows int) {
 	for i := range cardSizes {
 		size = &cardSizes[i]
-		gap := a.Pt(size.gap)
-		columns = int((box.W + gap) / (a.Pt(size.least.X) + gap))
-		rows = int((box.H + gap) / (a.Pt(size.least.Y) + gap))
+		gap := style.Pt(size.gap)
+		columns = int((box.W + gap) / (style.Pt(size.least.X) + gap))
+		rows = int((box.H + gap) / (style.Pt(size.least.Y) + gap))
 		if columns*rows >= n {
 			break
 		}
@@ -113,4 +117,17 @@ func (grid *cardGrid) card(i int) (r draw.Rect, overflows bool) {
 		H: grid.size.Y,
 	}
 	return r, i >= grid.shown
+}
+
+// spread centres the column of clients vertically, with room for buttons below each card. It does nothing
+// unless the cards form a single column, and box is high enough.
+func (grid *cardGrid) spread(style canvas.Style, box draw.Rect, buttonRoom float32) {
+	step := grid.size.Y + buttonRoom + style.Pt(12)
+	if grid.aboveServers || grid.columns != 1 || step*float32(grid.clients) > box.H {
+		return
+	}
+
+	grid.step.Y = step
+	grid.rect.Y = box.Y + (box.H-step*float32(grid.clients)+buttonRoom)/2
+	grid.buttonRoom = buttonRoom
 }

@@ -1,0 +1,60 @@
+package stage
+
+import (
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/viz/internal/plane"
+	"raftarium/viz/scene/internal/canvas"
+)
+
+// enclosure is the dashed line of a partition in which the servers keep their places. It runs around each side that
+// has at most half of the servers.
+type enclosure struct {
+	side    serverSet // the servers of its side of the partition
+	inside  serverSet // the servers inside the line: the whole side, or one of its servers
+	line    outline
+	preview bool // the partition would result from a drop of the held server
+}
+
+// appendEnclosures appends the line around each side that has at most half of the servers, whose radius is r. If that
+// line would run through another server, each server of the side gets its own.
+func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces, r float32) []enclosure {
+	radius := enclosureRadius(style, r)
+	for _, first := range servers {
+		side := first.side
+		isFirstOfSide := side.first() == first.id // each side is handled once, at its lowest ID
+		if !isFirstOfSide || 2*side.size() > len(servers) {
+			continue
+		}
+
+		withMargin := servers.outline(side, radius+r/2)
+		isInTheWay := func(s serverPlace) bool { return !side.has(s.id) && plane.InPolygon(s.home, withMargin[:]) }
+		if !slices.ContainsFunc(servers, isInTheWay) {
+			list = append(list, enclosure{side: side, inside: side, line: servers.outline(side, radius)})
+			continue
+		}
+		for _, s := range servers {
+			if own := setOf(s.id); side.has(s.id) {
+				list = append(list, enclosure{side: side, inside: own, line: servers.outline(own, radius)})
+			}
+		}
+	}
+	return list
+}
+
+// crossing returns the distance after which the path of a sender meets the line. One end of the path must be inside.
+func (e *enclosure) crossing(route *path, from raft.ID) float32 {
+	const bisections = 10
+	// Find the crossing by bisection. The path is on the sender's side of the line at before, and past it at after.
+	before, after := float32(0), route.length
+	for range bisections {
+		middle := (before + after) / 2
+		if plane.InPolygon(route.at(middle), e.line[:]) == e.inside.has(from) {
+			before = middle
+		} else {
+			after = middle
+		}
+	}
+	return after
+}

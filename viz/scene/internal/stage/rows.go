@@ -1,0 +1,79 @@
+package stage
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+)
+
+// In a task that the user solves move by move, each server has buttons below it. A ring has no room for them, so
+// the servers stand in two rows, and do not move in a partition.
+
+// rowCount is the number of rows of servers.
+const rowCount = 2
+
+// The sizes of the rows, at scale 1.
+const (
+	rowGap     = 14
+	aboveDisc  = 22 // the room for the line of a partition
+	belowDisc  = 16 // the room for a tag such as "2 votes"
+	maxRowDisc = 56 // the largest radius of a server
+)
+
+// Grid is the size of an arrangement of servers in rows.
+type Grid struct{ Rows, Columns int }
+
+// ButtonGrid returns the rows that the servers of a view form with In.ButtonRoom.
+func ButtonGrid(v *cluster.View) Grid {
+	return Grid{Rows: rowCount, Columns: max((len(v.Servers)+1)/2, 1)}
+}
+
+// placeInRows places the servers in box, and returns their radius. From the top, a server's cell has aboveDisc, its
+// disc, belowDisc, and buttonRoom for the buttons.
+func placeInRows(style canvas.Style, servers serverPlaces, box draw.Rect, buttonRoom float32) (radius float32) {
+	const radiusShare = 0.3 // of the width of a cell
+	rows := rowGrid{box: box, servers: len(servers), gap: style.Pt(rowGap)}
+	rows.height = (box.H - rows.gap*(rowCount-1)) / rowCount
+	above := style.Pt(aboveDisc)
+	below := style.Pt(belowDisc)
+
+	radius = max(min((rows.height-above-below-buttonRoom)/2, style.Pt(maxRowDisc)), 1)
+	for i := range servers {
+		radius = min(radius, rows.cell(i).W*radiusShare)
+	}
+	for i := range servers {
+		cell := rows.cell(i)
+		p := &servers[i]
+		p.home = draw.Point{X: cell.Center().X, Y: cell.Y + (above+rows.height-below-buttonRoom)/2}
+		p.at = p.home
+		p.buttons = draw.Rect{X: cell.X, Y: p.at.Y + radius + below, W: cell.W, H: buttonRoom}
+	}
+	return radius
+}
+
+// rowGrid divides a box into two rows of equal height, with a cell for each server.
+type rowGrid struct {
+	box         draw.Rect
+	servers     int
+	height, gap float32
+}
+
+// cell returns the cell of the i-th server. The cells run clockwise, as on the ring.
+func (r rowGrid) cell(i int) draw.Rect {
+	upper := max(r.servers/2, 1)
+	if i < upper {
+		return partOfRow(r.row(0), i, upper)
+	}
+	return partOfRow(r.row(1), r.servers-1-i, r.servers-upper)
+}
+
+func (r rowGrid) row(i int) draw.Rect {
+	return draw.Rect{X: r.box.X, Y: r.box.Y + float32(i)*(r.height+r.gap), W: r.box.W, H: r.height}
+}
+
+// partOfRow returns the i-th of n equal parts of a row.
+func partOfRow(row draw.Rect, i, n int) draw.Rect {
+	row.W /= float32(n)
+	row.X += float32(i) * row.W
+	return row
+}
