@@ -37,6 +37,7 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 			}
 		}
 		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
+		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3's log ended in a later term.")
 		if after.Rect != place || !r.node(cards.DropID).Disabled {
 			t.Errorf("got the comparison at %v, want it to stay at %v beside a disabled Drop", after.Rect, place)
 		}
@@ -69,6 +70,11 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 			if n := len(r.view.InFlight); n > 0 {
 				r.openMessageCard(scene.ThingMessage(r.view.InFlight[random.IntN(n)].ID))
 				check()
+				card := r.captionCard
+				statesCase := card.Comparison != nil && card.Comparison.Answer != ""
+				if statesCase && !slices.Contains(r.textsIn(r.areas.Whole), card.Reason) {
+					t.Errorf("%v: %q needs more than one line", r.size, card.Reason)
+				}
 			}
 			if leader := r.view.Leader(); leader != nil {
 				r.Apply(pressCell{cell: scene.ThingCell(leader.ID, min(leader.Raft.Commit+1, leader.Raft.Last()))})

@@ -73,9 +73,19 @@ func (c *Comparison) String() string {
 	return strings.Join(parts, "; ") + ". " + c.Question.Full + " " + cmp.Or(c.Answer, "No answer yet") + "."
 }
 
-// CompareRequest returns the comparison of a vote or a check, and the rule of the paper that applies to it. The
-// comparison is nil for a snapshot of the present term, where the receiver compares nothing of this kind.
-func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison, rule string) {
+// finding puts the two sides of a comparison into words.
+type finding struct {
+	// fact describes the receiver just before the request arrived. It says nothing about the sender's log, which a
+	// faulty request may misstate, and nothing about the answer.
+	fact string
+	// rule is the rule of the paper for this case, and forbids the answer that would break it, or "".
+	rule, forbids string
+}
+
+// CompareRequest returns the comparison of a vote or a check, and a sentence that states this case. The sentence is
+// the rule of the paper instead while there is no answer, or if the answer breaks that rule. The comparison is nil for
+// a snapshot of the present term, where the receiver compares nothing of this kind.
+func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison, reason string) {
 	from, server := words.Name(d.From), words.Name(d.Server)
 	c = &Comparison{Name: "Vote"}
 	switch d.Kind {
@@ -91,30 +101,47 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 		c.Answer = either(d.Yes, Yes, No)
 	}
 
+	var found finding
 	switch {
 	case d.Term < d.OwnTerm:
-		c.Sides = []Side{termSide(from+"'s request", "request", d.Term), termSide(server+"'s term", server, d.OwnTerm)}
-		c.Signs = []string{"<"}
-		return c, "In Raft, a server refuses a request of an old term."
+		found = c.addTerms(d)
 	case d.Kind == raft.KindInstallSnapshot:
 		return nil, ""
 	case d.OtherVote != raft.None:
-		c.Sides = []Side{
-			{Heading{"candidate", "asks"}, []string{from}, d.Term},
-			{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{words.Name(d.OtherVote)}, d.Term},
-		}
-		c.Signs = []string{"≠"}
-		return c, "In Raft, a server has only one vote in each term."
+		found = c.addOtherVote(d)
+	case d.Kind == raft.KindAppendEntries:
+		found = c.addPreviousEntries(v, d)
+	default:
+		found = c.addLastEntries(v, d)
 	}
-
-	if d.Kind == raft.KindAppendEntries {
-		return c, c.addPreviousEntries(v, d)
+	if !d.Replied || c.Answer == found.forbids {
+		return c, "In Raft, " + found.rule + "."
 	}
-	return c, c.addLastEntries(v, d)
+	return c, found.fact + "."
 }
 
-// addLastEntries adds the sides and the signs of the election restriction (§5.4.1), and returns its rule.
-func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
+// addTerms adds the sides and the sign for a request of an old term (§5.1).
+func (c *Comparison) addTerms(d *cluster.RequestDecision) finding {
+	from, server := words.Name(d.From), words.Name(d.Server)
+	c.Sides = []Side{termSide(from+"'s request", "request", d.Term), termSide(server+"'s term", server, d.OwnTerm)}
+	c.Signs = []string{"<"}
+	return finding{fmt.Sprint(server, " was already in term ", d.OwnTerm), "a server refuses a request of an old term", Yes}
+}
+
+// addOtherVote adds the sides and the sign for a voter that has used its vote (§5.2).
+func (c *Comparison) addOtherVote(d *cluster.RequestDecision) finding {
+	server, chosen := words.Name(d.Server), words.Name(d.OtherVote)
+	c.Sides = []Side{
+		{Heading{"candidate", "asks"}, []string{words.Name(d.From)}, d.Term},
+		{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{chosen}, d.Term},
+	}
+	c.Signs = []string{"≠"}
+	fact := server + " had already voted for " + either(d.OtherVote == d.Server, "itself", chosen)
+	return finding{fact, "a server has only one vote in each term", Yes}
+}
+
+// addLastEntries adds the sides and the signs of the election restriction (§5.4.1).
+func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision) finding {
 	add := func(id raft.ID, index raft.Index, term raft.Term) {
 		name := words.Name(id)
 		unchanged := c.frame(v, Subject{id, index, term}) || index == 0
@@ -131,21 +158,39 @@ func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision)
 
 	signs := [...]string{"<", "=", ">"}
 	c.Signs = []string{signs[1+cmp.Compare(d.LogTerm, d.OwnLogTerm)]}
-	if d.Index == 0 || d.OwnIndex == 0 {
-		return either(d.Index == d.OwnIndex, "In Raft, two empty logs are equally up to date.", "In Raft, an empty log loses to one with entries.")
+	if d.LogTerm == d.OwnLogTerm && d.Index > 0 && d.OwnIndex > 0 {
+		c.Signs = append(c.Signs, signs[1+cmp.Compare(d.Index, d.OwnIndex)])
 	}
-	if d.LogTerm != d.OwnLogTerm {
-		return "In Raft, the log that ends in the later term wins."
-	}
-	c.Signs = append(c.Signs, signs[1+cmp.Compare(d.Index, d.OwnIndex)])
-	if d.Index != d.OwnIndex {
-		return "In Raft, the longer log wins if the last terms tie."
-	}
-	return "In Raft, an equal log is up to date enough for a vote."
+	return compareLogs(d)
 }
 
-// addPreviousEntries adds the sides and the sign of the consistency check (§5.3), and returns its rule.
-func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) (rule string) {
+// compareLogs says how a voter's log compares with the last entry in a candidate's request.
+func compareLogs(d *cluster.RequestDecision) finding {
+	const (
+		emptyLoses    = "an empty log loses to one with entries"
+		laterTermWins = "the log that ends in the later term wins"
+		longerWins    = "the longer log wins if the last terms tie"
+	)
+	log := words.Name(d.Server) + "'s log"
+	switch {
+	case d.OwnIndex == 0:
+		return finding{log + " was empty", either(d.Index == 0, "two empty logs are equally up to date", emptyLoses), No}
+	case d.Index == 0:
+		return finding{log + " had entries, and the request named none", emptyLoses, Yes}
+	case d.OwnLogTerm > d.LogTerm:
+		return finding{log + " ended in a later term", laterTermWins, Yes}
+	case d.OwnLogTerm < d.LogTerm:
+		return finding{log + " ended in an earlier term", laterTermWins, No}
+	case d.OwnIndex > d.Index:
+		return finding{log + " ended in the same term, but was longer", longerWins, Yes}
+	case d.OwnIndex < d.Index:
+		return finding{log + " ended in the same term, but was shorter", longerWins, No}
+	}
+	return finding{log + " ended in the same term, and was as long", "an equal log is up to date enough for a vote", No}
+}
+
+// addPreviousEntries adds the sides and the sign of the consistency check (§5.3).
+func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) finding {
 	add := func(id raft.ID, term raft.Term) {
 		name := words.Name(id)
 		tense := either(c.frame(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
@@ -158,15 +203,24 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 	add(d.From, d.LogTerm)
 	add(d.Server, d.OwnLogTerm)
 
-	if d.Compacted {
+	server := words.Name(d.Server)
+	if d.Compacted { // the paper does not say how a follower answers here
 		c.Sides[1].Lines[0] = "snapshot"
-		return "In Raft, a snapshot has only committed entries."
+		return finding{fact: fmt.Sprint(server, "'s snapshot covered entry ", d.Index), rule: "a snapshot has only committed entries"}
 	}
 	c.Signs = []string{either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
-	if d.Index == 0 {
-		return "In Raft, all logs match before their first entry."
+
+	const rule = "a follower needs the leader's previous entry"
+	ownEntry := fmt.Sprintf("%s's entry %d was from term %d", server, d.Index, d.OwnLogTerm)
+	switch {
+	case d.Index == 0:
+		return finding{server + " had no previous entry to check", "all logs match before their first entry", No}
+	case d.OwnLogTerm == 0:
+		return finding{fmt.Sprint(server, " had no entry ", d.Index), rule, Yes}
+	case d.OwnLogTerm != d.LogTerm:
+		return finding{fmt.Sprint(ownEntry, ", not ", d.LogTerm), rule, Yes}
 	}
-	return "In Raft, a follower needs the leader's previous entry."
+	return finding{ownEntry + " too", rule, No}
 }
 
 // CompareCount returns the count of a leader for one of its entries, or nil: see [cluster.View.CountOf].

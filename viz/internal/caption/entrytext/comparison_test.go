@@ -3,6 +3,7 @@ package entrytext_test
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -27,10 +28,10 @@ type auditor struct {
 	event netsim.Record
 	// arrivals has the requests by the events of their arrival.
 	arrivals map[netsim.EventID]arrival
-	seen     map[string]int // by name, signs and answer
+	seen     map[string]int // by name, signs and answer, and by the claim of the reason
 }
 
-type arrival struct{ facts, answer string }
+type arrival struct{ facts, answer, reason string }
 
 func order[T cmp.Ordered](a, b T) string { return string("<=>"[1+cmp.Compare(a, b)]) }
 
@@ -94,12 +95,12 @@ func (a *auditor) card(m *cluster.MessageView) (got arrival, text entrytext.Text
 	if c == nil {
 		return arrival{}, text
 	}
-	if !strings.HasPrefix(text.Reason, "In Raft") {
-		a.Fatalf("got %q, want a rule", text)
+	if c.Answer == "" && !isRule(text.Reason) {
+		a.Fatalf("got %q without an answer, want a rule", text)
 	}
 	signs := strings.Join(c.Signs, "")
 	a.seen[c.Name+" "+signs+" "+c.Answer]++
-	return arrival{c.Sides[0].Lines[0] + " " + signs + " " + c.Sides[1].Lines[0], c.Answer}, text
+	return arrival{c.Sides[0].Lines[0] + " " + signs + " " + c.Sides[1].Lines[0], c.Answer, text.Reason}, text
 }
 
 // step makes one event, and checks the cards of its message before and after.
@@ -107,17 +108,18 @@ func (a *auditor) step() {
 	type waiting struct {
 		message cluster.MessageView
 		facts   string
+		before  receiver
 	}
 	due := map[netsim.EventID]waiting{}
 	for _, m := range a.view.InFlight {
 		if s := a.view.Server(m.To.Server); s != nil && s.Up {
-			due[m.ID] = waiting{m, wantedFacts(&s.Raft, m.From.Server, m.Payload)}
+			due[m.ID] = waiting{m, wantedFacts(&s.Raft, m.From.Server, m.Payload), receiverOf(s, &m)}
 		}
 	}
 	if n := len(a.view.InFlight); n > 0 {
 		m := &a.view.InFlight[int(a.view.Events)%n]
 		got, _ := a.card(m)
-		if want := (arrival{facts: due[m.ID].facts}); got.facts != "" && want.facts != "" && got != want {
+		if want := (arrival{facts: due[m.ID].facts, reason: got.reason}); got.facts != "" && want.facts != "" && got != want {
 			a.Fatalf("event %d: in flight, got %q, want %q", a.view.Events, got, want)
 		}
 	}
@@ -137,6 +139,9 @@ func (a *auditor) step() {
 	ignored := strings.Contains(text.Reason, "ignores") || strings.Contains(text.Reason, "no reply")
 	if got.facts != w.facts && !ignored {
 		a.Fatalf("event %d: got %q in %q, want %q", a.event.ID, got, text, w.facts)
+	}
+	if got.answer != "" {
+		a.checkReason(w.before, got)
 	}
 	a.arrivals[a.event.ID] = got
 }
@@ -269,11 +274,12 @@ func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
 	}
 
 	t.Log(len(code.RuleNames()), "rules,", len(code.Bugs), "bugs:", seen)
-	for _, want := range []string{
+	wanted := []string{
 		"Vote < No", "Vote > Yes", "Vote == Yes", "Vote =< No", "Vote => Yes", "Vote ≠ No", "Vote < Yes", "Vote ≠ Yes",
 		"Check = Yes", "Check ≠ No", "Check < No", "Check ≠ Yes", "Check = ", "Check  Yes",
-		"Count 1 No", "Count 1 Yes", "Count 1≠ No", "Count 2 No",
-	} {
+		"Count 1 No", "Count 1 Yes", "Count 1≠ No", "Count 2 No", brokenRule,
+	}
+	for _, want := range slices.AppendSeq(wanted, maps.Keys(reasonClaims)) {
 		if seen[want] == 0 {
 			t.Errorf("no run has shown %q", want)
 		}

@@ -13,8 +13,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// DescribeMessage returns the text for a message, which may have arrived by now. Its reason is the rule that the
-// receiver of the request applies, or else the fields of the message.
+// DescribeMessage returns the text for a message, which may have arrived by now. Its reason is that of
+// [CompareRequest], or else the fields of the message.
 func DescribeMessage(in In, m *cluster.MessageView) Text {
 	from, to := names.Endpoint(m.From), names.Endpoint(m.To)
 	t := Text{Title: "Message from " + from + " to " + to, Marks: []scene.Thing{scene.ThingMessage(m.ID)}}
@@ -56,7 +56,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	return t
 }
 
-// addDecision adds the comparison of a message with its rule, or the reason why its receiver compares nothing.
+// addDecision adds the comparison of a message with its reason, or says why its receiver compares nothing.
 func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	d, known := v.DecisionOf(m)
 	receiver := v.Server(m.To.Server)
@@ -71,11 +71,11 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	case d.Event != 0 && !d.Replied:
 		t.Reason = words.Name(d.Server) + " made no reply when this request arrived."
 	default:
-		c, rule := CompareRequest(v, &d)
+		c, reason := CompareRequest(v, &d)
 		if c == nil {
 			return
 		}
-		t.Comparison, t.Reason = c, rule
+		t.Comparison, t.Reason = c, reason
 		for _, cell := range c.Cells {
 			t.Marks = append(t.Marks, scene.ThingCell(cell.Server, cell.From))
 		}
