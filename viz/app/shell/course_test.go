@@ -42,7 +42,9 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 					}
 					r.click("choice/" + strconv.Itoa(k+1))
 					r.restsAt(i + 1)
-					r.find("caption/more/1", choice.Reply)
+					if !sc.Lesson() { // the note of a lesson gives the reason
+						r.find("caption/more/1", choice.Reply)
+					}
 					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {
 						t.Errorf("%q gets %q", choice.Text, lead)
 					}

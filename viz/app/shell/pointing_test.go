@@ -92,11 +92,11 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		subject      scene.Subject
 	}{
 		{1, 3, "S1", scene.Subject{Server: 1, Index: 2, Copies: 1, Voters: 4}},
-		{6, 2, "S1 S5", scene.Subject{Server: 5, Index: 2, Term: 3}},       // the logs disagree
-		{6, 5, "S1 S5 S2 S3", scene.Subject{Server: 5, Index: 2, Term: 2}}, // by its overwrite
-		{6, 6, "S1", scene.Subject{Index: 2, Term: 2}},                     // by its words
-		{4, 7, "S1 S4 S5", scene.Subject{Server: 1}},                       // the overwrite is old now
-		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                             // an open question
+		{6, 2, "S1 S5", scene.Subject{Server: 5, Index: 2, Term: 3}}, // the logs disagree
+		{6, 5, "S5 S1", scene.Subject{Server: 5, Index: 2, Term: 2}}, // by its overwrite
+		{6, 6, "S5", scene.Subject{Server: 5, Index: 2, Term: 3}},    // by its words
+		{4, 7, "S1 S4 S5", scene.Subject{Server: 1}},                 // the overwrite is old now
+		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
 		if r.chipNames() != c.chips || r.markedSubject() != c.subject {

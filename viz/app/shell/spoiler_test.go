@@ -33,7 +33,7 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 			})
 		}
 	}
-	if text := lessonStop(t, laptop, "lesson-6", 8).pictureText(); !strings.Contains(text, "will be overwritten") {
+	if text := lessonStop(t, laptop, "lesson-6", 9).pictureText(); !strings.Contains(text, "will be overwritten") {
 		t.Errorf("after its last question, lesson 6 says %q, want the prediction", text)
 	}
 }

@@ -81,12 +81,12 @@ func TestAPredictionHasItsOwnReply(t *testing.T) {
 	r.click("stops/next")
 	r.restsAt(quizAsk)
 	r.click("choice/1")
-	if r.tree.Find("caption/more/2") != nil || !r.player.Playing {
+	if r.node("caption/lead").Label != "Watch the run" || !r.player.Playing {
 		t.Error("the verdict comes before the run has shown it")
 	}
 	r.restsAt(quizAnswer)
-	r.find("caption/lead", "Not correct: Yes")
-	r.find("caption/more/", "It is alone.")
+	r.find("caption/lead", "Not correct. The answer is “No”.")
+	r.find("caption/more/", "You chose “Yes”. It is alone.")
 	r.click(r.find("stops/", "Look again").ID)
 	r.restsAt(quizAsk)
 	r.key("2")

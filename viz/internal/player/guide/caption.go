@@ -176,22 +176,26 @@ func (g *Guide) addReply(c *Caption, asked int) {
 	g.addReplyTo(c, asked, choice)
 }
 
-// addReplyTo adds the answer to a question, and the reply to a choice, which may be unanswered.
+// addReplyTo adds the verdict on a choice, which may be unanswered, and the reply to that choice. The course needs no
+// reply, because each of its questions leads to a note that gives the reason.
 func (g *Guide) addReplyTo(c *Caption, asked, choice int) {
 	choices := g.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
+	answer, reply := script.Caption(right.Text), script.Caption(right.Reply)
 	c.Replies = true
 	c.Asked = asked
 	c.Tone = widget.Right
-	c.More = []string{script.Caption(right.Reply)}
 	switch {
 	case choice == unanswered:
-		c.Lead = "Answer: " + script.Caption(right.Text)
+		c.Lead = "Answer: " + answer
 	case choices[choice].Right:
-		c.Lead = "Correct: " + script.Caption(right.Text)
+		c.Lead = "Correct: " + answer
 	default:
-		c.Lead = "Not correct: " + script.Caption(choices[choice].Text)
+		c.Lead = "Not correct. The answer is “" + answer + "”."
 		c.Tone = widget.Wrong
-		c.More = []string{script.Caption(choices[choice].Reply), "The correct answer: " + script.Caption(right.Text)}
+		reply = "You chose “" + script.Caption(choices[choice].Text) + "”. " + script.Caption(choices[choice].Reply)
+	}
+	if _, inCourse := g.lessonStyle(); !inCourse {
+		c.More = []string{reply}
 	}
 }

@@ -24,6 +24,8 @@ type lessonStyle struct {
 	cells map[int][]scene.Cells
 	// decisions has the decision to draw at a stop, and on the way there. It must not answer a later question.
 	decisions map[int]decision
+	// omits has the notes beside the rows that do not concern a stop's caption. They are left out on the way there too.
+	omits map[int]scene.LogParts
 	// watch has the caption for the way from a stop to the next one, by the number of the first. A question needs no
 	// line, because it stays until its result shows. A short way without a line passes at once.
 	watch map[int]string
@@ -77,6 +79,7 @@ var lessonStyles = map[string]lessonStyle{
 		decisions: map[int]decision{
 			6: {server: 3, request: raft.KindAppendEntries, from: 1},
 		},
+		omits: map[int]scene.LogParts{6: {Remarks: true}},
 		watch: map[int]string{
 			6: "Watch entry 3 of S1 and S2 as the network heals.",
 		},
@@ -93,6 +96,7 @@ var lessonStyles = map[string]lessonStyle{
 			4: {server: 5, request: raft.KindAppendEntries, from: 1},
 			6: {server: 7, request: raft.KindAppendEntries, from: 1},
 		},
+		omits: map[int]scene.LogParts{4: {Refusals: true}},
 		watch: map[int]string{
 			1: "Watch S1 time out and collect votes.",
 			7: "Watch index 11 as a client writes y.",
@@ -116,7 +120,6 @@ var lessonStyles = map[string]lessonStyle{
 		details: scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
 		cells: map[int][]scene.Cells{
 			4: {{Server: 1, From: 2, To: 2}, {Server: 2, From: 2, To: 2}, {Server: 3, From: 2, To: 2}},
-			6: {{Server: 1, From: 2, To: 2}},
 			7: {{Server: 1, From: 3, To: 3}},
 		},
 		decisions: map[int]decision{
@@ -126,6 +129,7 @@ var lessonStyles = map[string]lessonStyle{
 			8: {server: 2, request: raft.KindRequestVote, from: 5},
 			9: {server: 1, counted: 2},
 		},
+		omits: map[int]scene.LogParts{5: {Remarks: true}, 8: {Remarks: true}, 9: {Refusals: true}},
 		watch: map[int]string{
 			1: "Watch S1 crash, and S5 win the next election.",
 			2: "Watch S5 crash, and S1 return with its entry 2.",
@@ -177,6 +181,7 @@ var lessonStyles = map[string]lessonStyle{
 			6: {server: 1, counted: 5},
 			9: {server: 1, counted: 6},
 		},
+		omits: map[int]scene.LogParts{9: {Remarks: true}},
 		watch: map[int]string{
 			2: "Watch the reply of S3.",
 			4: "Watch the dot below the log of S3.",

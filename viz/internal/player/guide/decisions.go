@@ -41,17 +41,9 @@ type Taught struct {
 // Taught returns the latest decision of the kind that the stop at the playhead teaches, or the stop ahead.
 func (g *Guide) Taught() Taught {
 	style, _ := g.lessonStyle()
-	if style.decisions == nil || g.InUnscriptedFuture() || g.player.AtQuestion() {
-		return Taught{}
-	}
-	stop := g.Current()
-	if g.PlaysToStop() {
-		stop = g.destination
-	} else if !g.At(stop) {
-		stop = g.Following()
-	}
+	stop := g.picturedStop()
 	taught, ok := style.decisions[stop+1] // its keys count the stops from 1
-	if !ok || !g.leadsTo(stop) {
+	if !ok || g.player.AtQuestion() {
 		return Taught{}
 	}
 

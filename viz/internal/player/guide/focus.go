@@ -55,6 +55,29 @@ func (g *Guide) Focus() scene.Focus {
 	return f
 }
 
+// picturedStop returns the stop at the playhead, or else the one to which the run leads, or NoStop.
+func (g *Guide) picturedStop() int {
+	if !g.Active() || g.InUnscriptedFuture() {
+		return NoStop
+	}
+	stop := g.Current()
+	if g.PlaysToStop() {
+		stop = g.destination
+	} else if !g.At(stop) {
+		stop = g.Following()
+	}
+	if stop == NoStop || !g.leadsTo(stop) {
+		return NoStop
+	}
+	return stop
+}
+
+// Omitted returns the notes beside the logs that the lesson leaves out now, because its caption has another subject.
+func (g *Guide) Omitted() scene.LogParts {
+	style, _ := g.lessonStyle()
+	return style.omits[g.picturedStop()+1] // its keys count the stops from 1
+}
+
 // PreparesQuestion reports whether the picture must omit its remarks on majorities, because they would answer a question
 // of the lesson. That holds from the stop before the next open question on.
 func (g *Guide) PreparesQuestion() bool {
