@@ -33,7 +33,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	next := r.Current()
 	equal(t, "steps", lines(r), "pause s1 s2, heal")
 	equal(t, "parting", r.Parting(old, next), fork)
-	equal(t, "name", r.Name(old), "what if S1 and S2 had not paused")
+	equal(t, "name", r.Name(old), "what if S1 and S2 had not paused at 1s, and S3 had crashed at 2s")
 	goTo(r, 5*second)
 	c, err := r.Compare(old, next)
 	must(t, err)
@@ -44,7 +44,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	r.Switch(old)
 	r.finishSeek()
 	equal(t, "end of the old future", r.Session().Digest(), digest)
-	equal(t, "name", r.Name(next), "what if S1 and S2 had paused")
+	equal(t, "name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
 	must(t, r.Rename(next, " slow "))
 	equal(t, "name", r.Name(next), "slow")
 	if r.Rename(old, "slow") == nil || r.Rename(old, "a\nb") == nil {
@@ -73,7 +73,7 @@ func TestUndo(t *testing.T) {
 	equal(t, "three calls", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
 	equal(t, "playhead", r.Now(), before)
 	equal(t, "futures", len(r.futures), 2)
-	equal(t, "name", r.Name(r.futures[0]), "what if S3 had crashed")
+	equal(t, "name", r.Name(r.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
 	equal(t, "digest", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
 }
 
@@ -181,8 +181,9 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/scenarios/figure8-futures.txt")
 	must(t, err)
 	r := open(t, string(text))
-	equal(t, "name", r.Name(r.futures[1]), "what if S3 had not crashed")
-	equal(t, "name", r.Name(r.futures[2]), "what if S1 had crashed")
+	equal(t, "name", r.Name(r.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
+	equal(t, "name", r.Name(r.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
+		"the network had healed at 2.2s, and 2 more actions had differed")
 	r.Switch(r.futures[3])
 	for range 2 {
 		goTo(r, 0)

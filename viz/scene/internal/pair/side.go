@@ -61,21 +61,44 @@ func (d *pairPlot) drawSide(side int, r draw.Rect) {
 
 // drawName writes the letter and the name of a future at the top of r, and returns their height.
 func (d *pairPlot) drawName(side int, r draw.Rect) (height float32) {
-	const wideSide = 330 // a narrower side has a small name
-	const large, maxLines = 15, 2
-	first, n := utf8.DecodeRuneInString(d.in.Names[side])
-	name := string(unicode.ToUpper(first)) + d.in.Names[side][n:]
-	size := float32(large)
-	if r.W < d.Pt(wideSide) {
-		size = canvas.Small
-	}
+	name := d.nameOf(side)
+	size, width := d.nameLayout(r.W)
 	d.drawBadge(side, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.Pt(size*0.66)})
-	afterBadge := draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: r.W - 18 - d.Pt(badgeRoom)}
-	d.DrawWrapped(afterBadge, name, draw.SansBold, size, maxLines, d.Theme.Text)
+	afterBadge := draw.Rect{X: r.X + 12 + d.Pt(badgeRoom), Y: r.Y + 10, W: width}
+	d.DrawWrapped(afterBadge, name, draw.SansBold, size, titleLines, d.Theme.Text)
 
-	r.H = d.Pt(36) + 10
+	r.H = d.Pt(nameRoom) + d.nameOverflow(r.W) + 10
 	d.addNode(side, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: side == d.in.Current, Rect: r})
 	return r.H
+}
+
+// A name lists the actions that differ, so it may have up to titleLines lines. It always gets nameRoom, at scale 1.
+const titleLines, nameRoom = 12, 36
+
+// nameOf returns the name of a future, with a capital letter.
+func (d *pairPlot) nameOf(side int) string {
+	first, n := utf8.DecodeRuneInString(d.in.Names[side])
+	return string(unicode.ToUpper(first)) + d.in.Names[side][n:]
+}
+
+// nameLayout returns the font size and the width of the name in a side.
+func (d *pairPlot) nameLayout(sideWidth float32) (size, width float32) {
+	const wideSide, large = 330, 15 // a narrower side has a small name
+	size = large
+	if sideWidth < d.Pt(wideSide) {
+		size = canvas.Small
+	}
+	return size, sideWidth - 18 - d.Pt(badgeRoom)
+}
+
+// nameOverflow returns the height by which the longer name exceeds nameRoom. Both sides get it, so that their logs align.
+func (d *pairPlot) nameOverflow(sideWidth float32) (overflow float32) {
+	size, width := d.nameLayout(sideWidth)
+	for side := range d.in.Names {
+		height := d.DrawWrapped(draw.Rect{W: width}, d.nameOf(side), draw.SansBold, size, titleLines, canvas.MeasureOnly)
+		overflow = max(overflow, height-d.Pt(nameRoom))
+	}
+	return overflow
 }
 
 // badgeRoom is the indent of a text after a badge, at scale 1.

@@ -1,0 +1,131 @@
+package travel
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim"
+)
+
+func TestANameHasTheActionThatANewFutureHasDropped(t *testing.T) {
+	r := open(t, "workload none")
+	for i, line := range []string{"fire 3 x", "partition s1 s2 | s3 s4 s5", "heal"} {
+		act(t, play(r, netsim.Time(i+1)*second), line)
+	}
+	old := r.Current()
+	goTo(r, 2500*ms)
+	act(t, r, "fire 3 x from F")
+	equal(t, "name", r.Name(old), "what if the clients had not appended at 2.5s, and the network had healed at 3s")
+}
+
+// clauses has the words for each action of the generated futures. %s is "had" or "had not".
+var clauses = map[string]string{
+	"crash s1":   "S1 %s crashed",
+	"restart s1": "S1 %s restarted",
+	"isolate s2": "S2 %s been cut off",
+	"heal":       "the network %s healed",
+	"timeout s3": "S3 %s timed out",
+	"put c1 x 1": "C1 %s sent put x 1",
+}
+
+// wantedClauses returns a clause with its time for each step that only one of two futures has.
+func wantedClauses(f, current *Future) (wanted []string) {
+	type step struct {
+		at   netsim.Time
+		line string
+	}
+	surplus := map[step]int{}
+	for _, st := range f.steps {
+		surplus[step{st.At, st.Action.String()}]++
+	}
+	for _, st := range current.steps {
+		surplus[step{st.At, st.Action.String()}]--
+	}
+	for st, n := range surplus {
+		had := "had"
+		if n < 0 {
+			had = "had not"
+		}
+		clause := fmt.Sprintf(clauses[st.line]+" at %v", had, st.at.Duration())
+		wanted = append(wanted, slices.Repeat([]string{clause}, max(n, -n))...)
+	}
+	return wanted
+}
+
+var (
+	futureNumber = regexp.MustCompile(` \([0-9]+\)$`)
+	countedRest  = regexp.MustCompile(`, and ([0-9]+) more actions had differed$`)
+)
+
+// checkName checks that a name has or counts each action that only one future has, and no other. It returns their number.
+func checkName(t *testing.T, r *Run, f *Future) int {
+	t.Helper()
+	wanted := wantedClauses(f, r.Current())
+	total := len(wanted)
+	name := futureNumber.ReplaceAllString(r.Name(f), "")
+	if total == 0 {
+		equal(t, "name", name, "the same actions")
+		return 0
+	}
+
+	if total == 1 { // a single action needs no time
+		wanted[0], _, _ = strings.Cut(wanted[0], " at ")
+	}
+
+	counted := 0
+	if match := countedRest.FindStringSubmatch(name); match != nil && total > maxClauses {
+		counted, _ = strconv.Atoi(match[1]) // it has only digits
+		name = strings.TrimSuffix(name, match[0])
+	}
+	for clause := range strings.SplitSeq(strings.TrimPrefix(name, "what if "), ", ") {
+		clause = strings.TrimPrefix(clause, "and ")
+		i := slices.Index(wanted, clause)
+		if i < 0 {
+			t.Fatalf("%q has %q, want one of %q", r.Name(f), clause, wanted)
+		}
+		wanted = slices.Delete(wanted, i, i+1)
+	}
+	if len(wanted) != counted {
+		t.Fatalf("%q counts %d further actions, want %q", r.Name(f), counted, wanted)
+	}
+	return total
+}
+
+func TestANameHasOrCountsEachActionThatOnlyOneFutureHas(t *testing.T) {
+	lines := slices.Sorted(maps.Keys(clauses))
+	most := 0
+	for seed := range uint64(slow.Count(5, 50)) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, "servers 3\nworkload none")
+		for range 40 {
+			switch random.IntN(8) {
+			case 0:
+				goTo(r, netsim.Time(random.Int64N(int64(r.Now().At/ms)+1))*ms)
+			case 1:
+				r.Undo()
+			case 2:
+				r.Switch(r.futures[random.IntN(len(r.futures))])
+			case 3, 4:
+				play(r, r.Now().At+20*ms)
+			}
+			r.finishSeek()
+			_, _ = r.Act(action(t, lines[random.IntN(len(lines))])) // a random action need not fit
+
+			for _, f := range r.futures {
+				if f != r.Current() {
+					most = max(most, checkName(t, r, f))
+				}
+			}
+		}
+	}
+	if most <= maxClauses {
+		t.Errorf("two futures differ in at most %d actions, want more than a name lists", most)
+	}
+}
