@@ -46,8 +46,15 @@ func (r *rig) shows(key string) *rig {
 	return r
 }
 
-func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
+// figure8Election shows the election of term 4 in Space-time.
+func figure8Election(t *testing.T) *rig {
 	r := charted(t, wide, "figure8-futures", "1.755s", "#")
+	r.Apply(charts.SetWindow{From: 1650e6, To: 1800e6})
+	return r.shows("Escape")
+}
+
+func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
+	r := figure8Election(t)
 	at := r.find("space/event/", "from S1 to S4 (cut): vote for me in term 4").Rect.Center()
 	if above, below := r.node("server/3").Rect.Center(), r.node("server/4").Rect.Center(); at.Y <= above.Y || at.Y >= below.Y {
 		t.Errorf("the request is lost at %v, not between %v and %v", at, above, below)
@@ -67,7 +74,7 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 }
 
 func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
-	r := charted(t, wide, "figure8-futures", "1.755s", "#")
+	r := figure8Election(t)
 	r.click("server/2")
 	r.click("card/details")
 	r.Apply(showDialog{onscreen.DialogFilter})

@@ -1,10 +1,15 @@
 package shell
 
 import (
+	"slices"
 	"testing"
+	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/scene"
 )
 
 func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
@@ -41,5 +46,54 @@ func TestSpaceTimeOpensOnTheLastOperation(t *testing.T) {
 		if w := r.charts.Window(); !w.Contains(sent) {
 			t.Errorf("playing %v: the window is %v, want it around %v", playing, w, sent)
 		}
+	}
+}
+
+func TestSpaceTimeOpensWithFiveAppendsAcrossItsWidth(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		for _, wait := range []string{"0s", "30ms", "340ms", "3s"} {
+			for _, playing := range []bool{false, true} {
+				// A second rig finds out when the last client gets its reply.
+				ahead := open(t, size).lead()
+				fired := ahead.view.Now
+				ahead.perform("fire 5 x")
+				for slices.ContainsFunc(ahead.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
+					ahead.must(ahead.Pass(time.Millisecond))
+				}
+				done := ahead.view.Now
+
+				r := open(t, size).lead()
+				r.perform("fire 5 x", wait)
+				r.player.Playing = playing
+				r.Apply(showTab{onscreen.TabSpace})
+				r.tick(30)
+				if w := r.charts.Window(); !w.Contains(fired) || !w.Contains(done) || w.Length() > 2*(done-fired) {
+					t.Errorf("%v after %s, playing %v: got %v, want %v to %v in at least half of it", size, wait, playing, w, fired, done)
+				}
+			}
+		}
+	}
+}
+
+func TestSpaceTimeOpensOnEachActionUnlessTheAddressHasARange(t *testing.T) {
+	r := open(t, laptop).lead()
+	for _, id := range firstVisitButtons {
+		r.Apply(showTab{onscreen.TabCluster})
+		r.tick(1)
+		acted := r.view.Now
+		r.pressNodes(r.find(id, "").ID)
+		r.perform("2s")
+		if w := r.shows("#").charts.Window(); !w.Contains(acted) {
+			t.Errorf("after %s, got %v, want it to contain %v", id, w, acted)
+		}
+	}
+
+	chosen := scene.Window{From: 1e8, To: 5e8}
+	r.Apply(charts.SetWindow(chosen))
+	linked := open(t, laptop)
+	linked.OpenAddress(r.copied(), true)
+	linked.settle()
+	if got := linked.charts.Window(); got != chosen {
+		t.Errorf("the link opens on %v, want %v", got, chosen)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/plot"
 )
 
@@ -24,11 +25,20 @@ func (t *Timeline) Legible(v *cluster.View, width float32) plot.Window {
 	return t.legibleAround(v, v.Now, width)
 }
 
-// Opening returns the first window of the space-time view. Usually it is that of Legible. But if the cluster is
-// idle, and its last election or commit lies before that window or in its first quarter, Opening returns a window
-// around that event. Otherwise the user would see only heartbeats.
+// Opening returns the first window of the space-time view. It shows the last action, with as much of its effects as
+// stays legible. A run without an action, or under load, gets the window of Legible. But if its cluster is idle, and
+// its last election or commit lies before that window or in its first quarter, Opening returns a window around that
+// event. Otherwise the user would see only heartbeats.
 func (t *Timeline) Opening(v *cluster.View, width float32) plot.Window {
 	present := t.Legible(v, width)
+	if e, ok := t.episodes.last(v.Now); ok && !facts.UnderLoad(v) {
+		// A reply follows the last effect. The effects may also be yet to come, and an Append that is redirected once
+		// takes six messages in a row.
+		message := netsim.Time(v.Network.Latency.Max)
+		length := max(e.to-e.from+message, 6*message)
+		return plot.Around(e.from, e.from+min(length, present.Length()))
+	}
+
 	last := t.LastChange(v.Now)
 	for i := range v.Clients {
 		if v.Clients[i].Busy { // an operation in progress is more interesting than an earlier event
