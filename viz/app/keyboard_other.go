@@ -3,6 +3,7 @@
 package app
 
 import (
+	"runtime"
 	"slices"
 	"strings"
 
@@ -57,8 +58,25 @@ func (b *keyboard) read() {
 		}
 	}
 
+	// macOS reports Caps Lock as held for as long as it is on.
+	capsLockHeld := ebiten.IsKeyPressed(ebiten.KeyCapsLock) || inpututil.IsKeyJustReleased(ebiten.KeyCapsLock)
+	if capsLockHeld && runtime.GOOS == "linux" {
+		disarmLetters(b.named)
+	}
+
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
 	b.strokes = splitStrokes(b.named, b.runes)
+}
+
+// disarmLetters keeps the keys with a one-character name from acting as commands while Caps Lock is held. X11 reports
+// that key by its position, so if the user has mapped it to Ctrl, Ctrl+C arrives as C, which crashes a server. With
+// Alt, a letter is no command and no shortcut, but a text field still gets any character that it types.
+func disarmLetters(keys []ui.Key) {
+	for i := range keys {
+		if len(keys[i].Name) == 1 {
+			keys[i].Alt = true
+		}
+	}
 }
 
 // take removes and returns all strokes.

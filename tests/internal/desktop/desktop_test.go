@@ -117,6 +117,21 @@ func TestTheWindow(t *testing.T) {
 		w.until("a control has the focus", func(s state) bool { return s.Screen.Focus != "" })
 		w.key("Escape")
 	})
+	part("a letter does nothing while Caps Lock is held, because that key may be a Ctrl", func(w *window) {
+		w.key("4")
+		w.xdotool("keydown", "Caps_Lock")
+		w.seen()
+		w.key("c")
+		w.xdotool("keyup", "Caps_Lock")
+		w.seen()
+		w.key("Caps_Lock") // switches it off again
+		w.key("5")
+		w.key("c")
+		if s := w.until("server 5 is down", func(s state) bool { return !s.Servers[4].Up }); !s.Servers[3].Up {
+			w.t.Error("C has crashed server 4 while Caps Lock was held")
+		}
+		w.key("Escape")
+	})
 	part("S saves the run, which makes the same run again", func(w *window) {
 		before, err := w.read()
 		w.ok(err)
