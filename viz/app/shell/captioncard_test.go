@@ -167,7 +167,7 @@ func (r *rig) messageNodes() (nodes []ui.Node) {
 func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, details := range []bool{false, true} {
-			r := open(t, size).lead()
+			r := open(t, size).lead().withoutOffer()
 			if details {
 				r.details()
 			}

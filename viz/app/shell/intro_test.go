@@ -234,10 +234,6 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, end := range []string{closeOfferID, introID} {
 			r := open(t, size).lead()
-			if size == laptop { // on a phone, an action ends the offer
-				r.click("button/fire")
-				r.key("N") // a new run
-			}
 			r.find("welcome/text", "Raft keeps")
 
 			r.click(end)
@@ -255,16 +251,43 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	}
 }
 
-func TestOnAPhoneAnActionEndsTheOfferForThisVisit(t *testing.T) {
-	r := open(t, handset).lead()
-	r.node(introID)
-	r.tapOn("button/fire")
-	r.key("N") // a new run
-	if r.tree.Find(introID) != nil {
-		t.Error("the offer returns")
+func TestAnActionEndsTheOfferForThisVisit(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.node(introID)
+		r.tapOn("button/fire")
+		if r.tree.Find(introID) != nil {
+			t.Errorf("%v: the offer stays after an action", size)
+		}
+		r.key("N") // a new run
+		if r.tree.Find(introID) != nil {
+			t.Errorf("%v: the offer returns", size)
+		}
+		if nextVisit := openWith(t, size, Options{Host: r.host}); nextVisit.tree.Find(introID) == nil {
+			t.Errorf("%v: the next visit has no offer", size)
+		}
 	}
-	if nextVisit := openWith(t, handset, Options{Host: r.host}); nextVisit.tree.Find(introID) == nil {
-		t.Error("the next visit has no offer")
+}
+
+func TestTheLogsGetTheRoomOfTheOfferWithoutAJump(t *testing.T) {
+	const longestStep = 3 // in points per tick
+	for _, id := range []string{"button/fire", "button/partition", closeOfferID} {
+		r := open(t, laptop).lead()
+		wantHeight := r.areas.Logs.H + headline.WelcomeHeight
+		top := r.areas.Logs.Y
+		r.afterTick = func() {
+			if step := top - r.areas.Logs.Y; step < 0 || step > longestStep {
+				t.Fatalf("%s: the logs rise by %v in one tick, want 0 to %v", id, step, longestStep)
+			}
+			top = r.areas.Logs.Y
+		}
+		r.click(id)
+		for range TicksPerSecond / 2 {
+			r.tick(1)
+		}
+		if r.areas.Logs.H != wantHeight || !r.areas.Offer.Empty() {
+			t.Errorf("%s: got the logs %v and the offer %v, want the height %v and no offer", id, r.areas.Logs, r.areas.Offer, wantHeight)
+		}
 	}
 }
 

@@ -108,7 +108,7 @@ func TestAClickIsFollowedByNoTooltip(t *testing.T) {
 }
 
 func TestNoTooltipAppearsBelowARestingMouse(t *testing.T) {
-	r := open(t, laptop).lead()
+	r := open(t, laptop).lead().withoutOffer()
 	emptySlot := r.node("index/3").Rect.Center()
 	emptySlot.Y = r.node("cell/1/1").Rect.Center().Y
 	r.restAt(emptySlot)
@@ -181,7 +181,7 @@ func TestAClickedEntryStaysInViewInLongAndManyLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
 		r.Apply(SetServers{25})
-		r.lead().perform("fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s")
+		r.lead().withoutOffer().perform("fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s", "fire 5 x", "1s")
 		r.applyUnlessNil(scrollLogs{-3})
 		r.tick(1)
 		cells := r.cells()

@@ -75,7 +75,7 @@ at 450ms crash s1
 }
 
 func TestOnlyTheCellOfANoOpDefinesIt(t *testing.T) {
-	r := open(t, laptop).lead()
+	r := open(t, laptop).lead().withoutOffer()
 	r.must(r.Do("append c1 x a"))
 	r.Pass(time.Second)
 	r.tick(1)

@@ -279,7 +279,7 @@ func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
 
 func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead()
+		r := open(t, size).lead().withoutOffer()
 		r.perform("fire 5 x", "500ms")
 		stage, logs := r.areas.Stage, r.areas.Logs
 		r.perform("lose reply", "append c4 x N")

@@ -63,7 +63,7 @@ func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 		rng := rand.New(rand.NewPCG(seed, 6))
 		sc := setup.Initial()
 		sc.Config.Servers = 3 + rng.IntN(7)
-		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead()
+		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead().withoutOffer()
 		server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
 		for range 25 {
 			division, places := r.division(), r.serverPlaces()

@@ -31,7 +31,7 @@ func (r *rig) shapeIn(node string, is func(*draw.Cmd) bool) draw.Point {
 }
 
 func TestPointingAtASymbolExplainsIt(t *testing.T) {
-	r := open(t, laptop).lead()
+	r := open(t, laptop).lead().withoutOffer()
 	if r.leader() != 4 {
 		t.Fatalf("%v leads, but the table below needs S4", r.leader())
 	}

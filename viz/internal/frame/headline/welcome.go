@@ -25,16 +25,51 @@ var welcomeTexts = [...]string{
 	"New to Raft?",
 }
 
+// welcomeExitTicks is the time in which the strip shrinks to nothing. Servers take as long to glide to a partition's sides.
+const welcomeExitTicks = 26
+
+// WelcomeExit lets the strip shrink when it leaves, so that the parts below it do not jump. The zero value has no strip.
+type WelcomeExit struct {
+	stays     bool
+	ticksLeft int
+}
+
+// Share returns the share of its height that the strip has now, from 0 to 1. wanted says whether the window should
+// have the strip, and gradual whether one that is no longer wanted may take its time.
+func (e *WelcomeExit) Share(wanted, gradual bool) float32 {
+	e.stays = wanted
+	if wanted {
+		e.ticksLeft = welcomeExitTicks
+	} else if !gradual {
+		e.ticksLeft = 0
+	}
+	left := float32(e.ticksLeft) / welcomeExitTicks
+	return left * left * (3 - 2*left) // it starts and ends slowly
+}
+
+// Tick shrinks a strip that is leaving, and reports whether the picture changes.
+func (e *WelcomeExit) Tick() bool {
+	shrinks := !e.stays && e.ticksLeft > 0
+	if shrinks {
+		e.ticksLeft--
+	}
+	return shrinks
+}
+
 // WelcomeIn has the contents of the welcome strip.
 type WelcomeIn struct {
 	Start, Close string // the IDs of the buttons, which the shell binds
 	Book         string // likewise, or "" if the site has no book
 	Narrow       bool   // the layout of a phone
+	Leaving      bool   // only the background remains
 }
 
 // DrawWelcome draws the strip that tells a new visitor what Raft is, and offers the introduction and the book.
 func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
+	if in.Leaving {
+		return
+	}
 	start := ui.Button{ID: in.Start, Label: "New to Raft? Start here", Strong: true, Centered: true}
 	book := ui.Button{ID: in.Book, Label: "Read the book", Kind: ui.Link}
 	margin, fontSize := float32(24), float32(15)

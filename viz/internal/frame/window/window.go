@@ -42,7 +42,7 @@ type Needs struct {
 	More                bool // the drawer More is open
 	Details             bool // the drawer Details is open
 	Presenting          bool
-	Offer               bool         // the window has the strip that offers the introduction
+	Offer               float32      // the share of its height that the offer of the introduction has, or 0
 	HasInspectorSubject bool         // the inspector has a subject of the user's choice, or a recording
 	ShowsExplanation    bool         // an explanation has the place of the inspector
 	LogsFirst           bool         // the scenario is about the logs, so they get most of the room
@@ -124,7 +124,7 @@ func (d *division) finish(cardHeight float32) Areas {
 	if d.listReplacesCluster() {
 		d.replaceClusterWithList()
 	}
-	if d.needs.Offer && d.Narrow {
+	if d.needs.Offer > 0 && d.Narrow {
 		d.cutOfferBelowLogs()
 	}
 	d.fillDrawer()
@@ -162,8 +162,8 @@ func (d *division) cutDrawerBeside() {
 
 // cutHeadline places the card, and in a wide window the offer above it.
 func (d *division) cutHeadline(height float32) {
-	if d.needs.Offer && !d.Narrow {
-		d.Offer = widget.CutTop(&d.rest, headline.WelcomeHeight)
+	if d.needs.Offer > 0 && !d.Narrow {
+		d.Offer = widget.CutTop(&d.rest, d.needs.Offer*headline.WelcomeHeight)
 	}
 	d.Headline = widget.CutTop(&d.rest, min(height, d.rest.H*headlineShare))
 }
