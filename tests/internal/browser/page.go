@@ -32,7 +32,7 @@ type View struct {
 	Script string
 }
 
-// Visited contains the settings of a returning visitor.
+// Visited contains the settings of a returning visitor, who has also closed the welcome strip.
 const Visited = `{"tourDone":true}`
 
 // Page is a tab with the program in it. Only one goroutine may use it.
@@ -150,6 +150,9 @@ func (p *Page) prepare(v View) error {
 			return err
 		}
 		before += `if (localStorage.getItem('raftarium.settings') === null) localStorage.setItem('raftarium.settings', ` + string(text) + `);`
+	}
+	if v.Settings == Visited { // the welcome strip would move the picture after a test's first action
+		before += `localStorage.setItem('raftarium.welcomed', 'yes');`
 	}
 	if err := chromedp.Listen(p.ctx, func(ev any) {
 		if r, ok := ev.(*network.EventRequestWillBeSent); ok {

@@ -50,7 +50,7 @@ var shots = []shot{
 	{name: "question-wide-dark", address: "open=lesson-6&step=4", press: "tab/cluster"},
 	{name: "present-wide-light", address: "open=lesson-6&step=4&present=1", press: "button/later"},
 	{name: "futures-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4 card/explanation"},
-	{name: "space-time-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
+	{name: "space-time-wide-dark", address: "open=figure8-futures&at=1755ms&view=space-time:1.6s:1.8s"},
 	{name: "two-futures-wide-dark", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
 	{name: "histories-wide-dark", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
 	{name: "joint-wide-dark", scenario: "grow", until: 2070 * time.Millisecond, press: "tab/cluster"},
