@@ -73,6 +73,11 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 		v.Failed = s.failed
 		o.viewCrashed(s, v)
 	}
+
+	v.Overwriting = nil
+	if v.Writing > 0 && v.Failed == "" && o.narrator != nil {
+		v.Overwriting = overwriting(&s.disk, s.saves, &v.Raft)
+	}
 }
 
 func viewTimer(sim *netsim.Sim, s *server, key raft.TimerKey) TimerView {

@@ -55,3 +55,24 @@ func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.
 func (o overwritten) find(index raft.Index) (at int, found bool) {
 	return slices.BinarySearchFunc(o, index, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
 }
+
+// overwriting returns the entries at the end of a disk that pending saves replace or remove. st has the log in memory.
+func overwriting(d *disk, pending []raft.Save, st *raft.Status) (list []raft.Entry) {
+	from := d.last() + 1
+	for i := range pending {
+		if pending[i].From > 0 {
+			from = min(from, pending[i].From)
+		}
+	}
+	from = max(from, d.base()+1, st.FirstIndex())
+
+	for i := d.last(); i >= from && len(list) < overwrittenKept; i-- {
+		old := d.entry(i)
+		if own := st.Entry(i); own != nil && own.Term == old.Term {
+			break
+		}
+		list = append(list, *old)
+	}
+	slices.Reverse(list)
+	return list
+}

@@ -23,7 +23,7 @@ import (
 // pressCell is the intent of a click on a cell of the logs. It usually opens the card of the entry there.
 type pressCell struct {
 	cell scene.Thing
-	node string // the ID of the clicked node, which tells an overwritten entry from its successor in the same cell
+	node string // the ID of the clicked node, which tells an overwritten entry from its successor
 }
 
 func (i pressCell) apply(m *model) {
@@ -130,6 +130,21 @@ func (m *model) hasEntryCard() bool {
 	return e != nil
 }
 
+// openedOverwrite returns the cell whose overwritten entry has the open card, or the zero Thing.
+func (m *model) openedOverwrite() scene.Thing {
+	if m.hasEntryCard() {
+		if _, overwritten := m.card.entry.Find(m.view); overwritten {
+			return m.selected
+		}
+	}
+	return scene.Thing{}
+}
+
+// openOverwritten is the intent of the link from the card of a cell to the entry that was overwritten there.
+type openOverwritten struct{ entry entrytext.Subject }
+
+func (i openOverwritten) apply(m *model) { m.openEntryCard(i.entry, "") }
+
 // captionNews identifies the texts in the place of the caption that the user must not miss.
 type captionNews struct {
 	stop  int    // the lesson's current stop, or guide.NoStop
@@ -203,6 +218,10 @@ func (s *Shell) captionCardNow() cards.Card {
 		card.Text = entrytext.Describe(in, s.card.entry)
 		if count := card.Comparison; count != nil {
 			s.card.countedBy = count.Groups[0].Leader
+		}
+		const overwritten = true
+		if old := entrytext.At(s.view, s.selected.Server, s.selected.Index, overwritten); old.Term != 0 && old != s.card.entry {
+			add(cards.OverwrittenID, openOverwritten{old}, ui.Button{Label: "Overwritten entry", Kind: ui.Link})
 		}
 		if !s.presenting && !s.hidesTools() {
 			add(cards.ExplanationID, cards.OpenDetails{}, ui.Button{Label: "Explanation", Kind: ui.Link})

@@ -145,7 +145,7 @@ func TestThePictureFramesTheCopiesAndTheClientOfACard(t *testing.T) {
 	r.click("overwritten/4/7")
 	r.move(draw.Point{})
 	for id, want := range map[string]bool{
-		"cell/4/7": true, "cell/5/7": true, "cell/1/12": true, "client/1": true,
+		"overwritten/4/7": true, "cell/4/7": false, "cell/5/7": false, "cell/1/12": true, "client/1": true,
 		"cell/1/7": false, "cell/1/11": false, "client/2": false, "server/4": false,
 	} {
 		if got := r.isFramed(id); got != want {

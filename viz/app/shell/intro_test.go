@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/words"
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"

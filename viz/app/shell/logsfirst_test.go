@@ -56,19 +56,18 @@ at 450ms crash s1
 	for _, c := range []struct {
 		prepare       func(*rig)
 		cell, command string
-		isFigure      bool // it keeps the command even in a narrow cell
 	}{
-		{func(r *rig) { r.openAt("figure-7", 550*time.Millisecond) }, "cell/7/4", "d", true},
-		{func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a", true},
-		{func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F", false},
+		{func(r *rig) { r.openAt("figure-7", 550*time.Millisecond) }, "cell/7/4", "d"},
+		{func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a"},
+		{func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F"},
 	} {
 		screens(t, c.prepare, func(r *rig) {
 			cell := r.node(c.cell)
-			texts := r.textsIn(cell.Rect)
+			texts := r.textsIn(r.node(strings.Replace(c.cell, "cell", "overwritten", 1)).Rect)
 			kept := slices.ContainsFunc(texts, func(text string) bool { return strings.HasSuffix(text, c.command) })
-			hasRoom := cell.Rect.W >= 36
-			if want := hasRoom || c.isFigure; kept != want || !strings.Contains(cell.Value, "replaced") {
-				r.t.Errorf("%s (%s) shows %q, want %s among them: %v", c.cell, cell.Value, texts, c.command, want)
+			hasRoom := cell.Rect.W >= 30
+			if (hasRoom && !kept) || len(texts) == 0 || !strings.Contains(cell.Value, "replaced") {
+				r.t.Errorf("the entry that has left %s (%s) shows %q, want %s among them", c.cell, cell.Value, texts, c.command)
 			}
 		})
 	}

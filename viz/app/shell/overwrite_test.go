@@ -11,6 +11,9 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/player/settings"
 )
 
 // overwrittenNodes returns the IDs of the overwritten entries that the logs show.
@@ -92,11 +95,17 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 		}
 		if large.inTurnBasedTask() {
 			compareAfter("solved", func(r *rig) { r.playMoves(r.guide.Turns().Task.Solution...) })
+			small.endGlide()
+			for _, id := range small.overwrittenNodes() {
+				if cells := small.logs.Grid().Cells; small.node(id).Rect.Y < cells.Y+cells.H {
+					t.Errorf("%s, solved: a phone has no row for %s", file.Name, id)
+				}
+			}
 		}
 	}
 }
 
-// An entry that a server has replaced may stand only beside its successor.
+// An entry that a server has replaced may show only while its successor exists.
 func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 	for seed := range uint64(slow.Count(6, 40)) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -114,20 +123,187 @@ func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 	}
 }
 
-func TestAnOverwriteShowsBothEntriesWhole(t *testing.T) {
+func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}, {X: 1920, Y: 1080}} {
-		check := func(r *rig, cell string, want ...string) {
-			got := r.textsIn(r.node(cell).Rect)
+		check := func(r *rig, place, equal, label string, want ...string) {
+			old, cell, other := r.node("overwritten/"+place).Rect, r.node("cell/"+place).Rect, r.node("cell/"+equal).Rect
+			got := r.textsIn(old)
 			for i := range got {
-				got[i] = strings.NewReplacer("term ", "", "no-op", "·").Replace(got[i])
+				got[i] = strings.TrimPrefix(got[i], "term ")
 			}
 			slices.Sort(got)
 			if !slices.Equal(got, want) {
-				t.Errorf("%v: %s shows %q, want %q", size, cell, got, want)
+				t.Errorf("%v: the overwritten entry %s shows %q, want %q", size, place, got, want)
+			}
+			if old.X != cell.X || old.W != cell.W || old.H != cell.H || old.Y <= r.node("log/5").Rect.Y {
+				t.Errorf("%v: the overwritten entry %s is at %v, want it below the logs and in line with %v", size, place, old, cell)
+			}
+			if got, want := r.textsIn(cell), r.textsIn(other); !slices.Equal(got, want) {
+				t.Errorf("%v: the cell %s shows %q, want %q", size, place, got, want)
+			}
+
+			written := strings.Join(r.textsIn(r.areas.Logs), "|")
+			if !strings.Contains(written, label) || !strings.Contains(written, "overwritten here") {
+				t.Errorf("%v: the logs say %q, want %q and the legend of the corner", size, written, label)
 			}
 		}
-		check(afterOverwrite(t, size, 1), "cell/4/7", "1", "3", "F", "·")
-		check(afterOverwrite(t, size, 3), "cell/5/7", "1", "3", "F", "·")
-		check(lessonStop(t, size, "lesson-6", 5), "cell/2/2", "2", "3", "v=a", "v=b")
+		check(afterOverwrite(t, size, 1), "4/7", "1/7", "S4 and S5 had", "1", "F")
+		check(afterOverwrite(t, size, 3), "5/7", "1/7", "S4 and S5 had", "1", "F")
+		check(lessonStop(t, size, "lesson-6", 5), "2/2", "5/2", "S2 and S3 had", "2", "v=a")
+	}
+}
+
+// beforeOverwrite returns the first visit directly after Heal, while S4 still has F.
+func beforeOverwrite(t *testing.T, size draw.Point) *rig {
+	r, _ := afterPartition(t, size)
+	r.perform("1s", "disk s4 2ms", "heal")
+	r.endGlide()
+	return r
+}
+
+// stepToOverwrite lets time pass in small steps until S4 has replaced F in its memory.
+func (r *rig) stepToOverwrite() {
+	for r.server(4).Raft.Entry(7).Term == 1 {
+		r.perform("250us")
+	}
+}
+
+func TestAnOverwrittenEntryIsStruckSlidesDownAndIsThenReplaced(t *testing.T) {
+	r := beforeOverwrite(t, laptop)
+	place := r.node("cell/4/7").Rect
+	r.stepToOverwrite()
+	if len(r.server(4).Overwriting) != 1 {
+		t.Fatalf("S4 is overwriting %v, want F", r.server(4).Overwriting)
+	}
+	row := r.node("overwritten/4/7").Rect
+
+	var steps []string
+	for r.logMotion.Tick() {
+		r.perform("100us") // the write ends meanwhile, which must not start the animation again
+		if got := r.node("cell/4/7").Rect; got != place {
+			t.Fatalf("the cell has moved from %v to %v", place, got)
+		}
+		inPlace := r.textsIn(place)
+		step := "on its way"
+		switch {
+		case slices.Contains(inPlace, "F"):
+			step = "in its place"
+		case len(inPlace) > 0 && slices.Contains(r.textsIn(row), "F"):
+			step = "replaced"
+		}
+		steps = append(steps, step)
+	}
+	if got, want := slices.Compact(steps), []string{"in its place", "on its way", "replaced"}; !slices.Equal(got, want) {
+		t.Errorf("F is %q, want %q", got, want)
+	}
+}
+
+func TestAJumpAndReducedMotionShowAnOverwriteAtOnce(t *testing.T) {
+	jumped := beforeOverwrite(t, laptop)
+	jumped.perform("1s")
+
+	reduced := beforeOverwrite(t, laptop)
+	reduced.settings.Motion = settings.Reduced
+	reduced.stepToOverwrite()
+
+	for name, r := range map[string]*rig{"a jump": jumped, "reduced motion": reduced} {
+		if r.logMotion.Tick() || !slices.Contains(r.textsIn(r.node("overwritten/4/7").Rect), "F") {
+			t.Errorf("with %s, F is not at rest in its row", name)
+		}
+	}
+}
+
+func TestTheRowsOfAPhoneShrinkSmoothlyForAnOverwrite(t *testing.T) {
+	r := beforeOverwrite(t, handset)
+	first := r.logs.Grid().CellHeight
+	r.stepToOverwrite()
+	last := first
+	for r.logMotion.Tick() {
+		r.Layout()
+		height := r.logs.Grid().CellHeight
+		if height > last || height < last-1 {
+			t.Fatalf("the height of the cells jumps from %v to %v", last, height)
+		}
+		last = height
+	}
+	if last == first {
+		t.Errorf("the cells keep the height %v, want them to use the room of the empty row until then", first)
+	}
+}
+
+func TestALessonReservesTheRowsThatItsOverwritesNeed(t *testing.T) {
+	for _, file := range scenarios.All() {
+		isLesson := strings.HasPrefix(file.Name, "lesson-") || file.Name == scenarios.Intro
+		if !isLesson || (file.Name != "lesson-4" && !slow.On()) {
+			continue
+		}
+		r := lessonStop(t, laptop, file.Name, 1)
+		reserved, needed := r.guide.OverwriteRows(), 0
+		countRows := func() {
+			rows := map[float32]bool{}
+			for _, id := range r.overwrittenNodes() {
+				rows[r.node(id).Rect.Y] = true
+			}
+			if !r.inTurnBasedTask() { // it has a layout of its own
+				needed = max(needed, len(rows))
+			}
+		}
+		r.followLesson(func() {}, countRows)
+		if reserved != needed {
+			t.Errorf("%s reserves %d rows, want %d", file.Name, reserved, needed)
+		}
+	}
+}
+
+func TestTheCardOfACellLinksToAnOverwrittenEntryWithoutARow(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Open{"two groups.txt", `servers 5
+workload none
+election 1h..2h
+without leader-noop pre-vote leader-stickiness check-quorum
+log s1 1 4 4
+log s2 1 2
+log s3 1 3 3
+log s4 1
+log s5 1
+at 10ms timeout s1
+`})
+	r.goTo(500e6)
+	r.endGlide()
+	isInRow := func(id string) bool { return r.node(id).Rect.Y > r.node("cell/5/2").Rect.Y+r.logs.Grid().CellHeight }
+	if isInRow("overwritten/2/2") == isInRow("overwritten/3/2") {
+		t.Fatalf("got the nodes %v and %v, want exactly one in the row", r.node("overwritten/2/2"), r.node("overwritten/3/2"))
+	}
+
+	places := r.places()
+	for _, place := range []string{"2/2", "3/2"} {
+		r.click("cell/" + place)
+		r.click(cards.OverwrittenID)
+		if _, overwritten := r.card.entry.Find(r.view); !overwritten || !isInRow("overwritten/"+place) {
+			t.Errorf("the link of %s opens %+v, want the overwritten entry, and a row for it", place, r.card.entry)
+		}
+		if !r.isFramed("overwritten/"+place) || r.isFramed("cell/"+place) {
+			t.Errorf("%s: want a frame around the overwritten entry, and none around its successor", place)
+		}
+		r.checkEntryCard("overwritten/"+place, places)
+	}
+}
+
+func TestTwoFuturesShowTheEntryThatWillBeOverwritten(t *testing.T) {
+	r, _ := afterPartition(t, laptop)
+	r.perform("1s")
+	fork := r.view.Now
+	r.perform("200ms", "heal", "1s")
+	r.goTo(fork)
+	r.perform("fire 5 x", "1s")
+	r.Apply(showTab{onscreen.TabFutures})
+	r.settle()
+	for _, id := range []string{"pair/A/overwritten/4/7", "pair/B/cell/4/7"} {
+		if got := r.textsIn(r.node(id).Rect); !slices.Contains(got, "F") {
+			t.Errorf("%s shows %q, want F", id, got)
+		}
+	}
+	if a, b := r.node("pair/A/cell/5/7").Rect, r.node("pair/B/cell/5/7").Rect; a.Y != b.Y || a.H != b.H {
+		t.Errorf("the rows of S5 are at %v and %v, want them aligned", a, b)
 	}
 }

@@ -111,7 +111,9 @@ func (s *Shell) drawTurns(f frame) {
 	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
 	f.View = in.View
+	f.Options.InTurns = true
 	in.Grid = f.ButtonGrid()
+	in.OverwriteRows = scene.OverwriteRows(f)
 	if !s.presenting {
 		a.Top = widget.CutTop(&r, window.TopHeight)
 	}
@@ -123,7 +125,6 @@ func (s *Shell) drawTurns(f frame) {
 
 	in.DrawHeading(s.surface(), a.Headline)
 	f.Options.Type = in.Scale // the scale of all text; 0 is the normal size
-	f.Options.InTurns = true
 	f.Options.ButtonRoom = parts.ButtonRoom
 	f.Options.Causes = in.Damage()
 	f.Options.Selected = scene.Thing{}

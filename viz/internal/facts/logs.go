@@ -2,9 +2,11 @@ package facts
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"sort"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -61,25 +63,83 @@ func CompareLogs(a, b *cluster.ServerView) int {
 	return cmp.Or(cmp.Compare(LastTerm(a), LastTerm(b)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
-// Overwritten returns the entry that a server had at an index and no longer has, or nil.
+// Overwritten returns the entry that a server had at an index and no longer has, or nil. If it had several, that is the
+// latest.
 func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
-	k, ok := slices.BinarySearchFunc(s.Overwritten, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
-	// s.Overwritten is sorted by index. An index that the snapshot covers has no entry to show.
-	if !ok || i < s.Raft.FirstIndex() {
-		return nil
+	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} { // both are sorted by index
+		k, found := slices.BinarySearchFunc(list, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
+		if found && isLost(s, &list[k]) {
+			return &list[k]
+		}
 	}
-	if Stores(s, &s.Overwritten[k]) {
-		return nil // a later leader restored it
+	return nil
+}
+
+// isLost reports whether a server still lacks an entry that it has overwritten. A later leader may have restored it, and
+// a snapshot does not tell which entries it covers.
+func isLost(s *cluster.ServerView, e *raft.Entry) bool {
+	return e.Index >= s.Raft.FirstIndex() && !Stores(s, e)
+}
+
+// Overwrites yields the entries that [Overwritten] returns, in ranges that the server has lost together. The view knows
+// only the event of a server's latest overwrite, so the other ranges come with 0. An overwrite that is not on disk yet
+// comes with the view's last event.
+func Overwrites(v *cluster.View, s *cluster.ServerView) iter.Seq2[[]raft.Entry, netsim.EventID] {
+	return func(yield func([]raft.Entry, netsim.EventID) bool) {
+		if len(s.Overwriting) > 0 && !yield(s.Overwriting, v.Events) {
+			return
+		}
+		for rest := s.Overwritten; len(rest) > 0; {
+			n := lostTogether(s, rest)
+			var event netsim.EventID
+			if n > 0 && rest[0].Index == s.LastOverwrite.From {
+				event = s.LastOverwrite.Event
+			}
+			if n > 0 && !yield(rest[:n], event) {
+				return
+			}
+			rest = rest[max(n, 1):]
+		}
 	}
-	return &s.Overwritten[k]
+}
+
+// lostTogether returns the number of entries at the start of a part of s.Overwritten that can be from one overwrite. They
+// have consecutive indexes, and their terms never fall, as in any log.
+func lostTogether(s *cluster.ServerView, list []raft.Entry) int {
+	newer := s.Overwriting
+	for n := range list {
+		e := &list[n]
+		isSuperseded := len(newer) > 0 && e.Index >= newer[0].Index && e.Index <= newer[len(newer)-1].Index
+		if isSuperseded || !isLost(s, e) {
+			return n
+		}
+		follows := n > 0 && e.Index == list[n-1].Index+1 && e.Term >= list[n-1].Term
+		if n > 0 && (!follows || e.Index == s.LastOverwrite.From) {
+			return n
+		}
+	}
+	return len(list)
+}
+
+// LatestOverwrite returns the range of [Overwrites] that a server has lost last, or nil.
+func LatestOverwrite(v *cluster.View, s *cluster.ServerView) ([]raft.Entry, netsim.EventID) {
+	for entries, event := range Overwrites(v, s) {
+		if event > 0 {
+			return entries, event
+		}
+	}
+	return nil, 0
 }
 
 // LastShownIndex returns the last index at which a server has an entry or an overwritten entry.
 func LastShownIndex(s *cluster.ServerView) raft.Index {
-	if n := len(s.Overwritten); n > 0 {
-		return max(s.Raft.Last(), s.Overwritten[n-1].Index)
+	last := s.Raft.Last()
+	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} {
+		if len(list) > 0 {
+			last = max(last, list[len(list)-1].Index)
+		}
 	}
-	return s.Raft.Last()
+	return last
 }
 
 // RepeatAt reports on a duplicate: an entry with the same request as an earlier entry. If a server has applied such an

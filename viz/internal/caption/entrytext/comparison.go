@@ -223,10 +223,10 @@ func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
 // log is unchanged at that index. A missing entry has the term 0.
 func (c *Comparison) frame(v *cluster.View, entry Subject) (unchanged bool) {
 	s := v.Server(entry.Server)
-	shown, _ := entry.Find(v)
+	shown, overwritten := entry.Find(v)
 	stillMissing := entry.Term == 0 && s != nil && entry.Index > s.Raft.Last()
 	if shown != nil || stillMissing {
-		c.Cells = append(c.Cells, scene.Cells{Server: entry.Server, From: entry.Index, To: entry.Index})
+		c.Cells = append(c.Cells, scene.Cells{Server: entry.Server, From: entry.Index, To: entry.Index, Overwritten: overwritten})
 	}
 	return stillMissing || (shown != nil && facts.Stores(s, shown))
 }

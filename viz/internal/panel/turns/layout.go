@@ -80,7 +80,13 @@ func (in *In) dividePortrait(c widget.Surface, r draw.Rect, a *Areas) {
 	wholeList, leastList := in.newestHeight(c, width)
 	leastLogs := min(in.logsHeight(portraitLeastLogs), usualLogs)
 	a.Stage = widget.CutTop(&r, min(usualRest-usualLogs, r.H-leastList-leastLogs))
-	a.Logs = widget.CutTop(&r, min(usualLogs, max(r.H-wholeList, leastLogs)))
+	logs := min(usualLogs, max(r.H-wholeList, leastLogs))
+	if in.OverwriteRows > 0 && in.ShowsLogs() { // these rows and their legend take room from the list
+		const legend = 25
+		needed := leastLogs + in.Scale*(legend+portraitLeastLogs.row*float32(in.OverwriteRows))
+		logs = max(logs, min(needed, r.H-leastList))
+	}
+	a.Logs = widget.CutTop(&r, logs)
 	a.List = r
 
 	for _, area := range []*draw.Rect{&a.Stage, &a.tray, &a.notice, &a.List} {

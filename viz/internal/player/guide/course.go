@@ -19,6 +19,8 @@ type lessonStyle struct {
 	asksForMajorities bool
 	// details has the details of the picture that the lesson speaks of. The picture leaves out the others.
 	details scene.Details
+	// overwriteRows is the most rows of overwritten entries that the lesson shows at once.
+	overwriteRows int
 	// cells has the cells of the logs to frame at a stop whose words do not name them as "entry 3".
 	// Those of a question must not reveal its answer.
 	cells map[int][]scene.Cells
@@ -72,6 +74,7 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-3": {
+		overwriteRows:       1,
 		showsPartitionSides: true,
 		details:             scene.DetailLogs | scene.DetailConflicts,
 		decisions: map[int]decision{
@@ -82,7 +85,8 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-4": {
-		details: scene.DetailLogs | scene.DetailConflicts,
+		overwriteRows: 2,
+		details:       scene.DetailLogs | scene.DetailConflicts,
 		cells: map[int][]scene.Cells{
 			3: {{Server: 5, From: 11, To: 12}},
 			4: {{Server: 5, From: 11, To: 12}},
@@ -100,7 +104,8 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-5": {
-		details: scene.DetailLogs | scene.DetailVotes,
+		overwriteRows: 2,
+		details:       scene.DetailLogs | scene.DetailVotes,
 		decisions: map[int]decision{
 			4: {server: 3, request: raft.KindRequestVote, from: 7},
 			5: {server: 7, request: raft.KindRequestVote, from: 2},
@@ -113,7 +118,8 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-6": {
-		details: scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
+		overwriteRows: 1,
+		details:       scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
 		cells: map[int][]scene.Cells{
 			4: {{Server: 1, From: 2, To: 2}, {Server: 2, From: 2, To: 2}, {Server: 3, From: 2, To: 2}},
 			6: {{Server: 1, From: 2, To: 2}},
@@ -171,7 +177,8 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-11": {
-		details: scene.DetailLogs | scene.DetailValues,
+		overwriteRows: 1,
+		details:       scene.DetailLogs | scene.DetailValues,
 		decisions: map[int]decision{
 			4: {server: 3, request: raft.KindAppendEntries, from: 1},
 			6: {server: 1, counted: 5},
@@ -202,7 +209,8 @@ var lessonStyles = map[string]lessonStyle{
 		},
 	},
 	"lesson-14": {
-		details: scene.DetailLogs | scene.DetailValues | scene.DetailConflicts | scene.DetailVotes,
+		overwriteRows: 1,
+		details:       scene.DetailLogs | scene.DetailValues | scene.DetailConflicts | scene.DetailVotes,
 		watch: map[int]string{
 			1: "Watch the log of S2 as its disk fails.",
 			6: "Watch S1 return, and replace S2 with a new server.",

@@ -42,7 +42,7 @@ func (g *Guide) Focus() scene.Focus {
 	} else {
 		f.Unmentioned |= unmentioned
 		if previous := g.precedingStop(); previous >= 0 && g.leadsTo(previous) {
-			f.Since = g.stops[previous].Event // the logs show only the overwrites after the previous stop
+			f.Since = g.stops[previous].Event // older overwrites leave the logs
 		}
 		if stop := g.Current(); g.At(stop) {
 			f.Cells = style.cells[stop+1] // its keys count the stops from 1
@@ -53,6 +53,15 @@ func (g *Guide) Focus() scene.Focus {
 		f.Places = g.places()
 	}
 	return f
+}
+
+// OverwriteRows returns the number of rows for overwritten entries that the logs reserve, so that an overwrite changes
+// the size of no cell. The needs of a task depend on the user's moves.
+func (g *Guide) OverwriteRows() int {
+	if style, isBuiltIn := g.lessonStyle(); isBuiltIn && g.Turns() == nil {
+		return style.overwriteRows
+	}
+	return 1
 }
 
 // PreparesQuestion reports whether the picture must omit its remarks on majorities, because they would answer a question

@@ -15,8 +15,8 @@ type Focus struct {
 	// Cells, if not empty, has the log cells that get a frame. They replace the frame around the entry that the
 	// caption is about.
 	Cells []Cells
-	// Since is the event of the previous stop, at which the lesson last paused, or 0. A log shows its overwritten
-	// entries only if it has lost one after that event, or if the caption is about one of them.
+	// Since is the event of the previous stop, at which the lesson last paused, or 0. Entries that were
+	// overwritten before it leave the picture, unless they are the latest or the caption is about them.
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
@@ -26,6 +26,8 @@ type Focus struct {
 type Cells struct {
 	Server   raft.ID
 	From, To raft.Index
+	// Overwritten means the entries that the server has lost at these indexes, and not those that it has now.
+	Overwritten bool
 }
 
 // Details is a set of details of the picture.

@@ -1,14 +1,12 @@
 package logs
 
 import (
-	"cmp"
 	"strconv"
 	"unicode/utf8"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
@@ -42,7 +40,7 @@ func (lt *table) termWord(term raft.Term) string {
 	return lt.Texts.Begin().Str("term ").Num(uint64(term)).End()
 }
 
-// drawCellTexts writes the label and the term of an entry into r, which is its cell or a half of it. firstOfTerm means
+// drawCellTexts writes the label and the term of an entry into its cell r. firstOfTerm means
 // that the entry is the first visible one of its term.
 func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOfTerm bool, ink draw.Color) {
 	if lt.in.Hidden.Terms() {
@@ -50,9 +48,7 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 		return
 	}
 
-	// tall describes r, and hasTallCells describes the whole cells of the table. They differ if r is the lower half of
-	// a tall cell.
-	tall := r.H >= lt.Pt(tallCellHeight)
+	tall := lt.hasTallCells()
 	room := lt.textRoom(r)
 	term := lt.termNumber(e.Term)
 	spellsTerm := lt.spellsTerm && label != "" // lt.spellsTerm is the result of termWordFits
@@ -79,7 +75,7 @@ func (lt *table) drawCellTexts(r draw.Rect, e *raft.Entry, label string, firstOf
 		lt.drawTermAlone(r, e.Term, shown.size, ink)
 	case tall:
 		lt.drawLabelAboveTerm(r, shown, room, term, ink)
-	case firstOfTerm && !lt.hasTallCells(): // the lower half of a tall cell gets no tab
+	case firstOfTerm:
 		lt.drawLabelAfterTab(r, e, label, ink)
 	default:
 		lt.drawLowLabel(r.X+(r.W-room)/2, r, shown, room, ink)
@@ -99,17 +95,14 @@ func (lt *table) termWordFits() bool {
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
 		for index := lt.firstShown; index <= lt.lastShown; index++ {
-			if e := cmp.Or(s.Raft.Entry(index), facts.Overwritten(s, index)); e != nil {
-				highest = max(highest, e.Term)
+			for _, e := range [...]*raft.Entry{s.Raft.Entry(index), lt.overwrites.at(s.ID, index)} {
+				if e != nil {
+					highest = max(highest, e.Term)
+				}
 			}
 		}
 	}
-
-	narrowest := draw.Rect{W: lt.Pitch - lt.cellGap}
-	if lt.wide.index > 0 {
-		narrowest.W = min(narrowest.W, lt.wide.old, lt.wide.successor)
-	}
-	return lt.Width(lt.termWord(highest), draw.Sans, canvas.Small) <= lt.textRoom(narrowest)
+	return lt.Width(lt.termWord(highest), draw.Sans, canvas.Small) <= lt.textRoom(draw.Rect{W: lt.Pitch - lt.cellGap})
 }
 
 // tallLabelSize returns the largest font size of a label that stands above its term in r.
@@ -181,12 +174,8 @@ func (lt *table) drawNumberAlone(r draw.Rect, number string, font draw.Font, siz
 	lt.Text(r.Center(), number, font, size, draw.Center, ink)
 }
 
-// textRoom returns the width in which a text stays clear of the dashes of a cell. A narrow half of a cell needs its
-// whole width for a letter.
+// textRoom returns the width in which a text stays clear of the dashes of a cell.
 func (lt *table) textRoom(r draw.Rect) float32 {
-	if r.W <= min(lt.Pitch/2, lt.Pt(pitchTerm)) {
-		return r.W - lt.Pt(1)
-	}
 	return r.W - max(lt.Pt(5), 2*lt.strokeWidth()+2)
 }
 

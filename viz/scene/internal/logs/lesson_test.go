@@ -2,7 +2,6 @@ package logs_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -10,10 +9,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
-	"raftarium/viz/ui"
 )
 
 // cellOf returns the rectangle of a server's entry, or an empty one.
@@ -31,42 +28,6 @@ func equalLogs(entries string) *scenetest.Cluster {
 		f.Log(id, scenetest.Log(entries), 0)
 	}
 	return f
-}
-
-func TestAnOverwriteTakesHalfOfAnOrdinaryCell(t *testing.T) {
-	for seed := range uint64(200) {
-		rng := rand.New(rand.NewPCG(seed, 1))
-		last := 3 + rng.IntN(30)
-		index := raft.Index(last - rng.IntN(2))
-		f := equalLogs(strings.Repeat("3:x+=N ", last))
-		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:x+=Q ", last))[index-1 : index]
-		f.Server(3).Overwritten = scenetest.Log(strings.Repeat("2:x+=R ", last))[index-2 : index-1]
-		o := scene.Options{Subject: scene.Subject{Index: index - 1}, Lesson: rng.IntN(2) == 0, InTurns: true} // the wide column
-		area := draw.Rect{W: 360 + 400*rng.Float32(), H: 80 + 250*rng.Float32()}
-		o.Narrow = area.W < 450
-		fr, grid := logsOf(f, o, area)
-
-		cell, before := cellOf(fr, 2, index), cellOf(fr, 2, index-1)
-		if cell.W > grid.Pitch || before.W <= cell.W {
-			t.Fatalf("seed %d: the cell is %v wide and the subject's %v, want only that above the pitch %v", seed, cell.W, before.W, grid.Pitch)
-		}
-		half := cell
-		if cell.H >= 28 {
-			half.H /= 2
-		} else {
-			half.W /= 2
-		}
-		isRedBox := func(c draw.Cmd) bool {
-			return c.Op == draw.OpRect && c.Stroke == ui.Dark.Danger && plane.Inside(c.Rect, half) && c.Rect.W*c.Rect.H > half.W*half.H/2
-		}
-		isLetter := func(c draw.Cmd) bool { return c.Text == "Q" && half.Contains(c.Center) }
-		if !slices.ContainsFunc(fr.List.Cmds, isRedBox) || !slices.ContainsFunc(fr.List.Cmds, isLetter) {
-			t.Fatalf("seed %d: the half %v lacks the red box or its letter; the row is %q", seed, half, textsInRow(fr, 2))
-		}
-		if end := cellOf(fr, 1, raft.Index(last)); end.Empty() || end.X+end.W > grid.Cells.X+grid.Cells.W {
-			t.Fatalf("seed %d: the last cell is %v in %v", seed, end, grid.Cells)
-		}
-	}
 }
 
 func TestALessonHasAtMostTwoEmptyColumns(t *testing.T) {
@@ -150,27 +111,6 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 		}
 		if row := textsInRow(fr, 1); !slices.ContainsFunc(row, func(s string) bool { return strings.Contains(s, "Z") }) {
 			t.Errorf("in %v, the row has %q", area, row)
-		}
-	}
-}
-
-func TestBothHalvesOfACellShowCommandsOrBothShowTerms(t *testing.T) {
-	commands := []string{"no-op", "x+=N", "x=word", "other=longer"}
-	for seed := range uint64(300) {
-		rng := rand.New(rand.NewPCG(seed, 1))
-		last := 3 + rng.IntN(12)
-		f := equalLogs(strings.Repeat("1:x+=A ", last-1) + "3:" + commands[rng.IntN(4)])
-		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:"+commands[rng.IntN(4)]+" ", last))[last-1:]
-		fr, _ := logsOf(f, scene.Options{Lesson: true}, draw.Rect{W: 360 + 400*rng.Float32(), H: 80 + 250*rng.Float32()})
-
-		var got []string
-		for _, c := range fr.List.Cmds {
-			if c.Op == draw.OpText && cellOf(fr, 2, raft.Index(last)).Contains(c.Center) {
-				got = append(got, strings.TrimPrefix(c.Text, "term "))
-			}
-		}
-		if len(got) != 2 || (got[0] == "2") != (got[1] == "3") {
-			t.Errorf("seed %d: got %q, want two commands or two terms", seed, got)
 		}
 	}
 }

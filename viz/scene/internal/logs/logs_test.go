@@ -193,21 +193,6 @@ func TestMatchAndNextShowOnRequest(t *testing.T) {
 	}
 }
 
-func TestOverwrittenEntriesShowForAWhile(t *testing.T) {
-	for more, shown := range map[int]bool{0: true, 10: false} {
-		f := scenetest.New(1, 1, 0)
-		f.Log(1, scenetest.Log("5:x+=a 8:x+=b"+strings.Repeat(" 8:x+=c", more)), 2)
-		f.Server(1).Overwritten = scenetest.Log("5:x+=a 6:x+=y 7:x+=z") // the first was restored
-		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		if row := textsInRow(fr, 1); slices.Contains(row, "y") != shown || slices.Contains(row, "z") != shown {
-			t.Errorf("%d entries later, the row has %q", more, row)
-		}
-		if got := fr.Tree.Find("cell/1/2").Value; got != "x+=b, term 8, committed, replaced x+=y of term 6" {
-			t.Errorf("the second cell says %q", got)
-		}
-	}
-}
-
 func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 	f := twoLeaders()
 	for _, hatched := range []bool{false, true} {

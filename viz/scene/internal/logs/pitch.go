@@ -51,11 +51,6 @@ func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	}
 	lt.setPitch(columns)
 
-	lt.scrollTo(base, scroll)
-}
-
-// scrollTo chooses the visible indexes for the present number of columns.
-func (lt *table) scrollTo(base raft.Index, scroll Scroll) {
 	lt.First = lt.firstColumn(base, scroll)
 	lt.firstShown = raft.Index(lt.First) + 1
 	lt.lastShown = lt.firstShown + raft.Index(lt.Columns) - 1
@@ -73,9 +68,6 @@ func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 
 	required := lt.requiredColumns(entries, need.firstConflict, scroll)
 	required = max(required, lt.columnsSinceOverwrite())
-	if !lt.halvesAreStacked() && lt.subjectIsOverwritten() { // its cell must have room for both entries
-		required = min(required, int(lt.Cells.W/lt.pitchForHalves()))
-	}
 
 	columns := max(lt.legibleColumns(entries, need), required)
 	if lt.in.Series != nil && entries <= maxWholeLog {
@@ -171,8 +163,7 @@ func (lt *table) measureLabels(s *cluster.ServerView, need *spaceNeed) {
 // labelWidth returns the width that the texts of a server's entry ask for, without the padding.
 func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 	const maxLabel, minLongValue = 96, 24
-	const secondDigit = 7              // the extra width of the tab of a term from 10 on
-	const maxHalf, halfPadding = 40, 7 // of a cell that an overwritten entry shares
+	const secondDigit = 7 // the extra width of the tab of a term from 10 on
 	e := s.Raft.Entry(i)
 	w := min(lt.Width(lt.cellLabel(e), draw.SansBold, canvas.Small), lt.Pt(maxLabel))
 
@@ -184,13 +175,6 @@ func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 	}
 	if e.Term > 9 && !lt.hasTallCells() {
 		w += lt.Pt(secondDigit)
-	}
-
-	// In a low cell, an overwritten entry stands at the left of its successor.
-	old := facts.Overwritten(s, i)
-	if old != nil && overwriteIsRecent(s) && !lt.halvesAreStacked() {
-		half := min(lt.Width(lt.narrowLabel(old).Text, draw.SansBold, canvas.Small), lt.Pt(maxHalf)) + lt.Pt(halfPadding)
-		w = max(w, 2*half-lt.labelPadding())
 	}
 	return w
 }
@@ -222,9 +206,8 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 // columnsSinceOverwrite returns the number of columns from the latest overwrite to the ends of the logs. It returns
 // 0 if so many cells would have no room for a letter. The table then scrolls to the overwrite, and hides the ends.
 func (lt *table) columnsSinceOverwrite() int {
-	leastPitch := max(lt.Pt(pitchWithLetter), lt.pitchForHalves())
 	columns := int(lt.Last + 1 - lt.keptOverwrite)
-	if lt.keptOverwrite == 0 || float32(columns)*leastPitch > lt.Cells.W {
+	if lt.keptOverwrite == 0 || float32(columns)*lt.Pt(pitchWithLetter) > lt.Cells.W {
 		return 0
 	}
 	return columns

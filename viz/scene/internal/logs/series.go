@@ -43,7 +43,7 @@ type Series struct {
 	votersWidth   float32    // the width of the column of voters, or 0
 	hasReasons    bool       // some frame explains a refusal
 	hasBadge      bool       // some frame has a badge such as "on 3 of 5" below a column
-	wide          wideColumn // that of the last frame that has one
+	overwriteRows int        // the most rows of overwritten entries
 	marks         marks      // the marks of all frames, for the legend
 }
 
@@ -62,7 +62,7 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.widestLabel = max(s.widestLabel, lt.widestLabel)
 	s.hasBadge = s.hasBadge || !lt.copiesBadge.Empty()
 	s.marks |= lt.usedMarks
-	s.wide = cmp.Or(lt.wide, s.wide)
+	s.overwriteRows = max(s.overwriteRows, lt.overwrites.count)
 	s.key = cmp.Or(lt.Key, s.key)
 	if lt.hasVotersColumn {
 		usual, _ := lt.columnSizes(lt.right - lt.Cells.X)

@@ -52,34 +52,45 @@ func (lt *table) drawCellFrames(s *cluster.ServerView, y float32) {
 
 	for _, cells := range lt.in.Focus.Cells {
 		from, to := max(cells.From, lt.firstShown), min(cells.To, lt.lastShown)
-		if cells.Server == s.ID && from <= to {
+		if cells.Server == s.ID && from <= to && !cells.Overwritten {
 			lt.drawFrameAround(from, to, y)
 		}
 	}
-	if lt.showsSubject() && lt.conflictsWithSubject() && lt.hasOrHadSubject(s) {
-		lt.drawFrameAround(lt.in.Subject.Index, lt.in.Subject.Index, y)
+	subject := raft.Entry{Index: lt.in.Subject.Index, Term: lt.in.Subject.Term}
+	if lt.showsSubject() && lt.conflictsWithSubject() && facts.Stores(s, &subject) {
+		lt.drawFrameAround(subject.Index, subject.Index, y)
 	}
 }
 
-// cellIsMarked reports whether a server's cell is marked, even an empty one, or the operation of an entry that the cell shows.
+// cellIsMarked reports whether a server's cell is marked, even an empty one, or the operation of its entry. If the card
+// is about the entry that has left the cell, that entry gets the frame instead.
 func (lt *table) cellIsMarked(s *cluster.ServerView, i raft.Index) bool {
-	isMarked := func(e *raft.Entry) bool {
-		if e == nil {
-			return false
-		}
-		op := lt.Entries.Decode(e).ID
-		return lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
+	cell := thing.OfCell(s.ID, i)
+	if i >= s.Raft.FirstIndex() && lt.IsMarked(cell) && cell != lt.in.openedOverwrite() {
+		return true
 	}
-	return (i >= s.Raft.FirstIndex() && lt.IsMarked(thing.OfCell(s.ID, i))) || isMarked(s.Raft.Entry(i)) || isMarked(lt.shownOverwritten(s, i))
+	e := s.Raft.Entry(i)
+	return e != nil && lt.operationIsMarked(e)
 }
 
-// hasOrHadSubject reports whether a server stores the subject's entry, or has overwritten it.
-func (lt *table) hasOrHadSubject(s *cluster.ServerView) bool {
-	i, term := lt.in.Subject.Index, lt.in.Subject.Term
-	present, old := s.Raft.Entry(i), facts.Overwritten(s, i)
-	has := present != nil && present.Term == term
-	had := old != nil && old.Term == term
-	return has || had
+func (lt *table) operationIsMarked(e *raft.Entry) bool {
+	op := lt.Entries.Decode(e).ID
+	return lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
+}
+
+// overwrittenIsFramed reports whether the card, the lesson or the caption is about an overwritten entry of a group.
+func (lt *table) overwrittenIsFramed(g *group, e *raft.Entry) bool {
+	if lt.HasMarked() {
+		opened := g.rank == rankCard && lt.in.openedOverwrite().Index == e.Index
+		return opened || lt.operationIsMarked(e)
+	}
+	for _, cells := range lt.in.Focus.Cells {
+		if g.hasCells(cells) && cells.From <= e.Index && e.Index <= cells.To {
+			return true
+		}
+	}
+	isSubject := e.Index == lt.in.Subject.Index && e.Term == lt.in.Subject.Term
+	return isSubject && lt.showsSubject() && lt.conflictsWithSubject()
 }
 
 // drawFrameAround draws a frame around a range of cells in the row at y.
@@ -100,6 +111,9 @@ func (lt *table) drawSubjectColumn(area draw.Rect) {
 	stroke := min(lt.Pt(2), max(lt.cellGap/2, 1.5))
 	rowGap := lt.rowPitch - lt.cellHeight - lt.progressHeight
 	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap // with the marks below the last row
+	if rows := lt.overwriteRows.framedRows(&lt.overwrites, &lt.in.Subject); rows > 0 {
+		cellsEnd = lt.overwriteRows.y(rows) - rowGap
+	}
 	// The frame runs through the gaps beside the column, from the top of the heading to just below the last row.
 	frame := draw.Rect{X: lt.cellX(i) - lt.cellGap/2, Y: area.Y + stroke/2, W: lt.cellX(i+1) - lt.cellX(i)}
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
@@ -139,7 +153,7 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) 
 	height := min(bottom-top, lt.Pt(lt.headingFontSize()*1.5))
 	width := max(lt.Width(count, draw.SansBold, lt.headingFontSize()), lt.Pitch) + height*0.7
 	lt.copiesBadge = plane.CentredWithin(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
-	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H) {
+	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H - lt.overwriteRows.height) {
 		lt.moveBadgeOffLegend()
 	}
 	return count

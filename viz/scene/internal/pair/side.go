@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/fate"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/logs"
 	"raftarium/viz/scene/internal/stage"
@@ -53,7 +54,7 @@ func (d *pairPlot) drawSide(side int, r draw.Rect) {
 
 	// Copy only the nodes that open an explanation. This must happen now, because the other side reuses the tree.
 	for _, n := range d.in.tree.Nodes {
-		if about := explanationOf(v, d.in.canvas.ThingOf(n.ID)); about != (story.Subject{}) {
+		if about := explanationOf(v, d.in.canvas.ThingOf(n.ID), logs.IsOverwrittenID(n.ID)); about != (story.Subject{}) {
 			d.addNode(side, about, n)
 		}
 	}
@@ -113,28 +114,64 @@ func (d *pairPlot) drawStageAndLogs(v cluster.View, r draw.Rect) {
 	} else {
 		logsArea.H += r.H
 	}
-	logs.Draw(cv, &v, logsArea, logs.In{ShowWholeLogs: true, Pair: logs.Pair{Paired: true, Last: d.lastIndex(), Shared: d.in.Shared}})
+	logs.Draw(cv, &v, logsArea, logs.In{ShowWholeLogs: true, Pair: d.logsPair(cv.Narrow)})
 }
 
-// lastIndex returns the last index in any log of the two futures.
-func (d *pairPlot) lastIndex() (last raft.Index) {
-	for _, v := range d.in.Views {
-		for i := 0; v != nil && i < len(v.Servers); i++ {
-			last = max(last, facts.LastShownIndex(&v.Servers[i]))
+// logsPair returns the facts on which the logs of both futures must agree.
+func (d *pairPlot) logsPair(narrow bool) logs.Pair {
+	// The shared cell ends before an entry that will be overwritten, or that only one future has overwritten. An entry
+	// much further back stays folded, because it would push the differences out of view.
+	maxUnfolded := raft.Index(8)
+	if narrow {
+		maxUnfolded = 1
+	}
+	pair := logs.Pair{Paired: true, Shared: d.in.Shared}
+	unfold := func(i raft.Index) {
+		if i > 0 && i+maxUnfolded > d.in.Shared {
+			pair.Shared = min(pair.Shared, i-1)
 		}
 	}
-	return last
+
+	for side, v := range d.in.Views {
+		if v == nil {
+			continue
+		}
+		pair.Overwrites = max(pair.Overwrites, logs.CountOverwrites(v, logs.In{}))
+		for i := range v.Servers {
+			s := &v.Servers[i]
+			pair.Last = max(pair.Last, facts.LastShownIndex(s))
+			unfold(fate.FirstConflict(v, s))
+			if lost, _ := facts.LatestOverwrite(v, s); lost != nil && !hasOverwritten(d.in.Views[1-side], s.ID, &lost[0]) {
+				unfold(lost[0].Index)
+			}
+		}
+	}
+	return pair
+}
+
+// hasOverwritten reports whether a server has overwritten an entry in a view, which may be nil.
+func hasOverwritten(v *cluster.View, id raft.ID, e *raft.Entry) bool {
+	if v == nil || v.Server(id) == nil {
+		return false
+	}
+	old := facts.Overwritten(v.Server(id), e.Index)
+	return old != nil && old.Term == e.Term
 }
 
 // explanationOf names the explanation that a press on a thing opens: the election of a server's term, the entry in
-// a log cell, or the event that sent a message. It returns the zero Subject for other things.
-func explanationOf(v *cluster.View, t thing.Thing) story.Subject {
+// a log cell or the one that was overwritten there, or the event that sent a message. It returns the zero Subject for
+// other things.
+func explanationOf(v *cluster.View, t thing.Thing, overwritten bool) story.Subject {
 	s := v.Server(t.Server) // nil for a message
 	switch t.Kind {
 	case thing.Server:
 		return story.Subject{Elected: s.Raft.Term}
 	case thing.Cell:
-		if e := s.Raft.Entry(t.Index); e != nil {
+		e := s.Raft.Entry(t.Index)
+		if overwritten {
+			e = facts.Overwritten(s, t.Index)
+		}
+		if e != nil {
 			return story.Subject{Index: t.Index, Term: e.Term}
 		}
 	case thing.Message:
