@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -219,10 +221,6 @@ func (s *Shell) captionCardNow() cards.Card {
 		if count := card.Comparison; count != nil {
 			s.card.countedBy = count.Groups[0].Leader
 		}
-		const overwritten = true
-		if old := entrytext.At(s.view, s.selected.Server, s.selected.Index, overwritten); old.Term != 0 && old != s.card.entry {
-			add(cards.OverwrittenID, openOverwritten{old}, ui.Button{Label: "Overwritten entry", Kind: ui.Link})
-		}
 		if !s.presenting && !s.hidesTools() {
 			add(cards.ExplanationID, cards.OpenDetails{}, ui.Button{Label: "Explanation", Kind: ui.Link})
 		}
@@ -251,5 +249,24 @@ func (s *Shell) drawCaptionCard() {
 		area.Y -= a.Top.H
 		area.H += a.Top.H
 	}
-	s.place(&s.cards, s.captionCard.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
+	card := s.captionCard
+	card.Buttons = append(s.linkToOverwritten(), card.Buttons...)
+	s.place(&s.cards, card.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
+}
+
+// linkToOverwritten returns the link from the card of a cell to the entry that was overwritten there, if that entry has
+// no row below the logs. Its node is then the cell's corner, so the logs must be drawn first.
+func (s *Shell) linkToOverwritten() []ui.Button {
+	cell := s.tree.Find(s.selected.ID())
+	if cell == nil || !s.hasEntryCard() || s.openedOverwrite() == s.selected {
+		return nil
+	}
+	isCorner := func(n ui.Node) bool { return scene.IsOverwrittenID(n.ID) && cell.Rect.Contains(n.Rect.Center()) }
+	if !slices.ContainsFunc(s.tree.Nodes, isCorner) {
+		return nil
+	}
+
+	const overwritten = true
+	old := entrytext.At(s.view, s.selected.Server, s.selected.Index, overwritten)
+	return []ui.Button{{ID: s.bindPress(cards.OverwrittenID, openOverwritten{old}), Label: "Overwritten entry", Kind: ui.Link}}
 }

@@ -278,6 +278,12 @@ at 10ms timeout s1
 	places := r.places()
 	for _, place := range []string{"2/2", "3/2"} {
 		r.click("cell/" + place)
+		if isInRow("overwritten/" + place) {
+			if r.tree.Find(cards.OverwrittenID) != nil {
+				t.Errorf("the card of %s has the link, although the row shows the entry", place)
+			}
+			continue
+		}
 		r.click(cards.OverwrittenID)
 		if _, overwritten := r.card.entry.Find(r.view); !overwritten || !isInRow("overwritten/"+place) {
 			t.Errorf("the link of %s opens %+v, want the overwritten entry, and a row for it", place, r.card.entry)

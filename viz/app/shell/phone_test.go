@@ -29,9 +29,8 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 				r.t.Errorf("%s begins term %s, but shows only %q", cell.ID, term, texts)
 			}
 			isLetter := func(s string) bool { return len(s) == 1 && s >= "A" && s <= "Z" }
-			isShared := r.tree.Find(strings.Replace(cell.ID, "cell", "overwritten", 1)) != nil // the letter has its own box
 			isLow := cell.Rect.H < 32
-			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term && !isShared {
+			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
 				r.t.Errorf("%s reads %q, like the name of a client", cell.ID, texts)
 			}
 		}

@@ -81,9 +81,9 @@ func (in *In) dividePortrait(c widget.Surface, r draw.Rect, a *Areas) {
 	leastLogs := min(in.logsHeight(portraitLeastLogs), usualLogs)
 	a.Stage = widget.CutTop(&r, min(usualRest-usualLogs, r.H-leastList-leastLogs))
 	logs := min(usualLogs, max(r.H-wholeList, leastLogs))
-	if in.OverwriteRows > 0 && in.ShowsLogs() { // these rows and their legend take room from the list
-		const legend = 25
-		needed := leastLogs + in.Scale*(legend+portraitLeastLogs.row*float32(in.OverwriteRows))
+	if overwritten := in.overwrittenHeight(portraitLeastLogs); overwritten > 0 {
+		const legend = 25 // the least size has no room for it
+		needed := leastLogs + overwritten + in.Scale*legend
 		logs = max(logs, min(needed, r.H-leastList))
 	}
 	a.Logs = widget.CutTop(&r, logs)
@@ -119,10 +119,14 @@ func (in *In) divideLandscape(c widget.Surface, r draw.Rect, a *Areas) {
 	const sideMargin, topMargin = 10, 2 // of the list
 	const leastLogsLimit = 0.65         // the limit of that least height, as a share of the area
 	leastLogs := min(in.logsHeight(in.leastLandscapeSize(r.H)), r.H*leastLogsLimit)
+	if in.Task.IsPuzzle() { // its cells stay large, so the list gives up a part of the further rows
+		leastLogs += in.overwrittenHeight(logsSize{row: 26})
+	}
+	largestLogs := in.logsHeight(landscapeLargestLogs) + in.overwrittenHeight(landscapeLargestLogs)
 	aboveList := r.H - in.wideListHeight(c, r.W-2*sideMargin) - 2*topMargin
 	newest, _ := in.newestHeight(c, r.W-2*sideMargin)
 	aboveNewest := r.H - newest - 2*topMargin
-	a.Logs = widget.CutTop(&r, min(max(aboveList, leastLogs), in.logsHeight(landscapeLargestLogs), aboveNewest))
+	a.Logs = widget.CutTop(&r, min(max(aboveList, leastLogs), largestLogs, aboveNewest))
 	a.List = widget.MiddleRow(r, r.H-2*topMargin, sideMargin)
 }
 
@@ -160,4 +164,12 @@ func (in *In) stageWidth(c widget.Surface, r draw.Rect) float32 {
 // logsHeight returns the height of the logs of all servers in a size.
 func (in *In) logsHeight(size logsSize) float32 {
 	return in.Scale * (size.heading + size.row*float32(len(in.View.Servers)))
+}
+
+// overwrittenHeight returns the height of the rows of overwritten entries in a size.
+func (in *In) overwrittenHeight(size logsSize) float32 {
+	if !in.ShowsLogs() {
+		return 0
+	}
+	return in.Scale * size.row * float32(in.OverwriteRows)
 }

@@ -33,9 +33,13 @@ const dividerRoom = 4
 
 // countOverwriteRows returns the number of rows that get room in a table with a height and a number of servers.
 func countOverwriteRows(o *overwrites, in *In, style *canvas.Style, height float32, servers int) int {
-	const comfortableRow, leastServers = 22, 4
+	const leastServers = 4
+	comfortableRow := float32(22)
+	if in.inPuzzle() {
+		comfortableRow = puzzleRow
+	}
 
-	// A phone, or a table with many servers, can't afford an empty row.
+	// A phone, a table with many servers, or a puzzle in a low window can't afford an empty row.
 	spareRows := int((height-style.Pt(minHeading+legendLine))/style.Pt(comfortableRow)) - servers
 	if style.Narrow {
 		spareRows = 0
@@ -101,8 +105,9 @@ type overwritePainter struct {
 	motion     *Motion
 }
 
-// cellWriter draws the texts of an entry, and its blue frame if it has one, as for any other cell.
-type cellWriter func(r draw.Rect, g *group, e *raft.Entry)
+// cellWriter draws the texts of an entry, and its blue frame if it has one, as for any other cell. The group is a
+// copy, because a pointer would move the whole table to the heap.
+type cellWriter func(r draw.Rect, g group, e *raft.Entry)
 
 // drawCorners marks the places that a server's overwritten entries have left, in its row at y. It reports whether there
 // is one. If such an entry has no row, its corner is its node.
@@ -200,7 +205,7 @@ func (p overwritePainter) drawEntries(g *group, y, struck float32, write cellWri
 		start := draw.Point{X: inner.X, Y: inner.Y + inner.H}
 		end := draw.Point{X: inner.X + inner.W, Y: inner.Y}
 		p.List.Line(th.Danger.Fade(0.5), min(stroke, p.Pt(1.5)), start, plane.Mix(start, end, struck))
-		write(r, g, e)
+		write(r, *g, e)
 		p.List.Box(r.Inset(stroke/2), radius, 0, th.Danger, stroke) // last, or the tab of a term would cover it
 	}
 }

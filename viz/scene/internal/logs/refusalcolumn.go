@@ -154,8 +154,11 @@ func (lt *table) wordingIndent() float32 {
 func (lt *table) fitReason(r reason) (lines []string, size float32) {
 	w, h, titled := lt.reasonRoom()
 	wordings := [...]string{r.full, r.brief}
-	if !titled && r.title != refusedTitle { // this title adds a fact, such as "No vote for S3", so keep it in the line
-		wordings[0] = lt.Texts.Begin().Str(r.title).Str(": ").Str(r.brief).End()
+	if !titled { // the line begins with the title if that has room, or if it adds a fact, such as "No vote for S3"
+		withTitle := lt.Texts.Begin().Str(r.title).Str(": ").Str(r.brief).End()
+		if r.title != refusedTitle || lt.Width(withTitle, draw.Sans, canvas.Small) <= w {
+			wordings[0] = withTitle
+		}
 	}
 
 	for _, wording := range wordings {
