@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -23,7 +25,7 @@ import (
 // pressCell is the intent of a click on a cell of the logs. It usually opens the card of the entry there.
 type pressCell struct {
 	cell scene.Thing
-	node string // the ID of the clicked node, which tells an overwritten entry from its successor in the same cell
+	node string // the ID of the clicked node, which tells an overwritten entry from its successor
 }
 
 func (i pressCell) apply(m *model) {
@@ -130,6 +132,21 @@ func (m *model) hasEntryCard() bool {
 	return e != nil
 }
 
+// openedOverwrite returns the cell whose overwritten entry has the open card, or the zero Thing.
+func (m *model) openedOverwrite() scene.Thing {
+	if m.hasEntryCard() {
+		if _, overwritten := m.card.entry.Find(m.view); overwritten {
+			return m.selected
+		}
+	}
+	return scene.Thing{}
+}
+
+// openOverwritten is the intent of the link from the card of a cell to the entry that was overwritten there.
+type openOverwritten struct{ entry entrytext.Subject }
+
+func (i openOverwritten) apply(m *model) { m.openEntryCard(i.entry, "") }
+
 // captionNews identifies the texts in the place of the caption that the user must not miss.
 type captionNews struct {
 	stop  int    // the lesson's current stop, or guide.NoStop
@@ -232,5 +249,24 @@ func (s *Shell) drawCaptionCard() {
 		area.Y -= a.Top.H
 		area.H += a.Top.H
 	}
-	s.place(&s.cards, s.captionCard.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
+	card := s.captionCard
+	card.Buttons = append(s.linkToOverwritten(), card.Buttons...)
+	s.place(&s.cards, card.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
+}
+
+// linkToOverwritten returns the link from the card of a cell to the entry that was overwritten there, if that entry has
+// no row below the logs. Its node is then the cell's corner, so the logs must be drawn first.
+func (s *Shell) linkToOverwritten() []ui.Button {
+	cell := s.tree.Find(s.selected.ID())
+	if cell == nil || !s.hasEntryCard() || s.openedOverwrite() == s.selected {
+		return nil
+	}
+	isCorner := func(n ui.Node) bool { return scene.IsOverwrittenID(n.ID) && cell.Rect.Contains(n.Rect.Center()) }
+	if !slices.ContainsFunc(s.tree.Nodes, isCorner) {
+		return nil
+	}
+
+	const overwritten = true
+	old := entrytext.At(s.view, s.selected.Server, s.selected.Index, overwritten)
+	return []ui.Button{{ID: s.bindPress(cards.OverwrittenID, openOverwritten{old}), Label: "Overwritten entry", Kind: ui.Link}}
 }
