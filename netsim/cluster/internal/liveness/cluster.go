@@ -83,3 +83,41 @@ type Judge interface {
 func (c *Cluster) isMajority(s Set) bool { return c.Majority(uint32(s)) }
 
 func (c *Cluster) hasFullDisk(id raft.ID) bool { return c.Net.Full(nodeOf(id)) }
+
+// connectedMajority returns a majority among the candidates whose servers are all linked to each
+// other, or the empty set. This is a search for a clique. It stays small because each level removes
+// a server, so that its depth is the size of a minority.
+func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
+	if !c.isMajority(candidates) {
+		return 0
+	}
+	for id := range candidates.all() {
+		if candidates.subsetOf(links.Of(id)) {
+			continue
+		}
+		// The majority lacks either this server, or all those that it cannot reach.
+		withServer := c.connectedMajority(links, candidates.intersect(links.Of(id)))
+		if !withServer.isEmpty() {
+			return withServer
+		}
+		return c.connectedMajority(links, candidates.without(id))
+	}
+	return candidates
+}
+
+// starvationObstacle names the setting with which one client can lose against the others every time.
+func (c *Cluster) starvationObstacle() string {
+	switch {
+	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
+		return "there are more clients than sessions, so that they can evict each other"
+	case c.Config.Uncommitted != 0:
+		return "the leader has a limit of uncommitted bytes, and keeps no queue"
+	}
+	return ""
+}
+
+// linkedClient is a client with the servers that are linked to it.
+type linkedClient struct {
+	*Client
+	reached Set
+}

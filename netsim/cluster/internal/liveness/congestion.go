@@ -14,7 +14,7 @@ import (
 // congestion follows the queues of the links.
 type congestion struct {
 	lastAt      netsim.Time // the last fault of the kind Congestion, or 0
-	nextCheckAt netsim.Time // Congested does not look at the queues before then
+	nextCheckAt netsim.Time // restartsBounds does not look at the queues before then
 	unblocksAt  netsim.Time // when the next link ceases to wait behind a slow message, or 0
 }
 
@@ -30,19 +30,19 @@ func (c *congestion) update(o *observation, fault Fault) {
 	}
 }
 
-// Congested reports whether a queue must restart the bounds, after a delivery on a link. This link
+// restartsBounds reports whether a queue must restart the bounds, after a delivery on a link. This link
 // may have a long queue, or a blocked link may have become free. It examines a long queue at most
 // eight times in each Bound, because it must read all messages in flight.
-func (m *Monitor) Congested(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
-	if m.congestion.unblocksAt != 0 && net.Now() >= m.congestion.unblocksAt {
+func (c *congestion) restartsBounds(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
+	if c.unblocksAt != 0 && net.Now() >= c.unblocksAt {
 		return true
 	}
 	backlog := net.Backlog(from, to)
 	negligible := min(timeouts.ElectionMin/2, Bound/16)
-	if backlog <= negligible || net.Now() < m.congestion.nextCheckAt {
+	if backlog <= negligible || net.Now() < c.nextCheckAt {
 		return false
 	}
-	m.congestion.nextCheckAt = net.Now().Add(Bound / 8)
+	c.nextCheckAt = net.Now().Add(Bound / 8)
 	mostlyCopies := 2*repeatedChunksTime(net, from, to) >= backlog
 	return !mostlyCopies
 }
@@ -72,10 +72,10 @@ func repeatedChunksTime(net Network, from, to netsim.NodeID) time.Duration {
 	return net.Network().Bandwidth.Time(bytes)
 }
 
-// withCongestion adds the bandwidth to an obstacle, which may be "", if a queue has restarted the
+// addTo adds the bandwidth to an obstacle, which may be "", if a queue has restarted the
 // bounds recently.
-func (m *Monitor) withCongestion(o *observation, obstacle string) string {
-	recent := m.congestion.lastAt != 0 && o.now.Sub(m.congestion.lastAt) < Bound
+func (c *congestion) addTo(o *observation, obstacle string) string {
+	recent := c.lastAt != 0 && o.now.Sub(c.lastAt) < Bound
 	if !recent {
 		return obstacle
 	}

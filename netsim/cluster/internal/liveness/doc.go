@@ -34,7 +34,7 @@
 //	commit    until the next commit                      violation      duties.go
 //	follower  until a follower that lags takes a step    violation      duties.go
 //	client    that a client waits                        violation      promise.go
-//	final     of a stall that lasts to the end of a run  violation      ending.go
+//	final     of a stall that lasts to the end of a run  violation      monitor.go
 //	usual     that a client waits                        rules out Yes  usual.go
 //	election  in which a majority has no leader          rules out Yes  usual.go
 //

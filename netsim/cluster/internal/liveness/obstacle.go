@@ -3,7 +3,6 @@ package liveness
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
@@ -12,18 +11,6 @@ import (
 
 // An obstacle is a fault or a setting that can keep a correct cluster from serving its clients. The
 // verdict "not judged" prints it. Each function that names one returns "" if there is none.
-
-// Obstacle names a present fault or setting that can keep a correct cluster from serving its
-// clients, or returns "".
-func (m *Monitor) Obstacle(c *Cluster) string {
-	o := observe(c, &m.disks.times)
-	hasWaitedLong := func(client Client) bool { return client.Waited >= Bound }
-	if !slices.ContainsFunc(c.Clients, hasWaitedLong) {
-		// No client starves, so the settings that allow starvation are no obstacle.
-		return cmp.Or(o.majorityObstacle(), o.networkObstacle())
-	}
-	return cmp.Or(o.majorityObstacle(), o.settingsObstacle())
-}
 
 // majorityObstacle describes the lack of a healthy, connected majority.
 func (o *observation) majorityObstacle() string {
@@ -65,23 +52,46 @@ func (o *observation) networkObstacle() string {
 	return joinObstacles(o.network.Loss.String()+" of messages are lost", timeouts)
 }
 
+// timingObstacle describes timeouts that do not fit the links, disks and clocks. The timing requirement (§5.6)
+// has two parts:
+//
+//   - Elections fit if the votes arrive before the shortest election timeout, and sooner than the timeouts
+//     differ. Votes often split at this limit, so the texts here demand a margin.
+//   - Heartbeats fit if each arrives before the shortest election timeout.
+func (o *observation) timingObstacle() string {
+	t := o.election // of the servers that can take part in an election
+	tooTight := !t.electionsFitWithMargin(o.Servers)
+	switch {
+	case tooTight && t.withAllClocksSlow().electionsFitWithMargin(o.Servers):
+		return t.slowClockObstacle()
+	case tooTight:
+		return o.electionObstacle()
+	case !t.heartbeatsFit():
+		return t.heartbeatObstacle()
+	}
+	return ""
+}
+
+// electionObstacle describes timeouts that are too tight for an election. If that holds even for the
+// majority with the quickest disks, it gives this majority's figures, because an election needs no
+// slower disk.
+func (o *observation) electionObstacle() string {
+	t := o.election
+	text := fmt.Sprintf("election timeouts of %v..%v are too tight", t.ElectionMin, t.ElectionMax)
+	majority := o.votersAmong(o.majorityWithQuickestDisks())
+	quickest := o.timingOf(majority)
+	if !majority.isEmpty() && quickest.disk < t.disk && !quickest.electionsFitWithMargin(o.Servers) {
+		return fmt.Sprintf("%s for %v while %v (§5.6)", text, majority, quickest)
+	}
+	return fmt.Sprintf("%s while %v (§5.6)", text, t)
+}
+
 // joinObstacles joins two obstacles, of which either may be the reason for a wait. Each may be "".
 func joinObstacles(first, second string) string {
 	if first == "" || second == "" {
 		return first + second
 	}
 	return first + ", and " + second
-}
-
-// starvationObstacle names the setting with which one client can lose against the others every time.
-func (c *Cluster) starvationObstacle() string {
-	switch {
-	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
-		return "there are more clients than sessions, so that they can evict each other"
-	case c.Config.Uncommitted != 0:
-		return "the leader has a limit of uncommitted bytes, and keeps no queue"
-	}
-	return ""
 }
 
 // slowLinkObstacle names a client's link to the leader, if the client's requests time out on it but

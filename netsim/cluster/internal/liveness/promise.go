@@ -29,20 +29,28 @@ type promise struct {
 	obstacle    string        // why the bound is 0 or long
 }
 
+// promises has the facts from which the promise to each client follows.
+type promises struct {
+	leader          *stableLeader
+	change          *lastChange
+	possibleLeaders Set    // the voters that are linked to a majority
+	obstacle        string // a setting that excuses the waits of all clients, or ""
+}
+
 // promiseTo returns the promise that allows for elections, unless that of the present leader is much shorter. Each new
 // leader restarts the latter, so it would miss a cluster that keeps changing leaders.
 //
 // Example: both start together, and the leader's bound is 4.5 s. With elections, the bound is usually 5.5 s, and
 // applies. Beside a hanging disk it is 9.4 s, which is over twice as long, so the leader's bound applies.
-func (m *Monitor) promiseTo(o *observation, c linkedClient, possibleLeaders Set, obstacle string) promise {
-	general := m.promiseWithElections(o, c, possibleLeaders, obstacle)
-	needsFullDisk := m.leader.timing.disk == forever
-	leaderMustServe := m.leader.isAmong(c.reached) && !needsFullDisk && o.isReliable() && o.starvationObstacle() == ""
+func (ps *promises) promiseTo(o *observation, c linkedClient) promise {
+	general := ps.promiseWithElections(o, c)
+	needsFullDisk := ps.leader.timing.disk == forever
+	leaderMustServe := ps.leader.isAmong(c.reached) && !needsFullDisk && o.isReliable() && o.starvationObstacle() == ""
 	if !leaderMustServe {
 		return general
 	}
 
-	ofLeader := m.promiseOfLeader(o, c, general)
+	ofLeader := ps.promiseOfLeader(o, c, general)
 	isSoonEnough := general.bound > 0 && general.from.Add(general.bound) < ofLeader.from.Add(2*ofLeader.bound)
 	if isSoonEnough {
 		return general
@@ -52,9 +60,9 @@ func (m *Monitor) promiseTo(o *observation, c linkedClient, possibleLeaders Set,
 
 // promiseWithElections returns the promise to a client that may have to wait for an election. It starts when the
 // messages from before the last fault have arrived.
-func (m *Monitor) promiseWithElections(o *observation, c linkedClient, possibleLeaders Set, obstacle string) promise {
-	p := promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: m.change.settledAt}
-	unreachedLeaders := possibleLeaders.minus(c.reached)
+func (ps *promises) promiseWithElections(o *observation, c linkedClient) promise {
+	p := promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: ps.change.settledAt}
+	unreachedLeaders := ps.possibleLeaders.minus(c.reached)
 	switch {
 	case p.majority.isEmpty():
 		p.majority = o.majorityAmong(c.reached.intersect(o.healthy))
@@ -63,27 +71,27 @@ func (m *Monitor) promiseWithElections(o *observation, c linkedClient, possibleL
 		p.obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
 		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
-	case obstacle != "":
-		p.obstacle = obstacle
+	case ps.obstacle != "":
+		p.obstacle = ps.obstacle
 	case o.isReliable():
-		p.from = max(p.from, m.change.staleHeartbeatsUntil)
-		p.bound, p.steadyBound = o.clientBounds(o.latencyBetween(c.Node, possibleLeaders))
+		p.from = max(p.from, ps.change.staleHeartbeatsUntil)
+		p.bound, p.steadyBound = o.clientBounds(o.latencyBetween(c.Node, ps.possibleLeaders))
 	}
 	return p
 }
 
 // promiseOfLeader turns the promise with elections into one that counts on the present leader.
-func (m *Monitor) promiseOfLeader(o *observation, c linkedClient, p promise) promise {
-	leader := &m.leader
+func (ps *promises) promiseOfLeader(o *observation, c linkedClient, p promise) promise {
+	leader := ps.leader
 	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
 	p.majority = cmp.Or(p.majority, leader.group.intersect(o.healthy))
-	p.from = max(leader.since, m.change.settledAt)
-	p.bound = roundUp(t.timeoutAllowance() + o.serviceTime(t))
+	p.from = max(leader.since, ps.change.settledAt)
+	p.bound = roundUp(t.timeoutAllowance() + o.work.serviceTime(t))
 
 	// If the leader was elected after the last change, the obstacle of that election still explains a long wait.
 	if t.meetsRequirement() { // links and disks are quick
 		p.obstacle = ""
-	} else if leader.since <= m.change.at {
+	} else if leader.since <= ps.change.at {
 		p.obstacle = leader.timing.leaderObstacle()
 	}
 	return p

@@ -1,9 +1,6 @@
 package liveness
 
 import (
-	"cmp"
-	"slices"
-
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -79,37 +76,30 @@ func (l *stableLeader) update(o *observation, fault Fault, changed bool) {
 	l.term = o.LeaderTerm
 	l.group = group
 	l.timing = o.fastestMajority(l.id, group)
-	l.mustStay = o.leaderMustStay(l.timing, groupTiming)
+	l.mustStay = l.isIrreplaceable(o, groupTiming)
 }
 
-// fastestMajority returns the timing of the first majority that stores an entry of a leader. If the writes of three
-// servers take 1 ms, 50 ms and 1 s, and the first one leads, the result has a disk of 50 ms.
-func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
-	type replica struct {
-		id     raft.ID
-		timing timing
+// isIrreplaceable reports whether a correct Raft keeps this leader. group is the timing of all servers that are
+// linked to it.
+//
+// A correct cluster may usually replace its leader at any time. The exception is that the disks are too slow
+// to elect another leader, and nothing gives the present one a reason to step down.
+//
+// Example: of three servers, S3 is down, and the writes of S2 take 700 ms. No vote is saved within an election timeout
+// of 300 ms. If S2 does not reply while it writes, check-quorum deposes S1, and no election ever succeeds. That is a
+// bug, so the stall must be a violation.
+func (l *stableLeader) isIrreplaceable(o *observation, group timing) bool {
+	hasRules := o.ResistsDisruption && o.HandlesSlowDisks
+	deliversInOrder := o.isReliable() && o.network.Reorder == 0
+	if !hasRules || !deliversInOrder || !group.linksSustainLeader() {
+		return false
 	}
-	replicas := make([]replica, 0, 8) // most clusters then need no allocation
-	for id := range group.intersect(o.Voters).all() {
-		replicas = append(replicas, replica{id, o.replicationTiming(leader, id)})
-	}
-	slices.SortStableFunc(replicas, func(a, b replica) int {
-		return cmp.Compare(a.timing.commitTime(), b.timing.commitTime())
-	})
 
-	t := o.replicationTiming(leader, leader)
-	if o.HandlesSlowDisks {
-		t.disk = 0 // only such a Raft must commit without the leader's own write
-	}
-	var stored Set
-	for _, r := range replicas {
-		t = t.withLatency(r.timing.latency).withDisk(r.timing.disk)
-		stored = stored.With(r.id)
-		// isMajority also obeys the uncommitted configurations of the given servers. So a majority can cease
-		// to be one with the leader, whose log may have a newer configuration that needs more servers.
-		if o.isMajority(stored) && o.isMajority(stored.With(leader)) {
-			break
-		}
-	}
-	return t
+	// A leader lets another server take over if the writes of its majority take about ten election timeouts. This
+	// limit leaves a margin.
+	const timeoutsWithoutYielding = 7
+	mayYield := l.timing.disk >= timeoutsWithoutYielding*group.onFastestClock(group.ElectionMax)
+	// Servers that meet the timing requirement (§5.6) may elect a successor at any time.
+	canElect := l.timing.meetsRequirement() || o.election.meetsRequirement()
+	return !mayYield && !canElect
 }

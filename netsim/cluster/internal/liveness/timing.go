@@ -40,6 +40,15 @@ func (t timing) withClock(drift netsim.Drift) timing {
 	return t
 }
 
+// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
+// has the range of its clocks' errors, which always includes 0: -50%..0 becomes -50%..-50%, and -50%..+10% stays.
+func (t timing) withAllClocksSlow() timing {
+	if noneIsFast := t.fastestClock == 0; noneIsFast {
+		t.fastestClock = t.slowestClock
+	}
+	return t
+}
+
 // onSlowestClock returns the longest true duration of a timer.
 func (t timing) onSlowestClock(d time.Duration) time.Duration { return t.slowestClock.True(d) }
 
@@ -153,7 +162,40 @@ func (t timing) splitVotePermille(available, voters int) int64 {
 	return min(max(withSpareVoters, 1000-unopposedPermille), 999)
 }
 
-// String describes the slowest link, the slowest disk and the wrong clocks.
+// linksSustainLeader reports whether heartbeats and their replies always arrive in time, if they wait for no disk.
+func (t timing) linksSustainLeader() bool {
+	t.disk = 0
+	threeHeartbeats := 3*t.onSlowestClock(t.Heartbeat) + t.roundTrip()
+	passesQuorumChecks := threeHeartbeats < t.onFastestClock(t.ElectionMax)
+	return t.meetsRequirement() && passesQuorumChecks
+}
+
+// settlingTime returns how long a disturbance can endanger the leader of a group. It is 2.3 s with election
+// timeouts of up to 300 ms and writes of 700 ms.
+func (t timing) settlingTime() time.Duration {
+	const (
+		timeouts = 3 // for the election timers and quorum checks that are running, with a margin
+		writes   = 2 // the write of the term may wait for an earlier one
+	)
+	return timeouts*t.longestTimeout() + writes*t.disk
+}
+
+// suggestedTimeout returns a minimum election timeout that suits the timing. With messages of 200 ms and no
+// time for writes, a vote takes 400 ms, and the result is 800 ms.
+func (t timing) suggestedTimeout() time.Duration {
+	forElection := 2 * t.roundTrip()
+	forHeartbeat := t.onSlowestClock(t.Heartbeat) + t.roundTrip()
+	needed := max(forElection, forHeartbeat)
+
+	// A timer on a fast clock expires early, so it must be longer by the same percentage. fastestClock is
+	// in parts per million, and 0 if no clock is fast.
+	percentFast := time.Duration(t.fastestClock / netsim.Drift(netsim.Percent(1)))
+	needed += needed / 100 * percentFast
+	return max(t.ElectionMin, roundUp(needed))
+}
+
+// String describes the slowest link, the slowest disk and the wrong clocks, as in "messages take up to 10ms,
+// and durable writes up to 200µs".
 func (t timing) String() string {
 	text := fmt.Sprintf("messages take up to %v", t.latency)
 	if t.network.Bandwidth > 0 {
@@ -179,6 +221,56 @@ func (t timing) describeClocks() string {
 		return fmt.Sprintf(", with a clock at %v", t.slowestClock)
 	case t.fastestClock > 0:
 		return fmt.Sprintf(", with a clock at %v", t.fastestClock)
+	}
+	return ""
+}
+
+// timeoutAdvice explains why the timing requirement does not hold for a number of voters, and suggests
+// election timeouts.
+func (t timing) timeoutAdvice(voters int) string {
+	voteTime := t.roundTrip()
+	suggested := t.suggestedTimeout()
+
+	timeouts := fmt.Sprintf("Election timeouts of %v..%v", t.ElectionMin, t.ElectionMax)
+	if t.fastestClock > 0 {
+		timeouts += fmt.Sprintf(", which last %v..%v on the fastest clock,",
+			t.shortestTimeout().Round(time.Microsecond), t.onFastestClock(t.ElectionMax).Round(time.Microsecond))
+	}
+	var cause string
+	switch {
+	case t.electionsFit(voteTime): // so the heartbeats are at fault
+		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
+	case voters == 1:
+		cause = fmt.Sprintf("A sole voter waits up to %v for the write of its vote. %s are too short for that", t.disk, timeouts)
+	default:
+		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short, or too much alike, for that",
+			voteTime, timeouts)
+	}
+	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
+}
+
+// slowClockObstacle gives the figures of a timing that fits if all clocks are slow, and blames none of
+// them. Slow clocks make heartbeats rare, but they also make timeouts long instead of tight.
+func (t timing) slowClockObstacle() string {
+	return fmt.Sprintf("a slow clock stretches heartbeats of %v and election timeouts of %v..%v, while %v (§5.6)",
+		t.Heartbeat, t.ElectionMin, t.ElectionMax, t)
+}
+
+// heartbeatObstacle describes heartbeats that arrive too late to prevent an election.
+func (t timing) heartbeatObstacle() string {
+	if t.withAllClocksSlow().heartbeatsFit() {
+		return t.slowClockObstacle()
+	}
+	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
+}
+
+// leaderObstacle names what delays or endangers a leader with this timing.
+func (t timing) leaderObstacle() string {
+	switch {
+	case t.roundTrip() > t.shortestTimeout():
+		return "in the leader's fastest majority, " + t.String()
+	case !t.heartbeatsFit():
+		return t.heartbeatObstacle()
 	}
 	return ""
 }

@@ -16,74 +16,73 @@ import (
 // minIOTime is the smallest part of the usual bound for messages and writes.
 const minIOTime = 250 * time.Millisecond
 
-// usualBound returns the usual bound of a client. It is the sum of three parts, with these defaults:
+// usualTimers returns the timeouts on right clocks, because a wait that a wrong clock causes is not usual.
+func usualTimers(c *Cluster) timing { return timing{Timing: c.Config.Timing} }
+
+// usualWait derives the usual bound of a client.
+type usualWait struct {
+	timers    timing // see usualTimers
+	work      clientWork
+	latencies *latencies
+	leader    *stableLeader
+}
+
+// bound returns the usual bound of a client. It is the sum of three parts, with these defaults:
 //
 //	timeoutAllowance   2 s      the servers wait for their timers
 //	searchTime         2.25 s   the client tries the servers until it finds the leader
 //	ioTime             0.25 s   messages and writes; about 4.1 s with a leader and writes of 1 s
 //
 // takeover is a further wait that does not count, while the leader's writes hang and a quicker majority exists.
-func (o *observation) usualBound(c linkedClient, leader *stableLeader) (bound, takeover time.Duration) {
-	// Some majority needs no longer than this for any one message or write.
-	majorityDelay := o.quickestMajorityDelay(c)
-	ioTime := o.ioTime(c, leader, majorityDelay)
-	timers := o.usualTimers()
-	bound = roundUp(timers.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
+// Some majority needs no longer than majorityDelay for any one message or write.
+func (u *usualWait) bound(c linkedClient, majorityDelay time.Duration) (bound, takeover time.Duration) {
+	ioTime := u.ioTime(c, majorityDelay)
+	bound = roundUp(u.timers.timeoutAllowance() + u.work.searchTime() + max(ioTime, minIOTime))
 
-	leaderHangs := leader.exists() && leader.timing.disk > majorityDelay && !leader.timing.meetsRequirement()
+	leaderHangs := u.leader.exists() && u.leader.timing.disk > majorityDelay && !u.leader.timing.meetsRequirement()
 	if leaderHangs {
-		takeover = takeoverTimeouts * timers.longestTimeout()
+		takeover = takeoverTimeouts * u.timers.longestTimeout()
 	}
 	return bound, takeover
 }
 
-// usualTimers returns the timeouts on right clocks, because a wait that a wrong clock causes is not usual.
-func (o *observation) usualTimers() timing { return timing{Timing: o.Config.Timing} }
-
 // roundTripOf returns the time of a request and its reply, if each has a delay and may be reordered.
-func (o *observation) roundTripOf(delay time.Duration) time.Duration {
-	return timing{network: o.network, latency: delay}.roundTrip()
+func (u *usualWait) roundTripOf(delay time.Duration) time.Duration {
+	return timing{network: u.latencies.network, latency: delay}.roundTrip()
 }
 
 // ioTime returns the time for the messages and writes that serve a client. None of them counts for more than limit.
 //
 // Example: with messages of 10 ms and writes of 1 s, a round trip to the leader takes 20 ms. A commit takes 2.02 s,
 // with a write on each side. An operation needs two of each, which is 4.08 s.
-func (o *observation) ioTime(c linkedClient, leader *stableLeader, limit time.Duration) time.Duration {
-	commit := leader.timing                            // the slowest link and disk that a commit needs
-	commit.latency = o.weightedLatency(commit.latency) // a rare delay counts only with its probability
-	if !leader.isAmong(c.reached) || max(commit.latency, commit.disk) > limit {
-		return o.ioTimeWithElection(limit) // the client's quickest majority should elect a leader of its own
+func (u *usualWait) ioTime(c linkedClient, limit time.Duration) time.Duration {
+	commit := u.leader.timing                                    // the slowest link and disk that a commit needs
+	commit.latency = u.latencies.weightedLatency(commit.latency) // a rare delay counts only with its probability
+	if !u.leader.isAmong(c.reached) || max(commit.latency, commit.disk) > limit {
+		return u.ioTimeWithElection(limit) // the client's quickest majority should elect a leader of its own
 	}
-	toLeader := min(o.weightedLatencyTo(c.Node, leader.id), limit)
-	return o.operationTime(o.roundTripOf(toLeader), commit.roundTrip())
+	toLeader := min(u.latencies.weightedLatencyTo(c.Node, u.leader.id), limit)
+	return u.work.operationTime(u.roundTripOf(toLeader), commit.roundTrip())
 }
 
 // ioTimeWithElection returns the time for the messages and writes with which a majority elects a leader and
 // serves a client. A majority that is too slow for an election gets no time.
-func (o *observation) ioTimeWithElection(majorityDelay time.Duration) time.Duration {
+func (u *usualWait) ioTimeWithElection(majorityDelay time.Duration) time.Duration {
 	const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
-	roundTrip := o.roundTripOf(majorityDelay)
-	if roundTrip > o.usualTimers().shortestTimeout() {
+	roundTrip := u.roundTripOf(majorityDelay)
+	if roundTrip > u.timers.shortestTimeout() {
 		return 0
 	}
-	return electionRoundTrips*roundTrip + o.operationTime(roundTrip, roundTrip)
-}
-
-// operationTime returns the time of an operation, given that of one round trip to the leader and of one commit.
-func (c *Cluster) operationTime(roundTrip, commit time.Duration) time.Duration {
-	const requests = 2 // the client may have to register a session first
-	commits := time.Duration(requests + c.operationsAhead())
-	return requests*roundTrip + commits*min(commit, longestRoundTrip)
+	return electionRoundTrips*roundTrip + u.work.operationTime(roundTrip, roundTrip)
 }
 
 // electionBound returns the longest time without a leader that allows the verdict Yes, or 0 if a
 // leader is linked to a majority. As in the usual bound, wrong clocks earn no time. Neither do slow
 // links and disks: an election that outlasts its timeout fails.
-func (o *observation) electionBound() time.Duration {
-	hasLeader := o.Leader != raft.None && o.isMajority(o.links.Of(o.Leader))
-	if hasLeader || o.Recorded {
+func electionBound(c *Cluster, links *Topology) time.Duration {
+	hasLeader := c.Leader != raft.None && c.isMajority(links.Of(c.Leader))
+	if hasLeader || c.Recorded {
 		return 0
 	}
-	return max(Bound, electionTimeouts*o.usualTimers().longestTimeout())
+	return max(Bound, electionTimeouts*usualTimers(c).longestTimeout())
 }
