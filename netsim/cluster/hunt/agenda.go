@@ -40,73 +40,15 @@ func (a *agenda) upcoming() (at netsim.Time, isPlanned bool) {
 	return a.nextMove, false
 }
 
+// plan adds a move after all others of its time.
+func (a *agenda) plan(m plannedMove) {
+	i := sort.Search(len(a.plannedMoves), func(i int) bool { return a.plannedMoves[i].at > m.at })
+	a.plannedMoves = slices.Insert(a.plannedMoves, i, m)
+}
+
 // tick is the resolution of the driver's times. It is below all latencies and durable writes, so a
 // reaction to an event comes before the event's consequences.
 const tick = netsim.Time(100 * time.Microsecond)
 
-// nextTick returns the first multiple of tick after the present.
-func (d *driver) nextTick() netsim.Time { return (d.session.Now()/tick + 1) * tick }
-
 // ticks rounds a duration down to whole ticks.
 func ticks(d time.Duration) netsim.Time { return netsim.Time(d) / tick * tick }
-
-// after plans a move. A delay of 0 means the next tick.
-func (d *driver) after(delay time.Duration, m move, server raft.ID) {
-	at := d.nextTick() + ticks(delay)
-	i := sort.Search(len(d.agenda.plannedMoves), func(i int) bool { return d.agenda.plannedMoves[i].at > at })
-	d.agenda.plannedMoves = slices.Insert(d.agenda.plannedMoves, i, plannedMove{at, m, server})
-}
-
-// keepQuietFor makes scheduleNextMove leave the cluster alone for a time from now.
-func (d *driver) keepQuietFor(length time.Duration) {
-	d.agenda.quietUntil = d.nextTick() + ticks(length)
-}
-
-// makePlannedMove makes the earliest planned move.
-func (d *driver) makePlannedMove() {
-	next := d.agenda.plannedMoves[0]
-	d.agenda.plannedMoves = d.agenda.plannedMoves[1:]
-	next.move(d, next.server)
-	if d.subject.repairs == beforeNextMove {
-		d.agenda.nextMove = max(d.agenda.nextMove, d.agenda.repairedAt)
-	}
-}
-
-// scheduleNextMove draws the time of the next move from the pool.
-func (d *driver) scheduleNextMove() {
-	d.agenda.lastMove = d.session.Events()
-	from := max(d.nextTick(), d.agenda.quietUntil)
-	if d.subject.repairs == beforeNextMove {
-		from = max(from, d.agenda.repairedAt)
-	}
-	d.agenda.nextMove = from + ticks(d.delay())
-}
-
-// delay draws the time of a few messages, of some heartbeats, or of an election.
-func (d *driver) delay() time.Duration {
-	if d.subject.slow && d.oneIn(2) {
-		return d.between(0, d.cfg.Timing.ElectionMax)
-	}
-	hop := d.hopTime()
-	switch d.below(6) {
-	case 0:
-		return d.between(0, 2*hop)
-	case 1, 2, 3:
-		return d.between(2*hop, 10*hop)
-	case 4:
-		return d.between(d.cfg.Timing.Heartbeat, d.cfg.Timing.ElectionMin)
-	}
-	return d.between(d.cfg.Timing.ElectionMin, d.cfg.Timing.ElectionMax)
-}
-
-// hopTime returns the longest time for one message and one durable write.
-func (d *driver) hopTime() time.Duration { return d.cfg.Latency.Max + d.cfg.Disk }
-
-// hurryIfBusy ends the wait for the next random move after many events, so that a busy cluster gets its
-// moves before the run reaches maxEvents.
-func (d *driver) hurryIfBusy() {
-	const eventsPerMove = maxEvents / 25
-	if !d.subject.slow && d.session.Events() > d.agenda.lastMove+eventsPerMove {
-		d.agenda.nextMove = min(d.agenda.nextMove, d.nextTick())
-	}
-}

@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,23 +17,6 @@ type move func(d *driver, id raft.ID)
 
 // extraServers is the number of servers that can join a short run.
 const extraServers = 2
-
-// repairLater plans the action that ends a fault, or leaves it to repairAll.
-func (d *driver) repairLater(repair script.Action) {
-	if d.subject.repairs == byMove {
-		same := func(a script.Action) bool { return a.String() == repair.String() }
-		if !slices.ContainsFunc(d.openRepairs, same) {
-			d.openRepairs = append(d.openRepairs, repair)
-		}
-		return
-	}
-	duration := d.delay() + d.delay()
-	if d.oneIn(4) { // long enough for an election
-		duration += 2 * d.cfg.Timing.ElectionMin
-	}
-	d.agenda.repairedAt = max(d.agenda.repairedAt, d.nextTick()+ticks(duration))
-	d.after(duration, func(d *driver, _ raft.ID) { d.act(repair) }, raft.None)
-}
 
 // repairAll ends the faults that do not end by themselves.
 func repairAll(d *driver, _ raft.ID) {
@@ -79,26 +61,6 @@ func resendWithoutLeader(d *driver, _ raft.ID) {
 	resendOneLink(d, d.otherServer(leader))
 }
 
-func (d *driver) resend(from, to script.Endpoint) {
-	d.act(script.Resend{From: from, To: to})
-	d.watcher.resends = append(d.watcher.resends, d.session.Events())
-}
-
-// peers draws the other ends of some links of a server: a client, one server, or enough servers for a
-// majority.
-func (d *driver) peers(id raft.ID) []script.Endpoint {
-	if d.oneIn(6) && d.cfg.Clients > 0 {
-		return []script.Endpoint{{Client: d.anyClient()}}
-	}
-	var ends []script.Endpoint
-	for i, g := range d.watcher.glances {
-		if other := raft.ID(i + 1); other != id && !g.Away && !d.oneIn(4) {
-			ends = append(ends, endpoint(other))
-		}
-	}
-	return ends
-}
-
 // Elections.
 
 // timeOut lets a server start an election. A lease assumes that no timer expires before the minimum
@@ -117,14 +79,6 @@ func timeOutIfAllowed(d *driver, id raft.ID) {
 	}
 }
 
-// timeoutDelay returns the time until a server may time out.
-func (d *driver) timeoutDelay(id raft.ID) time.Duration {
-	if !d.readsByLease() {
-		return 0
-	}
-	return d.session.EarliestTimeout(id).Sub(d.session.Now())
-}
-
 // replaceLeader cuts the leader off, and lets a follower time out as early as it may. Another random
 // move comes in between, and the next one only after the election.
 func replaceLeader(d *driver, _ raft.ID) {
@@ -139,7 +93,7 @@ func replaceLeader(d *driver, _ raft.ID) {
 
 // campaign lets a follower start an election that reaches only a bare majority.
 func campaign(d *driver, id raft.ID) {
-	if d.watcher.glances[id-1].Role == raft.Leader {
+	if d.glances[id-1].Role == raft.Leader {
 		id = d.otherServer(id)
 	}
 	var minority []raft.ID
@@ -202,20 +156,6 @@ func split(d *driver, id raft.ID) {
 		d.separate(id, d.otherServer(id))
 	default:
 		d.separate(id)
-	}
-}
-
-// separate cuts some servers off from the rest, and mends all other links between servers.
-func (d *driver) separate(ids ...raft.ID) {
-	var group []script.Endpoint
-	for _, id := range ids {
-		if !slices.Contains(group, endpoint(id)) {
-			group = append(group, endpoint(id))
-		}
-	}
-	if len(group) > 0 {
-		d.act(script.Partition{Groups: [][]script.Endpoint{group}})
-		d.repairLater(script.Heal{})
 	}
 }
 
@@ -326,15 +266,6 @@ func changeMembers(d *driver, id raft.ID) {
 	}
 }
 
-// remove takes servers out of the cluster for a while.
-func (d *driver) remove(ids ...raft.ID) {
-	d.act(script.Remove{Servers: only(ids...), Joint: d.oneIn(4), Force: !d.oneIn(4)})
-	for _, id := range ids {
-		d.repairLater(script.Add{Servers: only(id)})
-		d.after(d.agenda.repairedAt.Sub(d.session.Now()), promote, id)
-	}
-}
-
 func promote(d *driver, id raft.ID) { d.act(script.Promote{Servers: only(id)}) }
 
 // shrink leaves a server as the only voter, or as one of two. The others are removed or become
@@ -348,7 +279,7 @@ func shrink(d *driver, id raft.ID) {
 		second = d.otherServer(id)
 	}
 	var others []raft.ID
-	for i, g := range d.watcher.glances {
+	for i, g := range d.glances {
 		if other := raft.ID(i + 1); !g.Away && other != id && other != second {
 			others = append(others, other)
 		}
@@ -390,32 +321,10 @@ func changeWhileIsolated(d *driver, _ raft.ID) {
 
 const shortKey = "x"
 
-// newValue returns a value that no other write of the run has.
-func (d *driver) newValue() string {
-	d.values++
-	return "v" + strconv.Itoa(d.values)
-}
-
-func (d *driver) anyClient() kv.ClientID { return kv.ClientID(1 + d.below(d.cfg.Clients)) }
-
-// invoke starts an operation at the first idle client. With a server in via, that server gets the
-// only request. Otherwise the client finds the leader and retries.
-func (d *driver) invoke(op kv.Op, via raft.ID) {
-	if d.options.RetriedWrites && op.Kind != kv.Get {
-		via = raft.None
-	}
-	for i := range kv.ClientID(d.cfg.Clients) {
-		if !d.session.Busy(i + 1) {
-			d.act(script.Do{Client: i + 1, Op: op, Via: via})
-			return
-		}
-	}
-}
-
 // write starts a Put or an Append. If the server leads, it gets the only request.
 func write(d *driver, id raft.ID) {
 	op := kv.Op{Kind: pick(d.dice, kv.Put, kv.Append), Key: shortKey, Value: d.newValue()}
-	if d.watcher.glances[id-1].Role != raft.Leader {
+	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
 	}
 	d.invoke(op, id)
@@ -426,7 +335,7 @@ func writeMany(d *driver, _ raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: 
 
 // read starts a Get. If the server leads, it gets the only request.
 func read(d *driver, id raft.ID) {
-	if d.watcher.glances[id-1].Role != raft.Leader {
+	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
 	}
 	d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id)
@@ -462,15 +371,6 @@ func swap(d *driver, _ raft.ID) {
 	if d.options.supports(raft.NeedsCompareAndSwap) {
 		d.invoke(d.lockOperation(), raft.None)
 	}
-}
-
-// lockOperation draws a compare-and-swap that takes or releases a lock.
-func (d *driver) lockOperation() kv.Op {
-	op := kv.Op{Kind: kv.CompareAndSwap, Key: "lock", Value: "held"}
-	if d.oneIn(2) {
-		op.Old, op.Value = op.Value, op.Old
-	}
-	return op
 }
 
 // expire ends the session of a client.

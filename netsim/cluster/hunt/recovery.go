@@ -125,14 +125,14 @@ func (d *driver) hasRecovered() bool {
 	}
 
 	newest := d.newestContender()
-	if newest == raft.None || d.watcher.glances[newest-1].Role != raft.Leader {
+	if newest == raft.None || d.glances[newest-1].Role != raft.Leader {
 		return false
 	}
 
 	members := d.session.Judge().Members()
-	for i, g := range d.watcher.glances {
+	for i, g := range d.glances {
 		isMember := members&serverBit(raft.ID(i+1)) != 0
-		if isMember && g.Up && g.Commit < d.watcher.glances[newest-1].Commit {
+		if isMember && g.Up && g.Commit < d.glances[newest-1].Commit {
 			return false
 		}
 	}

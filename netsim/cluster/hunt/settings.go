@@ -11,31 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// drawSettings draws the configuration of a short run. Unless its subject needs more, it has three
-// servers and a perfect network, because disorder makes an exact sequence of events less likely.
-func (d *driver) drawSettings() {
-	d.cfg = script.DefaultConfig()
-	d.cfg.Seed = d.seed
-	d.cfg.Servers = 3
-	d.cfg.Clients = d.options.Clients
-	d.cfg.Without = slices.Clone(d.options.Without)
-	d.cfg.Workload = script.NoWorkload
-	d.cfg.Keys = 1
-	d.cfg.For = 0
-	d.cfg.Latency = netsim.Exactly(pick(d.dice, time.Millisecond, time.Millisecond, 5*time.Millisecond))
-	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond, 2*time.Millisecond)
-	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex)
-	if d.oneIn(4) {
-		d.cfg.Snapshot = script.MinSnapshot
-	}
-
-	d.subject.configure(d)
-
-	d.options.restrict(&d.cfg)
-	if d.options.ExactServers || d.cfg.Servers > d.options.Servers {
-		d.cfg.Servers = d.options.Servers
-	}
-}
+// With these functions, a subject changes the settings that driver.drawSettings has drawn.
 
 func threeOrFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 3, 5) }
 

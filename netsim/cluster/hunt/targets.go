@@ -1,21 +1,31 @@
 package hunt
 
-import "raftarium/raft"
+import (
+	"slices"
 
-// This file chooses the servers for the moves of a short run.
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// targets chooses the servers for the moves of a short run.
+type targets struct {
+	dice    *dice
+	session *cluster.Session
+	glances []cluster.Glance // the servers at the last call of watcher.watch, by ID-1
+}
 
 // target draws the server of a move. Half of the moves concern a leader.
-func (d *driver) target() raft.ID {
-	if d.oneIn(2) {
-		return pick(d.dice, d.oldestLeader, d.newestLeader)()
+func (t *targets) target() raft.ID {
+	if t.dice.oneIn(2) {
+		return pick(t.dice, t.oldestLeader, t.newestLeader)()
 	}
-	return d.anyServer()
+	return t.anyServer()
 }
 
 // anyServer draws a server that is on the network. After eight draws without one, it returns S1.
-func (d *driver) anyServer() raft.ID {
+func (t *targets) anyServer() raft.ID {
 	for range 8 {
-		if id := raft.ID(1 + d.below(len(d.watcher.glances))); !d.session.Glance(id).Away {
+		if id := raft.ID(1 + t.dice.below(len(t.glances))); !t.session.Glance(id).Away {
 			return id
 		}
 	}
@@ -23,54 +33,87 @@ func (d *driver) anyServer() raft.ID {
 }
 
 // otherServer draws a server other than the given one, if there is one.
-func (d *driver) otherServer(id raft.ID) raft.ID {
-	other := d.anyServer()
+func (t *targets) otherServer(id raft.ID) raft.ID {
+	other := t.anyServer()
 	for try := 0; other == id && try < 8; try++ {
-		other = d.anyServer()
+		other = t.anyServer()
 	}
 	return other
 }
 
 // avoiding returns id, or draws another server if id is the unwanted one.
-func (d *driver) avoiding(unwanted, id raft.ID) raft.ID {
+func (t *targets) avoiding(unwanted, id raft.ID) raft.ID {
 	if id == unwanted {
-		return d.otherServer(id)
+		return t.otherServer(id)
 	}
 	return id
 }
 
 // oldestLeader returns the server that acts as leader in the lowest term, or else any server.
-func (d *driver) oldestLeader() raft.ID {
-	return d.leaderBy(func(a, b raft.Term) bool { return a < b })
+func (t *targets) oldestLeader() raft.ID {
+	return t.leaderBy(func(a, b raft.Term) bool { return a < b })
 }
 
 // newestLeader returns the server that acts as leader in the highest term, or else any server.
-func (d *driver) newestLeader() raft.ID {
-	return d.leaderBy(func(a, b raft.Term) bool { return a > b })
+func (t *targets) newestLeader() raft.ID {
+	return t.leaderBy(func(a, b raft.Term) bool { return a > b })
 }
 
-func (d *driver) leaderBy(better func(a, b raft.Term) bool) raft.ID {
+func (t *targets) leaderBy(better func(a, b raft.Term) bool) raft.ID {
 	best := raft.None
-	for i, g := range d.watcher.glances {
+	for i, g := range t.glances {
 		leads := g.Up && g.Role == raft.Leader
-		if leads && (best == raft.None || better(g.Term, d.watcher.glances[best-1].Term)) {
+		if leads && (best == raft.None || better(g.Term, t.glances[best-1].Term)) {
 			best = raft.ID(i + 1)
 		}
 	}
 	if best == raft.None {
-		return d.anyServer()
+		return t.anyServer()
 	}
 	return best
 }
 
 // newestContender returns the leader or candidate with the highest term, or None.
-func (d *driver) newestContender() raft.ID {
+func (t *targets) newestContender() raft.ID {
 	newest := raft.None
-	for i, g := range d.watcher.glances {
+	for i, g := range t.glances {
 		contends := g.Up && g.Role != raft.Follower
-		if contends && (newest == raft.None || g.Term > d.watcher.glances[newest-1].Term) {
+		if contends && (newest == raft.None || g.Term > t.glances[newest-1].Term) {
 			newest = raft.ID(i + 1)
 		}
 	}
 	return newest
 }
+
+// drawMinority draws a group of servers without which the others are still a majority. It tries the server preferred
+// first, and never takes the server excluded. It tries each other one with a probability of two thirds, and takes it
+// if the rest is still a majority. So it can always take a learner. Both arguments may be None.
+func (t *targets) drawMinority(preferred, excluded raft.ID) []raft.ID {
+	var order []raft.ID // the servers to try, shuffled
+	var rest uint32     // the servers outside the group: see serverBit
+	for id := raft.ID(1); int(id) <= len(t.glances); id++ {
+		if t.session.Glance(id).Away {
+			continue
+		}
+		rest |= serverBit(id)
+		if id != preferred && id != excluded && !t.dice.oneIn(3) {
+			order = slices.Insert(order, t.dice.below(len(order)+1), id)
+		}
+	}
+	if preferred != raft.None && rest&serverBit(preferred) != 0 {
+		order = slices.Insert(order, 0, preferred)
+	}
+
+	var minority []raft.ID
+	for _, id := range order {
+		if t.session.Judge().Majority(rest &^ serverBit(id)) {
+			rest &^= serverBit(id)
+			minority = append(minority, id)
+		}
+	}
+	slices.Sort(minority)
+	return minority
+}
+
+// serverBit returns the bit of a server in the judge's sets.
+func serverBit(id raft.ID) uint32 { return 1 << (id - 1) }

@@ -46,75 +46,77 @@ func (m moment) rare() bool {
 	return m == reelected || m == askedWhileDeposed || snapshot
 }
 
-// watcher has the state from which the driver recognizes moments. watch must follow each event.
+// watcher recognizes moments. watch must follow each event.
 type watcher struct {
+	session *cluster.Session
+	servers *targets // watch updates their glances
+
 	event   netsim.Record    // the last event; the session writes it
-	glances []cluster.Glance // the servers at the last call of watch, by ID-1
 	leaders []raft.ID        // the winners of all elections so far
 	resends []netsim.EventID // the actions that resent messages; the arrival of such a copy is no moment
 }
 
-// watch finds the moments of the last event, and plans the reactions.
-func (d *driver) watch() {
-	e := &d.watcher.event
+// watch finds the moments of the last event, and calls react for each.
+func (w *watcher) watch(react func(moment, raft.ID)) {
+	e := &w.event
 	switch {
 	case e.Kind == cluster.KindAction: // it may have changed any server
-		for i := range d.watcher.glances {
-			d.watchServer(raft.ID(i + 1))
+		for i := range w.servers.glances {
+			w.watchServer(raft.ID(i+1), react)
 		}
 	case e.Node <= script.MaxServers: // the higher nodes are clients
-		d.watchServer(raft.ID(e.Node))
+		w.watchServer(raft.ID(e.Node), react)
 	}
 
-	if e.Kind != netsim.Delivery || slices.Contains(d.watcher.resends, e.Cause) {
+	if e.Kind != netsim.Delivery || slices.Contains(w.resends, e.Cause) {
 		return
 	}
 	switch m := e.Payload.(type) {
 	case raft.Message:
-		d.react(gotKind(m.Kind()), raft.ID(e.Node))
+		react(gotKind(m.Kind()), raft.ID(e.Node))
 	case *kv.Request:
-		d.watchRequest(m, raft.ID(e.Node))
+		w.watchRequest(m, raft.ID(e.Node), react)
 	case *kv.Reply:
-		for _, done := range d.session.TakeCompleted() {
+		for _, done := range w.session.TakeCompleted() {
 			if done.Op.Kind != kv.Get {
-				d.react(acknowledgedWrite, raft.ID(e.Peer))
+				react(acknowledgedWrite, raft.ID(e.Peer))
 			}
 		}
 	}
 }
 
 // watchRequest finds the moments in the arrival of a client's request.
-func (d *driver) watchRequest(r *kv.Request, id raft.ID) {
+func (w *watcher) watchRequest(r *kv.Request, id raft.ID, react func(moment, raft.ID)) {
 	if r.Op.Kind == kv.Get {
-		d.react(gotRead, id)
+		react(gotRead, id)
 	} else {
-		d.react(gotWrite, id)
+		react(gotWrite, id)
 	}
-	if d.watcher.glances[id-1].Role == raft.Leader && id != d.newestLeader() {
-		d.react(askedWhileDeposed, id)
+	if w.servers.glances[id-1].Role == raft.Leader && id != w.servers.newestLeader() {
+		react(askedWhileDeposed, id)
 	}
 }
 
 // watchServer finds the moments in the change of a server's state.
-func (d *driver) watchServer(id raft.ID) {
-	before, now := d.watcher.glances[id-1], d.session.Glance(id)
-	d.watcher.glances[id-1] = now
+func (w *watcher) watchServer(id raft.ID, react func(moment, raft.ID)) {
+	before, now := w.servers.glances[id-1], w.session.Glance(id)
+	w.servers.glances[id-1] = now
 	changed := now.Role != before.Role || now.Term != before.Term
 	switch {
 	case !now.Up:
 	case !before.Up:
-		d.react(restarted, id)
+		react(restarted, id)
 	case changed && now.Role == raft.Leader:
-		d.react(elected, id)
-		if slices.Contains(d.watcher.leaders, id) {
-			d.react(reelected, id)
+		react(elected, id)
+		if slices.Contains(w.leaders, id) {
+			react(reelected, id)
 		}
-		d.watcher.leaders = append(d.watcher.leaders, id)
+		w.leaders = append(w.leaders, id)
 	case changed && now.Role == raft.Candidate:
-		d.react(becameCandidate, id)
+		react(becameCandidate, id)
 	case now.Term > before.Term:
-		d.react(enteredTerm, id)
+		react(enteredTerm, id)
 	case now.Commit > before.Commit:
-		d.react(committed, id)
+		react(committed, id)
 	}
 }
