@@ -1,6 +1,10 @@
 package recording
 
 import (
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
@@ -9,59 +13,42 @@ import (
 )
 
 // builder turns events into the steps of players and the actions of a scenario. It reads the tape in
-// order. This file checks each event, and passes it to its handler.
+// order, checks each event, and passes it to the part that handles it.
 type builder struct {
 	timeline          // the steps and actions so far
 	servers  []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
-	links    linkChanges
 	clients  *clients
 	commands *commands
 	budget   *budget
+	playback *cluster.Playback
 
-	highestApplied raft.Index                     // of all servers so far
-	snapshotTerms  map[raft.Index]raft.Term       // the term of the last entry of each snapshot
-	executions     map[executed][]*tape.Operation // for the service
+	description description
 
-	// The description of the run.
-	result       Recording
-	playback     *cluster.Playback
-	judged       []check.Property
-	seed         uint64
-	sessionLimit int
+	// These parts are zero until there are servers.
+	links    links
+	messages messages
+	lab      lab
+	real     realRun
 }
 
 func newBuilder() *builder {
 	b := &builder{
-		timeline:      timeline{track: &track{starts: map[start]row{}}},
-		budget:        new(budget),
-		snapshotTerms: map[raft.Index]raft.Term{},
-		executions:    map[executed][]*tape.Operation{},
-		playback:      &cluster.Playback{Texts: map[any]string{}},
-		judged:        []check.Property{},
+		timeline: timeline{track: &track{starts: map[start]row{}}},
+		budget:   new(budget),
+		playback: &cluster.Playback{Texts: map[any]string{}},
 	}
 	b.clients = newClients(&b.timeline, b.playback, b.budget)
 	b.commands = newCommands(b.playback, b.budget)
+	b.description = description{timeline: &b.timeline, budget: b.budget, playback: b.playback, judged: []check.Property{}}
 	b.track.batches.add() // row 0 stands for no entries
 	return b
 }
 
-// server is the builder's state of one server.
-type server struct {
-	id                 raft.ID
-	down               bool
-	newest                       // its step and its state
-	cuts, scenarioCuts serverSet // the unreachable servers: on the tape, and in the scenario so far
-
-	readable readableFields // only in a lab
-	process  process        // only in a real run
-}
-
-// serverID converts the number of a server on the tape. tape.None becomes raft.None.
-func serverID(number int) raft.ID { return raft.ID(number + 1) }
-
 // add handles the next event of the tape.
 func (b *builder) add(e *tape.Event) error {
-	b.relinkBefore(e)
+	if b.servers != nil {
+		b.links.relinkBefore(e)
+	}
 	b.timeline.advanceTo(e.At)
 	if b.servers == nil {
 		if e.Kind == tape.Boot && e.N >= 1 && e.N <= tape.MaxServers {
@@ -81,9 +68,9 @@ func (b *builder) add(e *tape.Event) error {
 	case clientEvent:
 		b.clients.add(e, b.servers)
 	case annotation:
-		b.annotate(e)
+		b.description.annotate(e)
 	case processEvent:
-		if err := b.addProcess(&b.servers[e.Server], e); err != nil {
+		if err := b.real.add(&b.servers[e.Server], e); err != nil {
 			return err
 		}
 	}
@@ -159,36 +146,54 @@ func (b *builder) addServerEvent(e *tape.Event) {
 			b.timeline.act(script.Resume{Servers: s.target()})
 		}
 	case tape.Links:
-		b.setCuts(e.Server, serverSet(e.N))
+		b.links.setCuts(e.Server, serverSet(e.N))
 	case tape.Send:
-		b.send(s, e)
+		b.messages.send(s, e)
 	case tape.Deliver:
-		b.deliver(s, b.track.flights.at(row(e.N)))
+		b.messages.deliver(s, b.track.flights.at(row(e.N)))
 	case tape.Change:
 		if b.playback.Real() {
-			b.changeReal(s, e.State)
+			b.real.change(s, e.State)
 		} else {
-			b.changeLab(s, e.State)
+			b.lab.change(s, e.State)
 		}
 	case tape.Apply:
 		if b.playback.Real() {
-			b.applyReal(s, toIndex(e.N))
+			b.real.apply(s, toIndex(e.N))
 		} else {
-			b.applyLab(s, toIndex(e.N), b.commands.label(e.Text))
+			b.lab.apply(s, toIndex(e.N), b.commands.label(e.Text))
 		}
 	case tape.Restore:
-		b.restore(s, toIndex(e.N))
+		b.real.restore(s, toIndex(e.N))
 	}
 }
 
-func (s *server) target() script.Target { return script.Target{IDs: []raft.ID{s.id}} }
-
-// bootAll creates the servers, each with its first step.
+// bootAll creates the servers, each with its first step, and the parts that handle their events.
 func (b *builder) bootAll(servers int) {
 	b.servers = make([]server, servers)
 	for i := range b.servers {
 		b.servers[i].id = serverID(i)
 		b.timeline.start(&b.servers[i], &state{snapshot: new(raft.Snapshot)})
+	}
+
+	changes := &changes{track: b.track, commands: b.commands, budget: b.budget, snapshotTerms: map[raft.Index]raft.Term{}}
+	b.description.servers = b.servers
+	b.links = links{timeline: &b.timeline, servers: b.servers}
+	b.messages = messages{timeline: &b.timeline, budget: b.budget, servers: servers}
+	b.lab = lab{timeline: &b.timeline, changes: changes, commands: b.commands, budget: b.budget, servers: servers}
+	b.real = realRun{
+		timeline: &b.timeline, changes: changes, messages: &b.messages, budget: b.budget, servers: servers,
+		executions: map[executed][]*tape.Operation{},
+	}
+}
+
+// addFounders begins a run whose servers are down until their first Boot. Founders make the playback Real.
+func (b *builder) addFounders(servers, founderSet int) {
+	b.bootAll(servers)
+	b.playback.Founders = serverSet(founderSet).ids(servers)
+	for i := range b.servers {
+		b.servers[i].down = b.playback.Real()
+		b.servers[i].process.absences = []absence{{reason: tape.Unrecorded}}
 	}
 }
 
@@ -198,5 +203,56 @@ func (b *builder) boot(s *server) {
 		b.timeline.restart(s)
 		b.links.noteRestart()
 		s.down = false
+	}
+}
+
+// crash ends the process of a server. Only a real run shows the reason.
+func (b *builder) crash(s *server, reason int) {
+	b.timeline.act(script.Crash{Servers: s.target()})
+	s.down = true
+	s.process.absences = append(s.process.absences, absence{b.timeline.stepTime, reason})
+	s.process.savesUpTo, s.process.saves = nil, 0
+}
+
+// config returns the settings of the scenario.
+func (b *builder) config() script.Config {
+	cfg := script.DefaultConfig()
+	cfg.Servers = len(b.servers)
+	cfg.Clients = len(b.clients.histories)
+	cfg.Window = max(cfg.Window, b.clients.window)
+	cfg.Sessions = min(b.description.sessionLimit, script.MaxSessions)
+	cfg.Seed = b.description.seed
+
+	// The tape decides these, so the simulation must add no operations, delay of the disk, end or random latency.
+	cfg.Workload = script.NoWorkload
+	cfg.Disk = 0
+	cfg.For = 0
+	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
+	return cfg
+}
+
+// code returns the machines that repeat the run. Their functions capture parts of b, but never b itself.
+func (b *builder) code() cluster.Code {
+	track, servers := b.track, b.servers
+	steps, operations := b.clients.histories, b.clients.operations
+	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
+		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
+	}
+	b.playback.Absences = func(id raft.ID, at netsim.Time) string { return servers[id-1].process.absenceAt(at) }
+	b.playback.Outcomes = func(c kv.ClientID, seq uint64) string {
+		if op := operations[operationID{int(c), int(seq)}]; op != nil {
+			return op.outcome
+		}
+		return ""
+	}
+
+	empty := service{executions: b.real.executions, limit: b.description.sessionLimit}
+	const name = "recording"
+	return cluster.Code{
+		Raft:     raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
+		Server:   kv.ServerImplementation{Name: name, New: func() kv.Server { return new(empty) }},
+		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{all: steps} }},
+		Judged:   b.description.judged,
+		Playback: b.playback,
 	}
 }

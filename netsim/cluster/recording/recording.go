@@ -3,15 +3,11 @@ package recording
 import (
 	"errors"
 	"fmt"
-	"time"
 
-	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft"
 )
 
 // Recording is a run that can be played back, but not changed.
@@ -54,58 +50,15 @@ func build(data []byte, source script.Source) (*Recording, error) {
 	if b.servers == nil {
 		return nil, tape.ErrDamaged
 	}
-	b.relink() // the tape may end with a change of links, which has no action yet
+	b.links.relink() // the tape may end with a change of links, which has no action yet
 	end := b.timeline.stepTime
 	b.track.addStep(end) // the effects of a step end where the next one begins, so the last needs a successor
 
-	rec := b.result // a copy, because neither it nor its machines may keep the builder in memory
+	rec := b.description.result // a copy, because neither it nor its machines may keep the builder in memory
 	rec.Scenario = &script.Scenario{Config: b.config(), Steps: b.timeline.actions, Set: map[string]bool{}, Source: source}
 	rec.Code = b.code()
 	rec.End = travel.Moment{Events: 1 << 40, At: end} // more events than any recording has, so the time decides
 	return &rec, nil
-}
-
-// config returns the settings of the scenario.
-func (b *builder) config() script.Config {
-	cfg := script.DefaultConfig()
-	cfg.Servers = len(b.servers)
-	cfg.Clients = len(b.clients.histories)
-	cfg.Window = max(cfg.Window, b.clients.window)
-	cfg.Sessions = min(b.sessionLimit, script.MaxSessions)
-	cfg.Seed = b.seed
-
-	// The tape decides these, so the simulation must add no operations, delay of the disk, end or random latency.
-	cfg.Workload = script.NoWorkload
-	cfg.Disk = 0
-	cfg.For = 0
-	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
-	return cfg
-}
-
-// code returns the machines that repeat the run. Their functions capture parts of b, but never b itself.
-func (b *builder) code() cluster.Code {
-	track, servers := b.track, b.servers
-	steps, operations := b.clients.histories, b.clients.operations
-	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
-		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
-	}
-	b.playback.Absences = func(id raft.ID, at netsim.Time) string { return servers[id-1].process.absenceAt(at) }
-	b.playback.Outcomes = func(c kv.ClientID, seq uint64) string {
-		if op := operations[operationID{int(c), int(seq)}]; op != nil {
-			return op.outcome
-		}
-		return ""
-	}
-
-	empty := service{executions: b.executions, limit: b.sessionLimit}
-	const name = "recording"
-	return cluster.Code{
-		Raft:     raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
-		Server:   kv.ServerImplementation{Name: name, New: func() kv.Server { return new(empty) }},
-		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{all: steps} }},
-		Judged:   b.judged,
-		Playback: b.playback,
-	}
 }
 
 // Limits of a file. A few bytes of tape can repeat a long text, or cause a copy of a long log.

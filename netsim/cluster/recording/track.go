@@ -125,6 +125,17 @@ func (t *track) addStep(at netsim.Time) row {
 	return t.steps.rows - 1
 }
 
+// addSave adds the result of changes.changeLog to the newest step, with the new term and vote, unless nothing has changed.
+func (t *track) addSave(save raft.Save, before, after raft.HardState) (added bool) {
+	logChanged := save.Snapshot != nil || save.From != 0
+	if !logChanged && after == before {
+		return false
+	}
+	save.State = after
+	*t.saves.add() = save
+	return true
+}
+
 // toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
 func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
 func toTerm(n int) raft.Term   { return raft.Term(max(n, 0)) }

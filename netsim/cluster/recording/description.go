@@ -1,0 +1,86 @@
+package recording
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// description collects the events that describe the run.
+type description struct {
+	timeline *timeline
+	budget   *budget
+	playback *cluster.Playback
+	servers  []server // read-only
+
+	result       Recording
+	judged       []check.Property
+	seed         uint64
+	sessionLimit int
+}
+
+// annotate handles an event that describes the run, and may belong to no server.
+func (d *description) annotate(e *tape.Event) {
+	if e.Kind == tape.Print { // prints are frequent, so the player escapes them on demand
+		d.remark(e, nil)
+		return
+	}
+
+	d.budget.annotations++
+	text := d.budget.visible(e.Text)
+	switch e.Kind {
+	case tape.Judged:
+		d.judged = append(d.judged, check.Property(text))
+	case tape.Seed:
+		d.seed, _ = strconv.ParseUint(text, 10, 64) // it is only displayed
+	case tape.Unread:
+		d.playback.Unread = append(d.playback.Unread, text)
+	case tape.Unordered:
+		d.playback.Unordered = text
+	case tape.Sessions:
+		d.sessionLimit = max(e.N, 0)
+	case tape.Remark:
+		if d.result.Title == "" {
+			d.result.Title = text
+		} else {
+			d.result.Remarks = append(d.result.Remarks, text)
+		}
+	case tape.Found:
+		d.addFailure(e, check.Property(text))
+	case tape.Evidence, tape.Gap:
+		d.remark(e, nil)
+	}
+}
+
+// addFailure stores the finding of e. If it violates a property, a step shows it too.
+func (d *description) addFailure(e *tape.Event, violated check.Property) {
+	f := e.Finding
+	f.Rule = d.budget.visible(f.Rule)
+	f.Section = d.budget.visible(f.Section)
+	f.Text = d.budget.visible(f.Text)
+	for i := range f.Lines {
+		f.Lines[i] = d.budget.visible(f.Lines[i])
+	}
+	d.result.Failure = f
+
+	if violated != "" {
+		d.remark(e, &check.Violation{Property: violated, Server: serverID(e.Server), Text: strings.TrimSuffix(f.Text, ".")})
+	}
+}
+
+// remark adds an event to a step of its server, or else of any running server.
+func (d *description) remark(e *tape.Event, failure *check.Violation) {
+	owner := e.Server
+	if owner == tape.None || d.servers[owner].down {
+		owner = slices.IndexFunc(d.servers, func(s server) bool { return !s.down })
+	}
+	if owner >= 0 {
+		d.timeline.ensureStep(&d.servers[owner])
+		*d.timeline.remarks.add() = remark{kind: e.Kind, server: serverID(e.Server), text: e.Text, failure: failure}
+		d.budget.spend(textWork(len(e.Text)))
+	}
+}
