@@ -25,13 +25,21 @@ type Ballot struct {
 // Ballot returns the ballot of a candidate.
 func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, nil) }
 
+// BallotWithout is the ballot of a candidate if some servers stay down.
+func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
+	if slices.Contains(down, candidate) {
+		return Ballot{Text: "the candidate is down"}
+	}
+	return c.ballot(candidate, down)
+}
+
 // ballot returns the ballot of a candidate that gets no vote from the servers in down.
 func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) Ballot {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
 	campaignsAsNonvoter := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
 	mayCampaign := config.IsVoter(s.ID) || campaignsAsNonvoter
-	if !mayCampaign && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
+	if !mayCampaign && !s.wasVoter(c.Founders) && s.Status.Role != raft.Candidate {
 		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
 	}
 
@@ -120,15 +128,6 @@ func describeTallies(candidate raft.ID, tallies []tally) string {
 		counts = append(counts, fmt.Sprintf(" %d of %s and needs %d", t.granted, words.Count(t.voters, "vote"), t.needed))
 	}
 	return words.Name(candidate) + " gets" + strings.Join(counts, "; in the old configuration, it gets")
-}
-
-// mayHaveVoted reports whether a vote from the past may still count for a candidate. A voter in a later
-// term has forgotten its vote in the candidate's term, and its reply may still be on the way.
-func mayHaveVoted(voter, candidate *Server) bool {
-	term := candidate.Status.Term
-	campaigns := candidate.Up && candidate.Status.Role == raft.Candidate
-	hasVoted := voter.Status.Term == term && voter.Status.Vote == candidate.ID
-	return campaigns && (hasVoted || voter.Status.Term > term)
 }
 
 // BallotDoubt returns the reason why a server may win although its ballot fails, or "".

@@ -1,5 +1,5 @@
 // Package proof decides from the logs of a cluster whether a server can win an election (ballot.go),
-// whether an entry can still be lost (safety.go), and whether it can still be committed (doomed.go). It
+// whether an entry can still be lost, and whether it can still be committed (entry.go). It
 // only reads a description of the cluster.
 //
 // A proof covers all futures in which servers crash, restart and time out, and links fail and heal. Disks
@@ -14,8 +14,10 @@ import (
 	"slices"
 
 	"raftarium/internal/words"
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -43,29 +45,6 @@ type Judge interface {
 	Violations() []check.Violation
 }
 
-// Server describes a server. The data that it refers to is read-only.
-type Server struct {
-	ID            raft.ID
-	Joined        bool // it is on the network, or has been
-	Away          bool // it is not on the network
-	Up            bool
-	ConfigOnApply bool // its node declares raft.ConfigOnApply
-	Status        *raft.Status
-
-	Snapshot *raft.Snapshot // on its disk, or nil
-	Stored   raft.Index     // the last index on its disk
-	Disk     Disk
-	Saves    []raft.Save // not yet durable
-}
-
-// Disk has the durable entries of a server.
-type Disk interface {
-	// Entry returns the entry at an index, or nil.
-	Entry(raft.Index) *raft.Entry
-}
-
-func (s *Server) leading() bool { return s.Up && s.Status.Role == raft.Leader }
-
 // server returns a server. One that never joined is down and has no log.
 func (c *Cluster) server(id raft.ID) *Server {
 	if id < 1 || int(id) > len(c.Servers) {
@@ -91,31 +70,61 @@ func (c *Cluster) onNetwork() []raft.ID {
 	return filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
 }
 
+// Down returns the servers on the network that are down.
+func (c *Cluster) Down() []raft.ID {
+	return filter(c.onNetwork(), func(id raft.ID) bool { return !c.server(id).Up })
+}
+
+// anyLeadsOrCampaigns reports whether one of some servers is a leader, or a candidate that is up.
+func (c *Cluster) anyLeadsOrCampaigns(ids []raft.ID) bool {
+	return slices.ContainsFunc(ids, func(id raft.ID) bool { return c.server(id).leadsOrCampaigns() })
+}
+
+// isWriting reports whether a server has an unfinished write, or a log in memory that its disk lacks.
+func (c *Cluster) isWriting(id raft.ID) bool {
+	return len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()
+}
+
+// mostUpToDateEnd returns the last entry of the most up-to-date log among some servers.
+func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
+	for _, id := range servers {
+		if end := c.Log(id).End(); end.isMoreUpToDate(newest) {
+			newest = end
+		}
+	}
+	return newest
+}
+
+// pendingTerms returns the terms of the leaders whose entries are on their way to a server or a disk.
+func (c *Cluster) pendingTerms() (terms []raft.Term) {
+	for payload := range c.Undelivered {
+		switch m := payload.(type) {
+		case *raft.AppendEntries:
+			if len(m.Entries) > 0 {
+				terms = append(terms, m.Term)
+			}
+		case *raft.InstallSnapshot:
+			terms = append(terms, m.Term)
+		case *raft.RequestVote, *raft.RequestVoteReply, *raft.PreVote, *raft.PreVoteReply,
+			*raft.AppendEntriesReply, *raft.InstallSnapshotReply, *raft.TimeoutNow, *kv.Request, *kv.Reply:
+		case raft.Message: // a type of another Raft can carry entries of any term
+			terms = append(terms, ^raft.Term(0))
+		}
+	}
+	for i := range c.Servers {
+		for _, sv := range c.Servers[i].Saves {
+			if n := len(sv.Entries); n > 0 {
+				terms = append(terms, sv.Entries[n-1].Term)
+			}
+		}
+	}
+	return terms
+}
+
 // filter returns the servers of a list that meet a condition.
 func filter(ids []raft.ID, meets func(raft.ID) bool) []raft.ID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !meets(id) })
 }
-
-// Position identifies an entry by its index and its term (Log Matching, §5.3).
-type Position struct {
-	Index raft.Index
-	Term  raft.Term
-}
-
-// String returns "entry 3 of term 2".
-func (p Position) String() string { return fmt.Sprintf("entry %d of term %d", p.Index, p.Term) }
-
-// Log has the terms of a log. It is valid until the next event.
-type Log struct {
-	Last   raft.Index
-	TermAt func(raft.Index) raft.Term
-}
-
-// End returns the last entry.
-func (l Log) End() Position { return Position{l.Last, l.TermAt(l.Last)} }
-
-// Has reports whether the log contains an entry.
-func (l Log) Has(p Position) bool { return p.Index <= l.Last && l.TermAt(p.Index) == p.Term }
 
 // Doubt returns the reason why the proofs of the paper do not apply to this run, or "".
 func (c *Cluster) Doubt() string {
@@ -136,6 +145,15 @@ func (c *Cluster) Doubt() string {
 func (c *Cluster) Holders(e Position) []raft.ID {
 	return filter(c.onNetwork(), func(id raft.ID) bool {
 		return c.Log(id).Has(e) || c.DurableLog(id).Has(e)
+	})
+}
+
+// Keepers returns the voters that have an entry now, and after a crash at any point of their writes.
+func (c *Cluster) Keepers(e Position, voters []raft.ID) []raft.ID {
+	return filter(voters, func(id raft.ID) bool {
+		s := c.server(id)
+		overwrites := func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.Index }
+		return c.DurableLog(s.ID).Has(e) && c.Log(s.ID).Has(e) && !slices.ContainsFunc(s.Saves, overwrites)
 	})
 }
 
@@ -165,4 +183,63 @@ func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (
 	}
 	return Position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like %s:%[3]d:%[5]d",
 		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, question, terms[0])
+}
+
+// The methods below find out which configurations the servers use, or may come to use (§6). The proofs of this
+// package count majorities of fixed voters, and these predicates tell them when that is not sound. So in doubt, a
+// predicate must return true: that only costs a proof, while a wrong false could prove something untrue.
+
+// hasReconfigured reports whether the membership may have changed in this run.
+func (c *Cluster) hasReconfigured() bool { return c.Judge.Reconfigured() > 0 }
+
+// configOf returns the configuration of a server, and whether it is committed. A server uses the newest one that
+// it has, committed or not (§6). If it is down or reports none, its disk shows the one that a restart would find.
+func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
+	if s.Up && len(s.Status.Config.Voters) > 0 {
+		i := s.Status.ConfigIndex // 0 for the initial configuration
+		return s.Status.Config, i == 0 || c.Log(s.ID).TermAt(i) == c.Judge.CommittedTerm(i)
+	}
+
+	if c.hasReconfigured() { // otherwise the log has no configuration, and needs no search
+		for i := s.Stored; i > s.snapshotIndex(); i-- {
+			e := s.Disk.Entry(i)
+			if config, ok := configIn(e); ok {
+				return config, e.Term == c.Judge.CommittedTerm(i)
+			}
+		}
+	}
+	if snap := s.Snapshot; snap != nil && len(snap.Config.Voters) > 0 {
+		return snap.Config, true
+	}
+	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
+}
+
+// mayReconfigureWithout reports whether a log that lacks an entry may get an uncommitted configuration.
+//
+// This matters for an entry on exactly half of the voters. If S1 and S2 of four servers have it, each majority
+// includes one of them. But with a configuration that removes S1, the servers S3 and S4 are a majority.
+func (c *Cluster) mayReconfigureWithout(entry Position) bool {
+	leadsEarlierTerm := func(id raft.ID) bool {
+		s := c.server(id)
+		return s.leading() && s.Status.Term < entry.Term
+	}
+	// Such a configuration may already be in a message or on a disk, or an old leader may still append one.
+	return c.hasReconfigured() || slices.ContainsFunc(c.onNetwork(), leadsEarlierTerm)
+}
+
+// configsApplyLate reports whether a configuration can change while all logs stay as they are. It can if a
+// server adopts a configuration only when it applies the entry, and not when it appends it.
+func (c *Cluster) configsApplyLate() bool {
+	adoptsOnApply := func(id raft.ID) bool { return c.server(id).ConfigOnApply }
+	return c.hasReconfigured() && slices.ContainsFunc(c.everJoined(), adoptsOnApply)
+}
+
+// membershipIsChanging reports whether servers may count majorities in different ways.
+func (c *Cluster) membershipIsChanging() bool {
+	return c.hasReconfigured() && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
+		s := c.server(id)
+		config, committed := c.configOf(s)
+		inJointConsensus := !s.Away && len(config.Outgoing) > 0
+		return s.ConfigOnApply || !committed || inJointConsensus
+	})
 }

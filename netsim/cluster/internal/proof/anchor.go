@@ -1,0 +1,31 @@
+package proof
+
+import (
+	"fmt"
+
+	"raftarium/internal/words"
+	"raftarium/raft"
+)
+
+// anchorCandidate is an entry that meets condition 1 of an anchor: see Cluster.Safe.
+type anchorCandidate struct {
+	entry   Position
+	voters  []raft.ID
+	keepers []raft.ID // the voters on which it is durable: at least half of them
+}
+
+func (a anchorCandidate) onlyHalf() bool { return len(a.keepers) < raft.Quorum(len(a.voters)) }
+
+// proofFor words the proof that the anchor makes the entry e safe.
+func (a anchorCandidate) proofFor(e Position) string {
+	subject := e.String()
+	if a.entry != e {
+		subject = fmt.Sprintf("%v is followed by %v, which", e, a.entry)
+	}
+	if a.onlyHalf() {
+		return fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
+			"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", subject, words.Names(a.keepers))
+	}
+	return fmt.Sprintf("%s is on a majority (%s), and no log without it ends in a later term. "+
+		"So this majority refuses every candidate that lacks it (election restriction, §5.4.1)", subject, words.Names(a.keepers))
+}
