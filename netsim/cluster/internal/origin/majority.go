@@ -24,7 +24,8 @@ func (c majorityChoice) logs(chosen serverSet) []logSet {
 }
 
 // tryMajorities calls try for each set of followers that makes a majority with the leader, until it succeeds.
-func (s *search) tryMajorities(c majorityChoice, try func(chosen serverSet) bool) bool {
+// It subtracts its work from budget.
+func (c majorityChoice) tryMajorities(currentTerms []raft.Term, budget *int, try func(chosen serverSet) bool) bool {
 	servers := len(c.ifFree)
 	needed := raft.Quorum(servers) - 1
 
@@ -39,13 +40,13 @@ func (s *search) tryMajorities(c majorityChoice, try func(chosen serverSet) bool
 	// complete adds the missing followers to chosen in all ways. It takes none below from.
 	var complete func(chosen serverSet, from int) bool
 	complete = func(chosen serverSet, from int) bool {
-		s.budget -= 4 * servers // an estimate of the work, which only decides when the search gives up
+		*budget -= 4 * servers // an estimate of the work, which only decides when the search gives up
 		missing := needed - chosen.size()
 		if missing == 0 {
 			return try(chosen)
 		}
-		for i := from; i <= servers-missing && s.budget > 0; i++ {
-			eligible := c.ifChosen[i] != 0 && !chosen.has(i) && !c.repeats(from, i, s.Terms)
+		for i := from; i <= servers-missing && *budget > 0; i++ {
+			eligible := c.ifChosen[i] != 0 && !chosen.has(i) && !c.repeats(from, i, currentTerms)
 			if eligible && complete(chosen|singleton(i), i+1) {
 				return true
 			}

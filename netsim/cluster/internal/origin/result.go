@@ -9,27 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// This file words the answer: the reason for a "no", and the run behind a "yes".
-
-// impossible explains a complete search without a run, by the furthest point that it has reached.
-func (s *search) impossible() Result {
-	r := Result{Impossible: true}
-	switch {
-	case s.matchedLogs: // some run ends with these logs, but without the commit
-		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
-			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
-	case s.furthest < len(s.spans): // no run gets past this term
-		span := s.spans[s.furthest]
-		r.Unelected = span.term
-		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
-			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
-			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
-	default:
-		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
-			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
-	}
-	return r
-}
+// This file words the run behind a "yes".
 
 // Describe names a log in a sentence: "the log 1 1 2" or "an empty log".
 func Describe(log []raft.Term) string {

@@ -1,6 +1,11 @@
 package origin
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
 
 // This file searches for a run that ends with the picture, which is the set of logs in the question. A level of the
 // search is a position in s.spans. It is one term, or if it is unbounded, any number of terms whose entries are all lost.
@@ -30,10 +35,12 @@ import "slices"
 type search struct {
 	model
 
-	seen         [][]*seenState // by level
-	budget       int            // steps left; each function subtracts an estimate of its work
-	run          []election     // the current branch
-	serverOfSlot []int          // the result of the last match
+	matcher matcher
+	pruner  pruner
+	seen    seenStates
+
+	budget int        // steps left; each function subtracts an estimate of its work
+	run    []election // the current branch
 
 	// These explain a failure.
 	furthest    int  // the number of spans that some run has passed
@@ -46,14 +53,18 @@ func runSearch(p Picture, mode mode, budget int) Result {
 	if !fits {
 		return Result{}
 	}
-	s := &search{model: m, budget: budget, seen: make([][]*seenState, len(m.spans)), serverOfSlot: make([]int, len(p.Logs))}
+	s := &search{model: m, budget: budget}
+	s.matcher = matcher{currentTerms: p.Terms, budget: &s.budget, serverOfSlot: make([]int, len(p.Logs))}
+	s.pruner = pruner{model: &s.model, matcher: &s.matcher, budget: &s.budget}
+	s.seen = seenStates{byLevel: make([][]*seenState, len(m.spans)), matcher: &s.matcher, budget: &s.budget}
+
 	emptyLogs := slices.Repeat([]logSet{singleton(emptyLog)}, len(p.Logs))
 	found := s.visit(0, state{logs: emptyLogs, committed: len(p.Committed) == 0})
 
 	triedAll := !found && s.budget > 0
 	switch {
 	case mode != superset && found:
-		return Result{Possible: true, Run: s.rounds(), Terms: p.Terms}
+		return Result{Possible: true, Run: s.rounds(s.run, s.matcher.serverOfSlot), Terms: p.Terms}
 	case mode == superset && triedAll:
 		return s.impossible()
 	}
@@ -64,13 +75,13 @@ func runSearch(p Picture, mode mode, budget int) Result {
 func (s *search) visit(level int, st state) bool {
 	holders := countHolders(st.logs)
 	s.budget -= len(st.logs) + level
-	if s.budget <= 0 || s.hasLostEntry(level, holders.heldByAny()) {
+	if s.budget <= 0 || s.pruner.hasLostEntry(level, holders.heldByAny()) {
 		return false
 	}
 
 	s.furthest = max(s.furthest, level)
 	if level == len(s.spans) {
-		matches := s.matchesPicture(st.logs)
+		matches := s.matcher.matchesPicture(st.logs, s.finalLogs)
 		s.matchedLogs = s.matchedLogs || matches
 		return matches && st.committed
 	}
@@ -79,10 +90,10 @@ func (s *search) visit(level int, st state) bool {
 		st.created = everything
 	}
 	seen := &seenState{st, holders}
-	if isNew := s.remember(level, seen); !isNew {
+	if isNew := s.seen.remember(level, seen); !isNew {
 		return false
 	}
-	if s.isDeadEnd(level, seen) {
+	if s.pruner.isDeadEnd(level, seen) {
 		s.furthest = len(s.spans) // the remaining terms need no leader, so no election is to blame
 		return false
 	}
@@ -94,7 +105,7 @@ func (s *search) visit(level int, st state) bool {
 	}
 	for _, el := range s.candidacies(span, st) {
 		// An unbounded level repeats. A deeper visit may have replaced this state with one that has all its choices.
-		if span.unbounded && !slices.Contains(s.seen[level], seen) {
+		if span.unbounded && !slices.Contains(s.seen.byLevel[level], seen) {
 			return false
 		}
 		if s.tryAppends(level, st, el) {
@@ -130,7 +141,7 @@ func (s *search) tryVoters(level int, st state, el election, choice majorityChoi
 	if s.spans[level].unbounded {
 		next = level // there are finitely many states, and visit refuses one that it has seen
 	}
-	return s.tryMajorities(choice, func(voters serverSet) bool {
+	return choice.tryMajorities(s.Terms, &s.budget, func(voters serverSet) bool {
 		el.before = slices.Clone(st.logs)
 		for voter := range voters.all() {
 			el.before[voter] &= s.tree[el.electedWith].voterLogs // not more up-to-date than the leader's
@@ -160,7 +171,38 @@ func (s *search) tryCommit(level int, st state, leader int) bool {
 			choice.ifChosen[slot] = logs & s.tree[commitPoint].extensions // the logs that contain it
 		}
 	}
-	return s.tryMajorities(choice, func(storing serverSet) bool {
+	return choice.tryMajorities(s.Terms, &s.budget, func(storing serverSet) bool {
 		return s.visit(level+1, state{logs: choice.logs(storing), created: st.created, committed: true})
 	})
+}
+
+// tryUnboundedEnd replaces tryAppends at the unbounded end, where st.created has all logs. This level repeats,
+// so it tries only an election that gives some server a new log.
+func (s *search) tryUnboundedEnd(level int, st state, el election) bool {
+	el.appendedTo = s.tree.findOverwritten(s.tree[el.appendedTo].survivingPrefix, el.term)
+	choice := s.logsAfter(el, st)
+	choice.ifFree[el.leader] |= singleton(el.electedWith) // this covers a leader that appends nothing
+
+	addsLog := !slices.EqualFunc(choice.ifFree, st.logs, logSet.subsetOf)
+	return addsLog && s.tryVoters(level, st, el, choice)
+}
+
+// impossible explains a complete search without a run, by the furthest point that it has reached.
+func (s *search) impossible() Result {
+	r := Result{Impossible: true}
+	switch {
+	case s.matchedLogs: // some run ends with these logs, but without the commit
+		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
+			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
+	case s.furthest < len(s.spans): // no run gets past this term
+		span := s.spans[s.furthest]
+		r.Unelected = span.term
+		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
+			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
+			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
+	default:
+		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
+			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
+	}
+	return r
 }

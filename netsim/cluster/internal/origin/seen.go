@@ -11,33 +11,40 @@ import "slices"
 //
 // A larger set, or a commit that has happened, never takes a choice away. A new field needs a test in dominates.
 
-// seenState is a state that the search has visited. No state in s.seen[level] dominates another one there.
+// seenState is a state that the search has visited.
 type seenState struct {
 	state
 	holders holderCounts // a summary of logs
 }
 
+// seenStates has the states that the search has visited.
+type seenStates struct {
+	byLevel [][]*seenState // no state of a level dominates another one there
+	matcher *matcher
+	budget  *int // of the search
+}
+
 // remember adds st to the seen states of a level, unless one of them dominates it. It drops the
 // states that st dominates.
-func (s *search) remember(level int, st *seenState) (isNew bool) {
-	seen := s.seen[level]
+func (s *seenStates) remember(level int, st *seenState) (isNew bool) {
+	seen := s.byLevel[level]
 	for i, old := range slices.Backward(seen) {
 		if s.dominates(old, st) {
 			// Successive states are similar, so move old to the end, where the next call tries it first.
-			s.seen[level] = append(slices.Delete(seen, i, i+1), old)
+			s.byLevel[level] = append(slices.Delete(seen, i, i+1), old)
 			return false
 		}
 	}
 
 	seen = slices.DeleteFunc(seen, func(old *seenState) bool { return s.dominates(st, old) })
-	s.seen[level] = append(seen, st)
+	s.byLevel[level] = append(seen, st)
 	return true
 }
 
 // dominates reports whether a has all the choices of b, possibly after renaming servers. With equal
 // current terms, two servers with the logs {x, y} and {z} dominate two with {z} and {x}.
-func (s *search) dominates(a, b *seenState) bool {
-	s.budget--
+func (s *seenStates) dominates(a, b *seenState) bool {
+	*s.budget--
 	lacksCommit := b.committed && !a.committed
 	if lacksCommit || !b.created.subsetOf(a.created) {
 		return false
@@ -47,7 +54,7 @@ func (s *search) dominates(a, b *seenState) bool {
 		return false
 	}
 	// Pair each server of b with one of a that has the same current term, and at least its logs.
-	return s.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
+	return s.matcher.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
 }
 
 // holderCounts has at index k the logs that more than k servers can have. If three servers can have
