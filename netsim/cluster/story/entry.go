@@ -14,11 +14,7 @@ import (
 // entry watches one log entry from its proposal until all members have applied it, or until it is lost and no
 // log has it. After each event, it updates its three parts in order, and each part tells of its changes.
 type entry struct {
-	index      raft.Index
-	term       raft.Term
-	data       []byte
-	kv.Command        // zero unless the entry has an operation of a client
-	label      string // begins each line if the story has several entries
+	entryInfo
 
 	copies  copies  // which servers have the entry
 	fate    fate    // whether it is committed or lost
@@ -26,6 +22,15 @@ type entry struct {
 
 	before counters // after the previous event
 	over   bool     // there is nothing more to tell
+}
+
+// entryInfo describes the entry for its parts.
+type entryInfo struct {
+	index      raft.Index
+	term       raft.Term
+	data       []byte
+	kv.Command        // zero unless the entry has an operation of a client
+	label      string // begins each line if the story has several entries
 }
 
 // showLabel makes all further lines name the entry.
@@ -43,7 +48,9 @@ func (e *entry) mayBeReplacedBy(leader raft.ID) bool {
 // tellProposal tells of a new entry in the log of a leader.
 func tellProposal(t *Teller, r *netsim.Record, leader raft.ID, proposed raft.Entry) *entry {
 	t.completeView() // after an event, the view has only the clients and the status of each node
-	e := &entry{index: proposed.Index, term: proposed.Term, data: proposed.Data}
+	e := &entry{entryInfo: entryInfo{index: proposed.Index, term: proposed.Term, data: proposed.Data}}
+	e.copies = copies{entry: &e.entryInfo, fate: &e.fate}
+	e.applies = applies{entry: &e.entryInfo, copies: &e.copies}
 	e.before.skipped = t.view.Stats.DuplicatesSuppressed
 
 	// In a recording, a wrong follower can put an entry at an index where no leader has it.
@@ -99,13 +106,13 @@ func (e *entry) observe(t *Teller, r *netsim.Record) {
 		e.tellLostMessage(t, r)
 	}
 	for i := range t.view.Servers {
-		e.watchCopy(t, r, &t.view.Servers[i])
+		e.copies.watch(t, r, &t.view.Servers[i])
 	}
 
 	stats := t.session.Stats()
 	e.watchFate(t, r, stats.Committed)
 	if e.fate.committed {
-		e.watchApplies(t, r)
+		e.applies.watch(t, r, e.before)
 	}
 
 	e.over = e.isComplete(&t.view)

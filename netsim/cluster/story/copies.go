@@ -15,6 +15,9 @@ import (
 
 // copies records which servers have an entry.
 type copies struct {
+	entry *entryInfo // read-only
+	fate  *fate      // read-only
+
 	on         [script.MaxServers + 1]entryCopy // by ID
 	onMajority bool                             // a majority has stored it at some time
 }
@@ -53,45 +56,45 @@ type diskSlot struct {
 	compacted bool      // the snapshot on the disk covers the index
 }
 
-// watchCopy updates the copy on a server, and tells if the server stores, replaces or forgets the entry.
-func (e *entry) watchCopy(t *Teller, r *netsim.Record, s *cluster.ServerView) {
+// watch updates the copy on a server, and tells if the server stores, replaces or forgets the entry.
+func (c *copies) watch(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 	var disk diskSlot
-	disk.term, disk.compacted = t.session.OnDisk(s.ID, e.index)
-	old := e.copies.on[s.ID]
-	now := e.findCopy(&t.view, s, disk, old)
-	e.copies.on[s.ID] = now
+	disk.term, disk.compacted = t.session.OnDisk(s.ID, c.entry.index)
+	old := c.on[s.ID]
+	now := c.findCopy(&t.view, s, disk, old)
+	c.on[s.ID] = now
 
 	switch {
 	case now.differs && !old.differs:
-		e.tellOtherCommand(t, r, s, old.logged)
+		c.tellOtherCommand(t, r, s, old.logged)
 	case now.stored && !old.stored:
-		e.tellStored(t, r, s, disk)
+		c.tellStored(t, r, s, disk)
 	case old.stored && !now.stored:
 		text := " removes it"
 		if disk.term != 0 {
 			text = fmt.Sprintf(" replaces it by an entry of term %d", disk.term)
 		}
-		l := t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+text)
-		if e.fate.committed {
+		l := t.tell(r, Dropped, s.ID, c.entry.label+words.Upper(s.ID)+text)
+		if c.fate.committed {
 			l.explain("The entry was committed.")
 		}
 	case old.logged && !now.logged && !now.stored:
-		t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+" loses it before its disk has it")
+		t.tell(r, Dropped, s.ID, c.entry.label+words.Upper(s.ID)+" loses it before its disk has it")
 	}
 }
 
 // findCopy returns where a server has the entry now. old is the result after the previous event.
-func (e *entry) findCopy(v *cluster.View, s *cluster.ServerView, disk diskSlot, old entryCopy) entryCopy {
-	inMemory := s.Raft.Entry(e.index)
-	inLog := inMemory != nil && inMemory.Term == e.term
-	onDisk := disk.term == e.term
-	coveredBySnapshot := disk.compacted || s.Raft.Snapshot.Index >= e.index
-	inSnapshot := coveredBySnapshot && e.belongsInSnapshot(v, old)
+func (c *copies) findCopy(v *cluster.View, s *cluster.ServerView, disk diskSlot, old entryCopy) entryCopy {
+	inMemory := s.Raft.Entry(c.entry.index)
+	inLog := inMemory != nil && inMemory.Term == c.entry.term
+	onDisk := disk.term == c.entry.term
+	coveredBySnapshot := disk.compacted || s.Raft.Snapshot.Index >= c.entry.index
+	inSnapshot := coveredBySnapshot && c.belongsInSnapshot(v, old)
 
 	// Only the log in memory shows the command. A disk or a snapshot keeps the one that was seen last.
 	differs := old.differs && (onDisk || inSnapshot)
 	if inLog {
-		differs = !bytes.Equal(inMemory.Data, e.data)
+		differs = !bytes.Equal(inMemory.Data, c.entry.data)
 	}
 	if differs {
 		return entryCopy{differs: true}
@@ -100,60 +103,60 @@ func (e *entry) findCopy(v *cluster.View, s *cluster.ServerView, disk diskSlot, 
 }
 
 // belongsInSnapshot reports whether a snapshot that covers the index has this entry, and not another one.
-func (e *entry) belongsInSnapshot(v *cluster.View, old entryCopy) bool {
-	if e.fate.lost && !e.fate.committed {
+func (c *copies) belongsInSnapshot(v *cluster.View, old entryCopy) bool {
+	if c.fate.lost && !c.fate.committed {
 		return false
 	}
-	if term := v.Ledger.CommittedTerm(e.index); term != 0 {
-		return term == e.term
+	if term := v.Ledger.CommittedTerm(c.entry.index); term != 0 {
+		return term == c.entry.term
 	}
 	// The ledger lacks the entries of which a recording has no apply.
-	return e.fate.committed || old.logged
+	return c.fate.committed || old.logged
 }
 
 // tellOtherCommand tells of a server with another command at the entry's index and term.
-func (e *entry) tellOtherCommand(t *Teller, r *netsim.Record, s *cluster.ServerView, replaces bool) {
+func (c *copies) tellOtherCommand(t *Teller, r *netsim.Record, s *cluster.ServerView, replaces bool) {
 	text := " has another entry with the same index and term"
 	if replaces {
 		text = " replaces it by another entry of the same term"
 	}
-	l := t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+text)
-	if other, ok := cluster.Label(s.Raft.Entry(e.index).Data); ok {
-		if own, ok := cluster.Label(e.data); ok {
+	l := t.tell(r, Dropped, s.ID, c.entry.label+words.Upper(s.ID)+text)
+	if other, ok := cluster.Label(s.Raft.Entry(c.entry.index).Data); ok {
+		if own, ok := cluster.Label(c.entry.data); ok {
 			l.explain(fmt.Sprintf("Its command is %s, not %s.", other, own))
 		}
 	}
 	l.explain("In Raft, index and term determine the command (§5.3).")
-	if replaces && e.fate.committed {
+	if replaces && c.fate.committed {
 		l.explain("The entry was committed.")
 	}
 }
 
 // tellStored tells of a new copy on a disk, with the number of voters that have one.
-func (e *entry) tellStored(t *Teller, r *netsim.Record, s *cluster.ServerView, disk diskSlot) {
+func (c *copies) tellStored(t *Teller, r *netsim.Record, s *cluster.ServerView, disk diskSlot) {
 	t.completeView()
 	v := &t.view
-	count := fmt.Sprintf("%d of %d", e.copies.storedOn(v.Config.Voters), len(v.Config.Voters))
+	count := fmt.Sprintf("%d of %d", c.storedOn(v.Config.Voters), len(v.Config.Voters))
 	if s.Standing == cluster.Learner || s.Standing == cluster.Outside {
 		count = "not a voter"
 	} else if old := v.Config.Outgoing; len(old) > 0 {
-		count += fmt.Sprintf(" new voters, %d of %d old ones", e.copies.storedOn(old), len(old))
+		count += fmt.Sprintf(" new voters, %d of %d old ones", c.storedOn(old), len(old))
 	}
-	l := t.tell(r, Stored, s.ID, fmt.Sprintf("%sstored on %s (%s)", e.label, words.Upper(s.ID), count))
+	l := t.tell(r, Stored, s.ID, fmt.Sprintf("%sstored on %s (%s)", c.entry.label, words.Upper(s.ID), count))
 	if disk.compacted {
 		l.explain("It is part of a snapshot.")
 	}
 
-	completesMajority := !e.copies.onMajority && e.copies.haveMajority(&v.Config)
+	completesMajority := !c.onMajority && c.haveMajority(&v.Config)
 	if !completesMajority {
 		return
 	}
-	e.copies.onMajority = true
+	c.onMajority = true
 
 	// A leader commits only an entry of its own term by counting copies (§5.4.2).
 	leader := v.Leader()
-	hasLaterLeader := leader != nil && leader.Raft.Term > e.term
-	if !e.fate.committed && hasLaterLeader && !slices.Contains(v.Without, rulename.CurrentTermCommit) {
-		l.explain(fmt.Sprintf("A majority has the entry, but that does not commit it: it is of term %d, and %s leads term %d.", e.term, words.Upper(leader.ID), leader.Raft.Term))
+	hasLaterLeader := leader != nil && leader.Raft.Term > c.entry.term
+	if !c.fate.committed && hasLaterLeader && !slices.Contains(v.Without, rulename.CurrentTermCommit) {
+		l.explain(fmt.Sprintf("A majority has the entry, but that does not commit it: it is of term %d, and %s leads term %d.", c.entry.term, words.Upper(leader.ID), leader.Raft.Term))
 	}
 }
