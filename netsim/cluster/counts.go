@@ -27,33 +27,6 @@ type Count struct {
 // has reached it. So a copy whose reply is in flight does not count.
 func (c *Count) Confirmed(id raft.ID) bool { return c.confirmed&(1<<id) != 0 }
 
-// CountOf returns the count that decides about an entry in the log of a server. While the server leads, that is the
-// present count of the entry. But an entry of an earlier term commits together with a later one (§5.4.2). From then
-// on, the result is the count of that later entry at its commit, even after a crash of the server.
-//
-// ok is false if the run lacks the facts: see [View.Decisions].
-func (v *View) CountOf(id raft.ID, index raft.Index) (c Count, ok bool) {
-	w := v.currentWorld()
-	shown := v.Server(id)
-	if w == nil || shown == nil || shown.Raft.Entry(index) == nil {
-		return Count{}, false
-	}
-
-	st := &shown.Raft
-	leads := shown.Up && st.Role == raft.Leader
-	committedIndirectly := index <= st.Commit && st.Entry(index).Term != st.Term
-	if leads && !committedIndirectly {
-		if leader := &w.servers[id-1]; w.obs.canCount(leader, index) {
-			return w.obs.countNow(leader, index), true
-		}
-	} else if t := &w.obs.takeovers[id-1]; t.covers(index) {
-		counted := st.Entry(t.count.Index)
-		stillInLog := counted != nil && counted.Term == t.count.LogTerm
-		return *t.count, stillInLog
-	}
-	return Count{}, false
-}
-
 // canCount reports whether the status of a leader shows the count of an entry.
 func (o *observer) canCount(leader *server, index raft.Index) bool {
 	st := &leader.status

@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"iter"
-
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -56,48 +54,6 @@ func (ds *decisions) add() *RequestDecision {
 	}
 	ds.count++
 	return ds.at(0)
-}
-
-// Decisions returns the latest 256 decisions of all servers, the newest first. They are read-only. There are none
-// without Options.Narrate, in a recording, and after the next event of the world.
-func (v *View) Decisions() iter.Seq[*RequestDecision] {
-	return func(yield func(*RequestDecision) bool) {
-		w := v.currentWorld()
-		if w == nil {
-			return
-		}
-		for age := range w.obs.decisions.ring {
-			if !yield(w.obs.decisions.at(age)) {
-				return
-			}
-		}
-	}
-}
-
-// DecisionOf returns the decision about a request, or the one that a reply tells. For a request in flight, it has
-// the present state of the receiver, and no answer. ok is false if the run lacks the facts.
-func (v *View) DecisionOf(m *MessageView) (d RequestDecision, ok bool) {
-	w := v.currentWorld()
-	message, isRaft := m.Payload.(raft.Message)
-	if w == nil || !isRaft {
-		return RequestDecision{}, false
-	}
-
-	for d := range v.Decisions() {
-		if d.Request == m.ID || d.hasReply(m, message) {
-			return *d, true
-		}
-	}
-
-	// Without a kept decision, there are facts only for a request that can still arrive.
-	now := v.Message(m.ID)
-	s := &w.servers[m.To.Server-1]
-	if now == nil || now.Lost || !s.up || !w.obs.needsDecision(message) {
-		return RequestDecision{}, false
-	}
-	d = RequestDecision{Request: m.ID, From: m.From.Server}
-	failure := callMachine("Inspect", func() { w.obs.readFacts(&d, s, message) })
-	return d, failure == ""
 }
 
 // hasReply reports whether a message with the given payload is certain to be the reply of a decision.

@@ -37,8 +37,8 @@
 //
 // Start at world.go, events.go, dispatch.go and session.go. The other files, by subject:
 //
-//   - the implementations: code.go
-//   - servers: server.go, effects.go, service.go, servicesnapshots.go, status.go, and state.go for the clone and the encoding
+//   - the implementations: code.go, machinecall.go
+//   - servers: server.go, effects.go, service.go, servicesnapshots.go, status.go
 //   - clients: client.go, operations.go, workload.go, pauses.go
 //   - disks: disk.go, disklog.go, saving.go, tornwrite.go, given.go
 //   - quick restarts: sharedlog.go, sharedstart.go, checkpoint.go
@@ -47,13 +47,13 @@
 //   - random faults: schedule.go, plan.go
 //   - membership: membership.go, operator.go, changekinds.go, changerequest.go, changewait.go, lastconfig.go
 //   - facts for conditions and tasks: facts.go, facttext.go, committedstore.go, goalfacts.go
-//   - the verdict: progress.go, final.go, culprit.go; limit.go ends a run that needs too much memory
+//   - the verdict: progress.go, culprit.go; limit.go ends a run that needs too much memory
 //   - the observer and its records: observer*.go, output.go, records.go, executions.go,
 //     overwritten.go, decisions.go, counts.go, takeover.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
-//   - the view: view.go, fillview*.go, refresh.go, viewlog.go, lookup.go, glance.go
-//   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go
-//   - the examples for their answers: example.go, examplesearch.go, exampleelection.go, examplerival.go, demorun.go
-//   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go, swap.go
+//   - the view: view.go, fillview*.go, refresh.go, viewlog.go, worldref.go, glance.go
+//   - questions about given logs: answer.go, answer_possible.go, proofs.go
+//   - the examples for their answers: example.go, examplesearch.go, tactics.go, demorun.go
+//   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go
 //   - recordings: playback.go, playback_servers.go, playback_clients.go
 package cluster

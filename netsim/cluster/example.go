@@ -1,8 +1,7 @@
 package cluster
 
 import (
-	"slices"
-
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -16,6 +15,9 @@ type exampleGoal struct {
 	needsRestart bool        // a proof shows that there is no example unless some server restarts
 }
 
+// attemptFunc plays one attempt. If it reaches its goal, reason says why that was possible.
+type attemptFunc func(*exampleSearch) (reason string, reached bool)
+
 // example is an attempt that has reached its goal.
 type example struct {
 	search *exampleSearch // the attempt, with its candidate and its votes
@@ -26,31 +28,31 @@ type example struct {
 	whileDown Decision  // whether the goal can be reached if they stay down
 }
 
-// findExample returns an example for a goal, or nil. It has no effect on the run.
-func (s *Session) findExample(goal exampleGoal) *example {
+// find returns an example for the goal, or nil. It has no effect on the run.
+func (goal exampleGoal) find(s *Session) *example {
 	down := s.proofCluster().Down()
 	if len(down) == 0 {
-		return s.findExampleWithout(nil, goal)
+		return goal.findWithout(s, nil)
 	}
 
 	whileDown := No
 	if !goal.needsRestart {
-		if found := s.findExampleWithout(down, goal); found != nil {
+		if found := goal.findWithout(s, down); found != nil {
 			found.down, found.whileDown = down, Yes
 			return found
 		}
 		whileDown = NotDecided
 	}
 
-	found := s.findExampleWithout(nil, goal)
+	found := goal.findWithout(s, nil)
 	if found != nil {
 		found.down, found.whileDown = down, whileDown
 	}
 	return found
 }
 
-// findExampleWithout returns an example in which the given servers stay down, or nil.
-func (s *Session) findExampleWithout(stayDown []raft.ID, goal exampleGoal) *example {
+// findWithout returns an example in which the given servers stay down, or nil.
+func (goal exampleGoal) findWithout(s *Session, stayDown []raft.ID) *example {
 	if s.code.Playback != nil {
 		return nil
 	}
@@ -58,40 +60,31 @@ func (s *Session) findExampleWithout(stayDown []raft.ID, goal exampleGoal) *exam
 	// Random faults belong to every future of a run, so a Demo must work in spite of them. A user sees only a
 	// replay of its steps, so that replay must give the same run as the search.
 	faults := s.randomFaultsAhead()
-	if search := s.searchExample(faults, stayDown, goal.play); search != nil && search.isReproducible(s, faults) {
+	if search := goal.search(s, faults, stayDown); search != nil && search.isReproducible(s, faults) {
 		return &example{search: search, demo: search.demo(goal.title, len(s.Stops()))}
 	}
 
 	// An example without these faults still decides the question.
 	if len(faults) > 0 {
-		if search := s.searchExample(nil, stayDown, goal.play); search != nil {
+		if search := goal.search(s, nil, stayDown); search != nil {
 			return &example{search: search}
 		}
 	}
 	return nil
 }
 
-// answerYes returns the answer that an example gives.
-func (s *Session) answerYes(question, reason string, found *example) Answer {
-	if found.demo == nil {
-		reason += " It cannot be shown here, because the later random faults of this run interfere."
+// search returns the first attempt that succeeds, or nil. faults are the random faults that still happen
+// during each attempt.
+func (goal exampleGoal) search(s *Session, faults []script.Step, stayDown []raft.ID) *exampleSearch {
+	budget := searchEvents
+	for attempt := 0; attempt < maxAttempts && budget > 0; attempt++ {
+		run := demoRun{session: s.Checkpoint(), budget: &budget}
+		run.session.plan.ahead = faults
+		search := &exampleSearch{demoRun: run, tactics: tacticsOf(attempt), stayDown: stayDown}
+		if reason, reached := goal.play(search); reached && !search.failed {
+			search.reason = reason
+			return search
+		}
 	}
-	return Answer{
-		Question: question, Decision: Yes, Reason: reason, Demo: found.demo,
-		Votes: found.search.votes, Candidate: s.presentCandidate(found.search),
-		Down: found.down, WhileDown: found.whileDown,
-	}
-}
-
-// presentCandidate returns the candidate of a demonstration if the present logs give it the same
-// votes, and otherwise raft.None.
-func (s *Session) presentCandidate(search *exampleSearch) raft.ID {
-	if len(search.votes) == 0 {
-		return raft.None
-	}
-	present := s.proofCluster().BallotWithout(search.candidate, search.stayDown)
-	if !slices.Equal(votesIn(&present), search.votes) {
-		return raft.None
-	}
-	return search.candidate
+	return nil
 }

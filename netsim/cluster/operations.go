@@ -100,31 +100,6 @@ func (w *World) startOperations(c *client) {
 	}
 }
 
-// recordRequest finds the operation of a request and records its sequence number. The machine does
-// not name the operation. So recordRequest prefers one with the same number, then the oldest equal
-// one without a number, then any equal one.
-func (c *client) recordRequest(r *kv.Request) *operation {
-	var found *operation
-	for i := range c.outstanding {
-		o := &c.outstanding[i]
-		if o.seq == r.Seq {
-			return o
-		}
-		if o.op != r.Op {
-			continue
-		}
-		firstWithoutNumber := o.seq == 0 && found != nil && found.seq != 0
-		if found == nil || firstWithoutNumber {
-			found = o
-		}
-	}
-
-	if found != nil {
-		found.seq = r.Seq
-	}
-	return found
-}
-
 // finishOperation passes a client's result to the judge and the observer.
 func (w *World) finishOperation(c *client, r *kv.Result) {
 	o, ok := c.takeFinished(r.Seq, w.window())
@@ -144,17 +119,4 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 	c.lastOp = o.op
 	w.judge.Returned(c.id, r)
 	w.obs.returned(c, &o, r)
-}
-
-// takeFinished removes and returns the outstanding operation with a sequence number. With a window of 1,
-// a client need not report that number, because it has only one operation.
-func (c *client) takeFinished(seq uint64, window int) (o operation, ok bool) {
-	for i := range c.outstanding {
-		if c.outstanding[i].seq == seq || window == 1 {
-			o = c.outstanding[i]
-			c.outstanding = slices.Delete(c.outstanding, i, i+1)
-			return o, true
-		}
-	}
-	return o, false
 }

@@ -38,23 +38,6 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 	return true
 }
 
-// logAfterSnapshot returns the snapshot index and the last index of a server's log once it has saved a snapshot, which
-// may be nil. Example: the log has a snapshot of index 5, and entries up to 9.
-//
-//	new snapshot   base   last
-//	7              7      9      the later entries stay
-//	12             12     12
-//	3              3      3      an older snapshot replaces the whole log
-func (s *server) logAfterSnapshot(snapshot *raft.Snapshot) (base, last raft.Index) {
-	switch {
-	case snapshot == nil:
-		return s.lastBase, s.lastLog
-	case snapshot.Index < s.lastBase:
-		return snapshot.Index, snapshot.Index
-	}
-	return snapshot.Index, max(s.lastLog, snapshot.Index)
-}
-
 // checkSave returns an error if a save breaks the contract. Its text follows the name of the server. base and last are
 // the results of logAfterSnapshot.
 func (w *World) checkSave(s *server, sv *raft.Save, base, last raft.Index) error {

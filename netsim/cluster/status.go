@@ -42,34 +42,3 @@ func (w *World) handleNewRole(st *raft.Status, oldRole raft.Role, oldTerm raft.T
 		w.updateLiveness()
 	}
 }
-
-// readStatus returns the status of a running server, including its log. It ignores a panic, which the
-// next step reports.
-func (s *server) readStatus() (st raft.Status) {
-	callMachine("Inspect", func() { s.raft.Inspect(&st) })
-	return st
-}
-
-// statusWithLog returns a server's last status with its log. Call it only if the log is needed: after a
-// restart, assembling it takes linear time.
-func (s *server) statusWithLog() *raft.Status {
-	if !s.status.NoLog {
-		return &s.status
-	}
-	s.status.NoLog = false
-	if s.up {
-		s.raft.Inspect(&s.status)
-	} else {
-		s.status.Log = s.disk.log.all()
-	}
-	return &s.status
-}
-
-// statusFromDisk sets the status of a crashed server to the contents of its disk.
-func (s *server) statusFromDisk() {
-	s.status = raft.Status{ID: s.id, Term: s.disk.state.Term, Vote: s.disk.state.Vote, Quorum: s.status.Quorum, NoLog: true}
-	if snap := s.disk.snapshot; snap != nil {
-		s.status.First = snap.Index + 1
-		s.status.Snapshot = raft.SnapshotStatus{Index: snap.Index, Term: snap.Term, Size: len(snap.Data)}
-	}
-}

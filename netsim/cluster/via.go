@@ -43,23 +43,6 @@ func (r *route) recordWithheld(chosen raft.ID) {
 	r.givenUp = true
 }
 
-// routed returns the outstanding operation with "via" that has a sequence number, or nil.
-func (c *client) routed(seq uint64) *operation {
-	for i := range c.outstanding {
-		if o := &c.outstanding[i]; o.seq == seq && o.hasSent() {
-			return o
-		}
-	}
-	return nil
-}
-
-// isRefusalOfRouted reports whether a reply refuses an operation with "via". An expired session does not count, because
-// the machine must learn of it.
-func (c *client) isRefusalOfRouted(r *kv.Reply) bool {
-	refuses := r.Status != kv.OK && r.Status != kv.Expired
-	return refuses && c.failed == "" && c.routed(r.Seq) != nil
-}
-
 // endRefused ends the operation of such a refusal. The machine does not get the reply, because it would retry.
 func (w *World) endRefused(c *client, refusal *kv.Reply) {
 	c.routed(refusal.Seq).givenUp = true
@@ -82,16 +65,4 @@ func (w *World) giveUp(c *client, refusal *kv.Reply) {
 		}
 	}
 	c.givingUp = false
-}
-
-// showRoutes puts the true receivers into the status of a client machine.
-func (c *client) showRoutes(st *kv.ClientStatus) {
-	if o := c.routed(st.Seq); o != nil {
-		st.Server = o.via
-	}
-	for i := range st.Outstanding {
-		if o := c.routed(st.Outstanding[i].Seq); o != nil {
-			st.Outstanding[i].Server = o.via
-		}
-	}
 }
