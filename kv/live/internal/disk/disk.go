@@ -17,7 +17,6 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"sync/atomic"
 	"syscall"
 
 	"github.com/gofrs/flock"
@@ -68,10 +67,9 @@ type Disk struct {
 	// Migrated states that Open has found the old format.
 	Migrated bool
 
-	dir      string
-	lock     *flock.Flock
-	prepared atomic.Pointer[preparedSnapshot]
-	removing sync.WaitGroup
+	dir       string
+	lock      *flock.Flock
+	snapshots snapshotFiles
 
 	mu       sync.Mutex // guards the fields below; update holds it for a whole transaction
 	db       *bbolt.DB
@@ -85,7 +83,7 @@ type Disk struct {
 
 // Open locks a data folder and verifies all its contents. It creates a missing folder.
 func Open(dir string) (*Disk, *Contents, error) {
-	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName))}
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), snapshots: snapshotFiles{dir: dir}}
 	if err := d.claim(); err != nil {
 		return nil, nil, err
 	}
@@ -94,9 +92,13 @@ func Open(dir string) (*Disk, *Contents, error) {
 	} else if !ok {
 		return nil, nil, fmt.Errorf("%w %s", errInUse, dir)
 	}
-	c, err := d.load() // sets d.head, which names the snapshot that is in use
+
+	found := loader{dir: dir}
+	c, err := found.load()
 	if err == nil {
-		d.removeUnusedSnapshots() // the new database may need their space
+		d.head = found.head
+		d.Migrated = found.oldFormat
+		d.snapshots.removeUnused(d.head.Snapshot.Name) // the new database may need their space
 		err = d.rewrite(c)
 	}
 	if err != nil {
@@ -184,7 +186,7 @@ func (d *Disk) openDatabase(path string) (err error) {
 
 // Close releases the folder.
 func (d *Disk) Close() {
-	d.removing.Wait()
+	d.snapshots.removing.Wait()
 	if d.db != nil {
 		d.db.Close() // all data is already durable
 	}
@@ -194,6 +196,44 @@ func (d *Disk) Close() {
 // SetIdentity stores the identity.
 func (d *Disk) SetIdentity(id *identity.Identity) error {
 	return d.update(func(log *bbolt.Bucket) error { return d.putMeta(log.Tx(), id) })
+}
+
+// Write stores the saves in one transaction.
+func (d *Disk) Write(saves []raft.Save) error {
+	var replaced []string // files of older snapshots, which are needed until the transaction commits
+	err := d.update(func(log *bbolt.Bucket) error {
+		added := 0
+		for i := range saves {
+			s := &saves[i]
+			if old := d.head.Snapshot.Name; s.Snapshot != nil && old != "" {
+				replaced = append(replaced, old)
+			}
+			if err := d.putSave(log, s, &d.snapshots); err != nil {
+				return err
+			}
+			if s.From != 0 {
+				added += len(s.Entries)
+			}
+		}
+		return d.trim(log, trimBatch+added)
+	})
+	if err != nil {
+		return err
+	}
+
+	for _, name := range replaced {
+		d.snapshots.remove(name)
+	}
+	return nil
+}
+
+// Prepare writes the data of the next snapshot without blocking Write. A Save with the
+// same slice then only refers to the file. data must not be empty.
+func (d *Disk) Prepare(data []byte) error {
+	if err := d.snapshots.prepare(data); err != nil {
+		return d.writeError(err)
+	}
+	return nil
 }
 
 // update runs a transaction, and adds the head to it.

@@ -94,7 +94,7 @@ func TestReservedZerosOverwriteNoEntry(t *testing.T) {
 		want = append(want, s.Entries...)
 	}
 	d.Close()
-	if got, err := (&Disk{dir: d.dir}).load(); err != nil || !reflect.DeepEqual(got.Log, want) || d.reserved == 0 {
+	if got, err := (&loader{dir: d.dir}).load(); err != nil || !reflect.DeepEqual(got.Log, want) || d.reserved == 0 {
 		t.Errorf("%d entries, want %d; %d bytes reserved; error: %v", len(got.Log), len(want), d.reserved, err)
 	}
 }
@@ -109,7 +109,7 @@ func TestFlippedBit(t *testing.T) {
 	must(t, d.Write([]raft.Save{{Snapshot: snapshot(1), From: 2, Entries: entries(2, 40, 1)}}))
 	must(t, d.Write([]raft.Save{{State: raft.HardState{Term: 2, Vote: 1}, From: 10, Entries: entries(10, 35, 2)}}))
 	d.Close()
-	want, err := d.load()
+	want, err := (&loader{dir: d.dir}).load()
 	must(t, err)
 	for _, name := range []string{dbName, d.head.Snapshot.Name} {
 		original, err := os.ReadFile(filepath.Join(d.dir, name))
@@ -127,7 +127,7 @@ func TestFlippedBit(t *testing.T) {
 			_, err := file.WriteAt([]byte{original[at] ^ 1<<(bit%8)}, int64(at))
 			must(t, err)
 			tried++
-			if got, err := (&Disk{dir: d.dir}).load(); err != nil {
+			if got, err := (&loader{dir: d.dir}).load(); err != nil {
 				livetest.WantError(t, err, "is damaged")
 				reported++
 			} else if !reflect.DeepEqual(got, want) {

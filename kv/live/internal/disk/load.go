@@ -19,22 +19,31 @@ import (
 
 // Peek returns the contents of a folder that no server uses, without the Data of the snapshot.
 // It changes nothing.
-func Peek(dir string) (*Contents, error) { return (&Disk{dir: dir}).loadDatabase() }
+func Peek(dir string) (*Contents, error) { return (&loader{dir: dir}).loadDatabase() }
 
-// load reads and verifies the folder without changing it.
-func (d *Disk) load() (*Contents, error) {
-	c, err := d.loadDatabase()
+// loader reads and verifies a data folder without changing it.
+type loader struct {
+	dir string
+
+	// Besides the contents, it finds these.
+	head      head
+	oldFormat bool
+}
+
+// load returns all contents.
+func (l *loader) load() (*Contents, error) {
+	c, err := l.loadDatabase()
 	if err == nil && c.Snapshot != nil {
-		c.Snapshot.Data, err = d.readSnapshot(d.head.Snapshot)
-		err = d.readError(err)
+		c.Snapshot.Data, err = readSnapshot(l.dir, l.head.Snapshot)
+		err = l.readError(err)
 	}
 	return c, err
 }
 
-// loadDatabase reads and verifies the database, and sets d.head and d.Migrated. A missing database is empty.
-func (d *Disk) loadDatabase() (*Contents, error) {
+// loadDatabase reads and verifies the database, and sets l.head and l.oldFormat. A missing database is empty.
+func (l *loader) loadDatabase() (*Contents, error) {
 	c := new(Contents)
-	file, err := os.Open(filepath.Join(d.dir, dbName))
+	file, err := os.Open(filepath.Join(l.dir, dbName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return c, nil
 	} else if err != nil {
@@ -50,18 +59,18 @@ func (d *Disk) loadDatabase() (*Contents, error) {
 			return err
 		}
 		defer db.Close()
-		return db.View(func(tx *bbolt.Tx) error { return d.read(file, tx, c) })
+		return db.View(func(tx *bbolt.Tx) error { return l.read(file, tx, c) })
 	})
-	return c, d.readError(err)
+	return c, l.readError(err)
 }
 
-// read fills c, d.head and d.Migrated from a transaction on the database in file.
-func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
+// read fills c, l.head and l.oldFormat from a transaction on the database in file.
+func (l *loader) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	meta, err := openBucket(file, tx, metaBucket)
 	if err != nil {
 		return err
 	}
-	d.Migrated, err = checkFormat(meta, d.dir)
+	l.oldFormat, err = checkFormat(meta, l.dir)
 	if err != nil {
 		return err
 	}
@@ -70,7 +79,7 @@ func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	if err != nil {
 		return err
 	}
-	h := &d.head
+	h := &l.head
 	if err := errors.Join(getJSON(meta, identityKey, &c.Identity), getJSON(log, headKey, h)); err != nil {
 		return err
 	}
@@ -130,12 +139,12 @@ var (
 )
 
 // readError calls the folder damaged, unless the error has another known cause. It returns nil for nil.
-func (d *Disk) readError(err error) error {
+func (l *loader) readError(err error) error {
 	switch {
 	case errors.Is(err, bbolterrors.ErrTimeout): // the server's lock file is deleted
-		return fmt.Errorf("%w %s", errInUse, d.dir)
+		return fmt.Errorf("%w %s", errInUse, l.dir)
 	case err == nil, errors.Is(err, errFormat), errors.Is(err, fs.ErrPermission), lacksResources(err):
 		return err
 	}
-	return fmt.Errorf("the data folder %s is damaged: %w. Replace this server: see `raftarium kv member --help`", d.dir, err)
+	return fmt.Errorf("the data folder %s is damaged: %w. Replace this server: see `raftarium kv member --help`", l.dir, err)
 }

@@ -45,42 +45,13 @@ func (l *storedLog) putWholeLog(log *bbolt.Bucket, entries []raft.Entry) error {
 	return l.putEntries(log, entries)
 }
 
-// Write stores the saves in one transaction.
-func (d *Disk) Write(saves []raft.Save) error {
-	var replaced []string // files of older snapshots, which are needed until the transaction commits
-	err := d.update(func(log *bbolt.Bucket) error {
-		added := 0
-		for i := range saves {
-			s := &saves[i]
-			if old := d.head.Snapshot.Name; s.Snapshot != nil && old != "" {
-				replaced = append(replaced, old)
-			}
-			if err := d.putSave(log, s); err != nil {
-				return err
-			}
-			if s.From != 0 {
-				added += len(s.Entries)
-			}
-		}
-		return d.trim(log, trimBatch+added)
-	})
-	if err != nil {
-		return err
-	}
-
-	for _, name := range replaced {
-		d.remove(name)
-	}
-	return nil
-}
-
 // putSave adds one save to a transaction.
-func (d *Disk) putSave(log *bbolt.Bucket, s *raft.Save) error {
-	h := &d.head
+func (l *storedLog) putSave(log *bbolt.Bucket, s *raft.Save, files *snapshotFiles) error {
+	h := &l.head
 	h.Term = s.State.Term
 	h.Vote = s.State.Vote
 	if s.Snapshot != nil {
-		if err := d.replaceSnapshot(s.Snapshot); err != nil {
+		if err := l.replaceSnapshot(s.Snapshot, files); err != nil {
 			return err
 		}
 	}
@@ -89,13 +60,13 @@ func (d *Disk) putSave(log *bbolt.Bucket, s *raft.Save) error {
 	}
 
 	// The new entries replace all from s.From on.
-	d.dropSums(s.From, h.Last)
+	l.dropSums(s.From, h.Last)
 	for ; h.Last >= s.From; h.Last-- {
 		if err := log.Delete(indexKey(h.Last)); err != nil {
 			return err
 		}
 	}
-	if err := d.putEntries(log, s.Entries); err != nil {
+	if err := l.putEntries(log, s.Entries); err != nil {
 		return err
 	}
 	h.Last += raft.Index(len(s.Entries))
@@ -103,13 +74,13 @@ func (d *Disk) putSave(log *bbolt.Bucket, s *raft.Save) error {
 }
 
 // replaceSnapshot stores a snapshot in a file, and makes the head refer to it.
-func (d *Disk) replaceSnapshot(s *raft.Snapshot) (err error) {
-	h := &d.head
+func (l *storedLog) replaceSnapshot(s *raft.Snapshot, files *snapshotFiles) (err error) {
+	h := &l.head
 	if s.Index < h.Snapshot.Index {
 		return fmt.Errorf("snapshot %d is older than the stored one", s.Index)
 	}
-	d.dropSums(h.Snapshot.Index+1, min(h.Last, s.Index))
-	h.Snapshot, err = d.storeSnapshot(s)
+	l.dropSums(h.Snapshot.Index+1, min(h.Last, s.Index))
+	h.Snapshot, err = files.store(s)
 	if err != nil {
 		return err
 	}

@@ -55,7 +55,7 @@ func (c *cache) failPower(when string, allowed ...Contents) {
 			must(c.t, os.Remove(path))
 		}
 	}
-	got, err := (&Disk{dir: image}).load()
+	got, err := (&loader{dir: image}).load()
 	if err != nil || !slices.ContainsFunc(allowed, func(want Contents) bool { return reflect.DeepEqual(*got, want) }) {
 		c.t.Fatalf("a power failure %s leaves other contents; error: %v", when, err)
 	}
@@ -97,7 +97,7 @@ func copyOfFormat1(t *testing.T) string {
 
 func TestCrashAtEachStepOfTheMigration(t *testing.T) {
 	c := &cache{t: t, dir: copyOfFormat1(t), sizes: map[string]int64{}}
-	old := &Disk{dir: c.dir}
+	old := &loader{dir: c.dir}
 	want, err := old.load()
 	must(t, err)
 	restart := func(dir string, migrates bool) {
@@ -179,7 +179,7 @@ func TestUnusedSnapshotGoesBeforeTheStartNeedsSpace(t *testing.T) {
 func TestLimitOfOpenFilesIsNoDamage(t *testing.T) {
 	d, cause := new(Disk), &fs.PathError{Op: "open", Err: syscall.EMFILE}
 	livetest.WantError(t, d.writeError(cause), "Raise the limits")
-	if err := d.readError(cause); strings.Contains(err.Error(), "damaged") {
+	if err := new(loader).readError(cause); strings.Contains(err.Error(), "damaged") {
 		t.Error(err)
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"raftarium/raft"
 )
@@ -31,8 +33,8 @@ type snapshotFile struct {
 	Config   []byte     `json:"config"`
 }
 
-// preparedSnapshot is a durable file that no head names yet. Disk.prepared holds at most one. The goroutine
-// that takes it out owns the file: Write puts it into the head, and a later Prepare deletes it.
+// preparedSnapshot is a durable file that no head names yet. snapshotFiles.prepared holds at most one. The
+// goroutine that takes it out owns the file: Disk.Write puts it into the head, and a later prepare deletes it.
 type preparedSnapshot struct {
 	firstByte *byte // of the data, which is immutable and too large to compare
 	file      snapshotFile
@@ -40,34 +42,40 @@ type preparedSnapshot struct {
 
 func (p *preparedSnapshot) holds(data []byte) bool { return len(data) > 0 && p.firstByte == &data[0] }
 
-// Prepare writes the data of the next snapshot without blocking Write. A Save with the
-// same slice then only refers to the file. data must not be empty.
-func (d *Disk) Prepare(data []byte) error {
-	file, err := d.writeSnapshot(data)
+// snapshotFiles has the snapshots of a data folder. Its methods are safe for concurrent use.
+type snapshotFiles struct {
+	dir      string
+	prepared atomic.Pointer[preparedSnapshot]
+	removing sync.WaitGroup
+}
+
+// prepare writes the data of the next snapshot ahead of its Save.
+func (sf *snapshotFiles) prepare(data []byte) error {
+	file, err := sf.write(data)
 	if err != nil {
-		return d.writeError(err)
+		return err
 	}
-	if unused := d.prepared.Swap(&preparedSnapshot{&data[0], file}); unused != nil {
-		d.remove(unused.file.Name)
+	if unused := sf.prepared.Swap(&preparedSnapshot{&data[0], file}); unused != nil {
+		sf.remove(unused.file.Name)
 	}
 	return nil
 }
 
-// takePrepared returns the file that Prepare has written for this slice, if it is still there.
-func (d *Disk) takePrepared(data []byte) (file snapshotFile, ok bool) {
-	p := d.prepared.Load()
+// takePrepared returns the file that prepare has written for this slice, if it is still there.
+func (sf *snapshotFiles) takePrepared(data []byte) (file snapshotFile, ok bool) {
+	p := sf.prepared.Load()
 	if p == nil || !p.holds(data) {
 		return snapshotFile{}, false
 	}
-	return p.file, d.prepared.CompareAndSwap(p, nil) // it fails if a concurrent Prepare has taken p
+	return p.file, sf.prepared.CompareAndSwap(p, nil) // it fails if a concurrent prepare has taken p
 }
 
-// storeSnapshot returns a durable file with a snapshot. The server's own snapshots are usually prepared,
+// store returns a durable file with a snapshot. The server's own snapshots are usually prepared,
 // but one from the leader is written here.
-func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
-	file, prepared := d.takePrepared(s.Data)
+func (sf *snapshotFiles) store(s *raft.Snapshot) (file snapshotFile, err error) {
+	file, prepared := sf.takePrepared(s.Data)
 	if !prepared {
-		file, err = d.writeSnapshot(s.Data)
+		file, err = sf.write(s.Data)
 	}
 	file.Index = s.Index
 	file.Term = s.Term
@@ -75,9 +83,9 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 	return file, err
 }
 
-// writeSnapshot writes a new file durably, and returns its Name and Checksum.
-func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
-	f, err := os.CreateTemp(d.dir, snapshotPrefix)
+// write writes a new file durably, and returns its Name and Checksum.
+func (sf *snapshotFiles) write(data []byte) (file snapshotFile, err error) {
+	f, err := os.CreateTemp(sf.dir, snapshotPrefix)
 	if err != nil {
 		return file, err
 	}
@@ -91,14 +99,14 @@ func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
 			break
 		}
 	}
-	if err = errors.Join(err, f.Close(), syncDir(d.dir)); err != nil {
-		d.remove(file.Name)
+	if err = errors.Join(err, f.Close(), syncDir(sf.dir)); err != nil {
+		sf.remove(file.Name)
 	}
 	return file, err
 }
 
-func (d *Disk) readSnapshot(file snapshotFile) ([]byte, error) {
-	data, err := os.ReadFile(filepath.Join(d.dir, filepath.Base(file.Name)))
+func readSnapshot(dir string, file snapshotFile) ([]byte, error) {
+	data, err := os.ReadFile(filepath.Join(dir, filepath.Base(file.Name)))
 	if err != nil {
 		return nil, err
 	}
@@ -109,22 +117,22 @@ func (d *Disk) readSnapshot(file snapshotFile) ([]byte, error) {
 }
 
 // remove deletes a file in the background. If that fails, the next Open tries again.
-func (d *Disk) remove(name string) {
-	d.removing.Go(func() { os.Remove(filepath.Join(d.dir, filepath.Base(name))) })
+func (sf *snapshotFiles) remove(name string) {
+	sf.removing.Go(func() { os.Remove(filepath.Join(sf.dir, filepath.Base(name))) })
 }
 
-// removeUnusedSnapshots ignores errors, because unused files only cost space.
-func (d *Disk) removeUnusedSnapshots() {
-	files, _ := os.ReadDir(d.dir)
+// removeUnused deletes all files but one. It ignores errors, because unused files only cost space.
+func (sf *snapshotFiles) removeUnused(inUse string) {
+	files, _ := os.ReadDir(sf.dir)
 	files = slices.DeleteFunc(files, func(f os.DirEntry) bool {
-		return !strings.HasPrefix(f.Name(), snapshotPrefix) || f.Name() == d.head.Snapshot.Name
+		return !strings.HasPrefix(f.Name(), snapshotPrefix) || f.Name() == inUse
 	})
 	// After a kill, the head may not be durable, and the previous one may name such a file.
-	if len(files) == 0 || syncPath(filepath.Join(d.dir, dbName), os.O_RDWR) != nil {
+	if len(files) == 0 || syncPath(filepath.Join(sf.dir, dbName), os.O_RDWR) != nil {
 		return
 	}
 	for _, f := range files {
-		os.Remove(filepath.Join(d.dir, f.Name()))
+		os.Remove(filepath.Join(sf.dir, f.Name()))
 	}
 }
 
