@@ -1,10 +1,12 @@
 package remote
 
 import (
+	"cmp"
 	"context"
-	"encoding/binary"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -29,8 +31,8 @@ const (
 	disconnected // or the dial has failed
 )
 
-// call sends one request until a server answers it. All methods in this file but notify run on the goroutine of
-// Call. For example, with a follower S1 and a leader S2:
+// call sends one request until a server answers it. All its methods but notify run on the goroutine of
+// Client.Call. For example, with a follower S1 and a leader S2:
 //
 //	event           the schedule says   the call
 //	(start)         try S1              opens a connection
@@ -44,9 +46,9 @@ type call struct {
 	unanswered map[*endpoint]activity // the last try at each endpoint, until that responds
 
 	ctx     context.Context // of the caller
-	client  *Client
+	pool    *pool
 	request *wire.Request // never reused: it may still be in the queue of a connection after the call
-	target  *endpoint     // of the current try; written under Client.mu
+	target  *endpoint     // of the current try; written under pool.mu
 	failed  []*endpoint   // those that have disconnected during this call
 
 	// inDoubt counts the tries that may take effect. Each try adds 1 when it leaves, and settleDoubt
@@ -57,7 +59,7 @@ type call struct {
 	lastRefusal, lastFailure error
 	redirect                 redirect // in the last response, if that named a leader
 
-	// The goroutines of endpoints note the progress of slow transfers here, so Client.mu guards these fields.
+	// The goroutines of endpoints note the progress of slow transfers here, so pool.mu guards these fields.
 	upload   upload
 	download activity // of a slow response from the target; the call's own is that one, or may wait behind it
 }
@@ -76,78 +78,16 @@ func (k *call) notify(ev event) {
 	}
 }
 
-// Call sends a request until the leader answers it or ctx ends. Its error is an *Error.
-func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error) {
-	if err := r.Check(); err != nil {
-		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
-	}
-	k := c.beginCall(ctx, r)
-	defer c.release(k)
-
-	for {
-		select {
-		case <-ctx.Done():
-			return wire.Response{}, k.giveUp(contextError(ctx))
-		case <-c.ctx.Done():
-			return wire.Response{}, k.fail(kv.Lost, errClosed)
-		case <-k.schedule.timer.C:
-			k.handleTimeout()
-		case ev := <-k.events:
-			if ev.kind != responded {
-				k.handleConnection(&ev)
-			} else if done, err := k.handleResponse(ev.from, &ev.response); done {
-				return ev.response, err
-			}
-		}
-	}
-}
-
 func emptyCall() any {
 	s := schedule{machine: client.New(), timer: time.NewTimer(time.Hour)}
 	return &call{schedule: s, events: make(chan event, 8), unanswered: map[*endpoint]activity{}}
-}
-
-// beginCall registers a call under a new tag, and starts its first try. The caller must release it.
-func (c *Client) beginCall(ctx context.Context, r wire.Request) *call {
-	k := c.emptyCalls.Get().(*call)
-	k.ctx, k.client = ctx, c
-	k.request = &r
-	c.mu.Lock()
-	c.tag++
-	r.Tag = c.tag
-	c.calls[c.tag] = k
-	endpoints, first := c.numbers, c.leader.Load()
-	c.mu.Unlock()
-
-	if r.Kind == kv.Get { // in place of a session, its tries share a unique name
-		binary.BigEndian.PutUint64(r.Session[:], c.name)
-		binary.BigEndian.PutUint64(r.Session[8:], r.Tag)
-	}
-	if ctx.Err() == nil {
-		k.send(k.schedule.begin(endpoints, first, r.Size()))
-	}
-	return k
-}
-
-// release unregisters the call, so that it gets no more events, and then empties it for reuse.
-func (c *Client) release(k *call) {
-	c.mu.Lock()
-	delete(c.calls, k.request.Tag)
-	c.mu.Unlock()
-	k.schedule.timer.Stop()
-	clear(k.unanswered)
-	for len(k.events) > 0 {
-		<-k.events
-	}
-	*k = call{schedule: k.schedule, events: k.events, unanswered: k.unanswered}
-	c.emptyCalls.Put(k)
 }
 
 func (k *call) handleTimeout() {
 	if _, sent := k.unanswered[k.target]; sent && k.awaitsTransfer() {
 		k.schedule.timer.Reset(timing.Timeout)
 	} else {
-		k.send(k.schedule.timedOut(k.client.allNumbers()))
+		k.send(k.schedule.timedOut(k.pool.allNumbers()))
 	}
 }
 
@@ -158,11 +98,11 @@ func (k *call) handleConnection(ev *event) {
 		k.send(k.target.number)
 	case slices.Contains(k.failed, ev.from):
 		// Back off: followers name a dead leader until the next election.
-		k.send(k.schedule.refused(k.client.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
+		k.send(k.schedule.refused(k.pool.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
 	default: // its first failure counts as a timeout
 		k.failed = append(k.failed, ev.from)
 		k.lastFailure = fmt.Errorf("%w%s", ev.err, ev.from.origin())
-		k.send(k.schedule.timedOut(k.client.allNumbers()))
+		k.send(k.schedule.timedOut(k.pool.allNumbers()))
 	}
 }
 
@@ -174,7 +114,7 @@ func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 	k.redirect = redirect{from: from}
 	switch r.Status {
 	case kv.OK:
-		k.client.leader.Store(uint32(from.number))
+		k.pool.leader.Store(uint32(from.number))
 		return true, nil
 	case kv.Lost:
 		k.lastRefusal = fmt.Errorf("%s does not know the result", from.address)
@@ -182,14 +122,14 @@ func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 		k.lastRefusal = fmt.Errorf("%s: %s", from.address, r.Value)
 	case kv.NotLeader:
 		if len(r.Value) > 0 {
-			k.redirect.leader = k.client.learnLeader(r.Leader, string(r.Value))
+			k.redirect.leader = k.pool.learnLeader(r.Leader, string(r.Value))
 		} else {
 			k.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
 		}
 	default:
 		return true, k.fail(r.Status, k.explain(from, r))
 	}
-	k.send(k.schedule.refused(k.client.allNumbers(), from.number, r.Status, k.redirect.leader))
+	k.send(k.schedule.refused(k.pool.allNumbers(), from.number, r.Status, k.redirect.leader))
 	return false, nil
 }
 
@@ -215,16 +155,16 @@ func (k *call) send(to raft.ID) {
 	if to == raft.None { // the schedule waits
 		return
 	}
-	c := k.client
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	e := c.endpoints[to-1]
+	p := k.pool
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	e := p.endpoints[to-1]
 	k.target = e
-	if e.conn == nil || c.ctx.Err() != nil {
-		c.open(e) // the event connected repeats this call
+	if e.conn == nil || p.ctx.Err() != nil {
+		p.open(e) // the event connected repeats this call
 		return
 	}
-	e.conn.Shared.Store(len(c.calls) > 1)
+	e.conn.Shared.Store(len(p.calls) > 1)
 	if k.sentRecently(e) {
 		return
 	}
@@ -234,4 +174,75 @@ func (k *call) send(to raft.ID) {
 		e.sent++
 		k.upload = upload{activity: activity{conn: e.conn}, position: e.sent, try: k.upload.try + 1}
 	}
+}
+
+// awaitsTransfer reports whether an unanswered try at the target only waits for a slow link.
+func (k *call) awaitsTransfer() bool {
+	k.pool.mu.Lock()
+	defer k.pool.mu.Unlock()
+	return k.upload.within(transferTimeout, k.target.conn) || k.download.within(transferTimeout, k.target.conn)
+}
+
+// sentRecently reports whether an unanswered try has left or advanced on the present connection of e within
+// resendInterval. The caller holds pool.mu.
+func (k *call) sentRecently(e *endpoint) bool {
+	last := k.unanswered[e]
+	return last.conn == e.conn && (last.within(resendInterval, e.conn) || k.upload.within(resendInterval, e.conn))
+}
+
+// giveUp returns the error of a call whose context has ended, with the most useful detail. It also
+// lets later calls begin at the next endpoint.
+func (k *call) giveUp(cause error) error {
+	switch unreachable := k.unreachableLeader(); {
+	case unreachable != nil:
+		cause = fmt.Errorf("%w (%v)", cause, unreachable)
+	case k.lastRefusal != nil:
+		cause = fmt.Errorf("%w (%v)", cause, k.lastRefusal)
+	case k.lastFailure != nil && k.inDoubt == 0:
+		cause = fmt.Errorf("%w (%v)", cause, k.lastFailure)
+	case k.target != nil:
+		cause = fmt.Errorf("%w (no reply from %s%s)", cause, k.target.address, k.target.origin())
+	}
+	if k.target != nil {
+		// Otherwise calls with short deadlines would all wait for the same silent server.
+		next := int(k.target.number)%k.schedule.known + 1 // numbers count from 1
+		k.pool.leader.CompareAndSwap(uint32(k.target.number), uint32(next))
+	}
+	return k.fail(kv.Lost, cause)
+}
+
+// unreachableLeader returns an error if the last response named a leader at an address that the user hasn't given,
+// and the client has no connection there. This happens behind a forwarded port, because servers know only their own network.
+func (k *call) unreachableLeader() error {
+	if k.redirect.leader == raft.None {
+		return nil
+	}
+	k.pool.mu.Lock()
+	defer k.pool.mu.Unlock()
+	leader := k.pool.endpoints[k.redirect.leader-1]
+	if leader.given || leader.conn != nil {
+		return nil
+	}
+	failure := cmp.Or(leader.failure, errors.New("it does not reply"))
+	return fmt.Errorf("%s says that the leader is at %s, which can't be reached from here: %w. "+
+		"If you use a forwarded port, forward one to each server, and list them all in --cluster",
+		k.redirect.from.address, leader.address, failure)
+}
+
+func (k *call) fail(status kv.Status, cause error) error {
+	harmless := k.request.Kind == kv.Get || k.request.Kind == kv.Register
+	return &Error{Status: status, Cause: cause, Maybe: k.inDoubt > 0 && !harmless}
+}
+
+// explain returns the reason of a final refusal.
+func (k *call) explain(from *endpoint, r *wire.Response) error {
+	reason := string(r.Value)
+	if !strings.HasSuffix(reason, wire.UnknownKind) {
+		return errors.New(reason)
+	}
+	unknown := k.request.Kind.String()
+	if k.request.Condition != "" {
+		unknown = "conditional writes"
+	}
+	return fmt.Errorf("the leader at %s does not know %s: it needs a newer version of raftarium", from.address, unknown)
 }

@@ -3,12 +3,12 @@
 package remote
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"raftarium/kv"
@@ -29,30 +29,11 @@ var errClosed = errors.New("the client is closed")
 
 // Client is safe for concurrent use.
 type Client struct {
-	// Local, if set before the first call, replaces the network for the first address.
-	Local func() (*wire.Conn, wire.Status)
-	// OnProgress may be set before the first call: see live.ClientConfig.
-	OnProgress func()
+	pool
+	slots chan struct{} // one element for each running operation
 
-	first      string // the first address
-	name       uint64 // random; it makes the names of Gets unique
-	security   wire.Security
-	ctx        context.Context // ends with Close
-	cancel     context.CancelFunc
-	running    sync.WaitGroup
-	slots      chan struct{} // one element for each running operation
-	leader     atomic.Uint32 // number of the endpoint to try first
-	emptyCalls sync.Pool     // of *call
-
-	mu        sync.Mutex       // guards the fields below, and those of the endpoints
-	cluster   string           // its name; "" until it is known
-	newest    wire.Status      // with the highest commit index so far
-	following sync.Once        // starts the goroutine of follow
-	endpoints []*endpoint      // by number-1; it only grows
-	numbers   []raft.ID        // 1 to len(endpoints), for the client machines
-	tag       uint64           // of the newest call
-	calls     map[uint64]*call // the running ones, by tag
-	idle      []session        // those that no write uses now
+	idleMu sync.Mutex
+	idle   []session // those that no write uses now
 }
 
 // session carries one write at a time. Concurrent writes use different sessions, so that
@@ -69,8 +50,8 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		return nil, errors.New("a client needs the address of a server, such as 127.0.0.1:7001")
 	}
 	c := &Client{
-		first: addresses[0], name: rand.Uint64(), cluster: cluster, security: security,
-		slots: make(chan struct{}, maxOperations), calls: map[uint64]*call{},
+		pool:  pool{first: addresses[0], name: rand.Uint64(), cluster: cluster, security: security, calls: map[uint64]*call{}},
+		slots: make(chan struct{}, maxOperations),
 	}
 	for _, address := range addresses {
 		if err := security.Check(address); err != nil {
@@ -110,6 +91,32 @@ func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Res
 	return c.write(ctx, r)
 }
 
+// Call sends a request until the leader answers it or ctx ends. Its error is an *Error.
+func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error) {
+	if err := r.Check(); err != nil {
+		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
+	}
+	k := c.beginCall(ctx, r)
+	defer c.release(k)
+
+	for {
+		select {
+		case <-ctx.Done():
+			return wire.Response{}, k.giveUp(contextError(ctx))
+		case <-c.ctx.Done():
+			return wire.Response{}, k.fail(kv.Lost, errClosed)
+		case <-k.schedule.timer.C:
+			k.handleTimeout()
+		case ev := <-k.events:
+			if ev.kind != responded {
+				k.handleConnection(&ev)
+			} else if done, err := k.handleResponse(ev.from, &ev.response); done {
+				return ev.response, err
+			}
+		}
+	}
+}
+
 // write sends a write in an idle or a new session. The cluster may have ended an idle session. If it refuses all
 // tries for that reason, the write starts again in another session. But if an earlier try got no reply, that one may
 // have taken effect, and another session could repeat it. So the caller then gets the error.
@@ -135,14 +142,14 @@ func (c *Client) write(ctx context.Context, r wire.Request) (wire.Response, erro
 
 // takeSession takes an idle session, or registers one.
 func (c *Client) takeSession(ctx context.Context) (s session, err error) {
-	c.mu.Lock()
+	c.idleMu.Lock()
 	if n := len(c.idle); n > 0 {
 		s = c.idle[n-1]
 		c.idle = c.idle[:n-1]
-		c.mu.Unlock()
+		c.idleMu.Unlock()
 		return s, nil
 	}
-	c.mu.Unlock()
+	c.idleMu.Unlock()
 
 	r, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	copy(s.token[:], r.Value)
@@ -150,8 +157,8 @@ func (c *Client) takeSession(ctx context.Context) (s session, err error) {
 }
 
 func (c *Client) returnSession(s session) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	c.idleMu.Lock()
+	defer c.idleMu.Unlock()
 	c.idle = append(c.idle, s)
 }
 
@@ -159,10 +166,10 @@ func (c *Client) returnSession(s session) {
 func (c *Client) Close() {
 	ctx, cancel := context.WithTimeout(c.ctx, closeTimeout)
 	defer cancel()
-	c.mu.Lock()
+	c.idleMu.Lock()
 	idle := c.idle
 	c.idle = nil
-	c.mu.Unlock()
+	c.idleMu.Unlock()
 	var ending sync.WaitGroup
 	for _, s := range idle {
 		// After a failure, the session stays until newer ones displace it.
@@ -170,16 +177,6 @@ func (c *Client) Close() {
 	}
 	ending.Wait()
 	c.Abort()
-}
-
-// Abort ends all calls and connections.
-func (c *Client) Abort() {
-	// open checks c.ctx and starts its goroutines under c.mu. So with the lock, none can start during Wait.
-
-	c.mu.Lock()
-	c.cancel()
-	c.mu.Unlock()
-	c.running.Wait()
 }
 
 // AddMember makes the waiting server at an address a voter, and returns its ID.
@@ -212,4 +209,76 @@ func (c *Client) adviseStart(ctx context.Context, address string) string {
 func (c *Client) RemoveMember(ctx context.Context, id raft.ID) error {
 	_, err := c.Call(ctx, wire.Request{Op: kv.Op{Kind: wire.RemoveMember, Value: string(wire.JSON(identity.Member{ID: id}))}})
 	return err
+}
+
+// Status asks all known addresses, including those that it learns meanwhile. The result
+// has the servers that replied and the members that did not, by ID. If no member replied,
+// it has all addresses.
+func (c *Client) Status(ctx context.Context) []Report { return byServer(c.askAll(ctx)) }
+
+// Export visits the entries of one linearizable state whose keys have a prefix.
+func (c *Client) Export(ctx context.Context, prefix string, visit func(key, value string) error) error {
+	next := wire.Request{Op: kv.Op{Kind: wire.NextPage, Key: prefix}}
+	if err := next.Check(); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(c.ctx, cancel)()
+	conn, err := c.beginExport(ctx)
+	if err != nil {
+		return err
+	}
+	for {
+		r, err := exchange(conn, &next)
+		if err == nil && r.Status != kv.OK {
+			err = fmt.Errorf("%s", r.Value)
+		}
+		if err != nil {
+			return fmt.Errorf("the export is incomplete: %w", cmp.Or(ctx.Err(), err))
+		}
+		if err := wire.Page(r.Value).Each(visit); err != nil || len(r.Value) == 0 {
+			return err
+		}
+	}
+}
+
+// beginExport returns a connection to a server that holds a state for it. The connection ends
+// with ctx. It is not shared, so that the pages delay no other operation.
+func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
+	for {
+		if _, err := c.Do(ctx, kv.Op{Kind: kv.Get, Key: "export"}); err != nil { // finds the leader
+			return nil, err
+		}
+		c.mu.Lock()
+		address := c.endpoints[c.leader.Load()-1].address
+		c.mu.Unlock()
+		conn, _, err := c.dial(ctx, address)
+		if err != nil {
+			return nil, err
+		}
+		context.AfterFunc(ctx, conn.Close)
+		watchSlowFrames(conn, c.reportProgress)
+		r, err := exchange(conn, &wire.Request{Op: kv.Op{Kind: wire.Export}})
+		if err == nil && r.Status == kv.OK {
+			return conn, nil
+		}
+		conn.Close()
+		if r.Status == wire.Invalid {
+			return nil, fmt.Errorf("the server at %s cannot export: it needs a newer version of raftarium", address)
+		}
+	}
+}
+
+// exchange sends a request on a connection without other requests, and returns its response.
+func exchange(conn *wire.Conn, request *wire.Request) (r wire.Response, err error) {
+	request.Tag = 1
+	conn.Send(new(*request)) // Receive reports a closed connection
+	for err == nil && r.Tag == 0 {
+		var b []byte
+		if b, err = conn.Receive(wire.MaxClientFrame); err == nil {
+			r, err = wire.DecodeResponse(b)
+		}
+	}
+	return r, err
 }

@@ -46,63 +46,6 @@ func WithProgress(ctx context.Context, f func()) context.Context {
 	return context.WithValue(ctx, progressKey{}, f)
 }
 
-// awaitsTransfer reports whether an unanswered try at the target only waits for a slow link.
-func (k *call) awaitsTransfer() bool {
-	k.client.mu.Lock()
-	defer k.client.mu.Unlock()
-	return k.upload.within(transferTimeout, k.target.conn) || k.download.within(transferTimeout, k.target.conn)
-}
-
-// noteArrival tells the calls whose requests are still on their way that the connection works.
-func (c *Client) noteArrival(conn *wire.Conn, arrived uint64) {
-	c.noteProgress(func(k *call) bool {
-		u := &k.upload
-		if u.conn != conn || u.position <= arrived {
-			return false
-		}
-		u.time = time.Now()
-		return u.try <= maxProgressTries
-	})
-}
-
-// noteDownload tells the calls that wait for a connection that a slow response is arriving on it.
-func (c *Client) noteDownload(conn *wire.Conn) {
-	c.noteProgress(func(k *call) bool {
-		if k.target == nil || k.target.conn != conn {
-			return false
-		}
-		k.download = activity{conn, time.Now()}
-		return true
-	})
-}
-
-// noteProgress passes each call to update, under c.mu. It reports the progress of those for which update
-// returns true.
-func (c *Client) noteProgress(update func(*call) bool) {
-	var advanced []context.Context
-	c.mu.Lock()
-	for _, k := range c.calls {
-		if update(k) {
-			advanced = append(advanced, k.ctx)
-		}
-	}
-	c.mu.Unlock()
-	for _, ctx := range advanced {
-		if report, ok := ctx.Value(progressKey{}).(func()); ok {
-			report()
-		}
-	}
-	if len(advanced) > 0 {
-		c.reportProgress()
-	}
-}
-
-func (c *Client) reportProgress() {
-	if c.OnProgress != nil {
-		c.OnProgress()
-	}
-}
-
 // watchSlowFrames runs report several times a second while a slow frame arrives. Quick frames do not
 // count, because the responses to other calls would then keep a stuck call waiting.
 func watchSlowFrames(conn *wire.Conn, report func()) {
@@ -123,10 +66,3 @@ func watchSlowFrames(conn *wire.Conn, report func()) {
 // resendInterval is the least time between two tries on one connection, unless the first
 // was answered. TCP loses no request, and a copy would only burden a slow server or link.
 const resendInterval = 5 * time.Second
-
-// sentRecently reports whether an unanswered try has left or advanced on the present connection of e within
-// resendInterval. The caller holds Client.mu.
-func (k *call) sentRecently(e *endpoint) bool {
-	last := k.unanswered[e]
-	return last.conn == e.conn && (last.within(resendInterval, e.conn) || k.upload.within(resendInterval, e.conn))
-}

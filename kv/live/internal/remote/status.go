@@ -2,9 +2,7 @@ package remote
 
 import (
 	"cmp"
-	"context"
 	"slices"
-	"time"
 
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
@@ -18,12 +16,8 @@ type Report struct {
 	Err     error
 }
 
-// Status asks all known addresses, including those that it learns meanwhile. The result
-// has the servers that replied and the members that did not, by ID. If no member replied,
-// it has all addresses.
-func (c *Client) Status(ctx context.Context) []Report {
-	reports := c.askAll(ctx)
-
+// byServer turns the reports of all addresses into the result of Client.Status.
+func byServer(reports []Report) []Report {
 	newest, leader := BestInformed(reports)
 	for i := range reports {
 		reports[i].complete(&newest, &leader)
@@ -64,45 +58,6 @@ func BestInformed(reports []Report) (newest, leader wire.Status) {
 // compareReports orders by ID. The order of disks is reversed, so that a report without one, and so without a reply, comes last.
 func compareReports(a, b Report) int {
 	return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(b.Disk, a.Disk), cmp.Compare(a.Address, b.Address))
-}
-
-// askAll returns a report for each known address, in the order of the replies. A reply can add further addresses.
-func (c *Client) askAll(ctx context.Context) (reports []Report) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	begun := time.Now()
-	giveUp := time.AfterFunc(time.Hour, cancel)
-	defer giveUp.Stop()
-
-	results := make(chan Report)
-	asked := 0
-	for {
-		c.mu.Lock()
-		endpoints := c.endpoints
-		c.mu.Unlock()
-		for _, e := range endpoints[asked:] {
-			go func() { results <- c.ask(ctx, e.address) }()
-		}
-		asked = len(endpoints)
-		if len(reports) == asked {
-			return reports
-		}
-
-		r := <-results
-		reports = append(reports, r)
-		if r.Err == nil {
-			giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
-		}
-	}
-}
-
-// ask returns the report of the server at an address.
-func (c *Client) ask(ctx context.Context, address string) Report {
-	conn, status, err := c.dial(ctx, address)
-	if err == nil {
-		conn.Close()
-	}
-	return Report{Status: status, Address: address, Err: err}
 }
 
 // complete adds facts that only other servers know: the ID of a server that did not reply, and its lag.
