@@ -60,11 +60,17 @@ func (c *cursor) closeRecord() {
 	c.next = record.Step{}
 }
 
-// earliest returns the server with the next step, or nil at the end.
-func (m *merger) earliest() (next *server) {
-	for i := range m.servers[:m.out.tape.highest] {
-		s := &m.servers[i]
-		if !s.atEnd() && (next == nil || m.precedes(s, next)) {
+// order decides which server takes the next step. It changes nothing.
+type order struct {
+	servers []server // by ID-1, for all possible IDs
+	flying  inFlight
+}
+
+// earliest returns the server with the next step, or nil at the end. The run has no ID above highest.
+func (o *order) earliest(highest raft.ID) (next *server) {
+	for i := range o.servers[:highest] {
+		s := &o.servers[i]
+		if !s.atEnd() && (next == nil || o.precedes(s, next)) {
 			next = s
 		}
 	}
@@ -76,8 +82,8 @@ func (m *merger) earliest() (next *server) {
 //
 // For example, S1 receives a vote at 12 ms, but S2 finishes saving that vote at 13 ms, because its clock is
 // a little ahead. S1 then awaits its sender, so the step of S2 comes first.
-func (m *merger) precedes(a, b *server) bool {
-	aWaits, bWaits := m.awaitsSender(a), m.awaitsSender(b)
+func (o *order) precedes(a, b *server) bool {
+	aWaits, bWaits := o.awaitsSender(a), o.awaitsSender(b)
 	if aWaits != bWaits {
 		return bWaits
 	}
@@ -85,14 +91,14 @@ func (m *merger) precedes(a, b *server) bool {
 }
 
 // awaitsSender reports whether a server's next step receives a message that its sender may yet send.
-func (m *merger) awaitsSender(s *server) bool {
+func (o *order) awaitsSender(s *server) bool {
 	d, ok := s.next.Event.(*raft.Deliver)
-	if !ok || !validID(d.From) || m.flying.has(s.awaited) {
+	if !ok || !validID(d.From) || o.flying.has(s.awaited) {
 		return false
 	}
 
 	// All these times are on the sender's clock.
-	sender, sent := &m.servers[d.From-1], s.next.Sent
+	sender, sent := &o.servers[d.From-1], s.next.Sent
 	inLaterStep := sender.process != nil && sender.next.Time <= sent
 	waitsForDisk := func(h heldSend) bool { return h.time == sent }
 	inLaterRecord := func(f file) bool { return f.begins <= sent }

@@ -41,7 +41,7 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	for _, err := range unreadable {
 		m.out.gap("%v", err)
 	}
-	for s := m.earliest(); s != nil && ctx.Err() == nil; s = m.earliest() {
+	for s := m.order.earliest(m.out.tape.highest); s != nil && ctx.Err() == nil; s = m.order.earliest(m.out.tape.highest) {
 		m.play(s)
 	}
 	if ctx.Err() != nil {
@@ -52,12 +52,14 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 
 // merger orders the steps of all servers, and shows each to the judge and to the tape.
 type merger struct {
-	out     *report  // the judge, the tape and the result
-	servers []server // by ID-1, for all possible IDs
-	flying  inFlight
-	clients clients
-	entries translator
-	event   netsim.EventID // the number of the current input
+	out      *report  // the judge, the tape and the result
+	servers  []server // by ID-1, for all possible IDs
+	order    order
+	nodes    nodes
+	services services
+	clients  clients
+	entries  translator
+	event    netsim.EventID // the number of the current input
 
 	// clock is the time of the current input on the aligned clocks, in nanoseconds since 1970. It never goes
 	// back. The run's Length advances with it, except during long silences.
@@ -74,11 +76,15 @@ func newMerger(files []file) *merger {
 	m := &merger{
 		out:     out,
 		servers: make([]server, raft.MaxServers),
-		flying:  inFlight{},
 		clients: clients{out: out, ops: ops},
 		entries: translator{out: out, ops: ops, known: map[entryID]entry{}},
 		clock:   math.MaxInt64, // lowered below, to the first start
 	}
+	flying := inFlight{}
+	m.order = order{servers: m.servers, flying: flying}
+	m.nodes = nodes{out: out, entries: &m.entries, flying: flying}
+	m.services = services{out: out, entries: &m.entries, clients: &m.clients}
+
 	m.out.judge.ReadsWithoutLog()
 	m.out.tape.emit(raft.None, tape.Event{Kind: tape.Founders, N: serverSet(founders)})
 	m.out.tape.emit(raft.None, tape.Event{Kind: tape.Sessions, N: sessions})
@@ -166,9 +172,9 @@ func (m *merger) playSteps(s *server) error {
 
 	for {
 		if s.next.Event != nil {
-			m.stepNode(s, &s.next)
+			m.nodes.step(s, &s.next)
 		} else {
-			m.stepService(s, &s.next)
+			m.services.step(s, &s.next)
 		}
 		if err := s.advance(); err != nil || isInput(&s.next) {
 			return err
