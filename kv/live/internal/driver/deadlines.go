@@ -3,15 +3,11 @@
 package driver
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"io"
 	"net/http"
 	"slices"
 	"time"
-
-	"raftarium/kv/live/internal/remote"
 )
 
 // The value of an HTTP operation crosses up to three links: from the client, to or from the leader, and
@@ -83,24 +79,5 @@ func writeBody(w http.ResponseWriter, value []byte) {
 		if _, err := w.Write(part); err != nil {
 			return
 		}
-	}
-}
-
-// operationContext returns the context in which a server waits for the leader.
-func (s *server) operationContext(parent context.Context) (ctx context.Context, release func()) {
-	timeout := cmp.Or(s.httpTimeout, operationTimeout)
-	begun := time.Now()
-	ctx, cancel := context.WithCancelCause(parent)
-	timer := time.AfterFunc(timeout, func() { cancel(errNoResult) })
-	ctx = remote.WithProgress(ctx, func() {
-		if time.Since(begun) >= maxTransferTime {
-			cancel(errTooLong)
-			return
-		}
-		timer.Reset(timeout)
-	})
-	return ctx, func() {
-		timer.Stop()
-		cancel(nil)
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/remote"
@@ -30,10 +32,17 @@ const (
 var errSlowRequest = fmt.Errorf("the value arrives too slowly: it may pause for %v, and take %v in all; the operation had no effect",
 	silenceTimeout, maxTransferTime)
 
+// httpGateway serves the operations that arrive over HTTP.
+type httpGateway struct {
+	client  atomic.Pointer[remote.Client] // nil until the server has joined its cluster
+	timeout time.Duration                 // see operationTimeout
+	running atomic.Int64                  // the number of operations
+}
+
 // operate forwards an operation to the leader.
-func (s *server) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
-	defer s.metrics.http.Add(-1)
-	if s.metrics.http.Add(1) > maxHTTP {
+func (g *httpGateway) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
+	defer g.running.Add(-1)
+	if g.running.Add(1) > maxHTTP {
 		writeError(w, refusal(kv.Busy, overloaded))
 		return
 	}
@@ -55,7 +64,7 @@ func (s *server) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
 		return
 	}
 
-	response, err := s.execute(r.Context(), request)
+	response, err := g.execute(r.Context(), request)
 	beginResponse(w)
 	if response.Duplicate && request.Seq != 0 { // the gateway's own retries do not concern the caller
 		w.Header().Set(duplicateHeader, "true")
@@ -109,17 +118,35 @@ func writeValue(w http.ResponseWriter, value []byte, c condition) {
 }
 
 // execute sends a request to the leader. A write without a session borrows one of the gateway.
-func (s *server) execute(ctx context.Context, request wire.Request) (wire.Response, error) {
-	gateway := s.gateway.Load()
-	if gateway == nil {
+func (g *httpGateway) execute(ctx context.Context, request wire.Request) (wire.Response, error) {
+	client := g.client.Load()
+	if client == nil {
 		return wire.Response{}, refusal(kv.Busy, "the server has not joined a cluster yet")
 	}
-	ctx, release := s.operationContext(ctx)
+	ctx, release := g.operationContext(ctx)
 	defer release()
 	if request.Seq == 0 && (request.Kind == kv.Get || request.Kind.Writes()) {
-		return gateway.DoIf(ctx, request.Op, request.Condition)
+		return client.DoIf(ctx, request.Op, request.Condition)
 	}
-	return gateway.Call(ctx, request)
+	return client.Call(ctx, request)
+}
+
+// operationContext returns the context in which a server waits for the leader.
+func (g *httpGateway) operationContext(parent context.Context) (ctx context.Context, release func()) {
+	begun := time.Now()
+	ctx, cancel := context.WithCancelCause(parent)
+	timer := time.AfterFunc(g.timeout, func() { cancel(errNoResult) })
+	ctx = remote.WithProgress(ctx, func() {
+		if time.Since(begun) >= maxTransferTime {
+			cancel(errTooLong)
+			return
+		}
+		timer.Reset(g.timeout)
+	})
+	return ctx, func() {
+		timer.Stop()
+		cancel(nil)
+	}
 }
 
 // parseRequest completes an operation from the headers and the body. It reads the body last, so that

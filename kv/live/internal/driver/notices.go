@@ -3,8 +3,6 @@
 package driver
 
 import (
-	"context"
-	"errors"
 	"time"
 
 	"raftarium/kv/live/internal/wire"
@@ -25,34 +23,6 @@ type notice struct {
 
 func (n *notice) isProgress() bool     { return n.Term == 0 }   // a leader's term is at least 1
 func (n *notice) isAnnouncement() bool { return n.Commit != 0 } // none is sent before the first commit
-
-// readNotices stores the notices of a peer for the loop, until the connection ends.
-func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
-	for {
-		var n notice
-		if err := conn.ReceiveJSON(&n); err != nil {
-			return
-		}
-		switch {
-		case n.isProgress():
-			s.transfers.advanced(peer, traffic{})
-		case n.isAnnouncement():
-			s.announced.Store(&n)
-		default: // a reminder
-			s.reminded.Store(&n)
-		}
-	}
-}
-
-// announceCommit tells another server the commit index at regular times, while this one leads. The
-// index in a message is too old to measure the lag: on a slow link, it waits behind the entries.
-func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
-	for tick := time.Tick(s.Timing.ElectionMin); wire.Await(tick, ctx.Done()); {
-		if status := s.status.Load(); status.Leader == s.ID && status.Commit > 0 {
-			back.Send(wire.JSON(notice{Term: status.Term, Commit: status.Commit}))
-		}
-	}
-}
 
 // deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
 func (l *loop) deliver(m *message) {
@@ -101,14 +71,4 @@ func (n *notice) provesLoss(request *raft.AppendEntries, reply *raft.AppendEntri
 	// ConflictTerm is the term of the own entry at PrevIndex, or 0 without one. If it matches, that entry is still there.
 	missing := !reply.Success && reply.ConflictTerm != request.PrevTerm
 	return sameTerm && acknowledged && missing
-}
-
-// retire stops the server, also at each later start: a new leader would not know of the loss.
-func (s *server) retire() {
-	s.identityMu.Lock()
-	defer s.identityMu.Unlock()
-	me := *s.identity.Load()
-	me.Outdated = true
-	reason := me.CheckFolder() // the error with which each later start refuses an Outdated folder
-	s.stop(errors.Join(reason, s.setIdentity(&me)))
 }

@@ -185,6 +185,104 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	return nil
 }
 
+// readNotices stores the notices of a peer for the loop, until the connection ends.
+func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
+	for {
+		var n notice
+		if err := conn.ReceiveJSON(&n); err != nil {
+			return
+		}
+		switch {
+		case n.isProgress():
+			s.transfers.advanced(peer, traffic{})
+		case n.isAnnouncement():
+			s.announced.Store(&n)
+		default: // a reminder
+			s.reminded.Store(&n)
+		}
+	}
+}
+
+// announceCommit tells another server the commit index at regular times, while this one leads. The
+// index in a message is too old to measure the lag: on a slow link, it waits behind the entries.
+func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
+	for tick := time.Tick(s.Timing.ElectionMin); wire.Await(tick, ctx.Done()); {
+		if status := s.status.Load(); status.Leader == s.ID && status.Commit > 0 {
+			back.Send(wire.JSON(notice{Term: status.Term, Commit: status.Commit}))
+		}
+	}
+}
+
+// reportProgress returns the function for Conn.OnProgress, which runs on the goroutine that receives from peer.
+func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
+	meter := trafficMeter{timing: s.Timing}
+	return func(bytes int) {
+		part, complete := meter.add(bytes, time.Now())
+		if !complete {
+			return
+		}
+		s.transfers.advanced(peer, part)
+		if peer == s.status.Load().Leader {
+			s.health.catchUp.end() // a follower that receives data is not stuck
+		}
+		back.Send(wire.JSON(notice{})) // the sender must postpone its timers too
+	}
+}
+
+// The probes of a follower with a slow leader: see takeover.go.
+
+// waitedRecently reports whether the server is in a period of waiting. The period outlasts the
+// gap between two large messages, in which the timers run again.
+func (s *server) waitedRecently() bool {
+	last := s.lastWait.Load()
+	return last != nil && time.Since(*last) < 3*s.Timing.ElectionMin
+}
+
+// probe reports whether another server waits for the leader too, and its link carries a rate, in
+// bytes per second. It has its own connection, so that it delays no vote.
+func (s *server) probe(id raft.ID, rate int) bool {
+	ctx, cancel := context.WithTimeout(s.ctx, firstInterval)
+	defer cancel()
+	var peer probeGreeting
+	conn, err := s.Security.Dial(ctx, s.address(id), wire.ProbePath, &peer)
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	if peer != (probeGreeting{Server: id, Cluster: s.identity.Load().Cluster, Waits: true}) {
+		return false
+	}
+	// Each frame has one second. A slow link fails early, before the large frame burdens it.
+	for _, size := range []int{rate / 16, rate / 4, rate} {
+		timeout := time.AfterFunc(time.Second, conn.Close)
+		conn.Send(make(wire.Bytes, size))
+		_, err := conn.Receive(wire.MaxClientFrame)
+		timeout.Stop()
+		if err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// acceptProbe acknowledges each frame of a probe.
+func (s *server) acceptProbe(w http.ResponseWriter, r *http.Request) {
+	status := s.status.Load()
+	waits := status.Leader == raft.None || s.waitedRecently()
+	conn := wire.Accept(w, r, probeGreeting{Server: s.ID, Cluster: status.Cluster, Waits: waits})
+	if conn == nil {
+		return
+	}
+	defer conn.Close()
+	defer context.AfterFunc(s.ctx, conn.Close)()
+	for {
+		if _, err := conn.Receive(speedup * slowRate); err != nil {
+			return
+		}
+		conn.Send(wire.Bytes("received"))
+	}
+}
+
 // links has the loop's outgoing connections, with the identity and the members for which they were opened.
 type links struct {
 	to       map[raft.ID]*link

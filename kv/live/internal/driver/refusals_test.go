@@ -201,9 +201,9 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 		}
 	}
 	for running, want := range map[int64]string{0: "has not joined", maxHTTP: overloaded} {
-		s.metrics.http.Store(running)
+		s.gateway.running.Store(running)
 		w := httptest.NewRecorder()
-		s.operate(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
+		s.gateway.operate(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
 		if text := w.Body.String(); w.Code != 503 || !strings.Contains(text, want) || !strings.Contains(text, "no effect") {
 			t.Error(w.Code, text)
 		}

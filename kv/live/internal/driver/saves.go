@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"raftarium/kv"
 	kvserver "raftarium/kv/server"
 	"raftarium/raft"
 )
@@ -110,17 +109,4 @@ func (l *loop) compact() {
 	c.running = true
 	clone := l.service.Clone()
 	l.running.Go(func() { l.writeSnapshot(clone, c.done) })
-}
-
-// writeSnapshot encodes and stores the state of a clone of the service. It runs on its own goroutine.
-func (s *server) writeSnapshot(service kv.Server, done chan<- raft.Compact) {
-	c := kvserver.Snapshot(service)
-	s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
-	defer s.health.snapshot.end()
-	if err := s.disk.Prepare(c.State); err != nil {
-		s.stop(err)
-		return
-	}
-	s.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
-	done <- c
 }

@@ -16,14 +16,17 @@ import (
 	"log/slog"
 	"maps"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/kv/live/internal/disk"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
+	kvserver "raftarium/kv/server"
 	"raftarium/raft"
 )
 
@@ -60,7 +63,8 @@ type Config struct {
 	changeEffects              func(*raft.Effects)
 }
 
-// server is the state that the goroutines of a server share.
+// server is the state that the goroutines of a server share. The goroutines of its clients run the methods in
+// http.go, and those of the other servers run the ones in peers.go.
 type server struct {
 	// These fields do not change after the first goroutine has started.
 	Config
@@ -72,7 +76,7 @@ type server struct {
 	running    sync.WaitGroup                    // Run waits for it before it closes the disk
 	identity   atomic.Pointer[identity.Identity] // always durable
 	identityMu sync.Mutex                        // serializes its changes
-	gateway    atomic.Pointer[remote.Client]     // forwards HTTP operations; nil until the server has joined its cluster
+	gateway    httpGateway
 
 	// From the goroutines of connections to the loop.
 	messages    chan message
@@ -106,6 +110,7 @@ func newServer(c Config) *server {
 		messages:    make(chan message, maxMessages),
 		requests:    make(chan request, maxRequests),
 		transfers:   transfers{peers: map[raft.ID]transfer{}},
+		gateway:     httpGateway{timeout: cmp.Or(c.httpTimeout, operationTimeout)},
 		warned:      map[string]time.Time{},
 	}
 }
@@ -174,7 +179,7 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	}
 	defer gateway.Abort()
 	gateway.Local = s.connectLocally
-	s.gateway.Store(gateway)
+	s.gateway.client.Store(gateway)
 	s.running.Go(func() { s.watchRemoval(gateway) })
 	return newLoop(s).run(contents)
 }
@@ -198,6 +203,72 @@ func (s *server) listen() (net.Listener, error) {
 	return listener, nil
 }
 
+// writeSnapshot encodes and stores the state of a clone of the service. It runs on its own goroutine.
+func (s *server) writeSnapshot(service kv.Server, done chan<- raft.Compact) {
+	c := kvserver.Snapshot(service)
+	s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
+	defer s.health.snapshot.end()
+	if err := s.disk.Prepare(c.State); err != nil {
+		s.stop(err)
+		return
+	}
+	s.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
+	done <- c
+}
+
+// problem returns the reason why a running server cannot do its work, or "".
+func (s *server) problem() string {
+	switch h := &s.health; {
+	case h.write.passed(), h.snapshot.passed():
+		return fmt.Sprintf("a write to the data folder hangs for more than %v", s.stallLimit)
+	case h.round.passed():
+		return fmt.Sprintf("the server has handled no event for more than %v", s.stallLimit)
+	case h.reply.passed():
+		return fmt.Sprintf("the server cannot reply to its leader at %s", s.address(s.status.Load().Leader))
+	case h.catchUp.passed():
+		return "the server is behind its leader, and does not catch up"
+	case h.lagGrows.Load():
+		return fmt.Sprintf("the server falls ever further behind its leader: its lag has grown over the last %v", s.stallLimit)
+	}
+	if err := s.health.otherVersion.Load(); err != nil && s.status.Load().Leader == raft.None {
+		return "no leader; " + (*err).Error()
+	}
+	return ""
+}
+
+// watchHealth logs the start and the end of each problem.
+func (s *server) watchHealth() {
+	for last, tick := "", time.Tick(s.Timing.ElectionMin); wire.Await(tick, s.ctx.Done()); {
+		problem := s.problem()
+		switch problem {
+		case last:
+		case "":
+			s.Log.Info("recovered", "from", last)
+		default:
+			s.Log.Warn("not healthy", "reason", problem)
+		}
+		last = problem
+	}
+}
+
+// removalInterval is the time between two questions of watchRemoval.
+const removalInterval = time.Second
+
+// watchRemoval asks the other servers for the members while this one knows no leader. A leader
+// does not tell a follower that it is removed: it only stops sending to it.
+func (s *server) watchRemoval(gateway *remote.Client) {
+	for tick := time.Tick(removalInterval); wire.Await(tick, s.ctx.Done()); {
+		if s.status.Load().Leader != raft.None {
+			s.health.removed.Store(false)
+			continue
+		}
+		if _, leader := remote.BestInformed(gateway.Status(s.ctx)); leader.ID != raft.None {
+			_, isMember := leader.Members[s.ID]
+			s.health.removed.Store(!isMember)
+		}
+	}
+}
+
 // warn logs a recurring problem at most once a minute.
 func (s *server) warn(message, reason string) {
 	s.warnedMu.Lock()
@@ -207,4 +278,78 @@ func (s *server) warn(message, reason string) {
 		s.warned[reason] = time.Now()
 		s.Log.Warn(message, "reason", reason)
 	}
+}
+
+// The identity says which server of which cluster owns the data folder. Each value of server.identity
+// is immutable and durable: a change stores a new one on the disk first.
+
+// checkOwner returns an error unless this server may use the folder with an identity.
+func (s *server) checkOwner(stored *identity.Identity) error {
+	if stored == nil || stored.Cluster == "" {
+		return nil
+	}
+	if stored.Server != s.ID {
+		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
+	}
+	return stored.CheckFolder()
+}
+
+// adopt takes over the stored identity, or creates one.
+func (s *server) adopt(stored *identity.Identity) error {
+	if err := s.checkOwner(stored); err != nil { // Run has checked it too, but without the lock of the folder
+		return err
+	}
+	address := s.Cluster[s.ID]
+	if stored == nil || stored.Cluster == "" {
+		// Until the server has joined a cluster, each start may change its configuration. It keeps the name of its disk.
+		settings := identity.Settings{Sessions: s.sessions}
+		me := *cmp.Or(stored, identity.New(settings))
+		me.Server = s.ID
+		me.Settings = settings
+		me.Founders = slices.Sorted(maps.Keys(s.Cluster))
+		me.Address = address
+		return s.setIdentity(&me)
+	}
+
+	s.identity.Store(stored) // a cluster keeps the settings of its first start
+	if stored.Address == address {
+		return nil
+	}
+	return s.setIdentity(stored.StartedAt(address))
+}
+
+// setIdentity stores and publishes an identity. The caller must hold identityMu, except in adopt and join.
+func (s *server) setIdentity(me *identity.Identity) error {
+	err := s.disk.SetIdentity(me)
+	if err == nil {
+		s.identity.Store(me)
+	}
+	return err
+}
+
+// learn stores committed bindings of servers to data folders.
+func (s *server) learn(members map[raft.ID]identity.Member) {
+	s.identityMu.Lock()
+	defer s.identityMu.Unlock()
+	me := s.identity.Load()
+	if next := me.With(members); next != me {
+		if err := s.setIdentity(next); err != nil {
+			s.stop(err)
+		}
+	}
+}
+
+// address returns a server's address, or "". The configuration overrides the stored one.
+func (s *server) address(id raft.ID) string {
+	return cmp.Or(s.Cluster[id], s.identity.Load().Members[id].Address)
+}
+
+// retire stops the server, also at each later start: a new leader would not know of the loss.
+func (s *server) retire() {
+	s.identityMu.Lock()
+	defer s.identityMu.Unlock()
+	me := *s.identity.Load()
+	me.Outdated = true
+	reason := me.CheckFolder() // the error with which each later start refuses an Outdated folder
+	s.stop(errors.Join(reason, s.setIdentity(&me)))
 }

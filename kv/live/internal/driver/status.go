@@ -14,9 +14,9 @@ import (
 	kvserver "raftarium/kv/server"
 )
 
-// metrics has the values of /metrics that are not in the status. serveMetrics describes them.
+// metrics has the values of /metrics that are not in the status. metrics.write describes them.
 type metrics struct {
-	clients, http             atomic.Int64 // open connections, and running HTTP operations
+	clients                   atomic.Int64 // open connections
 	requests, dropped, writes atomic.Int64 // since the start
 	writeTime                 atomic.Int64 // in nanoseconds
 }
@@ -46,7 +46,7 @@ func (l *loop) publish() {
 	}
 
 	if membersChanged {
-		update := l.membersUpdate()
+		update := membersUpdate(l.status.Load())
 		for conn := range l.clientConns.Range {
 			conn.(*wire.Conn).Send(update)
 		}
@@ -76,17 +76,16 @@ func sameProgress(a, b *wire.Status) bool {
 }
 
 // membersUpdate returns the response that tells a client the members.
-func (s *server) membersUpdate() *wire.Response {
-	return &wire.Response{Tag: wire.Unrequested, Value: wire.JSON(s.status.Load())}
+func membersUpdate(status *wire.Status) *wire.Response {
+	return &wire.Response{Tag: wire.Unrequested, Value: wire.JSON(status)}
 }
 
-// serveMetrics writes the text format of Prometheus.
-func (s *server) serveMetrics(w http.ResponseWriter, _ *http.Request) {
+// write writes the text format of Prometheus. queued is the number of requests that wait for the loop.
+func (m *metrics) write(w http.ResponseWriter, st *wire.Status, queued int) {
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4")
 	write := func(name, kind string, value any, help string) {
 		fmt.Fprintf(w, "# HELP %[1]s %[2]s\n# TYPE %[1]s %[3]s\n%[1]s %[4]v\n", "raftarium_"+name, help, kind, value)
 	}
-	st, m := s.status.Load(), &s.metrics
 	write("term", "gauge", st.Term, "Current term.")
 	write("leader", "gauge", int(st.Leader), "ID of the leader, or 0 if it is unknown.")
 	write("commit_index", "gauge", st.Commit, "Index of the last committed entry.")
@@ -97,7 +96,7 @@ func (s *server) serveMetrics(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintf(w, "raftarium_follower_lag{server=\"%d\"} %d\n", lag.ID, lag.Entries)
 	}
 	write("clients", "gauge", m.clients.Load(), "Connected clients.")
-	write("queued_requests", "gauge", len(s.requests), "Requests that wait for the machines.")
+	write("queued_requests", "gauge", queued, "Requests that wait for the machines.")
 	write("requests_total", "counter", m.requests.Load(), "Requests of clients, including retries.")
 	write("dropped_messages_total", "counter", m.dropped.Load(), "Messages to servers that were unreachable or too slow.")
 	write("disk_writes_total", "counter", m.writes.Load(), "Durable transactions.")

@@ -3,12 +3,9 @@
 package driver
 
 import (
-	"context"
-	"net/http"
 	"sync/atomic"
 	"time"
 
-	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
 
@@ -75,13 +72,6 @@ func (l *loop) waitForLeader() bool {
 	return true
 }
 
-// waitedRecently reports whether the server is in a period of waiting. The period outlasts the
-// gap between two large messages, in which the timers run again.
-func (s *server) waitedRecently() bool {
-	last := s.lastWait.Load()
-	return last != nil && time.Since(*last) < 3*s.Timing.ElectionMin
-}
-
 // startProbes sets replace as soon as a majority without the leader has passed its probes.
 func (l *loop) startProbes(leaderRate int, replace *atomic.Bool) {
 	leader, voters := l.state.Leader, l.state.Config.Voters
@@ -102,49 +92,4 @@ type probeGreeting struct {
 	Server  raft.ID `json:"server"`
 	Cluster string  `json:"cluster"`
 	Waits   bool    `json:"waits"` // the server has no leader, or waits for its message
-}
-
-// probe reports whether another server waits for the leader too, and its link carries a rate, in
-// bytes per second. It has its own connection, so that it delays no vote.
-func (s *server) probe(id raft.ID, rate int) bool {
-	ctx, cancel := context.WithTimeout(s.ctx, firstInterval)
-	defer cancel()
-	var peer probeGreeting
-	conn, err := s.Security.Dial(ctx, s.address(id), wire.ProbePath, &peer)
-	if err != nil {
-		return false
-	}
-	defer conn.Close()
-	if peer != (probeGreeting{Server: id, Cluster: s.identity.Load().Cluster, Waits: true}) {
-		return false
-	}
-	// Each frame has one second. A slow link fails early, before the large frame burdens it.
-	for _, size := range []int{rate / 16, rate / 4, rate} {
-		timeout := time.AfterFunc(time.Second, conn.Close)
-		conn.Send(make(wire.Bytes, size))
-		_, err := conn.Receive(wire.MaxClientFrame)
-		timeout.Stop()
-		if err != nil {
-			return false
-		}
-	}
-	return true
-}
-
-// acceptProbe acknowledges each frame of a probe.
-func (s *server) acceptProbe(w http.ResponseWriter, r *http.Request) {
-	status := s.status.Load()
-	waits := status.Leader == raft.None || s.waitedRecently()
-	conn := wire.Accept(w, r, probeGreeting{Server: s.ID, Cluster: status.Cluster, Waits: waits})
-	if conn == nil {
-		return
-	}
-	defer conn.Close()
-	defer context.AfterFunc(s.ctx, conn.Close)()
-	for {
-		if _, err := conn.Receive(speedup * slowRate); err != nil {
-			return
-		}
-		conn.Send(wire.Bytes("received"))
-	}
 }

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
 
@@ -75,22 +74,6 @@ func (m *trafficMeter) add(bytes int, now time.Time) (part traffic, complete boo
 	m.since = now
 	m.bytes = 0
 	return part, true
-}
-
-// reportProgress returns the function for Conn.OnProgress, which runs on the goroutine that receives from peer.
-func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
-	meter := trafficMeter{timing: s.Timing}
-	return func(bytes int) {
-		part, complete := meter.add(bytes, time.Now())
-		if !complete {
-			return
-		}
-		s.transfers.advanced(peer, part)
-		if peer == s.status.Load().Leader {
-			s.health.catchUp.end() // a follower that receives data is not stuck
-		}
-		back.Send(wire.JSON(notice{})) // the sender must postpone its timers too
-	}
 }
 
 // awaitsTransfer reports whether an expired timer must wait, because it would mistake a large
