@@ -50,13 +50,6 @@ func followerFailure(r *run) {
 	r.healAndVerify()
 }
 
-// commitTwice performs two writes with a pause between them that is longer than an election.
-func (r *run) commitTwice(u *user, servers int) {
-	r.commit(u, servers)
-	r.wait(electionTimeout)
-	r.commit(u, servers)
-}
-
 // leaderFailure is the test of [LeaderFailure].
 func leaderFailure(r *run) {
 	u := r.users[0]
@@ -134,25 +127,6 @@ func rejoin(r *run) {
 	r.connect(second)
 	r.commit(u, 3)
 	r.healAndVerify()
-}
-
-// strand disconnects a leader. Users who know the leader write entries to it that cannot be
-// committed. Then they lose their connection, and the entries stay in the leader's log.
-func (r *run) strand(leader raft.ID, users []*user) {
-	r.disconnect(leader)
-	r.move(leader, users...)
-	r.leaveUncommitted(leader, users)
-}
-
-// leaveUncommitted makes users write entries to a leader that cannot be committed, and then disconnects the
-// users. They must know the leader.
-func (r *run) leaveUncommitted(leader raft.ID, users []*user) {
-	before := r.look().Servers[leader-1].Raft.Last()
-	r.expectNoCommit(20*time.Millisecond, users...)
-	if after, want := r.look().Servers[leader-1].Raft.Last(), before+raft.Index(len(users)); after < want {
-		failf("the log of %s ends at index %d after %d requests at once, want %d", leader, after, len(users), want)
-	}
-	r.move(nowhere, users...)
 }
 
 // backup is the test of [Backup]. Leaders with fifty uncommitted entries return one after another,

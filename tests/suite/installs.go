@@ -49,15 +49,6 @@ func install(disconnect, crash bool) func(*run) {
 	}
 }
 
-// expectSnapshots checks that every server has a snapshot.
-func (r *run) expectSnapshots() {
-	for s := range r.reachable {
-		if s.Raft.Snapshot.Index == 0 {
-			failf("%s has made no snapshot up to index %d", s.ID, s.Raft.Applied)
-		}
-	}
-}
-
 // allCrash restarts all servers repeatedly, from their snapshots and logs.
 func allCrash(r *run) {
 	u := r.users[0]

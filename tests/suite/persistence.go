@@ -1,8 +1,6 @@
 package suite
 
 import (
-	"time"
-
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -68,28 +66,6 @@ func persist3(r *run) {
 	r.healAndVerify()
 }
 
-// startLoad makes all users write continuously.
-func (r *run) startLoad() {
-	for _, u := range r.users {
-		u.next = func(u *user) {
-			if !u.stop {
-				u.startAppend("")
-			}
-		}
-		u.startAppend("")
-	}
-}
-
-// randomPause waits for a short random time. It is rarely as long as an election, and mostly shorter than
-// an agreement.
-func (r *run) randomPause() {
-	if r.below(10) == 0 {
-		r.wait(r.upTo(electionTimeout / 2))
-	} else {
-		r.wait(r.upTo(13 * time.Millisecond))
-	}
-}
-
 // figure8 is the test of [Figure8].
 func figure8(r *run) {
 	r.startLoad()
@@ -113,8 +89,6 @@ func figure8(r *run) {
 	}
 	r.healAndVerify()
 }
-
-func (r *run) majority() int { return raft.Quorum(r.test.Servers) }
 
 // figure8Unreliable is the test of [Figure8Unreliable].
 func figure8Unreliable(r *run) {

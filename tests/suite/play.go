@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -50,52 +49,6 @@ func generic(r *run) {
 				u.failAppends(got, "%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
 			}
 		}
-	}
-}
-
-// injectFaults causes the faults of a round while the users work, and then stops the users.
-func (r *run) injectFaults(users []*user) {
-	if r.test.Partitions {
-		// Let the users do some work before the first partition.
-		r.wait(electionTimeout)
-		r.partitions(r.s.Now().Add(round))
-	} else {
-		r.wait(round)
-	}
-	for _, u := range users {
-		u.stop = true
-	}
-	if r.test.Partitions {
-		r.do(script.Heal{})
-		r.wait(electionTimeout)
-	}
-	if r.test.Crash {
-		for id := range r.test.Servers {
-			r.crash(raft.ID(id + 1))
-		}
-		r.wait(electionTimeout)
-		r.do(script.Restart{Servers: allServers})
-	}
-}
-
-// partitions divides the servers into two groups at random, repeatedly until end. Clients can reach
-// all servers all the time.
-func (r *run) partitions(end netsim.Time) {
-	for r.s.Now() < end {
-		r.draws++
-		u := netsim.Draw(r.s.Config().Seed, domainPartition, r.draws, 0, 0)
-		var groups [2][]script.Endpoint
-		for i := range r.test.Servers {
-			side := u >> i & 1
-			groups[side] = append(groups[side], script.Endpoint{Server: raft.ID(i + 1)})
-		}
-		a := script.Action(script.Heal{}) // all servers are in one group
-		if len(groups[0]) > 0 && len(groups[1]) > 0 {
-			a = script.Partition{Groups: groups[:]}
-		}
-		r.do(a)
-		length := electionTimeout + time.Duration(netsim.Below(netsim.Mix(u, 1), 200))*time.Millisecond
-		r.wait(min(length, end.Sub(r.s.Now())))
 	}
 }
 

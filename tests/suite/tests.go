@@ -186,6 +186,9 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 		t.Opened(s)
 	}
 	r.s = driver.Run{Session: s, Check: r.judged, Completed: r.returned}
+	r.dice = dice{seed: s.Config().Seed}
+	r.parts = parts{session: s}
+	r.inspector = inspector{session: s, off: &r.off}
 	if err := driver.Catch(r.play); err != nil {
 		return Result{}, r.passed, &Failure{
 			Test: t, Seed: seed, Why: r.explain(err), Violations: s.Judge().Violations(), Scenario: r.s.Recorded(), part: r.part,

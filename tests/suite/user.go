@@ -133,3 +133,20 @@ func shorten(v []byte) string {
 	}
 	return fmt.Sprintf("%s...(%d bytes)...%s", v[:end], len(v)-2*end, v[len(v)-end:])
 }
+
+// failAppends ends the test because a value does not have exactly the user's Appends. After a repeated write,
+// it does so only if one of them is missing.
+func (u *user) failAppends(value []byte, format string, args ...any) {
+	if !u.run.hasRepeatedWrite() {
+		failf(format, args...)
+	}
+	rest := value
+	for j := u.replacedAppends; j < u.appends; j++ {
+		want := appended(u.number, j)
+		var found bool
+		if _, rest, found = bytes.Cut(rest, []byte(want)); !found {
+			failf("%s has appended %q to %s, but a later Get returns %q: a write may take effect twice, but it must take effect, and in the order of its client",
+				u.id, want, u.key, shorten(value))
+		}
+	}
+}

@@ -1,0 +1,33 @@
+package suite
+
+import (
+	"time"
+
+	"raftarium/netsim"
+)
+
+// The domains of the suite's random numbers, which are separate from those of the simulation.
+const (
+	domainMix netsim.Domain = netsim.DomainUser + 100 + iota
+	domainPartition
+	domainChoice
+)
+
+// dice makes the random choices of a test.
+type dice struct {
+	seed  uint64
+	draws uint64 // so far
+}
+
+func (d *dice) draw(domain netsim.Domain) uint64 {
+	d.draws++
+	return netsim.Draw(d.seed, domain, d.draws, 0, 0)
+}
+
+// below returns a random number from 0 to n-1.
+func (d *dice) below(n int) int { return int(netsim.Below(d.draw(domainChoice), uint64(n))) }
+
+// upTo returns a random time shorter than limit.
+func (d *dice) upTo(limit time.Duration) time.Duration {
+	return time.Duration(d.below(int(limit/time.Microsecond))) * time.Microsecond
+}

@@ -1,0 +1,94 @@
+package suite
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// inspector reads the present state of the servers. It lets no time pass.
+type inspector struct {
+	session *cluster.Session
+	off     *disconnected // read-only
+	view    cluster.View
+}
+
+// look returns a view of the cluster. It is valid until the next call.
+func (in *inspector) look() *cluster.View {
+	in.session.View(&in.view)
+	return &in.view
+}
+
+func (in *inspector) up(id raft.ID) bool { return in.look().Servers[id-1].Up }
+
+// reachable iterates over the servers that are up and connected.
+func (in *inspector) reachable(yield func(*cluster.ServerView) bool) {
+	v := in.look()
+	for i := range v.Servers {
+		if s := &v.Servers[i]; s.Up && !in.off[s.ID] && !yield(s) {
+			return
+		}
+	}
+}
+
+// leader returns the leader with the highest term.
+func (in *inspector) leader() raft.ID {
+	l := in.look().Leader()
+	if l == nil {
+		failf("nobody leads")
+	}
+	return l.ID
+}
+
+// term returns the common term of all connected servers.
+func (in *inspector) term() raft.Term {
+	term, first := raft.Term(0), raft.None
+	for s := range in.reachable {
+		if first == raft.None {
+			term, first = s.Raft.Term, s.ID
+		}
+		if s.Raft.Term != term {
+			failf("%s is in term %d, and %s in term %d", first, term, s.ID, s.Raft.Term)
+		}
+	}
+	return term
+}
+
+// applied returns the highest applied index of a running server.
+func (in *inspector) applied() raft.Index {
+	v, last := in.look(), raft.Index(0)
+	for i := range v.Servers {
+		if s := &v.Servers[i]; s.Up {
+			last = max(last, s.Raft.Applied)
+		}
+	}
+	return last
+}
+
+// appliedBy returns the number of servers that have applied an index.
+func (in *inspector) appliedBy(i raft.Index) int {
+	v, n := in.look(), 0
+	for k := range v.Servers {
+		if s := &v.Servers[k]; s.Up && s.Raft.Applied >= i {
+			n++
+		}
+	}
+	return n
+}
+
+// expectNoLeader checks that no connected server is a leader.
+func (in *inspector) expectNoLeader() {
+	for s := range in.reachable {
+		if s.Raft.Role == raft.Leader {
+			failf("%s leads term %d without a majority", s.ID, s.Raft.Term)
+		}
+	}
+}
+
+// expectSnapshots checks that every server has a snapshot.
+func (in *inspector) expectSnapshots() {
+	for s := range in.reachable {
+		if s.Raft.Snapshot.Index == 0 {
+			failf("%s has made no snapshot up to index %d", s.ID, s.Raft.Applied)
+		}
+	}
+}
