@@ -80,29 +80,10 @@ func formerSiteIn(root *os.Root, dir string) (manifest, error) {
 	return old, nil
 }
 
-// Write writes the site into a directory that any web host can serve, at any path. The host need
-// not support compression or the MIME type of WebAssembly. Next to each file are its compressed
-// forms (.br and .gz) for hosts that support them. On other hosts, the page unpacks the .gz file of
-// the program itself.
-//
-// Write creates a missing directory. It replaces a former site in an order that keeps the site
-// usable at each moment. It refuses a directory that contains other files.
-func (s *Site) Write(dir string) (err error) {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return cannotWrite(err)
-	}
-	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return cannotWrite(err)
-	}
-	defer func() { err = errors.Join(err, root.Close()) }()
-
-	old, err := formerSiteIn(root, dir)
-	if err != nil {
-		return err
-	}
-	files := fixedFirst(s.Files)
-	list, err := manifestText(s.Build, files)
+// replaceSite writes the files of a build over the former site old.
+func replaceSite(root *os.Root, old manifest, build string, files []*File) error {
+	files = fixedFirst(files)
+	list, err := manifestText(build, files)
 	if err != nil {
 		return cannotWrite(err)
 	}

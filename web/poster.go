@@ -22,15 +22,13 @@ var posters = []struct {
 	{media: "", width: 1366, height: 657},
 }
 
-// WithPoster returns a copy of s that shows a picture while the program loads. draw writes the
-// picture as an SVG image; WithPoster calls it for each size and colour scheme. The images are part
-// of the page, so they need no request. The site must not have a poster yet.
-func (s *Site) WithPoster(draw func(w io.Writer, width, height int, dark bool) error) (*Site, error) {
+// posterElements returns the content of the page's picture element, with each variant as draw writes it.
+func posterElements(draw func(w io.Writer, width, height int, dark bool) error) (string, error) {
 	var elements strings.Builder
 	for _, p := range posters {
 		var svg bytes.Buffer
 		if err := draw(&svg, p.width, p.height, p.dark); err != nil {
-			return nil, err
+			return "", err
 		}
 		url := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())
 		if p.media != "" {
@@ -39,5 +37,5 @@ func (s *Site) WithPoster(draw func(w io.Writer, width, height int, dark bool) e
 			fmt.Fprintf(&elements, `<img alt="" src="%s">`, url)
 		}
 	}
-	return s.withText(`<picture id="poster">`, elements.String(), `</picture>`, "a poster")
+	return elements.String(), nil
 }

@@ -3,7 +3,6 @@ package web
 import (
 	_ "embed"
 	"fmt"
-	"html/template"
 	"net/url"
 	"strings"
 )
@@ -35,14 +34,4 @@ func ParseURL(text string) (*url.URL, error) {
 		return u.JoinPath("../"), nil
 	}
 	return u.JoinPath("/"), nil
-}
-
-// WithURL returns a copy of s whose page names its preview picture by an absolute address, as the
-// Open Graph protocol requires. site is a result of [ParseURL]. The page still works at any address.
-//
-// The page has no tag og:url. Some services replace a shared link with that address, which would
-// lose the run after the "#".
-func (s *Site) WithURL(site *url.URL) (*Site, error) {
-	const tag = `<meta property="og:image" content="`
-	return s.withText(tag, template.HTMLEscapeString(site.String()), previewStem+".", "an address")
 }

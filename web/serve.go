@@ -7,7 +7,6 @@ import (
 	"net"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -51,36 +50,8 @@ func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 	return err
 }
 
-// ServeHTTP serves the files of the site, each in the form that the client prefers.
-func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	h := w.Header()
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "no-referrer")
-	if r.Method != http.MethodGet && r.Method != http.MethodHead {
-		h.Set("Allow", "GET, HEAD")
-		http.Error(w, "only GET and HEAD are served here", http.StatusMethodNotAllowed)
-		return
-	}
-
-	name := strings.TrimPrefix(r.URL.Path, "/")
-	if name+"/" == manualFolder {
-		http.Redirect(w, r, manualFolder, http.StatusFound)
-		return
-	}
-	if name == "" || name == manualFolder {
-		name += indexName
-	}
-	f := s.Find(name)
-	if f == nil {
-		http.Error(w, "there is no such file here; raftarium is at /", http.StatusNotFound)
-		return
-	}
-	f, err := f.complete()
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
-	}
-
+// serveFile sends a complete file in the form that the client prefers.
+func serveFile(w http.ResponseWriter, r *http.Request, f *File) {
 	data, coding := f.Data, negotiate(r.Header.Values("Accept-Encoding"), f)
 	switch coding {
 	case brotliForm:
@@ -88,6 +59,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case gzipForm:
 		data = f.Gzip
 	}
+	h := w.Header()
 	h.Set("Content-Type", f.Type)
 	h.Set("Vary", "Accept-Encoding")
 	h.Set(RawSizeHeader, strconv.Itoa(len(f.Data)))
