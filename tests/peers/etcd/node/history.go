@@ -43,22 +43,8 @@ func (h *history) add(ev raft.Event) {
 	h.events = append(h.events, ev)
 }
 
-// Clone replays the history on a new RawNode. Its cost grows with the time since the last Start.
-func (n *node) Clone() raft.Machine {
-	c := &node{proposesWhileLeaving: n.proposesWhileLeaving}
-	var out raft.Effects
-	for _, ev := range n.past.events {
-		out.Reset()
-		c.Step(ev, &out)
-	}
-	c.past = n.past
-	c.past.events = slices.Clip(c.past.events)
-	return c
-}
-
-// AppendState appends a hash of the history.
-func (n *node) AppendState(b []byte) []byte {
-	h := &n.past
+// appendHash appends a hash of the history.
+func (h *history) appendHash(b []byte) []byte {
 	var buf []byte
 	for ; h.hashed < len(h.events); h.hashed++ {
 		buf = appendEvent(append(buf[:0], h.sum[:]...), h.events[h.hashed])

@@ -324,7 +324,7 @@ func TestRejectionNamesItsReason(t *testing.T) {
 		n.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2}, Timing: script.DefaultConfig().Timing,
 			State: raft.HardState{Term: 4}, Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 3, Index: 2}}}, &out)
 		n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.prevTerm}}, &out)
-		text, m := cluster.DescribeMessage(out.Sends[0].Msg), n.toMessage(1, out.Sends[0].Msg)
+		text, m := cluster.DescribeMessage(out.Sends[0].Msg), toMessage(1, n.id, out.Sends[0].Msg)
 		if !strings.Contains(text, c.want) || m.GetRejectHint() != c.hint || m.GetLogTerm() != c.hintTerm {
 			t.Errorf("%+v: got %q, and for etcd %v", c, text, m)
 		}

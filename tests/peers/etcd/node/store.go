@@ -58,6 +58,10 @@ func (s *store) Snapshot() (*pb.Snapshot, error) { return toSnapshot(s.snapshot)
 
 func (s *store) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
 
+func (s *store) snapshotStatus() raft.SnapshotStatus {
+	return raft.SnapshotStatus{Index: s.snapshot.Index, Term: s.snapshot.Term, Size: len(s.snapshot.Data)}
+}
+
 // configAt returns the latest configuration up to an index.
 func (s *store) configAt(index raft.Index) *config {
 	i := len(s.configs) - 1

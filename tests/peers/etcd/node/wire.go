@@ -14,8 +14,9 @@ import (
 // transferContext marks the vote requests that follow a TimeoutNow.
 const transferContext = "CampaignTransfer"
 
-// send translates a message of etcd to that of the paper.
-func (n *node) send(m *pb.Message, after raft.SaveSeq, out *raft.Effects) {
+// fromMessage translates a message of etcd to that of the paper. own is the sender's store, and asked the term of
+// the last PreVote that it has received.
+func fromMessage(m *pb.Message, own *store, asked raft.Term) raft.Message {
 	term, index, logTerm := raft.Term(m.GetTerm()), raft.Index(m.GetIndex()), raft.Term(m.GetLogTerm())
 	commit, ok := raft.Index(m.GetCommit()), !m.GetReject()
 	var msg raft.Message
@@ -27,8 +28,8 @@ func (n *node) send(m *pb.Message, after raft.SaveSeq, out *raft.Effects) {
 		if !ok {
 			// etcd's hint is the last entry that may match. It travels in Round, because the conflict
 			// fields have another meaning.
-			own, _ := n.store.Term(m.GetIndex()) // 0 if the log is shorter
-			r.ConflictTerm, r.ConflictIndex = raft.Term(own), min(raft.Index(m.GetRejectHint())+1, index)
+			ownTerm, _ := own.Term(m.GetIndex()) // 0 if the log is shorter
+			r.ConflictTerm, r.ConflictIndex = raft.Term(ownTerm), min(raft.Index(m.GetRejectHint())+1, index)
 			r.Round = m.GetLogTerm()<<32 | m.GetRejectHint()
 		}
 		msg = r
@@ -43,7 +44,7 @@ func (n *node) send(m *pb.Message, after raft.SaveSeq, out *raft.Effects) {
 	case pb.MsgPreVote: // etcd names the next term, raftarium the current one
 		msg = &raft.PreVote{Term: term - 1, LastIndex: index, LastTerm: logTerm}
 	case pb.MsgPreVoteResp:
-		msg = &raft.PreVoteReply{Term: n.store.state.Term, Asked: n.asked, Granted: ok}
+		msg = &raft.PreVoteReply{Term: own.state.Term, Asked: asked, Granted: ok}
 	case pb.MsgTimeoutNow:
 		msg = &raft.TimeoutNow{Term: term}
 	case pb.MsgSnap:
@@ -52,12 +53,12 @@ func (n *node) send(m *pb.Message, after raft.SaveSeq, out *raft.Effects) {
 	default:
 		panic(fmt.Sprintf("etcd sends a %v, which has no translation", m.GetType()))
 	}
-	out.Send(raft.ID(m.GetTo()), after, msg)
+	return msg
 }
 
-// toMessage reverses the translation of send. It returns nil for other messages.
-func (n *node) toMessage(from raft.ID, msg raft.Message) *pb.Message {
-	m := &pb.Message{From: new(uint64(from)), To: new(uint64(n.id)), Term: new(uint64(msg.MessageTerm()))}
+// toMessage reverses the translation of fromMessage. It returns nil for other messages.
+func toMessage(from, to raft.ID, msg raft.Message) *pb.Message {
+	m := &pb.Message{From: new(uint64(from)), To: new(uint64(to)), Term: new(uint64(msg.MessageTerm()))}
 	switch msg := msg.(type) {
 	case *raft.AppendEntries:
 		m.Commit = new(uint64(msg.Commit))
@@ -96,9 +97,9 @@ func (n *node) toMessage(from raft.ID, msg raft.Message) *pb.Message {
 		m.Snapshot = toSnapshot(&raft.Snapshot{Index: msg.LastIndex, Term: msg.LastTerm, Config: msg.Config, Data: msg.Data})
 		// etcd refuses a snapshot from before its receiver joined, and a machine cannot ask the
 		// service for a newer one. So the receiver counts itself as a learner a little early.
-		if !slices.Contains(msg.Config.Members(), n.id) {
+		if !slices.Contains(msg.Config.Members(), to) {
 			cs := m.Snapshot.Metadata.ConfState
-			cs.Learners = append(cs.Learners, uint64(n.id))
+			cs.Learners = append(cs.Learners, uint64(to))
 		}
 	default:
 		return nil
@@ -175,4 +176,42 @@ func fromSnapshot(s *pb.Snapshot) *raft.Snapshot {
 	snapshot, err := raft.DecodeSnapshot(s.Data)
 	must(err)
 	return &snapshot
+}
+
+// difference returns the change from one configuration to the next, which is its Context.
+// Without single changes, it ends joint consensus.
+func difference(now, next *raft.Config) *pb.ConfChangeV2 {
+	cc := &pb.ConfChangeV2{Context: next.AppendTo(nil)}
+	if len(next.Outgoing) > 0 {
+		cc.Transition = pb.ConfChangeTransitionJointExplicit.Enum()
+	}
+	add := func(kind pb.ConfChangeType, ids, except []raft.ID) {
+		for _, id := range ids {
+			if !slices.Contains(except, id) {
+				cc.Changes = append(cc.Changes, &pb.ConfChangeSingle{Type: kind.Enum(), NodeId: new(uint64(id))})
+			}
+		}
+	}
+	add(pb.ConfChangeAddNode, next.Voters, now.Voters)
+	add(pb.ConfChangeAddLearnerNode, next.Learners, now.Learners)
+	add(pb.ConfChangeRemoveNode, slices.Concat(now.Voters, now.Learners), slices.Concat(next.Voters, next.Learners))
+	return cc
+}
+
+func toConfState(c *raft.Config) *pb.ConfState {
+	cs := &pb.ConfState{AutoLeave: new(false)}
+	for _, id := range c.Voters {
+		cs.Voters = append(cs.Voters, uint64(id))
+	}
+	for _, id := range c.Outgoing {
+		cs.VotersOutgoing = append(cs.VotersOutgoing, uint64(id))
+	}
+	for _, id := range c.Learners {
+		if c.IsVoter(id) {
+			cs.LearnersNext = append(cs.LearnersNext, uint64(id))
+		} else {
+			cs.Learners = append(cs.Learners, uint64(id))
+		}
+	}
+	return cs
 }
