@@ -50,7 +50,7 @@ func NextStop(t *Tree, current string, back bool) string {
 
 // nextFocus is NextFocus, and also reports whether Tab wrapped around an end of the reading order.
 func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
-	s := focusSearch{t: t, modal: modalIndex(t), outline: t.outline()}
+	s := focusSearch{t: t, modal: modalIndex(t), outline: outlineOf(t.Nodes)}
 
 	// s.order has the indexes of the nodes in reading order. Find the positions in it of the focused node, and of the
 	// first and the last focusable one.
@@ -196,21 +196,4 @@ func distance(a, b draw.Rect, dir Dir) (along, across float32) {
 		return -dx, gapY
 	}
 	return dx, gapY
-}
-
-// maxRecent is the maximum number of remembered focused nodes.
-const maxRecent = 32
-
-// rememberFocus records that a node has the focus.
-func (t *Tree) rememberFocus(id string) {
-	isLatest := len(t.recent) > 0 && t.recent[len(t.recent)-1] == id
-	if id == "" || isLatest {
-		return
-	}
-	if i := slices.Index(t.recent, id); i >= 0 {
-		t.recent = slices.Delete(t.recent, i, i+1)
-	} else if len(t.recent) == maxRecent {
-		t.recent = slices.Delete(t.recent, 0, 1)
-	}
-	t.recent = append(t.recent, id)
 }

@@ -1,8 +1,6 @@
 package ui
 
-import (
-	"strconv"
-)
+import "strconv"
 
 // A screen reader cannot read a canvas. So the page keeps the mirror: invisible HTML elements, one for each
 // node, over the places where the nodes are drawn (web/page/mirror.js). This file prepares the nodes for
@@ -30,47 +28,22 @@ type MirrorNode struct {
 	Expanded string `json:"expanded,omitempty"`
 }
 
-// Mirror returns the nodes in reading order, each after the node that contains it. Each panel
-// begins with a heading. scale is the number of device pixels per point. key returns the keyboard
-// shortcut of a node.
-func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
-	o := t.outline()
-	out := make([]MirrorNode, 0, len(t.Nodes)+len(panelOrder))
-	for _, i := range o.order {
-		n := &t.Nodes[i]
-		m := MirrorNode{
-			ID: n.ID, Role: n.Role, Label: n.Label, Value: n.Value,
-			Rect:      [4]float32{wholePixels(n.Rect.X, scale), wholePixels(n.Rect.Y, scale), wholePixels(n.Rect.W, scale), wholePixels(n.Rect.H, scale)},
-			Focusable: n.Focusable, Disabled: n.Disabled, Selected: n.Selected, Min: n.Min, Max: n.Max, Now: n.Now, Key: key(n),
+// adaptToARIA makes the mirror of nodes[i] follow the rules of ARIA. parent is an index, or -1.
+func (m *MirrorNode) adaptToARIA(nodes []Node, i, parent int) {
+	n := &nodes[i]
+	switch {
+	case n.Fold: // the button that folds a section; Selected means that the section is open
+		m.Expanded = strconv.FormatBool(n.Selected)
+	case n.Role == RoleHeading && parent >= 0 && nodes[parent].Role == RoleMenu:
+		m.Role = RoleText // a menu may contain only items
+	case n.Role == RoleHeading:
+		m.Level = 3 // a section, below the heading of its panel
+		if i+1 < len(nodes) && nodes[i+1].Fold {
+			m.Label = "" // the button in it has the label
 		}
-		parent := o.parent[i]
-		if parent >= 0 {
-			m.In = t.Nodes[parent].ID
-		}
-
-		// Adapt the node to the rules of ARIA.
-		switch {
-		case n.Fold: // the button that folds a section; Selected means that the section is open
-			m.Expanded = strconv.FormatBool(n.Selected)
-		case n.Role == RoleHeading && parent >= 0 && t.Nodes[parent].Role == RoleMenu:
-			m.Role = RoleText // a menu may contain only items
-		case n.Role == RoleHeading:
-			m.Level = 3 // a section, below the heading of its panel
-			if i+1 < len(t.Nodes) && t.Nodes[i+1].Fold {
-				m.Label = "" // the button in it has the label
-			}
-		case n.Role == RoleImage && parent >= 0 && t.Nodes[parent].Role == RoleRow:
-			m.Role = roleCell
-		}
-		out = append(out, m)
-
-		// Users of screen readers jump from heading to heading, so each panel gets one.
-		isPanel := parent < 0 && (n.Role == RoleGroup || n.Role == RoleDialog)
-		if isPanel && n.Label != "" {
-			out = append(out, MirrorNode{ID: n.ID + "/heading", Role: RoleHeading, Label: n.Label, Rect: m.Rect, In: n.ID, Level: 2})
-		}
+	case n.Role == RoleImage && parent >= 0 && nodes[parent].Role == RoleRow:
+		m.Role = roleCell
 	}
-	return out
 }
 
 // wholePixels converts points to device pixels, and rounds them.

@@ -27,20 +27,20 @@ var panelOrder = [...]string{
 	"time", "bar", "transport", "drawer",
 }
 
-// outline returns the nesting and the reading order of the nodes.
-func (t *Tree) outline() outline {
-	n := len(t.Nodes)
+// outlineOf returns the nesting and the reading order of the nodes.
+func outlineOf(nodes []Node) outline {
+	n := len(nodes)
 	o := outline{parent: make([]int, n), order: make([]int, 0, n)}
 	children := make([][]int, n+1) // the last list contains the children of the window
 	var containers []int           // among the nodes before i
-	for i := range t.Nodes {
-		p := t.parentOf(containers, i)
+	for i := range nodes {
+		p := parentOf(nodes, containers, i)
 		o.parent[i] = p
 		if p < 0 {
 			p = n
 		}
 		children[p] = append(children[p], i)
-		if t.Nodes[i].Role.isContainer() {
+		if nodes[i].Role.isContainer() {
 			containers = append(containers, i)
 		}
 	}
@@ -48,7 +48,9 @@ func (t *Tree) outline() outline {
 	// Visit the nodes depth first, beginning with the window.
 	var read func(i int)
 	read = func(i int) {
-		slices.SortStableFunc(children[i], func(a, b int) int { return cmp.Compare(t.sortKey(o.parent[a], a), t.sortKey(o.parent[b], b)) })
+		slices.SortStableFunc(children[i], func(a, b int) int {
+			return cmp.Compare(sortKey(nodes, o.parent[a], a), sortKey(nodes, o.parent[b], b))
+		})
 		for _, c := range children[i] {
 			o.order = append(o.order, c)
 			read(c)
@@ -60,28 +62,28 @@ func (t *Tree) outline() outline {
 
 // parentOf returns the index of the parent of node i, or -1 for a node at the top level. containers has
 // the indices of the containers before it.
-func (t *Tree) parentOf(containers []int, i int) int {
-	n := &t.Nodes[i]
+func parentOf(nodes []Node, containers []int, i int) int {
+	n := &nodes[i]
 	// The buttons for the moves of a task lie on the cluster, but Tab must reach them as a panel of their own.
 	if n.Role.isModal() || n.ID == "moves" {
 		return -1
 	}
 	// The button that folds a section belongs to the heading of that section.
-	if n.Fold && i > 0 && t.Nodes[i-1].Role == RoleHeading {
+	if n.Fold && i > 0 && nodes[i-1].Role == RoleHeading {
 		return i - 1
 	}
 
 	middle := n.Rect.Center()
 	best := -1
 	for _, j := range containers {
-		container := &t.Nodes[j]
+		container := &nodes[j]
 		// A button that is drawn over a table is no part of it.
 		buttonOverTable := n.Role == RoleButton && (container.Role == RoleTable || container.Role == RoleRow)
 		if !container.Rect.Contains(middle) || buttonOverTable {
 			continue
 		}
 		// The smallest container wins, but a dialog or a menu covers all earlier ones.
-		isSmallest := best < 0 || container.Rect.W*container.Rect.H <= t.Nodes[best].Rect.W*t.Nodes[best].Rect.H
+		isSmallest := best < 0 || container.Rect.W*container.Rect.H <= nodes[best].Rect.W*nodes[best].Rect.H
 		if isSmallest || container.Role.isModal() {
 			best = j
 		}
@@ -90,12 +92,12 @@ func (t *Tree) parentOf(containers []int, i int) int {
 }
 
 // sortKey orders node i among the children of a parent. Nodes with equal keys stay in drawing order.
-func (t *Tree) sortKey(parent, i int) float32 {
-	n := &t.Nodes[i]
+func sortKey(nodes []Node, parent, i int) float32 {
+	n := &nodes[i]
 	switch {
 	case parent < 0:
 		return float32(panelRank(n))
-	case t.Nodes[parent].ID == "top" || t.Nodes[parent].ID == "transport":
+	case nodes[parent].ID == "top" || nodes[parent].ID == "transport":
 		return n.Rect.X // these bars are drawn from both ends, but read from the left
 	case strings.HasPrefix(n.ID, "link/"):
 		return 1 // the ends of links come last: there are many, and servers are more informative

@@ -39,7 +39,7 @@ func (c *Context) Heading(p draw.Point, label string) float32 {
 
 // FoldHeading draws the heading of a section that can be folded, with a chevron to the right of the label. The text
 // begins at p. r is the hit area of the heading's button. b.Icon is the chevron, and b.Selected means that the section
-// is open. The button's node must directly follow that of the heading, because Tree.parentOf and Tree.Mirror pair them
+// is open. The button's node must directly follow that of the heading, because parentOf and Tree.Mirror pair them
 // by position.
 func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
 	if c.Hover == b.ID {

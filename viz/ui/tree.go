@@ -3,7 +3,11 @@
 // screen readers use the tree. Widgets add their nodes to it while they draw.
 package ui
 
-import "raftarium/viz/draw"
+import (
+	"slices"
+
+	"raftarium/viz/draw"
+)
 
 // Role is the purpose of a node. The names are those of ARIA.
 type Role string
@@ -45,7 +49,7 @@ func (r Role) takesPointer() bool {
 }
 
 // isContainer reports whether a node with this role is the parent of the later nodes whose middle is inside
-// its rectangle: see Tree.parentOf.
+// its rectangle: see parentOf.
 func (r Role) isContainer() bool {
 	switch r {
 	case RoleGroup, RoleDialog, RoleMenu, RoleTabList, RoleTable, RoleRow:
@@ -118,4 +122,51 @@ func (t *Tree) Find(id string) *Node {
 		}
 	}
 	return nil
+}
+
+// Mirror returns the nodes in reading order, each after the node that contains it. Each panel
+// begins with a heading. scale is the number of device pixels per point. key returns the keyboard
+// shortcut of a node.
+func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
+	o := outlineOf(t.Nodes)
+	out := make([]MirrorNode, 0, len(t.Nodes)+len(panelOrder))
+	for _, i := range o.order {
+		n := &t.Nodes[i]
+		m := MirrorNode{
+			ID: n.ID, Role: n.Role, Label: n.Label, Value: n.Value,
+			Rect:      [4]float32{wholePixels(n.Rect.X, scale), wholePixels(n.Rect.Y, scale), wholePixels(n.Rect.W, scale), wholePixels(n.Rect.H, scale)},
+			Focusable: n.Focusable, Disabled: n.Disabled, Selected: n.Selected, Min: n.Min, Max: n.Max, Now: n.Now, Key: key(n),
+		}
+		parent := o.parent[i]
+		if parent >= 0 {
+			m.In = t.Nodes[parent].ID
+		}
+
+		m.adaptToARIA(t.Nodes, i, parent)
+		out = append(out, m)
+
+		// Users of screen readers jump from heading to heading, so each panel gets one.
+		isPanel := parent < 0 && (n.Role == RoleGroup || n.Role == RoleDialog)
+		if isPanel && n.Label != "" {
+			out = append(out, MirrorNode{ID: n.ID + "/heading", Role: RoleHeading, Label: n.Label, Rect: m.Rect, In: n.ID, Level: 2})
+		}
+	}
+	return out
+}
+
+// maxRecent is the maximum number of remembered focused nodes.
+const maxRecent = 32
+
+// rememberFocus records that a node has the focus.
+func (t *Tree) rememberFocus(id string) {
+	isLatest := len(t.recent) > 0 && t.recent[len(t.recent)-1] == id
+	if id == "" || isLatest {
+		return
+	}
+	if i := slices.Index(t.recent, id); i >= 0 {
+		t.recent = slices.Delete(t.recent, i, i+1)
+	} else if len(t.recent) == maxRecent {
+		t.recent = slices.Delete(t.recent, 0, 1)
+	}
+	t.recent = append(t.recent, id)
 }
