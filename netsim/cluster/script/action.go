@@ -14,9 +14,17 @@ type Action interface {
 	String() string
 }
 
-// action is implemented by the actions of this package. Each subject has a file, such as servers.go, with
-// the types of its actions, their methods, and their entries in the table of verbs. An action gains
-// further abilities through small optional interfaces, such as [targeted] and [versioned].
+// action is implemented by the actions of this package. Each subject has a file, such as
+// actions_servers.go, with the types of its actions, their methods, the functions that read them, and their
+// entries in the table of verbs. An action gains further abilities through the optional interfaces in this file:
+//
+//	format               the oldest version of the file format that has the line; firstFormat by default
+//	clause               its words in "what if C1 had lost its session"
+//	target, withTarget   the servers that it acts on
+//	endpoints            the servers and clients that it needs
+//	only                 the part of it that remains in a run with fewer of them
+//	smaller              its weaker variants
+//	resize               its effect on the limits for later steps
 type action interface {
 	Action
 	// check returns the reason why the action does not fit a run, or nil.
@@ -86,4 +94,29 @@ type hasEndpoints interface {
 type resizing interface {
 	action
 	resize(run *limits)
+}
+
+// divisible is implemented by actions that have their own way to leave out servers and clients for
+// [Only], such as a partition.
+type divisible interface {
+	action
+	only(takesPart func(Endpoint) bool) Action
+}
+
+// reducible is implemented by actions that list their own weaker variants for [Smaller].
+type reducible interface {
+	action
+	smaller() []Action
+}
+
+// worded is implemented by actions that have a wording of their own.
+type worded interface {
+	// clause implements [Clause].
+	clause() (subject, participle string)
+}
+
+// versioned is implemented by actions that format 1 does not have, or not in all their forms.
+type versioned interface {
+	// format returns the oldest file format that has the action's line.
+	format() int
 }

@@ -1,136 +1,153 @@
 package script
 
-import "strings"
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
 
-// This file rewrites arguments that are names, amounts and ranges. It reads a list of pieces, and appends
-// one word for each argument to the standard form:
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
+)
+
+// arguments reads the words after one verb or header, and words their errors with its examples. It has the
+// values that many verbs share. The grammar of each verb is a function beside its action, such as readCut.
 //
-//	pieces:  server 1 and s2 : 8 - 16 ms
-//	words:   s1           s2   8ms..16ms
-//
-// A function with an index i reads from the piece i on, and returns the index of the first piece after its
-// argument.
-
-// rewriteWords reads names, amounts and ranges.
-func (s *standardizer) rewriteWords(list []piece) *Error {
-	for i := 0; i < len(list); {
-		next, err := s.rewriteArgument(list, i)
-		if err != nil {
-			return err
-		}
-		i = next
-	}
-	return nil
+// A method with a token converts that token, and the others read the next one. A parameter named what completes
+// the error "`cut` takes ...". Mistakes stay in the [scanner].
+type arguments struct {
+	*scanner
+	verb    *VerbInfo
+	start   int // the offset of the verb in the line
+	nesting nesting
 }
 
-// rewriteNumber is like rewriteWords, but first joins the thousands of a number such as "10 000".
-func (s *standardizer) rewriteNumber(list []piece) *Error {
-	for isNumberAt(list, 0) && isNumberAt(list, 1) && len(list[1].text) == 3 {
-		list[1].text = list[0].text + list[1].text
-		list[1].at = list[0].at
-		list = list[1:]
-	}
-	return s.rewriteWords(list)
+// nesting describes the actions around an action, as "when" is around "crash" in "when s1 leads crash s1".
+type nesting struct {
+	whens  int  // their number
+	inMove bool // permits "via leader"
 }
 
-// rewriteArgument rewrites one argument, or skips a filler such as "and". It copies a piece that it does not know.
-func (s *standardizer) rewriteArgument(list []piece, i int) (next int, err *Error) {
-	switch p := &list[i]; {
-	case p.kind == pieceWord && isName(p.text): // the usual case
-		s.writeWord(p.text, p.at)
-	case p.kind == pieceNumber:
-		return s.amountOrRange(list, i)
-	case p.is("-", "+") && isNumberAt(list, i+1):
-		return s.signedAmount(list, i)
-	case s.isFiller(list, i): // dropped
-	case p.is("=>", "-->"):
-		s.writeWord("->", p.at)
-	case p.kind == pieceWord:
-		return s.rewriteName(list, i), nil
-	default:
-		s.writeWord(p.text, p.at)
-	}
-	return i + 1, nil
+// needs records a mistake at a token, with the expected input and the verb's examples.
+func (args arguments) needs(t lex.Token, what string) {
+	args.failLazily(t, func() string { return args.verb.takes(what) })
 }
 
-// signedAmount rewrites "+ 10 %" as "+10%".
-func (s *standardizer) signedAmount(list []piece, i int) (next int, err *Error) {
-	sign := list[i]
-	a, next, err := amountAt(list, i+1)
-	if err != nil {
-		return i, s.ambiguous(list, err)
-	}
-	s.writeWord(sign.text+a.String(), sign.at)
-	return next, nil
+// failWithExamples is like fail, but adds the verb's examples.
+func (args arguments) failWithExamples(t lex.Token, want string) {
+	args.failLazily(t, func() string { return want + ", " + args.verb.likeExamples() })
 }
 
-// amountOrRange rewrites "8 ms" as "8ms", and "8 to 16 ms" as "8ms..16ms".
-func (s *standardizer) amountOrRange(list []piece, i int) (next int, err *Error) {
-	low, next, err := amountAt(list, i)
-	if err != nil {
-		return i, s.ambiguous(list, err)
-	}
-	high, afterRange, isRange := upperBoundAt(list, next)
-	if !isRange {
-		s.writeWord(low.String(), list[i].at)
-		return next, nil
-	}
-
-	isZero := strings.Trim(low.text, "0") == "" // which needs no unit
-	if low.unit == "" && !isZero {
-		low.unit = high.unit
-	}
-	s.writeWord(low.String()+".."+high.String(), list[i].at)
-	return afterRange, nil
+// refuse records an error that names a word instead of a column, as those of errorAt do.
+func (args arguments) refuse(err *Error) {
+	args.place(err, args.start)
+	args.record(err)
 }
 
-// upperBoundAt reads the rest of a range, such as "to 16ms". The language has no ranges of percentages.
-func upperBoundAt(list []piece, i int) (high amount, next int, ok bool) {
-	if !isNumberAt(list, i+1) || !list[i].is("-", "..", "...", "to", "~") {
-		return amount{}, i, false
+// typedBefore returns the line from the verb up to a token.
+func (args arguments) typedBefore(t lex.Token) string { return args.line()[args.start:t.Offset] }
+
+// number reads a whole number from least to most.
+func (args arguments) number(least, most int) int {
+	t := args.next()
+	n, ok := parseNumber(t, least, most)
+	if !ok {
+		args.needs(t, fmt.Sprintf("a number from %d to %d", least, most))
 	}
-	high, next, err := amountAt(list, i+1)
-	return high, next, err == nil && high.unit != "%"
+	return n
 }
 
-// shortNames maps words for servers and clients to the letter of their names.
-var shortNames = map[string]string{"server": "s", "servers": "s", "node": "s", "s": "s", "client": "c", "c": "c"}
-
-// rewriteName reads a name such as s1, also as "server 1", or any other word.
-func (s *standardizer) rewriteName(list []piece, i int) int {
-	p := list[i]
-	letters := strings.TrimRight(p.text, "0123456789")
-	digits, next := p.text[len(letters):], i+1
-	if digits == "" && isNumberAt(list, next) {
-		digits = list[next].text
-		next++
+// numberUpTo reads a whole number from 0 to most. want is the whole text of the error.
+func (args arguments) numberUpTo(most int, want string) int {
+	t := args.next()
+	n, ok := parseNumber(t, 0, most)
+	if !ok {
+		args.fail(t, want)
 	}
-	short := shortNames[letters]
-	if short != "" && digits != "" {
-		s.writeWord(short+digits, p.at)
-		return next
-	}
-
-	// "s1-s3" is a pair in "cut s1-s3". In "crash s1-s3" it may be a range, so it stays for the parser to refuse.
-	a, b, _ := strings.Cut(p.text, "-")
-	isTwoNames := isName(a) && isName(b)
-	if isTwoNames && (s.takesLink() || consecutive(a, b)) {
-		s.writeWord(a, p.at)
-		s.writeWord(b, p.at+len(a)+1)
-		return i + 1
-	}
-	s.writeWord(p.text, p.at)
-	return i + 1
+	return n
 }
 
-// ambiguous places the error of a number with two meanings.
-func (s *standardizer) ambiguous(list []piece, err *Error) *Error {
-	for _, p := range list {
-		if p.kind == pieceNumber && p.text == err.word {
-			err.Column = column(s.typed, p.at)
-			break
-		}
+// duration converts a duration from 0 to MaxDuration.
+func (args arguments) duration(t lex.Token) time.Duration {
+	args.lastDuration = t
+	d, ok := parseDuration(t)
+	if !ok {
+		args.failLazily(t, func() string { return cmp.Or(durationMistake(t), args.verb.takes("a duration")) })
 	}
-	err.word = ""
-	return err
+	return d
 }
+
+// interval converts a range of durations, or one duration.
+func (args arguments) interval(t lex.Token) netsim.Range {
+	lo, hi, hasDots := strings.Cut(t.Text, "..")
+	if t.Kind == lex.Word && !hasDots {
+		return netsim.Exactly(args.duration(t))
+	}
+	hasBothEnds := lo != "" && hi != "" && hi[0] != '.' // "1ms...5s" does not end at 0.5s
+	if t.Kind != lex.Word || !hasBothEnds {
+		args.needs(t, "a range of durations")
+		return netsim.Range{}
+	}
+
+	low := args.duration(lex.Token{Kind: lex.Word, Text: lo, Offset: t.Offset})
+	high := args.duration(lex.Token{Kind: lex.Word, Text: hi, Offset: t.Offset + len(lo) + len("..")})
+	args.lastDuration = t
+	if high < low {
+		args.fail(t, fmt.Sprintf("the shorter duration comes first: `%s..%s`", hi, lo))
+	}
+	return netsim.Range{Min: low, Max: high}
+}
+
+// ratio reads a percentage.
+func (args arguments) ratio() netsim.Ratio {
+	t := args.next()
+	r, ok := parseRatio(t)
+	if !ok {
+		args.failLazily(t, func() string { return cmp.Or(ratioMistake(t), args.verb.takes("a percentage from 0% to 100%")) })
+	}
+	return r
+}
+
+// endpoint converts the name of a server or a client. It returns the zero Endpoint for any other token.
+func (args arguments) endpoint(t lex.Token, what string) Endpoint {
+	e, mistake := parseEndpoint(t.Lower())
+	switch {
+	case mistake != "":
+		args.fail(t, mistake)
+	case e == Endpoint{}:
+		args.needs(t, what)
+	}
+	return e
+}
+
+// text reads a key or a value, and returns its token.
+func (args arguments) text(what string) lex.Token {
+	t := args.tokens.NextText()
+	switch t.Kind {
+	case lex.End:
+		args.needs(t, what)
+	case lex.Bar, lex.Arrow:
+		args.fail(t, "keys and values with `|` or `->` in them are written in quotes, like \"a|b\"")
+	}
+	return t
+}
+
+// freeText reads the rest of the line as one text, with or without quotes.
+func (args arguments) freeText(what string) string {
+	t := args.tokens.NextFreeText()
+	if t.Kind == lex.End {
+		args.needs(t, what)
+	}
+	return t.Text
+}
+
+// sentence reads a text in quotes that is not blank.
+func (args arguments) sentence(what string) string {
+	t := args.next()
+	if t.Kind != lex.Quoted || blank(t.Text) {
+		args.needs(t, what+" as a text in quotes")
+	}
+	return t.Text
+}
+
+func blank(text string) bool { return strings.TrimFunc(text, lex.IsGap) == "" }

@@ -2,11 +2,110 @@ package script
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
+	"raftarium/netsim/cluster/script/internal/spelling"
+	"raftarium/raft"
 )
 
-// This file converts between the fields of a [Config] and their text. A header line such as "latency
-// 1ms..10ms" and the flag of the same name share one syntax, so both are read here.
+// Config has the settings of a run. The zero value is not valid: start from [DefaultConfig].
+type Config struct {
+	Servers   int    // 1 to 25
+	Clients   int    // 0 to MaxClients
+	Seed      uint64 // of all random numbers
+	Latency   netsim.Range
+	Loss      netsim.Ratio // of each message
+	Duplicate netsim.Ratio
+	Reorder   netsim.Ratio  // share of messages that are delayed, so that others overtake them
+	Disk      time.Duration // of one durable write
+	For       time.Duration // length of the run; 0 is unlimited
+	Without   []string      // rules that are switched off, in the order given
+	// Bug names a seeded bug: a rule that is off, and that the run does not name
+	// (cluster.Bug). "" is none.
+	Bug      string
+	Workload Workload
+	Keys     int     // of the workload, 1 to 10,000
+	Faults   []Fault // families of random faults
+	Timing   raft.Timing
+	// Snapshot is the log size, in bytes, at which a server takes a snapshot; 0 for never.
+	Snapshot int
+	// Sessions limits the session table (kv.ServerStart.Sessions), 1 to MaxSessions. With 0,
+	// clients do not register and sessions never expire.
+	Sessions int
+	// Window is how many operations a client has outstanding at most, 1 to MaxWindow.
+	Window int
+	// Uncommitted limits a leader's uncommitted commands, in bytes (raft.Limits). Above it, the
+	// leader refuses clients as busy. 0 selects the node's default.
+	Uncommitted int
+	Reads       kv.Reads // how servers answer Gets
+	Given       Given    // the disks at the start
+	// Bandwidth limits each link between servers, in each direction.
+	Bandwidth netsim.Bandwidth
+}
+
+// Limits of a Config.
+const (
+	MaxServers = raft.MaxServers
+	MaxClients = 100
+	MaxKeys    = 10_000
+	// MinSnapshot and MaxSnapshot bound Config.Snapshot where it is not 0.
+	MinSnapshot = 100
+	MaxSnapshot = 1 << 30
+	MaxSessions = 1_000
+	MaxWindow   = 16
+	// MaxUncommitted bounds Config.Uncommitted.
+	MaxUncommitted = 1 << 30
+	// DefaultSessions is the limit for `sessions registered`. It exceeds the usual number of
+	// clients, so only unused sessions expire.
+	DefaultSessions = 16
+)
+
+// DefaultConfig returns the default settings of `raftarium run`, in which five clients work
+// without pause. For a cluster without load, pass Config{Servers: 3, Clients: 1} to cluster.Open,
+// or use package tests/sim.
+func DefaultConfig() Config {
+	return Config{
+		Servers: 5, Clients: 5, Seed: 1,
+		Latency:  netsim.Range{Min: time.Millisecond, Max: 10 * time.Millisecond},
+		Disk:     200 * time.Microsecond,
+		For:      60 * time.Second,
+		Workload: Mixed, Keys: 16, Window: 1,
+		Timing: raft.DefaultTiming,
+	}
+}
+
+// Workload selects the operations that idle clients start, in a closed loop.
+type Workload string
+
+// The workloads.
+const (
+	NoWorkload Workload = "none"   // only actions start operations
+	Appends    Workload = "append" // unique Appends
+	Mixed      Workload = "mixed"  // Put, Append and Get in thirds
+)
+
+// Fault is a family of random faults.
+type Fault string
+
+// The families of random faults.
+const (
+	FaultCrash     Fault = "crash"
+	FaultPartition Fault = "partition"
+	FaultPause     Fault = "pause"
+	FaultDisk      Fault = "disk"  // slow, torn and full disks
+	FaultClock     Fault = "clock" // clocks that run fast or slow
+)
+
+var (
+	workloads = []Workload{NoWorkload, Appends, Mixed}
+	faults    = []Fault{FaultCrash, FaultPartition, FaultPause, FaultDisk, FaultClock}
+)
 
 // Set parses the value of a header line or flag into c: Set("latency", "1ms..10ms"). On an
 // error, which is an *[Error], c is unchanged.
@@ -14,7 +113,7 @@ func (c *Config) Set(name, value string) error {
 	lower := strings.ToLower(name)
 	header := lookup(headers, lower)
 	if header == nil {
-		return &Error{Found: quoteShort(name), Want: unknownHeader(lower, name)}
+		return &Error{Found: lex.QuoteShort(name), Want: unknownHeader(lower, name)}
 	}
 	if err := c.readFlag(header, value); err != nil {
 		err.Column = 0 // the user has typed no line
@@ -23,89 +122,111 @@ func (c *Config) Set(name, value string) error {
 	return nil
 }
 
-// readFlag reads the value of a header as it was typed or, if that fails, in its standard spelling.
+// readFlag reads the value of a header as it was typed or, if that fails, in its standard spelling. If both
+// fail, the error further to the right wins.
 func (c *Config) readFlag(header *VerbInfo, value string) *Error {
-	p, err := newParser(value)
+	typed, err := scanOneLine(value)
 	if err != nil {
 		return err
 	}
-	p.verb = header
-	if typedErr := p.headerValue(c); typedErr != nil {
-		return c.readRewrittenFlag(header.Name, p.line, typedErr)
+	readHeaderValue(arguments{scanner: typed, verb: header}, c)
+	if !typed.failed() {
+		return nil
 	}
-	return nil
-}
 
-// readRewrittenFlag is the second attempt, after typedErr. Only whole lines can be rewritten, so the value "5 %"
-// of "loss" becomes "loss 5 %", and then "loss 5%". If that fails too, the error further to the right wins.
-func (c *Config) readRewrittenFlag(name, value string, typedErr *Error) *Error {
-	prefix := name + " "
-	rewritten, ambiguous := standard(prefix+value, aHeader)
-	if ambiguous != nil || !rewritten.changed() {
-		return cmp.Or(ambiguous, typedErr)
+	// Only whole lines can be rewritten, so the value "5 %" of "loss" becomes "loss 5 %", and then "loss 5%".
+	prefix := header.Name + " "
+	form, ambiguous := standard(prefix+typed.line(), spelling.Header)
+	if ambiguous != nil || !form.Changed() {
+		return cmp.Or(errorOf(ambiguous), typed.err)
 	}
-	if _, err := rewritten.parser().header(c); err != nil {
-		err.Column = rewritten.typedColumn(err.Column) - len(prefix) // within value, as that of typedErr
-		return rightmostError(typedErr, err)
+	rewritten := newScanner(form.Text())
+	readHeader(rewritten, c)
+	if !rewritten.failed() {
+		return nil
 	}
-	return nil
+	rewritten.err.Column = form.TypedColumn(rewritten.err.Column) - len(prefix) // within value, as that of typed.err
+	return rightmostError(typed.err, rewritten.err)
 }
 
 // Value returns the value of a header line, in the form that [Config.Set] reads. It returns ""
 // for an unknown name, and for a line that can be omitted.
 func (c *Config) Value(name string) string {
-	if f, ok := settingFields[name]; ok {
-		return f.print(c)
+	if setting := lookup(settings, name); setting != nil {
+		return setting.field.print(c)
 	}
 	return ""
 }
 
-// ParseConfigLine reads a header line such as "latency 1ms..10ms" into c and
-// returns its first word. On an error, an *[Error], c is as before.
-func ParseConfigLine(c *Config, line string) (name string, err error) {
-	return parseTolerantly(line, aHeader, func(p *parser) (string, *Error) { return p.header(c) })
+// Check validates a configuration. If known is nil, it does not check the names of rules and
+// bugs. The error is an *[Errors] whose elements name their header lines.
+func (c *Config) Check(known *Known) error {
+	var errs Errors
+	for _, err := range c.check(known) {
+		errs.add(err)
+	}
+	return errs.errOrNil()
 }
 
-// header reads a header line. The name is known even where its value is wrong.
-func (p *parser) header(c *Config) (name string, err *Error) {
-	t := p.next()
-	p.start = t.off
-	if t.kind == tokEnd {
-		return "", p.fail(t, "a header line belongs here, like `servers 5`")
-	}
-	p.verb = lookup(headers, t.lower())
-	if p.verb == nil {
-		if p.noErrorText {
-			return "", new(Error)
-		}
-		return "", p.fail(t, unknownHeader(t.lower(), p.line))
-	}
-	return p.verb.Name, p.headerValue(c)
+// check returns the errors with header set.
+func (c *Config) check(known *Known) []*Error {
+	errs := c.checkSettings(known)
+	errs.add(c.Given.check(c.Servers))
+	return errs
 }
 
-// headerValue reads the value of the header line p.verb, up to the end of the line.
-func (p *parser) headerValue(c *Config) *Error {
-	next := *c // c changes only if the line is valid
-	from := p.pos
-	read := (*parser).given // "log", "term" or "committed"
-	if setting, ok := settingFields[p.verb.Name]; ok {
-		read = setting.read
+// checkSettings checks the values that do not depend on other header lines.
+func (c *Config) checkSettings(known *Known) errorList {
+	var errs errorList
+	errs.add("servers", checkCount("servers", c.Servers, 1, MaxServers))
+	errs.add("clients", checkCount("clients", c.Clients, 0, MaxClients))
+	errs.add("latency", checkLatency(c.Latency))
+	errs.add("loss", checkRatio(c.Loss))
+	errs.add("duplicate", checkRatio(c.Duplicate))
+	errs.add("reorder", checkRatio(c.Reorder))
+	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
+		errs.add("bandwidth", errorAt(b.String(), "a link carries %s", validBandwidths))
 	}
-	if err := read(p, &next); err != nil {
-		return err
+	errs.add("disk", checkDuration(c.Disk, 0))
+	errs.add("for", checkDuration(c.For, 0))
+	if len(c.Without) > 0 {
+		errs.add("without", checkRules(c.Without, known.rules(), false))
 	}
-	if err := p.finish(); err != nil {
-		return err
+	if c.Bug != "" {
+		errs.add("bug", checkBug(c.Bug, known))
 	}
+	if !slices.Contains(workloads, c.Workload) {
+		errs.add("workload", errorAt(string(c.Workload), "a workload is `append`, `mixed` or `none`"))
+	}
+	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
+	errs.add("faults", checkFaults(c.Faults))
+	errs.add("heartbeat", checkDuration(c.Timing.Heartbeat, minTimer))
+	errs.add("election", checkRange(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax}, minTimer))
+	if n := c.Snapshot; n != 0 && (n < MinSnapshot || n > MaxSnapshot) {
+		errs.add("snapshot", errorAt(fmt.Sprint(n), "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
+	}
+	errs.add("reads", checkReads(c.Reads))
+	errs.add("sessions", checkCount("sessions", c.Sessions, 0, MaxSessions))
+	errs.add("window", checkCount("window", max(c.Window, 1), 1, MaxWindow))
+	errs.add("uncommitted", checkCount("bytes", c.Uncommitted, 0, MaxUncommitted))
+	return errs
+}
 
-	// Other settings may be invalid too, but that is no mistake of this line.
-	for _, err := range next.checkSettings(nil) {
-		if err.header == p.verb.Name {
-			p.place(err, from)
-			err.header = "" // the caller knows the name
-			return err
-		}
+// errorList collects the errors of a configuration.
+type errorList []*Error
+
+// add adds an error for a header line, unless it is nil. Inlining it would make check large and
+// slow to compile for WebAssembly engines.
+//
+//go:noinline
+func (l *errorList) add(header string, err *Error) {
+	if err != nil {
+		err.header = header
+		*l = append(*l, err)
 	}
-	*c = next
-	return nil
+}
+
+// limits returns the valid arguments of the first step of a run.
+func (c *Config) limits(known *Known) limits {
+	return limits{servers: FirstServers(min(c.Servers, MaxServers)), clients: c.Clients, rules: known.rules()}
 }

@@ -2,10 +2,9 @@ package script
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
-	"unicode/utf8"
 
+	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -73,6 +72,27 @@ func (e *Error) Header() string {
 	}
 	return e.header
 }
+
+// errorOf converts a mistake of the packages lex and spelling, which may be nil.
+func errorOf(m *lex.Mistake) *Error {
+	if m == nil {
+		return nil
+	}
+	return &Error{Column: m.Column, Found: m.Found, Want: m.Want}
+}
+
+// errorAt returns an error about a word in the action's line.
+func errorAt(word, format string, args ...any) *Error {
+	return &Error{Found: lex.QuoteShort(word), Want: fmt.Sprintf(format, args...), word: word, nth: 1}
+}
+
+// errorAtSecond returns an error about the second occurrence of a word.
+func errorAtSecond(word, want string) *Error {
+	return &Error{Found: lex.QuoteShort(word), Want: want, word: word, nth: 2}
+}
+
+// shorten returns the beginning of a line for an error, with single blanks.
+func shorten(line string) string { return lex.Truncate(strings.Join(strings.Fields(line), " ")) }
 
 // rightmostError returns the error with the higher column, or a if the columns are equal. Of two attempts
 // to read a line, the one that came further has understood more, so its error is more useful.
@@ -144,22 +164,6 @@ func (e *Errors) errOrNil() error {
 		return nil
 	}
 	return e
-}
-
-// quoteShort quotes and shortens a word for an error.
-func quoteShort(word string) string { return strconv.Quote(truncate(word)) }
-
-func truncate(text string) string {
-	const most = 40
-	if utf8.RuneCountInString(text) > most {
-		return string([]rune(text)[:most]) + "…"
-	}
-	return text
-}
-
-// column turns a byte offset of a line into a column.
-func column(line string, off int) int {
-	return utf8.RuneCountInString(line[:min(off, len(line))]) + 1
 }
 
 // Nearest returns the candidate that was most likely meant by word, or "" if none is close. About a third

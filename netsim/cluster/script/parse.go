@@ -5,14 +5,16 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
+	"raftarium/netsim/cluster/script/internal/spelling"
 	"raftarium/raft"
 )
 
-// This file parses a single line: an action such as "crash s1", or a step, which is an action with its
-// time. The parser accepts only the standard form. If that fails, the standardizer (standard.go) rewrites
-// the line, and the parser tries once more.
+// This file reads a single line: an action such as "crash s1", a step, which is an action with its time, or a
+// header line. The functions named read... accept only the standard form.
 
 // maxLine is the longest line that is read, in bytes.
 const maxLine = 64 << 10
@@ -25,122 +27,68 @@ const MaxDuration = 1000 * time.Hour
 // such as "latency 8 - 16 ms" or "crash s1, s2", is read if it has only one meaning. The
 // error is an *[Error]. Whether the servers exist in a certain run is for [Check] to say.
 func ParseAction(line string) (Action, error) {
-	return parseTolerantly(line, anAction, (*parser).action)
+	return parseTolerantly(line, spelling.Action, func(s *scanner) Action { return readAction(s, nesting{}) })
 }
 
 // ParseStep reads one step, such as "at 1.5s crash leader", as tolerantly as
 // [ParseAction]. The error is an *[Error].
 func ParseStep(line string) (Step, error) {
-	return parseTolerantly(line, aStep, (*parser).step)
+	return parseTolerantly(line, spelling.Step, readStep)
+}
+
+// ParseConfigLine reads a header line such as "latency 1ms..10ms" into c and
+// returns its first word. On an error, an *[Error], c is as before.
+func ParseConfigLine(c *Config, line string) (name string, err error) {
+	return parseTolerantly(line, spelling.Header, func(s *scanner) string { return readHeader(s, c).name })
 }
 
 // parseTolerantly reads a line as it is or, if that fails, in its standard form.
-func parseTolerantly[T any](line string, where place, read func(*parser) (T, *Error)) (T, error) {
+func parseTolerantly[T any](line string, where spelling.Place, read func(*scanner) T) (T, error) {
 	var zero T
-	p, err := newParser(line)
+	typed, err := scanOneLine(line)
 	if err != nil {
 		return zero, err
 	}
-	result, err := read(p)
-	if err == nil {
+	if result := read(typed); !typed.failed() {
 		return result, nil
 	}
 
-	form, ambiguous := standard(p.line, where)
+	form, ambiguous := standard(typed.line(), where)
 	switch {
 	case ambiguous != nil:
-		return zero, ambiguous
-	case !form.changed():
-		return zero, err
+		return zero, errorOf(ambiguous)
+	case !form.Changed():
+		return zero, typed.err
 	}
-	result, formErr := read(form.parser())
-	if formErr != nil {
-		formErr.Column = form.typedColumn(formErr.Column)
-		return zero, rightmostError(err, formErr)
+	rewritten := newScanner(form.Text())
+	if result := read(rewritten); !rewritten.failed() {
+		return result, nil
 	}
-	return result, nil
+	rewritten.err.Column = form.TypedColumn(rewritten.err.Column)
+	return zero, rightmostError(typed.err, rewritten.err)
 }
 
-// newParser returns a parser, or an error if the input is not one line of text.
-func newParser(line string) (*parser, *Error) {
+// scanOneLine returns a scanner, or an error if the input is not one line of text.
+func scanOneLine(line string) (*scanner, *Error) {
 	line = strings.TrimRight(line, "\r\n")
 	if err := checkEncoding(line); err != nil {
 		return nil, err
 	}
 	if i := strings.IndexByte(line, '\n'); i >= 0 {
-		return nil, &Error{Column: column(line, i), Found: "the end of a line", Want: "only one line fits here"}
+		return nil, &Error{Column: lex.Column(line, i), Found: "the end of a line", Want: "only one line fits here"}
 	}
 	if err := tooLong(line); err != nil {
 		return nil, err
 	}
-	return &parser{lexer: lexer{line: line}}, nil
+	return newScanner(line), nil
 }
 
 func tooLong(line string) *Error {
 	if len(line) <= maxLine {
 		return nil
 	}
-	return &Error{Column: column(line, maxLine), Found: fmt.Sprintf("a line of %d bytes", len(line)),
+	return &Error{Column: lex.Column(line, maxLine), Found: fmt.Sprintf("a line of %d bytes", len(line)),
 		Want: fmt.Sprintf("a line has at most %d", maxLine)}
-}
-
-// parser reads the words of one line.
-type parser struct {
-	lexer
-	noErrorText bool      // the caller only asks whether the line is valid, so errors may be empty
-	start       int       // where the action or header line starts
-	verb        *VerbInfo // the current verb or header, for errors
-	whens       int       // number of "when" so far
-
-	inMove  bool    // the action is that of a move, so it may end in "via leader"
-	subject raft.ID // the server of a line "log" or "term", even if the rest is invalid
-
-	// lastDuration is the last duration or range among the arguments, or the zero token. Only place reads it.
-	lastDuration token
-}
-
-// fail returns an error at a token. An error of the lexer takes precedence.
-func (p *parser) fail(t token, want string) *Error {
-	if t.kind == tokEnd && p.err != nil {
-		return p.err
-	}
-	if p.noErrorText {
-		return new(Error)
-	}
-	return &Error{Column: column(p.line, t.off), Found: t.found(), Want: want}
-}
-
-// needs returns an error at a token, with the expected input and the verb's examples.
-func (p *parser) needs(t token, what string) *Error {
-	if p.noErrorText {
-		return p.fail(t, "")
-	}
-	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.likeExamples())
-}
-
-// place sets the column of an error that a check has found after parsing. It searches the line for the word
-// of the error, from a byte offset on.
-//
-// A duration may be spelled differently there: the check of "turn 60s" complains of "1m". If the word is
-// missing, the error therefore points to the last duration.
-func (p *parser) place(err *Error, from int) {
-	err.Column = locate(p.line, from, err.word, err.nth)
-	if err.Column == 0 && p.lastDuration.kind != tokEnd {
-		err.Column = column(p.line, p.lastDuration.off)
-		err.Found = p.lastDuration.found()
-	}
-}
-
-// finish makes sure that the line ends here.
-func (p *parser) finish() *Error {
-	t := p.next()
-	switch {
-	case t.kind == tokEnd && p.err == nil:
-		return nil
-	case p.noErrorText:
-		return p.fail(t, "")
-	}
-	return p.fail(t, "nothing more fits after `"+shorten(p.line[p.start:t.off])+"`")
 }
 
 // stepTime is the prefix of a step, such as "at 1.5s event 80", with the tokens of its two values.
@@ -148,103 +96,132 @@ type stepTime struct {
 	at    netsim.Time
 	event netsim.EventID // 0 if the step has none
 
-	atToken, eventToken token
+	atToken, eventToken lex.Token
 }
 
-func (p *parser) prefix() (stepTime, *Error) {
-	if t := p.next(); t.lower() != "at" {
-		return stepTime{}, p.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
+// readStepTime reads "at 1.5s" or "at 1.5s event 80".
+func readStepTime(s *scanner) stepTime {
+	if t := s.next(); t.Lower() != "at" {
+		s.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
 	}
-	return p.timing()
+	return readTimeAfterAt(s)
 }
 
-// timing reads the part of the prefix after "at".
-func (p *parser) timing() (s stepTime, err *Error) {
-	s.atToken = p.next()
-	if s.atToken.kind == tokEnd {
-		return s, p.fail(s.atToken, "a time and an action belong after `at`, like `at 1.5s crash s1`")
+func readTimeAfterAt(s *scanner) (prefix stepTime) {
+	prefix.atToken = s.next()
+	if prefix.atToken.Kind == lex.End {
+		s.fail(prefix.atToken, "a time and an action belong after `at`, like `at 1.5s crash s1`")
 	}
-	d, err := p.parseDuration(s.atToken)
-	if err != nil {
-		return s, err
-	}
-	s.at = netsim.Time(d)
+	prefix.at = s.time(prefix.atToken)
 
-	before := p.pos
-	if p.next().lower() != "event" {
-		p.pos = before
-		return s, nil
+	if s.accept("event") {
+		offset := s.peek().Offset
+		prefix.event = s.eventID()
+		prefix.eventToken = lex.Token{Kind: lex.Word, Text: strconv.FormatUint(uint64(prefix.event), 10), Offset: offset}
 	}
-	p.skip()
-	off := p.pos
-	s.event, err = p.eventID()
-	s.eventToken = token{kind: tokWord, text: strconv.FormatUint(uint64(s.event), 10), off: off}
-	return s, err
+	return prefix
 }
 
-func (p *parser) step() (Step, *Error) {
-	prefix, err := p.prefix()
-	if err != nil {
-		return Step{}, err
-	}
-	a, err := p.action()
-	return Step{At: prefix.at, Event: prefix.event, Action: a}, err
+func readStep(s *scanner) Step {
+	prefix := readStepTime(s)
+	return Step{At: prefix.at, Event: prefix.event, Action: readAction(s, nesting{})}
 }
 
-// action reads an action up to the end of the line.
-func (p *parser) action() (Action, *Error) {
-	t := p.next()
-	if t.kind == tokEnd {
-		return nil, p.fail(t, "an action belongs here, like `crash s1` or `heal`")
+// readAction reads an action up to the end of the line, and checks that some run could perform it. It returns
+// nil after a mistake.
+func readAction(s *scanner, within nesting) Action {
+	t := s.next()
+	if t.Kind == lex.End {
+		s.fail(t, "an action belongs here, like `crash s1` or `heal`")
+		return nil
 	}
-	p.start = t.off
-	p.verb = lookup(verbs, t.lower())
-	if p.verb == nil {
-		if p.noErrorText {
-			return nil, new(Error)
-		}
-		return nil, p.fail(t, unknownVerb(t.lower()))
+	verb := lookup(verbs, t.Lower())
+	if verb == nil {
+		s.failLazily(t, func() string { return unknownVerb(t.Lower()) })
+		return nil
 	}
 
-	a, err := p.verb.read(p)
-	if err != nil {
-		return nil, err
-	}
-	if err := p.finish(); err != nil {
-		return nil, err
+	args := arguments{scanner: s, verb: verb, start: t.Offset, nesting: within}
+	a := verb.read(args)
+	s.finish(args.start)
+	if s.failed() {
+		return nil
 	}
 	if err := a.check(anyRun); err != nil {
-		p.place(err, p.start)
-		return nil, err
+		args.refuse(err)
+		return nil
 	}
-	return a, nil
+	return a
 }
 
-// innerAction reads the action at the end of a "when" or a "move". Later errors are about the outer action again.
-func (p *parser) innerAction() (Action, *Error) {
-	outerStart := p.start
-	a, err := p.action()
-	p.start = outerStart
-	return a, err
+// headerKey identifies a header line, which a file may have only once.
+type headerKey struct {
+	name   string
+	server raft.ID // of a line "log" or "term", or raft.None
 }
 
-// digits reports whether s has at least one character, and only digits.
-func digits(s string) bool {
-	for i := range len(s) {
-		if !isDigit(rune(s[i])) {
-			return false
+// readHeader reads a header line, and changes c only if it is valid. After a mistake, the key has the parts
+// before that mistake.
+func readHeader(s *scanner, c *Config) headerKey {
+	t := s.next()
+	if t.Kind == lex.End {
+		s.fail(t, "a header line belongs here, like `servers 5`")
+		return headerKey{}
+	}
+	header := lookup(headers, t.Lower())
+	if header == nil {
+		s.failLazily(t, func() string { return unknownHeader(t.Lower(), s.line()) })
+		return headerKey{}
+	}
+	return readHeaderValue(arguments{scanner: s, verb: header, start: t.Offset}, c)
+}
+
+// readHeaderValue is the part of readHeader after the name.
+func readHeaderValue(args arguments, c *Config) headerKey {
+	key := headerKey{name: args.verb.Name}
+	valueAt := args.tokens.Offset()
+	next := *c
+	if isSetting := args.verb.field.read != nil; isSetting {
+		args.verb.field.read(args, &next)
+	} else {
+		key.server = readGiven(args, &next.Given)
+	}
+	args.finish(args.start)
+	if args.failed() {
+		return key
+	}
+
+	// Other settings may be invalid too, but that is no mistake of this line.
+	for _, err := range next.checkSettings(nil) {
+		if err.header == key.name {
+			err.header = "" // the caller knows the name
+			args.place(err, valueAt)
+			args.record(err)
+			return key
 		}
 	}
-	return s != ""
+	*c = next
+	return key
 }
 
-// optional reads the next token if it has this kind and, for a bare word, this text.
-func (p *parser) optional(kind tokenKind, word string) (token, bool) {
-	before := p.lexer
-	t := p.next()
-	if t.kind != kind || t.lower() != word {
-		p.lexer = before
-		return t, false
+// wantUTF8 is the error text for an invalid encoding.
+const wantUTF8 = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
+
+// checkEncoding returns an error if a line contains bytes that are not text.
+func checkEncoding(line string) *Error {
+	if utf8.ValidString(line) && strings.IndexByte(line, 0) < 0 {
+		return nil
 	}
-	return t, true
+	for i, r := range line {
+		switch {
+		case r == 0:
+			return &Error{Column: lex.Column(line, i), Found: "a NUL byte", Want: wantUTF8}
+		case r == utf8.RuneError:
+			if _, n := utf8.DecodeRuneInString(line[i:]); n == 1 {
+				return &Error{Column: lex.Column(line, i), Found: fmt.Sprintf("the byte 0x%02x", line[i]),
+					Want: wantUTF8}
+			}
+		}
+	}
+	return nil
 }

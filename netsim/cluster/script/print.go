@@ -8,20 +8,11 @@ import (
 	"unicode/utf8"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file formats steps, durations and texts. A line must read back to the same value, so a key, a
+// This file formats durations and texts. A line must read back to the same value, so a key, a
 // value or a note gets quotes whenever the parser would otherwise misread it.
-
-// String is the step's line in a scenario file: "at 1.5s crash s1" or, with an
-// exact place, "at 1.5s event 8123 crash s1".
-func (s Step) String() string {
-	line := "at " + durationString(s.At.Duration()) + " "
-	if s.Event != 0 {
-		line += "event " + strconv.FormatUint(uint64(s.Event), 10) + " "
-	}
-	return line + s.Action.String()
-}
 
 // durationString formats a duration in ASCII ("us", not "µs") and omits units whose value is
 // zero.
@@ -45,7 +36,7 @@ func rangeString(r netsim.Range) string {
 
 // word formats a key or a value for a line, in quotes if it would be ambiguous without.
 func word(s string) string {
-	if s == "" || quoted(s) || strings.ContainsAny(s, "\"#|\\ ") || strings.Contains(s, "->") || !printable(s) {
+	if s == "" || lex.StartsWithQuote(s) || strings.ContainsAny(s, "\"#|\\ ") || strings.Contains(s, "->") || !printable(s) {
 		return strconv.Quote(s)
 	}
 	return s
@@ -54,7 +45,7 @@ func word(s string) string {
 // freeTextString formats a text that ends its line, such as a note, in quotes if it reads back differently without.
 func freeTextString(s string) string {
 	mayBeComment := strings.HasPrefix(s, "#") || strings.Contains(s, " #")
-	if s == "" || quoted(s) || mayBeComment || s != strings.TrimSpace(s) || !printable(s) {
+	if s == "" || lex.StartsWithQuote(s) || mayBeComment || s != strings.TrimSpace(s) || !printable(s) {
 		return strconv.Quote(s)
 	}
 	return s

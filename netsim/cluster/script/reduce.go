@@ -62,16 +62,3 @@ func smallerTargets(a targeted) (list []Action) {
 	}
 	return list
 }
-
-// divisible is implemented by actions that have their own way to leave out servers and clients for
-// [Only], such as a partition.
-type divisible interface {
-	action
-	only(takesPart func(Endpoint) bool) Action
-}
-
-// reducible is implemented by actions that list their own weaker variants for [Smaller].
-type reducible interface {
-	action
-	smaller() []Action
-}

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,14 +10,87 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
+	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// This file says how each setting of a [Config] is read and printed. A new setting needs an entry in
-// settingFields, its help in the table settings, and its limits in Config.checkSettings.
+// This file says how each setting of a [Config] is read and printed. A new setting needs an entry in the table
+// below, and its limits in Config.checkSettings.
+
+// settings are the header lines with one value, which a flag can also set.
+var settings = []VerbInfo{
+	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
+		Examples: []string{"servers 5"}, synonyms: []string{"nodes", "peers", "cluster", "size"},
+		field: field(func(c *Config) *int { return &c.Servers }, numberFrom(1, MaxServers), strconv.Itoa)},
+	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
+		Examples: []string{"clients 3"},
+		field:    field(func(c *Config) *int { return &c.Clients }, numberFrom(0, MaxClients), strconv.Itoa)},
+	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
+		Examples: []string{"seed 42"}, synonyms: []string{"random"}, style: spelling.Number,
+		field: field(func(c *Config) *uint64 { return &c.Seed }, readSeed, sprint)},
+	{Name: "latency", Usage: "latency RANGE", Help: "How long messages travel.",
+		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, synonyms: []string{"delay", "jitter"},
+		field: field(func(c *Config) *netsim.Range { return &c.Latency }, readRange, rangeString)},
+	{Name: "loss", Usage: "loss PERCENT", Help: "The percentage of messages that are lost.",
+		Examples: []string{"loss 5%"}, synonyms: []string{"unreliable"},
+		field: field(func(c *Config) *netsim.Ratio { return &c.Loss }, arguments.ratio, sprint)},
+	{Name: "duplicate", Usage: "duplicate PERCENT", Help: "The percentage of messages that arrive twice.",
+		Examples: []string{"duplicate 1%"}, synonyms: []string{"dup", "duplication"},
+		field: field(func(c *Config) *netsim.Ratio { return &c.Duplicate }, arguments.ratio, sprint)},
+	{Name: "reorder", Usage: "reorder PERCENT", Help: "The percentage of messages that are delayed and overtaken.",
+		Examples: []string{"reorder 1%"}, synonyms: []string{"reordering"},
+		field: field(func(c *Config) *netsim.Ratio { return &c.Reorder }, arguments.ratio, sprint)},
+	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The bits per second on each link between servers; further messages queue up.",
+		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, synonyms: []string{"throughput", "rate"},
+		// A file leaves out an unlimited bandwidth, because that line would need a newer format.
+		field: field(func(c *Config) *netsim.Bandwidth { return &c.Bandwidth }, readBandwidth, unlessZero)},
+	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
+		Examples: []string{"disk 200us"}, synonyms: []string{"fsync"},
+		field: field(func(c *Config) *time.Duration { return &c.Disk }, readDuration, durationString)},
+	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 sets no end.",
+		Examples: []string{"for 30s"}, synonyms: []string{"duration", "length", "until", "time"},
+		field: field(func(c *Config) *time.Duration { return &c.For }, readDuration, durationString)},
+	{Name: "without", Usage: "without RULE...", Help: "Which rules of the algorithm are switched off, or none.",
+		Examples: []string{"without election-restriction"}, synonyms: []string{"disable"},
+		field: field(func(c *Config) *[]string { return &c.Without }, readRulesOrNone, rulesString)},
+	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has: one rule is off, and nothing says which.",
+		Examples: []string{"bug perch", "bug none"}, synonyms: []string{"mistake"},
+		field: field(func(c *Config) *string { return &c.Bug }, readBug, sprint)},
+	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
+		Examples: []string{"workload mixed"}, synonyms: []string{"load"},
+		field: field(func(c *Config) *Workload { return &c.Workload }, readWorkload, sprint)},
+	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
+		Examples: []string{"keys 16"}, style: spelling.Number,
+		field: field(func(c *Config) *int { return &c.Keys }, numberFrom(1, MaxKeys), strconv.Itoa)},
+	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
+		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"},
+		field: field(func(c *Config) *[]Fault { return &c.Faults }, readFaults, faultsString).orElse("none")},
+	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
+		Examples: []string{"heartbeat 50ms"},
+		field:    field(func(c *Config) *time.Duration { return &c.Timing.Heartbeat }, readDuration, durationString)},
+	{Name: "election", Usage: "election RANGE", Help: "How long a server waits for a leader before it asks for votes.",
+		Examples: []string{"election 150ms..300ms"},
+		field:    settingField{read: readElection, print: electionString}},
+	{Name: "snapshot", Usage: "snapshot BYTES|none", Help: "The log size, in bytes, at which a server makes a snapshot and compacts its log.",
+		Examples: []string{"snapshot 1000", "snapshot none"}, synonyms: []string{"compact", "compaction"}, style: spelling.Number,
+		field: field(func(c *Config) *int { return &c.Snapshot }, readSnapshot, unlessZero).orElse("none")},
+	{Name: "sessions", Usage: "sessions N|registered|implicit", Help: "Clients register sessions, and servers keep the N most recently used. Implicit sessions never expire.",
+		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, synonyms: []string{"session", "register"},
+		field: field(func(c *Config) *int { return &c.Sessions }, readSessions, unlessZero).orElse("implicit")},
+	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
+		Examples: []string{"window 4"}, synonyms: []string{"outstanding", "pipeline"},
+		field: field(func(c *Config) *int { return &c.Window }, numberFrom(1, MaxWindow), windowString).orElse("1")},
+	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
+		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, style: spelling.Number,
+		field: field(func(c *Config) *int { return &c.Uncommitted }, readUncommitted, unlessZero).orElse("default")},
+	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
+		Examples: []string{"reads index", "reads lease"}, synonyms: []string{"readindex", "lease"},
+		field: field(func(c *Config) *kv.Reads { return &c.Reads }, readGetMethod, unlessZero).orElse("log")},
+}
 
 // settingField connects a header line with its field of Config.
 type settingField struct {
-	read  func(*parser, *Config) *Error
+	read  func(arguments, *Config)
 	print func(*Config) string // returns "" if the line can be omitted
 	// omitted is the value that a saved file has in that case, so that it keeps its meaning when a default
 	// changes. If this is "" too, the file has no such line.
@@ -24,48 +98,19 @@ type settingField struct {
 }
 
 // field returns the settingField for a field of any type.
-func field[T any](in func(*Config) *T, read func(*parser) (T, *Error), format func(T) string) settingField {
+func field[T any](in func(*Config) *T, read func(arguments) T, format func(T) string) settingField {
 	return settingField{
-		read: func(p *parser, c *Config) (err *Error) {
-			*in(c), err = read(p)
-			return err
-		},
+		read:  func(args arguments, c *Config) { *in(c) = read(args) },
 		print: func(c *Config) string { return format(*in(c)) },
 	}
 }
 
+// written returns the value in a saved file, or "" if the file has no such line.
+func (f settingField) written(c *Config) string { return cmp.Or(f.print(c), f.omitted) }
+
 func (f settingField) orElse(omitted string) settingField {
 	f.omitted = omitted
 	return f
-}
-
-var settingFields = map[string]settingField{
-	"servers":  field(func(c *Config) *int { return &c.Servers }, numberFrom(1, MaxServers), strconv.Itoa),
-	"clients":  field(func(c *Config) *int { return &c.Clients }, numberFrom(0, MaxClients), strconv.Itoa),
-	"seed":     field(func(c *Config) *uint64 { return &c.Seed }, (*parser).seed, sprint),
-	"for":      field(func(c *Config) *time.Duration { return &c.For }, (*parser).nextDuration, durationString),
-	"workload": field(func(c *Config) *Workload { return &c.Workload }, (*parser).workload, sprint),
-	"keys":     field(func(c *Config) *int { return &c.Keys }, numberFrom(1, MaxKeys), strconv.Itoa),
-	"faults":   field(func(c *Config) *[]Fault { return &c.Faults }, (*parser).faults, faultsString).orElse("none"),
-
-	"latency":   field(func(c *Config) *netsim.Range { return &c.Latency }, (*parser).nextInterval, rangeString),
-	"loss":      field(func(c *Config) *netsim.Ratio { return &c.Loss }, (*parser).ratio, sprint),
-	"duplicate": field(func(c *Config) *netsim.Ratio { return &c.Duplicate }, (*parser).ratio, sprint),
-	"reorder":   field(func(c *Config) *netsim.Ratio { return &c.Reorder }, (*parser).ratio, sprint),
-	"disk":      field(func(c *Config) *time.Duration { return &c.Disk }, (*parser).nextDuration, durationString),
-	// A file leaves out an unlimited bandwidth, because that line would need a newer format.
-	"bandwidth": field(func(c *Config) *netsim.Bandwidth { return &c.Bandwidth }, (*parser).bandwidth, unlessZero),
-
-	"without":   field(func(c *Config) *[]string { return &c.Without }, (*parser).rulesOrNone, rulesString),
-	"bug":       field(func(c *Config) *string { return &c.Bug }, (*parser).bug, sprint),
-	"heartbeat": field(func(c *Config) *time.Duration { return &c.Timing.Heartbeat }, (*parser).nextDuration, durationString),
-	"election":  {read: (*parser).election, print: electionString},
-
-	"snapshot":    field(func(c *Config) *int { return &c.Snapshot }, (*parser).snapshot, unlessZero).orElse("none"),
-	"sessions":    field(func(c *Config) *int { return &c.Sessions }, (*parser).sessions, unlessZero).orElse("implicit"),
-	"window":      field(func(c *Config) *int { return &c.Window }, numberFrom(1, MaxWindow), windowString).orElse("1"),
-	"uncommitted": field(func(c *Config) *int { return &c.Uncommitted }, (*parser).uncommitted, unlessZero).orElse("default"),
-	"reads":       field(func(c *Config) *kv.Reads { return &c.Reads }, (*parser).reads, unlessZero).orElse("log"),
 }
 
 func sprint[T any](value T) string { return fmt.Sprint(value) }
@@ -99,106 +144,105 @@ func electionString(c *Config) string {
 	return rangeString(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax})
 }
 
-func (p *parser) election(c *Config) *Error {
-	r, err := p.nextInterval()
+func readElection(args arguments, c *Config) {
+	r := readRange(args)
 	c.Timing.ElectionMin, c.Timing.ElectionMax = r.Min, r.Max
-	return err
 }
 
-func numberFrom(least, most int) func(*parser) (int, *Error) {
-	return func(p *parser) (int, *Error) { return p.number(least, most) }
+func numberFrom(least, most int) func(arguments) int {
+	return func(args arguments) int { return args.number(least, most) }
 }
 
-func (p *parser) nextDuration() (time.Duration, *Error) { return p.duration(p.next()) }
+func readDuration(args arguments) time.Duration { return args.duration(args.next()) }
 
-func (p *parser) nextInterval() (netsim.Range, *Error) { return p.interval(p.next()) }
+func readRange(args arguments) netsim.Range { return args.interval(args.next()) }
 
-func (p *parser) rulesOrNone() ([]string, *Error) { return p.rules(true) }
+func readRulesOrNone(args arguments) []string { return readRules(args, true) }
 
-func (p *parser) seed() (uint64, *Error) {
-	t := p.next()
-	seed, err := strconv.ParseUint(t.lower(), 10, 64)
+func readSeed(args arguments) uint64 {
+	t := args.next()
+	seed, err := strconv.ParseUint(t.Lower(), 10, 64)
 	if err != nil {
-		return 0, p.needs(t, fmt.Sprintf("a number from 0 to %d", uint64(1<<64-1)))
+		args.needs(t, fmt.Sprintf("a number from 0 to %d", uint64(1<<64-1)))
 	}
-	return seed, nil
-}
-
-// bandwidth reads a bandwidth, or "unlimited".
-func (p *parser) bandwidth() (netsim.Bandwidth, *Error) {
-	t := p.next()
-	b, err := netsim.ParseBandwidth(t.lower())
-	if err != nil {
-		return 0, p.needs(t, validBandwidths)
-	}
-	return b, nil
+	return seed
 }
 
 // validBandwidths describes the valid values of the header line "bandwidth".
 const validBandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
 
-// bug reads the name of a seeded bug, or "none".
-func (p *parser) bug() (string, *Error) {
-	t := p.next()
-	switch name := t.lower(); {
-	case name == "none":
-		return "", nil
-	case isRule(name):
-		return name, nil
+// readBandwidth reads a bandwidth, or "unlimited".
+func readBandwidth(args arguments) netsim.Bandwidth {
+	t := args.next()
+	b, err := netsim.ParseBandwidth(t.Lower())
+	if err != nil {
+		args.needs(t, validBandwidths)
 	}
-	return "", p.needs(t, "the name of a seeded bug, like perch, or `none`")
+	return b
 }
 
-// limit reads a number from least to most, or the word zero, which stands for 0. unit names the things
+// readBug reads the name of a seeded bug, or "none".
+func readBug(args arguments) string {
+	if args.accept("none") {
+		return ""
+	}
+	t := args.next()
+	if !isRule(t.Lower()) {
+		args.needs(t, "the name of a seeded bug, like perch, or `none`")
+	}
+	return t.Lower()
+}
+
+// readLimit reads a number from least to most, or the word zero, which stands for 0. unit names the things
 // that the number counts, for the error.
-func (p *parser) limit(zero string, least, most int, unit string) (int, *Error) {
-	t := p.next()
-	if t.lower() == zero {
-		return 0, nil
+func readLimit(args arguments, zero string, least, most int, unit string) int {
+	if args.accept(zero) {
+		return 0
 	}
-	n, err := strconv.ParseUint(t.lower(), 10, 31)
-	if err != nil || int(n) < least || int(n) > most {
-		return 0, p.needs(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
+	t := args.next()
+	n, ok := parseNumber(t, least, most)
+	if !ok {
+		args.needs(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
 	}
-	return int(n), nil
+	return n
 }
 
-func (p *parser) snapshot() (int, *Error) { return p.limit("none", MinSnapshot, MaxSnapshot, "bytes") }
-
-func (p *parser) uncommitted() (int, *Error) { return p.limit("default", 1, MaxUncommitted, "bytes") }
-
-func (p *parser) sessions() (int, *Error) {
-	if _, ok := p.optional(tokWord, "registered"); ok {
-		return DefaultSessions, nil
-	}
-	return p.limit("implicit", 1, MaxSessions, "sessions")
+func readSnapshot(args arguments) int {
+	return readLimit(args, "none", MinSnapshot, MaxSnapshot, "bytes")
 }
 
-// knownFaults lists the valid values of the header line "faults".
-const knownFaults = "`crash`, `partition`, `pause`, `disk` and `clock`, or `none`"
+func readUncommitted(args arguments) int {
+	return readLimit(args, "default", 1, MaxUncommitted, "bytes")
+}
 
-// faults reads families of faults, or "none", up to the end of the line.
-func (p *parser) faults() (list []Fault, err *Error) {
+func readSessions(args arguments) int {
+	if args.accept("registered") {
+		return DefaultSessions
+	}
+	return readLimit(args, "implicit", 1, MaxSessions, "sessions")
+}
+
+// readFaults reads families of faults, or "none", up to the end of the line.
+func readFaults(args arguments) (list []Fault) {
+	const known = "`crash`, `partition`, `pause`, `disk` and `clock`, or `none`"
 	none := false
-	for t := p.next(); ; t = p.next() {
-		if t.kind == tokEnd {
-			if list == nil && !none {
-				return nil, p.needs(t, knownFaults)
-			}
-			return list, nil
-		}
-		for _, part := range splitList(t) {
-			f := Fault(part.lower())
-			switch {
+	t := args.next()
+	for ; t.Kind != lex.End; t = args.next() {
+		for _, part := range lex.SplitList(t) {
+			switch f := Fault(part.Lower()); {
 			case f == "none" && list == nil:
 				none = true
 			case none || f == "none":
-				return nil, p.fail(part, "`none` stands alone")
+				args.fail(part, "`none` stands alone")
 			case !slices.Contains(faults, f):
-				return nil, p.needs(part, knownFaults)
+				args.needs(part, known)
 			default:
 				list = append(list, f)
 			}
 		}
 	}
+	if list == nil && !none {
+		args.needs(t, known)
+	}
+	return list
 }

@@ -1,15 +1,11 @@
 package script
 
-import (
-	"maps"
-	"slices"
-	"testing"
-)
+import "testing"
 
 func TestEachSettingHasItsField(t *testing.T) {
-	got := slices.Sorted(maps.Keys(settingFields))
-	want := slices.Sorted(slices.Values(names(settings)))
-	if !slices.Equal(got, want) {
-		t.Errorf("got fields for %v, want them for %v", got, want)
+	for _, setting := range settings {
+		if setting.field.read == nil || setting.field.print == nil {
+			t.Errorf("the setting %q has no field, want one that reads and prints it", setting.Name)
+		}
 	}
 }

@@ -50,7 +50,7 @@ func TestSplicedActions(t *testing.T) {
 		return Check(action, FirstServers(5), 5, nil)
 	}
 
-	samples := splice.Literals(t, parse, "*.go")
+	samples := splice.Literals(t, parse, "*.go", "internal/*/*.go")
 	step := regexp.MustCompile(`(?m)^at \S+ +(.*)`)
 	for _, match := range step.FindAllStringSubmatch(strings.Join(scenarioSamples(t), "\n"), -1) {
 		samples = append(samples, match[1])

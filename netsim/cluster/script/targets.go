@@ -8,6 +8,7 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/raft"
 )
 
@@ -29,32 +30,32 @@ func (e Endpoint) String() string {
 	return e.Server.String()
 }
 
-// endpoint reads a server or a client. The parameter what describes the valid input, for errors.
-func (p *parser) endpoint(t token, what string) (Endpoint, *Error) {
-	name := t.lower()
-	if isName(name) {
-		n, err := strconv.ParseUint(name[1:], 10, 16)
-		switch {
-		case name[0] == 's' && (err != nil || n < 1 || n > MaxServers):
-			return Endpoint{}, p.fail(t, serversExist(anyRun))
-		case name[0] == 'c' && (err != nil || n < 1 || n > MaxClients):
-			return Endpoint{}, p.fail(t, clientsExist(anyRun))
-		case name[1] == '0':
-			return Endpoint{}, p.fail(t, fmt.Sprintf("that is written `%c%d`", name[0], n))
-		case name[0] == 's':
-			return Endpoint{Server: raft.ID(n)}, nil
-		}
-		return Endpoint{Client: kv.ClientID(n)}, nil
-	}
-	if digits(name) {
-		return Endpoint{}, p.fail(t, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", shorten(name)))
-	}
-	return Endpoint{}, p.needs(t, what)
-}
+func isServerName(word string) bool { return lex.IsName(word) && word[0] == 's' }
 
-// isName reports whether a word has the form of a server's or client's name.
-func isName(word string) bool {
-	return len(word) >= 2 && (word[0] == 's' || word[0] == 'c') && digits(word[1:])
+func isClientName(word string) bool { return lex.IsName(word) && word[0] == 'c' }
+
+// parseEndpoint converts a name in lower case. For any other word, it returns the zero Endpoint, and an error
+// text if the word resembles a name.
+func parseEndpoint(name string) (e Endpoint, mistake string) {
+	if lex.IsDigits(name) {
+		return e, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", shorten(name))
+	}
+	if !lex.IsName(name) {
+		return e, ""
+	}
+
+	n, err := strconv.ParseUint(name[1:], 10, 16)
+	switch {
+	case name[0] == 's' && (err != nil || n < 1 || n > MaxServers):
+		return e, serversExist(anyRun)
+	case name[0] == 'c' && (err != nil || n < 1 || n > MaxClients):
+		return e, clientsExist(anyRun)
+	case name[1] == '0':
+		return e, fmt.Sprintf("that is written `%c%d`", name[0], n)
+	case name[0] == 's':
+		return Endpoint{Server: raft.ID(n)}, ""
+	}
+	return Endpoint{Client: kv.ClientID(n)}, ""
 }
 
 // checkEndpoint returns an error if the run does not have e.
@@ -146,36 +147,66 @@ func (t Target) Resolve(servers []raft.ID, leader raft.ID) []raft.ID {
 	return out
 }
 
-// target reads servers, "leader" or "all". It also returns the first word after them.
-func (p *parser) target() (target Target, after token, err *Error) {
+// subject names the servers in a sentence: "the leader and S2".
+func (t Target) subject() string {
+	if t.All {
+		return "all servers"
+	}
+	var list []string
+	if t.Leader {
+		list = append(list, "the leader")
+	}
+	for _, id := range t.IDs {
+		list = append(list, words.Name(id))
+	}
+	return words.List(list)
+}
+
+// readTarget reads servers, "leader" or "all". It also reads the first lex.Token after them.
+func readTarget(args arguments) (target Target, after lex.Token) {
+	target, after = readServers(args)
+	requireServers(args, target, after)
+	return target, after
+}
+
+// readServers is like readTarget, but also accepts an empty list, and a client after it.
+func readServers(args arguments) (target Target, after lex.Token) {
 	for {
-		t := p.next()
-		name := t.lower()
-		hasServers := target.IDs != nil || target.Leader || target.All
-		switch {
+		t := args.next()
+		switch name := t.Lower(); {
+		case name == "leader" && target.Leader:
+			args.fail(t, "the leader is named already")
 		case name == "leader":
-			if target.Leader {
-				return target, t, p.fail(t, "the leader is named already")
-			}
 			target.Leader = true
 		case name == "all":
 			target.All = true
-		case hasServers && (t.kind == tokEnd || !isName(name)):
-			return target, t, nil
+		case isServerName(name):
+			target.IDs = append(target.IDs, args.endpoint(t, "servers").Server)
 		default:
-			e, err := p.endpoint(t, "servers")
-			if err != nil {
-				return target, t, err
-			}
-			if e.Client != 0 {
-				return target, t, p.needs(t, "servers, not clients")
-			}
-			target.IDs = append(target.IDs, e.Server)
+			return target, t
 		}
 		if target.All && (target.Leader || target.IDs != nil) {
-			return target, t, p.fail(t, "`all` stands alone: it includes every server")
+			args.fail(t, "`all` stands alone: it includes every server")
 		}
 	}
+}
+
+// requireServers refuses the results of readServers that are no valid target.
+func requireServers(args arguments, target Target, after lex.Token) {
+	isEmpty := target.IDs == nil && !target.Leader && !target.All
+	switch {
+	case isClientName(after.Lower()):
+		refuseAsServer(args, after, "servers, not clients")
+	case isEmpty:
+		refuseAsServer(args, after, "servers")
+	}
+}
+
+// refuseAsServer records a mistake at a token in the place of a server. A misspelled name such as "3" or "c0"
+// gets its own explanation.
+func refuseAsServer(args arguments, t lex.Token, what string) {
+	args.endpoint(t, what)
+	args.needs(t, what)
 }
 
 func checkTarget(t Target, run limits) *Error {
@@ -201,15 +232,12 @@ func checkTarget(t Target, run limits) *Error {
 
 // onServers returns the function that reads the servers of an action, up to the end of the
 // line.
-func onServers(a targeted) func(*parser) (action, *Error) {
-	return func(p *parser) (action, *Error) {
-		target, t, err := p.target()
-		if err == nil && t.kind != tokEnd {
-			_, err = p.endpoint(t, "servers")
+func onServers(a targeted) func(arguments) action {
+	return func(args arguments) action {
+		target, after := readTarget(args)
+		if after.Kind != lex.End {
+			refuseAsServer(args, after, "servers")
 		}
-		if err != nil {
-			return nil, err
-		}
-		return a.withTarget(target), nil
+		return a.withTarget(target)
 	}
 }

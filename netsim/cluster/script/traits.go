@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 
-	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -73,36 +72,7 @@ func Clause(a Action) (subject, participle string) {
 	return lineClause(a)
 }
 
-// worded is implemented by actions that have a wording of their own.
-type worded interface {
-	// clause implements [Clause].
-	clause() (subject, participle string)
-}
-
 // lineClause returns the clause that quotes an action's line.
 func lineClause(a Action) (subject, participle string) {
 	return `"` + Concealed(a) + `"`, "happened"
-}
-
-// subject names the servers in a sentence: "the leader and S2".
-func (t Target) subject() string {
-	if t.All {
-		return "all servers"
-	}
-	var list []string
-	if t.Leader {
-		list = append(list, "the leader")
-	}
-	for _, id := range t.IDs {
-		list = append(list, words.Name(id))
-	}
-	return words.List(list)
-}
-
-// linkSubject names a link in a sentence: "the link S1 -> S2".
-func linkSubject(from, to Endpoint, oneWay bool) string {
-	if oneWay {
-		return "the link " + words.Upper(from) + " -> " + words.Upper(to)
-	}
-	return "the link " + words.Upper(from) + " " + words.Upper(to)
 }

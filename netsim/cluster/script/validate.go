@@ -11,13 +11,8 @@ import (
 	"raftarium/raft"
 )
 
-// This file checks that the values of a [Config] are within their limits. Actions that set the same
-// values during a run, such as "loss 5%", share these checks.
-
-var (
-	workloads = []Workload{NoWorkload, Appends, Mixed}
-	faults    = []Fault{FaultCrash, FaultPartition, FaultPause, FaultDisk, FaultClock}
-)
+// This file checks that single values are within their limits. The settings of a [Config] share these checks with
+// the actions that set the same values during a run, such as "loss 5%".
 
 // FirstServers lists s1 to sN: the servers with which a run of n starts.
 func FirstServers(n int) []raft.ID {
@@ -26,16 +21,6 @@ func FirstServers(n int) []raft.ID {
 		ids[i] = raft.ID(i + 1)
 	}
 	return ids
-}
-
-// errorAt returns an error about a word in the action's line.
-func errorAt(word, format string, args ...any) *Error {
-	return &Error{Found: quoteShort(word), Want: fmt.Sprintf(format, args...), word: word, nth: 1}
-}
-
-// errorAtSecond returns an error about the second occurrence of a word.
-func errorAtSecond(word, want string) *Error {
-	return &Error{Found: quoteShort(word), Want: want, word: word, nth: 2}
 }
 
 func checkCount(what string, n, lo, hi int) *Error {
@@ -85,72 +70,15 @@ type Known struct {
 	Bugs  []string // of the seeded bugs, if it has some
 }
 
-// Check validates a configuration. If known is nil, it does not check the names of rules and
-// bugs. The error is an *[Errors] whose elements name their header lines.
-func (c *Config) Check(known *Known) error {
-	var errs Errors
-	for _, err := range c.check(known) {
-		errs.add(err)
+// rules returns the names of all rules, or nil if names are not checked.
+func (k *Known) rules() []string {
+	if k == nil {
+		return nil
 	}
-	return errs.errOrNil()
-}
-
-// check returns the errors with header set.
-func (c *Config) check(known *Known) []*Error {
-	errs := c.checkSettings(known)
-	errs.add(c.Given.check(c.Servers))
-	return errs
-}
-
-// checkSettings checks the values that do not depend on other header lines.
-func (c *Config) checkSettings(known *Known) errorList {
-	var errs errorList
-	errs.add("servers", checkCount("servers", c.Servers, 1, MaxServers))
-	errs.add("clients", checkCount("clients", c.Clients, 0, MaxClients))
-	errs.add("latency", checkLatency(c.Latency))
-	errs.add("loss", checkRatio(c.Loss))
-	errs.add("duplicate", checkRatio(c.Duplicate))
-	errs.add("reorder", checkRatio(c.Reorder))
-	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
-		errs.add("bandwidth", errorAt(b.String(), "a link carries %s", validBandwidths))
+	if k.Rules == nil {
+		return []string{}
 	}
-	errs.add("disk", checkDuration(c.Disk, 0))
-	errs.add("for", checkDuration(c.For, 0))
-	if len(c.Without) > 0 {
-		errs.add("without", checkRules(c.Without, known.rules(), false))
-	}
-	if c.Bug != "" {
-		errs.add("bug", checkBug(c.Bug, known))
-	}
-	if !slices.Contains(workloads, c.Workload) {
-		errs.add("workload", errorAt(string(c.Workload), "a workload is `append`, `mixed` or `none`"))
-	}
-	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
-	errs.add("faults", checkFaults(c.Faults))
-	errs.add("heartbeat", checkDuration(c.Timing.Heartbeat, minTimer))
-	errs.add("election", checkRange(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax}, minTimer))
-	if n := c.Snapshot; n != 0 && (n < MinSnapshot || n > MaxSnapshot) {
-		errs.add("snapshot", errorAt(fmt.Sprint(n), "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
-	}
-	errs.add("reads", checkReads(c.Reads))
-	errs.add("sessions", checkCount("sessions", c.Sessions, 0, MaxSessions))
-	errs.add("window", checkCount("window", max(c.Window, 1), 1, MaxWindow))
-	errs.add("uncommitted", checkCount("bytes", c.Uncommitted, 0, MaxUncommitted))
-	return errs
-}
-
-// errorList collects the errors of a configuration.
-type errorList []*Error
-
-// add adds an error for a header line, unless it is nil. Inlining it would make check large and
-// slow to compile for WebAssembly engines.
-//
-//go:noinline
-func (l *errorList) add(header string, err *Error) {
-	if err != nil {
-		err.header = header
-		*l = append(*l, err)
-	}
+	return k.Rules
 }
 
 func checkBug(name string, known *Known) *Error {

@@ -5,41 +5,33 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
 // This file words the warnings about a scenario that is valid, but probably not what its author meant.
 
-// Warnings returns sentences on likely mistakes that [Scenario.Check] accepts: given logs that Raft cannot
-// produce, or that the file states otherwise than the run has them, and lines of a task that replace others.
-func (s *Scenario) Warnings() []string { return append(s.logWarnings(), s.replacedLines()...) }
-
-// Remarks returns sentences on the reading of the given logs: the servers of labels such as "Leader",
-// and ignored text. [Scenario.Warnings] includes them.
-func (s *Scenario) Remarks() []string { return s.rowFacts().remarks }
-
-func (s *Scenario) logWarnings() []string {
-	g, n := s.Config.Given, s.Config.Servers
+func logWarnings(source Source, g Given, n int) []string {
 	if g.IsZero() || !g.fits(n) {
 		return nil
 	}
-	facts := s.rowFacts()
+	facts := readRowFacts(source, g)
 	warnings := facts.remarks
 	if facts.hole != "" {
 		warnings = append(warnings, facts.hole+" The run closes the hole.")
 	}
 	warnings = append(warnings, conflictWarnings(facts.conflict)...)
-	if o := g.decideForCurrentTerms(n); o.Impossible {
-		warnings = append(warnings, g.impossibleWarning(n, o.Reason))
+	search := originSearch{g, n}
+	if o := search.decideForCurrentTerms(); o.Impossible {
+		warnings = append(warnings, impossibleWarning(o.Reason, search.decideForAnyTerms()))
 	}
-	return append(warnings, g.leaderWarnings(n, facts.leaders)...)
+	return append(warnings, leaderWarnings(g, n, facts.leaders)...)
 }
 
 // impossibleWarning says whether the logs themselves are impossible, or perhaps only their current terms.
-func (g Given) impossibleWarning(n int, reason string) string {
+// reason is the one against the current terms, and anyTerms the answer without them.
+func impossibleWarning(reason string, anyTerms Origin) string {
 	const notWithTheseTerms = "Raft cannot produce these logs with these current terms. "
-	switch anyTerms := g.decideForAnyTerms(n); {
+	switch {
 	case anyTerms.Impossible:
 		return "Raft cannot produce these logs. " + reason
 	case anyTerms.Possible && anyTerms.Terms[0] <= MaxGivenTerm:
@@ -62,7 +54,7 @@ func conflictWarnings(conflict string) []string {
 
 // digitsHint returns a sentence if a log such as "112" may be meant as "1 1 2", or "". A current term that is as
 // high as the entry's shows that the digits are one term.
-func (g Given) digitsHint() string {
+func digitsHint(g Given) string {
 	for i, log := range g.Logs {
 		id := raft.ID(i + 1)
 		if len(log) != 1 || g.Terms[id] >= log[0] {
@@ -76,31 +68,54 @@ func (g Given) digitsHint() string {
 	return ""
 }
 
-// AddedServers returns a sentence if the default number of servers adds some to the given logs,
-// or "". They change the majority, and so the answers.
-func (s *Scenario) AddedServers() string {
-	rows, n := len(s.Config.Given.Logs), s.Config.Servers
-	for id := range s.Config.Given.Terms {
-		rows = max(rows, int(id))
-	}
-	if s.Set["servers"] || len(s.Config.Given.Logs) == 0 || rows >= n {
-		return ""
-	}
-	added := FirstServers(n)[rows:]
-	effect := words.ByCount(len(added), "starts with an empty log, and votes", "start with empty logs, and vote")
-	return fmt.Sprintf("The cluster has %d servers: %s %s. For a cluster of %d, write the line `servers %d`.",
-		n, words.Names(added), effect, rows, rows)
-}
-
 // leaderWarnings returns the reason why the labels of the leaders cannot be true, or nil.
-func (g Given) leaderWarnings(n int, labelled []raft.ID) []string {
+func leaderWarnings(g Given, n int, labelled []raft.ID) []string {
 	claim := newLeaderClaim(g, n, labelled)
 	// Logs that are impossible anyway have their own warning.
-	if len(claim.leaders) == 0 || g.contradiction(n) != nil {
+	if len(claim.leaders) == 0 || findContradiction(g, n) != nil {
 		return nil
 	}
 	if o := claim.decide(); o.Impossible {
 		return []string{o.Reason}
 	}
 	return nil
+}
+
+// oncePerTask reports whether a task has only one line of this kind. A second one silently replaces the first,
+// which is probably a mistake of the author.
+func oncePerTask(a Action) bool {
+	switch a.(type) {
+	case Turn, Solution, Flaw, Moment:
+		return true
+	}
+	return false
+}
+
+// replacedLines returns a warning for each line of a file that replaces an earlier line of its task.
+// All lines of a task have the same time.
+func replacedLines(futures []Future) (warnings []string) {
+	for _, future := range futures {
+		latest := map[string]Step{}
+		for _, step := range future.Steps {
+			if _, isNote := step.Action.(Note); isNote {
+				delete(latest, Solution{}.Verb()) // a solution after the task's note begins a saved replay
+			}
+			if step.Line == 0 || !oncePerTask(step.Action) {
+				continue
+			}
+			verb := step.Action.Verb()
+			earlier, found := latest[verb]
+			latest[verb] = step
+			if !found || earlier.At != step.At {
+				continue
+			}
+
+			warning := fmt.Sprintf("Line %d replaces the `%s` of line %d, because a task has only one. Delete one of the two lines.",
+				step.Line, verb, earlier.Line)
+			if !slices.Contains(warnings, warning) { // futures share their first steps
+				warnings = append(warnings, warning)
+			}
+		}
+	}
+	return warnings
 }

@@ -1,0 +1,44 @@
+package script
+
+import "raftarium/kv"
+
+// Servers can answer a Get in three ways: through an entry in the log, after the leader has confirmed
+// with a majority that it still leads (ReadIndex), or under a lease. The action "reads" selects one.
+
+// readVerbs are the actions on the method that servers use for Gets.
+var readVerbs = []VerbInfo{
+	{
+		Name: "reads", Usage: "reads log|index|lease",
+		Help:     "Set how servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
+		Examples: []string{"reads index", "reads lease", "reads log"},
+		read:     func(args arguments) action { return Reads{readGetMethod(args)} },
+	},
+}
+
+// Reads sets the method for all later Gets: "reads lease".
+type Reads struct{ By kv.Reads }
+
+// Verb returns the first word of the action's line.
+func (Reads) Verb() string { return "reads" }
+
+// String returns the action's line.
+func (a Reads) String() string { return "reads " + a.By.String() }
+
+func (a Reads) check(limits) *Error { return checkReads(a.By) }
+
+// readGetMethod reads "log", "index" or "lease".
+func readGetMethod(args arguments) kv.Reads {
+	t := args.next()
+	method, ok := kv.ParseReads(t.Lower())
+	if !ok {
+		args.needs(t, "`log`, `index` or `lease`")
+	}
+	return method
+}
+
+func checkReads(r kv.Reads) *Error {
+	if _, ok := kv.ParseReads(r.String()); !ok {
+		return &Error{Want: "Gets are answered by `log`, `index` or `lease`"}
+	}
+	return nil
+}

@@ -1,0 +1,122 @@
+package script
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/internal/lex"
+	"raftarium/netsim/cluster/script/internal/spelling"
+)
+
+// directive is a line about the structure of a file, which is neither a setting nor a step. There are two:
+//
+//	"needs raftarium format 2"
+//	future 2 from 1 at 1.5s
+type directive struct {
+	form  *spelling.Form // the line in its standard form
+	first lex.Token      // the word "future", or the whole phrase about the format
+	rest  *scanner       // reads the words after first
+}
+
+func (d *directive) beginsFuture() bool { return d.first.Lower() == "future" }
+
+// refuse returns an error about the first token.
+func (d *directive) refuse(want string) *Error {
+	d.rest.fail(d.first, want)
+	return d.rest.err
+}
+
+// asDirective returns nil for any other line.
+func asDirective(line string) *directive {
+	// These quick tests spare most lines the rewriting.
+	if len(line) < len("needs") || strings.EqualFold(line[:3], "at ") {
+		return nil
+	}
+	if lower := strings.ToLower(line); !strings.Contains(lower, "future") && !strings.Contains(lower, "needs") {
+		return nil
+	}
+
+	form := spelling.Directive(line)
+	s := newScanner(form.Text())
+	d := &directive{form: form, first: s.next(), rest: s}
+	switch {
+	case d.beginsFuture(), namesFormat(d.first.Text):
+		return d
+	case d.first.Lower() == "needs" && namesFormat(s.line()[d.first.Offset:]+" "): // the phrase lacks its quotes
+		d.first.Text += " " + s.tokens.Tail()
+		return d
+	}
+	return nil
+}
+
+func namesFormat(text string) bool { return strings.HasPrefix(strings.ToLower(text), formatWords) }
+
+const (
+	formatWords = "needs raftarium format "
+	// formatLine starts a file with futures. It is one quoted word, so that a program that knows
+	// only format 1 repeats all of it in its error.
+	formatLine    = `"` + formatWords + `2"`
+	futureExample = "`future 2 \"S1 stays up\" from 1 at 1.5s until 4s current`"
+)
+
+// futureLine is the line that begins a future. Each but the first has the part "from".
+//
+//	future N ["NAME"] [from N at TIME] [until TIME [event N]] [current]
+type futureLine struct {
+	Future                // without steps
+	from      netsim.Time // it inherits the parent's steps before this time
+	isCurrent bool
+}
+
+// readFutureLine reads the words after "future". earlier is the number of futures so far, and currentAt is the
+// number of an earlier line with the word "current", or 0.
+func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
+	if t := s.next(); t.Lower() != strconv.Itoa(earlier+1) {
+		s.fail(t, fmt.Sprintf("futures are numbered in order: this is `future %d`", earlier+1))
+	}
+	if s.peek().Kind == lex.Quoted {
+		t := s.next()
+		line.Name = strings.ReplaceAll(t.Text, "\u00a0", " ")
+		if CheckName(line.Name) != nil {
+			s.fail(t, nameRule)
+		}
+	}
+	if earlier > 0 {
+		line.Parent, line.from = readBranchPoint(s, earlier)
+	}
+	if s.accept("until") {
+		line.Until = s.time(s.next())
+		if s.accept("event") {
+			line.Events = s.eventID()
+		}
+	}
+
+	t := s.peek()
+	line.isCurrent = s.accept("current")
+	if line.isCurrent && currentAt != 0 {
+		s.fail(t, fmt.Sprintf("the future in line %d is the current one already", currentAt))
+	}
+	if t := s.next(); !s.isEnd(t) {
+		s.fail(t, "the line of a future is like `future 1 until 4s` or "+futureExample)
+	}
+	return line
+}
+
+// readBranchPoint reads "from N at TIME", and returns the index of the parent. futures is the number of futures
+// so far.
+func readBranchPoint(s *scanner, futures int) (parent int, from netsim.Time) {
+	if t := s.next(); t.Lower() != "from" {
+		s.fail(t, "`from` and the number of the parent belong here, like "+futureExample)
+	}
+	t := s.next()
+	number, err := strconv.Atoi(t.Lower())
+	if err != nil || number < 1 || number > futures {
+		s.fail(t, fmt.Sprintf("a future branches from an earlier one, like `from %d`", futures))
+	}
+	if t := s.next(); t.Lower() != "at" {
+		s.fail(t, "`at` and the time of the branching belong here, like "+futureExample)
+	}
+	return number - 1, s.time(s.next())
+}

@@ -1,0 +1,77 @@
+package script
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"raftarium/netsim/cluster/internal/logrows"
+)
+
+// headerLines collects the lines above the steps of a file. Line numbers count from 1.
+type headerLines struct {
+	config Config
+	set    map[string]bool   // becomes Scenario.Set
+	lineOf map[headerKey]int // the number of each line
+	rows   rowLines          // those like "S1: 1 2"; without a line "servers", they give the number of servers
+}
+
+// add takes the settings of a line, unless it repeats an earlier one.
+func (h *headerLines) add(l *parsedLine, number int) *Error {
+	if before := h.lineOf[l.header]; before != 0 {
+		return l.errorAt(l.first, "line %d says that already", before)
+	}
+	h.lineOf[l.header] = number
+	h.set[l.header.name] = true
+	h.config = l.config
+
+	if !h.rows.isEmpty() && !h.set["servers"] {
+		h.config.Servers = len(h.config.Given.Logs)
+	}
+	return nil
+}
+
+// addRow adds a row such as "S1 (term 3): 1 2" as the lines "log s1 1 2" and "term s1 3".
+func (h *headerLines) addRow(row logrows.Row, typed string, number int) *Error {
+	beforeComment, _, _ := strings.Cut(typed, "#")
+	if err := checkEncoding(beforeComment); err != nil {
+		return err
+	}
+	if firstWord := strings.Fields(typed)[0]; !strings.EqualFold(firstWord, "log") {
+		h.rows.add(typed, number)
+	}
+
+	lines := []string{logHeader(row)}
+	if row.HasTerm {
+		lines = append(lines, fmt.Sprintf("term %v %d", row.ID, row.Term))
+	}
+	var l parsedLine
+	for _, line := range lines {
+		syntaxErr := l.parse(line, lineContext{config: &h.config})
+		repeatErr := h.add(&l, number)
+		if err := cmp.Or(repeatErr, syntaxErr); err != nil {
+			err.Column = 1 // the user has not typed this line
+			return err
+		}
+	}
+	return nil
+}
+
+// finishRows checks all rows together. If they give the number of servers, they must leave none out: rows for
+// only S1 and S3 could mean two servers or three.
+func (h *headerLines) finishRows() *Error {
+	if h.rows.isEmpty() {
+		return nil
+	}
+	if err := h.rows.check(); err != nil || h.set["servers"] {
+		return err
+	}
+	for _, id := range FirstServers(len(h.config.Given.Logs)) {
+		if h.lineOf[headerKey{"log", id}] == 0 {
+			return &Error{Line: h.rows.lastLine, Column: 1,
+				Want: fmt.Sprintf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", id)}
+		}
+	}
+	h.set["servers"] = true
+	return nil
+}

@@ -1,0 +1,124 @@
+package script
+
+import (
+	"cmp"
+	"encoding/csv"
+	"errors"
+	"io"
+	"strconv"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// A scenario that was opened in a spreadsheet and saved again is no longer the same text: the line
+// "servers 5" may have become "servers 5,,". This file restores the lines before the parser sees them.
+
+// undoSpreadsheet undoes the change that a spreadsheet makes to a scenario when it saves it as a
+// table: it splits lines at their commas, fills up all rows to the same number of cells,
+// and puts some cells in quotes. Other texts stay as they are.
+func undoSpreadsheet(text string) (string, *Error) {
+	for _, separator := range []string{",", ";", "\t"} {
+		t := sheet{text, separator}
+		if !t.hasPadding() || !t.isTable() || !hasInvalidLine(text) {
+			continue
+		}
+		joined := t.join("")
+		if _, onlyLogs, _ := asPicture(joined); onlyLogs {
+			joined = t.join(separator) // an empty row can be an empty log, so it must stay visible
+		}
+		return joined, t.lostSemicolon()
+	}
+	return text, nil
+}
+
+// sheet is a text that may be a table in CSV, with a separator of one byte.
+type sheet struct{ text, separator string }
+
+// sheetRow is a row whose cells are joined again. "faults crash,pause,," has the text "faults crash,pause".
+type sheetRow struct {
+	line   int    // in the file, from 1
+	text   string // without the empty cells at the end
+	padded bool   // there were such cells
+}
+
+// hasPadding reports whether some line ends with an empty cell.
+func (s sheet) hasPadding() bool {
+	return strings.Contains(s.text, s.separator+"\n") || strings.HasSuffix(s.text, s.separator)
+}
+
+// isTable reports whether all rows have the same number of cells, and at least two.
+func (s sheet) isTable() bool { return s.eachRow(func(sheetRow) {}) }
+
+// eachRow visits the rows up to the first that does not fit a table, and reports whether all fit. It stores
+// none, because a file can have millions.
+func (s sheet) eachRow(visit func(sheetRow)) bool {
+	reader := csv.NewReader(strings.NewReader(s.text))
+	reader.Comma = rune(s.separator[0])
+	reader.ReuseRecord = true
+	for {
+		cells, err := reader.Read()
+		if err != nil || len(cells) < 2 {
+			return errors.Is(err, io.EOF)
+		}
+		used := len(cells)
+		for used > 0 && cells[used-1] == "" {
+			used--
+		}
+		line, _ := reader.FieldPos(0)
+		visit(sheetRow{line: line, text: strings.Join(cells[:used], s.separator), padded: used < len(cells)})
+	}
+}
+
+// join returns the texts of the rows as lines, with emptyRow for a row that has only empty cells.
+func (s sheet) join(emptyRow string) string {
+	var out strings.Builder
+	out.Grow(len(s.text) + 1)
+	lastLine := 0
+	s.eachRow(func(row sheetRow) {
+		out.WriteString(strings.Repeat("\n", row.line-lastLine-1)) // the reader skips empty lines
+		out.WriteString(cmp.Or(row.text, emptyRow) + "\n")
+		lastLine = row.line
+	})
+	return out.String()
+}
+
+// lostSemicolon returns an error for the first value that may have ended with a semicolon. Such values are
+// common, and the row "at 1s append c1 x paid;" can have the value "paid;", or "paid" and an empty cell.
+func (s sheet) lostSemicolon() (first *Error) {
+	if s.separator != ";" {
+		return nil
+	}
+	s.eachRow(func(row sheetRow) {
+		if first != nil || !row.padded {
+			return
+		}
+		if value := unquotedValueAtEnd(row.text); value != "" {
+			first = &Error{Line: row.line, Column: 1, Found: "a value in a table that a spreadsheet saved",
+				Want: "a `;` at its end may be lost: put the value in quotes, like " + strconv.Quote(shorten(value))}
+		}
+	})
+	return first
+}
+
+// unquotedValueAtEnd returns the value of a client's operation if it ends the line without quotes, or "".
+func unquotedValueAtEnd(line string) string {
+	step, err := ParseStep(line)
+	if err != nil || strings.HasSuffix(line, `"`) {
+		return ""
+	}
+	if do, ok := Final(step.Action).(Do); ok && do.Via == raft.None {
+		return do.Op.Value
+	}
+	return ""
+}
+
+func hasInvalidLine(text string) bool {
+	var parsed parsedLine
+	for line := range strings.Lines(text) {
+		if !parsed.isValid(strings.TrimRight(line, "\n"), startOfFile) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,82 @@
+package script
+
+import (
+	"raftarium/internal/words"
+	"raftarium/raft"
+)
+
+// unsafeCommit finds a reason why the entries up to index Committed cannot be committed.
+//
+// A leader commits an entry by storing an entry of its own term, at the same index or later, on a
+// majority (§5.4.2). Call that entry the anchor. It stays on a majority, and every log with a later term
+// contains it. So the most up-to-date log must have an entry at or after Committed that meets both
+// conditions. For example, with "committed 2":
+//
+//	S1: 1 2 4
+//	S2: 1 2
+//	S3: 1 3
+//
+// Entry 2 of S1 is on a majority, but S3 is a rival: its log has a later term and lacks that entry. Entry 3
+// has no rival, but is on no majority. So there is no anchor, until S2 has entry 3 too.
+func unsafeCommit(t *logTable) *Contradiction {
+	if t.Committed == 0 {
+		return nil
+	}
+	best := t.best()
+	entry := Cell{best.Server, t.Committed}
+	if best.Index < t.Committed {
+		return explainShortLog(t, best.Server)
+	}
+	if !t.onMajority(entry) {
+		return explainMinority(t, entry)
+	}
+
+	anchor := entry
+	for ; anchor.Index <= best.Index && t.onMajority(anchor); anchor.Index++ {
+		if len(t.rivals(anchor)) == 0 {
+			return nil
+		}
+	}
+	return explainRival(t, entry, anchor.previous())
+}
+
+// explainShortLog is for the case that the most up-to-date log ends before the committed index.
+func explainShortLog(t *logTable, best raft.ID) *Contradiction {
+	if entries := t.entriesAt(t.Committed); len(entries) > 0 {
+		return explainLoss(t, entries, best)
+	}
+	return contradiction(ruleCompleteness, nil, "Index %d is committed, but no log is that long.", t.Committed)
+}
+
+// explainMinority is for the case that the committed entry of the most up-to-date log is on no majority.
+func explainMinority(t *logTable, entry Cell) *Contradiction {
+	for _, other := range t.entriesAt(t.Committed) {
+		if t.onMajority(other) {
+			return explainLoss(t, t.copies(other), entry.Server)
+		}
+	}
+	return contradiction(ruleCompleteness, t.copies(entry),
+		"Index %d is committed, but no entry at this index is on %d of the %d servers. A committed entry stays on a majority, so that every leader has it.",
+		t.Committed, t.quorum, len(t.servers))
+}
+
+// explainRival is for the case that each entry has a rival, from the committed one to the last on a majority.
+func explainRival(t *logTable, entry, lastOnMajority Cell) *Contradiction {
+	for _, id := range t.servers {
+		if !t.has(id, entry) && len(t.voters(id)) >= t.quorum {
+			return explainLoss(t, t.copies(entry), id)
+		}
+	}
+	rival := t.rivals(lastOnMajority)[0]
+	return contradiction(ruleCompleteness, append(t.copies(lastOnMajority), t.last(rival)),
+		"No leader can have committed index %d. The last entry on a majority is at index %d, of term %d. "+
+			"The log of S%d shows that the leader of term %d was elected without it.",
+		t.Committed, lastOnMajority.Index, t.termOf(lastOnMajority), rival, t.termOf(t.last(rival)))
+}
+
+// explainLoss returns the contradiction that winner can be elected without the committed entry.
+func explainLoss(t *logTable, copies []Cell, winner raft.ID) *Contradiction {
+	return contradiction(ruleCompleteness, append(copies, t.last(winner)),
+		"The committed entry at index %d can be lost. S%d does not have it, and can win an election with the votes of %s.",
+		t.Committed, winner, words.Names(t.voters(winner)))
+}

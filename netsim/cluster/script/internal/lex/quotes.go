@@ -1,0 +1,88 @@
+package lex
+
+import (
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Editors and phones replace straight quotes with typographic ones, so "two words" may arrive as “two
+// words” or „two words“. This file reads such a word as if it had straight quotes.
+
+// closingQuotes maps each opening quote to the typographic quotes that can close it. Some languages use
+// the same sign at both ends.
+var closingQuotes = map[rune]string{
+	'"': "“”„‟", '“': "”“", '”': "”", '„': "“”", '‟': "”", '«': "»", '»': "«", '＂': "＂",
+	'‘': "’", '‚': "‘’",
+}
+
+// ClosingQuotes returns the typographic quotes that can close a quote, or "" for any other character.
+func ClosingQuotes(opening rune) string { return closingQuotes[opening] }
+
+// StartsWithQuote reports whether a text begins with a quote.
+func StartsWithQuote(s string) bool {
+	r, _ := utf8.DecodeRuneInString(s)
+	return closingQuotes[r] != ""
+}
+
+// Quotation reads a word in typographic quotes from the beginning of a line, and returns
+// its length in bytes with the quotes. Escapes are those of straight quotes.
+func Quotation(line string) (text string, n int, ok bool) {
+	first, size := utf8.DecodeRuneInString(line)
+	ends := closingQuotes[first]
+	if ends == "" {
+		return "", 0, false
+	}
+	if text, n, ok = readUntilQuote(line, size, ends); !ok && first != '"' && strings.Count(line[size:], `"`) == 1 {
+		return readUntilQuote(line, size, `"`) // the editor changed the first quote only
+	}
+	return text, n, ok
+}
+
+// readUntilQuote reads a quoted word up to one of the quotes that can end it.
+func readUntilQuote(line string, start int, ends string) (text string, n int, ok bool) {
+	escaped := false
+	for i := start; i < len(line); {
+		r, width := utf8.DecodeRuneInString(line[i:])
+		if !escaped && strings.ContainsRune(ends, r) && canEndWord(line[i+width:]) {
+			return unescaped(line[start:i]), i + width, true
+		}
+		escaped = r == '\\' && !escaped
+		i += width
+	}
+	return "", 0, false
+}
+
+// canEndWord reports whether a quoted word can end before the text after: at the end of the line, a
+// blank, a bar or an arrow.
+func canEndWord(after string) bool {
+	r, _ := utf8.DecodeRuneInString(after)
+	return after == "" || unicode.IsSpace(r) || r == '|' || strings.HasPrefix(after, "->")
+}
+
+// unescaped decodes the escapes in a text from between typographic quotes. Without valid
+// escapes, the text stays as it is.
+func unescaped(raw string) string {
+	if !strings.Contains(raw, `\`) {
+		return raw
+	}
+	raw = strings.NewReplacer(`\“`, `\"`, `\”`, `\"`, `\\`, `\\`).Replace(raw)
+	var b strings.Builder
+	for rest := raw; rest != ""; {
+		r, wide, tail, err := strconv.UnquoteChar(rest, '"')
+		switch {
+		case err != nil && rest[0] == '"':
+			b.WriteByte('"')
+			tail = rest[1:]
+		case err != nil:
+			return raw
+		case wide:
+			b.WriteRune(r)
+		default:
+			b.WriteByte(byte(r))
+		}
+		rest = tail
+	}
+	return b.String()
+}

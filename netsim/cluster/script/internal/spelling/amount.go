@@ -1,0 +1,99 @@
+package spelling
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/script/internal/lex"
+)
+
+// This file reads numbers and their units in the spellings that people use, such as "1,5 seconds".
+
+// amount is a number with its unit, which may be "". For "1m 30s", text is "1m30" and unit is "s".
+type amount struct{ text, unit string }
+
+func (a amount) String() string { return a.text + a.unit }
+
+// units maps the names of units to those of the language.
+var units = map[string]string{
+	"ns": "ns", "nanosecond": "ns", "nanoseconds": "ns",
+	"us": "us", "µs": "us", "μs": "us", "usec": "us", "usecs": "us", "microsecond": "us", "microseconds": "us",
+	"ms": "ms", "msec": "ms", "msecs": "ms", "millis": "ms", "millisecond": "ms", "milliseconds": "ms",
+	"s": "s", "sec": "s", "secs": "s", "second": "s", "seconds": "s",
+	"m": "m", "min": "m", "mins": "m", "minute": "m", "minutes": "m",
+	"h": "h", "hr": "h", "hrs": "h", "hour": "h", "hours": "h",
+	"%": "%", "percent": "%", "pct": "%",
+	"bit": "bit", "bps": "bit", "kbit": "kbit", "kbps": "kbit", "mbit": "Mbit", "mbps": "Mbit", "gbit": "Gbit", "gbps": "Gbit",
+}
+
+// amountAt reads the number list[i] and its unit, and returns the index of the piece after them.
+func amountAt(list []piece, i int) (a amount, next int, err *lex.Mistake) {
+	if a.text, err = standardNumber(list[i]); err != nil {
+		return a, i, err
+	}
+	next = i + 1
+	if next < len(list) {
+		if unit, known := units[list[next].text]; known {
+			a.unit = unit
+			next++
+		}
+	}
+
+	// Hours and minutes can go on in a smaller unit.
+	if (a.unit == "h" || a.unit == "m") && isNumberAt(list, next) {
+		more, after, err := amountAt(list, next)
+		if err == nil && more.unit != a.unit && slices.Contains([]string{"m", "s", "ms"}, more.unit) {
+			return amount{a.String() + more.text, more.unit}, after, nil
+		}
+	}
+	return a, next, nil
+}
+
+// upperBoundAt reads the rest of a range, such as "to 16ms". The language has no ranges of percentages.
+func upperBoundAt(list []piece, i int) (high amount, next int, ok bool) {
+	if !isNumberAt(list, i+1) || !list[i].is("-", "..", "...", "to", "~") {
+		return amount{}, i, false
+	}
+	high, next, err := amountAt(list, i+1)
+	return high, next, err == nil && high.unit != "%"
+}
+
+// standardNumber returns a number in the form of the language. The piece has groups of digits, with one separator
+// between each two.
+func standardNumber(p piece) (string, *lex.Mistake) {
+	if whole, fraction, point := strings.Cut(p.text, "."); lex.IsDigits(whole) && (!point || lex.IsDigits(fraction)) {
+		return p.text, nil // "15" and "1.500" are in that form already
+	}
+
+	groups := strings.FieldsFunc(p.text, func(r rune) bool { return !lex.IsDigit(r) })
+	firstSeparator := string(p.text[len(groups[0])])
+	hasEqualSeparators := strings.Join(groups, firstSeparator) == p.text
+	canBeWhole := hasEqualSeparators && areThousands(groups)
+	canBeDecimal := len(groups) == 2 && firstSeparator == ","
+
+	whole, decimal := strings.Join(groups, ""), strings.Join(groups, ".")
+	switch {
+	case canBeWhole && canBeDecimal: // "1,500"
+		return "", &lex.Mistake{Found: lex.QuoteShort(p.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
+	case canBeWhole: // "1_500" or "1.500.000"
+		return whole, nil
+	case canBeDecimal: // "1,5"
+		return decimal, nil
+	}
+	return p.text, nil // "1,2,3" is no single number
+}
+
+// areThousands reports whether groups of digits have the lengths of those in 12,345,678.
+func areThousands(groups []string) bool {
+	hasWrongLength := func(group string) bool { return len(group) != 3 }
+	return len(groups[0]) <= 3 && groups[0] != "0" && !slices.ContainsFunc(groups[1:], hasWrongLength)
+}
+
+// placeAmbiguous sets the column of the mistake that amountAt has found in list[i]. It points to the first
+// number in the list that is spelled like that one.
+func placeAmbiguous(err *lex.Mistake, typed string, list []piece, i int) *lex.Mistake {
+	first := slices.IndexFunc(list, func(p piece) bool { return p.kind == pieceNumber && p.text == list[i].text })
+	err.Column = lex.Column(typed, list[first].at)
+	return err
+}

@@ -1,0 +1,77 @@
+package spelling
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/netsim/cluster/script/internal/lex"
+)
+
+// char is a character of a line, with its offset and its length in bytes.
+type char struct {
+	r     rune
+	at, n int
+}
+
+func (c char) end() int { return c.at + c.n }
+
+// appendCharacters splits a line.
+func appendCharacters(chars []char, line string) []char {
+	chars = slices.Grow(chars, len(line))
+	for i := 0; i < len(line); {
+		r, n := utf8.DecodeRuneInString(line[i:])
+		chars = append(chars, char{r, i, n})
+		i += n
+	}
+	return chars
+}
+
+// textOf returns characters of a line as they were typed.
+func textOf(line string, chars []char) string {
+	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // adjacent bytes
+		return line[chars[0].at:chars[n-1].end()]
+	}
+	var b strings.Builder
+	for _, c := range chars {
+		b.WriteString(line[c.at:c.end()])
+	}
+	return b.String()
+}
+
+func trimmed(chars []char) []char {
+	for len(chars) > 0 && lex.IsGap(chars[0].r) {
+		chars = chars[1:]
+	}
+	for len(chars) > 0 && lex.IsGap(chars[len(chars)-1].r) {
+		chars = chars[:len(chars)-1]
+	}
+	return chars
+}
+
+func hasPrefix(chars []char, s string) bool {
+	if len(chars) < len(s) {
+		return false
+	}
+	for i := range len(s) {
+		if chars[i].r != rune(s[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// startsWithAny reports whether there is a first character, and it is in a set.
+func startsWithAny(chars []char, set string) bool {
+	return len(chars) > 0 && strings.ContainsRune(set, chars[0].r)
+}
+
+// cutAtOpeningQuote splits chars before the first opening quote. If there is none, rest is empty.
+func cutAtOpeningQuote(chars []char) (before, rest []char) {
+	for i, c := range chars {
+		if isOpeningQuote := lex.ClosingQuotes(c.r) != ""; isOpeningQuote {
+			return chars[:i], chars[i:]
+		}
+	}
+	return chars, nil
+}
