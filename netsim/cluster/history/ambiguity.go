@@ -31,11 +31,6 @@ type attempt struct {
 	err     error
 }
 
-func (how reading) try(lines []string) attempt {
-	h, err := how.read(lines)
-	return attempt{how, h, err}
-}
-
 // readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
 func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	declared := slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) })
@@ -48,12 +43,12 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	switch {
 	case withKeys.err == nil:
 		if oneValue.err == nil {
-			withKeys.history.addKeylessAlternative(oneValue.history)
+			addKeylessAlternative(withKeys.history, oneValue.history)
 		}
 		return withKeys
 	case oneValue.err != nil:
 		return attempt{err: likelyMistake(lines, withKeys, oneValue)}
-	case oneValue.history.isTableOfWrites():
+	case isTableOfWrites(oneValue.history):
 		return withKeys // with its error: rows like `put x` more likely lack their values than their keys
 	}
 	h := oneValue.history
@@ -61,7 +56,7 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	return oneValue
 }
 
-func (h *History) isTableOfWrites() bool {
+func isTableOfWrites(h *History) bool {
 	return !h.Diagram && !slices.ContainsFunc(h.Ops, func(o Op) bool { return o.Kind == Get })
 }
 
@@ -85,23 +80,13 @@ func likelyMistake(lines []string, withKeys, oneValue attempt) error {
 // failedFormValidIn returns the short form at which the attempt has failed if another reading accepts it, or nil.
 func (a attempt) failedFormValidIn(other reading) *shortFormError {
 	e, ok := errors.AsType[*shortFormError](a.err)
-	if !ok || other.newReader().addOperation(e.op, []word{e.form}) != nil {
+	if !ok || newReader(other).operations.addOperation(e.op, []word{e.form}) != nil {
 		return nil
 	}
 	return e
 }
 
-// countOperations returns the number of operations that a reading understands, in lines with mistakes too.
-func (how reading) countOperations(all []string) (count int) {
-	for _, line := range all[:min(len(all), 2*maxOps)] {
-		r := how.newReader()
-		_ = r.readLine(1, line) // the operations before a mistake count
-		count += len(r.Ops)
-	}
-	return count
-}
-
-func (h *History) addKeylessAlternative(keyless *History) {
+func addKeylessAlternative(h *History, keyless *History) {
 	var keys []string
 	for _, key := range h.Keys {
 		keys = append(keys, quoteIfNeeded(key))
@@ -127,7 +112,7 @@ func resolvePunctuation(h *History, lines []string, how reading) *History {
 	place := h.punctuated
 	how.dropsPunctuation = true
 	without, err := how.read(lines)
-	if err == nil && !h.writesPunctuation() {
+	if err == nil && !writesPunctuation(h) {
 		// No write can have produced such a result, so the punctuation belongs to a sentence.
 		without.noteReading("%s in line %d is read without its punctuation.", quoteStart(place.text), place.line)
 		return without
@@ -140,19 +125,14 @@ func resolvePunctuation(h *History, lines []string, how reading) *History {
 }
 
 // writesPunctuation reports whether a key, a written value or an initial value has more than letters and digits.
-func (h *History) writesPunctuation() bool {
+func writesPunctuation(h *History) bool {
 	return slices.ContainsFunc(h.Ops, func(o Op) bool {
 		return strings.ContainsFunc(o.Key+o.Value+h.initial[o.Key].value, func(r rune) bool { return !alphanumeric(r) })
 	})
 }
 
-// noteReading adds a note on the meaning that the reader has given to the text.
-func (h *History) noteReading(format string, args ...any) {
-	h.readingNotes = append(h.readingNotes, fmt.Sprintf(format, args...))
-}
-
 // addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
-func (h *History) addLateAssignmentAlternative(all []string, how reading) {
+func addLateAssignmentAlternative(h *History, all []string, how reading) {
 	if h.lateAssignment == 0 {
 		return
 	}

@@ -1,14 +1,12 @@
 package history
 
 import (
+	"fmt"
 	"slices"
-	"sort"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
 )
-
-// This file answers the question with one search for each key. A "yes" comes with an order of the operations,
-// and a "no" with a proof, which is a few results that contradict each other.
 
 // Answer is the answer to "Is this history linearizable?". It refers to operations by their index in Ops.
 type Answer struct {
@@ -54,112 +52,105 @@ func (a *Answer) Decided() bool {
 	return a.Linearizable != check.Unknown && !slices.ContainsFunc(a.Results, func(o Outcomes) bool { return !o.Complete })
 }
 
-// opsOn returns copies of the operations on a key, in the order of their starts. Each knows its index in Ops.
-func (h *History) opsOn(key string) (ops []Op) {
-	for i := range h.Ops {
-		if h.Ops[i].Key == key {
-			o := h.Ops[i]
-			o.index = i
-			ops = append(ops, o)
-		}
+// joinWords joins items as in "a, b and c". It names only the first most items, and counts the rest, as
+// in "a, b and 3 others". A single further item is named too.
+func joinWords(items []string, conjunction string, most int) string {
+	if len(items) > most+1 {
+		items = append(slices.Clone(items[:most]), fmt.Sprint(len(items)-most, " others"))
 	}
-	// Each instance of the generic sort would add kilobytes to the page.
-	sort.SliceStable(ops, func(a, b int) bool { return ops[a].Start < ops[b].Start })
-	return ops
+	return words.Join(items, conjunction)
 }
 
-// Check answers the question, with a bounded amount of work.
-func (h *History) Check() *Answer { return h.checkWithin(fullBudget) }
-
-// checkWithin finds the verdict, and then its evidence. A budget is an amount of work. Each of these stages
-// starts with the whole limit, and divides it among its own searches.
-func (h *History) checkWithin(limit budget) *Answer {
-	a, key := h.decide(limit)
+// Verdict returns the answer in one sentence.
+func (a *Answer) Verdict() string {
 	switch a.Linearizable {
 	case check.Yes:
-		mergeOrders(a.Order, h.Ops)
-		spreadPoints(a.Order, h.Ops)
-		a.Results, a.Finals = h.listOutcomes(limit)
+		return "Yes, this history is linearizable."
 	case check.No:
-		a = h.shortestRefutation(key, limit)
-	default:
-		a = h.answerFromParts(key, limit)
+		return "No, this history is not linearizable."
 	}
-	a.addNotes(limit)
-	return a
+	return "It is unknown whether this history is linearizable."
 }
 
-// shortestRefutation returns the "no" for a key that has no order.
-func (h *History) shortestRefutation(key string, limit budget) *Answer {
-	whole := h.refute(key, h.opsOn(key), limit)
-	if !whole.Minimal {
-		if single := h.refuteOneGet(key, limit); single != nil {
-			return single
-		}
-	}
-	return whole
-}
+// maxListedResults is the number of results that an explanation lists of a long proof.
+const maxListedResults = 8
 
-// answerFromParts is for a key whose search was too large. It returns a "no" if a part of the results has a
-// contradiction, and otherwise "unknown".
-func (h *History) answerFromParts(key string, limit budget) *Answer {
-	if no := h.refuteOneGet(key, limit); no != nil {
-		return no
-	}
-	if no := h.refutePrefix(key, limit); no != nil {
-		return no
-	}
-
-	cause := "Too many operations on "
-	if len(h.Ops) > maxOps {
-		cause = "The history is too long, or too many operations on "
-	}
-	reason := cause + valueName(key) + " overlap. The search reached its limit before it found an order or a contradiction."
-	return &Answer{History: h, Linearizable: check.Unknown, Reason: reason}
-}
-
-// shareOfKey returns the part of the budget for the next key. One hard key must not use it up, because a later
-// key may have a contradiction. But most keys need little, so each gets at least a quarter.
-func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft, 4)) }
-
-// decide searches each key alone, because linearizability is local (Herlihy and Wing). Unless the answer
-// is yes, it returns the key that prevents it. The Order of a yes has one key after the other.
-func (h *History) decide(limit budget) (a *Answer, key string) {
-	a = &Answer{History: h, Linearizable: check.Yes}
-	for position, current := range h.Keys {
-		share := limit.shareOfKey(len(h.Keys) - position)
-		remaining := share
-		s, complete := h.searchKey(current, h.opsOn(current), firstOrder, &remaining) // subtracts its work
-		used := share - max(remaining, 0)
-		limit -= used
-
+// Explanation returns the paragraphs that follow the verdict. The items of a list begin with two spaces.
+// A list of possible values is cut off after about most values.
+func (a *Answer) Explanation(most int) (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	outcomes := func(subject string, o Outcomes) {
 		switch {
-		case !complete:
-			a.Linearizable, key = check.Unknown, current
-		case !s.found:
-			return &Answer{History: h, Linearizable: check.No}, current
+		case len(o.Values) == 0:
+			add("%s is unknown: the search reached its limit.", subject)
+		case !o.Complete:
+			add("%s can be %s. The search reached its limit, so this list may be incomplete.", subject, joinWords(o.Values, "or", min(most, 6)))
+		case len(o.Values) == 1:
+			add("%s must be %s.", subject, o.Values[0])
 		default:
-			a.Order = append(a.Order, s.steps(h.initial[current])...)
+			add("%s can be %s.", subject, joinWords(o.Values, "or", most))
 		}
 	}
-	if a.Linearizable != check.Yes {
-		a.Order = nil
+	for _, o := range a.Results {
+		name := a.nameAs(o.Op, (*Op).invocation)
+		switch {
+		case !a.Ops[o.Op].writesUnknown:
+			outcomes("The result of "+name, o)
+		case slices.Contains(o.Values, unknownText):
+			add("The results do not determine the value of %s.", name)
+		default:
+			outcomes("The value of "+name, o)
+		}
 	}
-	return a, key
+	if a.Reason != "" {
+		add("%s", a.Reason)
+	}
+	switch {
+	case len(a.Proof) == 1:
+		add("No order of the writes explains this result:")
+	case a.Minimal:
+		add("No order of the writes explains these results together. Each of them is needed for the contradiction:")
+	case a.Proof != nil:
+		add("No order of the writes explains these results together. The search for a smaller set reached its limit:")
+	case a.Order != nil:
+		add("This order explains all results:")
+	}
+	shown := a.Proof
+	if len(shown) > maxListedResults+1 {
+		// The last results complete the contradiction.
+		shown = shown[len(shown)-maxListedResults:]
+		add("  %d earlier results, and", len(a.Proof)-maxListedResults)
+	}
+	for _, i := range shown {
+		o := &a.Ops[i]
+		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), a.FormatTime(o.End))
+	}
+	for n, s := range a.Order {
+		o, effect := &a.Ops[s.Op], ""
+		if s.Result != "" {
+			effect = ", here " + s.Result
+		}
+		if o.Kind != Get {
+			effect += fmt.Sprintf(": %s is %s", valueName(o.Key), s.Value)
+		}
+		add("  %d. At %s, %s's %s%s", n+1, a.timeText(s.Point), o.Client, o, effect)
+	}
+	for i := range a.Ops {
+		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
+			add("%s has no reply. In this order, it never takes effect.", a.name(i))
+		}
+	}
+	for _, o := range a.Finals {
+		subject := "The final value"
+		if o.Key != noKey {
+			subject += " of " + quoteIfNeeded(o.Key)
+		}
+		outcomes(subject, o)
+	}
+	return append(lines, a.Notes...)
 }
 
-// listOutcomes returns the Results and Finals of a linearizable history. The keys get equal shares of the limit.
-func (h *History) listOutcomes(limit budget) (results, finals []Outcomes) {
-	for _, key := range h.Keys {
-		ops := h.opsOn(key)
-		remaining := limit / budget(len(h.Keys))
-		s, complete := h.searchKey(key, ops, allOutcomes, &remaining)
-		for i, o := range ops {
-			if o.Asked || o.writesUnknown {
-				results = append(results, Outcomes{o.index, key, s.results[i], complete})
-			}
-		}
-		finals = append(finals, Outcomes{Key: key, Values: s.finalValues, Complete: complete})
-	}
-	return results, finals
+// Rank returns the place of an operation in the order, from 1, or 0.
+func (a *Answer) Rank(op int) int {
+	return 1 + slices.IndexFunc(a.Order, func(s Step) bool { return s.Op == op })
 }

@@ -10,15 +10,15 @@ import (
 // This file names the clients of a history, once all its operations are read.
 
 // nameUnlabelledRows gives each row of a diagram that has no label the first free name of C1, C2 and so on.
-func (h *History) nameUnlabelledRows() {
+func nameUnlabelledRows(ops []Op) {
 	taken := func(name string) bool {
-		return slices.ContainsFunc(h.Ops, func(o Op) bool { return strings.EqualFold(o.Client, name) })
+		return slices.ContainsFunc(ops, func(o Op) bool { return strings.EqualFold(o.Client, name) })
 	}
 	n := 1 // all lower numbers are taken
-	for i := range h.Ops {
-		o := &h.Ops[i]
-		if o.Client == "" && i > 0 && h.Ops[i-1].Line == o.Line {
-			o.Client = h.Ops[i-1].Client
+	for i := range ops {
+		o := &ops[i]
+		if o.Client == "" && i > 0 && ops[i-1].Line == o.Line {
+			o.Client = ops[i-1].Client
 		}
 		for ; o.Client == ""; n++ {
 			if name := fmt.Sprint("C", n); !taken(name) {
@@ -28,25 +28,27 @@ func (h *History) nameUnlabelledRows() {
 	}
 }
 
-// listClientsAndKeys sets Clients and Keys. It quotes the name of a client that is not printable.
-func (h *History) listClientsAndKeys() {
-	for i := range h.Ops {
-		o := &h.Ops[i]
+// listClientsAndKeys returns both in the order of their first use. If the name of a client is not printable, it
+// quotes that name in ops.
+func listClientsAndKeys(ops []Op) (clients, keys []string) {
+	for i := range ops {
+		o := &ops[i]
 		if strings.ContainsFunc(o.Client, func(r rune) bool { return !unicode.IsPrint(r) }) {
 			o.Client = quoteStart(o.Client)
 		}
-		if !slices.Contains(h.Clients, o.Client) {
-			h.Clients = append(h.Clients, o.Client)
+		if !slices.Contains(clients, o.Client) {
+			clients = append(clients, o.Client)
 		}
-		if !slices.Contains(h.Keys, o.Key) {
-			h.Keys = append(h.Keys, o.Key)
+		if !slices.Contains(keys, o.Key) {
+			keys = append(keys, o.Key)
 		}
 	}
+	return clients, keys
 }
 
 // beginsWithClient reports whether a line begins with the name of a client, or with a similar one. Such a
 // line is a row, even if its operations are unreadable.
-func (h *History) beginsWithClient(line string) bool {
+func beginsWithClient(clients []string, line string) bool {
 	words := bareWords(line)
 	if len(words) == 0 {
 		return false
@@ -59,7 +61,7 @@ func (h *History) beginsWithClient(line string) bool {
 	isNumbered := len(nameStem(name)) < len(name)
 
 	usualNames := []string{"c", "client"}
-	return slices.ContainsFunc(append(usualNames, h.Clients...), func(client string) bool {
+	return slices.ContainsFunc(append(usualNames, clients...), func(client string) bool {
 		sameName := name == client && len(name) > 1                                   // a single letter may be the article "A"
 		samePattern := nameStem(client) == nameStem(name) && (isNumbered || isLabel)  // "P4" beside P1
 		bothLetters := isLabel && len(name) == 1 && len(client) == 1 && client != "c" // "B:" beside A

@@ -2,12 +2,10 @@ package history
 
 import (
 	"regexp"
-	"slices"
 	"strings"
-	"unicode"
 )
 
-// This file reads one operation of a diagram, such as "|--Wx1--|".
+// This file finds the text of one operation in a diagram, such as "|--Wx1--|".
 //
 // An operation without a reply ends in "...". People also mark it with a cross, as in
 // "|--Wx1--X", or with a remark such as "(timed out)". These marks matter
@@ -67,50 +65,6 @@ func (d drawing) withoutNoReplyMark() (rest drawing, mark string) {
 		}
 	}
 	return d, mark
-}
-
-// addDrawnOperation reads an operation of a diagram, and returns the unread text after it. A mark such as
-// "(timed out)" removes the end of the operation, unless the operation shows a result.
-func (r *reader) addDrawnOperation(o Op, d drawing) (outside string, err error) {
-	unmarked, mark := d.withoutNoReplyMark()
-	if mark == "" {
-		return d.outside, r.addBetweenBars(o, d.inside)
-	}
-	pending := o
-	pending.End = Never
-	err = r.addBetweenBars(pending, unmarked.inside)
-	if err == nil {
-		r.noteReading("%s in line %d is read as no reply, so %s takes effect at any time after its start, or never.",
-			quoteStart(mark), o.Line, r.Ops[len(r.Ops)-1].invocation())
-		return unmarked.outside, nil
-	}
-	if r.addBetweenBars(o, d.inside) == nil {
-		return d.outside, nil
-	}
-	return "", err
-}
-
-// addBetweenBars reads the text of an operation with its strokes.
-func (r *reader) addBetweenBars(o Op, text string) error {
-	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
-	if !closed {
-		return errQuote
-	}
-	joined := slices.IndexFunc(words, hasInnerStrokes)
-	if joined < 0 {
-		return r.addOperation(o, words)
-	}
-
-	// In "put x 1--ok", the strokes separate two words. In "put x a--b", that gives no valid operation, so
-	// they belong to the value. An attempt that fails adds no operation.
-	if err := r.addOperation(o, splitAtStrokes(words)); err == nil {
-		return nil
-	}
-	if err := r.addOperation(o, words); err != nil {
-		return err
-	}
-	r.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteStart(words[joined].text), o.Line)
-	return nil
 }
 
 // innerStrokes is a piece of an operation's line between two words, as in "|--put x 1--ok--|". A single

@@ -32,7 +32,7 @@ func (a *Answer) addNotes(limit budget) {
 	for _, note := range a.readingNotes {
 		add("%s", note)
 	}
-	if lines, h := a.guessInitial(); a.Linearizable == check.No && lines != nil {
+	if lines, h := guessInitial(a.History); a.Linearizable == check.No && lines != nil {
 		subject := "keys start"
 		if a.Keys[0] == noKey {
 			subject = "the value starts"
@@ -52,7 +52,7 @@ func (a *Answer) addNotes(limit budget) {
 		add("as in the MIT labs, ErrMaybe hides the reply to a Put that ran before its end, and wrote if its version matched. " +
 			"For a Put that may be lost or late, write the end -.")
 	}
-	if i, k := a.overlapOfOneClient(); i != k {
+	if i, k := overlapOfOneClient(a.Ops); i != k {
 		add("%s and %s overlap, although they have one client.", a.name(i), a.name(k))
 	}
 	var numbers []string
@@ -68,7 +68,7 @@ func (a *Answer) addNotes(limit budget) {
 
 // guessInitial returns "initial" lines for the values that Gets return and no operation writes, and the
 // history with these lines.
-func (h *History) guessInitial() (lines []string, guessed *History) {
+func guessInitial(h *History) (lines []string, guessed *History) {
 	guessed = new(*h)
 	guessed.initial = maps.Clone(h.initial)
 	for _, get := range h.Ops {
@@ -93,10 +93,10 @@ func (h *History) guessInitial() (lines []string, guessed *History) {
 }
 
 // overlapOfOneClient returns two operations with replies that one client has at once, or 0 and 0.
-func (h *History) overlapOfOneClient() (int, int) {
-	for k := range h.Ops {
+func overlapOfOneClient(ops []Op) (int, int) {
+	for k := range ops {
 		for i := range k {
-			a, b := &h.Ops[i], &h.Ops[k]
+			a, b := &ops[i], &ops[k]
 			bothReplied := !a.Pending() && !b.Pending()
 			overlap := !a.precedes(b) && !b.precedes(a)
 			if a.Client == b.Client && bothReplied && overlap {

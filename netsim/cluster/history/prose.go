@@ -11,29 +11,28 @@ import (
 // file decides whether a line may be ignored. It refuses a line that may be a mistyped operation or an
 // initial value, because dropping it could change the answer.
 
-// readProse skips the heading of a table, and text such as a title or the question. It refuses text that
-// could change the answer.
-func (r *reader) readProse(number int, line string) error {
+// checkProse accepts the heading of a table, and text such as a title or the question. It refuses text that
+// could change the answer. The answer mentions ignored text, unless it is a heading.
+func checkProse(line string) (isTableHeading bool, err error) {
 	hasDigits := strings.ContainsFunc(line, unicode.IsDigit)
 	if !hasDigits && isHeading(line) {
-		return checkHeading(line)
+		return true, checkHeading(line)
 	}
 	if hasDrawnOperation(line) {
-		return notAnOperation(line)
+		return false, notAnOperation(line)
 	}
 
 	words := bareWords(line)
 	hasValue := hasDigits || strings.Contains(line, "zero")
 	for i := range words {
 		if hasValue && saysInitiallyAt(words, i) {
-			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
+			return false, fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
 		}
 		if hasOperationAt(words, i, hasDigits) {
-			return notAnOperation(line)
+			return false, notAnOperation(line)
 		}
 	}
-	r.ignoredLines = append(r.ignoredLines, number)
-	return nil
+	return false, nil
 }
 
 // saysInitiallyAt reports whether a phrase such as "initially" or "starts at" begins at word i.

@@ -12,63 +12,74 @@ import (
 
 const bothForms = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx1-|`"
 
-// reader collects a history line by line.
+// reader collects a history line by line, in one reading. Its parts add to the same history.
 type reader struct {
-	*History
-	reading
-	wordlikeForms []wordlikeForm
-	intervals     map[int]interval // the times of a table's rows as they are written, by line
+	history   *History
+	how       reading
+	intervals map[int]interval // the times of a table's rows as they are written, by line
+
+	operations *operationReader
+	diagram    diagramReader
+	initials   initialReader
 }
 
-func (how reading) newReader() *reader {
-	return &reader{History: &History{initial: map[string]state{}}, reading: how, intervals: map[int]interval{}}
+func newReader(how reading) *reader {
+	h := &History{initial: map[string]state{}}
+	operations := &operationReader{history: h, how: how}
+	return &reader{
+		history:    h,
+		how:        how,
+		intervals:  map[int]interval{},
+		operations: operations,
+		diagram:    diagramReader{history: h, widths: how.widths, operations: operations},
+		initials:   initialReader{history: h, keyless: how.keyless},
+	}
 }
 
-// readOperations reads the lines, without the checks of the whole history.
-func (how reading) readOperations(all []string) (*History, error) {
-	r := how.newReader()
+// readAll reads the lines, without the checks of the whole history.
+func (r *reader) readAll(all []string) (*History, error) {
 	for i, line := range all {
-		before := len(r.Ops)
+		before := len(r.history.Ops)
 		if err := r.readLine(i+1, line); err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
-		if len(r.Ops) > how.opLimit {
-			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, how.opLimit)
+		if len(r.history.Ops) > r.how.opLimit {
+			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, r.how.opLimit)
 		}
-		if n, found := r.textBelowFirstOperation(); found && len(r.Ops) > before {
+		if n, found := r.textBelowFirstOperation(); found && len(r.history.Ops) > before {
 			// Text between operations may be a damaged operation, or the title of a second history.
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
-	if len(r.Ops) == 0 {
+	if len(r.history.Ops) == 0 {
 		return nil, errors.New("there is no operation: write each like " + bothForms)
 	}
 
-	if !r.Diagram {
-		if err := setTimes(r.History, r.intervals); err != nil {
+	if !r.history.Diagram {
+		if err := setTimes(r.history, r.intervals); err != nil {
 			return nil, err
 		}
 	}
 
 	// The names of the clients and keys show which of the ignored lines matter after all.
-	r.nameUnlabelledRows()
-	r.listClientsAndKeys()
-	for _, n := range r.ignoredLines {
-		if r.beginsWithClient(all[n-1]) {
+	nameUnlabelledRows(r.history.Ops)
+	r.history.Clients, r.history.Keys = listClientsAndKeys(r.history.Ops)
+	for _, n := range r.history.ignoredLines {
+		if beginsWithClient(r.history.Clients, all[n-1]) {
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
-	r.lateAssignment = r.readAssignments(all, how.assignsBelow)
-	return r.History, r.checkWordlikeForms()
+	r.history.lateAssignment = r.initials.readAssignments(all, r.how.assignsBelow)
+	return r.history, r.operations.checkWordlikeForms()
 }
 
 // textBelowFirstOperation returns the number of the last ignored line, if an operation precedes it.
 func (r *reader) textBelowFirstOperation() (number int, found bool) {
-	if len(r.Ops) == 0 || len(r.ignoredLines) == 0 {
+	if len(r.history.Ops) == 0 || len(r.history.ignoredLines) == 0 {
 		return 0, false
 	}
-	last := r.ignoredLines[len(r.ignoredLines)-1]
-	return last, last > r.Ops[0].Line
+	last := r.history.ignoredLines[len(r.history.ignoredLines)-1]
+	return last, last > r.history.Ops[0].Line
 }
 
 func notAnOperation(line string) error {
@@ -92,14 +103,14 @@ func (r *reader) readLine(number int, line string) error {
 	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
 	switch {
 	case saysInitial && isChain(line): // "Initially x = y = 0" waits for readAssignments, which knows the keys
-		r.ignoredLines = append(r.ignoredLines, number)
+		r.history.ignoredLines = append(r.history.ignoredLines, number)
 		return nil
 
 	case saysInitial && quotesClosed: // "initial x 0"
-		return r.readInitial(words[1:])
+		return r.initials.readInitial(words[1:])
 
 	case isTableRow(words): // "c1 0 4 put x 1"
-		if len(r.Ops) > 0 && r.Diagram {
+		if len(r.history.Ops) > 0 && r.history.Diagram {
 			return errTableAndDiagram
 		}
 		if !quotesClosed {
@@ -108,13 +119,43 @@ func (r *reader) readLine(number int, line string) error {
 		return r.readTableRow(number, line, words)
 
 	case isDiagramRow(line): // "C1: |-Wx1-|"
-		if len(r.Ops) > 0 && !r.Diagram {
+		if len(r.history.Ops) > 0 && !r.history.Diagram {
 			return errTableAndDiagram
 		}
-		r.Diagram = true
-		return r.readDiagramRow(number, line)
+		r.history.Diagram = true
+		return r.diagram.readRow(number, line)
 	}
-	return r.readProse(number, line)
+
+	isTableHeading, err := checkProse(line)
+	if err == nil && !isTableHeading {
+		r.history.ignoredLines = append(r.history.ignoredLines, number)
+	}
+
+	return err
+}
+
+// readTableRow reads CLIENT START END OPERATION.
+func (r *reader) readTableRow(number int, line string, words []word) error {
+	if err := checkTimeFormat(line, words); err != nil {
+		return err
+	}
+	client := words[clientColumn].text
+	if isTime(wordAt(words, operationColumn)) {
+		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
+			"remove other columns, and blanks in a name", quoteStart(client))
+	}
+
+	times, err := readInterval(words[startColumn], words[endColumn])
+	if err != nil {
+		return err
+	}
+	r.intervals[number] = times
+
+	o := Op{Line: number, Client: client} // setTimes completes it
+	if times.pending {
+		o.End = Never
+	}
+	return r.operations.addOperation(o, words[operationColumn:])
 }
 
 var errTableAndDiagram = errors.New("a history is either a table or a diagram, because their times have different units")

@@ -1,10 +1,6 @@
 package history
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-)
+import "fmt"
 
 // reading is one way to understand a text. Read tries several, because "Rab" can be a read of the value
 // ab or of the key a, and the full stop in "1." can belong to the value or to a sentence.
@@ -19,7 +15,7 @@ type reading struct {
 
 // read returns the history in the lines. It reads them one by one, and then checks the history as a whole.
 func (how reading) read(all []string) (*History, error) {
-	h, err := how.readOperations(all)
+	h, err := newReader(how).readAll(all)
 	if err != nil {
 		return nil, err
 	}
@@ -28,53 +24,46 @@ func (how reading) read(all []string) (*History, error) {
 			return nil, err
 		}
 	}
-	if err := h.checkKeys(); err != nil {
+	if err := checkKeys(h); err != nil {
 		return nil, err
 	}
-	if err := h.completeInitial(); err != nil {
+	if err := completeInitial(h); err != nil {
 		return nil, err
 	}
-	return h, h.checkInstants()
+	return h, checkInstants(h)
 }
 
-// checkKeys refuses keys and versions with two meanings.
-func (h *History) checkKeys() error {
-	hasVersionedPut := slices.ContainsFunc(h.Ops, func(o Op) bool { return o.Kind == VersionedPut })
-	for _, o := range h.Ops {
-		first := h.Keys[slices.IndexFunc(h.Keys, func(key string) bool { return strings.EqualFold(key, o.Key) })]
-		if first != o.Key {
-			return fmt.Errorf("line %d: the keys %s and %s differ only in case: use one spelling, or two names", o.Line, quoteIfNeeded(first), quoteIfNeeded(o.Key))
-		}
-		// In `get x -> 1,2`, the 2 is a version only if the history has versions elsewhere.
-		readsVersion := o.Kind == Get && o.Version != noVersion && o.Result != ""
-		if readsVersion && !hasVersionedPut && h.initial[o.Key].version <= 0 {
-			return fmt.Errorf("line %d: the result has two parts, but no Put has a version: put a value with blanks or commas in quotes", o.Line)
-		}
-	}
-	return nil
+func (how reading) try(lines []string) attempt {
+	h, err := how.read(lines)
+	return attempt{how, h, err}
 }
 
-// checkInstants refuses two clients that both switch to another key at one instant. Each client's own
-// operations keep their order, while those of the two clients overlap. The four can then form a cycle
-// across two keys, which a search of each key alone does not find:
-//
-//	c1 0 1 get x -> 1    c1 1 2 put y 1
-//	c2 0 1 get y -> 1    c2 1 2 put x 1
-func (h *History) checkInstants() error {
-	var switches []*Op
-	for i := range h.Ops {
-		o := &h.Ops[i]
-		switchesKey := slices.ContainsFunc(h.Ops, func(previous Op) bool { return previous.touches(o) && previous.Key != o.Key })
-		if !switchesKey {
-			continue
+// checkColumns refuses a diagram in which the order of two operations depends on the editor.
+func (how reading) checkColumns(h *History, all []string) error {
+	for _, w := range [...]widths{{tab: 4}, {tab: 2}, {tab: 8, wide: true}} {
+		how.widths = w
+		other, err := newReader(how).readAll(all)
+		if err != nil {
+			return err
 		}
-		for _, other := range switches {
-			if other.Start == o.Start && other.Client != o.Client {
-				return fmt.Errorf("line %d: at time %v, both %s and %s get a reply and begin on another key: start one operation later, like %v",
-					o.Line, h.FormatTime(o.Start), other.Client, o.Client, h.FormatTime(o.Start+unit/10))
+		for i := range h.Ops {
+			for k := range h.Ops {
+				if h.Ops[i].precedes(&h.Ops[k]) != other.Ops[i].precedes(&other.Ops[k]) {
+					return fmt.Errorf("line %d: the order of %s and %s depends on the width of a tab, a long dash or a wide letter: draw the diagram with spaces and -",
+						h.Ops[k].Line, h.name(i), h.name(k))
+				}
 			}
 		}
-		switches = append(switches, o)
 	}
 	return nil
+}
+
+// countOperations returns the number of operations that a reading understands, in lines with mistakes too.
+func (how reading) countOperations(all []string) (count int) {
+	for _, line := range all[:min(len(all), 2*maxOps)] {
+		r := newReader(how)
+		_ = r.readLine(1, line) // the operations before a mistake count
+		count += len(r.history.Ops)
+	}
+	return count
 }

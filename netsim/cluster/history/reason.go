@@ -47,7 +47,7 @@ type witness struct {
 const explainerBudget budget = 100_000_000
 
 // newExplainer returns nil if the key has writes that an explainer does not know.
-func (h *History) newExplainer(key string) *explainer {
+func newExplainer(h *History, key string) *explainer {
 	e := &explainer{
 		History:   h,
 		puts:      map[string][]int{},
@@ -91,11 +91,11 @@ func (e *explainer) refutesAlone(get int) bool {
 }
 
 // explain returns the argument against results on a key, or "" if it knows none.
-func (h *History) explain(key string, results []int) (string, anomaly) {
-	if version, found := h.versionUsedTwice(results); found {
+func explain(h *History, key string, results []int) (string, anomaly) {
+	if version, found := versionUsedTwice(h.Ops, results); found {
 		return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", version), otherAnomaly
 	}
-	e := h.newExplainer(key)
+	e := newExplainer(h, key)
 	if e == nil {
 		return "", otherAnomaly
 	}
@@ -126,10 +126,10 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 }
 
 // versionUsedTwice returns a version with which two of the operations have succeeded.
-func (h *History) versionUsedTwice(ops []int) (version int, found bool) {
+func versionUsedTwice(all []Op, indexes []int) (version int, found bool) {
 	var used []int
-	for _, i := range ops {
-		o := &h.Ops[i]
+	for _, i := range indexes {
+		o := &all[i]
 		if o.Kind != VersionedPut || o.Result != written {
 			continue
 		}

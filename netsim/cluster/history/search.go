@@ -22,6 +22,10 @@ type node struct {
 // lack of one proves nothing.
 type budget int
 
+// shareOfKey returns the part of the budget for the next key. One hard key must not use it up, because a later
+// key may have a contradiction. But most keys need little, so each gets at least a quarter.
+func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft, 4)) }
+
 const (
 	nodeCost = 64
 	// fullBudget allows about 100,000 nodes of a short history.
@@ -76,7 +80,7 @@ const finalValue = -1
 
 // searchKey searches for a linearization of operations on a key. It reports whether the search reached
 // its goal within the budget, from which it subtracts its work.
-func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
+func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
 	*remaining -= budget(len(ops) * len(ops) / 8) // for relateOperations
 	if *remaining < 0 {
 		return &search{results: make([][]string, len(ops))}, false
@@ -191,14 +195,6 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 	return solvable
 }
 
-// replyText returns the reply of an operation for a sentence. A Get also shows the version that it read.
-func (o *Op) replyText(before state, reply string, versioned bool) string {
-	if o.Kind == Get {
-		return before.text(versioned)
-	}
-	return reply
-}
-
 // record adds an outcome to a list, once.
 func (s *search) record(list *[]string, o outcome) {
 	if !s.recorded[o] {
@@ -246,16 +242,6 @@ func (s *search) candidates(n node) []int {
 		}
 	}
 	return append(replied, pending...)
-}
-
-// fits reports whether the operation gives its stated result, if it has one, in a state.
-func (o *Op) fits(before state) bool {
-	if !o.hasStatedResult() {
-		return true
-	}
-	_, reply := o.apply(before)
-	wrongVersion := o.Kind == Get && o.Version != noVersion && o.Version != before.version
-	return reply == o.Result && !wrongVersion
 }
 
 // needsNoBranch reports whether an operation that can come next may as well come next in every order. That

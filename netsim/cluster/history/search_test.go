@@ -205,7 +205,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
-		if part := a.refuteOneGet("x", fullBudget); part != nil {
+		if part := (refuter{a.History, "x"}).refuteOneGet(fullBudget); part != nil {
 			if wrong := p.checkProof(part.Proof); wrong != "" {
 				fail("the single result %v is no proof: %s", part.Proof, wrong)
 			}
@@ -229,7 +229,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		for _, o := range a.opsOn("x") {
 			index = append(index, o.index)
 		}
-		if text, _ := a.explain("x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].hasStatedResult() })); text != "" {
+		if text, _ := explain(a.History, "x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].hasStatedResult() })); text != "" {
 			fail("an argument refutes a linearizable history: %s", text)
 		}
 	}

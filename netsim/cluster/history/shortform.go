@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"strings"
 	"unicode/utf8"
 )
@@ -68,58 +67,4 @@ func isKeylessShortForm(w word) bool { return keylessParts(w) != nil }
 // isUnmistakableShortForm reports whether a word is a short form that no sentence has: "Wx1", but not "Was".
 func isUnmistakableShortForm(w word) bool {
 	return keyedParts(w) != nil && strings.ContainsAny(w.text, "0123456789?")
-}
-
-// expandShortForm replaces a short form at the start of the next operation with its parts. It returns other
-// operations as they are. words must not be empty.
-func (r *reader) expandShortForm(line int, words []word) []word {
-	form, others := words[0], words[1:]
-	if !form.quoted && !r.saysKeysNone {
-		form.text = strings.TrimRight(form.text, ".!") // "Rx1." ends a sentence
-	}
-	verb, rest, ok := cutVerbLetter(form)
-	if !ok {
-		return words
-	}
-
-	parts := keyedParts(form)
-	switch {
-	case r.saysKeysNone: // the user has ruled keys out, so any value counts: "Wx1" writes x1
-		parts = []word{{text: verb}, {text: rest}}
-	case r.keyless:
-		parts = keylessParts(form)
-	case parts == nil && len(others) == 0 && isLettersOnly(rest) && isKeylessShortForm(form): // "Rxab"
-		key, value := cutKey(rest)
-		parts = []word{{text: verb}, {text: key}, {text: value}}
-		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{op: len(r.Ops), text: form.text})
-	}
-	if parts == nil {
-		return words
-	}
-
-	if form != words[0] {
-		r.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
-	}
-	return append(parts, others...)
-}
-
-// wordlikeForm is a whole operation such as "Rxab", which keyedParts refuses. It is no misspelt verb, because it
-// has no arguments. But "Abort" has the same shape, so it is valid only if another operation has its key too.
-type wordlikeForm struct {
-	op   int // index in Ops
-	text string
-}
-
-// checkWordlikeForms applies that rule, once all operations are read.
-func (r *reader) checkWordlikeForms() error {
-	for i, form := range r.wordlikeForms {
-		o := &r.Ops[form.op]
-		if len(r.opsOn(o.Key)) == 1 {
-			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
-		}
-		if i == 0 {
-			r.noteReading("a key in a short form has one letter, so %s is %s.", form.text, o)
-		}
-	}
-	return nil
 }

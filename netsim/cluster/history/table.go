@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// This file reads a history that is written as a table. Each row has a client, a start, an end and an
+// This file recognizes a history that is written as a table. Each row has a client, a start, an end and an
 // operation, as in "c1 0 4 put x 1". The end "-" means that no reply came.
 
 // The positions of the words in a row. The operation takes all words from operationColumn on.
@@ -142,28 +142,4 @@ func checkTimeFormat(line string, words []word) error {
 		}
 	}
 	return nil
-}
-
-// readTableRow reads CLIENT START END OPERATION.
-func (r *reader) readTableRow(number int, line string, words []word) error {
-	if err := checkTimeFormat(line, words); err != nil {
-		return err
-	}
-	client := words[clientColumn].text
-	if isTime(wordAt(words, operationColumn)) {
-		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
-			"remove other columns, and blanks in a name", quoteStart(client))
-	}
-
-	times, err := readInterval(words[startColumn], words[endColumn])
-	if err != nil {
-		return err
-	}
-	r.intervals[number] = times
-
-	o := Op{Line: number, Client: client} // setTimes completes it
-	if times.pending {
-		o.End = Never
-	}
-	return r.addOperation(o, words[operationColumn:])
 }

@@ -41,10 +41,3 @@ func candidateValues(ops []Op) []string {
 	}
 	return values
 }
-
-// withValue returns the operation with a value in the place of its "?".
-func (o *Op) withValue(value string) *Op {
-	known := *o
-	known.Value = value
-	return &known
-}

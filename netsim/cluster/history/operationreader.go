@@ -7,67 +7,21 @@ import (
 	"strings"
 )
 
-// This file reads one operation from its words, for tables and diagrams alike. Once a short form such as "Wx1"
+// operationReader reads one operation from its words, for tables and diagrams alike. Once a short form such as "Wx1"
 // is expanded, the words have this order. A history without keys has neither keys nor versions.
 //
 //	verb  key  values  version  arrow  result
 //	get   x                     ->     1
 //	put   x    1       v0       ->     OK
 //	cas   x    1 2              ->     fail
-
-var verbs = map[string]Kind{
-	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
-	"cas": CAS, "compare-and-swap": CAS, "compareandswap": CAS, "compare-and-set": CAS, "compareandset": CAS,
-}
-
-// isVerb reports whether a word is a verb, or a short form with a key.
-func isVerb(w word) bool {
-	_, ok := verbs[strings.ToLower(w.text)]
-	return ok || keyedParts(w) != nil
-}
-
-func unknownVerb(text string) error {
-	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
-	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
-		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
-			quoteStart(text[end:]), text[:end])
-	}
-	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
-}
-
-// example returns correct forms of a kind of operation, for an error.
-func (r *reader) example(kind Kind) string {
-	if r.keyless {
-		return [...]string{
-			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
-			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
-		}[kind]
-	}
-	return [...]string{
-		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
-		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
-	}[kind]
-}
-
-// noReplyAdvice says how this form of a history shows an operation without a reply.
-func (r *reader) noReplyAdvice() string {
-	if r.Diagram {
-		return "it ends in ... instead of a bar, like `|--Wx1--...`"
-	}
-	return "its end is -"
-}
-
-func isArrow(w word) bool { return w.isAnyOf(arrow + " returns returned") }
-
-// shortFormError is the error for an operation of one word, which another reading may understand.
-type shortFormError struct {
-	error
-	op   Op // only its place and its times
-	form word
+type operationReader struct {
+	history       *History // gets the operations, and the notes on their reading
+	how           reading
+	wordlikeForms []wordlikeForm
 }
 
 // addOperation reads an operation whose times are set.
-func (r *reader) addOperation(o Op, words []word) error {
+func (r *operationReader) addOperation(o Op, words []word) error {
 	err := r.readOperation(o, words)
 	if err != nil && len(words) == 1 {
 		return &shortFormError{err, o, words[0]}
@@ -76,7 +30,7 @@ func (r *reader) addOperation(o Op, words []word) error {
 }
 
 // readOperation reads the kind, the arguments and the result of an operation, and adds it.
-func (r *reader) readOperation(o Op, words []word) error {
+func (r *operationReader) readOperation(o Op, words []word) error {
 	if len(words) == 0 {
 		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
 	}
@@ -93,7 +47,7 @@ func (r *reader) readOperation(o Op, words []word) error {
 	// A versioned Put has no verb of its own. Only the version after its arguments shows its kind.
 	o.Kind = kind
 	o.Version = noVersion
-	if kind == Put && !r.keyless {
+	if kind == Put && !r.how.keyless {
 		if o.Version, rest = parseVersion(rest); o.Version != noVersion {
 			o.Kind = VersionedPut
 		}
@@ -108,23 +62,23 @@ func (r *reader) readOperation(o Op, words []word) error {
 	if err := r.readResult(&o, rest); err != nil {
 		return err
 	}
-	r.Ops = append(r.Ops, o)
+	r.history.Ops = append(r.history.Ops, o)
 	return nil
 }
 
 // handlePunctuation records the first word with punctuation at one of its ends. It returns the words
 // without such punctuation if the reading drops it.
-func (r *reader) handlePunctuation(line int, words []word) []word {
+func (r *operationReader) handlePunctuation(line int, words []word) []word {
 	words = slices.Clone(words)
 	for i, w := range words {
 		trimmed := trimPunctuation(w.text)
 		if w.quoted || trimmed == w.text {
 			continue
 		}
-		if r.punctuated.line == 0 {
-			r.punctuated = excerpt{line, w.text}
+		if r.history.punctuated.line == 0 {
+			r.history.punctuated = excerpt{line, w.text}
 		}
-		if r.dropsPunctuation {
+		if r.how.dropsPunctuation {
 			words[i].text = trimmed
 		}
 	}
@@ -132,8 +86,8 @@ func (r *reader) handlePunctuation(line int, words []word) []word {
 }
 
 // cutArguments splits the words after a verb. args has the key, which may be noKey, and then the values.
-func (r *reader) cutArguments(kind Kind, words []word) (args, rest []word, err error) {
-	if r.keyless {
+func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []word, err error) {
+	if r.how.keyless {
 		words = append([]word{{text: noKey}}, words...)
 	}
 	count := [...]int{Get: 1, Put: 2, Append: 2, CAS: 3}[kind]
@@ -144,7 +98,7 @@ func (r *reader) cutArguments(kind Kind, words []word) (args, rest []word, err e
 }
 
 // readArguments sets the key and the values of an operation whose kind is set.
-func (r *reader) readArguments(o *Op, key word, values []word) error {
+func (r *operationReader) readArguments(o *Op, key word, values []word) error {
 	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
 	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
 		return fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
@@ -163,7 +117,7 @@ func (r *reader) readArguments(o *Op, key word, values []word) error {
 }
 
 // readResult reads the words after the arguments of an operation.
-func (r *reader) readResult(o *Op, words []word) error {
+func (r *operationReader) readResult(o *Op, words []word) error {
 	hasResult := o.Kind != Put && o.Kind != Append
 	switch {
 	case len(words) == 0 && (!hasResult || o.Pending()):
@@ -186,7 +140,7 @@ func (r *reader) readResult(o *Op, words []word) error {
 }
 
 // readGetResult reads "?", or a value that a version and "ok" may follow. It returns the unread words.
-func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) {
+func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word, error) {
 	if result.is("?") {
 		o.Asked = true
 		return rest, nil
@@ -197,7 +151,7 @@ func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) 
 	}
 
 	o.Result = result.value()
-	if !r.keyless {
+	if !r.how.keyless {
 		o.Version, rest = parseVersion(rest)
 	}
 	if len(rest) == 1 && rest[0].is("ok") {
@@ -210,7 +164,7 @@ func (r *reader) readGetResult(o *Op, result word, rest []word) ([]word, error) 
 }
 
 // readWriteResult reads the reply to a write, which is one word. It returns the unread words.
-func (r *reader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
+func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
 	result.quoted = false // only a value differs from the same word in quotes
 	switch {
 	case !o.isConditional() && result.isAnyOf("ok done ack"):
@@ -234,7 +188,112 @@ func (r *reader) readWriteResult(o *Op, result word, rest []word) ([]word, error
 	return rest, nil
 }
 
-func (r *reader) impossibleResult(o *Op, result word) error {
+func (r *operationReader) impossibleResult(o *Op, result word) error {
 	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
 		o.invocation(), quoteStart(result.text), r.example(o.Kind), r.noReplyAdvice())
+}
+
+// example returns correct forms of a kind of operation, for an error.
+func (r *operationReader) example(kind Kind) string {
+	if r.how.keyless {
+		return [...]string{
+			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
+			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
+		}[kind]
+	}
+	return [...]string{
+		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
+		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
+	}[kind]
+}
+
+// noReplyAdvice says how this form of a history shows an operation without a reply.
+func (r *operationReader) noReplyAdvice() string {
+	if r.history.Diagram {
+		return "it ends in ... instead of a bar, like `|--Wx1--...`"
+	}
+	return "its end is -"
+}
+
+// expandShortForm replaces a short form at the start of the next operation with its parts. It returns other
+// operations as they are. words must not be empty.
+func (r *operationReader) expandShortForm(line int, words []word) []word {
+	form, others := words[0], words[1:]
+	if !form.quoted && !r.how.saysKeysNone {
+		form.text = strings.TrimRight(form.text, ".!") // "Rx1." ends a sentence
+	}
+	verb, rest, ok := cutVerbLetter(form)
+	if !ok {
+		return words
+	}
+
+	parts := keyedParts(form)
+	switch {
+	case r.how.saysKeysNone: // the user has ruled keys out, so any value counts: "Wx1" writes x1
+		parts = []word{{text: verb}, {text: rest}}
+	case r.how.keyless:
+		parts = keylessParts(form)
+	case parts == nil && len(others) == 0 && isLettersOnly(rest) && isKeylessShortForm(form): // "Rxab"
+		key, value := cutKey(rest)
+		parts = []word{{text: verb}, {text: key}, {text: value}}
+		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{op: len(r.history.Ops), text: form.text})
+	}
+	if parts == nil {
+		return words
+	}
+
+	if form != words[0] {
+		r.history.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
+	}
+	return append(parts, others...)
+}
+
+// wordlikeForm is a whole operation such as "Rxab", which keyedParts refuses. It is no misspelt verb, because it
+// has no arguments. But "Abort" has the same shape, so it is valid only if another operation has its key too.
+type wordlikeForm struct {
+	op   int // index in Ops
+	text string
+}
+
+// checkWordlikeForms applies that rule, once all operations are read.
+func (r *operationReader) checkWordlikeForms() error {
+	for i, form := range r.wordlikeForms {
+		o := &r.history.Ops[form.op]
+		if len(r.history.opsOn(o.Key)) == 1 {
+			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
+		}
+		if i == 0 {
+			r.history.noteReading("a key in a short form has one letter, so %s is %s.", form.text, o)
+		}
+	}
+	return nil
+}
+
+var verbs = map[string]Kind{
+	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
+	"cas": CAS, "compare-and-swap": CAS, "compareandswap": CAS, "compare-and-set": CAS, "compareandset": CAS,
+}
+
+// isVerb reports whether a word is a verb, or a short form with a key.
+func isVerb(w word) bool {
+	_, ok := verbs[strings.ToLower(w.text)]
+	return ok || keyedParts(w) != nil
+}
+
+func unknownVerb(text string) error {
+	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
+	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
+		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
+			quoteStart(text[end:]), text[:end])
+	}
+	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
+}
+
+func isArrow(w word) bool { return w.isAnyOf(arrow + " returns returned") }
+
+// shortFormError is the error for an operation of one word, which another reading may understand.
+type shortFormError struct {
+	error
+	op   Op // only its place and its times
+	form word
 }

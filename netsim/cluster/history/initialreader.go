@@ -1,0 +1,176 @@
+package history
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// initialReader reads the initial states of keys. A key starts empty unless the history says otherwise:
+//
+//	initial x 0
+//	initial x 0 v1                 with a version
+//	Initially, x = 0 and y is 1.   signs and filler words have no meaning
+//
+// An exam often gives the initial state as a bare "x = 0". The reader accepts such lines too, and adds a note to
+// the answer whenever it has to guess. Line numbers count from 1.
+type initialReader struct {
+	history *History
+	keyless bool
+}
+
+const initialWords = "initial initially init"
+
+// readInitial reads the words after "initial": keys, each with a value and perhaps a version.
+func (r initialReader) readInitial(words []word) error {
+	if n := len(words); n > 0 && !words[n-1].quoted { // the end of a sentence
+		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
+	}
+	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("is and value values of state") || w == word{} })
+	if r.keyless {
+		return r.readKeylessInitial(words)
+	}
+
+	for {
+		if len(words) < 2 {
+			return errors.New("write an initial value like `initial x 0`, or with a version like `initial x 0 v1`")
+		}
+		key := words[0].text
+		s := state{words[1].value(), noVersion}
+		words = words[2:]
+		keyNamedV := len(words) > 1 && words[0].text == "v" // in "initial u 0 v 1", v is the next key
+		if !keyNamedV {
+			s.version, words = parseVersion(words)
+		}
+
+		if _, stated := r.history.initial[key]; stated {
+			return fmt.Errorf("the key %s already has an initial value", quoteIfNeeded(key))
+		}
+		r.history.initial[key] = s
+		if len(words) == 0 {
+			return nil
+		}
+	}
+}
+
+// readKeylessInitial reads the initial value of a history without keys. The text may give the value a
+// name, as in "Initially, x = 0".
+func (r initialReader) readKeylessInitial(words []word) error {
+	words = slices.DeleteFunc(words, func(w word) bool { return w.is("the") })
+	if len(words) == 2 && isValueName(words[0].text) {
+		words = words[1:]
+	}
+	if len(words) != 1 || len(r.history.initial) > 0 {
+		return errors.New("a history without keys has one initial value: write it like `initial 0`")
+	}
+	r.history.initial[noKey] = state{words[0].value(), noVersion}
+	return nil
+}
+
+// isValueName reports whether a word can name the only value of a history without keys.
+func isValueName(name string) bool { return oneOf(name, "x v value register") }
+
+// readAssignments takes initial values from the ignored lines. It runs after all operations are read, because
+// "x = 0" is an initial value only if x is a key. A line such as "N = 3" stays ignored.
+//
+// Below the operations, "x = 0" may as well be the final state, so it counts only if acceptLate is set. Otherwise
+// skippedLate is the last such line, or 0.
+func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLate int) {
+	var stillIgnored []int
+	for _, number := range r.history.ignoredLines {
+		line := all[number-1]
+		states := r.assignedStates(line)
+		isLate := number > r.history.Ops[0].Line
+		if len(states) > 0 && (acceptLate || !isLate) {
+			maps.Copy(r.history.initial, states)
+			r.history.noteReading("line %d is read as the initial state.", number)
+			continue
+		}
+
+		stillIgnored = append(stillIgnored, number)
+		if len(states) > 0 {
+			skippedLate = number
+			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
+		} else if r.assignsToKey(line) {
+			r.history.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
+		}
+	}
+	r.history.ignoredLines = stillIgnored
+	return skippedLate
+}
+
+// assignedStates returns the states that a line assigns to keys of the history. It returns none if one of them
+// cannot be an initial state: its key has one already or needs a version, or the value is "?".
+func (r initialReader) assignedStates(line string) map[string]state {
+	states := map[string]state{}
+	for _, a := range parseAssignments(line) {
+		key, used := r.keyNamed(a.name.text)
+		if !used {
+			continue // an exam states the same initial values for all its histories
+		}
+		_, stated := r.history.initial[key]
+		if stated || r.history.versioned(key) || a.value.is("?") {
+			return nil
+		}
+		states[key] = state{a.value.value(), noVersion}
+	}
+	return states
+}
+
+// keyNamed returns the key that a name in an assignment stands for, and whether the history has it.
+func (r initialReader) keyNamed(name string) (key string, used bool) {
+	if r.keyless && isValueName(name) {
+		return noKey, true
+	}
+	return name, slices.Contains(r.history.Keys, name)
+}
+
+// assignsToKey reports whether a key stands before an equals sign, as in "Let x = 0".
+func (r initialReader) assignsToKey(line string) bool {
+	parts := strings.Split(line, "=")
+	return slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
+		words, _ := split(part)
+		if len(words) == 0 {
+			return false
+		}
+		_, used := r.keyNamed(words[len(words)-1].text)
+		return used
+	})
+}
+
+type assignment struct{ name, value word }
+
+// parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so their
+// number must tell the two forms apart:
+//
+//	x = 0 and y = 1   two words for each sign, not counting "and"
+//	x = y = 0         one name for each sign, and one value
+func parseAssignments(line string) (list []assignment) {
+	words, closed := split(strings.TrimSuffix(strings.TrimSpace(line), "."))
+	if !closed {
+		return nil
+	}
+	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.isAnyOf(initialWords) })
+
+	switch signs := strings.Count(line, "="); len(words) {
+	case 2 * signs:
+		for pair := range slices.Chunk(words, 2) {
+			list = append(list, assignment{name: pair[0], value: pair[1]})
+		}
+	case signs + 1:
+		for _, name := range words[:signs] {
+			list = append(list, assignment{name: name, value: words[signs]})
+		}
+	}
+	return list
+}
+
+// isChain reports whether a line gives one value to several names, as in "Initially x = y = 0".
+func isChain(line string) bool {
+	const otherWords = 2 // "Initially" and the value
+	words, _ := split(line)
+	names := len(parseAssignments(line))
+	return names > 1 && len(words) == names+otherWords
+}
