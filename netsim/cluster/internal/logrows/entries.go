@@ -12,26 +12,6 @@ import (
 
 // This file converts the cells of a row, which are the text after its label, to the terms of a log.
 
-// entries returns the word of each entry. pairs says that some row of the picture has pairs of index and
-// term, so that "(1,2)" is such a pair too.
-func (r *row) entries(pairs bool) ([]string, error) {
-	if r.err != nil {
-		return nil, r.err
-	}
-	if strings.Contains(r.cells, "(") {
-		if pairs {
-			return termsOfPairs(r.cells)
-		}
-		if err := checkParentheses(r.cells); err != nil {
-			return nil, err
-		}
-	}
-	return entriesOfCells(r.cells)
-}
-
-// hasPairs reports whether the cells are several groups in parentheses.
-func (r *row) hasPairs() bool { return strings.Count(r.cells, "(") > 1 }
-
 // termsOfPairs reads pairs of index and term, in either order. Both "(1,5) (2,7)" and "(5,1) (7,2)" have
 // the terms 5 and 7.
 func termsOfPairs(text string) ([]string, error) {

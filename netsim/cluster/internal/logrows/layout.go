@@ -3,7 +3,6 @@ package logrows
 import (
 	"cmp"
 	"slices"
-	"strings"
 )
 
 // Each line is a row, even a sentence, whose first word then counts as its label:
@@ -67,33 +66,6 @@ func trimText(rows []row) (above, table, below []row) {
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
-}
-
-// isListOfServers reports whether a row is like "S1 S2 S3".
-func (r *row) isListOfServers() bool {
-	words := r.words()
-	return r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":")
-}
-
-// titleWords mark a line with a number as a part of an exam's text.
-const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer"
-
-// isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
-func (r *row) isTitle() bool {
-	hasTitleWord := anyOneOf(tokens(r.name), titleWords) || hasAny(r.name, "commit", "question")
-	hasEntries := r.isNumeric() || r.saysEmpty()
-
-	mayBeLog := r.punctuated && hasEntries && !hasTitleWord   // "Others: 1"
-	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) // "index 1 2"
-	return r.kind == other && !mayBeLog && !r.isShortRow() && !mayBeHeading
-}
-
-// isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
-func (r *row) isProse() bool {
-	const minWords = 3 // after the label
-	textWords := slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })
-	hasServerLabel := r.kind == numbered && r.punctuated
-	return len(textWords) >= minWords && hasLetter(r.words()[0]) && !hasServerLabel
 }
 
 // checkUnlabelled refuses logs without labels if the servers may be named elsewhere: in the line head

@@ -150,3 +150,73 @@ func (r *row) suggestsServer() bool {
 func (r *row) fail(format string, args ...any) error {
 	return &Error{r.line, fmt.Errorf(format, args...)}
 }
+
+// hasPairs reports whether the cells are several groups in parentheses.
+func (r *row) hasPairs() bool { return strings.Count(r.cells, "(") > 1 }
+
+// entries returns the word of each entry. pairs says that some row of the picture has pairs of index and
+// term, so that "(1,2)" is such a pair too.
+func (r *row) entries(pairs bool) ([]string, error) {
+	if r.err != nil {
+		return nil, r.err
+	}
+	if strings.Contains(r.cells, "(") {
+		if pairs {
+			return termsOfPairs(r.cells)
+		}
+		if err := checkParentheses(r.cells); err != nil {
+			return nil, err
+		}
+	}
+	return entriesOfCells(r.cells)
+}
+
+// isListOfServers reports whether a row is like "S1 S2 S3".
+func (r *row) isListOfServers() bool {
+	words := r.words()
+	return r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":")
+}
+
+// titleWords mark a line with a number as a part of an exam's text.
+const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer"
+
+// isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
+func (r *row) isTitle() bool {
+	hasTitleWord := anyOneOf(tokens(r.name), titleWords) || hasAny(r.name, "commit", "question")
+	hasEntries := r.isNumeric() || r.saysEmpty()
+
+	mayBeLog := r.punctuated && hasEntries && !hasTitleWord   // "Others: 1"
+	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) // "index 1 2"
+	return r.kind == other && !mayBeLog && !r.isShortRow() && !mayBeHeading
+}
+
+// isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
+func (r *row) isProse() bool {
+	const minWords = 3 // after the label
+	textWords := slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })
+	hasServerLabel := r.kind == numbered && r.punctuated
+	return len(textWords) >= minWords && hasLetter(r.words()[0]) && !hasServerLabel
+}
+
+// belongsToPicture reports whether a row without the number of a server is a log or a heading.
+func (r *row) belongsToPicture() bool {
+	inTable := hasAny(r.name, "index", "|") || strings.HasPrefix(r.typed, "|") // "index 1 2", "| Alice | 1 |"
+	listsServers := highestServer(r.name) > 0                                  // "S4 and S5: 1"
+	hasLabel := r.kind == role || r.kind == lettered || (r.kind == other && (inTable || listsServers))
+	hasTerms := r.isListOfNumbers() || (r.isNumeric() && r.punctuated) // "leader 1 1" or "leader: 1", but not "leader 1"
+	return hasLabel && hasTerms
+}
+
+// typedName returns the label with the user's capitals. It quotes one that is long or has odd characters.
+func (r *row) typedName() string {
+	name := r.name
+	lower := strings.ToLower(r.typed)
+	sameOffsets := len(lower) == len(r.typed) // a change of case can change the length of a letter
+	if at := strings.Index(lower, name); at >= 0 && sameOffsets {
+		name = r.typed[at : at+len(name)]
+	}
+	if quoted := fmt.Sprintf("%.30q", name); quoted != `"`+name+`"` {
+		return quoted
+	}
+	return name
+}

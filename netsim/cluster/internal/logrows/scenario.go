@@ -76,12 +76,3 @@ func Line(line string) (Row, error) {
 		Remarks: ignoredRemarks(nil, []row{r}), annotations: r.annotations,
 	}, err
 }
-
-// belongsToPicture reports whether a row without the number of a server is a log or a heading.
-func (r *row) belongsToPicture() bool {
-	inTable := hasAny(r.name, "index", "|") || strings.HasPrefix(r.typed, "|") // "index 1 2", "| Alice | 1 |"
-	listsServers := highestServer(r.name) > 0                                  // "S4 and S5: 1"
-	hasLabel := r.kind == role || r.kind == lettered || (r.kind == other && (inTable || listsServers))
-	hasTerms := r.isListOfNumbers() || (r.isNumeric() && r.punctuated) // "leader 1 1" or "leader: 1", but not "leader 1"
-	return hasLabel && hasTerms
-}

@@ -160,17 +160,3 @@ func labelRemarks(rows []row) []string {
 	}
 	return []string{strings.Join(parts, ", ") + "."}
 }
-
-// typedName returns the label with the user's capitals. It quotes one that is long or has odd characters.
-func (r *row) typedName() string {
-	name := r.name
-	lower := strings.ToLower(r.typed)
-	sameOffsets := len(lower) == len(r.typed) // a change of case can change the length of a letter
-	if at := strings.Index(lower, name); at >= 0 && sameOffsets {
-		name = r.typed[at : at+len(name)]
-	}
-	if quoted := fmt.Sprintf("%.30q", name); quoted != `"`+name+`"` {
-		return quoted
-	}
-	return name
-}
