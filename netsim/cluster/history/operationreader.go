@@ -1,0 +1,299 @@
+package history
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// operationReader reads one operation from its words, for tables and diagrams alike. Once a short form such as "Wx1"
+// is expanded, the words have this order. A history without keys has neither keys nor versions.
+//
+//	verb  key  values  version  arrow  result
+//	get   x                     ->     1
+//	put   x    1       v0       ->     OK
+//	cas   x    1 2              ->     fail
+type operationReader struct {
+	history       *History // gets the operations, and the notes on their reading
+	how           reading
+	wordlikeForms []wordlikeForm
+}
+
+// addOperation reads an operation whose times are set.
+func (r *operationReader) addOperation(o Op, words []word) error {
+	err := r.readOperation(o, words)
+	if err != nil && len(words) == 1 {
+		return &shortFormError{err, o, words[0]}
+	}
+	return err
+}
+
+// readOperation reads the kind, the arguments and the result of an operation, and adds it.
+func (r *operationReader) readOperation(o Op, words []word) error {
+	if len(words) == 0 {
+		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
+	}
+	words = r.expandShortForm(o.Line, words)
+	kind, ok := verbs[strings.ToLower(words[0].text)]
+	if !ok {
+		return unknownVerb(words[0].text)
+	}
+	args, rest, err := r.cutArguments(kind, r.handlePunctuation(o.Line, words[1:]))
+	if err != nil {
+		return err
+	}
+
+	// A versioned Put has no verb of its own. Only the version after its arguments shows its kind.
+	o.Kind = kind
+	o.Version = noVersion
+	if kind == Put && !r.how.keyless {
+		if o.Version, rest = parseVersion(rest); o.Version != noVersion {
+			o.Kind = VersionedPut
+		}
+	}
+
+	if err := r.readArguments(&o, args[0], args[1:]); err != nil {
+		return err
+	}
+	if len(rest) > 0 && isArrow(rest[0]) {
+		rest = rest[1:]
+	}
+	if err := r.readResult(&o, rest); err != nil {
+		return err
+	}
+	r.history.Ops = append(r.history.Ops, o)
+	return nil
+}
+
+// handlePunctuation records the first word with punctuation at one of its ends. It returns the words
+// without such punctuation if the reading drops it.
+func (r *operationReader) handlePunctuation(line int, words []word) []word {
+	words = slices.Clone(words)
+	for i, w := range words {
+		trimmed := trimPunctuation(w.text)
+		if w.quoted || trimmed == w.text {
+			continue
+		}
+		if r.history.punctuated.line == 0 {
+			r.history.punctuated = excerpt{line, w.text}
+		}
+		if r.how.dropsPunctuation {
+			words[i].text = trimmed
+		}
+	}
+	return words
+}
+
+// cutArguments splits the words after a verb. args has the key, which may be noKey, and then the values.
+func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []word, err error) {
+	if r.how.keyless {
+		words = append([]word{{text: noKey}}, words...)
+	}
+	count := [...]int{Get: 1, Put: 2, Append: 2, CAS: 3}[kind]
+	if len(words) < count || slices.ContainsFunc(words[:count], isArrow) {
+		return nil, nil, fmt.Errorf("an argument is missing: write it like %s", r.example(kind))
+	}
+	return words[:count], words[count:], nil
+}
+
+// readArguments sets the key and the values of an operation whose kind is set.
+func (r *operationReader) readArguments(o *Op, key word, values []word) error {
+	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
+	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
+		return fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
+	}
+
+	o.Key = key.text
+	switch {
+	case hasUnknownValue:
+		o.writesUnknown = true
+	case o.Kind == CAS:
+		o.Old, o.Value = values[0].value(), values[1].value()
+	case o.Kind != Get:
+		o.Value = values[0].value()
+	}
+	return nil
+}
+
+// readResult reads the words after the arguments of an operation.
+func (r *operationReader) readResult(o *Op, words []word) error {
+	hasResult := o.Kind != Put && o.Kind != Append
+	switch {
+	case len(words) == 0 && (!hasResult || o.Pending()):
+		return nil
+	case len(words) == 0:
+		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
+	case o.Pending():
+		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteStart(words[0].text))
+	}
+
+	read := r.readWriteResult
+	if o.Kind == Get {
+		read = r.readGetResult
+	}
+	rest, err := read(o, words[0], words[1:])
+	if err == nil && len(rest) > 0 {
+		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)
+	}
+	return err
+}
+
+// readGetResult reads "?", or a value that a version and "ok" may follow. It returns the unread words.
+func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word, error) {
+	if result.is("?") {
+		o.Asked = true
+		return rest, nil
+	}
+	isValue := result.quoted || result.value() == "" || strings.ContainsFunc(result.text, alphanumeric)
+	if !isValue || result.isAnyOf(errorWords) {
+		return nil, r.impossibleResult(o, result)
+	}
+
+	o.Result = result.value()
+	if !r.how.keyless {
+		o.Version, rest = parseVersion(rest)
+	}
+	if len(rest) == 1 && rest[0].is("ok") {
+		rest = nil
+	}
+	if len(rest) == 0 && result.is("errnokey") {
+		o.Version = 0
+	}
+	return rest, nil
+}
+
+// readWriteResult reads the reply to a write, which is one word. It returns the unread words.
+func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
+	result.quoted = false // only a value differs from the same word in quotes
+	switch {
+	case !o.isConditional() && result.isAnyOf("ok done ack"):
+	case o.isConditional() && result.is("?"):
+		o.Asked = true
+	case o.Kind == CAS && result.isAnyOf("ok true success succeeded yes"):
+		o.Result = swapped
+	case o.Kind == CAS && result.isAnyOf("fail false failure failed no"):
+		o.Result = notSwapped
+	case o.Kind == VersionedPut && result.isAnyOf("ok errversion errnokey errmaybe"):
+		for _, spelling := range [...]string{written, errVersion, errNoKey, errMaybe} {
+			if strings.EqualFold(spelling, result.text) {
+				o.Result = spelling
+			}
+		}
+	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
+		return nil, fmt.Errorf("%s needs the version of the Put: write it like %s", result.text, r.example(VersionedPut))
+	default:
+		return nil, r.impossibleResult(o, result)
+	}
+	return rest, nil
+}
+
+func (r *operationReader) impossibleResult(o *Op, result word) error {
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
+		o.invocation(), quoteStart(result.text), r.example(o.Kind), r.noReplyAdvice())
+}
+
+// example returns correct forms of a kind of operation, for an error.
+func (r *operationReader) example(kind Kind) string {
+	if r.how.keyless {
+		return [...]string{
+			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
+			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
+		}[kind]
+	}
+	return [...]string{
+		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
+		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
+	}[kind]
+}
+
+// noReplyAdvice says how this form of a history shows an operation without a reply.
+func (r *operationReader) noReplyAdvice() string {
+	if r.history.Diagram {
+		return "it ends in ... instead of a bar, like `|--Wx1--...`"
+	}
+	return "its end is -"
+}
+
+// expandShortForm replaces a short form at the start of the next operation with its parts. It returns other
+// operations as they are. words must not be empty.
+func (r *operationReader) expandShortForm(line int, words []word) []word {
+	form, others := words[0], words[1:]
+	if !form.quoted && !r.how.saysKeysNone {
+		form.text = strings.TrimRight(form.text, ".!") // "Rx1." ends a sentence
+	}
+	verb, rest, ok := cutVerbLetter(form)
+	if !ok {
+		return words
+	}
+
+	parts := keyedParts(form)
+	switch {
+	case r.how.saysKeysNone: // the user has ruled keys out, so any value counts: "Wx1" writes x1
+		parts = []word{{text: verb}, {text: rest}}
+	case r.how.keyless:
+		parts = keylessParts(form)
+	case parts == nil && len(others) == 0 && isLettersOnly(rest) && isKeylessShortForm(form): // "Rxab"
+		key, value := cutKey(rest)
+		parts = []word{{text: verb}, {text: key}, {text: value}}
+		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{op: len(r.history.Ops), text: form.text})
+	}
+	if parts == nil {
+		return words
+	}
+
+	if form != words[0] {
+		r.history.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
+	}
+	return append(parts, others...)
+}
+
+// wordlikeForm is a whole operation such as "Rxab", which keyedParts refuses. It is no misspelt verb, because it
+// has no arguments. But "Abort" has the same shape, so it is valid only if another operation has its key too.
+type wordlikeForm struct {
+	op   int // index in Ops
+	text string
+}
+
+// checkWordlikeForms applies that rule, once all operations are read.
+func (r *operationReader) checkWordlikeForms() error {
+	for i, form := range r.wordlikeForms {
+		o := &r.history.Ops[form.op]
+		if len(r.history.opsOn(o.Key)) == 1 {
+			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
+		}
+		if i == 0 {
+			r.history.noteReading("a key in a short form has one letter, so %s is %s.", form.text, o)
+		}
+	}
+	return nil
+}
+
+var verbs = map[string]Kind{
+	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
+	"cas": CAS, "compare-and-swap": CAS, "compareandswap": CAS, "compare-and-set": CAS, "compareandset": CAS,
+}
+
+// isVerb reports whether a word is a verb, or a short form with a key.
+func isVerb(w word) bool {
+	_, ok := verbs[strings.ToLower(w.text)]
+	return ok || keyedParts(w) != nil
+}
+
+func unknownVerb(text string) error {
+	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
+	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
+		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
+			quoteStart(text[end:]), text[:end])
+	}
+	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
+}
+
+func isArrow(w word) bool { return w.isAnyOf(arrow + " returns returned") }
+
+// shortFormError is the error for an operation of one word, which another reading may understand.
+type shortFormError struct {
+	error
+	op   Op // only its place and its times
+	form word
+}
