@@ -4,6 +4,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
 // The real times of a caption.
@@ -47,9 +49,9 @@ func (c *caption) elapse(real time.Duration) { c.age += real }
 func (c *caption) isRead() bool { return c.age >= c.readAt }
 
 // refresh lets the sentence follow the run, and gives the user the time to read any new words.
-func (c *caption) refresh(run *RunState, q *newsQueue) {
+func (c *caption) refresh(in *RunState, majorNewsWaits bool) {
 	if c.renew != nil {
-		now := c.renew(run)
+		now := c.renew(&in.Run)
 		if now.Text != c.Text { // only the last sentence can differ
 			sentences := strings.SplitAfter(now.Text, ". ")
 			c.readAt = max(c.readAt, c.age+readingTime(sentences[len(sentences)-1]))
@@ -59,7 +61,7 @@ func (c *caption) refresh(run *RunState, q *newsQueue) {
 		c.fact.display = now.display
 	}
 
-	s := c.sentenceFor(run, q)
+	s := c.sentenceFor(in, majorNewsWaits)
 	if s.Next != c.sentence.Next {
 		c.readAt = max(c.readAt, c.age) + readingTime(s.Text) - readingTime(c.Text)
 	}
@@ -67,33 +69,33 @@ func (c *caption) refresh(run *RunState, q *newsQueue) {
 }
 
 // sentenceFor returns the sentence of the fact, with a proposal if one is due.
-func (c *caption) sentenceFor(run *RunState, q *newsQueue) Sentence {
+func (c *caption) sentenceFor(in *RunState, majorNewsWaits bool) Sentence {
 	switch {
-	case run.AwaitsPlay:
-		return c.proposingPlay()
-	case c.sentence.Next == NoStep && q.hasMajorNews(): // a new proposal waits for that news
+	case in.AwaitsPlay:
+		return withPlay(&c.fact)
+	case c.sentence.Next == NoStep && majorNewsWaits: // a new proposal waits for that news
 		return c.fact.Sentence
 	}
-	return run.proposing(&c.fact, run.nextStep(&c.fact))
+	return in.proposalWriter().withStep(&c.fact, in.nextStep(&c.fact))
 }
 
 // hasShownLongEnough reports whether a fact about the state may replace the caption, although that is still true.
-func (c *caption) hasShownLongEnough(run *RunState, q *newsQueue) bool {
+func (c *caption) hasShownLongEnough(in *RunState, majorNewsWaits bool) bool {
 	switch {
 	case !c.isRead():
 		return false
-	case run.IsStalled() || run.awaitedTimeout() != nil: // only the state explains this wait
+	case in.IsStalled() || in.awaitedTimeout() != nil: // only the state explains this wait
 		return true
 	case c.display == displayUntilFalse:
 		return false
-	case c.rank != rankState && run.newsIsNear(): // the state would only flicker between two captions of news
+	case c.rank != rankState && query.NewsIsNear(&in.Run): // the state would only flicker between two captions of news
 		return false
 	case c.rank < rankMajor:
 		return true
 	}
 
-	mayStayForProposal := run.ProposesSteps && c.topic != actionTopic && !run.IsBlocked()
-	if mayStayForProposal && c.sentenceFor(run, q).Next != NoStep {
+	mayStayForProposal := in.ProposesSteps && c.topic != actionTopic && !in.IsBlocked()
+	if mayStayForProposal && c.sentenceFor(in, majorNewsWaits).Next != NoStep {
 		isOnScreen := c.sentence.Next != NoStep
 		return isOnScreen && c.age >= c.readAt+proposalTime
 	}

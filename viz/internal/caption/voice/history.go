@@ -2,19 +2,21 @@ package voice
 
 import (
 	"iter"
+	"slices"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 )
 
 // History records the kinds of actions that the user has already tried. The caption uses it to propose a step that
-// is new to them (see nextExperiment), and to find the operations that they follow. A cut is any action that cuts links.
+// is new to them (see tour), and to find the operations that they follow. A cut is any action that cuts links.
 type History struct {
-	fired      bool        // several clients have appended at once
-	firedInCut bool        // they have done so after the last cut
-	healed     bool        // a heal has followed a cut
-	crashed    bool        // a server was crashed
-	lostReply  bool        // an action has asked for the loss of a reply
-	singleOps  []script.Do // operations that an action gave to one client
+	fired      bool // several clients have appended at once
+	firedInCut bool // they have done so after the last cut
+	healed     bool // a heal has followed a cut
+	crashed    bool // a server was crashed
+	lostReply  bool // an action has asked for the loss of a reply
+	singleOps  singleOperations
 	// partitions has the last two actions, newest first, as far as they are partitions.
 	partitions []script.Partition
 
@@ -80,4 +82,12 @@ func (h *History) addEarlierFault(traits script.Traits) {
 		h.hasFoundCut = true
 		h.healed = h.healed || h.hasFoundHeal
 	}
+}
+
+// singleOperations has the operations that an action has given to one client alone. The user follows such an operation.
+// Those of the action "fire" and of a workload are too many for that.
+type singleOperations []script.Do
+
+func (s singleOperations) has(client kv.ClientID, op kv.Op) bool {
+	return slices.ContainsFunc(s, func(a script.Do) bool { return a.Client == client && a.Op == op })
 }

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
@@ -91,14 +92,14 @@ func isToken(s string) bool {
 
 // entryNoun names a log entry.
 func entryNoun(e *raft.Entry) noun {
-	n := noun{name: "an entry", link: "Explain", subject: story.Subject{Index: e.Index, Term: e.Term}}
-	c := facts.CommandOf(e)
+	n := noun{name: "an entry", link: "Explain", subject: query.SubjectOf(e)}
 	switch {
 	case e.Kind == raft.EntryNoOp:
 		n.name = "a no-op"
 	case e.Kind == raft.EntryConfig:
 		n.name = "a configuration"
-	case facts.IsOfClient(&c) && c.Seq != 0:
+	case n.subject.Seq != 0: // an operation
+		c := facts.CommandOf(e)
 		n = operationNoun(c.Client, c.Seq, c.Op)
 	}
 	n.index, n.term = e.Index, e.Term

@@ -12,10 +12,9 @@ import (
 //
 // The view of the run may be later than the note. A note without words of its own keeps its text.
 func Retell(n *cluster.Note, run diagnosis.Run) string {
-	in := &RunState{Run: run}
-	retold := in.retellOperation(n)
+	retold := retellOperation(&run, n)
 	if n.Kind == cluster.NoteAction {
-		retold = in.retellAction(n)
+		retold = retellAction(&run, n)
 	}
 	if retold.text == "" {
 		return n.Text + "."
@@ -24,7 +23,7 @@ func Retell(n *cluster.Note, run diagnosis.Run) string {
 }
 
 // retellAction is Retell for an action. It returns the zero phrase if the note's own text should show.
-func (run *RunState) retellAction(n *cluster.Note) phrase {
+func retellAction(run *diagnosis.Run, n *cluster.Note) phrase {
 	servers := n.Named.Servers()
 	clients := n.Named.Clients()
 	// The action "fire" starts concurrent Appends. It keeps its own text, even if it names only one client.
@@ -44,7 +43,7 @@ func (run *RunState) retellAction(n *cluster.Note) phrase {
 		return compose("The operator has asked for the %v of %v.", changeNouns[n.Action], list(servers))
 	case n.Says != cluster.SaysRestart:
 		return phrase{}
-	case !run.restoresLogs(n): // the note does not prove what the disks had
+	case !restoresLogs(run, n): // the note does not prove what the disks had
 		return compose("%v restarted.", list(servers))
 	case len(servers) == 1 && hasEmptyDisk(n):
 		return compose("%v restarted with an empty disk.", servers[0])
@@ -53,7 +52,7 @@ func (run *RunState) retellAction(n *cluster.Note) phrase {
 }
 
 // retellOperation is retellAction for the steps of an operation.
-func (run *RunState) retellOperation(n *cluster.Note) phrase {
+func retellOperation(run *diagnosis.Run, n *cluster.Note) phrase {
 	op := operationNoun(n.Client, n.Seq, n.Op)
 	switch n.Says {
 	case cluster.SaysRequest:

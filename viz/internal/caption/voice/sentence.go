@@ -6,6 +6,9 @@ import (
 	"raftarium/raft"
 )
 
+// Longest is the maximum length of a sentence, in characters.
+const Longest = 104
+
 // Tone says whether a caption is good or bad news, which decides on its colour.
 type Tone uint8
 
@@ -54,4 +57,18 @@ type Subject struct {
 	// Copies is the number of the voters that store the entry, and Voters is the number of all: "3 of 5".
 	// Only an entry that cannot commit has them, and a commit whose sentence has the same numbers.
 	Copies, Voters int
+}
+
+// withProposal returns s with the text of a wording and a proposal. It takes the first proposal that fits together
+// with any wording, and then the first such wording.
+func (s Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
+	for _, proposal := range proposals {
+		for _, wording := range wordings {
+			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
+				s.Text, s.Marks = whole.text, whole.marks
+				return s, true
+			}
+		}
+	}
+	return s, false
 }

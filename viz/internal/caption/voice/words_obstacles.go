@@ -14,35 +14,16 @@ import (
 // "S1 still leads term 2, but it reaches only 2 of 5 servers." Most functions return several wordings, the longest
 // first, and the caption shows the first one that fits.
 
-// remedies has the step that the caption proposes for each remedy of package diagnosis.
-var remedies = [...]Step{
-	diagnosis.NoRemedy:      NoStep,
-	diagnosis.Restart:       Restart,
-	diagnosis.Resume:        Resume,
-	diagnosis.Heal:          Heal,
-	diagnosis.RepairNetwork: RepairNetwork,
-	diagnosis.FreeDisks:     FreeDisks,
-}
-
-// remedyStep returns the step against the obstacle that a fact names, or else against that of the cluster.
-func (run *RunState) remedyStep(f *fact) Step {
-	if s := run.Server(f.Subject.Server); f.lacksQuorum && s != nil {
-		return remedies[run.QuorumRemedy(run.Voters(s))]
-	}
-	return remedies[run.Obstacle().Remedy]
-}
-
-// describeStall describes a leader that does not commit, or a cluster that does not elect one. Despite its name, it
-// needs a known obstacle and no waiting client. dependsOn must list each value from which the words are made, because
-// the caption stays until one of them changes.
-func (run *RunState) describeStall() fact {
+// describeObstacle describes a leader that does not commit, or a cluster that does not elect one.
+// It needs a known obstacle, and no waiting client.
+func describeObstacle(run *diagnosis.Run) fact {
 	o := run.Obstacle()
 	switch {
 	case !o.Exists():
 		return fact{}
 	case o.Leader == raft.None: // an obstacle of elections
-		f := stateFact(run.failingElections(o)...)
-		return f.dependsOn(o, run.Leader() == nil, run.hasRunningLeader(), len(run.Servers), len(run.Config.Voters))
+		f := stateFact(failingElections(run, o)...)
+		return f.dependsOn(o, run.Leader() == nil, hasRunningLeader(run), len(run.Servers), len(run.Config.Voters))
 	case o.Kind == diagnosis.PausedLeader:
 		return stateFact(compose("%v leads term %v, but it is paused and sends no heartbeats.", o.Leader, o.Term)).aboutServer(o.Leader).dependsOn(o)
 	default:
@@ -50,7 +31,7 @@ func (run *RunState) describeStall() fact {
 	}
 }
 
-// obstacleClause words an obstacle as a part of a sentence. It is empty for the kinds that describeStall and
+// obstacleClause words an obstacle as a part of a sentence. It is empty for the kinds that describeObstacle and
 // failingElections word themselves.
 func obstacleClause(o diagnosis.Obstacle) phrase {
 	switch o.Kind {
@@ -77,32 +58,32 @@ func obstacleClause(o diagnosis.Obstacle) phrase {
 }
 
 // failingElections returns the sentences for an obstacle of elections, the longest first.
-func (run *RunState) failingElections(o diagnosis.Obstacle) (wordings []phrase) {
+func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
 	switch o.Kind {
 	case diagnosis.AllDown:
 		return []phrase{compose("All servers are down.")}
 	case diagnosis.NoJointMajority:
-		for _, nobody := range run.noVoterSubjects() {
+		for _, nobody := range noVoterSubjects(run) {
 			wordings = append(wordings, compose("%v has a majority of both the old and the new voters.", nobody))
 		}
 		return wordings
 	case diagnosis.NoMajority:
-		return run.missingMajority(o)
+		return missingMajority(run, o)
 	case diagnosis.RisingTerms:
 		fails := compose("With %v of %v up, no candidate gets a majority.", len(run.Config.Voters)-o.Down, voterTotal(run.Group(run.Config.Voters)))
 		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
 	case diagnosis.SlowVotes:
 		takes, within := o.Delay.Milliseconds(), o.Timeout.Milliseconds()
 		return []phrase{
-			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", run.nobodyLeads(), takes, within),
-			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", run.nobodyLeads(), takes, within),
+			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", nobodyLeads(run), takes, within),
+			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", nobodyLeads(run), takes, within),
 		}
 	}
-	return []phrase{compose("%v, and %v.", run.nobodyLeads(), obstacleClause(o))}
+	return []phrase{compose("%v, and %v.", nobodyLeads(run), obstacleClause(o))}
 }
 
 // nobodyLeads returns the start of a sentence about a cluster that needs an election.
-func (run *RunState) nobodyLeads() phrase {
+func nobodyLeads(run *diagnosis.Run) phrase {
 	if run.Leader() != nil { // the leader is paused
 		return compose("No running server leads")
 	}
@@ -111,25 +92,25 @@ func (run *RunState) nobodyLeads() phrase {
 
 // noVoterSubjects returns the ways to begin a sentence that is true of no voter, the longest first: "No server leads, and
 // none", and "No server".
-func (run *RunState) noVoterSubjects() []phrase {
+func noVoterSubjects(run *diagnosis.Run) []phrase {
 	short := compose("No server")
 	if len(run.Config.Voters) != len(run.Servers) {
 		short = compose("No voter")
 	}
-	if run.hasRunningLeader() {
+	if hasRunningLeader(run) {
 		return []phrase{short}
 	}
-	return []phrase{compose("%v, and none", run.nobodyLeads()), short}
+	return []phrase{compose("%v, and none", nobodyLeads(run)), short}
 }
 
 // hasRunningLeader reports whether a server that is not paused believes that it leads.
-func (run *RunState) hasRunningLeader() bool {
+func hasRunningLeader(run *diagnosis.Run) bool {
 	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && !s.Paused })
 }
 
 // missingMajority returns the wordings of a missing majority, with its causes: "2 of 5 servers are down,
 // 1 is paused and links are cut."
-func (run *RunState) missingMajority(o diagnosis.Obstacle) (wordings []phrase) {
+func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
 	var causes []phrase
 	addVoters := func(n int, state string) {
 		if n == 0 {
@@ -157,7 +138,7 @@ func (run *RunState) missingMajority(o diagnosis.Obstacle) (wordings []phrase) {
 	}
 	// The last resort has the shortest subject and no causes.
 	var plain phrase
-	for _, nobody := range run.noVoterSubjects() {
+	for _, nobody := range noVoterSubjects(run) {
 		plain = compose("%v %v a majority.", nobody, verb)
 		if causes != nil {
 			wordings = append(wordings, compose("%v %v a majority: %v.", nobody, verb, list(causes)))

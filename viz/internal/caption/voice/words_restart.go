@@ -5,31 +5,31 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/names"
 )
 
 // This file describes a restart. The commit index is not on disk, so a restarted server has dashed cells and
 // no values until a leader tells it of the commits. Without an explanation, that looks like a loss of data.
-//
-// A fact is a caption with a test of its truth. newsFact takes several wordings, and uses the first that fits. The
-// logs draw an entry as a dashed cell until its server knows that it is committed.
+// The logs draw an entry as a dashed cell until its server knows that it is committed.
 
-// restart returns the fact of the restart in a note, which must name at least one server. The caller has checked
+// tellRestart returns the fact of the restart in a note, which must name at least one server. The caller has checked
 // restoresLogs. While the caption shows, Voice calls fact.renew, so the second sentence changes when the server
 // learns of the commits.
-func (run *RunState) restart(n *cluster.Note) fact {
+func tellRestart(run *diagnosis.Run, n *cluster.Note) fact {
 	servers := n.Named.Servers()
 	id := servers[0]
 	if len(servers) > 1 {
-		f := run.restartOfSeveral(servers)
-		f.renew = func(run *RunState) fact { return run.restartOfSeveral(servers) }
+		f := tellRestartOfSeveral(run, servers)
+		f.renew = func(run *diagnosis.Run) fact { return tellRestartOfSeveral(run, servers) }
 		return f
 	}
 	if hasEmptyDisk(n) {
 		return newsFact(rankMajor, actionTopic, compose("%v restarted. Its disk was empty, so it had no term, no vote and no log.", id)).aboutServer(id)
 	}
-	f := run.restartOfOne(id)
-	f.renew = func(run *RunState) fact { return run.restartOfOne(id) }
+	f := tellRestartOfOne(run, id)
+	f.renew = func(run *diagnosis.Run) fact { return tellRestartOfOne(run, id) }
 	return f
 }
 
@@ -45,22 +45,22 @@ func restartedWithLogs(servers []raft.ID) phrase {
 	return compose("%v restarted with their logs from disk.", list(servers))
 }
 
-// restartOfOne tells how much a restarted server knows of the commits.
-func (run *RunState) restartOfOne(id raft.ID) fact {
+// tellRestartOfOne tells how much a restarted server knows of the commits.
+func tellRestartOfOne(run *diagnosis.Run, id raft.ID) fact {
 	back := restartedWithLogs([]raft.ID{id})
 	s := run.Server(id)
 	leader := run.Leader()
 	// The server can learn of the commits only if heartbeats reach it, it does not reject them for their lower term,
 	// and its disk can save. The leader is not nil if followsLeader is set.
-	followsLeader := s != nil && run.sendsHeartbeatsTo(leader, id) && s.Raft.Term <= leader.Raft.Term && !s.DiskFull
+	followsLeader := s != nil && sendsHeartbeatsTo(run, leader, id) && s.Raft.Term <= leader.Raft.Term && !s.DiskFull
 
 	text := back
 	switch {
-	case run.hasForgottenCommits(id) && followsLeader && leader.Raft.Commit > s.Raft.Commit:
+	case hasForgottenCommits(run, id) && followsLeader && leader.Raft.Commit > s.Raft.Commit:
 		// The caption stays for as long as the cells are dashed, because renew then also resets its display.
 		text = compose("%v The leader will tell it how much is committed.", back)
 		return newsFact(rankMajor, actionTopic, text, back).aboutServer(id).withDisplay(displayUntilFalse)
-	case run.hasForgottenCommits(id):
+	case hasForgottenCommits(run, id):
 		text = compose("%v It does not know yet how much is committed.", back)
 	case followsLeader && s.Raft.Term == leader.Raft.Term && s.Raft.Commit > s.Raft.Snapshot.Index:
 		text = compose("%v It now knows how much is committed.", back)
@@ -68,10 +68,10 @@ func (run *RunState) restartOfOne(id raft.ID) fact {
 	return newsFact(rankMajor, actionTopic, text, back).aboutServer(id)
 }
 
-// restartOfSeveral is restartOfOne for several servers.
-func (run *RunState) restartOfSeveral(servers []raft.ID) fact {
+// tellRestartOfSeveral is tellRestartOfOne for several servers.
+func tellRestartOfSeveral(run *diagnosis.Run, servers []raft.ID) fact {
 	back := restartedWithLogs(servers)
-	if slices.ContainsFunc(servers, func(id raft.ID) bool { return !run.hasForgottenCommits(id) }) {
+	if slices.ContainsFunc(servers, func(id raft.ID) bool { return !hasForgottenCommits(run, id) }) {
 		return newsFact(rankMajor, actionTopic, back)
 	}
 	const unaware = "They do not know yet how much is committed."
@@ -81,7 +81,7 @@ func (run *RunState) restartOfSeveral(servers []raft.ID) fact {
 
 // hasForgottenCommits reports whether a server has learnt of no commit since it loaded its disk, although
 // the cluster has committed entries at the indexes of its log.
-func (run *RunState) hasForgottenCommits(id raft.ID) bool {
+func hasForgottenCommits(run *diagnosis.Run, id raft.ID) bool {
 	s := run.Server(id)
 	if s == nil || !s.Up {
 		return false
@@ -91,17 +91,17 @@ func (run *RunState) hasForgottenCommits(id raft.ID) bool {
 }
 
 // sendsHeartbeatsTo reports whether the heartbeats of a leader, which may be nil, reach another voter.
-func (run *RunState) sendsHeartbeatsTo(leader *cluster.ServerView, id raft.ID) bool {
+func sendsHeartbeatsTo(run *diagnosis.Run, leader *cluster.ServerView, id raft.ID) bool {
 	// An obstacle is a reason why the leader cannot be expected to commit, such as a missing majority.
 	if leader == nil || leader.ID == id || run.HasObstacle(leader) {
 		return false
 	}
-	return slices.Contains(run.reachedVoters(leader), id)
+	return slices.Contains(query.ReachedVoters(run, leader), id)
 }
 
 // restoresLogs reports whether the servers of a restart are known to have their logs back, or a single one
 // is known to have an empty disk. The note has no disks for several servers, and one of them may be wiped.
-func (run *RunState) restoresLogs(n *cluster.Note) bool {
+func restoresLogs(run *diagnosis.Run, n *cluster.Note) bool {
 	count := len(n.Named.Servers())
 	// BrokenAssumptions is set once any disk was wiped. mostNamedServers limits the list of names in the caption.
 	disksAreKnown := count == 1 || (count > 1 && count <= mostNamedServers && !run.BrokenAssumptions)

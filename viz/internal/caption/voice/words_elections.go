@@ -2,32 +2,23 @@ package voice
 
 import (
 	"slices"
-	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
 
-// This file words elections: their start, a split vote, the win, and the step-down of a leader. Each function returns
-// a fact, which is a caption with a test of its truth, or the zero fact if there is nothing to say.
+// This file words elections: their start, a split vote, the win, and the step-down of a leader.
 //
 // A reason that a caption gives must be certain. For example, it reports a split vote only when no vote is in flight
-// and no candidate can get a majority. ServerView.Quorum means that a server is connected to a majority.
-//
-// These tests of package diagnosis recur:
-//   - IsBlocked: a known obstacle stops both the leader and any election.
-//   - IsStalled: clients have waited for long, for whatever reason.
-//   - FollowsFigure2: Raft's guarantees hold in this run. FollowsRaft also requires the no-op of a new leader.
-//
-// A fact of rankSilent shows only after a single step or a jump. The test of trueWhile gets the state of a later tick,
-// so it looks servers up again by their ID.
+// and no candidate can get a majority.
 
-// election returns the fact of a note in which the server s starts a pre-vote or becomes a candidate.
-func (run *RunState) election(n *cluster.Note, s *cluster.ServerView) fact {
+// tellElection returns the fact of a note in which the server s starts a pre-vote or becomes a candidate.
+func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fact {
 	if n.Because == cluster.BecausePreVoteFailed {
 		return fact{} // the caption would repeat that of the first pre-vote
 	}
@@ -41,7 +32,7 @@ func (run *RunState) election(n *cluster.Note, s *cluster.ServerView) fact {
 	// The caption gives the count of reach as the reason, so that count must agree with Quorum. A recording does not
 	// show cut links, and gets the ordinary caption.
 	if !s.Quorum && !diagnosis.IsMajority(reach.TwoWay, reach.Voters.Size) && facts.CoversFaults(run.View) {
-		return run.electionInMinority(s, term, reach)
+		return tellElectionInMinority(run, s, term, reach)
 	}
 	if s.DiskFull || run.HasSlowDisk(s) {
 		return fact{} // it asks for no votes before it has saved its own
@@ -55,42 +46,42 @@ func (run *RunState) election(n *cluster.Note, s *cluster.ServerView) fact {
 		if n.Says == cluster.SaysPreVote { // it stays in its term, so late votes still count
 			text = compose("%v's timer ran out before it had a majority in term %v, so it starts a pre-vote for term %v.", id, failed, term)
 		}
-		return newsFact(rankMajor, splitVoteTopic, text).aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *RunState) bool {
+		return newsFact(rankMajor, splitVoteTopic, text).aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *diagnosis.Run) bool {
 			s := run.Server(id)
-			return s != nil && s.Up && s.Quorum && !run.hasLeaderSince(failed) && !run.IsBlocked()
+			return s != nil && s.Up && s.Quorum && !query.HasLeaderSince(run, failed) && !run.IsBlocked()
 		})
 	}
 
 	importance := rankMajor
-	if run.isCutOff(run.Leader()) { // the caption about that leader has announced this election
+	if query.IsCutOff(run, run.Leader()) { // the caption about that leader has announced this election
 		importance = rankSilent
 	}
-	f := newsFact(importance, topic{kind: topicElection, term: term}, run.electionWording(n, s, term))
-	return f.aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *RunState) bool {
+	f := newsFact(importance, topic{kind: topicElection, term: term}, electionWording(run, n, s, term))
+	return f.aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *diagnosis.Run) bool {
 		// campaigns is false for a server that has left, so it must come before the last test.
-		return run.campaigns(id, term) && !run.IsBlocked() && !run.Server(id).DiskFull
+		return campaigns(run, id, term) && !run.IsBlocked() && !run.Server(id).DiskFull
 	})
 }
 
-// electionInMinority is election for a server that reaches no majority, and so cannot win the term.
-func (run *RunState) electionInMinority(s *cluster.ServerView, term raft.Term, reach diagnosis.Reach) fact {
+// tellElectionInMinority is tellElection for a server that reaches no majority, and so cannot win the term.
+func tellElectionInMinority(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reach diagnosis.Reach) fact {
 	if s.Standing == cluster.Outside {
 		return fact{} // it counts the voters of a configuration that has ended
 	}
 	importance := rankMinor
-	if leader := run.Leader(); (leader == nil || run.isCutOff(leader)) && !run.IsBlocked() { // the election of the majority matters more
+	if leader := run.Leader(); (leader == nil || query.IsCutOff(run, leader)) && !run.IsBlocked() { // the election of the majority matters more
 		importance = rankSilent
 	}
 
 	id := s.ID
 	text := compose("%v tries to become leader, but %v.", id, reachesOnly(reach))
-	return newsFact(importance, topic{kind: topicMinority}, text).aboutMinority(id).trueWhile(func(run *RunState) bool {
-		return run.campaigns(id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
+	return newsFact(importance, topic{kind: topicMinority}, text).aboutMinority(id).trueWhile(func(run *diagnosis.Run) bool {
+		return campaigns(run, id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
 	})
 }
 
 // electionWording returns the sentence for a server that starts a pre-vote or an election for a term.
-func (run *RunState) electionWording(n *cluster.Note, s *cluster.ServerView, term raft.Term) phrase {
+func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, term raft.Term) phrase {
 	asked, askedBriefly := "the other servers", "the others"
 	if len(run.Voters(s)) != len(run.Servers) { // it asks no learner
 		asked, askedBriefly = "the other voters", "the other voters"
@@ -98,7 +89,7 @@ func (run *RunState) electionWording(n *cluster.Note, s *cluster.ServerView, ter
 	switch {
 	case n.Says == cluster.SaysPreVote: // the sentence stays during the election, because a pre-vote is too short to read it
 		return compose("%v's timer runs out. To lead term %v, it must win a pre-vote, and then the election.", s.ID, term)
-	case run.hasMissedItsRemoval(s):
+	case query.HasMissedItsRemoval(run, s):
 		return compose("%v was removed, but does not know it. It asks for votes in term %v.", s.ID, term)
 	case n.Because == cluster.BecauseNoLeader:
 		return compose("%v's timer runs out, so it asks %v for votes in term %v.", s.ID, askedBriefly, term)
@@ -106,19 +97,19 @@ func (run *RunState) electionWording(n *cluster.Note, s *cluster.ServerView, ter
 	return compose("%v asks %v for their votes in term %v.", s.ID, asked, term)
 }
 
-// decisiveElection returns the fact of the latest election that may give the cluster the leader that it lacks,
+// tellDecisiveElection returns the fact of the latest election that may give the cluster the leader that it lacks,
 // or the zero fact. It lasts only while votes are on their way.
-func (run *RunState) decisiveElection() fact {
+func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 	leader := run.Leader()
 	// In a stall, the caption explains the wait instead of yet another election.
-	hasUsableLeader := leader != nil && !run.isCutOff(leader)
-	if hasUsableLeader || !run.electionIsRunning() || run.IsStalled() {
+	hasUsableLeader := leader != nil && !query.IsCutOff(run, leader)
+	if hasUsableLeader || !query.ElectionIsRunning(run) || run.IsStalled() {
 		return fact{}
 	}
 
-	for i := range slices.Backward(run.Notes) {
-		n := &run.Notes[i]
-		if run.Now.Sub(n.At) > newsLifetime { // this note and all earlier ones are too old to tell
+	for i := range slices.Backward(notes) {
+		n := &notes[i]
+		if run.Now.Sub(n.At) > query.NewsLifetime { // this note and all earlier ones are too old to tell
 			break
 		}
 		s := run.Server(n.Server)
@@ -126,7 +117,7 @@ func (run *RunState) decisiveElection() fact {
 		if !begins || s == nil || !s.Quorum {
 			continue
 		}
-		if f := run.election(n, s); f.isTrue(run) {
+		if f := tellElection(run, n, s); f.Text != "" && f.holds(run) {
 			f.rank = rankMajor
 			f.at = n.At
 			return f
@@ -135,9 +126,9 @@ func (run *RunState) decisiveElection() fact {
 	return fact{}
 }
 
-// splitVote describes an election whose candidates have divided the votes, so that none can win. It begins
+// describeSplitVote describes an election whose candidates have divided the votes, so that none can win. It begins
 // when the picture shows all votes, and stays until a later election has a winner.
-func (run *RunState) splitVote() fact {
+func describeSplitVote(run *diagnosis.Run) fact {
 	// Count the candidates of the highest term among the servers that reach a majority.
 	var term raft.Term
 	candidates := 0
@@ -158,15 +149,17 @@ func (run *RunState) splitVote() fact {
 	}
 
 	// isUndecided is also the test of the fact's truth. The other two conditions only decide when the fact begins.
-	isUndecided := func(run *RunState) bool { return !run.hasLeaderSince(term) && !run.ElectionObstacle().Exists() }
-	mayWinNow := func(s cluster.ServerView) bool { return run.mayWin(&s, term, run.Connected) }
-	if !isUndecided(run) || run.votesArePending(term) || slices.ContainsFunc(run.Servers, mayWinNow) {
+	isUndecided := func(run *diagnosis.Run) bool {
+		return !query.HasLeaderSince(run, term) && !run.ElectionObstacle().Exists()
+	}
+	mayWinNow := func(s cluster.ServerView) bool { return mayWin(run, &s, term, run.Connected) }
+	if !isUndecided(run) || query.VotesArePending(run, term) || slices.ContainsFunc(run.Servers, mayWinNow) {
 		return fact{}
 	}
 
 	// A voter that is down or cut off may still vote after a restart or a heal.
 	reachesAll := func(_, _ *cluster.ServerView) bool { return true }
-	winsAfterRepair := slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return run.mayWin(&s, term, reachesAll) })
+	winsAfterRepair := slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return mayWin(run, &s, term, reachesAll) })
 	count := names.OpeningNumber(candidates)
 	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts make ties rare.", count, term)
 	if winsAfterRepair {
@@ -176,29 +169,9 @@ func (run *RunState) splitVote() fact {
 	return f.dependsOn(term, candidates, winsAfterRepair).trueWhile(isUndecided)
 }
 
-// votesArePending reports whether a request for a vote in a term, or its reply, is in flight or may still
-// wait for a disk.
-func (run *RunState) votesArePending(term raft.Term) bool {
-	savesVote := func(s cluster.ServerView) bool {
-		isSaved := s.Saved.Term == s.Raft.Term && s.Saved.Vote == s.Raft.Vote
-		return facts.IsRunning(&s) && s.Raft.Term == term && !isSaved && !s.DiskFull
-	}
-
-	isAboutVote := func(m cluster.MessageView) bool {
-		switch p := m.Payload.(type) {
-		case *raft.RequestVote:
-			return p.Term == term
-		case *raft.RequestVoteReply:
-			return p.Term == term
-		}
-		return false
-	}
-	return slices.ContainsFunc(run.Servers, savesVote) || slices.ContainsFunc(run.InFlight, isAboutVote)
-}
-
 // mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
 // later term counts, because its vote in this one is unknown. A voter that has not voted counts if the server reaches it.
-func (run *RunState) mayWin(s *cluster.ServerView, term raft.Term, reaches func(s, voter *cluster.ServerView) bool) bool {
+func mayWin(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reaches func(s, voter *cluster.ServerView) bool) bool {
 	voters := run.Voters(s)
 	votes := facts.Count(voters, func(id raft.ID) bool {
 		voter := run.Server(id)
@@ -214,9 +187,9 @@ func (run *RunState) mayWin(s *cluster.ServerView, term raft.Term, reaches func(
 }
 
 // campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
-func (run *RunState) campaigns(id raft.ID, term raft.Term) bool {
+func campaigns(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	s := run.Server(id)
-	if s == nil || !facts.IsRunning(s) || run.hasLeaderSince(term) {
+	if s == nil || !facts.IsRunning(s) || query.HasLeaderSince(run, term) {
 		return false
 	}
 	inPreVote := len(s.Raft.PreVotes) > 0 && s.Raft.Term+1 == term
@@ -224,18 +197,12 @@ func (run *RunState) campaigns(id raft.ID, term raft.Term) bool {
 	return inPreVote || inElection
 }
 
-// hasLeaderSince reports whether a server leads a term or a later one.
-func (run *RunState) hasLeaderSince(term raft.Term) bool {
-	leader := run.Leader()
-	return leader != nil && leader.Raft.Term >= term
-}
-
-// win returns the fact of the won election in Notes[i].
-func (run *RunState) win(i int) fact {
-	n := &run.Notes[i]
+// tellWin returns the fact of the won election in notes[i].
+func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
+	n := &notes[i]
 	id, term := n.Server, n.Term
 	t := topic{kind: topicWin, event: n.ID, server: n.Server}
-	unchallenged := func(run *RunState) bool { return run.leadsUnchallenged(id, term) }
+	unchallenged := func(run *diagnosis.Run) bool { return leadsUnchallenged(run, id, term) }
 	wins := compose("%v wins term %v", id, term)
 
 	// Leaders of earlier terms may still believe that they lead.
@@ -243,8 +210,8 @@ func (run *RunState) win(i int) fact {
 	isEarlier := func(other raft.ID) bool { return run.Server(other).Raft.Term < term }
 	if len(old) > 0 && facts.Count(old, isEarlier) == len(old) {
 		paused, oldTerm := run.Server(old[0]).Paused, run.Server(old[0]).Raft.Term
-		f := newsFact(rankMajor, t, run.winBesideLeaders(wins, old)).aboutServer(id).withTone(Warning).aboutTerm(term)
-		return f.trueWhile(func(run *RunState) bool {
+		f := newsFact(rankMajor, t, winBesideLeaders(run, wins, old)).aboutServer(id).withTone(Warning).aboutTerm(term)
+		return f.trueWhile(func(run *diagnosis.Run) bool {
 			first := run.Server(old[0])
 			return unchallenged(run) && slices.Equal(run.OldLeaders(), old) && first.Paused == paused && first.Raft.Term == oldTerm
 		})
@@ -252,23 +219,23 @@ func (run *RunState) win(i int) fact {
 
 	// No earlier leader is left. Tell of one that has just stepped down, or else count the votes.
 	text := compose("%v.", wins)
-	if down := run.stepDownJustAfter(i); down != nil {
+	if down := notes.stepDownJustAfter(i); down != nil {
 		text = compose("Two leaders for a moment: %v, just before %v gives up term %v.", wins, down.Server, down.Term)
-	} else if down := run.predecessorsStepDown(i); down != nil {
+	} else if down := notes.predecessorsStepDown(i); down != nil {
 		text = compose("%v. The leaders did not overlap: %v heard from no majority, and stepped down first.", wins, down.Server)
-	} else if votes, voters := run.winningVotes(n); votes > 0 {
+	} else if votes, voters := winningVotes(run, n); votes > 0 {
 		text = compose("%v once it has %v of %v votes.", wins, votes, voters)
 	}
 	return newsFact(rankMajor, t, text, compose("%v.", wins)).aboutServer(id).aboutTerm(term).trueWhile(unchallenged)
 }
 
 // winBesideLeaders returns the sentence of a win while other servers lead earlier terms.
-func (run *RunState) winBesideLeaders(wins phrase, old []raft.ID) phrase {
+func winBesideLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
 	leaders := compose("%v leaders: %v", names.OpeningNumber(len(old)+1), wins)
 	text := compose("%v, and %v do not know it.", leaders, list(old))
 	switch {
 	case !run.FollowsFigure2(): // a faulty leader may have heard of the new term and ignored it
-		text = compose("%v, but %v.", leaders, run.stillLead(old))
+		text = compose("%v, but %v.", leaders, stillLead(run, old))
 	case len(old) == 1:
 		text = compose("%v, and %v does not know it.", leaders, old[0])
 	}
@@ -277,7 +244,7 @@ func (run *RunState) winBesideLeaders(wins phrase, old []raft.ID) phrase {
 
 // winningVotes returns the votes with which a server has won, and the number of all voters. votes is 0 if
 // the note does not have them, or if one count does not describe the election.
-func (run *RunState) winningVotes(win *cluster.Note) (votes, voters int) {
+func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
 	s := run.Server(win.Server)
 	if len(s.Raft.Config.Outgoing) > 0 || len(run.Changes) > 0 { // joint consensus, or the voters may have changed
 		return 0, 0
@@ -287,7 +254,7 @@ func (run *RunState) winningVotes(win *cluster.Note) (votes, voters int) {
 }
 
 // leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
-func (run *RunState) leadsUnchallenged(id raft.ID, term raft.Term) bool {
+func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	s := run.Server(id)
 	if !diagnosis.LeadsTerm(s, term) {
 		return false
@@ -308,47 +275,8 @@ func (run *RunState) leadsUnchallenged(id raft.ID, term raft.Term) bool {
 	return true
 }
 
-// lostQuorum reports whether a note says that check-quorum has deposed another, older leader than
-// the winner of an election.
-func lostQuorum(n, win *cluster.Note) bool {
-	return n.Says == cluster.SaysLeaderStepsDown && n.Because == cluster.BecauseNoQuorum && n.Server != win.Server && n.Term < win.Term
-}
-
-// stepDownJustAfter returns the note of an old leader that has lost its quorum so soon after the win
-// in Notes[i] that the visualizer never shows both leaders, or nil.
-func (run *RunState) stepDownJustAfter(i int) *cluster.Note {
-	win := &run.Notes[i]
-	for k := i + 1; k < len(run.Notes) && run.Notes[k].At.Sub(win.At) < time.Millisecond; k++ {
-		if lostQuorum(&run.Notes[k], win) {
-			return &run.Notes[k]
-		}
-	}
-	return nil
-}
-
-// predecessorsStepDown returns the note in which the previous winner has lost its quorum, before the
-// win in Notes[i], or nil. The step-down of a still older leader does not explain this election: if
-// S1 wins term 2, S4 gives up term 1, and S1 crashes, then the crash is the reason for term 3.
-func (run *RunState) predecessorsStepDown(i int) *cluster.Note {
-	const maxNotes = 1024 // limits the search
-	win, before := &run.Notes[i], run.Notes[max(i-maxNotes, 0):i]
-	for k := range slices.Backward(before) {
-		previous := &before[k]
-		if previous.Says != cluster.SaysWin {
-			continue
-		}
-		for later := k + 1; later < len(before); later++ {
-			if n := &before[later]; lostQuorum(n, win) && n.Server == previous.Server && n.Term == previous.Term {
-				return n
-			}
-		}
-		break
-	}
-	return nil
-}
-
-// stepDown returns the fact of a leader that steps down.
-func (run *RunState) stepDown(n *cluster.Note) fact {
+// tellStepDown returns the fact of a leader that steps down.
+func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	id, t := n.Server, topic{kind: topicStepDown, event: n.ID, server: n.Server}
 	f := noteFact(rankMajor, t, n)
 	switch n.Because {
@@ -357,17 +285,17 @@ func (run *RunState) stepDown(n *cluster.Note) fact {
 	case cluster.BecauseHigherTerm:
 		f = newsFact(rankMajor, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
 		// If its log conflicts with a committed entry, the new leader is about to overwrite it.
-		s, _ := run.conflictingEntry()
+		s, _ := query.ConflictingEntry(run)
 		f.precedesOverwrite = s != nil && s.ID == id
 	case cluster.BecauseNoQuorum:
 		f = newsFact(rankMajor, t, compose("%v has not heard from a majority in time, so it steps down.", id))
 	}
-	return f.aboutServer(id).trueWhile(func(run *RunState) bool { return !facts.Leads(run.Server(id)) })
+	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !facts.Leads(run.Server(id)) })
 }
 
-// ignoredVote returns the fact of a vote request that a server ignores because of leader stickiness: a server that
+// tellIgnoredVote returns the fact of a vote request that a server ignores because of leader stickiness: a server that
 // leads, or has recently heard from a leader, takes part in no election.
-func ignoredVote(n *cluster.Note) fact {
+func tellIgnoredVote(n *cluster.Note) fact {
 	id, term := n.Server, n.Term
 	wasLeader := n.Because == cluster.BecauseLeading
 	request := compose("the vote request of %v", n.Peer)
@@ -382,7 +310,7 @@ func ignoredVote(n *cluster.Note) fact {
 	} else if wasLeader {
 		text = compose("%v leads term %v, and ignores %v.", id, term, request)
 	}
-	return newsFact(rankMinor, topic{kind: topicStickiness}, text).aboutServer(id).trueWhile(func(run *RunState) bool {
+	return newsFact(rankMinor, topic{kind: topicStickiness}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
 		return s != nil && s.Up && s.Raft.Term == term && facts.Leads(s) == wasLeader
 	})

@@ -4,13 +4,35 @@ import (
 	"slices"
 
 	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// proposing returns the sentence of a fact with a step other than Play: "S1 leads term 2. Press Heal." If the words
+// Controls has the words for the controls whose label or place depends on the screen.
+type Controls struct {
+	Fire      string // "Fire 5 Appends"
+	Crash     string // "Crash leader" or "Crash"
+	LoseReply string // "Lose a reply" or "More, then Lose a reply"
+	Lesson    string // "Lessons for a guided path", or "" if no lesson is due
+	NoKeys    bool   // the user may have no keyboard
+	TimeOut   bool   // the cluster can show the button for that step
+}
+
+// proposalWriter adds the words for a step to a sentence. It does not choose the step.
+type proposalWriter struct {
+	run      *diagnosis.Run
+	controls *Controls
+
+	proposesSteps       bool // otherwise most steps get no words
+	waitsAfterPartition bool
+	hasUsedAClient      bool // the user has given one client an operation, and so needs no hint at that
+}
+
+// withStep returns the sentence of a fact with a step other than Play: "S1 leads term 2. Press Heal." If the words
 // do not fit, the sentence proposes nothing.
-func (run *RunState) proposing(f *fact, step Step) Sentence {
+func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 	// Without words, a step only highlights its button. The routine of a workload would repeat them for ever.
-	wantsWords := run.ProposesSteps || run.WaitsAfterPartition || step == TimeOut
+	wantsWords := w.proposesSteps || w.waitsAfterPartition || step == TimeOut
 	if step == NoStep || !wantsWords || f.rank == rankRoutine {
 		s := f.Sentence
 		s.Next = step
@@ -22,7 +44,7 @@ func (run *RunState) proposing(f *fact, step Step) Sentence {
 	if isPlainNews := f.rank != rankState && f.remedy == NoStep; isPlainNews {
 		wordings = wordings[:1]
 	}
-	proposals, target := run.proposal(step, f.Subject.Server)
+	proposals, target := w.proposal(step, f.Subject.Server)
 	s, fits := f.Sentence.withProposal(wordings, proposals)
 	if fits {
 		s.Next = step
@@ -33,40 +55,40 @@ func (run *RunState) proposing(f *fact, step Step) Sentence {
 
 // proposal returns the sentences that propose a step, the longest first, and the server that they name, or None.
 // subject is the server that the caption is about.
-func (run *RunState) proposal(step Step, subject raft.ID) (proposals []phrase, target raft.ID) {
+func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase, target raft.ID) {
 	switch step {
 	case TimeOut:
 		return []phrase{compose("Press Time out %v.", subject)}, subject
 	case Restart:
-		if crashed := run.crashedMembers(); len(crashed) == 1 {
+		if crashed := query.CrashedMembers(w.run); len(crashed) == 1 {
 			return []phrase{compose("Restart %v.", crashed[0])}, crashed[0]
 		}
 	}
-	for _, text := range run.untargetedProposal(step) {
+	for _, text := range w.untargetedProposal(step) {
 		proposals = append(proposals, phrase{text: text})
 	}
 	return proposals, raft.None
 }
 
 // untargetedProposal is proposal for a step without a target.
-func (run *RunState) untargetedProposal(step Step) []string {
+func (w proposalWriter) untargetedProposal(step Step) []string {
 	switch step {
 	case Fire:
-		if run.WaitsAfterPartition {
-			return []string{"Press " + run.Controls.Fire + ", or Play."}
+		if w.waitsAfterPartition {
+			return []string{"Press " + w.controls.Fire + ", or Play."}
 		}
-		return []string{"Press " + run.Controls.Fire + "."}
+		return []string{"Press " + w.controls.Fire + "."}
 	case Partition:
 		return []string{"Press Partition, or drag a server away.", "Press Partition."}
 	case Heal:
 		return []string{"Press Heal."}
 	case Crash:
-		return []string{"Press " + run.Controls.Crash + "."}
+		return []string{"Press " + w.controls.Crash + "."}
 	case LoseReply:
-		return []string{"Press " + run.Controls.LoseReply + "."}
+		return []string{"Press " + w.controls.LoseReply + "."}
 	case Lesson:
-		press := "Press " + run.Controls.Lesson
-		if len(run.History.singleOps) == 0 {
+		press := "Press " + w.controls.Lesson
+		if !w.hasUsedAClient {
 			return []string{press + ", or select a client to write your own key.", press + ", or select a client.", press + "."}
 		}
 		return []string{press + "."}
@@ -77,7 +99,7 @@ func (run *RunState) untargetedProposal(step Step) []string {
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks:
-		if run.Controls.NoKeys {
+		if w.controls.NoKeys {
 			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
 		}
 		return []string{"Press / and enter free all."}
@@ -85,23 +107,9 @@ func (run *RunState) untargetedProposal(step Step) []string {
 	return nil
 }
 
-// withProposal returns s with the text of a wording and a proposal. It takes the first proposal that fits together
-// with any wording, and then the first such wording.
-func (s Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
-	for _, proposal := range proposals {
-		for _, wording := range wordings {
-			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
-				s.Text, s.Marks = whole.text, whole.marks
-				return s, true
-			}
-		}
-	}
-	return s, false
-}
-
-// proposingPlay returns the sentence of a fact with the proposal to press Play. No other sentence
+// withPlay returns the sentence of a fact with the proposal to press Play. No other sentence
 // follows in a pause, so it shortens the fact if necessary.
-func (f *fact) proposingPlay() Sentence {
+func withPlay(f *fact) Sentence {
 	const brief = "Press Play."
 	s, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {

@@ -7,20 +7,17 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
 )
 
-// This file words changes of the logs: commits, refused and overwritten entries, and snapshots. Each function returns
-// a fact, which is a caption with a test of its truth, or the zero fact if there is nothing to say.
-//
-// The view may be later than the note of an event. So a function first checks that the view still shows the event.
-//
-// A note is the simulator's record of an event. The rank of a fact is its importance: the speed Auto slows down for
-// rankMajor, rankMinor and rankRoutine show if there is time, and rankSilent shows only after a step or a jump.
+// This file words changes of the logs: commits, refused and overwritten entries, and snapshots. The view may be later
+// than the note of an event, so a function first checks that the view still shows the event.
 
-// commit returns the fact of a note in which the leader s commits an entry. While the run plays, only the first commit
+// tellCommit returns the fact of a note in which a leader commits an entry. While the run plays, only the first commit
 // of a term after an action shows, because all of them have one topic.
-func (run *RunState) commit(n *cluster.Note, s *cluster.ServerView, before beforeNote) fact {
+func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single singleOperations) fact {
+	s := run.Server(n.Server)
 	e := s.Raft.Entry(n.Index)
 	if e == nil || !diagnosis.LeadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
 		return fact{} // the view has moved on
@@ -39,22 +36,22 @@ func (run *RunState) commit(n *cluster.Note, s *cluster.ServerView, before befor
 
 	// c.fact has only the words. The rank and the topic below turn it into news.
 	f := c.fact(run)
-	f.rank, f.topic = rankMajor, topic{kind: topicCommit, term: n.Term}
+	f = f.asNews(rankMajor, topic{kind: topicCommit, term: n.Term})
 	isPlainNoOp := e.Kind == raft.EntryNoOp && c.olderCommands.text == ""
-	isRetry := run.hasLostCopy(entryNoun(e)) // the caption of its result will tell of it
+	isRetry := query.HasLostCopy(run, query.SubjectOf(e)) // the caption of its result will tell of it
 	switch {
 	case isPlainNoOp || isRetry:
-		f.rank, f.topic = rankSilent, topic{kind: topicSilentCommit}
+		f = f.asNews(rankSilent, topic{kind: topicSilentCommit})
 	// A workload or a recording has too many commits to slow down for each.
 	case run.HasWorkload() || !facts.AcceptsActions(run.View):
 		f.rank = rankRoutine
 	default:
-		if retries := run.retriesAtLeader(s, entryNoun(e)); retries.Text != "" {
+		if retries := tellRetriesAtLeader(run, s, entryNoun(e), single); retries.Text != "" {
 			return retries
 		}
 	}
 	f.renew = c.fact // the badge depends on the view, so the fact is rebuilt while it shows
-	return f.trueWhile(func(run *RunState) bool {
+	return f.trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(c.leader)
 		return diagnosis.LeadsTerm(s, c.term) && slices.Equal(run.Voters(s), c.voters)
 	})
@@ -109,7 +106,7 @@ type commitment struct {
 // fact describes a commit with the confirmations that were enough for it. Soon all servers store the
 // entry, so a count of the copies would hide that a majority suffices. It is in the past tense, because further
 // entries may commit before anybody can read it.
-func (c commitment) fact(run *RunState) fact {
+func (c commitment) fact(run *diagnosis.Run) fact {
 	entry := entryNoun(&c.entry)
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
@@ -137,10 +134,10 @@ func (c commitment) fact(run *RunState) fact {
 	return f
 }
 
-// refusedEntries returns the fact of a follower that has refused an AppendEntries. The note is the leader's, and its
+// tellRefusedEntries returns the fact of a follower that has refused an AppendEntries. The note is the leader's, and its
 // Peer is the follower. The caption is in the past tense, because the leader repairs the follower's log within a round
 // trip.
-func (run *RunState) refusedEntries(n *cluster.Note) fact {
+func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	leader := n.Server
 	importance := rankMinor
 	if run.HasBusyClient() && !run.HasWorkload() { // the commits of their operations matter more
@@ -148,12 +145,12 @@ func (run *RunState) refusedEntries(n *cluster.Note) fact {
 	}
 	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
 	return newsFact(importance, topic{kind: topicAppendRefused}, text).aboutServer(n.Peer).inColumn(noun{index: n.Index}).
-		trueWhile(func(run *RunState) bool { return facts.Leads(run.Server(leader)) })
+		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
 }
 
-// overwrite returns the fact of the entries that a follower removes. before has its uncommitted
+// tellOverwrite returns the fact of the entries that a follower removes. before has its uncommitted
 // entries before that, if they are known.
-func (run *RunState) overwrite(n *cluster.Note, s *cluster.ServerView, before []raft.Entry) fact {
+func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, before []raft.Entry) fact {
 	// After a jump, before is empty. s.Overwritten has the removed entries too, but only once no write is pending.
 	if len(before) == 0 && s.Writing == 0 {
 		before = s.Overwritten
@@ -189,62 +186,26 @@ func (run *RunState) overwrite(n *cluster.Note, s *cluster.ServerView, before []
 	return f.aboutServer(s.ID).about(old)
 }
 
-// compaction returns the fact of a server that compacts its log.
-func compaction(n *cluster.Note) fact {
+// tellCompaction returns the fact of a server that compacts its log.
+func tellCompaction(n *cluster.Note) fact {
 	text := compose("%v compacts its log up to index %v into a snapshot.", n.Server, n.Index)
 	return newsFact(rankMinor, topic{kind: topicCompaction}, text).aboutServer(n.Server)
 }
 
-// snapshotTransfer returns the fact of a follower that begins to receive a snapshot.
-func snapshotTransfer(n *cluster.Note) fact {
+// tellSnapshotTransfer returns the fact of a follower that begins to receive a snapshot.
+func tellSnapshotTransfer(n *cluster.Note) fact {
 	id, index := n.Server, n.Index
 	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
-	return newsFact(rankMajor, topic{kind: topicSnapshot, server: id}, text).aboutServer(id).trueWhile(func(run *RunState) bool {
+	return newsFact(rankMajor, topic{kind: topicSnapshot, server: id}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
 		return s != nil && s.Up && s.Raft.Incoming.Index == index
 	})
 }
 
-// installedSnapshot returns the fact of a follower that has received a snapshot.
-func installedSnapshot(n *cluster.Note) fact {
+// tellInstalledSnapshot returns the fact of a follower that has received a snapshot.
+func tellInstalledSnapshot(n *cluster.Note) fact {
 	text := compose("%v installs a snapshot up to index %v.", n.Server, n.Index)
 	return newsFact(rankMajor, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, text).aboutServer(n.Server)
-}
-
-// describeConflict describes an entry that conflicts with a committed one.
-func (run *RunState) describeConflict() fact {
-	s, e := run.conflictingEntry()
-	if e == nil {
-		return fact{}
-	}
-	id := s.ID
-	held := *e // a copy, because the test of the fact outlives the view
-	entry := entryNoun(e)
-	text := compose("%v has %v at index %v, but the cluster has committed another entry there.", id, entry, e.Index)
-	return stateFact(text).aboutServer(id).withTone(Warning).about(entry).dependsOn(id, e.Index, e.Term).
-		trueWhile(func(run *RunState) bool { return facts.Stores(run.Server(id), &held) })
-}
-
-// conflictingEntry returns the first command of a log that conflicts with a committed entry, and its
-// server.
-func (run *RunState) conflictingEntry() (*cluster.ServerView, *raft.Entry) {
-	for i := range run.Servers {
-		s := &run.Servers[i]
-		entries := uncommitted(s)
-		for k := range entries {
-			if e := &entries[k]; e.Kind == raft.EntryCommand && run.conflicts(e) {
-				return s, e
-			}
-		}
-	}
-	return nil, nil
-}
-
-// overwriteIsNear reports whether the leader reaches a server with a conflicting entry, which it will soon replace.
-func (run *RunState) overwriteIsNear() bool {
-	s, e := run.conflictingEntry()
-	leader := run.Leader()
-	return e != nil && leader != nil && leader != s && !leader.Paused && run.Connected(leader, s)
 }
 
 // storesDurably is [facts.Stores] for the disk of a server. A snapshot counts, because e is committed.
@@ -254,40 +215,4 @@ func storesDurably(s *cluster.ServerView, e *raft.Entry) bool {
 	}
 	isInLogOnDisk := facts.Stores(s, e) && s.Durable >= e.Index
 	return isInLogOnDisk || s.Raft.Snapshot.Index >= e.Index
-}
-
-// hasAcknowledged reports whether a leader counts a server for an entry of its log.
-func hasAcknowledged(leader *cluster.ServerView, id raft.ID, e *raft.Entry) bool {
-	p := facts.Peer(leader, id)
-	return id == leader.ID || (p != nil && p.Match >= e.Index)
-}
-
-// maxEntriesRead limits the entries of a log that one update reads.
-const maxEntriesRead = 64
-
-// lastEntries returns the last maxEntriesRead entries of a list.
-func lastEntries(log []raft.Entry) []raft.Entry { return log[max(len(log)-maxEntriesRead, 0):] }
-
-// uncommitted returns the last entries of a log after its commit index.
-func uncommitted(s *cluster.ServerView) []raft.Entry {
-	log := lastEntries(s.Raft.Log)
-	for len(log) > 0 && log[0].Index <= s.Raft.Commit {
-		log = log[1:]
-	}
-	return log
-}
-
-// firstUncommittedCommand returns the first command among the uncommitted entries of a server, or nil.
-func firstUncommittedCommand(s *cluster.ServerView) *raft.Entry {
-	entries := uncommitted(s)
-	if i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }); i >= 0 {
-		return &entries[i]
-	}
-	return nil
-}
-
-// conflicts reports whether another entry is committed at the index of e.
-func (run *RunState) conflicts(e *raft.Entry) bool {
-	committed := facts.CommittedTerm(run.View, e.Index)
-	return committed != 0 && committed != e.Term
 }

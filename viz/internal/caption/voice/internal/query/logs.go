@@ -1,0 +1,108 @@
+package query
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
+)
+
+// maxEntriesRead limits the entries of a log that one update reads.
+const maxEntriesRead = 64
+
+// lastEntries returns the last maxEntriesRead entries of a list.
+func lastEntries(log []raft.Entry) []raft.Entry { return log[max(len(log)-maxEntriesRead, 0):] }
+
+// Uncommitted returns the last entries of a log after its commit index.
+func Uncommitted(s *cluster.ServerView) []raft.Entry {
+	log := lastEntries(s.Raft.Log)
+	for len(log) > 0 && log[0].Index <= s.Raft.Commit {
+		log = log[1:]
+	}
+	return log
+}
+
+// FirstUncommittedCommand returns the first command among the uncommitted entries of a server, or nil.
+func FirstUncommittedCommand(s *cluster.ServerView) *raft.Entry {
+	entries := Uncommitted(s)
+	if i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }); i >= 0 {
+		return &entries[i]
+	}
+	return nil
+}
+
+// Conflicts reports whether another entry is committed at the index of e.
+func Conflicts(run *diagnosis.Run, e *raft.Entry) bool {
+	committed := facts.CommittedTerm(run.View, e.Index)
+	return committed != 0 && committed != e.Term
+}
+
+// ConflictingEntry returns the first command of a log that conflicts with a committed entry, and its
+// server.
+func ConflictingEntry(run *diagnosis.Run) (*cluster.ServerView, *raft.Entry) {
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		entries := Uncommitted(s)
+		for k := range entries {
+			if e := &entries[k]; e.Kind == raft.EntryCommand && Conflicts(run, e) {
+				return s, e
+			}
+		}
+	}
+	return nil, nil
+}
+
+// OverwriteIsNear reports whether the leader reaches a server with a conflicting entry, which it will soon replace.
+func OverwriteIsNear(run *diagnosis.Run) bool {
+	s, e := ConflictingEntry(run)
+	leader := run.Leader()
+	return e != nil && leader != nil && leader != s && !leader.Paused && run.Connected(leader, s)
+}
+
+// SubjectOf identifies the operation in an entry, or the entry itself if it has none. A retry has the same subject as the
+// first try.
+func SubjectOf(e *raft.Entry) story.Subject {
+	if c := facts.CommandOf(e); facts.IsOfClient(&c) && c.Seq != 0 {
+		return story.Subject{Client: c.Client, Seq: c.Seq}
+	}
+	return story.Subject{Index: e.Index, Term: e.Term}
+}
+
+// HasLostCopy reports whether an operation has an entry that has lost: another entry is committed at its index.
+func HasLostCopy(run *diagnosis.Run, op story.Subject) bool {
+	isLostCopy := func(e raft.Entry) bool { return Conflicts(run, &e) && SubjectOf(&e) == op }
+	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool {
+		return slices.ContainsFunc(lastEntries(s.Overwritten), isLostCopy) || slices.ContainsFunc(Uncommitted(&s), isLostCopy)
+	})
+}
+
+// LacksCommands reports whether a server is up, and has not applied the newest command.
+func LacksCommands(run *diagnosis.Run, s cluster.ServerView) bool {
+	applied := run.Service.Executions
+	return s.Up && len(applied) > 0 && s.KV.Applied < applied[len(applied)-1].Index
+}
+
+// FollowersCatchUp reports whether the leader is about to bring a follower's values up to date. A follower
+// learns of a commit only with the next AppendEntries, which is usually a heartbeat.
+func FollowersCatchUp(run *diagnosis.Run) bool {
+	leader := run.Leader()
+	if leader == nil || run.HasWorkload() || run.BrokenAssumptions || !run.FollowsFigure2() {
+		return false
+	}
+	if LacksCommands(run, *leader) { // without the no-op, a new leader commits nothing before a client's next operation
+		return false
+	}
+	// A follower stays behind if it is in no configuration (Outside), cannot save entries, or is cut off.
+	catchesUp := func(s cluster.ServerView) bool {
+		return LacksCommands(run, s) && s.Standing != cluster.Outside && !s.DiskFull && run.Connected(leader, &s)
+	}
+	return slices.ContainsFunc(run.Servers, catchesUp) && !run.HasObstacle(leader)
+}
+
+// LogsWillChange reports whether the leader is about to commit, to overwrite an entry, or to update a follower.
+func LogsWillChange(run *diagnosis.Run) bool {
+	return isServing(run) || OverwriteIsNear(run) || FollowersCatchUp(run)
+}

@@ -1,0 +1,81 @@
+package voice
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
+)
+
+// newsWriter passes a note to the function that words it, by the note's fields and never by its text. It is built for
+// one update, and changes nothing.
+type newsWriter struct {
+	run     *diagnosis.Run // may be later than a note
+	notes   noteList
+	history *History
+	// waitsAfterPartition means that the speed Auto holds time. The caption must say so, whatever the action was.
+	waitsAfterPartition bool
+}
+
+// beforeNote has the state before the event of a note, which the view no longer shows. It is zero after a jump.
+type beforeNote struct {
+	uncommitted []raft.Entry // of the note's server
+	committed   raft.Index   // by the cluster
+}
+
+// tell returns the fact of notes[i], or the zero fact if that note gets no caption.
+func (w newsWriter) tell(i int, before beforeNote) (f fact) {
+	n := &w.notes[i]
+	switch {
+	case n.Kind == cluster.NoteAction && n.Says == cluster.SaysCommentary:
+		// A lesson shows it itself, and it does not end the previous action.
+	case n.Kind == cluster.NoteAction && w.waitsAfterPartition:
+		f = tellWaitAfterPartition(w.run)
+	case n.Kind == cluster.NoteAction:
+		f = tellAction(w.run, n, w.history.partitions)
+	case n.Client != 0:
+		f = tellOperation(w.run, w.notes, i, w.history.singleOps)
+		// The speed Auto slows down for each fact of rankMajor. It cannot do so for the many operations of a workload
+		// or a recording (which accepts no actions). An operation that the user has given to one client keeps its rank.
+		hasManyOperations := w.run.HasWorkload() || !facts.AcceptsActions(w.run.View)
+		if f.rank == rankMajor && hasManyOperations && !w.history.singleOps.has(n.Client, n.Op) {
+			f = f.asNews(rankRoutine, topic{kind: topicWorkload})
+		}
+	case n.Says == cluster.SaysMembershipChange:
+		f = tellMembershipChange(w.run, n)
+	case n.Says == cluster.SaysMachineStopped, n.Says == cluster.SaysTornWrite, n.Says == cluster.SaysTransferRefused:
+		f = noteFact(rankMajor, eventTopic(n), n)
+	case w.run.Server(n.Server) != nil:
+		f = w.tellServerEvent(i, before)
+	}
+	f.at = n.At
+	return f
+}
+
+// tellServerEvent is tell for a note about the elections or the log of a server that is in the view.
+func (w newsWriter) tellServerEvent(i int, before beforeNote) fact {
+	n := &w.notes[i]
+	switch n.Says {
+	case cluster.SaysPreVote, cluster.SaysCandidacy:
+		return tellElection(w.run, n, w.run.Server(n.Server))
+	case cluster.SaysVoteIgnored:
+		return tellIgnoredVote(n)
+	case cluster.SaysWin:
+		return tellWin(w.run, w.notes, i)
+	case cluster.SaysLeaderStepsDown:
+		return tellStepDown(w.run, n)
+	case cluster.SaysCommit:
+		return tellCommit(w.run, n, before, w.history.singleOps)
+	case cluster.SaysAppendRefused:
+		return tellRefusedEntries(w.run, n)
+	case cluster.SaysEntriesRemoved:
+		return tellOverwrite(w.run, n, w.run.Server(n.Server), before.uncommitted)
+	case cluster.SaysCompaction:
+		return tellCompaction(n)
+	case cluster.SaysSnapshotBegins:
+		return tellSnapshotTransfer(n)
+	case cluster.SaysSnapshotInstalled:
+		return tellInstalledSnapshot(n)
+	}
+	return fact{}
+}

@@ -1,0 +1,147 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/names"
+)
+
+// This file describes a cluster by its leaders: it has several, none, or one that works. An old leader is a server that
+// still believes that it leads, although Leader returns another one.
+
+// describeSeveralLeaders names all leaders, if there is more than one.
+func describeSeveralLeaders(run *diagnosis.Run) fact {
+	leader, old := run.Leader(), run.OldLeaders()
+	if len(old) == 0 {
+		return fact{}
+	}
+
+	first := run.Server(old[0])
+	text := compose("%v leads term %v, and %v.", leader.ID, leader.Raft.Term, stillLead(run, old))
+	if len(old) == 1 && first.Raft.Term == leader.Raft.Term && !first.Paused { // a violation: neither leader is the older one
+		text = compose("%v and %v both lead term %v.", leader.ID, first.ID, leader.Raft.Term)
+	}
+	f := stateFact(text).aboutServer(first.ID).withTone(Warning)
+	return f.dependsOn(leader.ID, leader.Raft.Term, old, first.Raft.Term, first.Paused)
+}
+
+// stillLead returns the part of a sentence that names the old leaders: "S4 still leads term 1".
+func stillLead(run *diagnosis.Run, old []raft.ID) phrase {
+	if len(old) != 1 {
+		return compose("%v still lead too", list(old))
+	}
+	s := run.Server(old[0])
+	if s.Paused {
+		return compose("the paused %v still leads term %v", s.ID, s.Raft.Term)
+	}
+	return compose("%v still leads term %v", s.ID, s.Raft.Term)
+}
+
+// describeCutOffCandidate describes a voter that is cut off, and whose failed elections have raised its term above the
+// leader's. That term can depose the leader when the network heals. The caption shows only while no client waits.
+func describeCutOffCandidate(run *diagnosis.Run) fact {
+	leader := run.Leader()
+	if leader == nil || !facts.CoversFaults(run.View) || run.HasWorkload() || run.HasBusyClient() {
+		return fact{}
+	}
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		isAhead := facts.IsRunning(s) && leader.Raft.Config.IsVoter(s.ID) && !s.Quorum && s.Raft.Term > leader.Raft.Term
+		// The caption says "cut off", so both directions must be cut.
+		if isAhead && !run.LinkWorks(leader.ID, s.ID) && !run.LinkWorks(s.ID, leader.ID) && !run.HasObstacle(leader) {
+			text := compose("%v leads term %v, but %v is cut off from it, and is already in a later term.", leader.ID, leader.Raft.Term, s.ID)
+			return stateFact(text).aboutServer(s.ID).dependsOn(leader.ID, leader.Raft.Term, s.ID)
+		}
+	}
+	return fact{}
+}
+
+// describeNoLeader describes a cluster that waits for an election.
+func describeNoLeader(run *diagnosis.Run) fact {
+	switch {
+	case run.Leader() != nil:
+		return fact{}
+	case !facts.CoversFaults(run.View): // a recording does not show the reason
+		return stateFact(compose("No server leads."))
+	case run.Stats.Messages == 0 && beforeFirstElection(run):
+		return describeStart(run).dependsOn(len(run.Servers)).trueWhile(beforeFirstElection)
+	}
+
+	if s := onlyCandidate(run); s != nil { // the text names no timeout, because a leader can also hand over
+		text := compose("No server leads, and %v is a candidate in term %v.", s.ID, s.Raft.Term)
+		return stateFact(text).aboutServer(s.ID).dependsOn(s.ID, s.Raft.Term)
+	}
+	if query.HasManualTimers(run) {
+		// The value only tells this wording from the one below.
+		return stateFact(compose("No server leads.")).dependsOn("manual timers")
+	}
+	return stateFact(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
+}
+
+// onlyCandidate returns the candidate that reaches a majority, or nil if there are none or several.
+func onlyCandidate(run *diagnosis.Run) (only *cluster.ServerView) {
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		if !s.Quorum || s.Raft.Role != raft.Candidate {
+			continue
+		}
+		if only != nil {
+			return nil
+		}
+		only = s
+	}
+	return only
+}
+
+// describeStart is the first caption of a run. It need not say what Raft does, because the offer of the introductory
+// lesson above the caption says that.
+func describeStart(run *diagnosis.Run) fact {
+	if len(run.Servers) == 1 {
+		return stateFact(compose("One server keeps a key-value store. It must first elect itself."))
+	}
+	return stateFact(compose("%v servers keep copies of one key-value store. They need a leader.", names.OpeningNumber(len(run.Servers))))
+}
+
+// beforeFirstElection reports whether no server has started an election or a pre-vote yet.
+func beforeFirstElection(run *diagnosis.Run) bool {
+	return !slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return s.Raft.Term > 0 || len(s.Raft.PreVotes) > 0 })
+}
+
+// describeWorkingLeader describes a leader without an obstacle.
+func describeWorkingLeader(run *diagnosis.Run) fact {
+	leader := run.Leader()
+	if leader == nil || run.HasObstacle(leader) {
+		return fact{}
+	}
+	id, term := leader.ID, leader.Raft.Term
+	leads := compose("%v leads term %v.", id, term)
+
+	// While clients work, the news of their operations says more, so this caption only fills the gaps.
+	if run.HasWorkload() || run.HasBusyClient() || !facts.AcceptsActions(run.View) {
+		f := stateFact(leads).aboutServer(id).withDisplay(displayAsFallback).dependsOn(id, term)
+		return f.trueWhile(func(run *diagnosis.Run) bool {
+			s := run.Server(id)
+			return s == run.Leader() && diagnosis.LeadsTerm(s, term)
+		})
+	}
+
+	// In an idle cluster, a second sentence says why the leader stays.
+	isStopped := func(s cluster.ServerView) bool { return !facts.IsRunning(&s) }
+	isIntact := len(run.Network.Cuts) == 0 && !slices.ContainsFunc(run.Servers, isStopped)
+	inJointConsensus := len(leader.Raft.Config.Outgoing) > 0 // one count does not describe its two majorities
+	switch {
+	case !isIntact && !inJointConsensus:
+		reach := run.Reach(leader)
+		text := compose("%v It %v %v of %v, which is a majority.", leads, reachVerb(reach), reach.TwoWay, voterTotal(reach.Voters))
+		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, reach)
+	case isIntact && run.Network.Loss == 0 && len(run.Servers) > 1 && run.FollowsRaft() && run.HeartbeatsAreInTime(leader):
+		text := compose("%v Its heartbeats restart the timers of the others.", leads)
+		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, isIntact)
+	}
+	return stateFact(leads).aboutServer(id).dependsOn(id, term)
+}

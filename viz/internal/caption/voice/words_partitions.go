@@ -1,0 +1,193 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
+	"raftarium/viz/internal/facts"
+)
+
+// This file words a partition that cuts off the leader, or that moves only clients, as when the user drags a client to the
+// other side. The caption then says "C1 is now on the side of S1 and S2", and does not repeat the partition of the servers.
+//
+// A "side" is one group of a partition. For a client, it is the set of servers that the client reaches.
+
+// tellCutOffLeader tells the effect of a partition on the leader. It stays until another server leads, and
+// its second sentence follows the election on the other side.
+func tellCutOffLeader(run *diagnosis.Run, leader *cluster.ServerView) fact {
+	id := leader.ID
+	reach := run.Reach(leader)
+	reached := query.ReachedVoters(run, leader)
+	reaches := compose("%v now %v %v.", id, reachVerb(reach), reachedVotersPhrase(run, reach, reached))
+	wordings := []phrase{reaches}
+	if reach.Outgoing == reach.TwoWay { // its heartbeats reach no further server over a one-way link
+		wordings = slices.Insert(wordings, 0, compose("%v The others miss its heartbeats.", reaches))
+	}
+	beforeElection := newsFact(rankMajor, actionTopic, wordings...).aboutMinority(id).withDisplay(displayUntilFalse)
+
+	// renew updates the words while the fact shows. The test below ends it as soon as the leader reaches other servers.
+	f := beforeElection
+	f.renew = func(run *diagnosis.Run) fact {
+		campaign, first := campaignOfTheMajority(run)
+		if first == raft.None {
+			return beforeElection
+		}
+		return newsFact(rankMajor, actionTopic, compose("%v %v", reaches, campaign)).aboutServer(first).withDisplay(displayUntilFalse)
+	}
+	return f.trueWhile(func(run *diagnosis.Run) bool {
+		leader := run.Leader()
+		return query.IsCutOff(run, leader) && leader.ID == id && run.Reach(leader) == reach && slices.Equal(query.ReachedVoters(run, leader), reached)
+	})
+}
+
+// campaignOfTheMajority names the servers with a quorum that ask for votes, or else those that ask for
+// pre-votes. first is the first of them, or None. The sentence is short, because an election lasts only one round trip.
+func campaignOfTheMajority(run *diagnosis.Run) (_ phrase, first raft.ID) {
+	var candidates, preCandidates []raft.ID
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		if !s.Quorum || !facts.IsRunning(s) {
+			continue
+		}
+		if s.Raft.Role == raft.Candidate {
+			candidates = append(candidates, s.ID)
+		} else if len(s.Raft.PreVotes) > 0 {
+			preCandidates = append(preCandidates, s.ID)
+		}
+	}
+
+	askers, wanted := candidates, "votes"
+	if len(candidates) == 0 {
+		askers, wanted = preCandidates, "pre-votes"
+	}
+	switch len(askers) {
+	case 0:
+		return phrase{}, raft.None
+	case 1:
+		return compose("%v asks for %v.", askers[0], wanted), askers[0]
+	}
+	return compose("%v ask for %v.", list(askers), wanted), askers[0]
+}
+
+// reachedVotersPhrase names the other voters that a leader without a quorum reaches. It counts them instead
+// if they are many, or if there are other servers too.
+func reachedVotersPhrase(run *diagnosis.Run, r diagnosis.Reach, others []raft.ID) phrase {
+	const mostNames = 3
+	switch {
+	case len(others) > mostNames || r.Voters.Size != len(run.Servers):
+		return compose("only %v of %v", r.TwoWay, voterTotal(r.Voters))
+	case len(others) == 0:
+		return compose("no other server")
+	}
+	return compose("only %v", list(others))
+}
+
+// tellWaitAfterPartition tells the user that the speed Auto holds time after a partition, so that they can send a request.
+func tellWaitAfterPartition(run *diagnosis.Run) fact {
+	const waits = "Time waits."
+	f := newsFact(rankMajor, actionTopic, compose("The network is partitioned. %v", waits))
+	if leader := run.Leader(); query.IsCutOff(run, leader) {
+		cutOff := tellCutOffLeader(run, leader).wordings // the last one is the shortest
+		f = newsFact(rankMajor, actionTopic, compose("%v %v", cutOff[len(cutOff)-1], waits)).aboutServer(leader.ID)
+	}
+	f.announcesWait = true
+	return f
+}
+
+// movedClients returns the clients that the partition of a note has moved, if it separates no further servers.
+// last is History.partitions.
+func movedClients(run *diagnosis.Run, n *cluster.Note, last []script.Partition) (moved []kv.ClientID) {
+	// If the last two actions are partitions, compare them. The times of the cuts would not do, because all
+	// actions in a pause have the same time.
+	if len(last) == 2 && run.LastActionAt == n.At {
+		newest, previous := last[0], last[1]
+		return movedBetween(run, previous, newest)
+	}
+
+	// Otherwise, look at the links that were cut at the time of the note.
+	for _, c := range run.Network.Cuts {
+		if c.Since != n.At {
+			continue // an earlier action has cut this link
+		}
+		if c.From.Client == 0 && c.To.Client == 0 {
+			return nil // the partition separates two servers
+		}
+		if c.From.Client != 0 && !slices.Contains(moved, c.From.Client) {
+			moved = append(moved, c.From.Client)
+		}
+	}
+	return moved
+}
+
+// movedBetween returns the clients that a partition moves, if its servers have the sides of the one before.
+func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []kv.ClientID) {
+	// keepsServers reports whether a server or a client is together with the same servers in both partitions.
+	keepsServers := func(e script.Endpoint) bool {
+		return !slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool {
+			wasTogether := groupOf(before, e) == groupOf(before, script.Endpoint{Server: s.ID})
+			return wasTogether != (groupOf(after, e) == groupOf(after, script.Endpoint{Server: s.ID}))
+		})
+	}
+
+	for i := range run.Servers {
+		if !keepsServers(script.Endpoint{Server: run.Servers[i].ID}) {
+			return nil
+		}
+	}
+
+	for i := range run.Clients {
+		c := script.Endpoint{Client: run.Clients[i].ID}
+		isNamed := groupOf(after, c) >= 0
+		wasNamed := groupOf(before, c) >= 0
+		// A partition need not list every client. One that it lists for the first time counts as moved.
+		if isNamed && (!wasNamed || !keepsServers(c)) {
+			moved = append(moved, c.Client)
+		}
+	}
+	return moved
+}
+
+// groupOf returns the number of the group that names a server or a client, or -1.
+func groupOf(p script.Partition, e script.Endpoint) int {
+	return slices.IndexFunc(p.Groups, func(group []script.Endpoint) bool { return slices.Contains(group, e) })
+}
+
+// serversReachedBy returns the servers to which a client has a link.
+func serversReachedBy(run *diagnosis.Run, c kv.ClientID) (servers []raft.ID) {
+	for i := range run.Servers {
+		if id := run.Servers[i].ID; run.ClientReaches(c, id) {
+			servers = append(servers, id)
+		}
+	}
+	return servers
+}
+
+// tellNewSide returns the caption that names the side of one or more clients. It returns fallback if they are on
+// different sides, or if the caption would be too long. The caption ends when one of them changes its side.
+func tellNewSide(run *diagnosis.Run, clients []kv.ClientID, fallback fact) fact {
+	side := serversReachedBy(run, clients[0])
+	areTogether := func(run *diagnosis.Run) bool {
+		return !slices.ContainsFunc(clients, func(c kv.ClientID) bool { return !slices.Equal(serversReachedBy(run, c), side) })
+	}
+	if !areTogether(run) {
+		return fallback
+	}
+
+	are := compose("%v are", list(clients))
+	if len(clients) == 1 {
+		are = compose("%v is", clients[0])
+	}
+	text := compose("%v now on the side of %v.", are, list(side))
+	if len(side) == 0 {
+		text = compose("%v now cut off from all servers.", are)
+	}
+	if text.length() > Longest {
+		return fallback
+	}
+	return newsFact(rankMajor, actionTopic, text).trueWhile(areTogether)
+}

@@ -1,0 +1,100 @@
+package voice
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
+	"raftarium/viz/internal/facts"
+)
+
+// This file describes clients that wait. After a long wait (IsStalled), the caption is about that wait, even if its
+// reason is unknown: "S1 leads term 2, but C1 has waited over 3 s for its Put." The caption of an obstacle comes before
+// that in stateSources.
+
+// waitingClient returns the first busy client that reaches a leader, or nil. If the leader is nil, any busy client will do.
+func waitingClient(run *diagnosis.Run, leader *cluster.ServerView) *cluster.ClientView {
+	i := slices.IndexFunc(run.Clients, func(c cluster.ClientView) bool {
+		return c.Busy && (leader == nil || run.ClientReaches(c.ID, leader.ID))
+	})
+	if i < 0 {
+		return nil
+	}
+	return &run.Clients[i]
+}
+
+// describeLongWait describes clients that have waited for long, although package diagnosis finds no reason for that.
+func describeLongWait(run *diagnosis.Run) fact {
+	if !run.IsStalled() {
+		return fact{}
+	}
+	// Unlike Leader, AwaitedLeader is also nil for a paused leader that the others have had time to replace.
+	leader := run.AwaitedLeader()
+	c := waitingClient(run, leader)
+	if c == nil {
+		// If the client's entry conflicts with a committed one, the caption about that conflict teaches more.
+		if f := describeCutOffClient(run); f.About != describeConflict(run).About {
+			return f
+		}
+		return fact{}
+	}
+
+	// The tests of the fact outlive the view, so they use copies of its fields.
+	client, seq := c.ID, c.Seq
+	since := c.Since
+	stillWaits := func(run *diagnosis.Run) bool {
+		c := run.Client(client)
+		return c != nil && c.Busy && c.Seq == seq && c.Since == since && run.IsStalled() && !run.Obstacle().Exists()
+	}
+	seconds := int64((run.Now.Sub(since) - time.Nanosecond) / time.Second) // exactly 2 s are only "over 1 s"
+	wait := compose("%v has waited over %v s for %v", client, seconds, operationNoun(client, seq, c.Op).owned())
+
+	if leader == nil {
+		// nobodyLeads has one wording for no leader and one for a paused leader, so the test compares that too.
+		leaderless := run.Leader() == nil
+		return stateFact(compose("%v, and %v.", nobodyLeads(run), wait)).dependsOn(client, seconds).trueWhile(func(run *diagnosis.Run) bool {
+			return stillWaits(run) && run.NeedsElection() && (run.Leader() == nil) == leaderless
+		})
+	}
+	id, term := leader.ID, leader.Raft.Term
+	text := compose("%v leads term %v, but %v.", id, term, wait)
+	return stateFact(text).aboutServer(id).dependsOn(client, seconds).trueWhile(func(run *diagnosis.Run) bool {
+		return stillWaits(run) && diagnosis.LeadsTerm(run.Server(id), term)
+	})
+}
+
+// describeCutOffClient describes a client that cannot reach the leader, when all others are done.
+func describeCutOffClient(run *diagnosis.Run) fact {
+	leader := run.Leader()
+	i := slices.IndexFunc(run.Clients, func(c cluster.ClientView) bool { return c.Busy })
+	if leader == nil || i < 0 || query.HasWaitingClient(run, leader) {
+		return fact{}
+	}
+	c := &run.Clients[i]
+	op := operationNoun(c.ID, c.Seq, c.Op)
+	text := compose("%v still waits for the result of %v: it is cut off from the leader, %v.", c.ID, op.owned(), leader.ID)
+	return stateFact(text).aboutServer(leader.ID).about(op).dependsOn(c.ID, c.Seq, leader.ID)
+}
+
+// describeUnexplainedWait describes a client that is cut off from the leader, as describeCutOffClient does, but earlier in
+// stateSources. It steps aside if a later source teaches more, because the picture shows the cut anyway: the leader
+// still replicates an entry, the request is on its way to an old leader, or its entry conflicts with a committed one.
+func describeUnexplainedWait(run *diagnosis.Run) fact {
+	f := describeCutOffClient(run)
+	if f.Text == "" {
+		return fact{}
+	}
+
+	// describeCutOffClient applies only if there is a leader, so Leader is not nil below.
+	old := run.OldLeader()
+	_, e := query.ConflictingEntry(run)
+	leaderHasWork := query.FirstUncommittedCommand(run.Leader()) != nil
+	requestIsInFlight := facts.IsRunning(old) && query.HasWaitingClient(run, old) && query.FirstUncommittedCommand(old) == nil
+	conflictExplainsIt := old == nil && e != nil && entryNoun(e).subject == f.About
+	if leaderHasWork || requestIsInFlight || conflictExplainsIt {
+		return fact{}
+	}
+	return f
+}
