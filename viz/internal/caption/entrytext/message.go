@@ -104,17 +104,6 @@ func replyPicture(v *cluster.View, q *kv.Reply) Picture {
 	return p
 }
 
-// nouns names the entries of a message: "D", "D and E", or "5 entries".
-func (in *In) nouns(entries []raft.Entry) string {
-	switch len(entries) {
-	case 1:
-		return in.noun(&entries[0])
-	case 2:
-		return in.noun(&entries[0]) + " and " + in.noun(&entries[1])
-	}
-	return fmt.Sprintf("%d entries", len(entries))
-}
-
 // replyFormat returns the format of the sentence for a reply to a client. Its two %s are the sender and the receiver.
 func replyFormat(q *kv.Reply) string {
 	switch {
