@@ -22,49 +22,6 @@ type Panel struct {
 	overflow float32 // the height of the text that has no room
 }
 
-// In has the contents of the panel.
-type In struct {
-	Card
-	// Toast takes the place of the caption, or of the first line of a card, unless its text is "".
-	Toast  Toast
-	Links  []ui.Button // at the right of the foot line, or of the first line of a card
-	Notice ui.Node     // at the left of the foot line, which is the line below the text; its Value is a shorter text
-	Note   ui.Node     // a dim text at the right of the foot line; only a plain caption has it
-
-	Narrow     bool    // the layout of a phone
-	Landscape  bool    // a phone in landscape orientation
-	Presenting bool    // the text is for a lecture hall
-	HidesTitle bool    // a card has no title, and its text takes that room
-	Scale      float32 // at least 1
-
-	part     part    // the share of the card that this panel shows
-	fontSize float32 // the font size of the text, or 0 if the measures determine it
-}
-
-// Card is a text with the buttons that belong to it.
-type Card struct {
-	ID string // of its node, and the prefix of the nodes of its texts
-	widget.Caption
-	Options []ui.Button   // the choices of a question
-	Buttons []ui.Button   // from the right
-	Inline  ui.Button     // a link after the text, if it has room
-	Chips   []Chip        // in the order of Text, without overlaps
-	Subject scene.Subject // the things that the stage marks while the text shows
-	// Grows means that further paragraphs may appear. The text then leaves the spare room to them, so
-	// that its size does not change.
-	Grows bool
-}
-
-// SentenceID is the ID of the plain caption: the card that has only one text, without a first line or buttons. It
-// usually shows the automatic caption, which describes the run at the playhead.
-const SentenceID = "sentence"
-
-// Toast is the answer to the user's last command.
-type Toast struct {
-	Text string
-	Bad  bool // it reports an error
-}
-
 // Scroll implements [widget.Scroller].
 func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
 
@@ -135,64 +92,44 @@ const (
 	linkHeight        = 20 // as drawn; the target for a press is higher
 )
 
-// linksShare is the largest share of a line that its links take.
-const linksShare = 0.65
-
-// layOutLinks returns the width of the links that have room at the right of a line, and draws them in the pass drawing.
-func (in *In) layOutLinks(c widget.Surface, r draw.Rect, pass layoutPass) (width float32) {
-	r.W += linkPadding // the text of the rightmost link, and not its padding, ends at the margin
-	for _, link := range in.Links {
-		w := c.ButtonWidth(link)
-		if width+w > r.W*linksShare {
-			continue
-		}
-		width += w
-		if pass == measuring {
-			continue
-		}
-		at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - linkHeight/2, W: w, H: linkHeight}
-		c.Button(at, link)
-		target := &c.Tree.Find(link.ID).Rect // the target grows towards the text
-		target.H = c.RowHeight()
-		if in.isPlainCaption() {
-			target.Y = at.Y + at.H - target.H
-		}
-	}
-	return width
+// Card is a text with the buttons that belong to it.
+type Card struct {
+	ID string // of its node, and the prefix of the nodes of its texts
+	widget.Caption
+	Options []ui.Button   // the choices of a question
+	Buttons []ui.Button   // from the right
+	Inline  ui.Button     // a link after the text, if it has room
+	Chips   []Chip        // in the order of Text, without overlaps
+	Subject scene.Subject // the things that the stage marks while the text shows
+	// Grows means that further paragraphs may appear. The text then leaves the spare room to them, so
+	// that its size does not change.
+	Grows bool
 }
 
-// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice
-// has priority.
-func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
-	width = c.Width(draw.Sans, ui.SizeSmall, in.Note.Label)
-	yieldsToNotice := in.Narrow && in.Notice.ID != ""
-	if in.Note.ID == "" || yieldsToNotice || width > r.W {
-		return 0
+// ink returns the colour of the card's text. If there is a lead, that has the colour of the tone.
+func (c *Card) ink(th *ui.Theme) draw.Color {
+	switch {
+	case c.Stale: // the text describes an earlier instant
+		return th.Dim
+	case c.Lead == "" && c.Tone >= widget.Wrong: // Wrong or Violated
+		return c.Tone.Color(th)
 	}
-	at := widget.CutRight(&r, width)
-	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
-	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
-	return in.noteWidth(c)
+	return th.Text
 }
 
-// noteWidth returns the room that the note takes from the foot line.
-func (in *In) noteWidth(c widget.Surface) float32 {
-	if in.Note.ID == "" {
-		return 0
-	}
-	return c.Width(draw.Sans, ui.SizeSmall, in.Note.Label) + 2*widget.Gap
+// SentenceID is the ID of the plain caption: the card that has only one text, without a first line or buttons. It
+// usually shows the automatic caption, which describes the run at the playhead.
+const SentenceID = "sentence"
+
+// Toast is the answer to the user's last command.
+type Toast struct {
+	Text string
+	Bad  bool // it reports an error
 }
 
-// drawNotice draws the longest text of the notice that has room.
-func (in *In) drawNotice(c widget.Surface, r draw.Rect) {
-	n := in.Notice
-	for _, text := range [...]string{n.Label, n.Value} {
-		if text != "" && c.Width(draw.Sans, ui.SizeBody, text) <= r.W {
-			c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Accent)
-			break
-		}
+func (t Toast) ink(th *ui.Theme) draw.Color {
+	if t.Bad {
+		return th.Warning
 	}
-	if n.ID != "" {
-		c.Add(ui.Node{ID: n.ID, Role: ui.RoleText, Label: n.Label, Rect: r})
-	}
+	return th.Text
 }

@@ -8,7 +8,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/caption/voice"
-	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/scene"
 )
 
@@ -19,78 +18,46 @@ import (
 //
 // A "letter" is a client's operation, which the picture shows by a short label.
 
-// pointByCaption gives a card the chips and the subject of the automatic caption. Only the first mention of a
-// server or a letter is a chip.
-func (in *Source) pointByCaption(card *Card) {
-	sentence := &in.Sentence
-	of := sentence.Subject
-	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+// captionSubject returns the things in the picture that the automatic caption is about.
+func captionSubject(v *cluster.View, of voice.Subject) scene.Subject {
+	subject := scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
 
 	// If the caption names no term and the logs differ at its index, DisputedTerm chooses which entry is marked.
-	card.Subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(in.View, of.Index, of.Server))
+	subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(v, of.Index, of.Server))
 	if of.Operation.Client != 0 {
-		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
+		subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
 	}
+	return subject
+}
 
-	// If the words for a touch screen change the text, the positions of the marks are wrong, so it gets no chips.
-	if in.ForDevice(sentence.Text) != sentence.Text {
-		return
-	}
-
-	for i, mark := range sentence.Marks {
+// captionChips returns the chips of the automatic caption. Only the first mention of a server or a letter is a chip.
+func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
+	for i, mark := range marks {
 		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
-		if slices.ContainsFunc(sentence.Marks[:i], same) {
+		if slices.ContainsFunc(marks[:i], same) {
 			continue
 		}
-		server := in.View.Server(mark.Server)
+		server := v.Server(mark.Server)
 		switch {
 		// A mark without a server is that of a letter.
 		case mark.Server == raft.None:
-			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
+			chips = append(chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
 		case server != nil:
-			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
+			chips = append(chips, Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
 		}
 	}
-}
-
-// pointByWords gives the card of a stop the chips and the subject that its words name. An open question gets chips
-// but no subject, and a caption between two stops gets a subject but no chips.
-func (in *Source) pointByWords(card *Card, caption *guide.Caption) {
-	switch caption.Kind {
-	case guide.Other:
-		return
-	case guide.Between:
-		card.Subject = pointing.BetweenStops(in.View)
-		return
-	}
-
-	// A chip has positions in the text, so the text must have its final words first.
-	card.Text = in.ForDevice(card.Text)
-	card.Chips = in.serverChips(card.Text)
-
-	stops := in.World.Stops()
-	switch caption.Kind {
-	case guide.Note:
-		card.Subject = pointing.AtNote(card.Text, in.View, stops)
-	case guide.Task:
-		card.Subject = pointing.AtNote(card.Text, in.View, stops)
-		if !in.Guide.At(caption.Stop) { // the mark would jump to a server that the user restarts
-			card.Subject.Server = raft.None
-		}
-	case guide.Watching:
-		card.Subject = pointing.AfterQuestion(card.Text, in.View, stops)
-	}
+	return chips
 }
 
 // serverChips returns a chip for each server of the run that a text mentions.
-func (in *Source) serverChips(text string) (chips []Chip) {
+func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []Chip) {
 	for _, m := range pointing.Mentions(text) {
-		server := in.View.Server(m.Server)
+		server := v.Server(m.Server)
 		if server == nil {
 			continue
 		}
 		chip := Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term}
-		if server.Up && in.HidesRoles { // the chip must reveal neither the role nor the term
+		if server.Up && hidesRoles { // the chip must reveal neither the role nor the term
 			chip.Shape = Follower
 			chip.Term = 0
 		}
