@@ -1,0 +1,317 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice/internal/query"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/names"
+)
+
+// This file words elections: their start, a split vote, the win, and the step-down of a leader.
+//
+// A reason that a caption gives must be certain. For example, it reports a split vote only when no vote is in flight
+// and no candidate can get a majority.
+
+// tellElection returns the fact of a note in which the server s starts a pre-vote or becomes a candidate.
+func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fact {
+	if n.Because == cluster.BecausePreVoteFailed {
+		return fact{} // the caption would repeat that of the first pre-vote
+	}
+	id := s.ID
+	term := n.Term // that the server wants to lead
+	if n.Says == cluster.SaysPreVote {
+		term++
+	}
+
+	reach := run.Reach(s)
+	// The caption gives the count of reach as the reason, so that count must agree with Quorum. A recording does not
+	// show cut links, and gets the ordinary caption.
+	if !s.Quorum && !diagnosis.IsMajority(reach.TwoWay, reach.Voters.Size) && facts.CoversFaults(run.View) {
+		return tellElectionInMinority(run, s, term, reach)
+	}
+	if s.DiskFull || run.HasSlowDisk(s) {
+		return fact{} // it asks for no votes before it has saved its own
+	}
+
+	// The next two facts stay until an election has a winner. They end if the cluster is blocked, because
+	// they would otherwise hide the reason for that for ever.
+	if n.Because == cluster.BecauseElectionFailed {
+		failed := term - 1
+		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
+		if n.Says == cluster.SaysPreVote { // it stays in its term, so late votes still count
+			text = compose("%v's timer ran out before it had a majority in term %v, so it starts a pre-vote for term %v.", id, failed, term)
+		}
+		return newsFact(rankMajor, splitVoteTopic, text).aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *diagnosis.Run) bool {
+			s := run.Server(id)
+			return s != nil && s.Up && s.Quorum && !query.HasLeaderSince(run, failed) && !run.IsBlocked()
+		})
+	}
+
+	importance := rankMajor
+	if query.IsCutOff(run, run.Leader()) { // the caption about that leader has announced this election
+		importance = rankSilent
+	}
+	f := newsFact(importance, topic{kind: topicElection, term: term}, electionWording(run, n, s, term))
+	return f.aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *diagnosis.Run) bool {
+		// campaigns is false for a server that has left, so it must come before the last test.
+		return campaigns(run, id, term) && !run.IsBlocked() && !run.Server(id).DiskFull
+	})
+}
+
+// tellElectionInMinority is tellElection for a server that reaches no majority, and so cannot win the term.
+func tellElectionInMinority(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reach diagnosis.Reach) fact {
+	if s.Standing == cluster.Outside {
+		return fact{} // it counts the voters of a configuration that has ended
+	}
+	importance := rankMinor
+	if leader := run.Leader(); (leader == nil || query.IsCutOff(run, leader)) && !run.IsBlocked() { // the election of the majority matters more
+		importance = rankSilent
+	}
+
+	id := s.ID
+	text := compose("%v tries to become leader, but %v.", id, reachesOnly(reach))
+	return newsFact(importance, topic{kind: topicMinority}, text).aboutMinority(id).trueWhile(func(run *diagnosis.Run) bool {
+		return campaigns(run, id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
+	})
+}
+
+// electionWording returns the sentence for a server that starts a pre-vote or an election for a term.
+func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, term raft.Term) phrase {
+	asked, askedBriefly := "the other servers", "the others"
+	if len(run.Voters(s)) != len(run.Servers) { // it asks no learner
+		asked, askedBriefly = "the other voters", "the other voters"
+	}
+	switch {
+	case n.Says == cluster.SaysPreVote: // the sentence stays during the election, because a pre-vote is too short to read it
+		return compose("%v's timer runs out. To lead term %v, it must win a pre-vote, and then the election.", s.ID, term)
+	case query.HasMissedItsRemoval(run, s):
+		return compose("%v was removed, but does not know it. It asks for votes in term %v.", s.ID, term)
+	case n.Because == cluster.BecauseNoLeader:
+		return compose("%v's timer runs out, so it asks %v for votes in term %v.", s.ID, askedBriefly, term)
+	}
+	return compose("%v asks %v for their votes in term %v.", s.ID, asked, term)
+}
+
+// tellDecisiveElection returns the fact of the latest election that may give the cluster the leader that it lacks,
+// or the zero fact. It lasts only while votes are on their way.
+func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
+	leader := run.Leader()
+	// In a stall, the caption explains the wait instead of yet another election.
+	hasUsableLeader := leader != nil && !query.IsCutOff(run, leader)
+	if hasUsableLeader || !query.ElectionIsRunning(run) || run.IsStalled() {
+		return fact{}
+	}
+
+	for i := range slices.Backward(notes) {
+		n := &notes[i]
+		if run.Now.Sub(n.At) > query.NewsLifetime { // this note and all earlier ones are too old to tell
+			break
+		}
+		s := run.Server(n.Server)
+		begins := n.Says == cluster.SaysPreVote || n.Says == cluster.SaysCandidacy
+		if !begins || s == nil || !s.Quorum {
+			continue
+		}
+		if f := tellElection(run, n, s); f.Text != "" && f.holds(run) {
+			f.rank = rankMajor
+			f.at = n.At
+			return f
+		}
+	}
+	return fact{}
+}
+
+// describeSplitVote describes an election whose candidates have divided the votes, so that none can win. It begins
+// when the picture shows all votes, and stays until a later election has a winner.
+func describeSplitVote(run *diagnosis.Run) fact {
+	// Count the candidates of the highest term among the servers that reach a majority.
+	var term raft.Term
+	candidates := 0
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		if s.Quorum && s.Raft.Term > term {
+			term, candidates = s.Raft.Term, 0
+		}
+		if s.Quorum && s.Raft.Term == term && s.Raft.Role == raft.Candidate {
+			candidates++
+		}
+	}
+	// Counting votes proves nothing if the code may break a rule, if a server may have forgotten its vote (as after a
+	// wiped disk), or if the voters are changing. In a stall, the caption explains the wait instead.
+	votersAreChanging := !run.Settled && len(run.Changes) > 0
+	if candidates < 2 || !run.FollowsRaft() || run.BrokenAssumptions || votersAreChanging || run.IsStalled() {
+		return fact{}
+	}
+
+	// isUndecided is also the test of the fact's truth. The other two conditions only decide when the fact begins.
+	isUndecided := func(run *diagnosis.Run) bool {
+		return !query.HasLeaderSince(run, term) && !run.ElectionObstacle().Exists()
+	}
+	mayWinNow := func(s cluster.ServerView) bool { return mayWin(run, &s, term, run.Connected) }
+	if !isUndecided(run) || query.VotesArePending(run, term) || slices.ContainsFunc(run.Servers, mayWinNow) {
+		return fact{}
+	}
+
+	// A voter that is down or cut off may still vote after a restart or a heal.
+	reachesAll := func(_, _ *cluster.ServerView) bool { return true }
+	winsAfterRepair := slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return mayWin(run, &s, term, reachesAll) })
+	count := names.OpeningNumber(candidates)
+	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts make ties rare.", count, term)
+	if winsAfterRepair {
+		text = compose("%v candidates split the available votes of term %v. Random timeouts make ties rare.", count, term)
+	}
+	f := newsFact(rankMajor, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term)
+	return f.dependsOn(term, candidates, winsAfterRepair).trueWhile(isUndecided)
+}
+
+// mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
+// later term counts, because its vote in this one is unknown. A voter that has not voted counts if the server reaches it.
+func mayWin(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reaches func(s, voter *cluster.ServerView) bool) bool {
+	voters := run.Voters(s)
+	votes := facts.Count(voters, func(id raft.ID) bool {
+		voter := run.Server(id)
+		switch {
+		case voter == nil || voter.Raft.Term > term:
+			return true
+		case voter.Raft.Term == term && voter.Raft.Vote != raft.None:
+			return voter.Raft.Vote == s.ID
+		}
+		return reaches(s, voter)
+	})
+	return diagnosis.IsMajority(votes, len(voters))
+}
+
+// campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
+func campaigns(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
+	s := run.Server(id)
+	if s == nil || !facts.IsRunning(s) || query.HasLeaderSince(run, term) {
+		return false
+	}
+	inPreVote := len(s.Raft.PreVotes) > 0 && s.Raft.Term+1 == term
+	inElection := s.Raft.Role == raft.Candidate && s.Raft.Term == term
+	return inPreVote || inElection
+}
+
+// tellWin returns the fact of the won election in notes[i].
+func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
+	n := &notes[i]
+	id, term := n.Server, n.Term
+	t := topic{kind: topicWin, event: n.ID, server: n.Server}
+	unchallenged := func(run *diagnosis.Run) bool { return leadsUnchallenged(run, id, term) }
+	wins := compose("%v wins term %v", id, term)
+
+	// Leaders of earlier terms may still believe that they lead.
+	old := run.OldLeaders()
+	isEarlier := func(other raft.ID) bool { return run.Server(other).Raft.Term < term }
+	if len(old) > 0 && facts.Count(old, isEarlier) == len(old) {
+		paused, oldTerm := run.Server(old[0]).Paused, run.Server(old[0]).Raft.Term
+		f := newsFact(rankMajor, t, winBesideLeaders(run, wins, old)).aboutServer(id).withTone(Warning).aboutTerm(term)
+		return f.trueWhile(func(run *diagnosis.Run) bool {
+			first := run.Server(old[0])
+			return unchallenged(run) && slices.Equal(run.OldLeaders(), old) && first.Paused == paused && first.Raft.Term == oldTerm
+		})
+	}
+
+	// No earlier leader is left. Tell of one that has just stepped down, or else count the votes.
+	text := compose("%v.", wins)
+	if down := notes.stepDownJustAfter(i); down != nil {
+		text = compose("Two leaders for a moment: %v, just before %v gives up term %v.", wins, down.Server, down.Term)
+	} else if down := notes.predecessorsStepDown(i); down != nil {
+		text = compose("%v. The leaders did not overlap: %v heard from no majority, and stepped down first.", wins, down.Server)
+	} else if votes, voters := winningVotes(run, n); votes > 0 {
+		text = compose("%v once it has %v of %v votes.", wins, votes, voters)
+	}
+	return newsFact(rankMajor, t, text, compose("%v.", wins)).aboutServer(id).aboutTerm(term).trueWhile(unchallenged)
+}
+
+// winBesideLeaders returns the sentence of a win while other servers lead earlier terms.
+func winBesideLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
+	leaders := compose("%v leaders: %v", names.OpeningNumber(len(old)+1), wins)
+	text := compose("%v, and %v do not know it.", leaders, list(old))
+	switch {
+	case !run.FollowsFigure2(): // a faulty leader may have heard of the new term and ignored it
+		text = compose("%v, but %v.", leaders, stillLead(run, old))
+	case len(old) == 1:
+		text = compose("%v, and %v does not know it.", leaders, old[0])
+	}
+	return text
+}
+
+// winningVotes returns the votes with which a server has won, and the number of all voters. votes is 0 if
+// the note does not have them, or if one count does not describe the election.
+func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
+	s := run.Server(win.Server)
+	if len(s.Raft.Config.Outgoing) > 0 || len(run.Changes) > 0 { // joint consensus, or the voters may have changed
+		return 0, 0
+	}
+	all := run.Voters(s)
+	return facts.Count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
+}
+
+// leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
+func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
+	s := run.Server(id)
+	if !diagnosis.LeadsTerm(s, term) {
+		return false
+	}
+	// A leader without a majority is about to be replaced. A recording does not show whether it has one.
+	if !s.Quorum && facts.CoversFaults(run.View) {
+		return false
+	}
+
+	for i := range run.Servers {
+		other := &run.Servers[i]
+		// A pre-vote does not raise the term yet, but it can succeed if its server reaches a majority.
+		challenges := other.Quorum && other.Raft.Term == term && len(other.Raft.PreVotes) > 0
+		if other.Up && (other.Raft.Term > term || challenges) {
+			return false
+		}
+	}
+	return true
+}
+
+// tellStepDown returns the fact of a leader that steps down.
+func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
+	id, t := n.Server, topic{kind: topicStepDown, event: n.ID, server: n.Server}
+	f := noteFact(rankMajor, t, n)
+	switch n.Because {
+	case cluster.BecauseLeaderFound:
+		return fact{} // two leaders in one term are a violation, which has its own sentence
+	case cluster.BecauseHigherTerm:
+		f = newsFact(rankMajor, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
+		// If its log conflicts with a committed entry, the new leader is about to overwrite it.
+		s, _ := query.ConflictingEntry(run)
+		f.precedesOverwrite = s != nil && s.ID == id
+	case cluster.BecauseNoQuorum:
+		f = newsFact(rankMajor, t, compose("%v has not heard from a majority in time, so it steps down.", id))
+	}
+	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !facts.Leads(run.Server(id)) })
+}
+
+// tellIgnoredVote returns the fact of a vote request that a server ignores because of leader stickiness: a server that
+// leads, or has recently heard from a leader, takes part in no election.
+func tellIgnoredVote(n *cluster.Note) fact {
+	id, term := n.Server, n.Term
+	wasLeader := n.Because == cluster.BecauseLeading
+	request := compose("the vote request of %v", n.Peer)
+	if n.PreVote {
+		request = compose("the pre-vote request of %v", n.Peer)
+	}
+
+	text := compose("%v may have heard from a leader recently, and ignores %v.", id, request)
+	// The note names the leader from which the server has heard, if that is known.
+	if leader := n.Named.Servers(); len(leader) == 1 {
+		text = compose("%v recently got a message from %v as leader, and ignores %v.", id, leader[0], request)
+	} else if wasLeader {
+		text = compose("%v leads term %v, and ignores %v.", id, term, request)
+	}
+	return newsFact(rankMinor, topic{kind: topicStickiness}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
+		s := run.Server(id)
+		return s != nil && s.Up && s.Raft.Term == term && facts.Leads(s) == wasLeader
+	})
+}

@@ -1,0 +1,175 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
+)
+
+// This file words the obstacles that package diagnosis finds. An obstacle is a reason why the cluster cannot commit:
+// "S1 still leads term 2, but it reaches only 2 of 5 servers." Most functions return several wordings, the longest
+// first, and the caption shows the first one that fits.
+
+// describeObstacle describes a leader that does not commit, or a cluster that does not elect one.
+// It needs a known obstacle, and no waiting client.
+func describeObstacle(run *diagnosis.Run) fact {
+	o := run.Obstacle()
+	switch {
+	case !o.Exists():
+		return fact{}
+	case o.Leader == raft.None: // an obstacle of elections
+		f := stateFact(failingElections(run, o)...)
+		return f.dependsOn(o, run.Leader() == nil, hasRunningLeader(run), len(run.Servers), len(run.Config.Voters))
+	case o.Kind == diagnosis.PausedLeader:
+		return stateFact(compose("%v leads term %v, but it is paused and sends no heartbeats.", o.Leader, o.Term)).aboutServer(o.Leader).dependsOn(o)
+	default:
+		return stateFact(compose("%v still leads term %v, but %v.", o.Leader, o.Term, obstacleClause(o))).aboutServer(o.Leader).dependsOn(o)
+	}
+}
+
+// obstacleClause words an obstacle as a part of a sentence. It is empty for the kinds that describeObstacle and
+// failingElections word themselves.
+func obstacleClause(o diagnosis.Obstacle) phrase {
+	switch o.Kind {
+	case diagnosis.Loss:
+		if o.Loss >= netsim.Always {
+			return compose("the network loses every message")
+		}
+		return compose("the network loses %v of all messages", o.Loss)
+	case diagnosis.FullDisks:
+		return compose("too many disks are full")
+	case diagnosis.MinorityLeader:
+		return reachesOnly(o.Reach)
+	case diagnosis.SlowHeartbeats:
+		if o.Server != raft.None {
+			return compose("its heartbeats take at least %v ms to reach %v", o.Delay.Milliseconds(), o.Server)
+		}
+		return compose("its heartbeats take at least %v ms to arrive", o.Delay.Milliseconds())
+	case diagnosis.LaterTerm:
+		return compose("%v is already in term %v", o.Server, o.ServerTerm)
+	case diagnosis.EqualTimeouts:
+		return compose("all election timeouts are equal, so ties are likely")
+	}
+	return phrase{}
+}
+
+// failingElections returns the sentences for an obstacle of elections, the longest first.
+func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
+	switch o.Kind {
+	case diagnosis.AllDown:
+		return []phrase{compose("All servers are down.")}
+	case diagnosis.NoJointMajority:
+		for _, nobody := range noVoterSubjects(run) {
+			wordings = append(wordings, compose("%v has a majority of both the old and the new voters.", nobody))
+		}
+		return wordings
+	case diagnosis.NoMajority:
+		return missingMajority(run, o)
+	case diagnosis.RisingTerms:
+		fails := compose("With %v of %v up, no candidate gets a majority.", len(run.Config.Voters)-o.Down, voterTotal(run.Group(run.Config.Voters)))
+		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
+	case diagnosis.SlowVotes:
+		takes, within := o.Delay.Milliseconds(), o.Timeout.Milliseconds()
+		return []phrase{
+			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", nobodyLeads(run), takes, within),
+			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", nobodyLeads(run), takes, within),
+		}
+	}
+	return []phrase{compose("%v, and %v.", nobodyLeads(run), obstacleClause(o))}
+}
+
+// nobodyLeads returns the start of a sentence about a cluster that needs an election.
+func nobodyLeads(run *diagnosis.Run) phrase {
+	if run.Leader() != nil { // the leader is paused
+		return compose("No running server leads")
+	}
+	return compose("No server leads")
+}
+
+// noVoterSubjects returns the ways to begin a sentence that is true of no voter, the longest first: "No server leads, and
+// none", and "No server".
+func noVoterSubjects(run *diagnosis.Run) []phrase {
+	short := compose("No server")
+	if len(run.Config.Voters) != len(run.Servers) {
+		short = compose("No voter")
+	}
+	if hasRunningLeader(run) {
+		return []phrase{short}
+	}
+	return []phrase{compose("%v, and none", nobodyLeads(run)), short}
+}
+
+// hasRunningLeader reports whether a server that is not paused believes that it leads.
+func hasRunningLeader(run *diagnosis.Run) bool {
+	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && !s.Paused })
+}
+
+// missingMajority returns the wordings of a missing majority, with its causes: "2 of 5 servers are down,
+// 1 is paused and links are cut."
+func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
+	var causes []phrase
+	addVoters := func(n int, state string) {
+		if n == 0 {
+			return
+		}
+		are := "are"
+		if n == 1 {
+			are = "is"
+		}
+		if causes == nil { // only the first cause names the total
+			causes = append(causes, compose("%v of %v %v %v", n, voterTotal(run.Group(run.Config.Voters)), are, state))
+		} else {
+			causes = append(causes, compose("%v %v %v", n, are, state))
+		}
+	}
+	addVoters(o.Down, "down")
+	addVoters(o.Paused, "paused")
+	if o.Cut {
+		causes = append(causes, compose("links are cut"))
+	}
+
+	verb := "reaches"
+	if o.OneWay {
+		verb = "has two-way links to"
+	}
+	// The last resort has the shortest subject and no causes.
+	var plain phrase
+	for _, nobody := range noVoterSubjects(run) {
+		plain = compose("%v %v a majority.", nobody, verb)
+		if causes != nil {
+			wordings = append(wordings, compose("%v %v a majority: %v.", nobody, verb, list(causes)))
+		}
+	}
+	return append(wordings, plain)
+}
+
+// voterTotal names a number of voters: "5 servers".
+func voterTotal(g diagnosis.Group) phrase {
+	formats := [...]string{
+		diagnosis.AllServers: "%v servers", diagnosis.SomeServers: "%v voters",
+		diagnosis.OldVoters: "the %v old voters", diagnosis.NewVoters: "the %v new voters",
+	}
+	return compose(formats[g.Kind], g.Size)
+}
+
+// reachVerb returns the verb with which a caption can truthfully give the count r.TwoWay. After one-way cuts, a leader
+// may reach every server and hear from none. Outgoing counts the voters to which it can send, and Incoming those that
+// can send to it.
+func reachVerb(r diagnosis.Reach) string {
+	switch r.TwoWay {
+	case r.Outgoing:
+		return "reaches"
+	case r.Incoming:
+		return "hears from"
+	}
+	return "has two-way links to"
+}
+
+// reachesOnly returns a clause for a server without a majority: "it reaches only 2 of 5 servers".
+func reachesOnly(r diagnosis.Reach) phrase {
+	return compose("it %v only %v of %v", reachVerb(r), r.TwoWay, voterTotal(r.Voters))
+}
