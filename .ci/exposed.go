@@ -121,7 +121,7 @@ func (w *walker) named(t *types.Named) {
 	folder, isOurs := strings.CutPrefix(pkg.Path(), w.module+"/")
 	isInternal := isOurs && slices.Contains(strings.Split(folder, "/"), "internal")
 	if !isInternal && !w.public[pkg.Path()] {
-		return // docs/packages.md promises nothing for this package
+		return // docs/contributing/packages.md promises nothing for this package
 	}
 
 	if line := folder + " " + t.Obj().Name(); isInternal && !w.listed[line] {

@@ -50,5 +50,5 @@
 // Beyond Figure 2, a server uses pre-votes, stickiness and check-quorum. A leader starts
 // its term with a no-op entry, pipelines appends, and sends entries while its own disk
 // writes them. Servers exchange messages instead of RPCs, and the next heartbeat or
-// election replaces a lost one. docs/divergences.md lists all differences from the paper.
+// election replaces a lost one. docs/reference/divergences.md lists all differences from the paper.
 package core

@@ -90,7 +90,7 @@ func TestCrowdedFrameAllocations(t *testing.T) {
 }
 
 // BenchmarkFrame measures one frame of a crowd without the graphics card. The goal is 1 ms. It
-// also runs under Node.js, with testdata/node.cjs (docs/benchmarks.md).
+// also runs under Node.js, with testdata/node.cjs (docs/reference/benchmarks.md).
 func BenchmarkFrame(b *testing.B) {
 	frame := frames(b)
 	b.ReportAllocs()

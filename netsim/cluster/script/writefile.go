@@ -41,7 +41,7 @@ func (c *Config) written(name string) string {
 	return cmp.Or(c.Value(name), settingFields[name].omitted)
 }
 
-// The versions of the file format, each named after one of its additions. docs/scenarios.md lists them all.
+// The versions of the file format, each named after one of its additions. docs/reference/scenarios.md lists them all.
 const (
 	firstFormat      = 1
 	formatWithFacts  = 3
@@ -69,7 +69,7 @@ func formatOf(a Action) int {
 	return firstFormat
 }
 
-// Format returns the oldest file format that can hold the scenario. docs/scenarios.md lists the syntax that
+// Format returns the oldest file format that can hold the scenario. docs/reference/scenarios.md lists the syntax that
 // each format adds.
 func (s *Scenario) Format() int {
 	all := s.Branches()

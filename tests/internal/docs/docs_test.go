@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,12 +15,34 @@ import (
 // pages returns the files of the documentation.
 func pages(t *testing.T) []string {
 	t.Helper()
-	list, err := filepath.Glob(root + "/docs/*.md")
-	if err != nil || len(list) == 0 {
-		t.Fatal("no documentation: ", err)
-	}
-	list = append(list, chapters(t)...)
+	list := append(manualPages(t), chapters(t)...)
 	return append(list, root+"/README.md", root+"/CHANGELOG.md", root+"/CONTRIBUTING.md")
+}
+
+// manualPages returns the guides, the reference and the maintainers' pages.
+func manualPages(t *testing.T) (list []string) {
+	t.Helper()
+	for _, folder := range []string{"docs", "docs/reference", "docs/contributing"} {
+		files, err := filepath.Glob(root + "/" + folder + "/*.md")
+		if err != nil || len(files) == 0 {
+			t.Fatalf("got no pages in %s (error: %v), want some", folder, err)
+		}
+		list = append(list, files...)
+	}
+	return list
+}
+
+func TestTheIndexLinksToEveryPage(t *testing.T) {
+	index, err := os.ReadFile(root + "/docs/README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range manualPages(t) {
+		_, name, _ := strings.Cut(filepath.ToSlash(page), "/docs/")
+		if name != "README.md" && !strings.Contains(string(index), "]("+name+")") {
+			t.Errorf("docs/README.md has no link to %s", name)
+		}
+	}
 }
 
 var (
@@ -118,12 +141,28 @@ func TestScenariosInTheTextParse(t *testing.T) {
 	}
 }
 
-// The program and its comments name these pages, also in released versions.
+// Messages, comments and scripts name pages by their paths, which no link checker sees.
 func TestNamedPagesExist(t *testing.T) {
-	for _, name := range []string{"own-raft.md", "serve.md", "etcd.md", "divergences.md", "benchmarks.md"} {
-		if _, err := os.Stat(root + "/docs/" + name); err != nil {
-			t.Error(err)
+	pagePath := regexp.MustCompile(`\bdocs/[\w/-]+\.md\b`)
+	found := 0
+	source := os.DirFS(root)
+	err := fs.WalkDir(source, ".", func(name string, d fs.DirEntry, err error) error {
+		isProgram := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
+		isScript := strings.HasPrefix(name, ".ci/")
+		if err != nil || d.IsDir() || !(isProgram || isScript) {
+			return err
 		}
+		text, err := fs.ReadFile(source, name)
+		for _, page := range pagePath.FindAllString(string(text), -1) {
+			found++
+			if _, err := fs.Stat(source, page); err != nil {
+				t.Errorf("%s names %s, which does not exist", name, page)
+			}
+		}
+		return err
+	})
+	if err != nil || found == 0 {
+		t.Errorf("found %d names of pages (error: %v), want some", found, err)
 	}
 }
 

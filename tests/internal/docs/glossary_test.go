@@ -11,7 +11,7 @@ import (
 
 const glossaryHead = `# Glossary
 
-These are the words of Raft that the [book](book/README.md) and the visualizer use. Each definition links to the chapter
+These are the words of Raft that the [book](../book/README.md) and the visualizer use. Each definition links to the chapter
 that explains it.
 
 <!-- go test ./tests/internal/docs -update writes this page from internal/glossary. -->
@@ -24,13 +24,13 @@ func glossaryPage() string {
 		if number, ok := strings.CutPrefix(e.Chapter, "lesson-"); ok {
 			chapter = "chapter " + number
 		}
-		page += fmt.Sprintf("\n## %s\n\n%s See [%s](book/%s.md).\n", e.Word, e.Definition, chapter, e.Chapter)
+		page += fmt.Sprintf("\n## %s\n\n%s See [%s](../book/%s.md).\n", e.Word, e.Definition, chapter, e.Chapter)
 	}
 	return page
 }
 
 func TestThePageOfTheGlossaryIsCurrent(t *testing.T) {
-	const file = root + "/docs/glossary.md"
+	const file = root + "/docs/reference/glossary.md"
 	if *update {
 		if err := os.WriteFile(file, []byte(glossaryPage()), 0o644); err != nil {
 			t.Fatal(err)
@@ -41,6 +41,6 @@ func TestThePageOfTheGlossaryIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if string(got) != glossaryPage() {
-		t.Error("docs/glossary.md differs from the program; renew it: go test ./tests/internal/docs -update")
+		t.Error("docs/reference/glossary.md differs from the program; renew it: go test ./tests/internal/docs -update")
 	}
 }

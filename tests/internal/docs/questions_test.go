@@ -14,7 +14,7 @@ import (
 )
 
 func scenarioLink(name string) string {
-	return fmt.Sprintf("[%s](scenarios/%[1]s.txt)", name)
+	return fmt.Sprintf("[%s](../scenarios/%[1]s.txt)", name)
 }
 
 // invitation returns the sentence that leads from an answer to its scenario. A run without a rule of
@@ -70,7 +70,7 @@ func lessonTable(t *testing.T) string {
 }
 
 func TestThePageOfQuestionsIsCurrent(t *testing.T) {
-	const page = root + "/docs/questions.md"
+	const page = root + "/docs/reference/questions.md"
 	data, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -89,7 +89,7 @@ func TestThePageOfQuestionsIsCurrent(t *testing.T) {
 		return
 	}
 	if !*update {
-		t.Fatal("docs/questions.md differs from the program; renew it: go test ./tests/internal/docs -update")
+		t.Fatal("docs/reference/questions.md differs from the program; renew it: go test ./tests/internal/docs -update")
 	}
 	if err := os.WriteFile(page, []byte(text), 0o644); err != nil {
 		t.Fatal(err)

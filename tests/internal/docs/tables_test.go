@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "write the tables of the reference from 
 
 const root = "../../.."
 
-// referencePages lists the pages in docs that have generated tables.
+// referencePages lists the pages in docs/reference that have generated tables.
 var referencePages = []string{"scenarios.md", "keys.md", "commands.md", "json.md", "rules.md"}
 
 // tables returns the generated parts of the reference, by the name in their "begin" and
@@ -69,7 +69,7 @@ func library() string {
 	var b strings.Builder
 	b.WriteString("| name | topic | title |\n|---|---|---|\n")
 	for _, s := range list {
-		fmt.Fprintf(&b, "| [%s](scenarios/%s) | %s | %s |\n", s.Name, s.File(), cell(s.Topic()), cell(s.Title))
+		fmt.Fprintf(&b, "| [%s](../scenarios/%s) | %s | %s |\n", s.Name, s.File(), cell(s.Topic()), cell(s.Title))
 	}
 	return b.String()
 }
@@ -162,9 +162,9 @@ func rules(c *cluster.Code) string {
 			fmt.Fprintf(&b, "\n## %s\n\n| rule | meaning | defends | see |\n|---|---|---|---|\n", layerTitles[layer])
 		}
 		file, function, _ := strings.Cut(r.Site, ":")
-		sources := fmt.Sprintf("%s; [%s](../%s)", cell(r.Section), function, file)
+		sources := fmt.Sprintf("%s; [%s](../../%s)", cell(r.Section), function, file)
 		if _, ok := lesson.For(r.Name); ok {
-			sources += "; [scenario](../netsim/cluster/lesson/" + r.Name + ".txt)"
+			sources += "; [scenario](../../netsim/cluster/lesson/" + r.Name + ".txt)"
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", code(r.Name), cell(r.Summary), r.Kind, cell(r.Defends), sources)
 	}
@@ -258,7 +258,7 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 	t.Helper()
 	begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
 	for _, page := range referencePages {
-		file := root + "/docs/" + page
+		file := root + "/docs/reference/" + page
 		data, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -274,7 +274,7 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 			return
 		}
 		if !*update {
-			t.Errorf("the table %q in docs/%s differs from the program; renew it: go test ./tests/internal/docs -update", name, page)
+			t.Errorf("the table %q in docs/reference/%s differs from the program; renew it: go test ./tests/internal/docs -update", name, page)
 			return
 		}
 		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {

@@ -11,7 +11,7 @@ import (
 
 func page(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile("../../../docs/" + name)
+	text, err := os.ReadFile("../../../docs/reference/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,8 +34,8 @@ func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 func TestTheReferenceLinksEveryScenario(t *testing.T) {
 	text := page(t, "scenarios.md")
 	for _, s := range shipped.All() {
-		if !strings.Contains(text, "(scenarios/"+s.File()+")") {
-			t.Errorf("docs/scenarios.md lacks %s", s.Name)
+		if !strings.Contains(text, "(../scenarios/"+s.File()+")") {
+			t.Errorf("docs/reference/scenarios.md lacks %s", s.Name)
 		}
 	}
 }

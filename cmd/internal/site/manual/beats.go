@@ -14,7 +14,7 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// This file reads the table of beats below the link of a figure. docs/chapters.md describes its syntax.
+// This file reads the table of beats below the link of a figure. docs/contributing/chapters.md describes its syntax.
 
 const maxBeats = 6
 

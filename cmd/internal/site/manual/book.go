@@ -35,7 +35,7 @@ var bookParts = sync.OnceValue(func() []part {
 			parts = append(parts, part{document: document{"docs/book/" + s.Name + ".md", s.Teaches()}, stem: s.Name, lesson: s})
 		}
 	}
-	return append(parts, part{document: document{"docs/glossary.md", "The words of Raft, each in a sentence or two."}, stem: "glossary"})
+	return append(parts, part{document: document{"docs/reference/glossary.md", "The words of Raft, each in a sentence or two."}, stem: "glossary"})
 })
 
 // partStem returns the stem of a file of the book, or "" for another file.
@@ -245,7 +245,7 @@ func (c *chapter) anchorHeading(n *ast.Heading, source []byte) {
 
 // defineWord gives a link to a word of the glossary its definition, which words.js shows.
 func (c *chapter) defineWord(n *ast.Link) {
-	anchor, isWord := strings.CutPrefix(string(n.Destination), "../glossary.md#")
+	anchor, isWord := strings.CutPrefix(string(n.Destination), "../reference/glossary.md#")
 	if !isWord {
 		return
 	}

@@ -32,7 +32,7 @@ func figureText(label, fragment string, beats ...string) string {
 }
 
 func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
-	text := "A [leader](../glossary.md#leader) leads.\n\n" +
+	text := "A [leader](../reference/glossary.md#leader) leads.\n\n" +
 		figureText("Figure", "step=1&view=logs", "1 ms | At first |", "2 ms | Then `v<a` | entry 2") +
 		"[Question](../scenarios/lesson-6.txt#step=2)\n\n" +
 		figureText("With the rule", "step=3", "1 ms | Shared |", "2 ms | Shared too |", "3 ms | No harm |") +

@@ -11,7 +11,7 @@ import (
 )
 
 // This file finds the figures, the questions and the puzzles in the Markdown of a chapter, and chapterstops.go renders
-// them. docs/chapters.md describes their syntax.
+// them. docs/contributing/chapters.md describes their syntax.
 
 const (
 	// maxChapterFigures is the number of runs that the figures of a chapter can have.

@@ -24,7 +24,7 @@ var audiences = []struct {
 		{"docs/tutorial.md", "Break a cluster and find the cause, in ten minutes."},
 		{"docs/stage.md", "Read the screen, inject faults and go back in time."},
 		{"docs/puzzles.md", "One rule is missing: cause the damage in a few moves."},
-		{"docs/questions.md", "Short answers, each with a run that shows it."},
+		{"docs/reference/questions.md", "Short answers, each with a run that shows it."},
 	}},
 	{title: "Teach", documents: []document{
 		{"docs/teaching.md", "A plan for four weeks, lectures, worksheets and your own lessons."},
@@ -54,33 +54,33 @@ var audiences = []struct {
 		{"docs/own-raft.md", "Put your code into the simulation and the visualizer."},
 		{"docs/go-api.md", "Drive a simulated cluster from a Go test."},
 		{"docs/hunting.md", "Read a failure, and search random runs for one."},
-		{"docs/etcd.md", "Run etcd's library under the same checkers."},
+		{"docs/contributing/etcd.md", "Run etcd's library under the same checkers."},
 	}},
 	{title: "Run it for real", documents: []document{
 		{"docs/serve.md", "The same Raft with sockets, disks and an HTTP API."},
-		{"docs/benchmarks.md", "Measured figures, each with its command."},
+		{"docs/reference/benchmarks.md", "Measured figures, each with its command."},
 	}},
 	{title: "Look something up", documents: []document{
-		{"docs/reference.md", "The index of the next eight pages."},
-		{"docs/scenarios.md", "The settings, actions and facts of a scenario file."},
-		{"docs/notation.md", "How to write logs, histories, lessons and puzzles."},
-		{"docs/limits.md", "What to do if a tool refuses something, or stops early."},
-		{"docs/keys.md", "The keyboard shortcuts of the visualizer."},
-		{"docs/commands.md", "All commands and flags, and the exit statuses."},
-		{"docs/json.md", "The fields of each JSON output."},
-		{"docs/rules.md", "The rules that you can switch off."},
-		{"docs/page.md", "Addresses, the JavaScript API and static sites."},
+		{"docs/reference/README.md", "The index of the next eight pages."},
+		{"docs/reference/scenarios.md", "The settings, actions and facts of a scenario file."},
+		{"docs/reference/notation.md", "How to write logs, histories, lessons and puzzles."},
+		{"docs/reference/limits.md", "What to do if a tool refuses something, or stops early."},
+		{"docs/reference/keys.md", "The keyboard shortcuts of the visualizer."},
+		{"docs/reference/commands.md", "All commands and flags, and the exit statuses."},
+		{"docs/reference/json.md", "The fields of each JSON output."},
+		{"docs/reference/rules.md", "The rules that you can switch off."},
+		{"docs/reference/page.md", "Addresses, the JavaScript API and static sites."},
 		{"docs/troubleshooting.md", "Error messages, with their causes and remedies."},
-		{"docs/divergences.md", "Where our Raft differs from the paper, and why."},
+		{"docs/reference/divergences.md", "Where our Raft differs from the paper, and why."},
 		{"CHANGELOG.md", "What each version brings."},
 	}},
 	{title: "Contribute", documents: []document{
 		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
 		{"docs/design.md", "The layers, the way of one Append, and the rules for all code."},
-		{"docs/packages.md", "The purpose of each Go package."},
-		{"docs/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
-		{"docs/testing.md", "Which tests to run for a change, and their switches."},
-		{"docs/publishing.md", "How to publish the page and a release on GitHub."},
+		{"docs/contributing/packages.md", "The purpose of each Go package."},
+		{"docs/contributing/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
+		{"docs/contributing/testing.md", "Which tests to run for a change, and their switches."},
+		{"docs/contributing/publishing.md", "How to publish the page and a release on GitHub."},
 	}},
 }
 
@@ -90,8 +90,15 @@ const exercisesFolder = "tests/exercises/"
 // titles has the titles of the pages whose heading does not name their subject.
 var titles = map[string]string{"README.md": "Overview and installation"}
 
-// pageName returns the name of the page for a file, or "" if the manual does not have it.
+// contentsFile lists the manual's pages for readers of the repository. On the site, the front page takes its place.
+const contentsFile = "docs/README.md"
+
+// pageName returns the name of the page for a file, or "" if the manual does not have it. The name leaves out the
+// file's folder, so a page keeps its address when the file moves.
 func pageName(file string) string {
+	if file == contentsFile {
+		return frontPage
+	}
 	if stem := partStem(file); stem != "" {
 		return stem + ".html"
 	}

@@ -213,10 +213,10 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 }
 
 func TestEveryPageHasAnAudience(t *testing.T) {
-	files, _ := fs.Glob(raftarium.Source, "docs/*.md")
+	guides, _ := fs.Glob(raftarium.Source, "docs/*.md")
 	exercises, _ := fs.Glob(raftarium.Source, "tests/exercises/[0-9]*/README.md")
-	chapters, _ := fs.Glob(raftarium.Source, "docs/book/*.md")
-	for _, file := range slices.Concat(files, exercises, chapters) {
+	inFolders, _ := fs.Glob(raftarium.Source, "docs/*/*.md")
+	for _, file := range slices.Concat(guides, exercises, inFolders) {
 		if pageName(file) == "" {
 			t.Errorf("%s is missing from audiences", file)
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// This file puts a model of package models into its chapter. docs/chapters.md describes the syntax.
+// This file puts a model of package models into its chapter. docs/contributing/chapters.md describes the syntax.
 
 var modelComment = regexp.MustCompile(`^<!-- model: (.*) -->`)
 

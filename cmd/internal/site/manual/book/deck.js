@@ -1,4 +1,4 @@
-// Chooses the slides of a chapter or of a teacher's lesson. docs/chapters.md describes how an author marks sentences for them.
+// Chooses the slides of a chapter or of a teacher's lesson. docs/contributing/chapters.md describes how an author marks sentences for them.
 (() => {
   'use strict';
 
