@@ -99,7 +99,8 @@ func (r release) startPart() string {
 		"./raftarium web\n" +
 		"```\n\n" +
 		"macOS blocks the program, because Apple has not notarised it. To allow it, first run\n" +
-		"`xattr -d com.apple.quarantine raftarium`. If Windows warns of it, choose *More info*, and then *Run anyway*.\n"
+		"`xattr -d com.apple.quarantine raftarium`. If Windows warns about it, choose *More info*, then *Run anyway*.\n" +
+		"Windows 11's Smart App Control has no such button, so if it blocks the program, use the web page instead.\n"
 }
 
 func (r release) installationPart() string {

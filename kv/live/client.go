@@ -1,7 +1,7 @@
 // Package live runs the key-value service on real sockets and disks, with the same
 // machines as the simulation. [Serve] runs a server, and a [Client] uses a cluster.
 //
-// docs/serve.md describes the commands, the HTTP interface and all limits.
+// docs/serve.md describes the commands and the HTTP interface, and docs/reference/limits.md the limits.
 package live
 
 import (

@@ -35,7 +35,7 @@ type Options struct {
 	MaxEvents uint64
 	// RetriedWrites makes clients retry every write until it has a result. Otherwise they give some up.
 	RetriedWrites bool
-	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/hunting.md.
+	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/reference/hunts.md.
 	// nil means all, including those of later versions. A hunt that names both keeps its runs when a
 	// kind or a subject is added. Each long run draws its network and its recovery in any case. [Try]
 	// refuses an unknown name.

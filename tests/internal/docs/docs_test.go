@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -166,14 +167,43 @@ func TestNamedPagesExist(t *testing.T) {
 	}
 }
 
-// By default, the zsh of macOS passes a typed comment to the program, as arguments.
-func TestTheCommandsOfTheReadmeHaveNoComments(t *testing.T) {
-	data, err := os.ReadFile(root + "/README.md")
+// withComment matches a line with a shell comment, whether it follows a command or stands alone.
+var withComment = regexp.MustCompile(`(?m)^(.*[ \t])?#( .*)?$`)
+
+// commandIn matches the start of a line that a reader would paste into a terminal.
+var commandIn = regexp.MustCompile(`(?m)^\s*(\$ )?(\w+=|\.ci/|\./|(raftarium|go|cd|curl|git|tar|unzip|openssl|node|dlv)\s)`)
+
+// blockIn matches a block of code, even one that is indented in a list.
+var blockIn = regexp.MustCompile("(?ms)^ *```([a-z]*)\n(.*?)^ *```$")
+
+// By default, the zsh of macOS passes a typed comment to the program as arguments.
+func TestCommandsHaveNoComments(t *testing.T) {
+	exercises, err := filepath.Glob(root + "/tests/exercises/*/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	withComment := regexp.MustCompile(`(?m)^(go|raftarium) .* #.*`)
-	for _, command := range withComment.FindAll(data, -1) {
-		t.Errorf("got %q, want its comment in the text around the command", command)
+	others := []string{root + "/tests/README.md", root + "/tests/exercises/README.md"}
+
+	found := 0
+	for _, page := range slices.Concat(pages(t), exercises, others) {
+		data, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, block := range blockIn.FindAllStringSubmatch(string(data), -1) {
+			language, text := block[1], block[2]
+			isScript := strings.HasPrefix(text, "#!") || strings.HasPrefix(text, "SERVERS=") // saved as a file, not pasted
+			isShell := language == "" || language == "sh"
+			if isScript || !isShell || !commandIn.MatchString(text) {
+				continue
+			}
+			found++
+			for _, line := range withComment.FindAllString(text, -1) {
+				t.Errorf("%s: got %q, want the comment in the text around the command", page, line)
+			}
+		}
+	}
+	if found < 50 {
+		t.Errorf("found %d blocks of commands, want at least 50", found)
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 const glossaryHead = `# Glossary
 
-These are the words of Raft that the [book](../book/README.md) and the visualizer use. Each definition links to the chapter
+This is the Raft vocabulary used in the [book](../book/README.md) and the visualizer. Each definition links to the chapter
 that explains it.
 
 <!-- go test ./tests/internal/docs -update writes this page from internal/glossary. -->
@@ -41,6 +41,6 @@ func TestThePageOfTheGlossaryIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if string(got) != glossaryPage() {
-		t.Error("docs/reference/glossary.md differs from the program; renew it: go test ./tests/internal/docs -update")
+		t.Error("docs/reference/glossary.md differs from the program; regenerate it: go test ./tests/internal/docs -update")
 	}
 }

@@ -81,7 +81,7 @@ func TestTheReadmeHasTheSizesOfTheLayers(t *testing.T) {
 		}
 		stated, _ := strconv.Atoi(strings.ReplaceAll(string(cells[2]), ",", ""))
 		if math.Abs(float64(stated-size)) > float64(size)/10 {
-			t.Errorf("%s has %d lines, but the README says %s; renew it: go test ./tests/internal/docs -update", layer, size, cells[2])
+			t.Errorf("%s has %d lines, but the README says %s; regenerate it: go test ./tests/internal/docs -update", layer, size, cells[2])
 		}
 	}
 

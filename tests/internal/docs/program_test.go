@@ -107,7 +107,7 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 			}
 			want := "```\n$ " + m[1] + "\n...\n" + strings.Join(quoted, "\n") + "\n```\n"
 			if m[4] != want && !*update {
-				t.Errorf("%s: the output of %q differs; renew it: go test ./tests/internal/docs -update", page, m[1])
+				t.Errorf("%s: the output of %q differs; regenerate it: go test ./tests/internal/docs -update", page, m[1])
 			}
 			text = strings.Replace(text, m[0], strings.Replace(m[0], m[4]+"<!-- end", want+"<!-- end", 1), 1)
 		}

@@ -89,7 +89,7 @@ func TestThePageOfQuestionsIsCurrent(t *testing.T) {
 		return
 	}
 	if !*update {
-		t.Fatal("docs/reference/questions.md differs from the program; renew it: go test ./tests/internal/docs -update")
+		t.Fatal("docs/reference/questions.md differs from the program; regenerate it: go test ./tests/internal/docs -update")
 	}
 	if err := os.WriteFile(page, []byte(text), 0o644); err != nil {
 		t.Fatal(err)

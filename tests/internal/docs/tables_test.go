@@ -176,7 +176,8 @@ var (
 	flagIn       = regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([\w-]+)(?: (\S+))? {2,}(\S.*)$`)
 	temporaryIn  = regexp.MustCompile(`\S*(raftarium-grade-)[^)]*`)
 	tooWideIn    = regexp.MustCompile(`(?m)^.{81,}$`)
-	wrappedIn    = regexp.MustCompile(`\n {13,}(\S)`) // the next row of a description
+	remarkIn     = regexp.MustCompile(`(?m)^.*\S(  +\S| #).*$`) // words after a command
+	wrappedIn    = regexp.MustCompile(`\n {13,}(\S)`)           // the next row of a description
 	usageIn      = regexp.MustCompile(`(?m)^  (raftarium.*?)(?: \[flags\])?$`)
 )
 
@@ -191,12 +192,16 @@ func commands(t *testing.T) string {
 		if wide := tooWideIn.FindString(text); wide != "" {
 			t.Errorf("the help of %q has a line of over 80 columns:\n%s", words, wide)
 		}
+		_, examples, _ := strings.Cut(text, "\nExamples:\n")
+		if remark := remarkIn.FindString(examples); remark != "" {
+			t.Errorf("the help of %q has the example %q, want only a command that can be pasted", words, remark)
+		}
 		if len(words) == 0 {
 			for _, c := range subcommandIn.FindAllStringSubmatch(text, -1) {
 				walk([]string{c[1]}, c[2])
 			}
 			walk([]string{"version"}, "Print the version")
-			walk([]string{"completion"}, "Print a script with which your shell completes commands, flags and names")
+			walk([]string{"completion"}, "Print a shell script that completes commands, flags and names")
 			return
 		}
 		_, usage, _ := strings.Cut(text, "\nUsage:\n")
@@ -216,7 +221,7 @@ func commands(t *testing.T) string {
 			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
 		}
 		if name == "raftarium run" {
-			rows += "\nA flag with the name of a [setting](scenarios.md#settings), such as `--seed`, overrides that line of the scenario.\n"
+			rows += "\nA flag named after a [setting](scenarios.md#settings), such as `--seed`, overrides that line of the scenario.\n"
 		}
 		if rows != "" {
 			fmt.Fprintf(&flags, "\n## %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
@@ -274,7 +279,7 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 			return
 		}
 		if !*update {
-			t.Errorf("the table %q in docs/reference/%s differs from the program; renew it: go test ./tests/internal/docs -update", name, page)
+			t.Errorf("the table %q in docs/reference/%s differs from the program; regenerate it: go test ./tests/internal/docs -update", name, page)
 			return
 		}
 		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {

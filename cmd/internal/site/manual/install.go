@@ -33,7 +33,7 @@ func parseSource(source string) repository {
 const (
 	siteStart = "[Open the visualizer](" + visualizerLink + ") in your browser, or [install](#installation) the command.\n"
 
-	siteModule = "To use the packages in your own module, run these lines there. Replace `../raftarium` with the folder of raftarium's source.\n\n" +
+	siteModule = "To use these packages in your own module, run the following there, replacing `../raftarium` with the path to raftarium's source:\n\n" +
 		"```\n" +
 		"go mod edit -require raftarium@v0.0.0 -replace raftarium=../raftarium\n" +
 		"go mod tidy\n" +
