@@ -55,7 +55,7 @@ var linkVerbs = []VerbInfo{
 	},
 	{
 		Name: "heal", Usage: "heal",
-		Help:     "Mend every link.",
+		Help:     "Repair every link.",
 		Examples: []string{"heal"},
 		synonyms: []string{"repair", "fix", "unite"},
 		read:     func(*parser) (action, *Error) { return Heal{}, nil },

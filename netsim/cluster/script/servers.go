@@ -47,7 +47,7 @@ var serverVerbs = []VerbInfo{
 	},
 	{
 		Name: "timeout", Usage: "timeout SERVER...",
-		Help:     "Let election timers run out now, together.",
+		Help:     "Make election timers expire now, all at once.",
 		Examples: []string{"timeout s1 s2"},
 		synonyms: []string{"elect", "campaign"},
 		read:     onServers(Timeout{}),
@@ -61,7 +61,7 @@ var serverVerbs = []VerbInfo{
 	},
 	{
 		Name: "clock", Usage: "clock SERVER...|leader|all PERCENT",
-		Help:     "Let clocks, and so timers, run fast or slow.",
+		Help:     "Make clocks, and therefore timers, run fast or slow.",
 		Examples: []string{"clock s1 +10%", "clock s2 -5%", "clock all 0%"},
 		synonyms: []string{"drift", "skew", "rate"},
 		read:     (*parser).clock,

@@ -23,7 +23,7 @@ func debugCommand(e *lab.Exercise, code cluster.Code) *cobra.Command {
 		Use:   "debug TEST",
 		Short: "Run one test on one seed in this process, for a debugger",
 		Long: `debug runs one test on one seed, in this process and without a time limit, so
-that a breakpoint in your code hits. It does not replay a failure.`,
+that a debugger can stop at your breakpoints. It does not replay a failure.`,
 		Example: fmt.Sprintf("  dlv debug ./tests/exercises/%s -- debug %s --seed 2", e.Name, e.Tests[0].Name),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {

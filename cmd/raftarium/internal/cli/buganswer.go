@@ -27,13 +27,14 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "answer NAME",
 		Short: "Check your answer for a bug",
-		Long: fmt.Sprintf(`answer grades your answer, and gives a hint for each wrong part. The points are
-%d for the guarantee that breaks first, %d for the first wrong event, and %d for the
-missing rule. A later event gets half the points if it is wrong too, or if it follows
-a wrong one among the causes of the violation.
+		Long: fmt.Sprintf(`answer grades your answer and gives a hint for each part that is wrong. The points are
+%d for the guarantee that breaks first, %d for the first wrong event, and %d for
+the missing rule. A later event earns half the points if it is wrong too, or if it
+comes after a wrong one among the causes of the violation.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
-with the rule on. The exit status is 0 if correct, 1 if not, 2 for misuse.`,
+with the rule on. The exit status is 0 if you are right, 1 if not, and 2 for a usage
+error.`,
 			bug.PointsProperty, bug.PointsEvent, bug.PointsRule),
 		Example: `  raftarium bug answer perch --property progress --event 123 --rule batching
   raftarium bug answer perch --event 120

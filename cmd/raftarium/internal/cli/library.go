@@ -18,7 +18,7 @@ func newScenarios(p Program, s Streams) *cobra.Command {
 		Use:   scenariosCommand + " [TOPIC]",
 		Short: "List the lessons and scenarios",
 		Long: `scenarios lists the names of the built-in lessons, puzzles and other prepared runs.
-Add a topic or any other words to see the titles of those that match.`,
+Add a topic, or any other words, to see the titles of the ones that match.`,
 		Example: `  raftarium scenarios
   raftarium scenarios reads
   raftarium scenarios figure 8`,

@@ -15,16 +15,16 @@ import (
 
 // runStatuses is the table of exit statuses in the help of run.
 const runStatuses = `  0 passed, or violated as expected   4 not linearizable
-  1 error of the environment          5 no progress
-  2 wrong usage                       6 linearizability unknown
+  1 problem with the environment      5 no progress
+  2 usage error                       6 linearizability unknown
   3 safety or exactly once violated   7 an "expect" line or a task failed`
 
 // aboutValues is the table of the values of --about in the help of run.
 const aboutValues = `  With --explain:
     entry:4           what happened to the entry at index 4
-    operation:c1:3    what happened to operation 3 of the client C1
+    operation:c1:3    what happened to C1's operation 3
     term:5            the election of term 5
-    event:120         the causes and the effects of event 120
+    event:120         the causes and effects of event 120
     violation:1       the causes of the first violation
   With --at, which selects the instant:
     electable:s3      Can S3 win an election?
@@ -32,7 +32,7 @@ const aboutValues = `  With --explain:
     committable:4:2   Can that entry still be committed?
     electable         the same question for every server
     safe              the same question for every entry; also committable
-  For a file with the logs of an exam question:
+  For a file with an exam question's logs:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
 
@@ -83,7 +83,7 @@ func newRun(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]",
 		Short: "Run one simulation and check it",
-		Long: `run simulates a cluster without showing it, and says whether Raft and the
+		Long: `run simulates a cluster in the terminal, and tells you whether Raft and the
 service kept their guarantees. The same inputs always give the same run.
 
 SCENARIO is a file, ` + builtInNames(&p) + `a link in quotes, or - for standard input.
@@ -115,7 +115,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 		}
 	}
 	f.BoolVar(&o.explain, "explain", false, "describe the run in words, with the causes of each violation")
-	f.BoolVar(&o.solve, "solve", false, "try all moves of a puzzle or a lesson's task, and print a shortest win")
+	f.BoolVar(&o.solve, "solve", false, "try all moves in a puzzle or a lesson's task, and print a shortest win")
 	f.StringArrayVar(&o.about, "about", nil, "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")

@@ -20,9 +20,9 @@ func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "search [WORDS...]",
 		Short: "Answer a question about Raft or raftarium",
-		Long: `search looks for your words in the frequent questions, the lessons, the scenarios,
-the commands and the manual, and prints up to five answers. Without words, it
-prints all frequent questions.`,
+		Long: `search looks for your words in the common questions, the lessons, the scenarios,
+the commands and the manual, and prints up to five answers. With no words, it
+lists all the common questions.`,
 		Example: `  raftarium search "why an odd number of nodes?"
   raftarium search lastApplied
   raftarium search grade submissions`,

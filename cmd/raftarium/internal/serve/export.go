@@ -68,7 +68,7 @@ func writeLine(out io.Writer, l line) error {
 
 func (o *kvOptions) exportCommand() *cobra.Command {
 	var prefix string
-	cmd := o.clientCommand("export", "Print all keys and values of one instant, as JSON Lines", func(cmd *cobra.Command, c *live.Client, _ []string) error {
+	cmd := o.clientCommand("export", "Print a consistent snapshot of all keys and values, as JSON Lines", func(cmd *cobra.Command, c *live.Client, _ []string) error {
 		ctx, cancel := o.progress.watch(cmd.Context(), o.timeout)
 		defer cancel(nil)
 		out, count := bufio.NewWriter(cmd.OutOrStdout()), 0

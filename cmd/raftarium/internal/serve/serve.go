@@ -37,16 +37,17 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Start servers with real sockets and disks",
-		Long: `serve runs the Raft and the key-value service of the simulation as real servers.
-Use them with "raftarium kv" or with curl.
+		Long: `serve runs the simulation's Raft and key-value service as real servers. Talk to
+them with "raftarium kv" or curl.
 
-Without --id, it starts one process for each address of --cluster, with the data
-folders DATA/s1, DATA/s2 and so on. Kill one, and the others go on. Ctrl+C ends
-all. Without --cluster, a later start has the members that these folders know.
+Without --id, it starts one process for each address in --cluster, with the data
+folders DATA/s1, DATA/s2 and so on. Kill one and the others carry on; Ctrl+C stops
+them all. If you later start it without --cluster, it uses the members stored in
+those folders.
 
-With --id, it runs that one server. The addresses belong to the servers 1, 2, 3
-and so on; write 5=HOST:PORT for another ID. The first start needs all servers.
-An address other than loopback needs mutual TLS or --insecure.`,
+With --id, it runs just that server. The addresses belong to servers 1, 2, 3 and so
+on; write 5=HOST:PORT for a different ID. All servers must be up for the first start.
+Any address other than loopback needs mutual TLS or --insecure.`,
 		Example: `  raftarium serve --data demo
   raftarium serve --data demo --record
   raftarium serve --id 2 --cluster a:7001,b:7002,c:7003 --data d2 --insecure`,
@@ -69,9 +70,9 @@ An address other than loopback needs mutual TLS or --insecure.`,
 	o.register(f)
 	f.StringVar(&o.data, "data", "", "data `folder`; it is created if it is missing")
 	f.StringVar(&o.id, "id", "", "run only the server with this `ID`")
-	f.StringVar(&o.listen, "listen", "", "with --id: listen at this `address`, such as :7002, and not at the one in --cluster")
+	f.StringVar(&o.listen, "listen", "", "with --id: listen at this `address`, such as :7002, instead of the one in --cluster")
 	f.StringVar(&o.election, "election", "500ms..1s", "`range` of the election timeout")
-	f.BoolVar(&o.record, "record", false, `keep the inputs of each server, for "raftarium replay"`)
+	f.BoolVar(&o.record, "record", false, `record each server's inputs, for "raftarium replay"`)
 	return cmd
 }
 

@@ -29,9 +29,9 @@ func testCommand(code cluster.Code) *cobra.Command {
 	return &cobra.Command{
 		Use:   "test",
 		Short: "Kill the servers of a real cluster, and check that nothing is lost",
-		Long: `test starts three servers as processes, and lets several clients append. It kills
-and restarts first the leader, and then all servers. It also loses the first
-"done" of each client. At the end it checks that each confirmed Append has taken
+		Long: `test starts three servers as processes, and has several clients append. It kills
+and restarts the leader, and then all the servers. It also drops the first "done"
+reply to each client. At the end, it checks that each confirmed Append has taken
 effect exactly once.
 
 It takes about ten seconds. It uses a temporary folder and free ports, so it does

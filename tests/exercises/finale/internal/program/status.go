@@ -22,7 +22,7 @@ func statusCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status",
 		Short: "Show the role of each server of the real cluster",
-		Long: `status shows the role, the term and the commit index of each server.
+		Long: `status shows each server's role, term and commit index.
 
 The exit status is 0 if a majority answers, 1 if not, and 2 for invalid arguments.`,
 		Args:              takesArguments(),
