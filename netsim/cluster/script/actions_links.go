@@ -57,7 +57,7 @@ var linkVerbs = []VerbInfo{
 	},
 	{
 		Name: "heal", Usage: "heal",
-		Help:     "Mend every link.",
+		Help:     "Repair every link.",
 		Examples: []string{"heal"},
 		synonyms: []string{"repair", "fix", "unite"},
 		read:     func(arguments) action { return Heal{} },

@@ -3,7 +3,7 @@ package script
 // The language has grown over several numbered formats. A file names the oldest format that has all of its lines,
 // so that older programs can read it if possible.
 
-// The versions of the file format, each named after one of its additions. docs/scenarios.md lists them all.
+// The versions of the file format, each named after one of its additions. docs/reference/scenarios.md lists them all.
 const (
 	firstFormat      = 1
 	formatWithFacts  = 3

@@ -121,7 +121,7 @@ func (s *Scenario) AddedServers() string {
 		n, words.Names(added), effect, rows, rows)
 }
 
-// Format returns the oldest file format that can hold the scenario. docs/scenarios.md lists the syntax that
+// Format returns the oldest file format that can hold the scenario. docs/reference/scenarios.md lists the syntax that
 // each format adds.
 func (s *Scenario) Format() int {
 	all := s.Branches()

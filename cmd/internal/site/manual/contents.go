@@ -23,14 +23,14 @@ var audiences = []struct {
 		{"README.md", "What raftarium does, and how to get the command."},
 		{"docs/tutorial.md", "Break a cluster and find the cause, in ten minutes."},
 		{"docs/stage.md", "Read the screen, inject faults and go back in time."},
-		{"docs/puzzles.md", "One rule is missing: cause the damage in a few moves."},
-		{"docs/questions.md", "Short answers, each with a run that shows it."},
+		{"docs/puzzles.md", "One rule is missing: do some damage in a few moves."},
+		{"docs/reference/questions.md", "Short answers, each with a run that demonstrates it."},
 	}},
 	{title: "Teach", documents: []document{
-		{"docs/teaching.md", "A plan for four weeks, lectures, worksheets and your own lessons."},
-		{"docs/grading.md", "Grade the exercises, also with Moodle, Canvas or Gradescope."},
-		{"docs/own-exercises.md", "Change the tests of an exercise, or add an exercise."},
-		{"docs/exams.md", "Check and generate questions on logs and histories."},
+		{"docs/teaching.md", "A four-week plan, lectures, worksheets and your own lessons."},
+		{"docs/grading.md", "Grade the exercises, including with Moodle, Canvas or Gradescope."},
+		{"docs/own-exercises.md", "Change an exercise's tests, or add an exercise."},
+		{"docs/exams.md", "Check and generate questions about logs and histories."},
 	}},
 	{title: "Write your own Raft", long: true, documents: []document{
 		{"tests/exercises/README.md", "Get the course, and learn how to work on an exercise."},
@@ -41,7 +41,7 @@ var audiences = []struct {
 		{"tests/exercises/04-backup/README.md", "Repair a long conflict in few round trips."},
 		{"tests/exercises/05-snapshots/README.md", "Compact the log, and send snapshots to followers."},
 		{"tests/exercises/06-service/README.md", "A server and a client on top of Raft."},
-		{"tests/exercises/07-exactly-once/README.md", "Let a retried operation take effect once."},
+		{"tests/exercises/07-exactly-once/README.md", "Make a retried operation take effect once."},
 		{"tests/exercises/08-reads/README.md", "Answer a Get without a log entry."},
 		{"tests/exercises/09-membership/README.md", "Add and remove servers while the cluster runs."},
 		{"tests/exercises/10-find-the-bug/README.md", "Trace a user's report to the missing rule."},
@@ -53,34 +53,35 @@ var audiences = []struct {
 	{title: "Test an implementation", documents: []document{
 		{"docs/own-raft.md", "Put your code into the simulation and the visualizer."},
 		{"docs/go-api.md", "Drive a simulated cluster from a Go test."},
-		{"docs/hunting.md", "Read a failure, and search random runs for one."},
-		{"docs/etcd.md", "Run etcd's library under the same checkers."},
+		{"docs/hunting.md", "Read a failure report, and search random runs for bugs."},
 	}},
 	{title: "Run it for real", documents: []document{
 		{"docs/serve.md", "The same Raft with sockets, disks and an HTTP API."},
-		{"docs/benchmarks.md", "Measured figures, each with its command."},
 	}},
 	{title: "Look something up", documents: []document{
-		{"docs/reference.md", "The index of the next eight pages."},
-		{"docs/scenarios.md", "The settings, actions and facts of a scenario file."},
-		{"docs/notation.md", "How to write logs, histories, lessons and puzzles."},
-		{"docs/limits.md", "What to do if a tool refuses something, or stops early."},
-		{"docs/keys.md", "The keyboard shortcuts of the visualizer."},
-		{"docs/commands.md", "All commands and flags, and the exit statuses."},
-		{"docs/json.md", "The fields of each JSON output."},
-		{"docs/rules.md", "The rules that you can switch off."},
-		{"docs/page.md", "Addresses, the JavaScript API and static sites."},
-		{"docs/troubleshooting.md", "Error messages, with their causes and remedies."},
-		{"docs/divergences.md", "Where our Raft differs from the paper, and why."},
-		{"CHANGELOG.md", "What each version brings."},
+		{"docs/troubleshooting.md", "Error messages, and what to do about them."},
+		{"docs/reference/README.md", "An index of the reference pages."},
+		{"docs/reference/scenarios.md", "The settings, actions and facts of a scenario file."},
+		{"docs/reference/notation.md", "How to write logs, histories and lessons."},
+		{"docs/reference/hunts.md", "The faults and moves in the random runs."},
+		{"docs/reference/limits.md", "Why a tool refuses something or stops early."},
+		{"docs/reference/keys.md", "The visualizer's keyboard shortcuts."},
+		{"docs/reference/commands.md", "All commands and flags, and the exit statuses."},
+		{"docs/reference/json.md", "The fields of each JSON output."},
+		{"docs/reference/rules.md", "The rules that you can switch off."},
+		{"docs/reference/page.md", "Addresses, the JavaScript API and static sites."},
+		{"docs/reference/divergences.md", "Where our Raft differs from the paper, and why."},
+		{"docs/reference/benchmarks.md", "Measured figures, each with its command."},
+		{"CHANGELOG.md", "What changed in each version, and how to upgrade."},
 	}},
 	{title: "Contribute", documents: []document{
 		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
-		{"docs/design.md", "The layers, the way of one Append, and the rules for all code."},
-		{"docs/packages.md", "The purpose of each Go package."},
-		{"docs/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
-		{"docs/testing.md", "Which tests to run for a change, and their switches."},
-		{"docs/publishing.md", "How to publish the page and a release on GitHub."},
+		{"docs/design.md", "The layers, one Append from start to finish, and the rules for all code."},
+		{"docs/contributing/packages.md", "The purpose of each Go package."},
+		{"docs/contributing/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
+		{"docs/contributing/testing.md", "Which tests to run for a change, and their switches."},
+		{"docs/contributing/publishing.md", "How to publish the site and a release on GitHub."},
+		{"docs/contributing/etcd.md", "What our checkers found in etcd's Raft library."},
 	}},
 }
 
@@ -90,8 +91,15 @@ const exercisesFolder = "tests/exercises/"
 // titles has the titles of the pages whose heading does not name their subject.
 var titles = map[string]string{"README.md": "Overview and installation"}
 
-// pageName returns the name of the page for a file, or "" if the manual does not have it.
+// contentsFile lists the manual's pages for readers of the repository. On the site, the front page takes its place.
+const contentsFile = "docs/README.md"
+
+// pageName returns the name of the page for a file, or "" if the manual does not have it. The name leaves out the
+// file's folder, so a page keeps its address when the file moves.
 func pageName(file string) string {
+	if file == contentsFile {
+		return frontPage
+	}
 	if stem := partStem(file); stem != "" {
 		return stem + ".html"
 	}
