@@ -15,7 +15,6 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/netsim/cluster"
-	checker "raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -153,9 +152,6 @@ func (s *stepper) once(ctx context.Context) error {
 	return nil
 }
 
-// errFirstFailure ends the supervision of the tests, which would otherwise go on after a failure.
-var errFirstFailure = errors.New("a test has failed")
-
 // run lets a program of the exercise run the tests until one fails.
 func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 	code, err := examineCode(s.dir, s.exercise.Name)
@@ -168,24 +164,13 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 		selection.Only = s.ladder.TestsOf(s.only)
 	}
 	printed := false
-	process := lab.Process{Program: program, Args: []string{"next"}, StillRunning: s.printStillRunning, Printed: func() { printed = true }}
+	process := lab.Process{Program: program, StillRunning: s.printStillRunning, Printed: func() { printed = true }}
 	if s.dir != "" {
 		process.Rebuild = withoutPrints(s.dir, s.diag)
 	}
 
-	if v.passed, v.failure, err = s.untilFailure(ctx, process, selection); err != nil || v.failure == nil {
+	if err := findFailure(ctx, s.ladder, process, selection, v); err != nil || v.failure == nil {
 		return v, err
-	}
-	if s.mayHaveEarlierCause(v.failure) {
-		selection.Only = s.ladder.EarlierChecks()
-		_, earlier, err := s.untilFailure(ctx, process, selection)
-		if err != nil {
-			return nil, err
-		}
-		// Any other failure may come from the unfinished work of this exercise, such as a service that does not reply yet.
-		if earlier != nil && earlier.Directed {
-			v.cause = earlier
-		}
 	}
 
 	reported := []lab.Result{*v.reported()}
@@ -195,37 +180,6 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.reported())
 	}
 	return v, nil
-}
-
-// untilFailure runs tests until one fails. It returns the number of tests that have passed, and the failure or nil.
-func (s *stepper) untilFailure(ctx context.Context, process lab.Process, selection lab.Options) (passed int, failure *lab.Result, err error) {
-	ctx, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	process.Told = func(res lab.Result) {
-		switch {
-		case failure != nil:
-		case res.Passed:
-			passed++
-		default:
-			failure = &res
-			stop(errFirstFailure)
-		}
-	}
-	if _, err := lab.Supervise(ctx, s.exercise, process, selection); err != nil && !errors.Is(err, errFirstFailure) {
-		return 0, nil, err
-	}
-	if failure != nil && failure.NotGraded > 0 {
-		return 0, nil, errors.New(failure.Reason)
-	}
-	return passed, failure, nil
-}
-
-// mayHaveEarlierCause reports whether the checks of the earlier exercises may explain a failure. A whole cluster
-// needs all their rules. For example, a double vote can break a guarantee in a test of snapshots.
-func (s *stepper) mayHaveEarlierCause(failure *lab.Result) bool {
-	rung, _ := s.ladder.Rung(failure.Name)
-	breaksGuarantee := failure.Property != "" && failure.Property != checker.Contract && !failure.Directed
-	return breaksGuarantee && s.only == 0 && rung.Origin == rung.Step && len(s.ladder.EarlierChecks()) > 0
 }
 
 // stepsDone returns the number of steps before that of the failure, or of all steps without a failure.

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -54,16 +55,6 @@ type feedbackExercise struct {
 	FixFirst        *firstFailure // may be nil
 	Failures        []feedbackGroup
 	Passed          []feedbackTest
-}
-
-// firstFailure is the test with which the student should begin.
-type firstFailure struct {
-	Name      string
-	Step      int // 0 if the exercise has no steps
-	StepTitle string
-	HasOthers bool // further tests have failed
-	// Report describes the failure, and Command shows it. Both are "" if the test is the first of the graded failures.
-	Report, Command string
 }
 
 // feedbackGroup has the tests that have failed for one cause.
@@ -230,31 +221,9 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	return shown
 }
 
-// fixFirst returns the first of the sorted failures, or nil if the page has nothing to say about it. If `next`
-// stops at another failure, undone, it returns that one, so that the student gets one advice.
-func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone *lab.Result, clean func(string) string) *firstFailure {
-	if len(failures) == 0 || failures[0].First.NotGraded {
-		return nil
-	}
-	first := &firstFailure{Name: failures[0].First.Name}
-	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
-	if undone != nil && undone.Name != first.Name {
-		first = &firstFailure{Name: undone.Name, Command: exerciseCommand(exam.Name, "next")}
-		first.Report = cmp.Or(publicReport(undone.Details(), clean), clean(undone.Reason))
-	}
-
-	first.Step = exam.StepOf(first.Name)
-	if first.Step > 0 {
-		first.StepTitle = exam.Steps[first.Step-1].Title
-	} else if !first.HasOthers {
-		return nil
-	}
-	return first
-}
-
 // rank orders the failures on a page, from the lowest rank on. The page begins with those that the
 // student's check shows too, and among them with undone, at which `next` stops. undone may be nil.
-func (t *Test) rank(undone *lab.Result) int {
+func (t *Test) rank(undone *course.Undone) int {
 	switch {
 	case t.NotGraded > 0:
 		return 3
@@ -262,7 +231,7 @@ func (t *Test) rank(undone *lab.Result) int {
 		return 2
 	case t.repeat.furtherSeed:
 		return 1
-	case undone != nil && t.Name == undone.Name:
+	case undone != nil && t.Name == undone.Result.Name:
 		return -1
 	}
 	return 0

@@ -45,6 +45,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 	"raftarium/web"
@@ -127,7 +128,7 @@ type findings struct {
 	code        fingerprint // zero unless the student's files were built
 	origin      origin      // of the points
 	credit      lab.Credit
-	undone      *lab.Result // see [firstUndone]; it is nil without Options.Feedback, and for full points
+	undone      *course.Undone // nil without Options.Feedback, and for full points
 }
 
 // summed returns the sum of an exercise's tests.
@@ -482,7 +483,9 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 		})
 	}
 	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
-		t.undone, noStep = firstUndone(ctx, e, process, sources)
+		if t.undone, err = course.FirstUndone(ctx, e, process, sources); err != nil {
+			noStep = fmt.Errorf("the feedback may name another step than next does: %w", err)
+		}
 	}
 	unsaved := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
 	return results, errors.Join(noPictures, noRepeats, noStep, unsaved)

@@ -1,50 +1,53 @@
 package grade
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"slices"
+	"cmp"
 
+	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 )
 
-// errFirstFailure ends the supervision of the tests, which would otherwise go on after a failure.
-var errFirstFailure = errors.New("a test has failed")
-
-// firstUndone returns the failure at which the student's command `next` stops, or nil. The graded tests cannot
-// tell that, because many steps have only checks.
-//
-// It leaves out the checks of earlier exercises. They belong to the last step, so they precede no failure of another step.
-func firstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string) (*lab.Result, error) {
-	withChecks := *e
-	withChecks.Tests = slices.Concat(e.Tests, e.Checks)
-
-	ctx, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	var failure *lab.Result
-	process.Args = []string{"next"} // this worker runs the tests in the order of the steps
-	process.Told = func(res lab.Result) {
-		if failure == nil && !res.Passed {
-			failure = &res
-			stop(errFirstFailure)
-		}
-	}
-
-	_, err := lab.Supervise(ctx, &withChecks, process, lab.Options{Only: testsOfSteps(e), Sources: sources})
-	switch {
-	case err != nil && !errors.Is(err, errFirstFailure):
-		return nil, fmt.Errorf("the feedback may name a later step than next does: %w", err)
-	case failure == nil || failure.NotGraded > 0:
-		return nil, nil
-	}
-	return failure, nil
+// firstFailure is the test with which the student should begin.
+type firstFailure struct {
+	Name      string
+	Step      int // 0 if the exercise has no steps
+	StepTitle string
+	// Earlier is the earlier exercise whose check has failed, and is otherwise 0. Step is then one of its steps.
+	Earlier   int
+	Direct    bool // the test shows that its step is not done; see [course.Undone]
+	HasOthers bool // further tests have failed
+	// Report describes the failure, and Command shows it. Both are "" if the test is the first of the graded failures.
+	Report, Command string
 }
 
-// testsOfSteps returns the names of the tests and checks that the steps of an exercise list.
-func testsOfSteps(e *lab.Exercise) (names []string) {
-	for _, step := range e.Steps {
-		names = append(names, step.Tests...)
+// fixFirst returns the failure at which `next` stops, so that the student gets the same advice from both. If undone
+// is nil, for example because only a secret seed has failed, it returns the first of the sorted failures. It returns
+// nil if the page has nothing to say.
+func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone *course.Undone, clean func(string) string) *firstFailure {
+	if len(failures) == 0 || failures[0].First.NotGraded {
+		return nil
 	}
-	return names
+	first := &firstFailure{Name: failures[0].First.Name}
+	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
+	if undone == nil {
+		first.Step = exam.StepOf(first.Name)
+		if first.Step > 0 {
+			first.StepTitle = exam.Steps[first.Step-1].Title
+		} else if !first.HasOthers {
+			return nil
+		}
+		return first
+	}
+
+	if res := &undone.Result; res.Name != first.Name {
+		first = &firstFailure{Name: res.Name, Command: exerciseCommand(exam.Name, "next")}
+		first.Report = cmp.Or(publicReport(res.Details(), clean), clean(res.Reason))
+	}
+	first.Step = undone.Step
+	first.StepTitle = undone.StepTitle
+	first.Direct = undone.Direct
+	if undone.Exercise != exam.Number {
+		first.Earlier = undone.Exercise
+	}
+	return first
 }

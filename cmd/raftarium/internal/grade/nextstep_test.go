@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
+	"raftarium/tests/exercises/lab"
 )
 
 // The first graded test of exercise 5 belongs to step 7.
@@ -19,5 +22,47 @@ func TestAPageNamesTheStepOfNext(t *testing.T) {
 	for i, step := range []int{1, 5} {
 		want := []string{fmt.Sprintf("belongs to step %d ", step), "<pre>go run ./tests/exercises/05-snapshots next</pre>", "<pre>In the test "}
 		expectParts(t, pageOf(t, &all[i]), want, nil)
+	}
+}
+
+const otherStep = "the cause may be in another step"
+
+// The first test that fails is one of a cluster, in step 5 of exercise 3.
+func TestAPageNamesTheStepOfAnEarlierExercise(t *testing.T) {
+	slow.Test(t, "builds a program")
+	const exercise = "03-persistence"
+	const comparesLogs = "m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.last()"
+	comparesWithCommit := replace(t, "election.go", comparesLogs, "m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.commit")
+	all := grade(t, Options{Exercises: []string{exercise}, Feedback: true, Dirs: []string{
+		submit(t, "ann", map[string]int{exercise: 3}, comparesWithCommit),
+	}})
+	want := []string{"belongs to step 10 in the README of exercise 2, “Do not elect", "costs points there too", "<span>step 10 of exercise 2</span>"}
+	expectParts(t, pageOf(t, &all[0]), want, []string{"belongs to step 5", otherStep})
+}
+
+func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
+	exam := &catalog.All()[3]
+	for _, c := range []struct {
+		undone *course.Undone
+		blames bool
+	}{
+		{nil, false}, // only a secret seed has failed
+		{&course.Undone{Result: lab.Result{Name: "torn"}, Exercise: 3, Step: 4}, false},
+		{&course.Undone{Result: lab.Result{Name: "restores-log", Reason: "lost"}, Exercise: 3, Step: 4}, false},
+		{&course.Undone{Result: lab.Result{Name: "restores-vote", Reason: "twice"}, Exercise: 3, Step: 4, Direct: true}, true},
+	} {
+		k := task{name: exam.Name, exercise: exam}
+		k.results = []lab.Result{{Name: "torn", Of: 3, Seed: 1, Reason: "lost"}, {Name: "alone", Of: 1, Points: 1, Passed: true}}
+		k.undone = c.undone
+		s := &Submission{Name: "ann"}
+		s.add(&k)
+		page := readable(pageOf(t, s))
+
+		expectParts(t, page, []string{"belongs to step 4 "}, nil)
+		if c.blames {
+			expectParts(t, page, []string{"may be the cause of those below"}, []string{otherStep})
+		} else {
+			expectParts(t, page, []string{otherStep}, []string{"may be the cause of those below"})
+		}
 	}
 }
