@@ -65,11 +65,11 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 			continue
 		}
 		res := t.passed()
-		for _, seed := range o.seeds(t) {
+		for k, seed := range o.seeds(t) {
 			if begin != nil {
 				begin(t, seed)
 			}
-			if failed := e.play(t, code, seed, &o, &effort); failed != nil {
+			if failed := e.play(t, code, seed, k > 0, &o, &effort); failed != nil {
 				res = *failed
 				break
 			}
@@ -86,8 +86,8 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 }
 
 // play runs a test on a seed. It returns nil if the test passed.
-func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, effort *hunt.Effort) *Result {
-	r, err := t.perform(e, code, seed, func(*Run) {})
+func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed bool, o *Options, effort *hunt.Effort) *Result {
+	r, err := t.perform(e, code, seed, func(r *Run) { r.isFurtherSeed = isFurtherSeed })
 	if err == nil {
 		return nil
 	}

@@ -31,6 +31,8 @@ type Run struct {
 	marked   bool   // the run only collects prints
 	standIn  string // the machine of the student that a failed run lacks, or "": see Test.Machine
 
+	isFurtherSeed bool // the test has passed on another seed
+
 	waitsForProgress bool // see Listed
 	progress         progress
 	requests         requests

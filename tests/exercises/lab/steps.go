@@ -54,6 +54,13 @@ func (t *T) AtEntry(server raft.ID, index raft.Index) *T {
 	return t.Explain(func(err error) error { return AtEntry(server, index, err) })
 }
 
+// Seedless runs a part of a test that doesn't depend on the seed. A test with several seeds runs it only on the first.
+func (t *T) Seedless(part func()) {
+	if !t.isFurtherSeed {
+		part()
+	}
+}
+
 func (t *T) must(err error) {
 	if err != nil {
 		driver.Must(t.explain(err))

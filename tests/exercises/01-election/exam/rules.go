@@ -126,6 +126,7 @@ func countsOnce(r *lab.T) {
 	countsOwnTerm(r)
 	keepsVote(r)
 	needsMajority(r)
+	keepsPromises(r)
 }
 
 // votesOnce asks for a second vote in a term, before and after the winner's first heartbeat.

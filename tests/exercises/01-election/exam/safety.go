@@ -5,6 +5,7 @@ package exam
 
 import (
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -33,4 +34,11 @@ func keepsVote(r *lab.T) {
 		Rule:    "With two votes from one server, a term can get two leaders. So a leader keeps its vote too.",
 	}
 	m.Require(!p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3), "no vote for S3", "a granted vote")
+}
+
+func keepsPromises(r *lab.T) {
+	r.Seedless(func() {
+		promise.CheckRequests(r.Code.Raft, promise.Elections)
+		promise.CheckReplies(r.Code.Raft, promise.Elections)
+	})
 }

@@ -268,6 +268,7 @@ func gives(r *lab.T) {
 	forgetsMatch(r)
 	ignoresOldReplies(r)
 	onlyLeadersRetry(r)
+	survivesLateReplies(r)
 }
 
 // lost checks the answers to commands whose entries are replaced, as in rejoin, and to other

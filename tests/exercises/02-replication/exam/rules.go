@@ -175,6 +175,7 @@ func lastNewEntry(r *lab.T) {
 	removesTail(r)
 	refusalRestartsTimer(r)
 	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Confirmed)
+	survivesAllRequests(r)
 }
 
 // removesTail gives a follower an entry that conflicts with the second of its four entries.

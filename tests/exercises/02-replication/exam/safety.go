@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -109,4 +110,12 @@ func refusesOutdated(r *lab.T) {
 			m.Require(!p.Step(request).Granted(3), "no vote", "a granted vote")
 		}
 	}
+}
+
+func survivesAllRequests(r *lab.T) {
+	r.Seedless(func() { promise.CheckRequests(r.Code.Raft, promise.Logs) })
+}
+
+func survivesLateReplies(r *lab.T) {
+	r.Seedless(func() { promise.CheckReplies(r.Code.Raft, promise.Logs) })
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -120,4 +121,11 @@ func remembersLeadersTerm(r *lab.T) {
 		}
 		m.Compare("a disk", spy.Is("Term", p.Disk().State.Term, term))
 	}
+}
+
+func keepsPromises(r *lab.T) {
+	r.Seedless(func() {
+		promise.CheckRequests(r.Code.Raft, promise.Disks)
+		promise.CheckReplies(r.Code.Raft, promise.Disks)
+	})
 }

@@ -184,6 +184,7 @@ func oldSnapshots(r *lab.T) {
 		puts(r, 2)
 		r.Alike(lab.CatchUp)
 	}
+	keepsPromises(r)
 }
 
 func churn(r *lab.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -82,4 +83,11 @@ func compactsAtOffer(r *lab.T) {
 	m.Mistake = "a server would restart with a wrong state after a Compact"
 	m.Rule = "The state belongs to the index of the Compact. The snapshot has that index, and all later entries stay on the disk."
 	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of the length", len(disk.Log), 5))
+}
+
+func keepsPromises(r *lab.T) {
+	r.Seedless(func() {
+		promise.CheckRequests(r.Code.Raft, promise.Snapshots)
+		promise.CheckReplies(r.Code.Raft, promise.Snapshots)
+	})
 }

@@ -41,6 +41,14 @@ func (j *Journal) node(m raft.Machine) raft.Machine {
 	return &recordedNode{Machine: m, history: history{journal: j}, words: newNarrator()}
 }
 
+// Unrecorded returns a node without the journal that [Journal.Around] may have put around it.
+func Unrecorded(m raft.Machine) raft.Machine {
+	if recorded, ok := m.(*recordedNode); ok {
+		return recorded.Machine
+	}
+	return m
+}
+
 // Turns returns the turns of the machine that got the last event, oldest first. It omits a start with an
 // empty disk, unless that is the only turn.
 func (j *Journal) Turns() []Turn {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
 
@@ -40,6 +41,18 @@ func failAtPanic(m Mismatch, cause any) {
 	m.Found = fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces())
 	m.Rule = cmp.Or(m.Rule, "A server must handle this event too, because it can occur in a correct cluster.")
 	Fail(m)
+}
+
+// Perform runs one step of a node that has no [Probe], and labels its prints. If the step panics, it ends the steps
+// of the test with a report about the situation.
+func Perform(id raft.ID, step func(), situation func() Mismatch) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			failAtPanic(situation(), cause)
+		}
+	}()
+	defer announce(id, true)()
+	step()
 }
 
 // Mismatch returns the argument of the [Fail] that has caused the failure, or nil.

@@ -1,0 +1,135 @@
+package promise
+
+import (
+	"errors"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/slow"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/internal/driver"
+)
+
+// flaws has a switch of [node] for each promise, and a run that shows the harm. Further switches select a safe design
+// that the run needs.
+var flaws = []struct {
+	promise *promise
+	level   Level // the first one that checks the promise
+	flaw    string
+	harm    string
+	run     run
+}{
+	{keepsTerm, Elections, "adopts an earlier term", twoLeaders, randomRun(73)},
+	{refusesOldCandidates, Elections, "grants old requests", twoLeaders, randomRun(579)},
+	{votesOnce, Elections, "votes again", twoLeaders, randomRun(15)},
+	{leadsWithMajority, Elections, "counts old votes", twoLeaders, randomRun(522)},
+	{refusesOldLeaders, Logs, "acknowledges duplicates first", divergence, scripted(lateMessages)},
+	{acknowledgesOnlyMatches, Logs, "acknowledges each heartbeat, pipelines", divergence, scripted(lostEntry)},
+	{keepsEntries, Logs, "cuts its log behind each request", divergence, randomRun(13)},
+	{holdsOneLog, Logs, "keeps the entries behind a conflict", divergence, randomRun(4313)},
+	{votesForCompleteLogs, Logs, "votes for any log", divergence, randomRun(3)},
+	{claimsOwnLog, Logs, "claims its present term", divergence, randomRun(3)},
+	{sendsOwnLog, Logs, "sends the term before PrevIndex", divergence, randomRun(13)},
+	{followsCommits, Logs, "commits its whole log, sends one entry at a time, begins with its first entry", divergence, scripted(oldTail)},
+	{commitsWithMajority, Logs, "counts old acknowledgements", divergence, scripted(lateMessages)},
+	{savesVotes, Disks, "saves no vote", twoLeaders, randomRun(97)},
+	{savesEntries, Disks, "acknowledges while it writes", divergence, randomRun(1759)},
+	{labelsSnapshots, Snapshots, "gives a snapshot its present term", divergence, randomRun(1498)},
+	{keepsState, Snapshots, "installs older snapshots", rollback, randomRun(7262)},
+}
+
+// run plays a cluster, and returns its first harm or "".
+type run func(raft.Implementation) string
+
+func randomRun(seed uint64) run {
+	const rounds = 40
+	return func(code raft.Implementation) string {
+		random := rand.New(rand.NewPCG(seed, 0))
+		c := newCluster(code, 1, 2, 3)
+		for i := 0; i < rounds && c.harm == ""; i++ {
+			c.actAtRandom(random)
+			c.flowAtRandom(random)
+		}
+		return c.harm
+	}
+}
+
+// scripted returns a run of five servers that begins with S1 as the leader of term 1, whose no-op all servers have.
+func scripted(script func(*cluster)) run {
+	return func(code raft.Implementation) string {
+		c := newCluster(code, 1, 2, 3, 4, 5)
+		c.elect(c.ids...)
+		c.replicate(c.ids...)
+		script(c)
+		return c.harm
+	}
+}
+
+// lateMessages makes S1 believe that S2 has its entry 4 of term 3, although S2 has that of term 1.
+func lateMessages(c *cluster) {
+	for range 3 {
+		c.write(1, 2)
+	}
+	c.elect(3, 4, 5)
+	c.replicate(3, 1)
+	c.elect(1, 2, 4, 5)
+	c.write(1, 4)
+	c.repeat(1, 1, 2)
+	c.replicate(3, 2) // S3 learns that its term is over
+	c.elect(3, 2, 5)
+	c.write(3, 2, 5)
+}
+
+// lostEntry follows a lost entry with heartbeats.
+func lostEntry(c *cluster) {
+	c.write(1)
+	c.replicate(1, 2, 3)
+	c.elect(2, 3, 4)
+	c.write(2, 3, 4)
+}
+
+// oldTail lets a leader that has committed its entry 2 meet a follower with another one.
+func oldTail(c *cluster) {
+	c.write(1, 2)
+	c.elect(3, 4, 5)
+	c.write(3, 4, 5)
+	c.replicate(3, 2)
+}
+
+// check plays both tables, and returns the report of the first broken promise or nil.
+func check(code raft.Implementation, level Level) *spy.Mismatch {
+	err := driver.Catch(func() {
+		CheckRequests(code, level)
+		CheckReplies(code, level)
+	})
+	if failure, ok := errors.AsType[*spy.Failure](err); ok {
+		return failure.Mismatch()
+	}
+	return nil
+}
+
+func TestBreakingAPromiseHarmsACluster(t *testing.T) {
+	for _, c := range flaws {
+		if got := c.run(nodeWith(c.flaw)); got != c.harm {
+			t.Errorf("a node that %s: got the harm %q, want %q", c.flaw, got, c.harm)
+		}
+		flaw, design, _ := strings.Cut(c.flaw, ", ")
+		if got := c.run(nodeWith(design)); got != "" {
+			t.Errorf("without the flaw %q: got the harm %q, want none", flaw, got)
+		}
+	}
+}
+
+func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
+	for _, c := range flaws {
+		lastLevel := Level(slow.Count(int(c.level), int(Snapshots)))
+		for level := c.level; level <= lastLevel; level++ {
+			got := check(nodeWith(c.flaw), level)
+			if got == nil || got.Mistake != c.promise.mistake {
+				t.Errorf("a node that %s, level %d: got %+v, want %q", c.flaw, level, got, c.promise.mistake)
+			}
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package promise
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftarium/raft"
+)
+
+// The requests that a history allows must agree with the guarantees of Figure 3, in whatever order they arrive.
+func TestAllowedRequestsFitOneCorrectCluster(t *testing.T) {
+	requests := allRequests(Snapshots)
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 5000 {
+		h := history{level: Snapshots}
+		var allowed []request
+		for range 5 {
+			if r := requests[random.IntN(len(requests))]; h.allows(r) {
+				h.record(r)
+				allowed = append(allowed, r)
+			}
+		}
+		for _, a := range allowed {
+			for _, b := range allowed {
+				if conflict := conflictBetween(a, b); conflict != "" {
+					t.Fatalf("%+v and %+v break %s, want one of them refused", a, b, conflict)
+				}
+			}
+		}
+	}
+}
+
+func conflictBetween(a, b request) string {
+	for index := raft.Index(1); index <= min(a.log.last(), b.log.last()); index++ {
+		if a.log.termAt(index) == b.log.termAt(index) && a.log.upTo(index) != b.log.upTo(index) {
+			return "Log Matching"
+		}
+	}
+	if a.kind == raft.KindRequestVote || b.kind == raft.KindRequestVote {
+		return ""
+	}
+	if a.term == b.term && a.from != b.from {
+		return "Election Safety"
+	}
+	if a.term <= b.term && !leaderships[b.term].log.startsWith(leaderships[a.term].log.upTo(a.commit)) {
+		return "Leader Completeness"
+	}
+	return ""
+}
+
+func TestALeaderHasOnlyItsOwnEntriesAndThoseOfItsPredecessor(t *testing.T) {
+	for term := raft.Term(1); term <= lastLeadership; term++ {
+		l := leaderships[term]
+		inherited := l.log.before(term)
+		if !l.log.startsWith(base) || l.log.lastTerm() != term || !leaderships[l.after].log.startsWith(inherited) || !slices.IsSorted([]byte(l.log)) {
+			t.Errorf("term %d has %v, want the base, a part of the log of term %d, and entries of its own", term, l.log, l.after)
+		}
+	}
+}

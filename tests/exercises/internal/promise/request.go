@@ -1,0 +1,38 @@
+package promise
+
+import "raftarium/raft"
+
+// request is a request of another server, together with the part of its log that the request describes.
+type request struct {
+	kind raft.MessageKind
+	from raft.ID
+	term raft.Term
+	log  log // up to the candidate's last entry, the request's last entry, or the end of the snapshot
+
+	prev   raft.Index // of an AppendEntries
+	commit raft.Index // the leader's commit index, which an InstallSnapshot doesn't show
+}
+
+func voteRequest(candidate raft.ID, term raft.Term, l log) request {
+	return request{kind: raft.KindRequestVote, from: candidate, term: term, log: l}
+}
+
+// event returns a new message each time, because a server may keep its memory.
+func (r request) event() *raft.Deliver {
+	ev := &raft.Deliver{From: r.from}
+	switch r.kind {
+	case raft.KindRequestVote:
+		ev.Msg = &raft.RequestVote{Term: r.term, LastIndex: r.log.last(), LastTerm: r.log.lastTerm()}
+	case raft.KindAppendEntries:
+		ev.Msg = &raft.AppendEntries{
+			Term: r.term, PrevIndex: r.prev, PrevTerm: r.log.termAt(r.prev), Entries: r.log.entriesAfter(r.prev), Commit: r.commit,
+		}
+	default:
+		state := r.log.state()
+		ev.Msg = &raft.InstallSnapshot{
+			Term: r.term, LastIndex: r.log.last(), LastTerm: r.log.lastTerm(),
+			Config: raft.Config{Voters: allServers()}, Size: uint64(len(state)), Data: state,
+		}
+	}
+	return ev
+}

@@ -1,0 +1,170 @@
+package promise
+
+import (
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+)
+
+// server drives the node under test. Unlike a [spy.Probe], it holds each effect back until the disk has the save
+// that the effect waits for, and it reuses its memory, because the tables have hundreds of thousands of steps.
+type server struct {
+	code         raft.Implementation
+	skipsJournal bool // see [trial.play]
+	machine      raft.Machine
+	out          raft.Effects
+	status       raft.Status // after the last step
+	timers       []raft.TimerKey
+
+	disk    storage
+	writes  []raft.Save // in progress
+	durable raft.SaveSeq
+	// These effects have not taken place yet.
+	sends   []raft.Send
+	applies []raft.Apply
+}
+
+// storage is the contents of a disk.
+type storage struct {
+	state    raft.HardState
+	snapshot *raft.Snapshot
+	entries  []raft.Entry
+	extra    []byte
+}
+
+// with returns the contents after a save, and leaves s as it is.
+func (s storage) with(save *raft.Save) storage {
+	s.state = save.State
+	s.extra = save.Extra
+	if save.From != 0 {
+		s.entries = slices.Concat(s.entries[:s.countBefore(save.From)], save.Entries)
+	}
+	if save.Snapshot != nil {
+		s.snapshot = save.Snapshot
+		s.entries = s.entries[s.countBefore(save.Snapshot.Index+1):]
+	}
+	return s
+}
+
+func (s storage) countBefore(index raft.Index) (n int) {
+	for n < len(s.entries) && s.entries[n].Index < index {
+		n++
+	}
+	return n
+}
+
+func (s storage) snapshotIndex() raft.Index {
+	if s.snapshot == nil {
+		return 0
+	}
+	return s.snapshot.Index
+}
+
+// useJournal decides whether the next nodes write to the journal of the test, if it has one.
+func (s *server) useJournal(use bool) { s.skipsJournal = !use }
+
+// wipe empties the disk.
+func (s *server) wipe() { s.disk = storage{} }
+
+// boot replaces the node with a new one, as after a crash, and returns its first event.
+func (s *server) boot() *raft.Start {
+	s.machine = s.code.New()
+	if s.skipsJournal {
+		s.machine = spy.Unrecorded(s.machine)
+	}
+	s.status.Reset()
+	s.timers = s.timers[:0]
+	s.writes = s.writes[:0]
+	s.durable = 0
+	s.sends = s.sends[:0]
+	s.applies = s.applies[:0]
+	return &raft.Start{
+		ID: self, Servers: allServers(), Timing: raft.DefaultTiming,
+		State: s.disk.state, Snapshot: s.disk.snapshot, Log: slices.Clone(s.disk.entries), Extra: s.disk.extra,
+	}
+}
+
+// step gives the node an event. situation describes the trial if the node panics.
+func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
+	if timer, ok := ev.(*raft.TimerFired); ok {
+		s.stopTimer(timer.Key)
+	}
+	s.out.Reset()
+	spy.Perform(self, func() { s.machine.Step(ev, &s.out) }, situation)
+	s.machine.Inspect(&s.status)
+
+	s.writes = append(s.writes, s.out.Saves...)
+	s.sends = append(s.sends, s.out.Sends...)
+	s.applies = append(s.applies, s.out.Applies...)
+	for _, timer := range s.out.Timers {
+		s.stopTimer(timer.Key)
+		if !timer.Cancel {
+			s.timers = append(s.timers, timer.Key)
+		}
+	}
+}
+
+func (s *server) runs(key raft.TimerKey) bool { return slices.Contains(s.timers, key) }
+
+func (s *server) stopTimer(key raft.TimerKey) {
+	if i := slices.Index(s.timers, key); i >= 0 {
+		s.timers = slices.Delete(s.timers, i, i+1)
+	}
+}
+
+// completeWrite makes the oldest write in progress durable, and returns it.
+func (s *server) completeWrite() raft.Save {
+	save := s.writes[0]
+	s.writes = slices.Delete(s.writes, 0, 1)
+	s.disk = s.disk.with(&save)
+	s.durable = save.Seq
+	return save
+}
+
+// releaseSends appends the messages that may leave now to a list.
+func (s *server) releaseSends(list []raft.Send) []raft.Send {
+	waiting := s.sends[:0]
+	for _, send := range s.sends {
+		if send.After <= s.durable {
+			list = append(list, send)
+		} else {
+			waiting = append(waiting, send)
+		}
+	}
+	s.sends = waiting
+	return list
+}
+
+// releaseApply returns the oldest Apply if it may take place now.
+func (s *server) releaseApply() (apply raft.Apply, ok bool) {
+	if len(s.applies) == 0 || s.applies[0].After > s.durable {
+		return apply, false
+	}
+	apply = s.applies[0]
+	s.applies = slices.Delete(s.applies, 0, 1)
+	return apply, true
+}
+
+// memory returns the entries in the node's memory, and the index before them. If Inspect shows neither, the saves
+// stand in for it, so that an incomplete Inspect doesn't look like a loss of entries.
+func (s *server) memory() (snapshotIndex raft.Index, entries []raft.Entry) {
+	entries = s.status.Log
+	if len(entries) > 0 && entries[0].Index == 0 { // a dummy entry
+		entries = entries[1:]
+	}
+	switch {
+	case len(entries) > 0:
+		return max(entries[0].Index, 1) - 1, entries
+	case s.status.First > 1:
+		return s.status.First - 1, nil
+	case s.status.Snapshot.Index > 0:
+		return s.status.Snapshot.Index, nil
+	}
+
+	disk := s.disk
+	for i := range s.writes {
+		disk = disk.with(&s.writes[i])
+	}
+	return disk.snapshotIndex(), disk.entries
+}
