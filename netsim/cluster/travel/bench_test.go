@@ -74,7 +74,7 @@ func BenchmarkMoves(b *testing.B) {
 		goTo(r, benchLength)
 		frames(b, r, nearEvery, func(int) {
 			r.SeekEvent(r.Now().Events - 1)
-			r.finishSeek()
+			r.head.finishSeek()
 		})
 	})
 }
@@ -94,7 +94,7 @@ func BenchmarkFullSpeed(b *testing.B) {
 		runtime.GC()
 		journal += measure(func() {
 			r := open(b, benchRun)
-			r.giveUpCheckpoints("no checkpoints")
+			r.health.giveUpCheckpoints("no checkpoints")
 			play(r, benchLength)
 		})
 		runtime.GC()
@@ -116,9 +116,9 @@ func BenchmarkMemory(b *testing.B) {
 					act(b, r, "fire 1")
 					play(r, r.Now().At+20*second)
 				}
-				n := len(r.nearby)
-				for _, f := range r.futures {
-					n += len(f.checkpoints)
+				n := len(r.checkpoints.nearby)
+				for _, f := range r.tree.futures {
+					n += len(r.checkpoints.lasting[f])
 				}
 				b.ReportMetric(float64(n), "checkpoints")
 				b.ReportMetric(float64(release(r))/1e6, "MB")
@@ -140,7 +140,7 @@ func branched(t testing.TB, length netsim.Time, futures int) *Run {
 		act(t, r, "fire 1")
 		r.Session().View(&v)
 		play(r, r.Now().At+20*second)
-		r.Switch(r.futures[0])
+		r.Switch(r.tree.futures[0])
 	}
 	goTo(r, length-second)
 	return r
@@ -149,7 +149,7 @@ func branched(t testing.TB, length netsim.Time, futures int) *Run {
 // release drops all checkpoints and returns the number of bytes that only they held.
 func release(r *Run) int {
 	before := reachable()
-	r.giveUpCheckpoints("released")
+	r.health.giveUpCheckpoints("released")
 	defer runtime.KeepAlive(r)
 	return before - reachable()
 }

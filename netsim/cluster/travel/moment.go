@@ -35,3 +35,19 @@ func (m Moment) earlierInTime(o Moment) bool {
 func (m Moment) atMost(limit Moment) Moment {
 	return Moment{min(m.Events, limit.Events), min(m.At, limit.At)}
 }
+
+// counterpart translates a moment into another future, which shares the events up to parting, and ends at end.
+// Later event numbers mean nothing there, so only the time counts. With the parting {40, 2s} and the end {90, 5s}:
+//
+//	{30, 1s}   stays
+//	{60, 3s}   becomes the moment after all events at 3s
+//	{80, 6s}   becomes the end
+func counterpart(m, parting, end Moment) Moment {
+	if isShared := m.At <= parting.At && m.Before(parting); !isShared {
+		m = afterAllEventsAt(m.At)
+	}
+	if end.earlierInTime(m) {
+		return end
+	}
+	return m
+}

@@ -111,14 +111,14 @@ func TestANameHasOrCountsEachActionThatOnlyOneFutureHas(t *testing.T) {
 			case 1:
 				r.Undo()
 			case 2:
-				r.Switch(r.futures[random.IntN(len(r.futures))])
+				r.Switch(r.tree.futures[random.IntN(len(r.tree.futures))])
 			case 3, 4:
 				play(r, r.Now().At+20*ms)
 			}
-			r.finishSeek()
+			r.head.finishSeek()
 			_, _ = r.Act(action(t, lines[random.IntN(len(lines))])) // a random action need not fit
 
-			for _, f := range r.futures {
+			for _, f := range r.tree.futures {
 				if f != r.Current() {
 					most = max(most, checkName(t, r, f))
 				}

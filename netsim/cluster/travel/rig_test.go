@@ -75,7 +75,7 @@ func act(t testing.TB, r *Run, line string) {
 // goTo seeks a time and returns the digest there.
 func goTo(r *Run, at netsim.Time) uint64 {
 	r.SeekTime(at)
-	r.finishSeek()
+	r.head.finishSeek()
 	return r.Session().Digest()
 }
 

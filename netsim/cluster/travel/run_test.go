@@ -42,7 +42,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 		t.Errorf("differences: %v", c.Differences)
 	}
 	r.Switch(old)
-	r.finishSeek()
+	r.head.finishSeek()
 	equal(t, "end of the old future", r.Session().Digest(), digest)
 	equal(t, "name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
 	must(t, r.Rename(next, " slow "))
@@ -72,18 +72,18 @@ func TestUndo(t *testing.T) {
 	play(r, 5*second)
 	equal(t, "three calls", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
 	equal(t, "playhead", r.Now(), before)
-	equal(t, "futures", len(r.futures), 2)
-	equal(t, "name", r.Name(r.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
+	equal(t, "futures", len(r.tree.futures), 2)
+	equal(t, "name", r.Name(r.tree.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
 	equal(t, "digest", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
 }
 
 func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(50)
-	r.finishSeek()
+	r.head.finishSeek()
 	r = open(t, fmt.Sprintf("at %v event 50 crash s1\nat %[1]v crash s2", r.Now().At))
 	r.SeekEvent(51)
-	r.finishSeek()
+	r.head.finishSeek()
 	r.Undo()
 	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
 	equal(t, "event of the step", r.Scenario().Steps[0].Event, 50)
@@ -96,14 +96,14 @@ func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 	for r.Now().At < 30*second {
 		events = append(events, r.Now().Events)
 		r.SeekNotable(true)
-		r.finishSeek()
+		r.head.finishSeek()
 	}
 	if len(events) < 7 { // the start, two elections, three commits, the crash
 		t.Fatalf("notable events: %v", events)
 	}
 	for _, want := range slices.Backward(events) {
 		r.SeekNotable(false)
-		r.finishSeek()
+		r.head.finishSeek()
 		equal(t, "event", r.Now().Events, want)
 	}
 }
@@ -114,7 +114,7 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r.Work(250)
 	equal(t, "progress", fmt.Sprint(r.Seeking()), "250 true")
 	r.Cancel()
-	r.finishSeek()
+	r.head.finishSeek()
 	r.Extend(2 * second)
 	r.Survey(unlimited)
 	equal(t, "playhead", r.Now().Events, 251)
@@ -181,10 +181,10 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/scenarios/figure8-futures.txt")
 	must(t, err)
 	r := open(t, string(text))
-	equal(t, "name", r.Name(r.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
-	equal(t, "name", r.Name(r.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
+	equal(t, "name", r.Name(r.tree.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
+	equal(t, "name", r.Name(r.tree.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
 		"the network had healed at 2.2s, and 2 more actions had differed")
-	r.Switch(r.futures[3])
+	r.Switch(r.tree.futures[3])
 	for range 2 {
 		goTo(r, 0)
 		equal(t, "reached", r.Advance(3*second, unlimited), false)
@@ -217,13 +217,13 @@ func TestSavedFilesKeepOpening(t *testing.T) {
 func TestCheckpointsKeepTheirBudget(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	r := open(t, benchRun)
-	r.checkpointBudget = 2 << 20
+	r.checkpoints.budget = 2 << 20
 	play(r, 90*second)
 	r.SeekEvent(r.Now().Events - 1)
 	equal(t, "the first step back is short", r.Work(lastingEvery), true)
 	r.SeekEvent(r.Now().Events - 1)
 	equal(t, "the second is shorter", r.Work(nearEvery), true)
-	if held := release(r); held > r.checkpointBudget*5/4 {
-		t.Errorf("checkpoints hold %d bytes of %d", held, r.checkpointBudget)
+	if held := release(r); held > r.checkpoints.budget*5/4 {
+		t.Errorf("checkpoints hold %d bytes of %d", held, r.checkpoints.budget)
 	}
 }

@@ -34,14 +34,14 @@ func TestEventNumberDoesNotChangeTheForkOrEndOfAFuture(t *testing.T) {
 		r := open(t, text)
 		for !r.Survey(50) {
 		}
-		equal(t, "fork", r.futures[1].Fork().At, 3*second)
-		equal(t, "end of future 1", r.futures[0].End().At, 5*second)
-		equal(t, "end of future 2", r.futures[1].End().At, 4*second)
+		equal(t, "fork", r.tree.futures[1].Fork().At, 3*second)
+		equal(t, "end of future 1", r.tree.futures[0].End().At, 5*second)
+		equal(t, "end of future 2", r.tree.futures[1].End().At, 4*second)
 
 		r = open(t, text)
 		goTo(r, 5*second)
-		r.Switch(r.futures[1])
-		r.finishSeek()
+		r.Switch(r.tree.futures[1])
+		r.head.finishSeek()
 		equal(t, "time after a switch", r.Now().At, 4*second)
 	}
 }
@@ -80,14 +80,14 @@ func TestCompareLimitsItsEvents(t *testing.T) {
 	slow.Test(t, "computes a million events")
 	r := open(t, idleAndBusy)
 	goTo(r, 3000*second)
-	_, err := r.Compare(r.futures[0], r.futures[1])
+	_, err := r.Compare(r.tree.futures[0], r.tree.futures[1])
 	equal(t, "error", err, errTooFar)
 }
 
 func TestCompareReportsTheMemoryLimit(t *testing.T) {
 	r := openWith(t, ours(), idleAndBusy, Options{Cluster: cluster.Options{Memory: 400_000}})
 	goTo(r, 60*second)
-	if _, err := r.Compare(r.futures[0], r.futures[1]); err == nil || !strings.Contains(err.Error(), "of memory") {
+	if _, err := r.Compare(r.tree.futures[0], r.tree.futures[1]); err == nil || !strings.Contains(err.Error(), "of memory") {
 		t.Errorf("got %v, want the memory limit", err)
 	}
 }

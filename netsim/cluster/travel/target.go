@@ -15,23 +15,41 @@ const (
 )
 
 // target is the destination of a cursor: the last instant that exceeds neither the events nor the time
-// of the moment. The other fields make the cursor stop earlier. If event 40 is at 1s, and event 41 at 3s:
+// of the moment. atEvent, stopAtFork and notable make the cursor stop earlier.
+// If event 40 is at 1s, and event 41 at 3s:
 //
 //	{40, 2s}                stops at {40, 2s}
 //	{40, 2s} with atEvent   stops at {40, 1s}
 //	{allEvents, 2s}         stops at {40, 2s}
 type target struct {
 	Moment
-	atEvent         bool           // the clock stays at the last event
-	stopAtViolation bool           // stop after an event with a violation
-	stopAtFork      bool           // stop at the fork of the cursor's future
-	notable         netsim.EventID // if not 0, stop after a notable event with at least this number
+	purpose    purpose
+	atEvent    bool           // the clock stays at the last event
+	stopAtFork bool           // stop at the fork of the cursor's future
+	notable    netsim.EventID // if not 0, stop after a notable event with at least this number
 }
+
+// purpose is the reason why a cursor moves. Only the playhead plays or seeks, and only it leaves nearby checkpoints.
+type purpose uint8
+
+const (
+	inBackground purpose = iota
+	playing              // it pauses after an event with a violation
+	seeking
+)
 
 // eventTarget returns the target directly after event n.
 func eventTarget(n netsim.EventID) target {
 	return target{Moment: Moment{min(max(n, 1), allEvents), lastTime}, atEvent: true}
 }
+
+// momentTarget returns the target at a moment, which may be out of range.
+func momentTarget(m Moment) target {
+	return target{Moment: Moment{min(max(m.Events, 1), allEvents), min(max(m.At, 0), lastTime)}}
+}
+
+// timeTarget returns the target after all events at a time.
+func timeTarget(t netsim.Time) target { return momentTarget(afterAllEventsAt(t)) }
 
 // allows reports whether a session has not passed the target.
 func (t *target) allows(s *cluster.Session) bool {
@@ -42,20 +60,20 @@ func (t *target) stopsIfNotable(event netsim.EventID) bool {
 	return t.notable != 0 && event >= t.notable
 }
 
-// progress is the result of target.step.
-type progress uint8
+// approachResult is the result of target.approach.
+type approachResult uint8
 
 const (
-	ordinaryEvent    progress = iota
-	significantEvent          // an action, or a change of a role or a term
-	skippedStep               // a step did not fit, such as the crash of a server that is down, and made no event
-	nothingLeft               // the session is at the target
-	noSuchEvent               // the target has atEvent, but the events have ended before it
+	ordinaryEvent    approachResult = iota
+	significantEvent                // an action, or a change of a role or a term
+	skippedStep                     // a step did not fit, such as the crash of a server that is down, and made no event
+	nothingLeft                     // the session is at the target
+	noSuchEvent                     // the target has atEvent, but the events have ended before it
 )
 
-// step computes at most one event of a session. A step of its plan comes before an event of the world, such as
+// approach computes at most one event of a session. A step of its plan comes before an event of the world, such as
 // a delivery or a timer. Call Session.Wait first, because a step is due only when the clock has reached it.
-func (t *target) step(s *cluster.Session) progress {
+func (t *target) approach(s *cluster.Session) approachResult {
 	hasAllEvents := s.Events() >= t.Events
 	atTarget := hasAllEvents && s.Now() == t.At
 	stepIsDue := len(s.Ahead()) > 0 && s.Due(&s.Ahead()[0])
@@ -93,7 +111,7 @@ func (t *target) step(s *cluster.Session) progress {
 //	event 40, atEvent   {35, 1s}     no further event comes    {35, 1s}
 func (t target) corrected(stop Moment) target {
 	if t.atEvent {
-		return target{Moment: stop}
+		return target{Moment: stop, purpose: t.purpose}
 	}
 	t.At = stop.At
 	return t

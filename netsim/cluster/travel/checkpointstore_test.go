@@ -11,10 +11,10 @@ func TestCheckpointsAreDenserBeforeTheTargetOfASeek(t *testing.T) {
 	r := open(t, "for 0")
 	r.AdvanceTo(Moment{8000, lastTime}, unlimited)
 	r.SeekEvent(7000)
-	r.finishSeek()
+	r.head.finishSeek()
 
 	var events []netsim.EventID
-	for _, c := range r.nearby {
+	for _, c := range r.checkpoints.nearby {
 		events = append(events, c.event())
 	}
 	equal(t, "nearby checkpoints", fmt.Sprint(events), "[5120 6144 6400 6656 6912]")

@@ -38,32 +38,25 @@ const compareEvents = 1_000_000
 
 var errTooFar = fmt.Errorf("the comparison needs more than %d new events: go to an earlier time, or play both futures up to here", compareEvents)
 
-// Compare compares two futures at the time of the playhead. A future that ends earlier is
-// continued for the comparison only. It is an error if that takes too many events or too much memory.
-func (r *Run) Compare(a, b *Future) (Comparison, error) {
-	if !r.futures.contains(a) || !r.futures.contains(b) {
-		return Comparison{}, errUnknown
-	}
-	r.endSeek()
-	budget := compareEvents
-	if !r.reachFork(a, &budget) || !r.reachFork(b, &budget) {
-		return Comparison{}, errTooFar
-	}
+// comparer carries out one comparison, with cursors of its own. The forks of both futures must be known.
+type comparer struct {
+	engine  *engine
+	futures []*Future // for their numbers in errors
+	budget  int       // the new events that it may still compute
+}
 
-	c := Comparison{A: r.Name(a), B: r.Name(b), Parting: r.Parting(a, b), At: r.Now().At, Differences: []Difference{}}
-	if a == b {
-		return c, nil
-	}
-	inA, err := r.factsAt(a, c.At, &budget)
+// fillIn adds First and Differences to a comparison of two futures that has all other fields.
+func (c *comparer) fillIn(result Comparison, a, b *Future) (Comparison, error) {
+	inA, err := c.factsAt(a, result.At)
 	if err != nil {
 		return Comparison{}, err
 	}
-	inB, err := r.factsAt(b, c.At, &budget)
+	inB, err := c.factsAt(b, result.At)
 	if err != nil {
 		return Comparison{}, err
 	}
-	c.First = r.firstDifference(a, b, c.Parting, &budget)
-	if budget <= 0 {
+	result.First = c.firstDifference(a, b, result.Parting)
+	if c.budget <= 0 {
 		return Comparison{}, errTooFar
 	}
 
@@ -71,48 +64,49 @@ func (r *Run) Compare(a, b *Future) (Comparison, error) {
 	maps.Copy(all, inB)
 	for _, what := range slices.Sorted(maps.Keys(all)) {
 		if inA[what] != inB[what] {
-			c.Differences = append(c.Differences, Difference{what, cmp.Or(inA[what], none), cmp.Or(inB[what], none)})
+			result.Differences = append(result.Differences, Difference{what, cmp.Or(inA[what], none), cmp.Or(inB[what], none)})
 		}
 	}
-	return c, nil
+	return result, nil
 }
 
-// privateCursor returns a session of its own at a computed moment of a future.
-func (r *Run) privateCursor(f *Future, t target) *cursor {
-	c := r.nearestCursor(nil, f, &t)
-	r.move(c, &t, new(unlimited))
-	return c
+// privateCursor returns a cursor of its own at a computed moment of a future.
+func (c *comparer) privateCursor(f *Future, t target) *cursor {
+	private := c.engine.nearestCursor(nil, f, &t)
+	c.engine.move(private, &t, new(unlimited))
+	return private
 }
 
 // factsAt returns the facts of a future after all events up to a time.
-func (r *Run) factsAt(f *Future, t netsim.Time, budget *int) (map[string]string, error) {
-	c := r.privateCursor(f, target{Moment: Moment{f.end.Events, min(t, f.end.At)}})
+func (c *comparer) factsAt(f *Future, t netsim.Time) (map[string]string, error) {
+	s := c.privateCursor(f, target{Moment: Moment{f.end.Events, min(t, f.end.At)}}).session
 	for reached := false; !reached; { // AdvanceWithin stops at each violation
-		if *budget <= 0 {
+		if c.budget <= 0 {
 			return nil, errTooFar
 		}
-		before := c.session.Events()
-		reached = c.session.AdvanceWithin(t, netsim.EventID(*budget))
-		*budget -= int(c.session.Events() - before)
+		before := s.Events()
+		reached = s.AdvanceWithin(t, netsim.EventID(c.budget))
+		c.budget -= int(s.Events() - before)
 	}
-	if err := c.session.Full(); err != nil && c.session.Now() < t {
-		return nil, fmt.Errorf("future %d does not reach %v: %w", slices.Index(r.futures, f)+1, t, err)
+	if err := s.Full(); err != nil && s.Now() < t {
+		return nil, fmt.Errorf("future %d does not reach %v: %w", slices.Index(c.futures, f)+1, t, err)
 	}
-	return facts(c.session), nil
+	return facts(s), nil
 }
 
 // firstDifference steps two futures from their parting until they differ. That is the next
 // event, unless the step at the parting is skipped.
-func (r *Run) firstDifference(a, b *Future, parting Moment, budget *int) *Difference {
-	ca, cb := r.privateCursor(a, eventTarget(parting.Events)), r.privateCursor(b, eventTarget(parting.Events))
-	for end := max(a.Until(), b.Until()); ca.session.Now() <= end && *budget > 0; {
+func (c *comparer) firstDifference(a, b *Future, parting Moment) *Difference {
+	start := eventTarget(parting.Events)
+	ca, cb := c.privateCursor(a, start), c.privateCursor(b, start)
+	for end := max(a.Until(), b.Until()); ca.session.Now() <= end && c.budget > 0; {
 		event := ca.session.Events() + 1
 		if event > min(a.end.Events, b.end.Events) {
-			*budget -= 2 // one event in each future; known events are free
+			c.budget -= 2 // one event in each future; known events are free
 		}
 		moreA, moreB := ca.session.Step(), cb.session.Step()
 		if ca.session.Digest() != cb.session.Digest() {
-			return &Difference{fmt.Sprintf("event %d", event), ca.describe(event), cb.describe(event)}
+			return &Difference{fmt.Sprintf("event %d", event), describeEvent(ca, event), describeEvent(cb, event)}
 		}
 		if !moreA && !moreB {
 			break
@@ -121,9 +115,9 @@ func (r *Run) firstDifference(a, b *Future, parting Moment, budget *int) *Differ
 	return nil
 }
 
-// describe returns the time of the cursor's last event and a sentence about it, if the event has
+// describeEvent returns the time of the cursor's last event and a sentence about it, if the event has
 // this number.
-func (c *cursor) describe(event netsim.EventID) string {
+func describeEvent(c *cursor, event netsim.EventID) string {
 	if c.session.Events() != event {
 		return none
 	}

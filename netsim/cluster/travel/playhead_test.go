@@ -14,7 +14,7 @@ func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for i := range slow.Count(6, 24) {
 		to := netsim.Time(random.Int64N(int64(10 * second)))
-		r.nearby = nil
+		r.checkpoints.nearby = nil
 		r.DragTo(to, events)
 		done := r.Work(events)
 		if at := r.Now().At; max(at-to, to-at) > second || done && at != to {
@@ -22,7 +22,7 @@ func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
 		}
 		for i%2 == 0 && !r.Work(events) {
 		}
-		r.endSeek()
+		r.head.endSeek()
 		equal(t, "digest", r.Session().Digest(), goTo(exact, to))
 		equal(t, "time", r.Now().At, to)
 	}
@@ -31,7 +31,7 @@ func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
 func TestAStepBackComputesFewEvents(t *testing.T) {
 	r := play(open(t, benchRun), 2*second)
 	r.SeekEvent(2*nearEvery - 1)
-	r.finishSeek()
+	r.head.finishSeek()
 	for event := r.Now().Events - 1; event >= nearEvery; event -= 100 {
 		r.SeekEvent(event)
 		equal(t, "arrived", r.Work(stepEvery), true)

@@ -1,0 +1,55 @@
+package travel
+
+import (
+	"cmp"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// setup has the inputs that all futures of a run share. It never changes.
+type setup struct {
+	code      cluster.Code
+	base      script.Scenario // without steps
+	options   cluster.Options
+	recording Moment // see Options.Recording
+}
+
+func newSetup(code cluster.Code, sc *script.Scenario, o Options) *setup {
+	options := o.Cluster
+	options.Narrate = true
+	options.Observe = nil
+	options.Memory = cmp.Or(options.Memory, Memory())
+	return &setup{code: code, base: script.Scenario{Config: sc.Config, Set: sc.Set}, options: options, recording: o.Recording}
+}
+
+// newSession returns a session at the start of the run. Its only steps are the random faults.
+func (s *setup) newSession() (*cluster.Session, error) {
+	return cluster.Open(s.code, &s.base, s.options)
+}
+
+func (s *setup) isRecording() bool { return s.recording != Moment{} }
+
+// clampToRun returns m, or the last moment that the machines can compute if that is earlier.
+func (s *setup) clampToRun(m Moment) Moment {
+	m.At = min(m.At, lastTime)
+	if s.isRecording() {
+		return m.atMost(s.recording)
+	}
+	return m
+}
+
+// initialGoal returns the goal of a future from a file, or nil if its end is not stated.
+func (s *setup) initialGoal(saved script.Future) *Moment {
+	end := Moment{saved.Events, saved.Until}
+	if s.isRecording() {
+		end = s.recording
+	}
+	switch {
+	case end.Events != 0: // "until 3s event 900"
+		return &end
+	case end.At != 0: // "until 3s"
+		return new(afterAllEventsAt(end.At))
+	}
+	return nil
+}

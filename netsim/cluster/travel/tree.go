@@ -1,0 +1,181 @@
+package travel
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// tree has all futures of a run. Only its methods add or remove one.
+type tree struct {
+	// futures is never empty. The root comes first, and each other future comes after its parent.
+	futures []*Future
+	// faults has the random faults by time. They are the same in all futures.
+	faults []script.Step
+}
+
+var errUnknown = errors.New("this future does not belong to the run")
+
+// newTree builds the tree from the futures of a file. It computes no events.
+func newTree(branches []script.Future, faults []script.Step, goalOf func(script.Future) *Moment) *tree {
+	t := &tree{faults: faults}
+	for i, b := range branches {
+		f := &Future{name: b.Name, steps: slices.Clone(b.Steps), byUser: make([]bool, len(b.Steps)), goal: goalOf(b)}
+		for k, st := range b.Steps {
+			// An action of the user is saved with its event number. A file without branches counts as a scenario.
+			f.byUser[k] = len(branches) > 1 && st.Event != 0
+		}
+		if i > 0 {
+			f.parent = t.futures[b.Parent]
+			f.pending = expectFork(t.plan(f), t.plan(f.parent))
+		}
+		t.futures = append(t.futures, f)
+	}
+	return t
+}
+
+// plan returns the steps of a future with the random faults. The list is read-only.
+func (t *tree) plan(f *Future) []script.Step {
+	if len(t.faults) == 0 {
+		return f.steps
+	}
+	plan, _ := cluster.Plan(f.steps, t.faults)
+	return plan
+}
+
+func (t *tree) contains(f *Future) bool { return slices.Contains(t.futures, f) }
+
+// unforkedAfter returns the futures whose forks come after the computed end of f, parents before children.
+// They include f, if it is unforked itself.
+func (t *tree) unforkedAfter(f *Future) (list []*Future) {
+	for _, other := range t.futures {
+		if !other.forkIsKnown() && other.nearestForked() == f.nearestForked() {
+			list = append(list, other)
+		}
+	}
+	return list
+}
+
+// latestChild returns the child of f with the latest fork, or nil if f has no children. A pending fork
+// counts as later than all known ones, because it lies beyond the computed events of f.
+func (t *tree) latestChild(f *Future) *Future {
+	var latest *Future
+	for _, child := range t.futures {
+		if child.parent != f {
+			continue
+		}
+		switch {
+		case latest == nil, !child.forkIsKnown():
+			latest = child
+		case latest.forkIsKnown() && latest.fork.Before(child.fork):
+			latest = child
+		}
+	}
+	return latest
+}
+
+// checkRoom returns an error if the tree cannot have the future next. replaced is the future whose
+// place it would take, or nil.
+func (t *tree) checkRoom(next, replaced *Future) error {
+	futures, steps := 1, len(next.steps)
+	for _, f := range t.futures {
+		if f != replaced {
+			futures++
+			steps += len(f.steps)
+		}
+	}
+	switch {
+	case futures > script.MaxFutures:
+		return fmt.Errorf("a run has at most %d futures: delete one first", script.MaxFutures)
+	case steps > script.MaxSteps:
+		return fmt.Errorf("a run has at most %d actions in all futures together: delete a future or start a new run", script.MaxSteps)
+	}
+	return nil
+}
+
+// add attaches a new future to a computed moment of another.
+func (t *tree) add(f, parent *Future, fork Moment) {
+	f.branchAt(parent, fork)
+	t.futures = append(t.futures, f)
+}
+
+// remove deletes a future that has no children.
+func (t *tree) remove(f *Future) {
+	t.futures = slices.DeleteFunc(t.futures, func(other *Future) bool { return other == f })
+	f.marks = nil // a caller may keep f
+}
+
+// replace deletes a future that has children, and gives its parent, its fork and its other children to
+// its child heir. It returns the last event that heir has taken over, or 0.
+//
+// The heir must be the latestChild, because only that child contains all events of old that the other
+// children need. To delete A in the example of [Future], C takes over the events 1 to 200 and becomes
+// the root. B becomes a child of C, still with the fork 100. A's events 201 to 300 are dropped.
+func (t *tree) replace(old, heir *Future) (lastShared netsim.EventID) {
+	lastShared = heir.inheritEvents(old) // needs the old fork of the heir
+	heir.parent = old.parent
+	heir.fork = old.fork
+	for _, f := range t.futures {
+		if f.parent == old {
+			f.parent = heir
+		}
+	}
+
+	// The heir also takes the position of old in the list, so that it comes before its new children.
+	i, k := slices.Index(t.futures, old), slices.Index(t.futures, heir)
+	t.futures[i], t.futures[k] = heir, old
+	t.remove(old)
+	t.renewPendingForks(heir)
+	return lastShared
+}
+
+// renewPendingForks estimates the pending forks of heir and its children again. An estimate compares
+// the steps of a future with those of its parent, and replace may have given each of them a new parent.
+func (t *tree) renewPendingForks(heir *Future) {
+	for _, f := range t.futures {
+		isHeirOrChild := f == heir || f.parent == heir
+		if isHeirOrChild && !f.forkIsKnown() {
+			f.pending = expectFork(t.plan(f), t.plan(f.parent))
+		}
+	}
+}
+
+// rename sets the name of a future, which must be valid and unique, or empty.
+func (t *tree) rename(f *Future, name string) error {
+	if err := script.CheckName(name); err != nil {
+		return err
+	}
+	if name != "" && slices.ContainsFunc(t.futures, func(o *Future) bool { return o != f && o.name == name }) {
+		return fmt.Errorf("another future has the name %q: choose a different one", name)
+	}
+	f.name = name
+	return nil
+}
+
+// updateLabels computes the results of Run.Name for all futures.
+func (t *tree) updateLabels(current *Future) {
+	uses := map[string]int{}
+	for _, f := range t.futures {
+		f.label = f.name
+		if f.name == "" {
+			f.label = whatIf(f, current, t.faults)
+		}
+		uses[f.label]++
+	}
+	for i, f := range t.futures {
+		if uses[f.label] > 1 {
+			f.label += fmt.Sprintf(" (%d)", i+1)
+		}
+	}
+}
+
+// dropLabels must be called when the labels may have changed.
+func (t *tree) dropLabels() {
+	for _, f := range t.futures {
+		f.label = ""
+	}
+}
