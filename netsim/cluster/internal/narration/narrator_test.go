@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/slow"
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"

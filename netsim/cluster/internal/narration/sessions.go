@@ -6,8 +6,9 @@ import (
 	"raftarium/raft"
 )
 
-// The session table of a service remembers the last request of each client, so that a retry takes no effect
-// again. This file narrates the duplicates that the table detects, and the end of a session.
+// sessionNarrator narrates the duplicates that the session table of a service detects, and the end of a session.
+// The table remembers the last request of each client, so that a retry takes no effect again.
+type sessionNarrator struct{ *writer }
 
 // sessionDetails has the facts of a note about a session that only the wording needs.
 type sessionDetails struct {
@@ -20,7 +21,7 @@ type sessionDetails struct {
 
 // Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client
 // has given up some operation.
-func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
+func (n *sessionNarrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	if p.Ended != 0 {
 		n.noteSessionEnd(s, p)
 	}
@@ -35,7 +36,7 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 }
 
 // noteSessionEnd narrates that an entry ends or evicts a session.
-func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
+func (n *sessionNarrator) noteSessionEnd(s Server, p *kv.Performed) {
 	note := Note{Kind: NoteClient, Says: saysSessionEvicted, Server: s.ID, Index: p.Index, Named: clientSet(p.Client, p.EndedOf)}
 	note.session = sessionDetails{id: p.Ended, owner: p.EndedOf, client: p.Client}
 	serversMayDiffer := n.isRuleOff(rulename.ExpireThroughLog) || n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug
@@ -50,7 +51,7 @@ func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
 }
 
 // noteSkipped narrates that the session table skips an entry.
-func (n *Narrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
+func (n *sessionNarrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Client: p.Client, Seq: p.Seq}
 	note.skippedIndex = p.Index
 
@@ -85,7 +86,7 @@ func resultOfSwap(swapped bool) opResult {
 }
 
 // firstResult returns the result of the first execution of an operation. entry is 0 if it is unknown.
-func (n *Narrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
+func (n *sessionNarrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
 	if kind != kv.CompareAndSwap {
 		return resultApplied
 	}
@@ -96,7 +97,7 @@ func (n *Narrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry ra
 }
 
 // FromSession narrates a repeated request that gets its reply from the session table.
-func (n *Narrator) FromSession(s Server, r *kv.Reply) {
+func (n *sessionNarrator) FromSession(s Server, r *kv.Reply) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	note.role = s.Status.Role
 	if request, ok := n.received(s).(*kv.Request); ok {
@@ -110,7 +111,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 
 // Expiry narrates a failed proposal to end a session. Performed narrates a successful
 // one.
-func (n *Narrator) Expiry(s Server, a *raft.Answer) {
+func (n *sessionNarrator) Expiry(s Server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 	case raft.Lost:
