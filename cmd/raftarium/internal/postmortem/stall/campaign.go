@@ -2,8 +2,10 @@ package stall
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -14,29 +16,30 @@ import (
 // A message goes from its Peer to its Node. Its Cause is the event that sent it, and its ID is the event of its arrival.
 // Events are numbered in their order. So the requests of one round have the same Cause, and a later round has a higher one.
 type campaign struct {
-	server  *cluster.ServerView
-	config  *raft.Config // the configuration that the server uses
-	from    netsim.Time  // earlier requests do not count
-	preVote bool
-	rounds  []message // one request of each round, oldest first
+	evidence *evidence
+	server   *cluster.ServerView
+	config   *raft.Config // the configuration that the server uses
+	from     netsim.Time  // earlier requests do not count
+	preVote  bool
+	rounds   []message // one request of each round, oldest first
 	// elections is the number of steps in which it asked for real votes.
 	elections int
 }
 
-// campaign returns the campaign of a server since a time. It has either the pre-votes or the elections: the
+// newCampaign returns the campaign of a server since a time. It has either the pre-votes or the elections: the
 // pre-votes if more of them have failed in a row at the end than there were elections.
-func (a *analysis) campaign(s *cluster.ServerView, from netsim.Time) campaign {
-	votes, preVotes := a.rounds(s.ID, from, is[*raft.RequestVote]), a.rounds(s.ID, from, is[*raft.PreVote])
+func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign {
+	votes, preVotes := roundsOf(ev.messages, s.ID, from, is[*raft.RequestVote]), roundsOf(ev.messages, s.ID, from, is[*raft.PreVote])
 	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
 	if len(failed) > len(votes) {
-		return campaign{server: s, config: a.config(s), from: from, preVote: true, rounds: preVotes, elections: len(votes)}
+		return campaign{evidence: ev, server: s, config: ev.config(s), from: from, preVote: true, rounds: preVotes, elections: len(votes)}
 	}
-	return campaign{server: s, config: a.config(s), from: from, rounds: votes, elections: len(votes)}
+	return campaign{evidence: ev, server: s, config: ev.config(s), from: from, rounds: votes, elections: len(votes)}
 }
 
-// rounds returns one request for each step in which a server has sent such requests since a time.
-func (a *analysis) rounds(id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
-	requests := filter(a.messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
+// roundsOf returns one request for each step in which a server has sent such requests since a time.
+func roundsOf(messages []message, id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
+	requests := filter(messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
 	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })
 	return slices.CompactFunc(requests, func(x, y message) bool { return x.Cause == y.Cause })
 }
@@ -50,10 +53,10 @@ func (c *campaign) noun() string {
 
 // bestCampaign returns the campaign that should have succeeded: that of a server that reaches a majority,
 // with the most up-to-date log. It returns nil if no running server has asked.
-func (a *analysis) bestCampaign(from netsim.Time) (best *campaign) {
-	for i := range a.view.Servers {
-		s := &a.view.Servers[i]
-		c := a.campaign(s, from)
+func bestCampaign(ev *evidence, from netsim.Time) (best *campaign) {
+	for i := range ev.view.Servers {
+		s := &ev.view.Servers[i]
+		c := newCampaign(ev, s, from)
 		hasAsked := runs(s) && len(c.rounds) > 0
 		if hasAsked && (best == nil || c.isBetterThan(best)) {
 			best = &c
@@ -82,16 +85,14 @@ func lastTerm(st *raft.Status) raft.Term {
 	return st.Snapshot.Term
 }
 
-func (a *analysis) voteExchange(c *campaign, voter raft.ID) exchange {
+func (c *campaign) voteExchange(voter raft.ID) exchange {
 	isRequest, isReply := is[*raft.RequestVote], is[*raft.RequestVoteReply]
 	if c.preVote {
 		isRequest, isReply = is[*raft.PreVote], is[*raft.PreVoteReply]
 	}
 	inCampaign := func(m *message) bool { return m.Sent >= c.from && isRequest(m) }
-	return a.exchange(serverNode(c.server.ID), serverNode(voter), inCampaign, isReply)
+	return c.evidence.exchange(serverNode(c.server.ID), serverNode(voter), inCampaign, isReply)
 }
-
-func (e *exchange) hasRefusal() bool { return len(filter(e.replies, isGrant)) < len(e.replies) }
 
 func isGrant(m *message) bool {
 	switch reply := m.Payload.(type) {
@@ -104,11 +105,11 @@ func isGrant(m *message) bool {
 }
 
 // contestedTerms returns the terms of a campaign in which a rival was a candidate too, and so had voted for itself.
-func (a *analysis) contestedTerms(c *campaign, rival raft.ID) []raft.Term {
+func (c *campaign) contestedTerms(rival raft.ID) []raft.Term {
 	if c.preVote {
 		return nil
 	}
-	rivalTerms, _ := tally(a.rounds(rival, c.from, is[*raft.RequestVote]), termOf)
+	rivalTerms, _ := tally(roundsOf(c.evidence.messages, rival, c.from, is[*raft.RequestVote]), termOf)
 	askedTerms, _ := tally(c.rounds, termOf)
 	return slices.DeleteFunc(askedTerms, func(t raft.Term) bool { return !slices.Contains(rivalTerms, t) })
 }
@@ -143,3 +144,25 @@ func grantedTerm(m *message) raft.Term {
 }
 
 func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
+
+// describeLastRequest compares the end of the log in the candidate's last request with its real log. The
+// voters see only the request.
+func (c *campaign) describeLastRequest() Row {
+	var index raft.Index
+	var term raft.Term
+	switch request := c.rounds[len(c.rounds)-1].Payload.(type) {
+	case *raft.RequestVote:
+		index, term = request.LastIndex, request.LastTerm
+	case *raft.PreVote:
+		index, term = request.LastIndex, request.LastTerm
+	}
+	st := &c.server.Raft
+	agrees := index == st.Last() && term == lastTerm(st)
+	joint := ". Its"
+	if !agrees {
+		joint = ", but its"
+	}
+	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
+		words.Upper(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
+	return Row{Text: text, Optional: agrees}
+}

@@ -10,96 +10,77 @@ import (
 	"raftarium/raft"
 )
 
+// elections describes the attempts of servers to become leader.
+type elections struct{ *evidence }
+
 // noLeader describes the time since the last leader.
-func (a *analysis) noLeader() Section {
-	since := a.leaderlessSince()
+func (el elections) noLeader() Section {
+	since := el.leaderlessSince()
 	subject := "No leader"
-	if slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.paused }) {
+	if slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.paused }) {
 		subject = "No running leader"
 	}
-	from := a.countFrom(since)
-	return a.election(from, fmt.Sprintf("%s since %s.", subject, Time(since)), countedSince(from, since))
+	from := el.countFrom(since)
+	return el.attempts(from, fmt.Sprintf("%s since %s.", subject, Time(since)), countedSince(from, since))
 }
 
-// election describes the attempts to become leader since from. It follows the server with the best chance, and has
+// attempts describes the attempts to become leader since from. It follows the server with the best chance, and has
 // a statement about each of its voters. With the lead "S1 still leads." and the period " since 1.000s":
 //
 //	S1 still leads. S2 has asked for votes 4 times since 1.000s, and needs 2 of S1, S2 and S3
 //
 // period is "" if lead already names that time.
-func (a *analysis) election(from netsim.Time, lead, period string) Section {
-	c := a.bestCampaign(from)
+func (el elections) attempts(from netsim.Time, lead, period string) Section {
+	c := bestCampaign(el.evidence, from)
 	if c == nil {
 		var statements []statement
-		for i := range a.view.Servers {
-			s := &a.view.Servers[i]
+		for i := range el.view.Servers {
+			s := &el.view.Servers[i]
 			st := statement{server: s.ID}
-			if s != a.leader && !st.addAbsence(s) {
-				a.addOwnAttempts(&st, s, from)
+			if s != el.leader && !st.addAbsence(s) {
+				el.addOwnAttempts(&st, s, from)
 			}
 			statements = append(statements, st)
 		}
-		return Section{Heading: fmt.Sprintf("%s No running server has asked for votes%s", lead, period), Rows: a.rows(statements)}
+		return Section{Heading: fmt.Sprintf("%s No running server has asked for votes%s", lead, period), Rows: rows(el.view, statements)}
 	}
 
 	candidate := c.server
-	statements := []statement{a.candidateState(c)}
+	statements := []statement{el.candidateState(c)}
 	var grants []message
 	wasRefused := false
-	for _, id := range a.otherVoters(candidate) {
-		e := a.voteExchange(c, id)
+	for _, id := range el.otherVoters(candidate) {
+		e := c.voteExchange(id)
 		wasRefused = wasRefused || e.hasRefusal()
 		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
-		statements = append(statements, a.voter(c, id, &e))
+		statements = append(statements, el.voter(c, id, &e))
 	}
-	statements = append(statements, a.outsiders(candidate, from)...)
+	statements = append(statements, el.outsiders(candidate, from)...)
 
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
 			lead, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(c.config)),
-		Rows: a.rows(statements),
+		Rows: rows(el.view, statements),
 	}
 	if wasRefused {
 		section.Rows = append(section.Rows, c.describeLastRequest())
 	}
 	if c.areEnough(grants) { // otherwise the rows already show who is missing
-		section.remark(a.describeWins(c, c.roundsWon(grants)))
+		section.remark(el.describeWins(c, c.roundsWon(grants)))
 	}
 	return section
 }
 
-// describeLastRequest compares the end of the log in the candidate's last request with its real log. The
-// voters see only the request.
-func (c *campaign) describeLastRequest() Row {
-	var index raft.Index
-	var term raft.Term
-	switch request := c.rounds[len(c.rounds)-1].Payload.(type) {
-	case *raft.RequestVote:
-		index, term = request.LastIndex, request.LastTerm
-	case *raft.PreVote:
-		index, term = request.LastIndex, request.LastTerm
-	}
-	st := &c.server.Raft
-	agrees := index == st.Last() && term == lastTerm(st)
-	joint := ". Its"
-	if !agrees {
-		joint = ", but its"
-	}
-	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
-		words.Upper(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
-	return Row{Text: text, Optional: agrees}
-}
-
 // outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.
 // They may have a later configuration, and the election may be theirs to win.
-func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (statements []statement) {
-	for i := range a.view.Servers {
-		s := &a.view.Servers[i]
-		if runs(s) && !a.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
+func (el elections) outsiders(candidate *cluster.ServerView, from netsim.Time) (statements []statement) {
+	for i := range el.view.Servers {
+		s := &el.view.Servers[i]
+		if runs(s) && !el.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
 			st := statement{server: s.ID}
 			st.add("is no voter for %s", words.Upper(candidate.ID))
 			st.add("its log is more up to date")
-			a.addOwnAttempts(&st, s, from)
+			el.addOwnAttempts(&st, s, from)
 			statements = append(statements, st)
 		}
 	}
@@ -107,16 +88,16 @@ func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (s
 }
 
 // candidateState describes the candidate itself, if its disk is slow or it has stopped asking.
-func (a *analysis) candidateState(c *campaign) statement {
+func (el elections) candidateState(c *campaign) statement {
 	s := c.server
 	st := statement{server: s.ID}
 	last := c.rounds[len(c.rounds)-1].Sent
-	asksForOtherKind := len(a.campaign(s, last+1).rounds) > 0 // pre-votes after its last election, or the reverse
-	if a.isLong(last) && !asksForOtherKind && s.Raft.Role != raft.Leader {
+	asksForOtherKind := len(newCampaign(el.evidence, s, last+1).rounds) > 0 // pre-votes after its last election, or the reverse
+	if el.isLong(last) && !asksForOtherKind && s.Raft.Role != raft.Leader {
 		st.add("last asked at %s", Time(last))
-		a.addElectionTimer(&st, s, last)
+		el.addElectionTimer(&st, s, last)
 	}
-	if !a.config(s).IsVoter(s.ID) {
+	if !el.config(s).IsVoter(s.ID) {
 		st.add("is no voter in its own configuration")
 	}
 	st.addDisk(s)
@@ -124,9 +105,9 @@ func (a *analysis) candidateState(c *campaign) statement {
 }
 
 // voter describes how a voter has treated the requests of a campaign.
-func (a *analysis) voter(c *campaign, id raft.ID, e *exchange) statement {
+func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	st := statement{server: id}
-	s := a.view.Server(id)
+	s := el.view.Server(id)
 	if st.addAbsence(s) {
 		return st
 	}
@@ -138,25 +119,25 @@ func (a *analysis) voter(c *campaign, id raft.ID, e *exchange) statement {
 	})
 
 	grantedAll := len(filter(e.replies, isGrant)) >= len(filter(e.requests, hasArrived))
-	hadLeader := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.won > c.from })
+	hadLeader := slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.won > c.from })
 	switch {
 	case grantedAll: // there is nothing to explain
 	case hadLeader: // it has changed the state in which the voter decided
 	case e.hasRefusal():
-		a.explainRefusal(&st, s, c)
+		explainRefusal(&st, s, c)
 	case s.Raft.Role == raft.Follower && s.Raft.Leader != raft.None:
 		st.add("takes %s for the leader", words.Upper(s.Raft.Leader))
 	case s.Raft.Sticky && s.Raft.Role != raft.Leader:
 		st.add("reports that it ignores requests for votes")
 	}
-	a.addOwnAttempts(&st, s, c.from)
+	el.addOwnAttempts(&st, s, c.from)
 	return st
 }
 
 // explainRefusal adds the fact that bears most on the refusal of a voter.
-func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
+func explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
 	voter, candidate := &s.Raft, &c.server.Raft
-	sharedTerms := a.contestedTerms(c, s.ID)
+	sharedTerms := c.contestedTerms(s.ID)
 	switch {
 	case compareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
@@ -172,30 +153,30 @@ func (a *analysis) explainRefusal(st *statement, s *cluster.ServerView, c *campa
 }
 
 // addOwnAttempts says how often a running server has asked for votes, or else what its election timer did.
-func (a *analysis) addOwnAttempts(st *statement, s *cluster.ServerView, from netsim.Time) {
-	own := a.campaign(s, from)
+func (el elections) addOwnAttempts(st *statement, s *cluster.ServerView, from netsim.Time) {
+	own := newCampaign(el.evidence, s, from)
 	switch {
 	case s.Raft.Role == raft.Leader:
 		st.add("leads term %d", s.Raft.Term)
 		return
-	case !a.config(s).IsVoter(s.ID):
+	case !el.config(s).IsVoter(s.ID):
 		st.add("is no voter in its own configuration")
 	case len(own.rounds) > 0:
 		st.add("asked for %ss %s", own.noun(), st.times(len(own.rounds)))
 	case s.Raft.Role == raft.Candidate:
 		st.add("is a candidate in term %d", s.Raft.Term)
-		a.addElectionTimer(st, s, from)
+		el.addElectionTimer(st, s, from)
 	default:
-		a.addElectionTimer(st, s, from)
+		el.addElectionTimer(st, s, from)
 	}
 	st.addDisk(s)
 }
 
 // addElectionTimer describes the election timer of a server that has sent no request for votes after a time.
-func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after netsim.Time) {
+func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after netsim.Time) {
 	timer := s.Election
-	started := a.view.Now.Add(timer.Left - timer.Total)
-	switch timeouts := a.timeouts(serverNode(s.ID), after); {
+	started := el.view.Now.Add(timer.Left - timer.Total)
+	switch timeouts := el.timeouts(serverNode(s.ID), after); {
 	case timeouts > 0:
 		st.add("timed out %s without sending a request", st.times(timeouts))
 	case !timer.Running:
@@ -204,7 +185,7 @@ func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after 
 		st.add("its election timer is set to %s ms", st.count(int(timer.Total.Milliseconds())))
 	default:
 		st.add("never timed out")
-		events := filter(a.records, func(r *message) bool {
+		events := filter(el.records, func(r *message) bool {
 			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 is in flight
 		})
 		if triggers, _ := tally(events, trigger); len(triggers) == 1 {
@@ -214,7 +195,7 @@ func (a *analysis) addElectionTimer(st *statement, s *cluster.ServerView, after 
 }
 
 // describeWins says in how many rounds a candidate had enough grants, and whether it has failed to act on them.
-func (a *analysis) describeWins(c *campaign, won int) string {
+func (el elections) describeWins(c *campaign, won int) string {
 	candidate := c.server.ID
 	if won == 0 {
 		return fmt.Sprintf("%s never got enough grants for a term before it asked again", words.Upper(candidate))
@@ -224,7 +205,7 @@ func (a *analysis) describeWins(c *campaign, won int) string {
 		text = fmt.Sprintf("With its own %s, the grants were enough %s", c.noun(), times(won))
 	}
 
-	hasLed := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.server == candidate && l.from >= c.rounds[0].Sent })
+	hasLed := slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.server == candidate && l.from >= c.rounds[0].Sent })
 	switch {
 	case hasLed:
 		return text

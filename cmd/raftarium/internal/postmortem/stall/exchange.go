@@ -15,21 +15,6 @@ type exchange struct {
 	now               netsim.Time
 }
 
-// exchange selects the requests from one node to another, and the replies that the receiver has sent
-// since the first of them arrived. It does not pair them, because a machine may reply in a later step,
-// twice, or once for several requests.
-func (a *analysis) exchange(from, to netsim.NodeID, isRequest, isReply func(*message) bool) exchange {
-	e := exchange{now: a.view.Now}
-	e.requests = filter(a.messages, func(m *message) bool { return m.Peer == from && m.Node == to && isRequest(m) })
-	arrived := filter(e.requests, hasArrived)
-	if len(arrived) == 0 {
-		return e
-	}
-	first := slices.MinFunc(arrived, byArrival).ID
-	e.replies = filter(a.messages, func(m *message) bool { return m.Peer == to && m.Node == from && m.Cause >= first && isReply(m) })
-	return e
-}
-
 func filter(list []message, wanted func(*message) bool) (some []message) {
 	for i := range list {
 		if wanted(&list[i]) {
@@ -56,6 +41,8 @@ func (e *exchange) isMissing(m *message) bool {
 	isLate := hasNotArrived(m) && e.now.Sub(m.Sent) >= slowTime
 	return m.Kind == netsim.Lost || isLate
 }
+
+func (e *exchange) hasRefusal() bool { return len(filter(e.replies, isGrant)) < len(e.replies) }
 
 // outcome is a kind of reply. Its count stands between the verb and the detail: "refused" 5 times ` as "busy"`.
 type outcome struct{ verb, detail string }

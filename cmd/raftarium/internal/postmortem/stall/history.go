@@ -3,9 +3,11 @@ package stall
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -165,8 +167,47 @@ func (h *History) addFlights(s *cluster.Session) {
 	}
 }
 
+// Describe returns the sections for a session that stands at a violation of progress, with its view.
+//
+// If only a test has noticed the failure, v has no property. The failure may then be of any kind, so the
+// result is empty unless there is a long wait that no crash or cut link accounts for.
+func (h *History) Describe(s *cluster.Session, view *cluster.View, v *check.Violation) []Section {
+	h.addFlights(s)
+	return newAnalysis(newEvidence(h, view), s, v).sections()
+}
+
 // Actions returns the actions so far that affect the cluster. The payload of each is a script.Action.
 func (h *History) Actions() []netsim.Record { return h.actions }
+
+// leaderlessSince returns the end of the last leadership, or 0.
+func (h *History) leaderlessSince() (since netsim.Time) {
+	for i := range h.leaderships {
+		since = max(since, h.leaderships[i].to)
+	}
+	return since
+}
+
+// leaderlessTime returns the time between from and now in which no leader was running.
+func (h *History) leaderlessTime(from, now netsim.Time) (total time.Duration) {
+	for _, l := range h.leaderships {
+		total += max(l.from.Sub(from), 0)
+		if !l.ended {
+			return total
+		}
+		from = max(from, l.to)
+	}
+	return total + now.Sub(from)
+}
+
+// stepDowns returns the leaderships that have ended since a time while their servers ran, in the order of their starts.
+func (h *History) stepDowns(from netsim.Time) (list []*leadership) {
+	for i := range h.leaderships {
+		if l := &h.leaderships[i]; l.steppedDown && l.to >= from {
+			list = append(list, l)
+		}
+	}
+	return list
+}
 
 // message is a message with its fate. It has the Kind netsim.Delivery or netsim.Lost, or none if it is
 // still on its way.

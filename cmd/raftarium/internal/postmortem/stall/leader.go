@@ -10,46 +10,49 @@ import (
 	"raftarium/raft"
 )
 
+// presentLeader judges and describes the running leader. There must be one.
+type presentLeader struct{ *evidence }
+
 // pendingSince returns a time since which the leader's commit index has not changed.
-func (a *analysis) pendingSince() netsim.Time {
-	return max(a.leadership().from, a.servers[a.leader.ID].pendingSince)
+func (p presentLeader) pendingSince() netsim.Time {
+	return max(p.leadership().from, p.servers[p.leader.ID].pendingSince)
 }
 
-// leaderIsStuck reports whether the leader has had an uncommitted entry for long.
-func (a *analysis) leaderIsStuck() bool {
-	return a.leader.Raft.Commit < a.leader.Raft.Last() && a.isLong(a.pendingSince())
+// isStuck reports whether the leader has had an uncommitted entry for long.
+func (p presentLeader) isStuck() bool {
+	return p.leader.Raft.Commit < p.leader.Raft.Last() && p.isLong(p.pendingSince())
 }
 
-// leaderNeedsSuccessor reports whether the other servers could elect a leader, and the present one cannot
+// needsSuccessor reports whether the other servers could elect a leader, and the present one cannot
 // commit: its disk hangs, it reaches no majority, or a majority has left its term.
-func (a *analysis) leaderNeedsSuccessor() bool {
+func (p presentLeader) needsSuccessor() bool {
 	var others, inTerm []raft.ID
-	for i := range a.view.Servers {
-		s := &a.view.Servers[i]
-		if runs(s) && s.Quorum && s != a.leader {
+	for i := range p.view.Servers {
+		s := &p.view.Servers[i]
+		if runs(s) && s.Quorum && s != p.leader {
 			others = append(others, s.ID)
 		}
-		if runs(s) && s.Raft.Term <= a.leader.Raft.Term {
+		if runs(s) && s.Raft.Term <= p.leader.Raft.Term {
 			inTerm = append(inTerm, s.ID)
 		}
 	}
-	config := a.config(a.leader)
-	diskHangs := a.leader.DiskFull || a.leader.WriteLeft >= longWait
-	cannotCommit := !a.leader.Quorum || !isMajority(config, inTerm) || (diskHangs && a.leaderIsStuck())
+	config := p.config(p.leader)
+	diskHangs := p.leader.DiskFull || p.leader.WriteLeft >= longWait
+	cannotCommit := !p.leader.Quorum || !isMajority(config, inTerm) || (diskHangs && p.isStuck())
 	return cannotCommit && len(others) > 0
 }
 
 // uncommitted describes a leader that does not commit the entries in its log.
-func (a *analysis) uncommitted() Section {
-	st := &a.leader.Raft
-	since := a.pendingSince()
-	from := a.countFrom(since)
-	section := a.replication(a.leadership(), a.otherVoters(a.leader), from)
+func (p presentLeader) uncommitted() Section {
+	st := &p.leader.Raft
+	since := p.pendingSince()
+	from := p.countFrom(since)
+	section := replication{p.evidence, p.leadership(), from}.section(p.otherVoters(p.leader))
 	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. For %s it needs %s%s",
-		words.Upper(a.leader.ID), st.Term, Time(since), entries(st.Commit+1, st.Last()), majorities(a.config(a.leader)), repliesSince(from, since))
+		words.Upper(p.leader.ID), st.Term, Time(since), entries(st.Commit+1, st.Last()), majorities(p.config(p.leader)), repliesSince(from, since))
 
-	if index := a.acknowledgedByMajority(); index > st.Commit {
-		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(a.leader.ID), index)
+	if index := p.acknowledgedByMajority(); index > st.Commit {
+		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(p.leader.ID), index)
 		if e := st.Entry(index); e != nil && e.Term != st.Term {
 			text += fmt.Sprintf(", which is from term %d", e.Term)
 		}
@@ -58,23 +61,15 @@ func (a *analysis) uncommitted() Section {
 	return section
 }
 
-// repliesSince ends a heading with the start of the counts below it, unless the heading has named that time.
-func repliesSince(from, named netsim.Time) string {
-	if countedSince(from, named) == "" {
-		return ""
-	}
-	return ". Since " + Time(from) + ":"
-}
-
 // acknowledgedByMajority returns the highest index that the leader knows to be on a majority of disks.
-func (a *analysis) acknowledgedByMajority() (highest raft.Index) {
+func (p presentLeader) acknowledgedByMajority() (highest raft.Index) {
 	var stored [raft.MaxServers + 1]raft.Index
-	stored[a.leader.ID] = a.leader.Durable
-	for i := range a.messages {
-		m := &a.messages[i]
+	stored[p.leader.ID] = p.leader.Durable
+	for i := range p.messages {
+		m := &p.messages[i]
 		reply, ok := m.Payload.(*raft.AppendEntriesReply)
-		if ok && reply.Success && reply.Term == a.leader.Raft.Term && m.Node == serverNode(a.leader.ID) && hasArrived(m) {
-			stored[m.Peer] = max(stored[m.Peer], min(reply.Index, a.leader.Raft.Last()))
+		if ok && reply.Success && reply.Term == p.leader.Raft.Term && m.Node == serverNode(p.leader.ID) && hasArrived(m) {
+			stored[m.Peer] = max(stored[m.Peer], min(reply.Index, p.leader.Raft.Last()))
 		}
 	}
 	for _, index := range stored {
@@ -84,23 +79,23 @@ func (a *analysis) acknowledgedByMajority() (highest raft.Index) {
 				holders = append(holders, raft.ID(id))
 			}
 		}
-		if isMajority(a.config(a.leader), holders) {
+		if isMajority(p.config(p.leader), holders) {
 			highest = max(highest, index)
 		}
 	}
 	return highest
 }
 
-// idleLeader describes a leader that has no old uncommitted entry. It lists the followers only if too few of
+// idle describes a leader that has no old uncommitted entry. It lists the followers only if too few of
 // them reply, because a read waits for their replies too.
-func (a *analysis) idleLeader() Section {
-	st, l := &a.leader.Raft, a.leadership()
-	since := max(l.from, a.servers[l.server].grewAt)
-	from := a.countFrom(since)
+func (p presentLeader) idle() Section {
+	st, l := &p.leader.Raft, p.leadership()
+	since := max(l.from, p.servers[l.server].grewAt)
+	from := p.countFrom(since)
 	var section Section
-	idle := a.isLong(since) && st.Commit >= st.Last()
-	if idle && !a.majorityReplies(from) {
-		section = a.replication(l, a.otherVoters(a.leader), from)
+	idle := p.isLong(since) && st.Commit >= st.Last()
+	if idle && !p.majorityReplies(from) {
+		section = replication{p.evidence, l, from}.section(p.otherVoters(p.leader))
 	}
 
 	section.Heading = fmt.Sprintf("%s has led term %d since %s. Its log ends at %d, and its commitIndex is %d", words.Upper(l.server), l.term, Time(l.won), st.Last(), st.Commit)
@@ -110,10 +105,10 @@ func (a *analysis) idleLeader() Section {
 	if len(section.Rows) > 0 {
 		section.Heading += repliesSince(from, since)
 	}
-	if st.Applied > 0 && applied(a.leader) < st.Commit { // a machine that leaves Applied at 0 may not report it
-		section.remark(a.unapplied(a.leader).Heading)
+	if st.Applied > 0 && applied(p.leader) < st.Commit { // a machine that leaves Applied at 0 may not report it
+		section.remark(unapplied(p.view, p.leader).Heading)
 	}
-	if config := a.config(a.leader); len(config.Outgoing) > 0 {
+	if config := p.config(p.leader); len(config.Outgoing) > 0 {
 		state := "joint"
 		if st.ConfigIndex <= st.Commit {
 			state = "joint and committed"
@@ -121,17 +116,17 @@ func (a *analysis) idleLeader() Section {
 		section.remark(fmt.Sprintf("Its configuration, from entry %d, is %s. It needs %s", st.ConfigIndex, state, majorities(config)))
 	}
 	if st.Transferee != raft.None {
-		section.remark(a.transfer(from))
+		section.remark(p.transfer(from))
 	}
 	return section
 }
 
 // transfer describes the leadership transfer that the leader reports.
-func (a *analysis) transfer(from netsim.Time) string {
-	target := a.leader.Raft.Transferee
+func (p presentLeader) transfer(from netsim.Time) string {
+	target := p.leader.Raft.Transferee
 	text := fmt.Sprintf("It reports a transfer of leadership to %s, ", words.Upper(target))
 	isRequest := func(m *message) bool { return m.Sent >= from && is[*raft.TimeoutNow](m) }
-	requests := a.exchange(serverNode(a.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
+	requests := p.exchange(serverNode(p.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
 	if len(requests) == 0 {
 		return text + "and has sent it no TimeoutNow since " + Time(from)
 	}
@@ -143,85 +138,21 @@ func (a *analysis) transfer(from netsim.Time) string {
 }
 
 // majorityReplies reports whether the leader has had acknowledgements from a majority since a time.
-func (a *analysis) majorityReplies(from netsim.Time) bool {
-	repliers := []raft.ID{a.leader.ID}
-	for _, id := range a.otherVoters(a.leader) {
-		e := a.appendExchange(a.leadership(), id, from)
+func (p presentLeader) majorityReplies(from netsim.Time) bool {
+	repliers := []raft.ID{p.leader.ID}
+	for _, id := range p.otherVoters(p.leader) {
+		e := replication{p.evidence, p.leadership(), from}.appendExchange(id)
 		if slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(&m) && isAcknowledgement(&m) }) {
 			repliers = append(repliers, id)
 		}
 	}
-	return isMajority(a.config(a.leader), repliers)
+	return isMajority(p.config(p.leader), repliers)
 }
 
 // unapplied describes a server that has not applied all entries that it knows to be committed.
-func (a *analysis) unapplied(s *cluster.ServerView) Section {
+func unapplied(view *cluster.View, s *cluster.ServerView) Section {
 	st := statement{server: s.ID}
 	st.addDisk(s)
 	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entries(applied(s)+1, s.Raft.Commit))
-	return Section{Heading: heading, Rows: a.rows([]statement{st})}
-}
-
-// applied returns the last index that a server has applied. Either of its machines may leave the field out.
-func applied(s *cluster.ServerView) raft.Index { return max(s.Raft.Applied, s.KV.Applied) }
-
-// stepDowns returns the leaderships that have ended since a time while their servers ran, in the order of their starts.
-func (a *analysis) stepDowns(from netsim.Time) (list []*leadership) {
-	for i := range a.leaderships {
-		if l := &a.leaderships[i]; l.steppedDown && l.to >= from {
-			list = append(list, l)
-		}
-	}
-	return list
-}
-
-// turnover describes leaders that do not last.
-func (a *analysis) turnover(from netsim.Time, stepDowns []*leadership) Section {
-	var events [raft.MaxServers + 1][]netsim.Record
-	for _, l := range stepDowns {
-		events[l.server] = append(events[l.server], l.last)
-	}
-
-	var statements []statement
-	for id := range events {
-		st := statement{server: raft.ID(id)}
-		triggers, counts := tally(events[id], trigger)
-		for i, text := range triggers {
-			st.add("stepped down %s %s", st.times(counts[i]), text)
-		}
-		statements = append(statements, st)
-	}
-	heading := fmt.Sprintf("Leaders have stepped down %s since %s", times(len(stepDowns)), Time(from))
-	return Section{Heading: heading, Rows: a.rows(statements)}
-}
-
-// pastLeader describes a leadership that has ended.
-func (a *analysis) pastLeader(l *leadership) Section {
-	from := a.countFrom(l.from)
-	if from >= l.to {
-		from = max(l.from, a.completeFrom)
-	}
-	heading := fmt.Sprintf("%s led term %d from %s to %s", words.Upper(l.server), l.term, Time(l.won), Time(l.to))
-	if !l.commits {
-		heading += ", and committed nothing"
-	}
-	s := a.view.Server(l.server)
-	if !runs(s) {
-		return Section{Heading: heading}
-	}
-	followers := a.otherVoters(s)
-	if named := a.violation.Server; named != raft.None && named != s.ID && !slices.Contains(followers, named) {
-		followers = append(followers, named) // a learner
-	}
-	section := a.replication(l, followers, from)
-	section.Heading = fmt.Sprintf("%s. It needs %s%s", heading, majorities(a.config(s)), repliesSince(from, l.won))
-	return section
-}
-
-// entries names a range of entries: "entry 3" or "entries 3-5".
-func entries(first, last raft.Index) string {
-	if first == last {
-		return fmt.Sprintf("entry %d", first)
-	}
-	return fmt.Sprintf("entries %d-%d", first, last)
+	return Section{Heading: heading, Rows: rows(view, []statement{st})}
 }

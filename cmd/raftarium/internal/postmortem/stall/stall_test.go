@@ -216,7 +216,7 @@ func TestCountsBeginWhereTheHistoryIsComplete(t *testing.T) {
 	for i := range netsim.Time(events) {
 		h.Observe(&netsim.Record{At: i, Kind: netsim.Timer, Node: 1})
 	}
-	a := analysis{History: &h, view: &cluster.View{Now: events}}
+	a := evidence{History: &h, view: &cluster.View{Now: events}}
 	from := a.countFrom(0)
 	if got, want := h.timeouts(1, from-1), int(events-from); got != want || len(h.records) > maxRecords {
 		t.Errorf("got %d events since %d in %d records, want %d in at most %d", got, from, len(h.records), want, maxRecords)

@@ -94,11 +94,11 @@ func (st *statement) addDisk(s *cluster.ServerView) {
 }
 
 // rows returns one row for each group of statements with the same text. Running servers come first.
-func (a *analysis) rows(statements []statement) []Row {
+func rows(view *cluster.View, statements []statement) []Row {
 	var running, absent [][]statement
 	for _, st := range statements {
 		groups := &running
-		if !runs(a.view.Server(st.server)) {
+		if !runs(view.Server(st.server)) {
 			groups = &absent
 		}
 		i := slices.IndexFunc(*groups, func(group []statement) bool { return group[0].text == st.text })
@@ -112,14 +112,14 @@ func (a *analysis) rows(statements []statement) []Row {
 	}
 
 	groups := append(running, absent...)
-	var rows []Row
+	var list []Row
 	for i, group := range groups {
 		if i == maxRows-1 && len(groups) > maxRows {
-			return append(rows, Row{Label: label(slices.Concat(groups[i:]...)), Text: "(not shown)"})
+			return append(list, Row{Label: label(slices.Concat(groups[i:]...)), Text: "(not shown)"})
 		}
-		rows = append(rows, Row{Label: label(group), Text: fillCounts(group)})
+		list = append(list, Row{Label: label(group), Text: fillCounts(group)})
 	}
-	return rows
+	return list
 }
 
 func label(group []statement) string {
@@ -220,4 +220,20 @@ func trigger(r *netsim.Record) string {
 		return "at the end of a write"
 	}
 	return "on an action"
+}
+
+// repliesSince ends a heading with the start of the counts below it, unless the heading has named that time.
+func repliesSince(from, named netsim.Time) string {
+	if countedSince(from, named) == "" {
+		return ""
+	}
+	return ". Since " + Time(from) + ":"
+}
+
+// entries names a range of entries: "entry 3" or "entries 3-5".
+func entries(first, last raft.Index) string {
+	if first == last {
+		return fmt.Sprintf("entry %d", first)
+	}
+	return fmt.Sprintf("entries %d-%d", first, last)
 }
