@@ -2,85 +2,110 @@ package judge
 
 import (
 	"fmt"
+	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// State machine safety (§5.4.3): no two servers apply different commands at one index. Each server also applies its
-// entries in order, without a gap (§5.3). The judge checks the order only in our tests of Raft alone, because only
-// there does the probe see the messages arrive. Both rules need only the messages on applyCh, and no field of the
-// Raft.
+// applies checks state machine safety (§5.4.3): no two servers apply different commands at one index. Each server also
+// applies its entries in order, without a gap (§5.3). Both rules need only the messages on applyCh, and no field of the
+// Raft. The checks must get an Apply before onApply does.
+type applies struct {
+	cluster *cluster
+	acks    *acknowledgements
+	// inOrder reports that the tape has the messages in the order in which the service got them. Only our tests of Raft
+	// alone can check the order, because only there does the probe see the messages arrive.
+	inOrder bool
 
-// onApply handles a command on applyCh. e.N is its index.
-func (j *judge) onApply(e *tape.Event) {
-	j.checkApply(e)
-	j.checkApplyOrder(e)
-	j.onLeaderApply(e)
+	first    map[int]*tape.Event // by index, the first Apply
+	channels [tape.MaxServers]applyChannel
+}
 
-	if j.firstApplies[e.N] == nil {
-		j.firstApplies[e.N] = e
-	}
-	s := &j.servers[e.Server]
-	s.appliedUpTo = max(s.appliedUpTo, e.N)
-	s.applyCount++
-	if commit := s.commitWithOwnReplica; commit != nil && e.N >= commit.State.Commit {
-		s.appliedCommitWithOwnReplica = commit
+// applyChannel describes the applyCh of a server since its last start.
+type applyChannel struct {
+	appliedUpTo       int           // the index up to which its service has entries
+	commands          int           // the number of commands
+	restored          bool          // its service has got a snapshot
+	senders           []*tape.Event // the remarks with the go statements of goroutines that compete for it
+	lastAppliedAtBoot int           // the server's field lastApplied after Make, or 0
+}
+
+func (a *applies) onBoot(e *tape.Event) { a.channels[e.Server] = applyChannel{} }
+
+func (a *applies) onRemark(e *tape.Event) {
+	switch {
+	case e.Text == job.AppliedRemark:
+		a.channels[e.Server].lastAppliedAtBoot = e.N
+	case strings.HasPrefix(e.Text, job.SenderRemark):
+		a.channels[e.Server].senders = append(a.channels[e.Server].senders, e)
 	}
 }
 
-// checkApply compares a command with the first one that any server has applied at its index.
-func (j *judge) checkApply(e *tape.Event) {
-	if first := j.firstApplies[e.N]; first != nil && first.Text != e.Text {
-		j.failDifferentCommands(first, e)
-	}
+func (a *applies) onRestore(e *tape.Event) {
+	a.channels[e.Server].appliedUpTo = e.N
+	a.channels[e.Server].restored = true
 }
 
-func (j *judge) failDifferentCommands(first, second *tape.Event) {
-	s := &j.servers[second.Server]
-	evidence := []job.Line{j.applyFact(first)}
-	if reply := s.successDespiteMismatch; reply != nil {
-		prevLogIndex := j.requestOf(reply).Index
-		evidence = append(evidence, j.fact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
+func (a *applies) onApply(e *tape.Event) {
+	if a.first[e.N] == nil {
+		a.first[e.N] = e
+	}
+	ch := &a.channels[e.Server]
+	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
+	ch.commands++
+}
+
+// checkCommand compares a command with the first one that any server has applied at its index.
+func (a *applies) checkCommand(e *tape.Event) *job.Finding {
+	if first := a.first[e.N]; first != nil && first.Text != e.Text {
+		return a.differentCommandsViolation(first, e)
+	}
+	return nil
+}
+
+func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Finding {
+	s := &a.cluster.servers[second.Server]
+	evidence := []job.Line{applyFact(first)}
+	if reply := a.acks.despiteMismatch[second.Server]; reply != nil {
+		prevLogIndex := a.cluster.requestOf(reply).Index
+		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
 	}
 	if hasCommit(s.presentState()) {
-		evidence = append(evidence, j.fact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
+		evidence = append(evidence, serverFact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 	}
-	evidence = append(evidence, j.applyFact(second))
+	evidence = append(evidence, applyFact(second))
 
 	text := fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
 		nameOf(second), second.Text, second.N, nameOf(first), first.Text)
-	j.failAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
+	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
 }
 
-// checkApplyOrder checks that a command has the next index that the service needs. A repeated index is only a warning,
-// because a service can ignore it, as the testers up to 2021 do.
-func (j *judge) checkApplyOrder(e *tape.Event) {
-	if !j.appliesInOrder {
-		return
+// checkNoGap checks that a command skips no index that the service needs. If several goroutines were about to send on
+// applyCh, the evidence names their go statements.
+func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
+	ch := &a.channels[e.Server]
+	if !a.inOrder || e.N <= ch.appliedUpTo+1 {
+		return nil
 	}
-	applied := j.servers[e.Server].appliedUpTo
-	if e.N > applied+1 {
-		text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, applied)
-		j.fail(ApplyOrder, "§5.3", text, j.skipEvidence(e)...)
-	} else if e.N <= applied {
-		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", j.applyFact(e))
-	}
-}
 
-// skipEvidence describes an apply that skips an index. If several goroutines were about to send on applyCh, it names
-// their go statements.
-func (j *judge) skipEvidence(apply *tape.Event) []job.Line {
-	evidence := []job.Line{j.applyFact(apply)}
-	for _, remark := range j.servers[apply.Server].senders {
-		if remark.N == apply.N {
+	evidence := []job.Line{applyFact(e)}
+	for _, remark := range ch.senders {
+		if remark.N == e.N {
 			const text = "several goroutines send on applyCh, and can overtake each other; this go statement starts one"
 			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
 		}
 	}
-	return evidence
+	text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, ch.appliedUpTo)
+	return violation(ApplyOrder, "§5.3", text, evidence...)
 }
 
-func (j *judge) applyFact(apply *tape.Event) job.Line {
-	return j.fact(apply, apply.Site, "applies index %d", apply.N)
+// checkNoRepeat warns of a repeated index. It is only a warning, because a service can ignore it, as the testers up to
+// 2021 do.
+func (a *applies) checkNoRepeat(e *tape.Event) *tape.Finding {
+	if !a.inOrder || e.N > a.channels[e.Server].appliedUpTo {
+		return nil
+	}
+	const text = "A server applies an index that its service already has. The course's newer snapshot tests fail for this."
+	return newWarning("repeated apply", text, applyFact(e))
 }

@@ -246,16 +246,21 @@ func commitIsAhead(events []tape.Event) (ahead bool) {
 	return ahead
 }
 
-// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above. It sets Unread to
-// the names of the fields that are Unknown in any state, and UnreadLog.
-func (v *Verdict) eraseDoubtfulFields(events []tape.Event) {
-	misplaced := v.doubtOffsets(events)
+// erasure is the result of eraseDoubtfulFields.
+type erasure struct {
+	unread      []string       // the names of the fields that are Unknown in any state
+	logConflict string         // see Verdict.UnreadLog
+	warnings    []tape.Finding // on the checks that are left out
+}
+
+// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above.
+func eraseDoubtfulFields(events []tape.Event) erasure {
+	misplaced, warnings := doubtOffsets(events)
 	f := compareWithMessages(events, misplaced)
-	v.UnreadLog = f.logConflict
 	if commitIsAhead(events) {
 		f.commit.add(false)
 		f.relativeCommit.add(false)
-		v.omit(commitAheadReason)
+		warnings = append(warnings, notJudged(commitAheadReason))
 	}
 
 	var states []*tape.State
@@ -273,12 +278,14 @@ func (v *Verdict) eraseDoubtfulFields(events []tape.Event) {
 		}
 	}
 
+	result := erasure{logConflict: f.logConflict, warnings: warnings}
 	for _, field := range stateFields {
 		isUnknown := func(s *tape.State) bool { return field.value(s) == tape.Unknown }
 		if judgeable == 0 || slices.ContainsFunc(states, isUnknown) {
-			v.Unread = append(v.Unread, field.name)
+			result.unread = append(result.unread, field.name)
 		}
 	}
+	return result
 }
 
 // stateFields has the fields that Verdict.Unread can name.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -18,8 +19,8 @@ var (
 	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
 )
 
-// fact returns a fact whose text begins with the name of the event's server. site is from the tape, or "".
-func (j *judge) fact(e *tape.Event, site, format string, args ...any) job.Line {
+// serverFact returns a fact whose text begins with the name of the event's server. site is from the tape, or "".
+func serverFact(e *tape.Event, site, format string, args ...any) job.Line {
 	return newFact(e, site, "%s %s", nameOf(e), fmt.Sprintf(format, args...))
 }
 
@@ -38,6 +39,30 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 	return line
 }
 
+// insertFact inserts a fact into some evidence, before the facts of the same or a later time.
+func insertFact(evidence []job.Line, fact job.Line) []job.Line {
+	i := slices.IndexFunc(evidence, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= fact.At })
+	if i < 0 {
+		i = len(evidence)
+	}
+	return slices.Insert(evidence, i, fact)
+}
+
+// The facts that several parts need.
+
+func leaderFact(request *tape.Event) job.Line {
+	return serverFact(request, request.Site, "sends a request as leader of term %d", request.Message.Term)
+}
+
+func roleFact(change *tape.Event) job.Line {
+	state := change.State
+	return serverFact(change, state.RoleSite, "becomes %s in term %d", roleNames[state.Role], state.Term)
+}
+
+func applyFact(apply *tape.Event) job.Line {
+	return serverFact(apply, apply.Site, "applies index %d", apply.N)
+}
+
 // describeRequest returns a text like "an AppendEntries of term 2 up to index 7".
 func describeRequest(m *tape.Message) string {
 	kind, ofLeader := leaderRPCs[m.RPC]
@@ -52,13 +77,10 @@ func describeRequest(m *tape.Message) string {
 	return fmt.Sprintf("an %s of term %d up to index %d", kind, m.Term, lastIndex(m))
 }
 
-// insertFact inserts a fact into some evidence, before the facts of the same or a later time.
-func insertFact(evidence []job.Line, fact job.Line) []job.Line {
-	i := slices.IndexFunc(evidence, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= fact.At })
-	if i < 0 {
-		i = len(evidence)
-	}
-	return slices.Insert(evidence, i, fact)
+// siteOfRemark returns the site that follows the first word of a remark.
+func siteOfRemark(remark *tape.Event) job.Site {
+	_, site, _ := strings.Cut(remark.Text, " ")
+	return job.DecodeSite(site)
 }
 
 // serverName is the name of a server in reports and in the visualizer, such as "S1".

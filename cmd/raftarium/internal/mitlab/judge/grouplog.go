@@ -1,6 +1,8 @@
 package judge
 
-import "raftarium/netsim/cluster/recording/tape"
+import (
+	"raftarium/netsim/cluster/recording/tape"
+)
 
 // A sharded service has a log in each Raft group. When a shard moves, the later writes to its keys are in another log
 // than the earlier ones. This file makes the entries of all logs comparable.
@@ -25,17 +27,3 @@ func (g *groupLog) order(index int) int {
 	}
 	return g.positions[index]
 }
-
-// order returns the groupLog.order of a committed try's entry.
-func (t *try) order() int { return t.incarnation.order(t.index()) }
-
-// indexIn returns the index of a try's entry if that is in the log of a server's group, and otherwise 0. t may be nil.
-func (t *try) indexIn(inc *incarnation) int {
-	if t == nil || t.incarnation.groupLog != inc.groupLog {
-		return 0
-	}
-	return t.index()
-}
-
-// inGroupOf reports whether a try's entry is in the log of a server's group.
-func (t *try) inGroupOf(inc *incarnation) bool { return t.indexIn(inc) > 0 }

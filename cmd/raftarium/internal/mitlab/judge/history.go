@@ -1,15 +1,15 @@
 package judge
 
 import (
+	"fmt"
 	"slices"
-	"strings"
 
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
 // history has the operations of the clerks with their tries, and the entries that the servers have applied. readHistory
 // builds it from a tape, and decodes the probe's remarks, so that the checks of a service need not read events.
+// Only ignoreResultsFrom and readLockHistory change it afterwards, each in one field of its operations.
 type history struct {
 	operations   []*operation   // in the order of their calls
 	incarnations []*incarnation // in the order of their starts
@@ -30,197 +30,56 @@ type history struct {
 	shardMoves []*tape.Event       // the remarks on the calls that move shards; N is the shard
 }
 
-// historyReader is the state of readHistory.
-type historyReader struct {
-	*history
-	byID      map[operationID]*operation
-	clusters  map[int]*cluster // by the number of the Raft group
-	group     int              // the group of the next events
-	nextShard int              // the shard of the next Call, or None
-}
-
-// operationID identifies an operation in the events of its tries.
-type operationID struct{ client, seq int }
-
-func idOf(e *tape.Event) operationID { return operationID{e.Op.Client, e.Op.Seq} }
-
-// cluster is one Raft group during readHistory.
-type cluster struct {
-	servers [tape.MaxServers]*incarnation // the latest incarnation of each
-	log     *groupLog                     // nil until its first Boot
-}
-
-// readHistory returns the history of a tape, or of its beginning.
-func readHistory(events []tape.Event) *history {
-	r := &historyReader{
-		history:   &history{groups: map[*tape.Event]int{}, gids: map[int]int{}},
-		byID:      map[operationID]*operation{},
-		clusters:  map[int]*cluster{0: {}},
-		nextShard: tape.None,
-	}
-	for pos := range events {
-		r.read(&events[pos], pos)
-	}
-	return r.history
-}
-
-// server returns the latest incarnation of a server in the present group, or nil.
-func (r *historyReader) server(id int) *incarnation { return r.clusters[r.group].servers[id] }
-
-// read adds the event at a position of the tape.
-func (r *historyReader) read(e *tape.Event, pos int) {
-	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // many, and never shown
-	if r.sharded && e.Server != tape.None && !internalToRaft {
-		r.groups[e] = r.group
-	}
-
-	switch e.Kind {
-	case tape.Remark:
-		r.readRemark(e, pos)
-	case tape.Boot:
-		r.readBoot(e)
-	case tape.Crash:
-		r.server(e.Server).crash = e
-	case tape.Send:
-		r.readSend(e)
-	case tape.Apply:
-		inc := r.server(e.Server)
-		if inc.positions != nil && inc.firstInGroup[e.N] == nil {
-			inc.positions[e.N] = pos
-		}
-		r.addApply(inc, e)
-	case tape.Restore:
-		r.addRestore(r.server(e.Server), e, e.N)
-	case tape.Stall:
-		r.readStall(e)
-
-	case tape.Call:
-		op := &operation{call: e, callPos: pos, shard: r.nextShard, returnsOldValue: r.single && e.Op.Method == tape.Append}
-		r.operations = append(r.operations, op)
-		r.byID[idOf(e)] = op
-	case tape.Request, tape.RequestArrives, tape.Propose, tape.Reply, tape.ReplyArrives:
-		r.addTryEvent(r.byID[idOf(e)], e, r.server(e.Server))
-	case tape.Return:
-		op := r.byID[idOf(e)]
-		op.result = e
-		op.returnPos = pos
-	}
-}
-
-// readRemark decodes a remark of the probe. Package job describes each kind.
-func (r *historyReader) readRemark(e *tape.Event, pos int) {
-	switch {
-	case e.Text == job.SingleRemark:
-		r.single = true
-	case e.Text == job.ShardedRemark:
-		r.sharded = true
-	case e.Text == job.KeyRemark:
-		r.nextShard = e.N
-	case e.Text == job.SnapshotRemark:
-		inc := r.server(e.Server)
-		inc.snapshotDataIndex = e.N
-		if e.At == inc.boot.At {
-			inc.bootSnapshot = true
-		}
-	case strings.HasPrefix(e.Text, job.GroupRemark):
-		r.group = e.N
-		if r.clusters[r.group] == nil {
-			r.clusters[r.group] = new(cluster)
-		}
-		if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
-			r.gids[r.group] = gid
-		}
-	case strings.HasPrefix(e.Text, job.MoveRemark):
-		r.shardMoves = append(r.shardMoves, e)
-	case strings.HasPrefix(e.Text, job.LockRemark):
-		r.lockSteps = append(r.lockSteps, decodeLockStep(e, pos, len(r.operations)))
-	}
-}
-
-// readBoot begins an incarnation.
-func (r *historyReader) readBoot(e *tape.Event) {
-	c := r.clusters[r.group]
-	if c.log == nil {
-		c.log = &groupLog{firstInGroup: map[int]*tape.Event{}}
-		if r.sharded {
-			c.log.positions = map[int]int{}
+// firstWrongOnAnyKey returns the operation that first returns a wrong result, on any key, or nil. decided is false
+// if the search for some key has reached its limit. Operations on different keys are independent, so it checks each
+// key by itself.
+func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
+	consider := func(op *operation) {
+		if op != nil && (first == nil || op.returnPos < first.returnPos) {
+			first = op
 		}
 	}
-	inc := &incarnation{groupLog: c.log, boot: e, ownApplies: map[int]*tape.Event{}}
-	c.servers[e.Server] = inc
-	r.incarnations = append(r.incarnations, inc)
-}
 
-// readSend notes a request between servers that shows a working leader, or that may carry a snapshot.
-func (r *historyReader) readSend(e *tape.Event) {
-	m := e.Message
-	if !isRequest(m) {
-		return
-	}
-	if m.RPC == tape.AppendEntries && hasLeaderCommit(m) {
-		r.server(e.Server).lastAppendEntries = e
-	}
-	mayCarrySnapshot := m.RPC == tape.InstallSnapshot || m.RPC == tape.Other
-	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !isDropped(m) {
-		receiver.mayHaveInstalled = true
-	}
-}
-
-// readStall notes the beginning (N is 0) or the end of the delay of a handler after Start.
-func (r *historyReader) readStall(e *tape.Event) {
-	if e.Text != job.AfterStart {
-		return
-	}
-	t := r.server(e.Server).lastStarted
-	if e.N == 0 {
-		t.delayBegin = e
-	} else if t.delayBegin != nil {
-		t.delayEnd = e
-	}
-}
-
-// addTryEvent adds an event of a try to its operation. inc is the server of the event. op is nil for an entry that the
-// probe could not trace to a try.
-func (h *history) addTryEvent(op *operation, e *tape.Event, inc *incarnation) {
-	if op == nil {
-		h.untraced = append(h.untraced, e)
-		return
-	}
-	if e.Kind == tape.Request {
-		firstTryCarriesWrite := op.writes() && len(op.tries) > 0 && op.isCarriedBy(op.tries[0].request)
-		op.tries = append(op.tries, &try{request: e, auxiliary: firstTryCarriesWrite && !op.isCarriedBy(e)})
-	}
-
-	t := op.tries[e.Op.Try-1]
-	switch e.Kind {
-	case tape.RequestArrives:
-		inc.arrivals++
-		t.arrival = e
-		t.incarnation = inc
-		t.nthArrival = inc.arrivals
-	case tape.Propose:
-		if t.start != nil { // the handler calls Start again, and a try keeps only its last entry
-			h.untraced = append(h.untraced, t.start)
-		}
-		inc.starts++
-		inc.lastStarted = t
-		t.start = e
-		t.nthStart = inc.starts
-	case tape.Reply:
-		t.reply = e
-		t.replyErrors = readReplyErrors(e)
-		if h.single { // see the comment of this field
-			index := inc.lastIndex + 1
-			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: index}}
-			h.addApply(inc, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.request.Text, N: index})
-		}
-	case tape.ReplyArrives:
-		t.replyArrived = true
-		answersOperation := op.result == nil && t.reply != nil && !t.auxiliary
-		if answersOperation {
-			op.answeredTry = t
+	byKey := map[string][]*operation{}
+	for _, op := range h.operations {
+		byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op)
+		breaksInterface := op.returnsInvalidError() || op.findsMissingKey() || h.isNeedlessMaybe(op)
+		if breaksInterface {
+			consider(op)
 		}
 	}
+
+	decided = true
+	for _, operations := range byKey {
+		if logOrderFits(operations) {
+			continue
+		}
+		wrong, keyDecided := firstWrong(operations)
+		consider(wrong)
+		decided = decided && keyDecided
+	}
+	return first, decided
+}
+
+// isNeedlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. Such a Put has
+// surely had no effect, and the lab requires ErrVersion. With shards the tape can lack tries, so the judge cannot
+// tell.
+func (h *history) isNeedlessMaybe(op *operation) bool {
+	if h.sharded || !op.returned(tape.Maybe) {
+		return false
+	}
+	return len(op.tries) == 1 && op.answeredTry != nil && op.answeredTry.replyErrors.errVersion
+}
+
+// ignoreResultsFrom lets the search ignore some results of writes on the key of first, from the result of first on: the
+// errors of Puts, and the old values that Appends return. It returns all operations on this key.
+func (h *history) ignoreResultsFrom(first *operation) []*operation {
+	operations := h.operationsOn(first.call.Op.Key)
+	for _, op := range operations {
+		saysMoreThanOK := !op.returned(tape.OK) || op.returnsOldValue
+		op.resultIgnored = op.writes() && op.returnPos >= first.returnPos && saysMoreThanOK
+	}
+	return operations
 }
 
 // operationReturningAt returns the operation whose result is at a position of the tape.
@@ -244,6 +103,88 @@ func (h *history) mayHaveEntry(t *try) bool {
 		afterReply := t.reply != nil && e.At > t.reply.At
 		return sameServer && e.At >= t.arrival.At && !afterReply
 	})
+}
+
+// sameIdentifiers looks for a try of another operation than op that has the identifiers of t, and has not arrived
+// later than t. It returns the last such operation with that try, or nil for both.
+func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
+	identifiers := t.arguments().identifiers
+	if identifiers == "" || t.arrival == nil {
+		return nil, nil
+	}
+	for _, other := range slices.Backward(h.operations) {
+		if other == op {
+			continue
+		}
+		for _, otherTry := range slices.Backward(other.tries) {
+			arrivedBefore := otherTry.arrival != nil && otherTry.arrival.At <= t.arrival.At
+			if arrivedBefore && otherTry.arguments().identifiers == identifiers {
+				return other, otherTry
+			}
+		}
+	}
+	return nil, nil
+}
+
+// sawErrVersion reports whether any server has refused a Put for its version.
+func (h *history) sawErrVersion() bool {
+	return slices.ContainsFunc(h.operations, func(op *operation) bool {
+		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replyErrors.errVersion })
+	})
+}
+
+// describeEntry names the operation that has committed an index in the log of a server's group, if that is known.
+func (h *history) describeEntry(inc *incarnation, index int) string {
+	for _, op := range slices.Backward(h.operations) {
+		if slices.ContainsFunc(op.committedTries(), func(t *try) bool { return t.indexIn(inc) == index }) {
+			return op.String()
+		}
+	}
+	return "another command"
+}
+
+// nameOf names the server of an event, with its group if the service is sharded.
+func (h *history) nameOf(e *tape.Event) serverName {
+	if h.sharded {
+		return nameOf(e) + serverName(" of "+h.groupName(e))
+	}
+	return nameOf(e)
+}
+
+// groupName names the group of an event by the tester's gid, or else by the order in which the groups have started.
+func (h *history) groupName(e *tape.Event) string {
+	gid, known := h.gids[h.groups[e]]
+	if !known {
+		gid = h.groups[e] + 1
+	}
+	return fmt.Sprint("group ", gid)
+}
+
+// mayHaveMovedBetween reports whether the shard of an operation may have moved between the entries of two committed
+// tries.
+func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
+	if !first.inGroupOf(second.incarnation) {
+		return true
+	}
+	return slices.ContainsFunc(h.shardMoves, func(move *tape.Event) bool {
+		return move.N == op.shard && first.start.At <= move.At && move.At <= second.firstApply().At
+	})
+}
+
+// crashOfGroup returns the crash of a group's last server, or nil if one of its servers still runs.
+func (h *history) crashOfGroup(group int) (last *tape.Event) {
+	for _, inc := range h.incarnations {
+		if h.groups[inc.boot] != group {
+			continue
+		}
+		if inc.crash == nil {
+			return nil
+		}
+		if last == nil || inc.crash.At > last.At {
+			last = inc.crash
+		}
+	}
+	return last
 }
 
 // filter returns a new slice with the elements that meet a condition.

@@ -1,96 +1,21 @@
 package judge
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Each client makes its own Lock object with MakeLock, and then calls its methods Acquire and Release. All Locks
-// with the same name stand for one lock. The probe records these calls as remarks. This file turns the remarks into
-// a list of calls.
+// Mutual exclusion: at most one client holds a lock. A client holds it from the return of its Acquire to the call
+// of its Release. The check needs only these calls. The Puts that they make on the key-value server then explain a
+// violation, or a call that hangs.
 
-// lockStepKind is the kind of a remark about a Lock.
-type lockStepKind int
-
-const (
-	callBegins   lockStepKind = iota // MakeLock, Acquire or Release is called
-	callOperates                     // that call makes the next operation on the tape
-	callReturns
-	callHangs // the probe ends the run, because the call does not return
-)
-
-// lockStep is a decoded remark about a Lock.
-type lockStep struct {
-	kind   lockStepKind
-	event  *tape.Event
-	pos    int // of the event on the tape
-	lockID int // the number of the Lock object
-
-	method string // for callBegins: job.MakeLock, job.AcquireLock or job.ReleaseLock
-	name   string // for callBegins: the name of the lock
-
-	operation int    // for callOperates: the index of the operation in history.operations
-	site      string // for callOperates: the line of the Lock that calls the Clerk
-}
-
-// decodeLockStep decodes a job.LockRemark at a position of the tape. operationsBefore is the number of Call events
-// before it.
-func decodeLockStep(e *tape.Event, pos, operationsBefore int) lockStep {
-	step := lockStep{event: e, pos: pos, lockID: e.N}
-	word, rest, _ := strings.Cut(strings.TrimPrefix(e.Text, job.LockRemark), " ")
-	switch word {
-	case job.LockOperation:
-		step.kind = callOperates
-		step.operation = operationsBefore
-		step.site = rest
-	case job.LockReturns:
-		step.kind = callReturns
-	case job.LockHangs:
-		step.kind = callHangs
-	default:
-		step.kind = callBegins
-		step.method = word
-		step.name = rest
-	}
-	return step
-}
-
-// lockObject is one of the student's Locks.
-type lockObject struct {
-	id     int
-	client int // the clerk that it uses; None until its first operation
-}
-
-// String names a Lock by its client if that is known, like "C2", and otherwise like "Lock 2".
-func (o *lockObject) String() string {
-	if o.client == tape.None {
-		return fmt.Sprint("Lock ", o.id+1)
-	}
-	return fmt.Sprint("C", o.client+1)
-}
-
-// lockCall is a call of MakeLock, Acquire or Release.
-type lockCall struct {
-	object     *lockObject
-	method     string
-	name       string // of the lock
-	begin      *tape.Event
-	end        *tape.Event // nil until it returns
-	operations []*operation
-}
-
-// String returns a text like `C2's Acquire("lock")`.
-func (c *lockCall) String() string {
-	return fmt.Sprintf("%v's %s(%s)", c.object, c.method, job.Quote(c.name))
-}
+// MutualExclusion is the property of the lock.
+const MutualExclusion = "mutual exclusion"
 
 // lockHistory has the calls of the student's Locks, up to the first violation of mutual exclusion.
 type lockHistory struct {
-	*history
+	history *history
 	calls   []*lockCall // in the order of their beginnings
 	hanging *lockCall   // the call for which the probe has ended the run, or nil
 
@@ -135,22 +60,6 @@ func readLockHistory(h *history) *lockHistory {
 	return locks
 }
 
-// newLockCall returns the call that begins with a step. previous is the last call of the same Lock, or nil.
-func newLockCall(step lockStep, previous *lockCall) *lockCall {
-	object := &lockObject{id: step.lockID, client: tape.None}
-	if previous != nil {
-		object = previous.object
-	}
-	return &lockCall{object: object, method: step.method, name: step.name, begin: step.event}
-}
-
-// addOperation adds an operation that the call makes at a site.
-func (c *lockCall) addOperation(op *operation, site string) {
-	op.lockSite = site
-	c.operations = append(c.operations, op)
-	c.object.client = op.call.Op.Client
-}
-
 // callOf returns the call that has made an operation.
 func (locks *lockHistory) callOf(op *operation) *lockCall {
 	i := slices.IndexFunc(locks.calls, func(c *lockCall) bool { return slices.Contains(c.operations, op) })
@@ -186,4 +95,101 @@ func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 		}
 	}
 	return puts
+}
+
+// explainSecondHolder explains an Acquire that returns while another client holds the lock. Either one of the two
+// Acquires has returned without writing the lock's key, or somebody has overwritten the value of the first holder.
+func (locks *lockHistory) explainSecondHolder() *explanation {
+	e := &explanation{history: locks.history, layer: LockLayer}
+	effective := locks.putsThatTookEffect(locks.secondHolder.name)
+
+	locks.holder.addTo(e, effective)
+	if put := locks.putAfter(locks.holder, effective); put != nil {
+		e.cause = Overwritten
+		e.add(put.committedTries()[0].reply, "", "%v takes effect, in %v", put, locks.callOf(put))
+		locks.callOf(put).addTo(e, effective)
+	}
+	locks.secondHolder.addTo(e, effective)
+
+	if locks.holder.lastOf(effective) == nil || locks.secondHolder.lastOf(effective) == nil {
+		e.cause = NotAcquired
+	}
+	return e
+}
+
+// putAfter returns the effective Put that follows the last effective Put of a call. It returns nil if either does
+// not exist.
+func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *operation {
+	var next *operation
+	for _, put := range slices.Backward(effective) {
+		if locks.callOf(put) == call {
+			return next
+		}
+		next = put
+	}
+	return nil
+}
+
+// explainHang explains a call that does not return although no client holds the lock. It looks at the call that has
+// last changed the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release
+// has changed nothing.
+func (locks *lockHistory) explainHang() *explanation {
+	e := &explanation{history: locks.history, layer: LockLayer}
+	effective := locks.putsThatTookEffect(locks.hanging.name)
+
+	if len(effective) > 0 {
+		lastWriter := locks.callOf(effective[len(effective)-1])
+		lastWriter.addTo(e, effective)
+		if lastWriter.end == nil {
+			e.cause = StillWaits
+		}
+		if release := locks.releaseOf(lastWriter); release != nil {
+			e.cause = NotReleased
+			release.addTo(e, effective)
+		}
+	}
+	locks.hanging.addTo(e, effective)
+	return e
+}
+
+// releaseOf returns the first Release of the same Lock that follows an Acquire and has returned. It returns nil if
+// there is none, or if the call is no Acquire.
+func (locks *lockHistory) releaseOf(acquire *lockCall) *lockCall {
+	if acquire.method != job.AcquireLock {
+		return nil
+	}
+	for _, call := range locks.calls[slices.Index(locks.calls, acquire)+1:] {
+		if call.method == job.ReleaseLock && call.object == acquire.object && call.end != nil {
+			return call
+		}
+	}
+	return nil
+}
+
+// lockHolders has the Acquire by which a client holds each lock, by the name of the lock.
+type lockHolders map[string]*lockCall
+
+// onBegin frees a lock when its holder calls Release.
+func (holders lockHolders) onBegin(call *lockCall) {
+	holder := holders[call.name]
+	if call.method == job.ReleaseLock && holder != nil && holder.object == call.object {
+		delete(holders, call.name)
+	}
+}
+
+// onReturn gives a lock to the client whose Acquire returns.
+func (holders lockHolders) onReturn(call *lockCall) {
+	if call.method == job.AcquireLock {
+		holders[call.name] = call
+	}
+}
+
+// conflictWith checks mutual exclusion for a call that returns. If it is an Acquire and another client holds the
+// lock, it returns the Acquire of that client. Otherwise it returns nil.
+func (holders lockHolders) conflictWith(call *lockCall) *lockCall {
+	holder := holders[call.name]
+	if call.method == job.AcquireLock && holder != nil && holder.object != call.object {
+		return holder
+	}
+	return nil
 }

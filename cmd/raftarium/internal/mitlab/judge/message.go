@@ -28,12 +28,6 @@ func readReplyErrors(reply *tape.Event) replyErrors {
 	}
 }
 
-// isCarriedBy reports whether a request has the key and the value of the operation.
-func (op *operation) isCarriedBy(request *tape.Event) bool {
-	call := op.call.Op
-	return strings.Contains(request.Text, job.Quote(call.Key)) && strings.Contains(request.Text, job.Quote(call.Value))
-}
-
 // arguments describes the fields of a request.
 type arguments struct {
 	fields      []string // each with its name and its value
@@ -50,20 +44,20 @@ var (
 	versionField = regexp.MustCompile(`\bVersion: (\d+)`)
 )
 
-// arguments returns the fields of a try's request. It reads them only on demand, because most runs pass and never
-// need them.
-func (t *try) arguments() *arguments {
-	if t.parsed != nil {
-		return t.parsed
-	}
-	text := t.request.Text
+// parseArguments reads the text of a Request event.
+func parseArguments(text string) *arguments {
 	identifiers := slices.DeleteFunc(field.FindAllString(text, -1), operand.MatchString)
-	t.parsed = &arguments{
+	parsed := &arguments{
 		fields:      strings.Split(text, job.FieldSeparator),
 		identifiers: strings.Join(identifiers, job.FieldSeparator),
 	}
 	if match := versionField.FindStringSubmatch(text); match != nil {
-		t.parsed.version = match[1]
+		parsed.version = match[1]
 	}
-	return t.parsed
+	return parsed
+}
+
+// carries reports whether a request has the key and the value of a call.
+func carries(request *tape.Event, call *tape.Operation) bool {
+	return strings.Contains(request.Text, job.Quote(call.Key)) && strings.Contains(request.Text, job.Quote(call.Value))
 }

@@ -19,20 +19,20 @@ import (
 // OffsetReason is the text of the warning job.NotJudged for such a log.
 const OffsetReason = "some checks of your log, because the indexes that lab derives from your lastIncludedIndex disagree with your messages or applyCh."
 
-// doubtOffsets returns the states whose logs may have the wrong indexes. If there are any, it tells the student.
-func (v *Verdict) doubtOffsets(events []tape.Event) map[*tape.State]bool {
+// doubtOffsets returns the states whose logs may have the wrong indexes. If there are any, it also returns a warning.
+func doubtOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {
 	remark := slices.IndexFunc(events, func(e tape.Event) bool {
 		return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OffsetRemark)
 	})
 	if remark < 0 { // there is no snapshot, or each entry has its own index
-		return nil
+		return nil, nil
 	}
-	doubtful := misplacedLogs(events)
+	doubtful = misplacedLogs(events)
 	if len(doubtful) > 0 {
 		mappings := strings.Fields(strings.TrimPrefix(events[remark].Text, job.OffsetRemark))
-		v.omit(OffsetReason, mappings...)
+		warnings = append(warnings, notJudged(OffsetReason, mappings...))
 	}
-	return doubtful
+	return doubtful, warnings
 }
 
 func misplacedLogs(events []tape.Event) map[*tape.State]bool {

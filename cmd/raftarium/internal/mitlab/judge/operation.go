@@ -3,7 +3,6 @@ package judge
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -81,69 +80,89 @@ func (op *operation) acceptedTries() []*try {
 	return committed
 }
 
-// try is one RPC that a clerk has sent for an operation. An event is nil if it has not happened.
-type try struct {
-	request      *tape.Event // the clerk sends it
-	arrival      *tape.Event // its handler begins
-	start        *tape.Event // the handler appends an entry with Start; the Text is the command
-	reply        *tape.Event // the handler returns
-	replyArrived bool        // the clerk has got the reply
+// importantTries returns the tries that a report shows, in no order: the committed ones, the one with the result,
+// and the last. It leaves out some committed ones where an operation can have dozens.
+func (op *operation) importantTries() []*try {
+	tries := op.committedTries()
+	hangs := op.result == nil
+	waitsForShard := len(tries) > 1 && tries[0].wrongGroup() && tries[1].wrongGroup()
+	if hangs {
+		tries = tries[:min(len(tries), 3)]
+	} else if waitsForShard {
+		first := tries[0]
+		tries = filter(tries, func(t *try) bool { return t == first || !t.wrongGroup() })
+	}
 
-	// Some of our tests delay the handler after Start, so that its entry is applied before it waits for that.
-	delayBegin, delayEnd *tape.Event
-
-	incarnation *incarnation // the server at which it has arrived, or nil
-	nthArrival  int          // its number among the tries that have arrived at that incarnation
-	nthStart    int          // its number among those that have reached Start there
-
-	// auxiliary marks a request that a clerk sends during a write, but that does not carry the write. Examples are a
-	// read of the version, and the acknowledgement of a reply.
-	auxiliary   bool
-	replyErrors replyErrors // zero without a reply
-	parsed      *arguments  // the cache of the method arguments
+	if !hangs && op.answeredTry != nil {
+		tries = append(tries, op.answeredTry)
+	}
+	if len(op.tries) > 0 {
+		tries = append(tries, op.lastTry())
+	}
+	return tries
 }
 
-// String returns a text like "C1's try 2".
-func (t *try) String() string {
-	return fmt.Sprintf("C%d's try %d", t.request.Op.Client+1, t.request.Op.Try)
+// returnsInvalidError reports whether an operation returns an error that the lab does not allow for it.
+func (op *operation) returnsInvalidError() bool {
+	errorOfPut := op.returned(tape.WrongVersion) || op.returned(tape.Maybe)
+	return op.returned(tape.Uninterpreted) || (errorOfPut && !op.writes())
 }
 
-// index returns the index that Start has returned for a try.
-func (t *try) index() int { return t.start.Op.Index }
-
-// isCommitted reports whether any server has applied the try's command at the index that Start has returned. The
-// judge of a service learns of a commit only in this way.
-func (t *try) isCommitted() bool {
-	if t.start == nil {
+// findsMissingKey reports whether a Get returns OK with the state of a key that does not exist: no value and version 0.
+// A lab with versions requires ErrNoKey instead.
+func (op *operation) findsMissingKey() bool {
+	if op.writes() || !op.returned(tape.OK) || !op.hasVersionedResult() {
 		return false
 	}
-	apply := t.firstApply()
-	return apply != nil && apply.Text == t.start.Text
+	return op.result.Op.Version == 0 && op.result.Op.Value == ""
 }
 
-// firstApply returns the first Apply of the try's index on any server of its group, or nil. It may have another
-// command.
-func (t *try) firstApply() *tape.Event { return t.incarnation.firstInGroup[t.index()] }
-
-// localApply returns the Apply of the try's index on the server of its handler, or nil. It may have another command.
-func (t *try) localApply() *tape.Event { return t.incarnation.ownApplies[t.index()] }
-
-// refused reports whether the reply says that the try's Put has had no effect.
-func (t *try) refused() bool { return t.replyErrors.errVersion || t.replyErrors.errNoKey }
-
-// wrongGroup reports whether a group of a sharded service has refused the try, which it may do even after the commit.
-func (t *try) wrongGroup() bool { return t.replyErrors.errWrongGroup }
-
-// appliedDuringDelay reports whether the server has applied the try's index while the test delayed the handler.
-func (t *try) appliedDuringDelay() bool {
-	return t.delayEnd != nil && t.localApply() != nil && t.localApply().At < t.delayEnd.At
-}
-
-// repliedPromptly reports whether the reply directly follows the apply of the try's index, and so is no timeout.
-func (t *try) repliedPromptly() bool {
-	const longestPoll = 25 * time.Millisecond // some handlers poll for their result
-	if t.start == nil || t.reply == nil || t.localApply() == nil {
+// resultIsFromState reports whether the result of an operation shows the state of a server. An empty value may also
+// come from a refusal or a timeout that the clerk has taken for a success, so it counts only if the reply directly
+// follows the apply.
+func (op *operation) resultIsFromState() bool {
+	t := op.answeredTry
+	if t == nil || t.incarnation == nil {
 		return false
 	}
-	return t.reply.At-t.localApply().At <= longestPoll && !t.appliedDuringDelay()
+	return op.result.Op.Value != "" || t.repliedPromptly()
+}
+
+// resultFits reports whether an operation would have its result if it found the key in a state. It is always false for
+// ErrVersion, which nearly every state would explain, so that it is no evidence for any of them.
+func (op *operation) resultFits(state register) bool {
+	call, result := op.call.Op, op.result.Op
+	if call.Method != tape.PutIf {
+		return state == register{value: result.Value, version: result.Version}
+	}
+	switch result.Status {
+	case tape.OK:
+		return state.version == call.Version
+	case tape.NoKey:
+		return state.version == 0 && call.Version != 0
+	}
+	return false
+}
+
+// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then
+// correctly executes some entries.
+func (op *operation) fitsAfterAny(states []register, list []execution) bool {
+	return slices.ContainsFunc(states, func(state register) bool { return op.resultFits(state.replay(list)) })
+}
+
+// resultText returns the value that an operation has returned, or else its Err. It is "" for a write in a lab
+// without Err.
+func (op *operation) resultText() string {
+	if op.returnsValue() && op.returned(tape.OK) {
+		return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.hasVersionedResult())
+	}
+	return op.result.Text
+}
+
+// valueText appends the version to a quoted value, if the lab has versions.
+func valueText(quoted string, version int, versioned bool) string {
+	if !versioned {
+		return quoted
+	}
+	return fmt.Sprint(quoted, " with version ", version)
 }

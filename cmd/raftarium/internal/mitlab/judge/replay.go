@@ -22,16 +22,16 @@ func (e *execution) succeeded() bool {
 	return e.op.returned(tape.OK) || (e.try != nil && e.try.replyErrors.ok)
 }
 
-// executions returns the entries of the writes to the key, in the order of the log. At the end come the writes that
+// executions returns the entries of the writes among accesses, in the order of the log. At the end come the writes that
 // have returned before the wrong operation, but have no entry.
-func (d *diagnosis) executions() (list []execution) {
-	for _, a := range d.accesses {
+func executions(accesses []access, wrong *operation) (list []execution) {
+	for _, a := range accesses {
 		if !a.op.writes() {
 			continue
 		}
 		a.returnsOldValue = false // in a replay, an Append takes effect whatever it has returned
 		tries := a.op.acceptedTries()
-		if len(tries) == 0 && a.returnPos < d.wrong.callPos {
+		if len(tries) == 0 && a.returnPos < wrong.callPos {
 			list = append(list, execution{access: a, order: never})
 		}
 		for i, t := range tries {
@@ -40,16 +40,6 @@ func (d *diagnosis) executions() (list []execution) {
 	}
 	slices.SortStableFunc(list, func(a, b execution) int { return a.order - b.order })
 	return list
-}
-
-// executionsBefore returns the executions that the result of an operation should reflect: those before the entry of its
-// answered try, and those without an entry. If that try has no committed entry, it returns all.
-func (d *diagnosis) executionsBefore(op *operation) []execution {
-	t := op.answeredTry
-	if t == nil || !t.isCommitted() {
-		return d.log
-	}
-	return filter(d.log, func(e execution) bool { return e.order < t.order() || e.order == never })
 }
 
 // stateAfter returns the state of a new key after a correct service has executed some entries.
@@ -89,28 +79,6 @@ func replayWithRepeats(list []execution, repeats func(execution) bool, raisesVer
 		}
 	}
 	return state
-}
-
-// resultFits reports whether an operation would have its result if it found the key in a state. It is always false for
-// ErrVersion, which nearly every state would explain, so that it is no evidence for any of them.
-func (op *operation) resultFits(state register) bool {
-	call, result := op.call.Op, op.result.Op
-	if call.Method != tape.PutIf {
-		return state == register{value: result.Value, version: result.Version}
-	}
-	switch result.Status {
-	case tape.OK:
-		return state.version == call.Version
-	case tape.NoKey:
-		return state.version == 0 && call.Version != 0
-	}
-	return false
-}
-
-// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then
-// correctly executes some entries.
-func (op *operation) fitsAfterAny(states []register, list []execution) bool {
-	return slices.ContainsFunc(states, func(state register) bool { return op.resultFits(state.replay(list)) })
 }
 
 // earlierStates returns the states that lack the last writes of a list: the state before each of its last

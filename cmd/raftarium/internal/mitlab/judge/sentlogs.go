@@ -7,12 +7,13 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// If the probe cannot read the student's log or commitIndex, the requests of each leader still show parts of its
-// log, and its applyCh shows which of these entries it has committed. This file checks leader append-only, leader
-// completeness, log matching and the majority of a commit on this partial knowledge.
-
-// sentLogs has the entries that leaders have sent.
+// sentLogs has the entries that leaders have sent. If the probe cannot read the student's log or commitIndex, the
+// requests of each leader still show parts of its log, and its applyCh shows which of these entries it has committed.
+// sentLogs checks leader append-only, leader completeness, log matching and the majority of a commit on this partial
+// knowledge.
 type sentLogs struct {
+	cluster *cluster
+
 	byLeader       map[indexTerm]*sentEntry // by index and the term of the leader: the entry as last sent
 	first          map[indexTerm]*sentEntry // by index and the term of the entry: the entry as first sent
 	committed      map[int]leaderApply      // by index
@@ -34,25 +35,9 @@ type leaderApply struct {
 	event      *tape.Event
 }
 
-// carriesEntries reports whether a message is an AppendEntries request with entries. m may be nil.
-func carriesEntries(m *tape.Message) bool {
-	return m != nil && m.RPC == tape.AppendEntries && isRequest(m) && m.Count() > 0
-}
-
-// entryTerms returns the term of each entry of a request.
-func entryTerms(m *tape.Message) (terms []int) {
-	for i := 0; i < len(m.Terms); i += 2 {
-		term, count := m.Terms[i], m.Terms[i+1]
-		for range count {
-			terms = append(terms, term)
-		}
-	}
-	return terms
-}
-
 // newSentLogs returns an empty sentLogs for a tape, or nil if the probe may have misread its requests. It trusts the
 // requests if they all are plausible, and if their commands are applied at the indexes that the requests imply.
-func newSentLogs(events []tape.Event) *sentLogs {
+func newSentLogs(c *cluster, events []tape.Event) *sentLogs {
 	type commandAt struct {
 		command string
 		index   int
@@ -85,7 +70,12 @@ func newSentLogs(events []tape.Event) *sentLogs {
 	if !indexes.confirmed() {
 		return nil
 	}
-	return &sentLogs{byLeader: map[indexTerm]*sentEntry{}, first: map[indexTerm]*sentEntry{}, committed: map[int]leaderApply{}}
+	return &sentLogs{
+		cluster:   c,
+		byLeader:  map[indexTerm]*sentEntry{},
+		first:     map[indexTerm]*sentEntry{},
+		committed: map[int]leaderApply{},
+	}
 }
 
 // isPlausible reports whether a request has a readable prevLogIndex, and entries whose terms are real and never fall.
@@ -101,112 +91,125 @@ func isPlausible(m *tape.Message) bool {
 	return hasIndex(m)
 }
 
-// checkSentEntries checks and notes each entry of a leader's request.
-func (j *judge) checkSentEntries(e *tape.Event) {
-	logs := j.sentLogs
+// entryTerms returns the term of each entry of a request.
+func entryTerms(m *tape.Message) (terms []int) {
+	for i := 0; i < len(m.Terms); i += 2 {
+		term, count := m.Terms[i], m.Terms[i+1]
+		for range count {
+			terms = append(terms, term)
+		}
+	}
+	return terms
+}
+
+// onRequest checks and notes each entry of a leader's request.
+func (l *sentLogs) onRequest(e *tape.Event) (violations []*job.Finding) {
 	m := e.Message
 	// A server that has left the term may have taken the entries from the log of a later leader.
-	if logs == nil || !carriesEntries(m) || !inTerm(j.currentState(e), m.Term) {
-		return
+	if !carriesEntries(m) || !inTerm(l.cluster.currentState(e), m.Term) {
+		return nil
 	}
-	logs.lastLeaderTerm[e.Server] = m.Term
+	l.lastLeaderTerm[e.Server] = m.Term
 
 	last := lastIndex(m)
 	for i, term := range entryTerms(m) {
 		index := m.Index + 1 + i
-		old := logs.byLeader[indexTerm{index, m.Term}]
+		old := l.byLeader[indexTerm{index, m.Term}]
 		if old != nil && old.term == term && index < last {
 			continue // the request tells nothing new about this entry
 		}
 
 		entry := &sentEntry{term: term, request: e}
-		if previous := logs.byLeader[indexTerm{index - 1, m.Term}]; previous != nil {
+		if previous := l.byLeader[indexTerm{index - 1, m.Term}]; previous != nil {
 			entry.previousTerm = previous.term
 		}
 		if index == last {
 			entry.command = m.Last
 		}
-		if logs.first[indexTerm{index, term}] == nil {
-			logs.first[indexTerm{index, term}] = entry
+		if l.first[indexTerm{index, term}] == nil {
+			l.first[indexTerm{index, term}] = entry
 		}
-		j.checkSentEntry(index, entry)
-		logs.byLeader[indexTerm{index, m.Term}] = entry
+		if f := l.checkSentEntry(index, entry); f != nil {
+			violations = append(violations, f)
+		}
+		l.byLeader[indexTerm{index, m.Term}] = entry
 	}
+	return violations
 }
 
 // checkSentEntry compares an entry with the earlier ones at its index: the one that the same leader has sent, the one
 // that is committed, and the first one with the same term.
-func (j *judge) checkSentEntry(index int, entry *sentEntry) {
+func (l *sentLogs) checkSentEntry(index int, entry *sentEntry) *job.Finding {
 	leader := nameOf(entry.request)
 	leaderTerm := entry.request.Message.Term
-	own := j.sentLogs.byLeader[indexTerm{index, leaderTerm}]
-	committed, isCommitted := j.sentLogs.committed[index]
-	first := j.sentLogs.first[indexTerm{index, entry.term}]
+	own := l.byLeader[indexTerm{index, leaderTerm}]
+	committed, isCommitted := l.committed[index]
+	first := l.first[indexTerm{index, entry.term}]
 
 	switch {
 	case own != nil && own.term != entry.term:
 		text := fmt.Sprintf("%s leads term %d, but it has replaced its entry %d.", leader, leaderTerm, index)
-		j.fail(AppendOnly, "§5.3", text, j.sentEntryFact(index, own), j.sentEntryFact(index, entry))
+		return violation(AppendOnly, "§5.3", text, sentEntryFact(index, own), sentEntryFact(index, entry))
 
 	case isCommitted && committed.leaderTerm < leaderTerm && committed.term != entry.term:
 		text := fmt.Sprintf("%s leads term %d, but its log lacks the committed entry %d of term %d.", leader, leaderTerm, index, committed.term)
-		j.fail(LeaderCompleteness, "§5.4.1", text, j.applyFact(committed.event), j.sentEntryFact(index, entry))
+		return violation(LeaderCompleteness, "§5.4.1", text, applyFact(committed.event), sentEntryFact(index, entry))
 
 	case commandsDiffer(first.command, entry.command):
 		text := fmt.Sprintf("Two requests have an entry %d of term %d, but with different commands, %s and %s.",
 			index, entry.term, first.command, entry.command)
-		j.fail(LogMatching, "§5.3", text, j.sentEntryFact(index, first), j.sentEntryFact(index, entry))
+		return violation(LogMatching, "§5.3", text, sentEntryFact(index, first), sentEntryFact(index, entry))
 
 	case termsDiffer(first.previousTerm, entry.previousTerm):
 		text := fmt.Sprintf("Two leaders have an entry %d of term %d, but their entries %d are of different terms, %d and %d.",
 			index, entry.term, index-1, first.previousTerm, entry.previousTerm)
-		j.fail(LogMatching, "§5.3", text, j.sentEntryFact(index, first), j.sentEntryFact(index, entry))
+		return violation(LogMatching, "§5.3", text, sentEntryFact(index, first), sentEntryFact(index, entry))
 	}
+	return nil
 }
 
-// onLeaderApply notes an entry as committed if a leader applies it that has sent it itself. It ignores all other
+// onApply notes an entry as committed if a leader applies it that has sent it itself. It ignores all other
 // applies, because the judge does not know the log of a follower.
-func (j *judge) onLeaderApply(e *tape.Event) {
-	logs := j.sentLogs
-	if logs == nil || j.sawUnknownRPC { // an unknown RPC may have carried entries
-		return
+func (l *sentLogs) onApply(e *tape.Event) *job.Finding {
+	if l.cluster.sawUnknownRPC { // an unknown RPC may have carried entries
+		return nil
 	}
-	if _, known := logs.committed[e.N]; known {
-		return
+	if _, known := l.committed[e.N]; known {
+		return nil
 	}
-	term := logs.lastLeaderTerm[e.Server]
-	entry := logs.byLeader[indexTerm{e.N, term}]
-	sentSinceBoot := entry != nil && entry.request.Server == e.Server && entry.request.At >= j.servers[e.Server].boot.At
-	if !sentSinceBoot || !j.stillLeads(e.Server, term) {
-		return
+	term := l.lastLeaderTerm[e.Server]
+	entry := l.byLeader[indexTerm{e.N, term}]
+	sentSinceBoot := entry != nil && entry.request.Server == e.Server && entry.request.At >= l.cluster.servers[e.Server].boot.At
+	if !sentSinceBoot || !l.stillLeads(e.Server, term) {
+		return nil
 	}
-	logs.committed[e.N] = leaderApply{term: entry.term, leaderTerm: term, event: e}
-	j.checkLeaderApply(e, entry, term)
+	l.committed[e.N] = leaderApply{term: entry.term, leaderTerm: term, event: e}
+	return l.checkLeaderApply(e, entry, term)
 }
 
 // checkLeaderApply checks that an entry which the leader of a term applies has reached a majority. It skips an entry of
 // an earlier term, because the other servers may have that entry from an earlier leader.
-func (j *judge) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) {
-	holders := j.receiversOf(e.N, term).with(e.Server)
-	if entry.term != term || j.isMajority(holders) {
-		return
+func (l *sentLogs) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) *job.Finding {
+	holders := l.cluster.receiversOf(e.N, term).with(e.Server)
+	if entry.term != term || l.cluster.isMajority(holders) {
+		return nil
 	}
 
-	evidence := []job.Line{j.sentEntryFact(e.N, entry)}
-	evidence = append(evidence, j.matchFacts(e, e.N, holders)...)
-	evidence = append(evidence, j.applyFact(e))
+	evidence := []job.Line{sentEntryFact(e.N, entry)}
+	evidence = append(evidence, matchFacts(e, l.cluster.servers[e.Server].state.Match, e.N, holders)...)
+	evidence = append(evidence, applyFact(e))
 	text := fmt.Sprintf("%s applies its entry %d, but it has reached only %d of %d servers (%s).",
-		nameOf(e), e.N, holders.count(), j.clusterSize, holders)
-	j.fail(CommitRule, "§5.3", text, evidence...)
+		nameOf(e), e.N, holders.count(), l.cluster.size, holders)
+	return violation(CommitRule, "§5.3", text, evidence...)
 }
 
 // stillLeads reports whether the leader of a term is still in that term, and has got no request of a later leader.
-func (j *judge) stillLeads(server, term int) bool {
-	s := &j.servers[server]
+func (l *sentLogs) stillLeads(server, term int) bool {
+	s := &l.cluster.servers[server]
 	return inTerm(s.state, term) && s.highestLeaderTerm <= term
 }
 
-func (j *judge) sentEntryFact(index int, entry *sentEntry) job.Line {
+func sentEntryFact(index int, entry *sentEntry) job.Line {
 	request := entry.request
-	return j.fact(request, request.Site, "sends entry %d of term %d as leader of term %d", index, entry.term, request.Message.Term)
+	return serverFact(request, request.Site, "sends entry %d of term %d as leader of term %d", index, entry.term, request.Message.Term)
 }

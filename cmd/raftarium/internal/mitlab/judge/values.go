@@ -91,3 +91,19 @@ func (s serverSet) String() string {
 	}
 	return strings.Join(names, ", ")
 }
+
+// serverTerm identifies a server in a term.
+type serverTerm struct{ server, term int }
+
+// indexTerm is an index with a term, which together identify an entry.
+type indexTerm struct{ index, term int }
+
+// carriesEntries reports whether a message is an AppendEntries request with entries. m may be nil.
+func carriesEntries(m *tape.Message) bool {
+	return m != nil && m.RPC == tape.AppendEntries && isRequest(m) && m.Count() > 0
+}
+
+// isLockedRemark reports whether an event announces a state that was read behind a held lock.
+func isLockedRemark(e *tape.Event) bool {
+	return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.LockedRemark)
+}

@@ -1,0 +1,246 @@
+package judge
+
+import (
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// historyReader is the state of readHistory.
+type historyReader struct {
+	*history
+	byID       map[operationID]*operation
+	raftGroups map[int]*raftGroup // by the number of the Raft group
+	group      int                // the group of the next events
+	nextShard  int                // the shard of the next Call, or None
+}
+
+// operationID identifies an operation in the events of its tries.
+type operationID struct{ client, seq int }
+
+func idOf(e *tape.Event) operationID { return operationID{e.Op.Client, e.Op.Seq} }
+
+// raftGroup is one Raft group during readHistory.
+type raftGroup struct {
+	servers [tape.MaxServers]*incarnation // the latest incarnation of each
+	log     *groupLog                     // nil until its first Boot
+}
+
+// readHistory returns the history of a tape, or of its beginning.
+func readHistory(events []tape.Event) *history {
+	r := &historyReader{
+		history:    &history{groups: map[*tape.Event]int{}, gids: map[int]int{}},
+		byID:       map[operationID]*operation{},
+		raftGroups: map[int]*raftGroup{0: {}},
+		nextShard:  tape.None,
+	}
+	for pos := range events {
+		r.read(&events[pos], pos)
+	}
+	return r.history
+}
+
+// server returns the latest incarnation of a server in the present group, or nil.
+func (r *historyReader) server(id int) *incarnation { return r.raftGroups[r.group].servers[id] }
+
+// read adds the event at a position of the tape.
+func (r *historyReader) read(e *tape.Event, pos int) {
+	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // many, and never shown
+	if r.sharded && e.Server != tape.None && !internalToRaft {
+		r.groups[e] = r.group
+	}
+
+	switch e.Kind {
+	case tape.Remark:
+		r.readRemark(e, pos)
+	case tape.Boot:
+		r.readBoot(e)
+	case tape.Crash:
+		r.server(e.Server).crash = e
+	case tape.Send:
+		r.readSend(e)
+	case tape.Apply:
+		inc := r.server(e.Server)
+		if inc.positions != nil && inc.firstInGroup[e.N] == nil {
+			inc.positions[e.N] = pos
+		}
+		r.addApply(inc, e)
+	case tape.Restore:
+		r.addRestore(r.server(e.Server), e, e.N)
+	case tape.Stall:
+		r.readStall(e)
+
+	case tape.Call:
+		op := &operation{call: e, callPos: pos, shard: r.nextShard, returnsOldValue: r.single && e.Op.Method == tape.Append}
+		r.operations = append(r.operations, op)
+		r.byID[idOf(e)] = op
+	case tape.Request, tape.RequestArrives, tape.Propose, tape.Reply, tape.ReplyArrives:
+		r.addTryEvent(r.byID[idOf(e)], e, r.server(e.Server))
+	case tape.Return:
+		op := r.byID[idOf(e)]
+		op.result = e
+		op.returnPos = pos
+	}
+}
+
+// readRemark decodes a remark of the probe. Package job describes each kind.
+func (r *historyReader) readRemark(e *tape.Event, pos int) {
+	switch {
+	case e.Text == job.SingleRemark:
+		r.single = true
+	case e.Text == job.ShardedRemark:
+		r.sharded = true
+	case e.Text == job.KeyRemark:
+		r.nextShard = e.N
+	case e.Text == job.SnapshotRemark:
+		inc := r.server(e.Server)
+		inc.snapshotDataIndex = e.N
+		if e.At == inc.boot.At {
+			inc.bootSnapshot = true
+		}
+	case strings.HasPrefix(e.Text, job.GroupRemark):
+		r.group = e.N
+		if r.raftGroups[r.group] == nil {
+			r.raftGroups[r.group] = new(raftGroup)
+		}
+		if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
+			r.gids[r.group] = gid
+		}
+	case strings.HasPrefix(e.Text, job.MoveRemark):
+		r.shardMoves = append(r.shardMoves, e)
+	case strings.HasPrefix(e.Text, job.LockRemark):
+		r.lockSteps = append(r.lockSteps, decodeLockStep(e, pos, len(r.operations)))
+	}
+}
+
+// readBoot begins an incarnation.
+func (r *historyReader) readBoot(e *tape.Event) {
+	g := r.raftGroups[r.group]
+	if g.log == nil {
+		g.log = &groupLog{firstInGroup: map[int]*tape.Event{}}
+		if r.sharded {
+			g.log.positions = map[int]int{}
+		}
+	}
+	inc := &incarnation{groupLog: g.log, boot: e, ownApplies: map[int]*tape.Event{}}
+	g.servers[e.Server] = inc
+	r.incarnations = append(r.incarnations, inc)
+}
+
+// readSend notes a request between servers that shows a working leader, or that may carry a snapshot.
+func (r *historyReader) readSend(e *tape.Event) {
+	m := e.Message
+	if !isRequest(m) {
+		return
+	}
+	if m.RPC == tape.AppendEntries && hasLeaderCommit(m) {
+		r.server(e.Server).lastAppendEntries = e
+	}
+	mayCarrySnapshot := m.RPC == tape.InstallSnapshot || m.RPC == tape.Other
+	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !isDropped(m) {
+		receiver.mayHaveInstalled = true
+	}
+}
+
+// readStall notes the beginning (N is 0) or the end of the delay of a handler after Start.
+func (r *historyReader) readStall(e *tape.Event) {
+	if e.Text != job.AfterStart {
+		return
+	}
+	t := r.server(e.Server).lastStarted
+	if e.N == 0 {
+		t.delayBegin = e
+	} else if t.delayBegin != nil {
+		t.delayEnd = e
+	}
+}
+
+// addTryEvent adds an event of a try to its operation. inc is the server of the event. op is nil for an entry that the
+// probe could not trace to a try.
+func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnation) {
+	if op == nil {
+		r.untraced = append(r.untraced, e)
+		return
+	}
+	if e.Kind == tape.Request {
+		firstTryCarriesWrite := op.writes() && len(op.tries) > 0 && carries(op.tries[0].request, op.call.Op)
+		op.tries = append(op.tries, &try{request: e, auxiliary: firstTryCarriesWrite && !carries(e, op.call.Op)})
+	}
+
+	t := op.tries[e.Op.Try-1]
+	switch e.Kind {
+	case tape.RequestArrives:
+		inc.arrivals++
+		t.arrival = e
+		t.incarnation = inc
+		t.nthArrival = inc.arrivals
+	case tape.Propose:
+		if t.start != nil { // the handler calls Start again, and a try keeps only its last entry
+			r.untraced = append(r.untraced, t.start)
+		}
+		inc.starts++
+		inc.lastStarted = t
+		t.start = e
+		t.nthStart = inc.starts
+	case tape.Reply:
+		t.reply = e
+		t.replyErrors = readReplyErrors(e)
+		if r.single { // see the comment of this field
+			index := inc.lastIndex + 1
+			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: index}}
+			r.addApply(inc, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.request.Text, N: index})
+		}
+	case tape.ReplyArrives:
+		t.replyArrived = true
+		answersOperation := op.result == nil && t.reply != nil && !t.auxiliary
+		if answersOperation {
+			op.answeredTry = t
+		}
+	}
+}
+
+// addApply adds a command on the applyCh of a server.
+//
+// The probe does not see each snapshot that a service restores. A service reads the one in the Persister by itself, and
+// up to 2020 each solution has its own way to pass on one from the leader. So a gap in the indexes counts as a restored
+// snapshot if the server can have one.
+func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
+	if inc.firstInGroup[e.N] == nil {
+		inc.firstInGroup[e.N] = e
+		r.lastApply = e
+	}
+
+	// Raft may keep its no-op entries from the service. So a gap counts only if another server has applied that index.
+	gap := e.N > inc.lastIndex+1 && inc.firstInGroup[inc.lastIndex+1] != nil
+	switch {
+	case gap && inc.mayHaveInstalled:
+		inc.snapshotDataIndex = 0
+		r.addRestore(inc, e, e.N-1)
+	case gap && inc.lastIndex == 0 && inc.bootSnapshot:
+		r.addRestore(inc, e, e.N-1)
+	case gap || e.N <= inc.lastIndex:
+		inc.noteOutOfOrder(e)
+	}
+	inc.ownApplies[e.N] = e
+	inc.lastIndex = e.N
+}
+
+// addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that
+// shows it.
+func (r *historyReader) addRestore(inc *incarnation, e *tape.Event, index int) {
+	if index < inc.lastIndex {
+		inc.noteOutOfOrder(e)
+	}
+	snapshot := restoredSnapshot{event: e, index: index, dataIndex: inc.snapshotDataIndex}
+	fromPersister := inc.lastIndex == 0 && inc.bootSnapshot && !inc.mayHaveInstalled
+	if fromPersister {
+		snapshot.event = inc.boot
+	}
+	inc.restores = append(inc.restores, snapshot)
+	inc.lastIndex = index
+
+	if inc.isMisplaced(snapshot) {
+		r.misplacedSnapshots = append(r.misplacedSnapshots, snapshot)
+	}
+}

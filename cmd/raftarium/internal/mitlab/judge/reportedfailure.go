@@ -1,0 +1,152 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// reportedFailure is a failure that the probe has found by itself, such as a deadlock, a panic or a lack of progress.
+// It gets the evidence that only the tape has, and its moment.
+type reportedFailure struct {
+	cluster   *cluster
+	elections *elections
+	delays    *delays
+	progress  *progress
+
+	finding *job.Finding // the failure that ends the tape, or nil
+
+	panicked        *tape.Event // the remark of a panic, or nil
+	replaced        *tape.Event // the last remark of a Submit that has returned OK for a replaced entry, or nil
+	twoLeaders      moment      // at which GetState has reported two leaders of a term
+	twoLeadersFacts []job.Line  // how they have become leaders
+}
+
+// moment is the place of a failure on the tape. A report shows the servers as they are then.
+type moment struct {
+	at       time.Duration
+	events   int        // the number of events up to and including it
+	outdated []job.Line // see Failure.OutdatedStates
+}
+
+// onRemark handles the remarks that precede the probe's failure. eventCount counts the events up to and including e.
+func (r *reportedFailure) onRemark(e *tape.Event, eventCount int) {
+	switch {
+	case strings.HasPrefix(e.Text, job.ReplacedRemark):
+		r.replaced = e
+	case e.Text == job.PanicRemark:
+		r.panicked = e
+	case e.Text == job.LeaderRemark: // on one of two servers that GetState has reported as leaders of the term e.N
+		r.twoLeaders = moment{at: e.At, events: eventCount, outdated: r.cluster.outdatedStates()}
+		for _, fact := range r.elections.claimFacts(e.Server, e.N) {
+			r.twoLeadersFacts = insertFact(r.twoLeadersFacts, fact)
+		}
+	}
+}
+
+// moment returns the moment of the failure. That is found, the moment of its Found event, with two exceptions:
+//
+//   - After GetState has reported two leaders of a term, the probe lets the run go on for a second.
+//   - After an endless loop or a fatal error of the runtime, the probe cannot record the last step at all.
+func (r *reportedFailure) moment(found moment) moment {
+	if r.finding.Rule == ElectionSafety {
+		return r.twoLeaders
+	}
+	if r.finding.InUnrecordedStep {
+		found.outdated = append(found.outdated, job.Line{Text: "The time and the states are the last that lab could record before this failure."})
+	}
+	return found
+}
+
+// addEvidence completes the finding at its Found event. It returns a value for Verdict.Cause if the service is at
+// fault, and otherwise "".
+func (r *reportedFailure) addEvidence(e *tape.Event) (serviceCause string) {
+	f := r.finding
+	switch f.Rule {
+	case job.Progress:
+		if !r.cluster.single {
+			f.Lines = r.progress.withClusterState(f.Lines)
+		}
+	case ElectionSafety:
+		f.Lines = r.twoLeadersFacts
+	case job.Panic:
+		f.Lines = append(r.panicFacts(e), f.Lines...)
+		return r.explainByReplacedEntry(e)
+	case job.CourseTest:
+		return r.explainByReplacedEntry(e)
+	case job.LogSize:
+		if s := &r.cluster.servers[e.Server]; s.state != nil && isReadable(&s.log) {
+			f.Lines = insertFact(f.Lines, serverFact(e, "", "has the entries %d to %d in its log", s.log.Base+1, s.log.Last()))
+		}
+	}
+	return ""
+}
+
+// explainByReplacedEntry explains a failed test of the course, or a panic, by a Submit of rsm that has returned OK for
+// a replaced entry. A panic must follow at once, as it does if the result has the wrong type. It returns the cause,
+// or "".
+func (r *reportedFailure) explainByReplacedEntry(failure *tape.Event) (cause string) {
+	remark := r.replaced
+	if remark == nil || (r.finding.Rule == job.Panic && remark.At != failure.At) {
+		return ""
+	}
+	fact := serverFact(remark, siteOfRemark(remark).String(),
+		"returns OK from Submit, but it has applied another command at index %d, which Start had returned to this call", remark.N)
+	r.finding.Lines = slices.Insert(r.finding.Lines, 0, fact)
+	if r.finding.FromTest {
+		r.finding.Text = "The test fails. Submit has given a caller the result of another command, which took its index (§5.3)."
+	}
+	return OtherCommand
+}
+
+// panicFacts describes the last events of the server that has panicked, and its state at the panic. A panic
+// interrupts a step, and the probe records the states then.
+func (r *reportedFailure) panicFacts(failure *tape.Event) (facts []job.Line) {
+	remark := r.panicked
+	if remark == nil || remark.Server == tape.None || r.cluster.single {
+		return nil
+	}
+	s := &r.cluster.servers[remark.Server]
+
+	if fields := s.readableFields(); len(fields) > 0 {
+		facts = append(facts, serverFact(remark, "", "has this state at the panic: %s", strings.Join(fields, ", ")))
+	}
+	switch {
+	case hasRole(s.state) && s.roleChange.At > s.boot.At:
+		facts = insertFact(facts, roleFact(s.roleChange))
+	case s.stateBeforeCrash != nil:
+		facts = insertFact(facts, serverFact(s.boot, "", "restarts"))
+	}
+
+	delivery := s.lastDelivery
+	if delivery == nil || delivery.At < s.boot.At {
+		return facts
+	}
+	isCause := slices.ContainsFunc(r.delays.causes(failure, job.Panic), func(l job.Line) bool { return l.Event == delivery })
+	if !isCause {
+		facts = insertFact(facts, r.deliveryFact(delivery))
+	}
+	return facts
+}
+
+// deliveryFact describes the arrival of a message.
+func (r *reportedFailure) deliveryFact(delivery *tape.Event) job.Line {
+	send := r.cluster.sent[delivery.N]
+	request := describeRequest(r.cluster.requestOf(send))
+	if isRequest(send.Message) {
+		return serverFact(delivery, "", "gets %s from %s", request, nameOf(send))
+	}
+
+	reply := "reply"
+	hasResult := send.Message.RPC == tape.RequestVote || send.Message.RPC == tape.AppendEntries
+	switch {
+	case hasResult && send.Message.OK:
+		reply = "positive reply"
+	case hasResult:
+		reply = "refusal"
+	}
+	return serverFact(delivery, "", "gets the %s of %s to %s", reply, nameOf(send), request)
+}

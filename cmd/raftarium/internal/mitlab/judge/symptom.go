@@ -1,0 +1,190 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// symptom is the first wrong result of a history, with the operations and entries of its key. The functions of
+// knownMistakes ask it questions, and nothing changes it.
+type symptom struct {
+	history      *history // ends at the wrong result
+	wrong        *operation
+	accesses     []access     // to its key
+	recentWrites []*operation // the last writes to its key, the newest first; wrong may be one of them
+	log          []execution  // of all writes to its key
+}
+
+// maxRecentWrites limits the number of writes that a diagnosis suspects, because each of them can cost a search.
+const maxRecentWrites = 60
+
+// newSymptom returns the symptom of the wrong result at the position end of the tape.
+func newSymptom(h *history, end int) *symptom {
+	s := &symptom{history: h, wrong: h.operationReturningAt(end)}
+	s.accesses = accesses(h.operationsOn(s.wrong.call.Op.Key), end)
+	for _, a := range slices.Backward(s.accesses) {
+		if a.op.writes() && len(s.recentWrites) < maxRecentWrites {
+			s.recentWrites = append(s.recentWrites, a.op)
+		}
+	}
+	s.log = executions(s.accesses, s.wrong)
+	return s
+}
+
+// executionsBefore returns the executions that the result of an operation should reflect: those before the entry of its
+// answered try, and those without an entry. If that try has no committed entry, it returns all.
+func (s *symptom) executionsBefore(op *operation) []execution {
+	t := op.answeredTry
+	if t == nil || !t.isCommitted() {
+		return s.log
+	}
+	return filter(s.log, func(e execution) bool { return e.order < t.order() || e.order == never })
+}
+
+// lastWrite returns the last write that has returned OK before the wrong operation, or nil.
+func (s *symptom) lastWrite() *operation {
+	for _, op := range s.recentWrites {
+		if op.returned(tape.OK) && op.returnPos < s.wrong.callPos {
+			return op
+		}
+	}
+	return nil
+}
+
+// precedingWrites returns the last write that has returned OK before the wrong operation, and the last write after
+// it that has returned ErrMaybe. The newer one comes first, and either may be missing.
+func (s *symptom) precedingWrites() (writes []*operation) {
+	for _, op := range s.recentWrites {
+		switch {
+		case op.returnPos > s.wrong.callPos:
+			// It overlaps with the wrong operation.
+		case op.returned(tape.OK):
+			return append(writes, op)
+		case op.returned(tape.Maybe) && len(writes) == 0:
+			writes = append(writes, op)
+		}
+	}
+	return writes
+}
+
+// linearizableIf reports whether the history of the key would be linearizable after an edit of some operations.
+func (s *symptom) linearizableIf(edit func(*access), operations ...*operation) bool {
+	edited := slices.Clone(s.accesses)
+	for i := range edited {
+		if slices.Contains(operations, edited[i].op) {
+			edit(&edited[i])
+		}
+	}
+	return len(operations) > 0 && search(edited) == porcupine.Ok
+}
+
+// makeUndecided is an edit that drops the result of a write. The write may then take effect at any time after its
+// call, or never.
+func makeUndecided(a *access) {
+	a.result = tape.Operation{}
+	a.returnPos = never
+}
+
+// findConflictingWrite returns a recent write that is suspicious, and whose result is to blame: without this
+// result, the history would be linearizable. It drops the results of the suspicious writes one after the other, the
+// newest first, and returns the write at which the history becomes linearizable. It returns nil if that never
+// happens.
+func (s *symptom) findConflictingWrite(suspicious func(*operation) bool) *operation {
+	suspects := filter(s.recentWrites, suspicious)
+	// A lost Append is obvious without a search, and many of them would exhaust its budget.
+	if i := slices.IndexFunc(suspects, s.isLostAppend); i >= 0 {
+		return suspects[i]
+	}
+	for i, op := range suspects {
+		if s.linearizableIf(makeUndecided, suspects[:i+1]...) {
+			return op
+		}
+	}
+	return nil
+}
+
+// isLostAppend reports whether op is an Append that has returned before the wrong operation, and whose value the
+// wrong result lacks, although no Put can have replaced it.
+func (s *symptom) isLostAppend(op *operation) bool {
+	returnedBefore := op.result != nil && op.returnPos < s.wrong.callPos
+	if op.call.Op.Method != tape.Append || !returnedBefore || s.resultHasValueOf(op) {
+		return false
+	}
+	mayReplace := func(a access) bool { return a.call.Method == tape.Put && a.returnPos > op.callPos }
+	return !slices.ContainsFunc(s.accesses, mayReplace)
+}
+
+// resultHasValueOf reports whether the value in the wrong result contains the value of a write.
+func (s *symptom) resultHasValueOf(write *operation) bool {
+	return strings.Contains(s.wrong.result.Op.Value, write.call.Op.Value)
+}
+
+// wrongResultText returns a sentence like `C1's Get("k") returned "[1][1]", not "[1]".` It names a correct value
+// only if it finds one.
+func (s *symptom) wrongResultText() string {
+	gotText := s.wrong.resultText()
+	want, found := s.correctState()
+	if !found {
+		return fmt.Sprintf("%v returned %s.", s.wrong, gotText)
+	}
+
+	got := s.wrong.result.Op
+	if got.Status == tape.OK {
+		gotText = valueText(excerpt(got.Value, want.value), got.Version, s.wrong.hasVersionedResult())
+	}
+	wantText := valueText(excerpt(want.value, got.Value), want.version, want.version > 0)
+	return fmt.Sprintf("%v returned %s, not %s.", s.wrong, gotText, wantText)
+}
+
+// correctState returns a value and a version that the wrong operation could rightly have returned, from the order
+// of the log. It prefers the state without the last Puts whose success nobody has confirmed, because the student
+// does not expect these.
+func (s *symptom) correctState() (state register, found bool) {
+	if !s.wrong.returnsValue() {
+		return register{}, false
+	}
+	all := s.executionsBefore(s.wrong)
+	if own := slices.IndexFunc(all, func(e execution) bool { return e.op == s.wrong }); own >= 0 {
+		all = all[:own] // an Append returns the value before its first entry
+	}
+	confirmed := len(all)
+	for confirmed > 0 && all[confirmed-1].call.Method == tape.PutIf && !all[confirmed-1].succeeded() {
+		confirmed--
+	}
+
+	for _, state := range []register{stateAfter(all[:confirmed]), stateAfter(all)} {
+		returnState := func(a *access) {
+			a.result = tape.Operation{Status: tape.OK, Value: state.value, Version: state.version}
+		}
+		if s.linearizableIf(returnState, s.wrong) {
+			return state, true
+		}
+	}
+	return register{}, false
+}
+
+// excerpt quotes the part of a value around the place where it begins to differ from another value.
+func excerpt(value, other string) string {
+	const context = 24 // bytes on each side
+	same := 0
+	for same < min(len(value), len(other)) && value[same] == other[same] {
+		same++
+	}
+	from := max(same-context, 0)
+	to := min(same+context, len(value))
+
+	text := strconv.Quote(value[from:to])
+	if from > 0 {
+		text = "…" + text
+	}
+	if to < len(value) {
+		text += "…"
+	}
+	return text
+}
