@@ -66,8 +66,15 @@
 // earlier. If a write's wrong result reveals no cause, the report moves on to the next wrong result that does
 // (diagnoseLater). For an operation that never returns, waits.go looks for the reason.
 //
+// A new known mistake needs a cause in causes.go, and a function at the right place in knownMistakes.
+//
 // # The lock
 //
 // Since 2025, students build a lock on the key-value server without Raft. If that server is correct,
 // CheckService also checks that no two clients hold the lock at once (lockhistory.go).
+//
+// # Shared files
+//
+// verdict.go has the result, findings.go and facts.go word its parts, and values.go names the tests on states and
+// messages. infer.go is not a check: it finds the field of a reply that means success, if its name does not tell.
 package judge

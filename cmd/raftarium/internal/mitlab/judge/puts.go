@@ -53,7 +53,8 @@ func explainDefiniteError(s *symptom) *diagnosis {
 	if op == nil {
 		return nil
 	}
-	d := newDiagnosis(s, DefiniteError, fmt.Sprintf("%v returned ErrVersion, which means that it had no effect. But an earlier try took effect.", op))
+	text := fmt.Sprintf("%v returned ErrVersion, which means that it had no effect. But an earlier try took effect.", op)
+	d := newDiagnosis(s, DefiniteError, text)
 	d.addOperation(op)
 	return d
 }

@@ -72,7 +72,8 @@ func (r *restarts) checkCommittedEntrySaved(e *tape.Event) *job.Finding {
 	index := commit.State.Commit
 	if s.log.Last() < index && index <= s.logBeforeCrash.Last() {
 		text := fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", nameOf(e), index)
-		return violationAt(index, Persistence, "Figure 2", text, serverFact(commit, commit.State.CommitSite, "commits entry %d", index), *r.lostEntries)
+		commitFact := serverFact(commit, commit.State.CommitSite, "commits entry %d", index)
+		return violationAt(index, Persistence, "Figure 2", text, commitFact, *r.lostEntries)
 	}
 	return nil
 }
