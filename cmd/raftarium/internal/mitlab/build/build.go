@@ -40,18 +40,19 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 		return nil, err
 	}
 
-	files, err := t.overlay(o)
+	b := builder{tree: t, options: o}
+	files, err := b.overlay()
 	if err != nil {
 		return nil, err
 	}
-	t.addTurns(files)
+	b.addTurns(files)
 	overlay, backing, err := writeOverlay(o.Temp, files)
 	if err != nil {
 		return nil, err
 	}
 
 	p := &Program{Path: filepath.Join(o.Temp, "lab.test.exe")}
-	args := slices.Concat([]string{"test", "-c", "-overlay", overlay, "-vet=off", "-o", p.Path}, t.compilerFlags(o), []string{"./" + o.Package})
+	args := slices.Concat([]string{"test", "-c", "-overlay", overlay, "-vet=off", "-o", p.Path}, b.compilerFlags(), []string{"./" + o.Package})
 	cmd, err := tools.command(ctx, t.Root, args...)
 	if err != nil {
 		return nil, err
@@ -61,28 +62,29 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		compilesUnchanged := func() bool { return t.compilesUnchanged(ctx, tools, o) }
-		return nil, t.explain(cmp.Or(string(out), err.Error()), backing, compilesUnchanged)
+		compilesUnchanged := func() bool { return b.compilesUnchanged(ctx, tools) }
+		failed := failedBuild{tree: t, output: cmp.Or(string(out), err.Error()), backing: backing}
+		return nil, failed.explain(compilesUnchanged)
 	}
 	return p, nil
 }
 
+// FillCache compiles the standard packages of a lab, so that the next Build takes no longer than
+// later ones. It compiles none of the student's code.
+func (t *Tree) FillCache(ctx context.Context, temp string) error {
+	tools, err := findToolchain(ctx, t.Root)
+	if err != nil {
+		return err
+	}
+	cmd, err := tools.command(ctx, temp, append([]string{"build"}, standardPackages...)...)
+	if err != nil {
+		return err
+	}
+	return cmd.Run()
+}
+
 // atLeastGo121 matches a go.mod for Go 1.21 or later.
 var atLeastGo121 = regexp.MustCompile(`(?m)^go\s+1\.(2[1-9]|[3-9]\d)`)
-
-func (t *Tree) compilerFlags(o Options) []string {
-	flags := []string{"-ldflags=-s -w"} // links faster
-	if o.Race {
-		flags = []string{"-race"}
-	}
-
-	// The hooks need generics. Go 1.21 has them, and is the last version with the old loop variables.
-	mod, _ := os.ReadFile(t.modFile) // a tree without a go.mod counts as old
-	if !atLeastGo121.Match(mod) {
-		flags = append(flags, "-gcflags="+t.prefix+"/...=-lang=go1.21")
-	}
-	return flags
-}
 
 // writeOverlay writes the new texts of files into dir. It returns the file for the flag -overlay, and the original path
 // for each name like "overlay3.go", because the compiler's messages can have these names.

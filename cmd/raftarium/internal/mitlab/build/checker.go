@@ -23,7 +23,7 @@ type checker struct {
 	info    types.Info
 }
 
-func (t *Tree) newChecker() *checker {
+func newChecker(t *Tree) *checker {
 	c := &checker{tree: t, files: map[string][]*file{}, checked: map[string]*types.Package{}, info: types.Info{
 		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{},
 	}}

@@ -32,21 +32,29 @@ func (e *CompileError) Error() string {
 	return heading + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
 }
 
-// explain turns the output of a failed build into an error. backing is from writeOverlay. compilesUnchanged makes a
-// second build without our changes, so explain calls it only if the output does not show who is at fault.
-func (t *Tree) explain(out string, backing map[string]string, compilesUnchanged func() bool) error {
-	text, files := t.readMessages(out, backing)
+// failedBuild is a run of the go command that has made no program.
+type failedBuild struct {
+	tree    *Tree
+	output  string
+	backing map[string]string // from writeOverlay
+}
+
+// explain turns the output into an error. compilesUnchanged makes a second build without our changes, so explain
+// calls it only if the output does not show who is at fault.
+func (b failedBuild) explain(compilesUnchanged func() bool) error {
+	text, files := b.readMessages()
+	out := b.output
 
 	// The go command has not got as far as the compiler.
 	switch {
 	case strings.Contains(out, "requires cgo") || strings.Contains(out, "C compiler"):
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
 	case strings.Contains(out, "GOPROXY=off") || strings.Contains(out, "missing go.sum entry"):
-		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", t.Root, text)
+		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", b.tree.Root, text)
 	case strings.Contains(out, "no required module provides"):
-		return &CompileError{Messages: text + "\n" + t.downloadAdvice(out)}
+		return &CompileError{Messages: text + "\n" + b.downloadAdvice()}
 	case strings.Contains(out, "inconsistent vendoring"):
-		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
+		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", b.tree.Root)
 	case len(files) == 0:
 		return fmt.Errorf("the go command fails:\n%s", text)
 	}
@@ -78,13 +86,13 @@ const mostMessageLines = 20
 // It omits the columns, which the hooks have shifted:
 //
 //	/tmp/overlay3.go:36:71: r.vtoes undefined   becomes   raft/election.go:36: r.vtoes undefined
-func (t *Tree) readMessages(out string, backing map[string]string) (text string, files []string) {
+func (b failedBuild) readMessages() (text string, files []string) {
 	hideOurNames := strings.NewReplacer(hook+".", "", turn+".", "", job.Prefix+"Make", "Make")
 	var lines []string
-	for line := range strings.Lines(out) {
+	for line := range strings.Lines(b.output) {
 		for _, match := range sourcePosition.FindAllStringSubmatch(line, -1) {
-			original := cmp.Or(backing[filepath.Base(match[2])], match[2])
-			name := filepath.ToSlash(strings.TrimPrefix(original, t.Root+string(filepath.Separator)))
+			original := cmp.Or(b.backing[filepath.Base(match[2])], match[2])
+			name := filepath.ToSlash(strings.TrimPrefix(original, b.tree.Root+string(filepath.Separator)))
 			line = strings.Replace(line, match[0], match[1]+name+":"+match[3], 1)
 			files = append(files, name)
 		}
@@ -96,15 +104,36 @@ func (t *Tree) readMessages(out string, backing map[string]string) (text string,
 }
 
 // downloadAdvice returns the commands that add the modules which the output of a build misses.
-func (t *Tree) downloadAdvice(out string) string {
+func (b failedBuild) downloadAdvice() string {
 	var missing []string
-	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(out, -1) {
+	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(b.output, -1) {
 		missing = append(missing, m[1])
 	}
 	slices.Sort(missing)
 	commands := "`go get " + strings.Join(slices.Compact(missing), " ") + "`"
-	if t.modFile == "" {
-		commands = "`go mod init " + t.prefix + "` and " + commands
+	if b.tree.modFile == "" {
+		commands = "`go mod init " + b.tree.prefix + "` and " + commands
 	}
-	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, t.Root)
+	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, b.tree.Root)
+}
+
+// Our replacements of labrpc, the timers and the locks can break code that go test accepts. The rest of
+// this file recognizes such code, so that a report does not blame the student for it.
+
+var (
+	namesTimer = regexp.MustCompile(`turn"?\.(Timer|Ticker)\b`)
+	namesLock  = regexp.MustCompile(`(turn|labrpc)"?\.(Mutex|RWMutex|Once|WaitGroup|Cond|Map)\b`)
+)
+
+// replacementAdvice names the replacement that the compiler's messages point to, and a way around it.
+func replacementAdvice(out string) string {
+	switch {
+	case namesTimer.MatchString(out):
+		return "For virtual time, raftarium replaces time.Timer and time.Ticker with types of its own, which a library does not accept. Test a copy of your code without these lines."
+	case namesLock.MatchString(out):
+		return "For virtual time, raftarium replaces the types of package sync with its own, which a library does not accept. Test a copy of your code without these lines."
+	case strings.Contains(out, "labrpc.") || strings.Contains(out, hook+"."):
+		return "raftarium replaces labrpc, so your additions to it are missing. Move them to another package, and restore the course's labrpc."
+	}
+	return "raftarium replaces labrpc, the timers and the locks. If you changed labrpc, config.go or another file of the course, restore it."
 }

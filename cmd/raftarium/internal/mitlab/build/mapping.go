@@ -1,44 +1,14 @@
 package build
 
 import (
-	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/types"
 	"slices"
-
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
 // This file checks a value of --field against the student's source, before the build. The probe cannot notice
 // a misspelled name or value: with success=Err:Ok in place of Err:OK, it would take each reply for a refusal.
-
-// Mapping reads a value of --field, such as log=diary or success=Err:OK. It is an error if the Raft's package has no
-// such field, or if that field can never have the value. If the value is the name of a constant, the result has the
-// constant's value instead, because the probe sees only values.
-func (t *Tree) Mapping(text string) (job.Mapping, error) {
-	m, err := job.ParseMapping(text)
-	if err != nil {
-		return m, err
-	}
-
-	source := t.checkRaft()
-	fields := source.fieldsAt(m.Path())
-	if len(fields) == 0 {
-		return m, fmt.Errorf("found %q, but no struct in %s has a field %q", text, t.Raft, m.Name)
-	}
-	if m.Field() != job.OK { // only the field for the result of a reply also names the constant that means success
-		return m, nil
-	}
-
-	value, found := source.resolveValue(m.Value, fields)
-	if !found {
-		return m, fmt.Errorf("found %q, but your field %s never has the value %q: give the constant or value that means yes, like %s=%s:OK",
-			text, m.Name, m.Value, m.Meaning, m.Name)
-	}
-	m.Value = value
-	return m, nil
-}
 
 // raftSource has the declarations and the expressions of the Raft's package, with their types.
 type raftSource struct {
@@ -46,9 +16,9 @@ type raftSource struct {
 	info  *types.Info
 }
 
-// checkRaft runs the type checker on the Raft's package, without its tests.
-func (t *Tree) checkRaft() raftSource {
-	c := t.newChecker()
+// newRaftSource runs the type checker on the Raft's package, without its tests.
+func newRaftSource(t *Tree) raftSource {
+	c := newChecker(t)
 	c.files[t.Raft] = slices.DeleteFunc(slices.Clone(t.files(t.Raft)), (*file).isTest)
 	c.info.Defs = map[*ast.Ident]types.Object{} // the type checker fills only the maps that exist
 	return raftSource{scope: c.check(t.Raft).Scope(), info: &c.info}

@@ -32,7 +32,7 @@ type edit struct {
 	text     string
 }
 
-func (t *Tree) newRewriter(pkg string, f *file) *rewriter {
+func newRewriter(t *Tree, pkg string, f *file) *rewriter {
 	r := &rewriter{tree: t, pkg: pkg, file: f, imports: map[string]string{}, declarations: map[string]bool{}}
 	for _, spec := range f.ast.Imports {
 		full, _ := strconv.Unquote(spec.Path.Value)
@@ -112,6 +112,9 @@ func (r *rewriter) completeImports() {
 
 // own reports whether the file is the student's, and not the course's.
 func (r *rewriter) own() bool { return !job.OfCourse(path.Join(r.pkg, filepath.Base(r.file.path))) }
+
+// inService reports whether the file is the student's, and outside their Raft.
+func (r *rewriter) inService() bool { return r.own() && r.pkg != r.tree.Raft }
 
 // text returns the file with all changes. Insertions at one position keep the order of their calls, and precede
 // a replacement that begins there.

@@ -27,22 +27,6 @@ var (
 // connectionType is the type of a connection from a server's process to the tester.
 const connectionType = "*sockrpc.RPCClnt"
 
-// daemonSource returns the file that replaces the tester's processes.
-func (t *Tree) daemonSource() string {
-	source := daemonTemplate
-	if d := t.function("tester1", makesTesterClient); d != nil {
-		source = strings.ReplaceAll(source, "newTesterClnt", d.Name.Name)
-	}
-
-	var addresses []string
-	for _, f := range t.files("tester1") {
-		if !f.isTest() && !isDaemonFile("tester1", f) {
-			addresses = append(addresses, connectionAddresses(f.ast)...)
-		}
-	}
-	return strings.ReplaceAll(source, "CONNECTIONS", strings.Join(addresses, ", "))
-}
-
 // isDaemonFile reports whether daemonSource replaces a file of a package.
 func isDaemonFile(pkg string, f *file) bool {
 	return pkg == "tester1" && strings.HasPrefix(filepath.Base(f.path), "daemon")

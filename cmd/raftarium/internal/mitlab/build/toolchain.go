@@ -53,20 +53,6 @@ var standardPackages = []string{
 	"encoding/gob", "encoding/json", "embed", "log", "net", "os/exec",
 }
 
-// FillCache compiles the standard packages of a lab, so that the next Build takes no longer than
-// later ones. It compiles none of the student's code.
-func (t *Tree) FillCache(ctx context.Context, temp string) error {
-	tools, err := findToolchain(ctx, t.Root)
-	if err != nil {
-		return err
-	}
-	cmd, err := tools.command(ctx, temp, append([]string{"build"}, standardPackages...)...)
-	if err != nil {
-		return err
-	}
-	return cmd.Run()
-}
-
 // release returns a name like "go1.26", or "" before Go 1.16.
 func (c *toolchain) release() string { return regexp.MustCompile(`go1\.\d+`).FindString(c.GOVERSION) }
 

@@ -4,12 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"go/types"
-	"maps"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -51,29 +48,6 @@ var (
 var withoutTurns = []string{
 	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/cpu", "labrpc/job", "labrpc/tape", "labrpc/turn",
 	"labrpc/" + job.Prefix + "watchdog.go", "labrpc/" + job.Prefix + "schedule.go",
-}
-
-// addTurns rewrites the files of an overlay, those of the probe too, to use package turn.
-func (t *Tree) addTurns(overlay map[string]string) {
-	c := t.newChecker()
-	for _, name := range slices.Sorted(maps.Keys(overlay)) {
-		rel, _ := filepath.Rel(t.Root, name) // both are absolute
-		f := &file{path: filepath.ToSlash(rel), text: overlay[name]}
-		f.ast, f.err = parser.ParseFile(t.set, f.path, f.text, 0)
-		if f.err == nil {
-			pkg := path.Join(t.prefix, path.Dir(f.path))
-			c.files[pkg] = append(c.files[pkg], f)
-		}
-	}
-
-	for pkg, files := range c.files {
-		c.check(pkg)
-		for _, f := range files {
-			if !slices.Contains(withoutTurns, f.path) && !slices.Contains(withoutTurns, path.Dir(f.path)) {
-				overlay[filepath.Join(t.Root, f.path)] = c.rewrite(f)
-			}
-		}
-	}
 }
 
 // turnRewriter replaces the operations of one file that block or have a random order. It collects edits of the
@@ -139,7 +113,7 @@ func operationOf(clause *ast.CommClause) ast.Node {
 
 // rewrite returns the new text of a file whose package is checked.
 func (c *checker) rewrite(f *file) string {
-	r := turnRewriter{rewriter: c.tree.newRewriter(path.Dir(f.path), f), info: &c.info, uses: channelUses(f.ast)}
+	r := turnRewriter{rewriter: newRewriter(c.tree, path.Dir(f.path), f), info: &c.info, uses: channelUses(f.ast)}
 	r.addImport(turn, "labrpc/turn")
 	r.declare("var _ %s.Timer", turn) // keeps the import in use
 	for _, pkg := range r.imports {

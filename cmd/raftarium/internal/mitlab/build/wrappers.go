@@ -11,10 +11,50 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file wraps those functions of the course's interfaces whose arguments and results the probe needs.
+// observedCode describes the layers above Raft in a test program.
+type observedCode struct {
+	service string // the package of the service under test, or ""
+	rsm     bool   // the program has the package rsm
+}
+
+// functionHooks wraps those functions of the course's interfaces whose arguments and results the probe needs.
+type functionHooks struct {
+	*rewriter
+	observed observedCode
+}
+
+// addAll tells the probe of the functions that start a server, and lets it observe the calls of Raft and
+// of the service.
+func (r functionHooks) addAll() {
+	programStart := r.tree.function(r.pkg, startsProgram)
+	for _, d := range r.file.functions() {
+		if d == programStart { // the tester of 2026 calls the program in kvraft1 "kvraft"
+			r.atInit("%s.Programs[%q] = %s", hook, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)
+		}
+		if r.inService() && callsMake(d) {
+			r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
+		}
+		if d.Recv.NumFields() == 1 {
+			r.observeMethod(d)
+		}
+		if r.observed.service != "" && !r.file.isTest() {
+			r.observeService(d, r.observed.service)
+		}
+	}
+}
+
+// callsMake reports whether a function has a call like raft.Make(peers, me, persister, applyCh).
+func callsMake(d *ast.FuncDecl) bool {
+	for n := range ast.Preorder(d.Body) {
+		if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
+			return true
+		}
+	}
+	return false
+}
 
 // observeMethod wraps a method whose calls the probe follows even without a service.
-func (r *rewriter) observeMethod(d *ast.FuncDecl, observed observedCode) {
+func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 	name := d.Name.Name
 	owner := types.ExprString(d.Recv.List[0].Type)
 	parameters := fieldTypes(d.Type.Params)
@@ -28,7 +68,7 @@ func (r *rewriter) observeMethod(d *ast.FuncDecl, observed observedCode) {
 		r.wrap(d, "MakeGroup")
 	case owner == "*Persister" && savesSnapshot:
 		r.wrap(d, "Save")
-	case isStart && (observed.service != "" || observed.rsm):
+	case isStart && (r.observed.service != "" || r.observed.rsm):
 		r.wrap(d, "Propose")
 	case isSubmit && owner == "*RSM":
 		r.wrap(d, "Submit")
@@ -63,7 +103,7 @@ var (
 
 // observeService wraps a function whose calls the checks of a service need, or registers one that the probe calls
 // itself. service is the package of the tested service.
-func (r *rewriter) observeService(d *ast.FuncDecl, service string) {
+func (r functionHooks) observeService(d *ast.FuncDecl, service string) {
 	s := signatureOf(d)
 	inLock := r.pkg == service+"/lock"
 	switch {
@@ -94,7 +134,7 @@ func (r *rewriter) observeService(d *ast.FuncDecl, service string) {
 //		done(r0)
 //		return
 //	}
-func (r *rewriter) wrap(d *ast.FuncDecl, observer string) {
+func (r functionHooks) wrap(d *ast.FuncDecl, observer string) {
 	r.insert(d.Name.Pos(), job.Prefix)
 	args, typedArgs := r.numberFields(d.Type.Params, "a")
 	results, typedResults := r.numberFields(d.Type.Results, "r")
@@ -116,7 +156,7 @@ func (r *rewriter) wrap(d *ast.FuncDecl, observer string) {
 
 // numberFields gives new names to parameters or results, which may have none. For (key, value string) and the prefix
 // "a", it returns "a0,a1" and "a0 string,a1 string,".
-func (r *rewriter) numberFields(fields *ast.FieldList, prefix string) (names, withTypes string) {
+func (r functionHooks) numberFields(fields *ast.FieldList, prefix string) (names, withTypes string) {
 	if fields == nil {
 		return "", ""
 	}

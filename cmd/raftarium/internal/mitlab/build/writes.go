@@ -15,7 +15,7 @@ import (
 // So the hook gets the address of the field, and the probe compares it with the server's own.
 
 // markWrites inserts the hooks for the assignments among some statements.
-func (r *rewriter) markWrites(list []ast.Stmt) {
+func (r raftHooks) markWrites(list []ast.Stmt) {
 	for _, s := range list {
 		for _, target := range targetsOf(s) {
 			r.markWrite(s, target)
@@ -36,7 +36,7 @@ func targetsOf(s ast.Stmt) []ast.Expr {
 
 // markWrite inserts the hooks for one target of a statement. Each field gets Assigns, because --field can give it a
 // meaning. A field with a usual name also gets Writes.
-func (r *rewriter) markWrite(s ast.Stmt, target ast.Expr) {
+func (r raftHooks) markWrite(s ast.Stmt, target ast.Expr) {
 	whole := target
 	if element, ok := target.(*ast.IndexExpr); ok {
 		whole = element.X

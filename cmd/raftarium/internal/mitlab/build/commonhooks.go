@@ -4,16 +4,14 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
-	"go/types"
-	"path"
 	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file inserts calls of package probe, the hooks, into a file of the student or of the course. All added names
-// begin with job.Prefix, which the examples leave out.
+// A hook is a call of package probe that we insert into a file of the student or of the course. commonHooks, raftHooks
+// and functionHooks do so through a rewriter. All added names begin with job.Prefix, which the examples leave out.
 
 // hook is the name under which rewritten files import the probe.
 const hook = job.Prefix + "probe"
@@ -37,71 +35,20 @@ var (
 	loggers  = []string{"log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
 )
 
-// observedCode describes the layers above Raft in a test program.
-type observedCode struct {
-	service string // the package of the service under test, or ""
-	rsm     bool   // the program has the package rsm
-}
+// commonHooks inserts the hooks that all packages get.
+type commonHooks struct{ *rewriter }
 
-// rewrite returns the text of a file with its hooks.
-func (t *Tree) rewrite(pkg string, observed observedCode, f *file) string {
-	r := t.newRewriter(pkg, f)
-	r.addImport(hook, "labrpc")      // the probe takes the place of this package of the course
-	r.declare("var _ %s.Loop", hook) // keeps the import in use
-	r.completeImports()
+// seedRandomSources lets the imported packages for random numbers draw from the probe.
+func (r commonHooks) seedRandomSources() {
 	for name, full := range r.imports {
 		if statement, ok := randomSources[full]; ok && name != "_" && name != "." {
 			r.atInit(statement, name, hook+".Random")
 		}
 	}
-
-	if !slices.Contains(computeOnly, pkg) {
-		ast.Inspect(f.ast, r.visit)
-	}
-	// The course's files in the Raft's package are left out, or the Persister's raftstate would pass for the role.
-	if r.own() && pkg == t.Raft {
-		ast.Inspect(f.ast, r.visitRaft)
-	}
-
-	r.hookFunctions(observed)
-	return r.text()
 }
 
-// hookFunctions tells the probe of the functions that start a server, and lets it observe the calls of Raft and
-// of the service.
-func (r *rewriter) hookFunctions(observed observedCode) {
-	programStart := r.tree.function(r.pkg, startsProgram)
-	for _, d := range r.file.functions() {
-		if d == programStart { // the tester of 2026 calls the program in kvraft1 "kvraft"
-			r.atInit("%s.Programs[%q] = %s", hook, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)
-		}
-		if r.inService() && callsMake(d) {
-			r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
-		}
-		if d.Recv.NumFields() == 1 {
-			r.observeMethod(d, observed)
-		}
-		if observed.service != "" && !r.file.isTest() {
-			r.observeService(d, observed.service)
-		}
-	}
-}
-
-// inService reports whether the file is the student's, and outside their Raft.
-func (r *rewriter) inService() bool { return r.own() && r.pkg != r.tree.Raft }
-
-// callsMake reports whether a function has a call like raft.Make(peers, me, persister, applyCh).
-func callsMake(d *ast.FuncDecl) bool {
-	for n := range ast.Preorder(d.Body) {
-		if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
-			return true
-		}
-	}
-	return false
-}
-
-// visit inserts the hooks that all packages get.
-func (r *rewriter) visit(n ast.Node) bool {
+// visit inserts the hooks for one node.
+func (r commonHooks) visit(n ast.Node) bool {
 	switch n := n.(type) {
 	case *ast.SelectorExpr: // sync.Mutex becomes probe.Mutex
 		if name := r.qualified(n); slices.Contains(replacedTypes, name) {
@@ -131,7 +78,7 @@ func (r *rewriter) visit(n ast.Node) bool {
 // countIterations lets the probe notice a busy loop, which would stop virtual time. It skips loops with three clauses.
 //
 //	for !done {   becomes   for loop := (probe.Loop{}); !done; loop.Turn() {
-func (r *rewriter) countIterations(n *ast.ForStmt) {
+func (r commonHooks) countIterations(n *ast.ForStmt) {
 	hasClauses := n.Init != nil || n.Post != nil || strings.Contains(r.between(n.For, n.Body.Lbrace), ";")
 	if !hasClauses {
 		r.insert(n.For+token.Pos(len("for")), fmt.Sprintf(" %sloop := (%s.Loop{});", job.Prefix, hook))
@@ -142,7 +89,7 @@ func (r *rewriter) countIterations(n *ast.ForStmt) {
 // distinguishTimestamp gives each call like time.Now().UTC().UnixNano() another result. Services use such numbers as
 // IDs, but virtual time stands still while they compute. visit replaces the package, so the call becomes
 // probe.DistinctNow().UTC().UnixNano().
-func (r *rewriter) distinguishTimestamp(c *ast.CallExpr) {
+func (r commonHooks) distinguishTimestamp(c *ast.CallExpr) {
 	method := calledSelector(c)
 	if method == nil || (method.Sel.Name != "UnixNano" && method.Sel.Name != "Nanosecond") {
 		return
@@ -167,7 +114,7 @@ func calledSelector(e ast.Expr) (selector *ast.SelectorExpr) {
 //
 //	fmt.Fprint(os.Stderr, x)   becomes   fmt.Fprint(probe.Output, x)
 //	log.SetOutput(file)        becomes   log.SetOutput(probe.LogTo(file))
-func (r *rewriter) followOutput(c *ast.CallExpr) {
+func (r commonHooks) followOutput(c *ast.CallExpr) {
 	name := r.qualified(c.Fun)
 	isLogger := slices.Contains(loggers, name)
 	prints := isLogger || slices.Contains(printers, name)
