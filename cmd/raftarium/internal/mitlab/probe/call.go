@@ -1,7 +1,11 @@
 package probe
 
 import (
+	"bytes"
+	"fmt"
 	"reflect"
+	"regexp"
+	"slices"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -10,7 +14,7 @@ import (
 
 // An RPC passes through these functions:
 //
-//	roundTrip        in the sender's goroutine: copies the arguments, and waits for the result
+//	roundTrip        of ClientEnd, in the sender's goroutine: copies the arguments, and waits for the result
 //	send             in the scheduler: drops the request, or sets a timer for its arrival
 //	deliver          in the scheduler: starts a goroutine for the handler
 //	handle           in that goroutine: calls the student's handler
@@ -38,57 +42,6 @@ type call struct {
 	// These fields are for the RPC of a client.
 	try         *try // nil if the probe does not follow this request
 	ofOperation bool // the sender works for an operation of a clerk
-}
-
-// Call sends a request and waits for its reply. It returns false if none arrives. stacks.go has the name
-// of this method.
-func (e *ClientEnd) Call(method string, args, reply any) bool {
-	return e.roundTrip(method, args, reply, caller(0), false)
-}
-
-// roundTrip implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
-// earlier request, which the network makes and which has no such place.
-func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
-	currentServer().blockIfPausedOrCrashed(true)
-	copied, size := clone(reflect.ValueOf(args))
-	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
-
-	mu.Lock()
-	e.net.requests++
-	e.net.bytes += int64(size)
-	if e.sender != nil {
-		c.request = readRequest(method, copied)
-		commands.noteRequest(&c.request, copied)
-		e.sender.mayHaveChanged.Store(true)
-	} else if thisJob.Service {
-		c.try = e.beginTry(copied, at)
-		c.ofOperation = currentOwner().currentOperation() != nil
-	}
-	afterStep(func() { c.send(at, duplicate) })
-	mu.Unlock()
-
-	result := <-c.result
-	currentServer().blockIfPausedOrCrashed(true)
-	if !result.IsValid() {
-		return false
-	}
-	warnOfReuse(deref(reflect.ValueOf(reply)), at)
-	transfer(result, reflect.ValueOf(reply))
-	return true
-}
-
-// warnOfReuse warns of a reply variable that already has values, as the course's labgob does. gob omits
-// zero values, so these would not overwrite the old ones.
-func warnOfReuse(reply reflect.Value, at site) {
-	if !reply.IsValid() || reply.IsZero() {
-		return
-	}
-	mu.Lock()
-	defer mu.Unlock()
-	// The texts are equal for harmless differences, such as an empty slice instead of nil.
-	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
-		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
-	}
 }
 
 // failAfter lets the sender's Call return false after baseLatency plus d. The caller holds mu.
@@ -133,19 +86,58 @@ func (c *call) send(at site, duplicate bool) {
 	}
 }
 
+// addedLatency returns all latency by which the probe slows a request down. In a test of the course, it
+// records each new maximum, because the delay may make that test miss a deadline. The caller holds mu.
+func (c *call) addedLatency() time.Duration {
+	fromRaft := c.sender != nil
+	added := paceLatency(fromRaft, c.ofOperation, c.net.requests) + c.try.backoff()
+	if ms := int(added.Milliseconds()); thisJob.Course && ms > pacing.recordedLatency {
+		pacing.recordedLatency = ms
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: ms, Text: job.LatencyRemark})
+	}
+	return added
+}
+
 // noteRequest notes the facts about a request between two servers that can later explain a failure. The caller holds mu.
 func (c *call) noteRequest(at site) {
 	c.noteTiming(at)
 	if c.mayBePreVote() {
 		emit(tape.Event{Kind: tape.Remark, Server: c.sender.globalID, Text: job.ExtraRemark})
 	}
-	switch c.request.RPC {
-	case tape.AppendEntries:
-		c.sender.recordNextIndexSite(c.receiverID)
-	case tape.InstallSnapshot:
-		c.sender.recordNextIndexSite(c.receiverID)
+	rpc := c.request.RPC
+	if rpc == tape.AppendEntries || rpc == tape.InstallSnapshot {
+		c.sender.nextIndexWrites.recordSite(&c.sender.reader, c.sender.globalID, c.receiverID)
+	}
+	if rpc == tape.InstallSnapshot {
 		c.snapshot = c.snapshotTransfer(at)
 	}
+}
+
+// mayBePreVote reports whether a RequestVote has more than the four fields of Figure 2, and none with a usual name for
+// the mark of a pre-vote. judge/prevotes.go then decides from the behaviour of the servers. The caller holds mu.
+func (c *call) mayBePreVote() bool {
+	t := pointee(c.args.Type())
+	return c.request.RPC == tape.RequestVote && countFields(t) > 4 && !layoutOf(t).has(job.PreVote)
+}
+
+// snapshotTransfer describes the InstallSnapshot that leaves now. It takes the longest slice of bytes in the arguments
+// for the snapshot, and returns nil if there is none. The caller holds mu.
+func (c *call) snapshotTransfer(at site) *snapshotTransfer {
+	args := deref(c.args)
+	if !followsSnapshots() || args.Kind() != reflect.Struct {
+		return nil
+	}
+	var candidates [][]byte
+	for _, field := range args.Fields() {
+		if field.Type() == reflect.TypeFor[[]byte]() {
+			candidates = append(candidates, field.Bytes())
+		}
+	}
+	if len(candidates) == 0 {
+		return nil
+	}
+	data := slices.MaxFunc(candidates, func(a, b []byte) int { return len(a) - len(b) })
+	return &snapshotTransfer{sender: c.sender.id, index: c.request.Index, data: bytes.Clone(data), at: at, save: saves[c.sender.id]}
 }
 
 // postponeIfPaused reports whether the receiver of a message is paused. If so, it lets the scheduler call
@@ -181,7 +173,7 @@ func (c *call) deliver() {
 		}
 		// The handler of a client's request may rightly wait for a commit, so it is no sign of a deadlock.
 		if c.sender != nil {
-			c.handlerCall = receiver.beginCall("the handler of " + c.method)
+			c.handlerCall = receiver.openCalls.begin("the handler of " + c.method)
 		}
 	}
 
@@ -199,6 +191,35 @@ func (c *call) recordHandler(receiver *incarnation) {
 	if state := receiver.reader.last; state != nil && state.Term >= 0 && c.request.Term > state.Term {
 		emit(tape.Event{Kind: tape.Remark, Server: receiver.globalID, Text: job.HandlerRemark + servers.handlerSites[c.method].String()})
 	}
+}
+
+// shardMoveRPC matches the names of the RPCs that move a shard since 2025. Its first group is the method.
+var shardMoveRPC = regexp.MustCompile(`\.((Freeze|Install|Delete)(Shard)?)$`)
+
+// recordMove records the reply of a server if the call moves a shard. waited means that virtual time has
+// passed in the handler. The caller holds mu.
+func (c *call) recordMove(from *incarnation, reply reflect.Value, waited bool) {
+	if !thisJob.Sharded || c.sender != nil || !from.isRecorded() {
+		return
+	}
+	match := shardMoveRPC.FindStringSubmatch(c.method)
+	args := deref(c.args)
+	reply = deref(reply)
+	if match == nil || args.Kind() != reflect.Struct || reply.Kind() != reflect.Struct {
+		return
+	}
+
+	shard := readInt(args.FieldByName("Shard"))
+	configNumber := readInt(args.FieldByName("Num"))
+	err := reply.FieldByName("Err")
+	if shard < 0 || configNumber < 0 || err.Kind() != reflect.String {
+		return
+	}
+	if !waited && err.String() == "ErrWrongLeader" { // the controller is only looking for the leader
+		return
+	}
+	text := fmt.Sprintf("%s%s with Num %d: %s", job.MoveRemark, match[1], configNumber, job.Quote(err.String()))
+	emit(tape.Event{Kind: tape.Remark, Server: from.globalID, N: shard, Text: text})
 }
 
 // watchServer polls while the handler is blocked, and fails the call if its server becomes unreachable.
@@ -232,7 +253,7 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 	var resultSite site // the line that has set voteGranted or success
 	if receiver != nil {
 		resultSite = receiver.writeSites[job.OK]
-		receiver.endCall(c.handlerCall)
+		receiver.openCalls.end(c.handlerCall)
 		if c.handlerCall != nil {
 			receiver.lastReply = now()
 		}
@@ -288,7 +309,7 @@ func (c *call) drawReplyLatency() time.Duration {
 func (c *call) sendReply(from *incarnation, reply reflect.Value, latency time.Duration, at site) {
 	number := tape.None
 	if c.messageNumber != tape.None && from.isRecorded() {
-		m := from.readReply(c.request.RPC, c.messageNumber, reply)
+		m := readReply(from.globalID, c.request.RPC, c.messageNumber, reply)
 		m.Latency = int(latency.Microseconds())
 		number = recordSend(from, c.sender.id, &m, at.String())
 		if m.OK && c.net.onAcceptedRequest != nil {

@@ -23,19 +23,6 @@ type blockedServer struct {
 	finding job.Finding   // with the evidence of that time
 }
 
-// noteIfBlocked adds the server to servers.blocked if it may have deadlocked. The caller holds mu.
-func (inc *incarnation) noteIfBlocked() {
-	hasLongCall := len(inc.openCalls) > 0 && now()-inc.openCalls[0].since >= longCall
-	if !hasLongCall || !inc.isRecorded() || inc.paused.Load() != nil {
-		return
-	}
-	b := blockedServer{incarnation: inc, call: inc.openCalls[0], since: now()}
-	if b.keepsMutex() || b.answersNoRPC() {
-		b.finding = deadlockFinding(inc.globalID, "A call of "+b.call.name)
-		servers.blocked = append(servers.blocked, b)
-	}
-}
-
 // checkForDeadlocks ends the run if a server has deadlocked at any time of a test that has otherwise passed.
 func checkForDeadlocks() {
 	mu.Lock()

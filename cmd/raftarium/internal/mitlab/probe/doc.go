@@ -6,7 +6,7 @@
 //
 // The exported names have three kinds of callers:
 //
-//   - The course's tester uses the interface of labrpc: network.go, rpcserver.go and call.go.
+//   - The course's tester uses the interface of labrpc: network.go, clientend.go and rpcserver.go.
 //   - The student's code uses replacements for parts of the standard library: mutex.go, clock.go,
 //     output.go, exit.go and Random.
 //   - Package build inserts calls, the hooks, into the code of the student and of the tester. Many hooks run

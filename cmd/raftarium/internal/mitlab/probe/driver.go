@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"fmt"
 	"reflect"
 	"strconv"
 	"time"
@@ -12,15 +11,11 @@ import (
 
 // The driver is the tester of our own tests. It starts the servers, and performs the steps of the job one after
 // the other. job.Op describes each kind of step. These steps of a test are not those of the scheduler: one of them
-// can take seconds. The driver's methods are in several files:
+// can take seconds. The driver passes each one to one of its parts:
 //
-//	driver.go      the loop over the steps, and the commands for Raft
-//	faults.go      crashes, pauses, partitions and a bad network
-//	replyhold.go   replies that arrive in a later term
-//	expect.go      the requirements on a Raft
-//	workload.go    the operations of clerks
-//	await.go       the waits for these operations
-//	single.go      the server without Raft
+//	testCluster    the servers and their network: commands, crashes, pauses and partitions (testcluster.go)
+//	expectations   the requirements on a Raft (expect.go)
+//	workload       the operations of clerks (workload.go), and the waits for them (await.go)
 //
 // Our tests have only one Raft group. So the ID of a server is also its global ID, and the driver and the stalls
 // use one for the other. A test of ours with several groups would have to tell them apart.
@@ -63,32 +58,26 @@ func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 	c.highestSent = max(c.highestSent, command)
 }
 
-// driver is the state of one of our tests. Its slices have an element for each server. Only the goroutine of
-// the test uses it, except where the fields of workload say otherwise.
+// driver is the state of one of our tests. Only the goroutine of the test uses it and its parts, except where the
+// fields of workload say otherwise.
 type driver struct {
-	workload
-	net         *Network
-	nodes       []*node // nil while a server is down
-	persisters  []reflect.Value
-	unreachable []int // the bit set of the peers that a server cannot reach
+	cluster  *testCluster
+	expect   *expectations
+	workload *workload
 
 	loadInterval time.Duration // the time between two commands of the background load, or 0 without load
 	nextLoad     time.Duration // the time of its next command
-
-	// pollLeaders sets these fields.
-	leader      int // the ID of the last known leader
-	highestTerm int // among the servers of the last poll
 }
 
 // drive performs one of our tests.
 func drive() {
 	d := newDriver()
-	for id := range d.nodes {
+	for id := range d.cluster.nodes {
 		if thisJob.Single {
-			d.startSingle() // its node stays nil, so that no step treats it as a Raft
+			d.cluster.startSingle() // its node stays nil, so that no step treats it as a Raft
 		} else {
-			d.persisters[id] = student.makePersister.Call(nil)[0]
-			d.restart(id)
+			d.cluster.persisters[id] = student.makePersister.Call(nil)[0]
+			d.cluster.restart(id)
 		}
 	}
 
@@ -100,8 +89,8 @@ func drive() {
 
 	stalls.percent.Store(0) // a reduced test may lack the step that ends the stalls
 	checkForDeadlocks()
-	for id := range d.nodes {
-		d.crash(id)
+	for id := range d.cluster.nodes {
+		d.cluster.crash(id)
 	}
 }
 
@@ -112,79 +101,61 @@ func recordStepBegin() {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.StepRemark})
 }
 
-// newDriver returns a driver with a reliable network, on which all servers are down.
 func newDriver() *driver {
-	d := &driver{
-		workload:    workload{random: rng(splitMix(thisJob.Seed + 1)), versions: map[string]int{}},
-		net:         MakeNetwork(),
-		nodes:       make([]*node, thisJob.Servers),
-		persisters:  make([]reflect.Value, thisJob.Servers),
-		unreachable: make([]int, thisJob.Servers),
+	cluster := newTestCluster()
+	expect := &expectations{cluster: cluster}
+	return &driver{
+		cluster:  cluster,
+		expect:   expect,
+		workload: &workload{cluster: cluster, expect: expect, random: rng(splitMix(thisJob.Seed + 1)), versions: map[string]int{}},
 	}
-	if !thisJob.Service { // a clerk needs a short timeout, because it tries the servers one after the other
-		d.net.timeout = time.Second
-	}
-	return d
 }
 
 // perform performs one step of the test.
 func (d *driver) perform(step job.Step) {
-	chosen := d.serversOf(step)
+	chosen := d.cluster.serversOf(step)
 	onlyForService := step.Op >= job.Get // a new job.Op for Raft alone must therefore come before job.Get
 	if onlyForService || (step.Op == job.Agree && thisJob.Service) {
-		d.performForService(step, chosen)
+		d.workload.performForService(step, chosen)
 		return
 	}
 
 	millis := time.Duration(step.N) * time.Millisecond
 	switch step.Op {
 	case job.Elect:
-		d.performProgress(step, leaderOnly)
+		d.expect.performProgress(step, leaderOnly)
 	case job.Agree:
-		d.performProgress(step, leaderAndCommit)
+		d.expect.performProgress(step, leaderAndCommit)
 	case job.Stay:
-		d.expectStableLeader(millis)
+		d.expect.expectStableLeader(millis)
 	case job.Trimmed:
-		d.expectSmallLogs()
+		d.expect.expectSmallLogs()
 	case job.Submit:
 		for range step.N {
-			d.submit(d.nodes)
+			d.cluster.submit(d.cluster.nodes)
 		}
 	case job.Load:
 		d.loadInterval = millis
 	case job.Loss, job.Delay, job.Late:
-		d.configureNetwork(step)
+		d.cluster.configureNetwork(step)
 	case job.Stall:
 		stalls.percent.Store(int32(step.N))
 	case job.Hold:
-		d.holdReplies(millis)
+		d.cluster.holdReplies(millis)
 	case job.Reelect:
-		d.reelect()
+		d.cluster.reelect()
 	case job.Release:
-		d.releaseReplies()
+		d.cluster.releaseReplies()
 	case job.AtVote:
-		d.crashAfter(tape.RequestVote)
+		d.cluster.crashAfter(tape.RequestVote)
 	case job.AtAck:
-		d.crashAfter(tape.AppendEntries)
+		d.cluster.crashAfter(tape.AppendEntries)
 	default:
-		for id := range d.nodes {
-			d.performOnServer(step, id, chosen)
+		for id := range d.cluster.nodes {
+			d.cluster.performOnServer(step, id, chosen)
 		}
-		d.updateLinks()
+		d.cluster.updateLinks()
 	}
-}
-
-// serversOf returns the servers that a step names, as a bit set of their IDs. Bits beyond the last server mean nothing.
-func (d *driver) serversOf(step job.Step) int {
-	if !step.FromLeader {
-		return step.Servers
-	}
-	// Bit 0 stands for the leader, so the set is rotated by the leader's ID.
-	d.pollLeaders(d.nodes)
-	size := len(d.nodes)
-	all := (1 << size) - 1
-	set := step.Servers & all
-	return (set << d.leader) | (set >> (size - d.leader))
 }
 
 // wait lets virtual time pass, and meanwhile submits the commands or operations of the background load.
@@ -193,80 +164,11 @@ func (d *driver) wait(length time.Duration) {
 	for d.loadInterval > 0 && d.nextLoad < end {
 		time.Sleep(d.nextLoad - now())
 		if thisJob.Service {
-			d.enqueueRandomOperation()
+			d.workload.enqueueRandomOperation()
 		} else {
-			d.submit(d.nodes)
+			d.cluster.submit(d.cluster.nodes)
 		}
 		d.nextLoad = now() + d.loadInterval + 13*time.Microsecond // odd, so that the load drifts against the heartbeats
 	}
 	time.Sleep(end - now())
-}
-
-// pollLeaders calls GetState on some servers, and returns those that claim to lead, in any term. It skips servers
-// that are down or paused. It ends the run if a leader has the same term as the newest leader that this poll has
-// found before it.
-func (d *driver) pollLeaders(among []*node) (leaders []*node) {
-	leaderTerm := tape.None // the term of d.leader, once this poll has found a leader
-	d.highestTerm = 0
-	for _, n := range among {
-		if !n.active() {
-			continue
-		}
-		term, isLeader := n.state()
-		d.highestTerm = max(d.highestTerm, term)
-		if !isLeader {
-			continue
-		}
-
-		if term == leaderTerm {
-			failWithTwoLeaders(d.leader, n.id, term)
-		}
-		leaders = append(leaders, n)
-		if term > leaderTerm {
-			leaderTerm = term
-			d.leader = n.id
-		}
-	}
-	return leaders
-}
-
-// failWithTwoLeaders ends a run in which two servers claim to lead the same term.
-func failWithTwoLeaders(first, second, term int) {
-	mu.Lock()
-	afterStep(func() {
-		emit(tape.Event{Kind: tape.Remark, Server: first, N: term, Text: job.LeaderRemark})
-		emit(tape.Event{Kind: tape.Remark, Server: second, N: term, Text: job.LeaderRemark})
-	})
-	mu.Unlock()
-
-	// Their heartbeats give the judge better evidence. If none come, the judge dates the failure back to the remarks.
-	time.Sleep(time.Second)
-	failAfterStep(job.Finding{
-		Rule:        "election safety",
-		Section:     "§5.2",
-		Text:        fmt.Sprintf("GetState of both %s and %s has reported a leader of term %d.", job.Name(first), job.Name(second), term),
-		NamesServer: true,
-	})
-}
-
-// submit gives a new command to each leader among some servers, and reports whether one has accepted it.
-func (d *driver) submit(among []*node) (accepted bool) {
-	for _, n := range d.pollLeaders(among) {
-		mu.Lock()
-		commands.last++
-		command := commands.last
-		mu.Unlock()
-
-		callOrReportDeadlock(n.id, "Start", func() {
-			index, _, isLeader := n.raft.Start(command)
-			if !isLeader {
-				return
-			}
-			accepted = true
-			mu.Lock()
-			defer mu.Unlock()
-			commands.unapplied[command] = startResult{n.id, index}
-		})
-	}
-	return accepted
 }

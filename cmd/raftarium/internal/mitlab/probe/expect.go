@@ -10,9 +10,6 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the driver's requirements on a Raft: progress, a stable leader and a small log. The limits of time
-// are generous, because a slow Raft is not a wrong one. Safety is left to the judge.
-
 const (
 	// progressBound is the time that a connected majority has for an election or a commit.
 	progressBound = 10 * time.Second
@@ -24,40 +21,6 @@ const (
 	// lateReplyTime is longer than the delay of a late reply.
 	lateReplyTime = 2500 * time.Millisecond
 )
-
-// connectedMajority returns a majority of the servers that reach each other reliably, and that no other server can
-// disturb. It returns nil if there is none. Raft guarantees progress only to such a majority.
-func (d *driver) connectedMajority() []*node {
-	unreliable := d.net.lossPerMillion > 0 || d.net.latePercent > 0 || d.net.maxDelay > 0
-	if unreliable || stalls.percent.Load() > 0 {
-		return nil
-	}
-	active := selectNodes(d.nodes, (*node).active)
-	for _, first := range active {
-		group := selectNodes(active, func(n *node) bool { return d.reaches(first.id, n.id) })
-		if 2*len(group) > len(d.nodes) && d.isUndisturbed(group, active) {
-			return group
-		}
-	}
-	return nil
-}
-
-// isUndisturbed reports whether the servers of a group get their replies, have all links among themselves, and have
-// no link to or from any other active server.
-func (d *driver) isUndisturbed(group, active []*node) bool {
-	for _, member := range group {
-		if d.net.replyHold.isActiveFor(member.incarnation) {
-			return false
-		}
-		for _, other := range active {
-			inGroup := slices.Contains(group, other)
-			if d.reaches(member.id, other.id) != inGroup || d.reaches(other.id, member.id) != inGroup {
-				return false
-			}
-		}
-	}
-	return true
-}
 
 // progressGoal is the progress that expectProgress requires.
 type progressGoal int
@@ -84,25 +47,29 @@ func (w *progressWait) lags(n *node) bool {
 	return n.newestCommand <= w.oldCommand
 }
 
+// expectations has the driver's requirements on a Raft: progress, a stable leader and a small log. The limits of time
+// are generous, because a slow Raft is not a wrong one. Safety is left to the judge.
+type expectations struct{ cluster *testCluster }
+
 // expectProgress waits until the connected majority reaches a goal, and ends the run if that takes too long.
 // Without such a majority, it requires nothing.
-func (d *driver) expectProgress(goal progressGoal) {
-	group := d.connectedMajority()
+func (x *expectations) expectProgress(goal progressGoal) {
+	group := x.cluster.connectedMajority()
 	if group == nil {
 		return
 	}
 	w := &progressWait{group: group, began: now(), oldCommand: commands.last}
-	if !d.awaitProgress(w, goal) {
+	if !x.awaitProgress(w, goal) {
 		w.fail()
 	}
 }
 
 // performProgress performs job.Elect or job.Agree.
-func (d *driver) performProgress(step job.Step, goal progressGoal) {
+func (x *expectations) performProgress(step job.Step, goal progressGoal) {
 	if !step.Optional {
-		d.expectProgress(goal)
-	} else if group := d.connectedMajority(); group != nil {
-		d.awaitProgress(&progressWait{group: group, began: now(), oldCommand: commands.last}, goal)
+		x.expectProgress(goal)
+	} else if group := x.cluster.connectedMajority(); group != nil {
+		x.awaitProgress(&progressWait{group: group, began: now(), oldCommand: commands.last}, goal)
 	}
 }
 
@@ -112,7 +79,7 @@ func (d *driver) performProgress(step job.Step, goal progressGoal) {
 // If the group lacks some servers, perhaps only one member can win an election. Many Rafts restart that member's
 // timer at each new term of the others, so it may have to wait long for its turn. Therefore each new term without
 // a leader extends the deadline, up to a limit.
-func (d *driver) awaitProgress(w *progressWait, goal progressGoal) bool {
+func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 	bound := progressBound
 	if goal == leaderAndCommit {
 		submitted := w.oldCommand + 1 - firstCommand
@@ -124,10 +91,10 @@ func (d *driver) awaitProgress(w *progressWait, goal progressGoal) bool {
 	seenTerm := 0
 	nextSubmit := w.began
 	for now() < w.deadline {
-		if len(d.pollLeaders(w.group)) > 0 {
+		if len(x.cluster.pollLeaders(w.group)) > 0 {
 			w.lastLeader = now()
-		} else if d.highestTerm > seenTerm && len(w.group) < len(d.nodes) {
-			seenTerm = d.highestTerm
+		} else if x.cluster.highestTerm > seenTerm && len(w.group) < len(x.cluster.nodes) {
+			seenTerm = x.cluster.highestTerm
 			w.deadline = min(now(), lastExtension) + bound
 		}
 
@@ -135,7 +102,7 @@ func (d *driver) awaitProgress(w *progressWait, goal progressGoal) bool {
 		if hadLeader && (goal == leaderOnly || !slices.ContainsFunc(w.group, w.lags)) {
 			return true
 		}
-		if goal == leaderAndCommit && now() >= nextSubmit && d.submit(w.group) {
+		if goal == leaderAndCommit && now() >= nextSubmit && x.cluster.submit(w.group) {
 			w.accepted++
 			nextSubmit = now() + 2*time.Second
 		}
@@ -174,24 +141,24 @@ func (w *progressWait) fail() {
 
 // expectStableLeader watches a cluster without any fault for a length of time, and warns if it has more than one
 // election. The course only warns of this too.
-func (d *driver) expectStableLeader(length time.Duration) {
-	group := d.connectedMajority()
-	if len(group) < len(d.nodes) {
+func (x *expectations) expectStableLeader(length time.Duration) {
+	group := x.cluster.connectedMajority()
+	if len(group) < len(x.cluster.nodes) {
 		return
 	}
 	time.Sleep(lateReplyTime) // a late reply from earlier faults may still depose the leader
-	d.expectProgress(leaderOnly)
-	termBefore := d.highestTerm
+	x.expectProgress(leaderOnly)
+	termBefore := x.cluster.highestTerm
 
 	time.Sleep(length)
-	d.pollLeaders(group)
-	if d.highestTerm <= termBefore+1 {
+	x.cluster.pollLeaders(group)
+	if x.cluster.highestTerm <= termBefore+1 {
 		return
 	}
 	mu.Lock()
 	defer mu.Unlock()
 	warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
-		fmt.Sprintf("the term rises from %d to %d between %s and %s", termBefore, d.highestTerm, job.Time(now()-length), job.Time(now())))
+		fmt.Sprintf("the term rises from %d to %d between %s and %s", termBefore, x.cluster.highestTerm, job.Time(now()-length), job.Time(now())))
 }
 
 // largestState is the limit of the saved state in the course's snapshot tests, in bytes. Their commands are larger
@@ -200,9 +167,9 @@ const largestState = 2000
 
 // expectSmallLogs ends the run if a server keeps its log in spite of snapshots. It checks only the servers that have
 // applied the last command, because only their services have surely made snapshots of nearly all entries.
-func (d *driver) expectSmallLogs() {
-	for id, n := range d.nodes {
-		persister, readable := d.persisters[id].Interface().(interface{ ReadRaftState() []byte })
+func (x *expectations) expectSmallLogs() {
+	for id, n := range x.cluster.nodes {
+		persister, readable := x.cluster.persisters[id].Interface().(interface{ ReadRaftState() []byte })
 		mu.Lock()
 		upToDate := n.active() && n.newestCommand == commands.last
 		mu.Unlock()

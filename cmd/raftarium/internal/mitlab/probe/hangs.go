@@ -69,15 +69,15 @@ func failWithDeadlock(server int, call string) { failNow(server, deadlockFinding
 
 // deadlockFinding describes a server on which a call does not return. The caller holds mu.
 func deadlockFinding(server int, call string) job.Finding {
-	var openCalls []job.Line
+	var longCalls []job.Line
 	if inc := runningServer(server); inc != nil {
-		openCalls = inc.longCalls()
+		longCalls = inc.openCalls.long(inc.id)
 	}
 	_, id := splitGlobalID(server)
 	return job.Finding{
 		Rule:        job.Deadlock,
 		Text:        fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(id), stuckAfter),
-		Lines:       slices.Concat(heldLocks(time.Second, server), openCalls, listGoroutines(blockedGoroutines, server)),
+		Lines:       slices.Concat(heldLocks(time.Second, server), longCalls, listGoroutines(blockedGoroutines, server)),
 		NamesServer: true,
 	}
 }

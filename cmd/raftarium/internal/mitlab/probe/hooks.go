@@ -5,7 +5,6 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/turn"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // This file has the hooks within the package of the student's Raft. build/rafthooks.go inserts them. Those for
@@ -33,7 +32,7 @@ func Enter(raft any, method string) (leave func()) {
 		inc.lastProgress = now()
 	}
 	inc.serviceCalls++
-	call := inc.beginCall(method)
+	call := inc.openCalls.begin(method)
 	restoreOwner := inc.adoptGoroutine()
 
 	return func() {
@@ -45,7 +44,7 @@ func Enter(raft any, method string) (leave func()) {
 		}
 		inc.serviceCalls--
 		inc.lastProgress = now()
-		inc.endCall(call)
+		inc.openCalls.end(call)
 	}
 }
 
@@ -66,32 +65,5 @@ func Offer[T any](ch chan<- T) func(T) T {
 		}
 		inc.noteApplySend(m, at)
 		return v
-	}
-}
-
-// noteApplySend notes a message that the server is about to send on applyCh. In our tests of Raft alone, the driver
-// receives the message, and records it in the order of arrival (node.go). In all other tests the probe cannot see
-// the arrival, so it records a command here. It records a snapshot only for a service, because only the diagnosis
-// of a service needs it.
-func (inc *incarnation) noteApplySend(m applyMsg, at site) {
-	mu.Lock()
-	defer mu.Unlock()
-	inc.recordSenders(m)
-	inc.noteReplacedSubmissions(m)
-
-	switch {
-	case !thisJob.Course && !thisJob.Service:
-		inc.applySites.add(m, at)
-	case m.lacks != nil && m.announcesSnapshot:
-		warn(job.NotJudged, "checks that need the snapshots on applyCh, because "+lackOf(m.lacks...))
-	case m.lacks != nil:
-		warn(job.NotJudged, "checks that need the commands on applyCh, because "+lackOf(m.lacks...))
-	case m.isCommand:
-		inc.lastSentIndex = m.index
-		pacing.highestApplied = max(pacing.highestApplied, m.index)
-		inc.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, at)
-	case m.isSnapshot && thisJob.Service && m.index > 0:
-		inc.recordOnApplyCh(snapshotRemark(inc.globalID, m.snapshot), at)
-		inc.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: m.index}, at)
 	}
 }

@@ -1,6 +1,8 @@
 package probe
 
 import (
+	"fmt"
+	"reflect"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -45,7 +47,7 @@ type incarnation struct {
 	applySites    applySites        // only in our tests of Raft alone
 	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
 
-	nextIndexWrites  []nextIndexWrite  // by peer
+	nextIndexWrites  nextIndexWrites
 	highestOnApplyCh int               // the highest index that it has offered on applyCh, or that its service has restored
 	lastInstall      *snapshotTransfer // the last InstallSnapshot that has reached it, or nil
 	delayedUntil     time.Duration     // the end of its last stall or pause
@@ -53,7 +55,63 @@ type incarnation struct {
 	lastReply    time.Duration // when one of its RPC handlers last returned
 	serviceCalls int           // number of running calls of GetState, Start, Snapshot and CondInstallSnapshot
 	lastProgress time.Duration // when such a call last returned, or began while no other was running
-	openCalls    []*openCall   // those calls and the running RPC handlers, the oldest first
+	openCalls    openCalls     // those calls and the running RPC handlers
+}
+
+// newIncarnation returns a server for the arguments of Make. The caller holds mu.
+func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
+	inc := &incarnation{
+		id:      me,
+		address: peers[me].address(),
+		peers:   peers,
+		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
+
+		nextIndexWrites: make([]nextIndexWrite, len(peers)),
+	}
+	inc.owner.incarnation = inc
+	return inc
+}
+
+// addToServers makes inc the sender of its ends. If it fits on the tape, it also gets its global ID and
+// its label, and counts as running. The caller holds mu.
+func (inc *incarnation) addToServers() {
+	servers.incarnations = append(servers.incarnations, inc)
+	for id, end := range inc.peers {
+		end.sender = inc
+		end.receiverID = id
+	}
+	inc.fitsOnTape = len(inc.peers) <= tape.MaxServers
+	if !inc.fitsOnTape {
+		return
+	}
+
+	inc.globalID = joinGroup(inc.peers, inc.id)
+	inc.label = fmt.Sprintf("%s.life_%d.", job.Label(inc.globalID), len(servers.incarnations))
+	inc.owner.labels = [][2]string{{"server", inc.label}}
+	servers.running[inc.globalID] = inc
+	servers.linksChanged = true
+}
+
+// recordBoot records the start of a server. snapshot is the service's snapshot in its Persister, or
+// empty. The caller holds mu.
+func (inc *incarnation) recordBoot(snapshot []byte) {
+	if !inc.fitsOnTape {
+		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))
+		return
+	}
+	emit(tape.Event{Kind: tape.Boot, Server: inc.globalID, N: len(inc.peers)})
+	if len(snapshot) > 0 {
+		emit(snapshotRemark(inc.globalID, snapshot))
+	}
+	flush() // Make may panic
+}
+
+// adoptGoroutine assigns the calling goroutine to a server, or to no owner if inc is nil.
+func (inc *incarnation) adoptGoroutine() (restore func()) {
+	if inc == nil {
+		return noOwner.adoptGoroutine()
+	}
+	return inc.owner.adoptGoroutine()
 }
 
 // isRecorded reports whether the actions of inc belong on the tape. inc may be nil.
@@ -101,40 +159,93 @@ func (inc *incarnation) resume() bool {
 	return true
 }
 
-// stateIsLocked reports whether a blocked goroutine is in a critical section, and so may have left the
-// state half changed. The caller holds mu.
-func (inc *incarnation) stateIsLocked() bool {
-	if len(inc.reader.locks) == 0 {
-		return inc.locksHeld.Load() > 0
+// unreachablePeers returns the bit set of the peers to which the links of inc are cut. A tester also
+// disables the ends to a crashed server. That is no partition, so such a peer keeps its previous bit.
+// The caller holds mu.
+func (inc *incarnation) unreachablePeers() int {
+	firstOfGroup := inc.globalID - inc.id
+	set := servers.unreachable[inc.globalID]
+	for id, end := range inc.peers {
+		if end.enabled {
+			set &^= 1 << id
+		} else if id != inc.id && servers.running[firstOfGroup+id] != nil {
+			set |= 1 << id
+		}
 	}
-	return slices.ContainsFunc(inc.reader.locks, (*RWMutex).hasWriter)
+	return set
 }
 
-// recordState records the state of the server if it can be read and has changed. Only the scheduler
-// calls it, while all other goroutines are blocked. The caller holds mu.
-func (inc *incarnation) recordState() {
-	makeReturned := inc.reader.raft.IsValid()
-	inc.stateIsFresh = !raceDetectorOn && makeReturned && !inc.stateIsLocked()
-	inc.recordOutdated()
-	if !inc.stateIsFresh || !inc.mayHaveChanged.Swap(false) {
+// noteIfBlocked adds the server to servers.blocked if it may have deadlocked. The caller holds mu.
+func (inc *incarnation) noteIfBlocked() {
+	hasLongCall := len(inc.openCalls) > 0 && now()-inc.openCalls[0].since >= longCall
+	if !hasLongCall || !inc.isRecorded() || inc.paused.Load() != nil {
 		return
 	}
-	inc.recordTermSite()
-	if state, changed := inc.reader.read(); changed {
-		inc.recordChange(state)
+	b := blockedServer{incarnation: inc, call: inc.openCalls[0], since: now()}
+	if b.keepsMutex() || b.answersNoRPC() {
+		b.finding = deadlockFinding(inc.globalID, "A call of "+b.call.name)
+		servers.blocked = append(servers.blocked, b)
 	}
 }
 
-// recordChange records a new state with the lines that have made it. The caller holds mu.
-func (inc *incarnation) recordChange(state tape.State) {
-	state.VoteSite = inc.writeSites[job.Vote].String()
-	state.RoleSite = inc.writeSites[job.Role].String()
-	state.CommitSite = inc.writeSites[job.Commit].String()
-	state.LogSite = inc.writeSites[job.Log].String()
-	if first := inc.firstLogWrite.String(); first != "" && first != state.LogSite {
-		state.LogSite = first + ", then " + state.LogSite
+// noteApplySend notes a message that the server is about to send on applyCh. In our tests of Raft alone, the driver
+// receives the message, and records it in the order of arrival (node.go). In all other tests the probe cannot see
+// the arrival, so it records a command here. It records a snapshot only for a service, because only the diagnosis
+// of a service needs it.
+func (inc *incarnation) noteApplySend(m applyMsg, at site) {
+	mu.Lock()
+	defer mu.Unlock()
+	inc.recordSenders(m)
+	inc.noteReplacedSubmissions(m)
+
+	switch {
+	case !thisJob.Course && !thisJob.Service:
+		inc.applySites.add(m, at)
+	case m.lacks != nil && m.announcesSnapshot:
+		warn(job.NotJudged, "checks that need the snapshots on applyCh, because "+lackOf(m.lacks...))
+	case m.lacks != nil:
+		warn(job.NotJudged, "checks that need the commands on applyCh, because "+lackOf(m.lacks...))
+	case m.isCommand:
+		inc.lastSentIndex = m.index
+		pacing.highestApplied = max(pacing.highestApplied, m.index)
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, at)
+	case m.isSnapshot && thisJob.Service && m.index > 0:
+		inc.recordOnApplyCh(snapshotRemark(inc.globalID, m.snapshot), at)
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: m.index}, at)
 	}
-	emit(tape.Event{Kind: tape.Change, Server: inc.globalID, State: &state})
+}
+
+// recordSenders records the go statements of the goroutines that compete for applyCh, if the calling one is about
+// to send a command too early. A sender with a mutex overtakes nobody. The caller holds mu.
+func (inc *incarnation) recordSenders(m applyMsg) {
+	skipsIndex := m.isCommand && m.index > inc.highestOnApplyCh+1
+	inc.highestOnApplyCh = max(inc.highestOnApplyCh, m.index)
+	checksOrder := !thisJob.Course && !thisJob.Service
+	if !skipsIndex || !checksOrder || !inc.isRecorded() || inc.locksHeld.Load() > 0 {
+		return
+	}
+	for _, statement := range competingSenders(inc.label) {
+		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, N: m.index, Text: job.SenderRemark + statement})
+	}
+}
+
+// noteReplacedSubmissions marks the server's submissions whose index a message on applyCh gives to another submission.
+// If no Start has returned this index for the applied command, Raft may be at fault, and it marks none.
+// The caller holds mu.
+func (inc *incarnation) noteReplacedSubmissions(m applyMsg) {
+	rivals := submissions[positionIn(inc.globalID, m.index)]
+	if !m.isCommand || len(rivals) < 2 {
+		return
+	}
+	applied := commandIdentity(m.value)
+	if !slices.ContainsFunc(rivals, func(s *submission) bool { return s.command == applied }) {
+		return
+	}
+	for _, s := range rivals {
+		if s.leader == inc && s.index == m.index && s.command != applied {
+			s.replaced = true
+		}
+	}
 }
 
 // recordOnApplyCh records the event for a message on applyCh at the end of the step, so that it follows

@@ -48,33 +48,6 @@ type address struct {
 	name any // the tester's name for the server
 }
 
-// ClientEnd is the connection of a client or a Raft to one server. It is guarded by mu.
-type ClientEnd struct {
-	net        *Network
-	serverName any
-	enabled    bool
-	rng        // decides the losses and latencies of its calls
-
-	sender     *incarnation // the Raft that has got it from Make, or nil for a client
-	clerk      *clerk       // the clerk that uses it, if that is known
-	receiverID int          // the ID of its server within the Raft group, if sender or clerk is set
-
-	lastRequest *requestTiming // of that Raft, or nil
-}
-
-// address returns the address that the end leads to. The caller holds mu.
-func (e *ClientEnd) address() address { return address{e.net, e.serverName} }
-
-// reachableServer returns the server that a request would reach now, or nil. The caller holds mu.
-func (e *ClientEnd) reachableServer() *Server {
-	senderCrashed := e.sender != nil && e.sender.crashed.Load()
-	clerkCutOff := e.clerk != nil && inSet(e.clerk.unreachable, e.receiverID)
-	if !e.enabled || e.net.closed || senderCrashed || clerkCutOff {
-		return nil
-	}
-	return e.net.servers[e.serverName]
-}
-
 // MakeNetwork returns a reliable network.
 func MakeNetwork() *Network {
 	mu.Lock()

@@ -19,9 +19,12 @@ type nextIndexWrite struct {
 	recorded site // the site that the tape has
 }
 
-// noteNextIndexWrite notes an assignment to nextIndex, or to one of its elements. The caller holds mu.
-func (inc *incarnation) noteNextIndexWrite(w write) {
-	if !inc.reader.raft.IsValid() || !w.changes(inc.reader.raft) {
+// nextIndexWrites has the last assignment for each peer of one server.
+type nextIndexWrites []nextIndexWrite
+
+// note notes an assignment to nextIndex, or to one of its elements. The caller holds mu.
+func (writes nextIndexWrites) note(w write, raft reflect.Value) {
+	if !raft.IsValid() || !w.changes(raft) {
 		return
 	}
 	peer := tape.Unknown
@@ -29,8 +32,8 @@ func (inc *incarnation) noteNextIndexWrite(w write) {
 		peer = readInt(reflect.ValueOf(w.index))
 	}
 
-	for id := range inc.nextIndexWrites {
-		last := &inc.nextIndexWrites[id]
+	for id := range writes {
+		last := &writes[id]
 		if !w.isPart || id == peer {
 			last.at = w.at
 			last.isNew = true
@@ -40,10 +43,10 @@ func (inc *incarnation) noteNextIndexWrite(w write) {
 	}
 }
 
-// recordNextIndexSite records the last assignment to a peer's nextIndex, if the tape has another one. An AppendEntries
-// or an InstallSnapshot to that peer must follow. The caller holds mu.
-func (inc *incarnation) recordNextIndexSite(peer int) {
-	r := &inc.reader
+// recordSite records the last assignment to a peer's nextIndex, if the tape has another one. An AppendEntries
+// or an InstallSnapshot to that peer must follow. leader is the global ID of the server that r reads.
+// The caller holds mu.
+func (writes nextIndexWrites) recordSite(r *stateReader, leader, peer int) {
 	if raceDetectorOn || !r.raft.IsValid() {
 		return
 	}
@@ -52,7 +55,7 @@ func (inc *incarnation) recordNextIndexSite(peer int) {
 		return
 	}
 
-	last := &inc.nextIndexWrites[peer]
+	last := &writes[peer]
 	value := readInt(nextIndex.Index(peer))
 	if value != last.value && !last.isNew { // a change without a hook, such as one through a pointer
 		last.at = site{}
@@ -62,6 +65,6 @@ func (inc *incarnation) recordNextIndexSite(peer int) {
 
 	if last.at != last.recorded {
 		last.recorded = last.at
-		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, N: peer, Text: job.NextRemark + last.at.String()})
+		emit(tape.Event{Kind: tape.Remark, Server: leader, N: peer, Text: job.NextRemark + last.at.String()})
 	}
 }

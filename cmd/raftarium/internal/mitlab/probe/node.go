@@ -186,7 +186,7 @@ func (n *node) install(m applyMsg) {
 		content = fmt.Sprintf("its %d bytes are not a snapshot that the service made", len(m.snapshot))
 	}
 	mu.Lock()
-	evidence := append(n.originOf(m), sentOnApplyCh(m.sentAt)...)
+	evidence := append(originOf(m, n.id, n.lastInstall), sentOnApplyCh(m.sentAt)...)
 	mu.Unlock()
 	n.fail(job.Finding{
 		Rule:        "state machine safety",
@@ -233,7 +233,7 @@ func (n *node) execute(m applyMsg) {
 	snapshotIsDue := thisJob.Snapshots && inOrder && m.index%snapshotEvery == 0
 	if r, ok := n.raft.(snapshotter); ok && snapshotIsDue {
 		mu.Lock()
-		n.forgetSave()
+		forgetSave(n.id)
 		mu.Unlock()
 		r.Snapshot(m.index, encodeSnapshot(m.index, newestCommand))
 	}
@@ -264,6 +264,19 @@ func sentOnApplyCh(at site) []job.Line {
 
 // active reports whether the server is neither down nor paused. n is nil while it is down.
 func (n *node) active() bool { return n != nil && n.paused.Load() == nil }
+
+// pauseOrResume performs job.Pause or job.Resume. It ignores other steps, and those that change nothing.
+func (n *node) pauseOrResume(op job.Op) {
+	mu.Lock()
+	defer mu.Unlock()
+	if op == job.Pause && n.pause() {
+		emit(tape.Event{Kind: tape.Pause, Server: n.id, N: 1})
+	}
+	if op == job.Resume && n.resume() {
+		n.delayedUntil = max(n.delayedUntil, now())
+		emit(tape.Event{Kind: tape.Pause, Server: n.id, N: 0})
+	}
+}
 
 // state calls the student's GetState.
 func (n *node) state() (term int, isLeader bool) {

@@ -22,25 +22,28 @@ type openCall struct {
 	since time.Duration
 }
 
-// beginCall notes the start of a call. The caller holds mu.
-func (inc *incarnation) beginCall(name string) *openCall {
+// openCalls has the open calls of one server, the oldest first.
+type openCalls []*openCall
+
+// begin notes the start of a call. The caller holds mu.
+func (calls *openCalls) begin(name string) *openCall {
 	call := &openCall{name: name, since: now()}
-	inc.openCalls = append(inc.openCalls, call)
+	*calls = append(*calls, call)
 	return call
 }
 
-// endCall notes the return of a call, which may be nil. The caller holds mu.
-func (inc *incarnation) endCall(call *openCall) {
-	if i := slices.Index(inc.openCalls, call); i >= 0 {
-		inc.openCalls = slices.Delete(inc.openCalls, i, i+1)
+// end notes the return of a call, which may be nil. The caller holds mu.
+func (calls *openCalls) end(call *openCall) {
+	if i := slices.Index(*calls, call); i >= 0 {
+		*calls = slices.Delete(*calls, i, i+1)
 	}
 }
 
-// longCalls lists the calls that have not returned for long, with one line for each name. The caller holds mu.
-func (inc *incarnation) longCalls() (lines []job.Line) {
+// long lists the calls that have not returned for long, with one line for each name. The caller holds mu.
+func (calls openCalls) long(server int) (lines []job.Line) {
 	count := map[string]int{}
 	var oldest []*openCall // of each name
-	for _, call := range inc.openCalls {
+	for _, call := range calls {
 		if now()-call.since < longCall {
 			break
 		}
@@ -51,7 +54,7 @@ func (inc *incarnation) longCalls() (lines []job.Line) {
 	}
 
 	for _, call := range oldest {
-		text := fmt.Sprintf("%s has not returned from %s since %s", job.Name(inc.id), call.name, job.Time(call.since))
+		text := fmt.Sprintf("%s has not returned from %s since %s", job.Name(server), call.name, job.Time(call.since))
 		if n := count[call.name]; n > 1 {
 			text += fmt.Sprintf(" (%d calls)", n)
 		}
@@ -77,7 +80,7 @@ func blockedCalls(suspect *incarnation) (lines []job.Line) {
 	}
 
 	for _, inc := range active {
-		calls := inc.longCalls()
+		calls := inc.openCalls.long(inc.id)
 		if len(calls) == 0 && inc != suspect {
 			continue
 		}

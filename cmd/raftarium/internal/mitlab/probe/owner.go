@@ -51,11 +51,3 @@ func (o *goroutineOwner) adoptGoroutine() (restore func()) {
 	setProfilerLabel(unsafe.Pointer(o))
 	return func() { setProfilerLabel(previous) }
 }
-
-// adoptGoroutine assigns the calling goroutine to a server, or to no owner if inc is nil.
-func (inc *incarnation) adoptGoroutine() (restore func()) {
-	if inc == nil {
-		return noOwner.adoptGoroutine()
-	}
-	return inc.owner.adoptGoroutine()
-}

@@ -4,9 +4,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
-
-	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // Some tests of the course submit commands as fast as they commit, for a fixed time. A solution encodes its
@@ -30,12 +27,12 @@ func Pace() {
 }
 
 // paceLatency returns the latency that slows down a client's request in a test of the course. It is at most
-// 50 ms, which is below the usual timeouts of clerks. The caller holds mu.
-func (c *call) paceLatency() time.Duration {
-	fromRaft := c.sender != nil
+// 50 ms, which is below the usual timeouts of clerks. ofOperation is as in call, and requests counts those of the
+// network. The caller holds mu.
+func paceLatency(fromRaft, ofOperation bool, requests int) time.Duration {
 	// A shard controller sends a few requests for each shard, one after the other, and the course gives it
 	// 2 s for all of them. So only the operations of clerks slow down.
-	fromController := thisJob.Sharded && !c.ofOperation
+	fromController := thisJob.Sharded && !ofOperation
 	measuresSpeed := strings.Contains(thisJob.Test, "Speed")
 	if !thisJob.Course || fromRaft || fromController || measuresSpeed {
 		return 0
@@ -44,18 +41,7 @@ func (c *call) paceLatency() time.Duration {
 	// The single server has no log. But its clients make thousands of requests in a second, and the tape
 	// has each value.
 	if thisJob.Single {
-		return time.Duration(min(c.net.requests, 500)) * 10 * time.Microsecond
+		return time.Duration(min(requests, 500)) * 10 * time.Microsecond
 	}
 	return time.Duration(min(pacing.highestApplied, 500)) * 100 * time.Microsecond
-}
-
-// addedLatency returns all latency by which the probe slows a request down. In a test of the course, it
-// records each new maximum, because the delay may make that test miss a deadline. The caller holds mu.
-func (c *call) addedLatency() time.Duration {
-	added := c.paceLatency() + c.try.backoff()
-	if ms := int(added.Milliseconds()); thisJob.Course && ms > pacing.recordedLatency {
-		pacing.recordedLatency = ms
-		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: ms, Text: job.LatencyRemark})
-	}
-	return added
 }

@@ -16,9 +16,9 @@ import (
 // resultMeanings has the name of the result of each RPC that has one, as --field takes it.
 var resultMeanings = map[tape.RPC]string{tape.RequestVote: job.VoteGranted, tape.AppendEntries: job.Success}
 
-// readReply returns the message for a reply of inc. rpc and request are the kind and the number of the request.
-// If the result cannot be read, the message has the kind tape.Other. The caller holds mu.
-func (inc *incarnation) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
+// readReply returns the message for a reply of the server with a global ID. rpc and request are the kind and the
+// number of the request. If the result cannot be read, the message has the kind tape.Other. The caller holds mu.
+func readReply(server int, rpc tape.RPC, request int, reply reflect.Value) tape.Message {
 	term := layoutOf(pointee(reply.Type())).readInt(reply, job.MessageTerm)
 	meaning := resultMeanings[rpc]
 	yes, readable := readResult(meaning, reply)
@@ -26,7 +26,7 @@ func (inc *incarnation) readReply(rpc tape.RPC, request int, reply reflect.Value
 
 	if meaning != "" && !readable {
 		m.RPC = tape.Other
-		inc.recordUnreadableReply(meaning, reply)
+		recordUnreadableReply(server, meaning, reply)
 	}
 	return m
 }
@@ -36,7 +36,7 @@ var identifyingField = regexp.MustCompile(`(?i)(term|index|idx|len|length|id|ser
 
 // recordUnreadableReply warns of a reply whose result cannot be read. It records each field that could be the result,
 // so that judge/infer.go can find the right one from the behaviour of the server. The caller holds mu.
-func (inc *incarnation) recordUnreadableReply(meaning string, reply reflect.Value) {
+func recordUnreadableReply(server int, meaning string, reply reflect.Value) {
 	var candidates []string
 	for _, f := range scalars(reply) {
 		isBool := f.Value == "true" || f.Value == "false"
@@ -45,7 +45,7 @@ func (inc *incarnation) recordUnreadableReply(meaning string, reply reflect.Valu
 		}
 		f.Meaning = meaning
 		candidates = append(candidates, f.Name)
-		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.ReplyRemark + f.String()})
+		emit(tape.Event{Kind: tape.Remark, Server: server, Text: job.ReplyRemark + f.String()})
 	}
 
 	text := fmt.Sprintf("checks that need %s, because %s has no such field.", meaning, pointee(reply.Type()).Name())

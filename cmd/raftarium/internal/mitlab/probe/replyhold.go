@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"slices"
 	"time"
 )
 
@@ -40,44 +39,4 @@ func (h *replyHold) isActiveFor(receiver *incarnation) bool {
 // dropsRequestsOf reports whether the network loses a request, in order to favor the leader. The caller holds mu.
 func (h *replyHold) dropsRequestsOf(sender *incarnation) bool {
 	return h.favorLeader && sender != h.leader
-}
-
-// holdReplies keeps back the replies that are sent to the present leader within the next window of time.
-func (d *driver) holdReplies(window time.Duration) {
-	d.pollLeaders(d.nodes)
-	leader := d.nodes[d.leader]
-	if leader == nil {
-		return
-	}
-	mu.Lock()
-	defer mu.Unlock()
-	d.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
-}
-
-// releaseReplies ends the hold.
-func (d *driver) releaseReplies() {
-	mu.Lock()
-	defer mu.Unlock()
-	d.net.replyHold = replyHold{}
-}
-
-// reelect favors the server of the hold until it is a leader again, but at most for reelectionTime.
-func (d *driver) reelect() {
-	hold := &d.net.replyHold
-	if !hold.leader.isRecorded() { // there is no hold, or its server has crashed
-		return
-	}
-	setFavor := func(on bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		hold.favorLeader = on
-	}
-	setFavor(true)
-	defer setFavor(false)
-
-	favored := d.nodes[hold.leader.id]
-	deadline := now() + reelectionTime
-	for now() < deadline && !slices.Contains(d.pollLeaders(d.nodes), favored) {
-		time.Sleep(pollEvery)
-	}
 }

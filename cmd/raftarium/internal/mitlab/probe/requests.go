@@ -59,13 +59,6 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	return m
 }
 
-// mayBePreVote reports whether a RequestVote has more than the four fields of Figure 2, and none with a usual name for
-// the mark of a pre-vote. judge/prevotes.go then decides from the behaviour of the servers. The caller holds mu.
-func (c *call) mayBePreVote() bool {
-	t := pointee(c.args.Type())
-	return c.request.RPC == tape.RequestVote && countFields(t) > 4 && !layoutOf(t).has(job.PreVote)
-}
-
 // countFields returns the number of fields of a struct, in which a nested struct counts with its own fields.
 func countFields(t reflect.Type) (count int) {
 	for field := range t.Fields() {

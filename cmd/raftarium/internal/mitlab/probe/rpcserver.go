@@ -98,13 +98,6 @@ func (s *Server) SetDispatch(to *Server) {
 	s.handlers = to.handlers
 }
 
-// Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to
-// the network. Here the servers use their ends directly, so a call of Forward ends the run.
-func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
-	Refuse("The tester forwards " + method + " from another process.")
-	return nil, false
-}
-
 // Direct replaces a call through a socket. It calls a handler without the network, so the tape does not
 // show the call. It returns false as soon as the channel closed is closed, as for a killed process.
 func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) bool {

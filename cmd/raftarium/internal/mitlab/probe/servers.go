@@ -1,13 +1,10 @@
 package probe
 
 import (
-	"fmt"
-	"reflect"
 	"slices"
 	"sync"
 	"time"
 
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -87,89 +84,6 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 func onNetwork(peers []*ClientEnd, me int) bool {
 	hasOwnEnd := me >= 0 && me < len(peers) && peers[me] != nil
 	return hasOwnEnd && peers[0] != nil && peers[0].net != nil
-}
-
-// newIncarnation returns a server for the arguments of Make. The caller holds mu.
-func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
-	inc := &incarnation{
-		id:      me,
-		address: peers[me].address(),
-		peers:   peers,
-		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
-
-		nextIndexWrites: make([]nextIndexWrite, len(peers)),
-	}
-	inc.owner.incarnation = inc
-	return inc
-}
-
-// addToServers makes inc the sender of its ends. If it fits on the tape, it also gets its global ID and
-// its label, and counts as running. The caller holds mu.
-func (inc *incarnation) addToServers() {
-	servers.incarnations = append(servers.incarnations, inc)
-	for id, end := range inc.peers {
-		end.sender = inc
-		end.receiverID = id
-	}
-	inc.fitsOnTape = len(inc.peers) <= tape.MaxServers
-	if !inc.fitsOnTape {
-		return
-	}
-
-	inc.globalID = joinGroup(inc.peers, inc.id)
-	inc.label = fmt.Sprintf("%s.life_%d.", job.Label(inc.globalID), len(servers.incarnations))
-	inc.owner.labels = [][2]string{{"server", inc.label}}
-	servers.running[inc.globalID] = inc
-	servers.linksChanged = true
-}
-
-// recordBoot records the start of a server. snapshot is the service's snapshot in its Persister, or
-// empty. The caller holds mu.
-func (inc *incarnation) recordBoot(snapshot []byte) {
-	if !inc.fitsOnTape {
-		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))
-		return
-	}
-	emit(tape.Event{Kind: tape.Boot, Server: inc.globalID, N: len(inc.peers)})
-	if len(snapshot) > 0 {
-		emit(snapshotRemark(inc.globalID, snapshot))
-	}
-	flush() // Make may panic
-}
-
-// attachRaft connects a server with the result of its Make. From now on, the scheduler reads its state.
-// The caller holds mu.
-func (inc *incarnation) attachRaft(raft, persister any) {
-	_, hasKill := raft.(interface{ Kill() })
-	servers.killable = hasKill && !Processes
-	servers.byRaft.Store(raft, inc)
-
-	inc.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(inc.peers)}
-	if !raceDetectorOn {
-		inc.inspectRaft()
-	}
-	for _, w := range inc.writesInMake {
-		inc.noteWrite(w)
-	}
-	inc.writesInMake = nil
-
-	inc.mayHaveChanged.Store(true)
-	wakeScheduler()
-}
-
-// inspectRaft finds the mutexes of a new Raft, and warns of the fields that it lacks. It also records a
-// lastApplied that Make has restored, which is a common mistake. The caller holds mu.
-func (inc *incarnation) inspectRaft() {
-	raft := inc.reader.raft
-	raftType := pointee(raft.Type())
-	inc.reader.locks = stateLocks(raft)
-	if !thisJob.Single {
-		requireState(raftType)
-	}
-	lastApplied := layoutOf(raftType).readInt(raft, job.Applied)
-	if lastApplied > 0 && inc.isRecorded() {
-		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, N: lastApplied, Text: job.AppliedRemark})
-	}
 }
 
 // StartService is the hook at the start of a service's function that calls Make, such as StartKVServer.
@@ -254,22 +168,6 @@ func recordLinks() {
 			emit(tape.Event{Kind: tape.Links, Server: globalID, N: unreachable})
 		}
 	}
-}
-
-// unreachablePeers returns the bit set of the peers to which the links of inc are cut. A tester also
-// disables the ends to a crashed server. That is no partition, so such a peer keeps its previous bit.
-// The caller holds mu.
-func (inc *incarnation) unreachablePeers() int {
-	firstOfGroup := inc.globalID - inc.id
-	set := servers.unreachable[inc.globalID]
-	for id, end := range inc.peers {
-		if end.enabled {
-			set &^= 1 << id
-		} else if id != inc.id && servers.running[firstOfGroup+id] != nil {
-			set |= 1 << id
-		}
-	}
-	return set
 }
 
 // connectedTo counts the running servers that have links to and from a server, including that server.

@@ -3,8 +3,6 @@ package probe
 import (
 	"bytes"
 	"fmt"
-	"reflect"
-	"slices"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -55,39 +53,19 @@ func Save(_ any, _, snapshot []byte) func(...any) {
 
 // forgetSave prepares for a new snapshot on a server. If its next save has the old data, that call is at fault.
 // The caller holds mu.
-func (inc *incarnation) forgetSave() { delete(saves, inc.id) }
+func forgetSave(server int) { delete(saves, server) }
 
 // has reports whether a save has stored some data. s may be nil.
 func (s *snapshotSave) has(data []byte) bool { return s != nil && bytes.Equal(s.data, data) }
 
-// snapshotTransfer describes the InstallSnapshot that leaves now. It takes the longest slice of bytes in the arguments
-// for the snapshot, and returns nil if there is none. The caller holds mu.
-func (c *call) snapshotTransfer(at site) *snapshotTransfer {
-	args := deref(c.args)
-	if !followsSnapshots() || args.Kind() != reflect.Struct {
-		return nil
-	}
-	var candidates [][]byte
-	for _, field := range args.Fields() {
-		if field.Type() == reflect.TypeFor[[]byte]() {
-			candidates = append(candidates, field.Bytes())
-		}
-	}
-	if len(candidates) == 0 {
-		return nil
-	}
-	data := slices.MaxFunc(candidates, func(a, b []byte) int { return len(a) - len(b) })
-	return &snapshotTransfer{sender: c.sender.id, index: c.request.Index, data: bytes.Clone(data), at: at, save: saves[c.sender.id]}
-}
-
-// originOf returns the evidence for the way of a wrong snapshot to the server's applyCh. The caller holds mu.
-func (inc *incarnation) originOf(m applyMsg) []job.Line {
-	transfer := inc.lastInstall
+// originOf returns the evidence for the way of a wrong snapshot to a server's applyCh. transfer is the last
+// InstallSnapshot that has reached this server, or nil. The caller holds mu.
+func originOf(m applyMsg, server int, transfer *snapshotTransfer) []job.Line {
 	fromLeader := transfer != nil && transfer.index == m.index && bytes.Equal(transfer.data, m.snapshot)
 	if !fromLeader {
-		return saves[inc.id].evidenceFor(m.snapshot)
+		return saves[server].evidenceFor(m.snapshot)
 	}
-	text := fmt.Sprintf("%s has sent these bytes to %s", job.Name(transfer.sender), job.Name(inc.id))
+	text := fmt.Sprintf("%s has sent these bytes to %s", job.Name(transfer.sender), job.Name(server))
 	return append(transfer.save.evidenceFor(m.snapshot), job.Line{Text: text, Site: transfer.at.studentCalls(), NamesServer: true})
 }
 

@@ -83,3 +83,13 @@ func callWith(name string, f reflect.Value, args ...any) []reflect.Value {
 	}
 	return f.Call(converted)
 }
+
+// shardOf returns the shard of a key, or None without shards. It runs code of the lab, so it must be called
+// without mu.
+func shardOf(key string) int {
+	if !thisJob.Sharded || !student.keyToShard.IsValid() {
+		return tape.None
+	}
+	results := student.keyToShard.Call([]reflect.Value{reflect.ValueOf(key)})
+	return readInt(results[0])
+}

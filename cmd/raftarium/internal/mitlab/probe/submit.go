@@ -3,7 +3,6 @@ package probe
 import (
 	"fmt"
 	"reflect"
-	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -29,9 +28,9 @@ type logPosition struct{ group, index int }
 // submissions has the calls of Submit to which Start has given each position. It is guarded by mu.
 var submissions = map[logPosition][]*submission{}
 
-// position returns the position of an index in the server's log.
-func (inc *incarnation) position(index int) logPosition {
-	group, _ := splitGlobalID(inc.globalID)
+// positionIn returns the position of an index in a server's log.
+func positionIn(globalID, index int) logPosition {
+	group, _ := splitGlobalID(globalID)
 	return logPosition{group, index}
 }
 
@@ -64,27 +63,8 @@ func (s *submission) noteStart(leader *incarnation, command reflect.Value, index
 	mu.Lock()
 	defer mu.Unlock()
 	*s = submission{leader: leader, index: index, command: commandIdentity(command), startSite: at}
-	position := leader.position(index)
+	position := positionIn(leader.globalID, index)
 	submissions[position] = append(submissions[position], s)
-}
-
-// noteReplacedSubmissions marks the server's submissions whose index a message on applyCh gives to another submission.
-// If no Start has returned this index for the applied command, Raft may be at fault, and it marks none.
-// The caller holds mu.
-func (inc *incarnation) noteReplacedSubmissions(m applyMsg) {
-	rivals := submissions[inc.position(m.index)]
-	if !m.isCommand || len(rivals) < 2 {
-		return
-	}
-	applied := commandIdentity(m.value)
-	if !slices.ContainsFunc(rivals, func(s *submission) bool { return s.command == applied }) {
-		return
-	}
-	for _, s := range rivals {
-		if s.leader == inc && s.index == m.index && s.command != applied {
-			s.replaced = true
-		}
-	}
 }
 
 // commandIdentity returns the text of a command with the types of the requests in it. The requests of the course's

@@ -26,48 +26,6 @@ type try struct {
 	delayAfterStart bool // delayUntilApplied should delay its handler
 }
 
-// unshardedReceiver returns the ID of the server that a client's end leads to, or None if that server
-// is not in the first Raft group. The caller holds mu.
-func (e *ClientEnd) unshardedReceiver() int {
-	if len(servers.incarnations) == 0 || !servers.incarnations[0].fitsOnTape {
-		return tape.None
-	}
-	peers := servers.incarnations[0].peers
-	return slices.IndexFunc(peers, func(peer *ClientEnd) bool { return peer.address() == e.address() })
-}
-
-// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is no
-// such operation, or if the receiver is unknown. In any case with a known receiver, it also notes the clerk and the
-// receiver in the end, for reachableServer. The caller holds mu.
-func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
-	op := currentOwner().currentOperation()
-	server := e.unshardedReceiver()
-	if thisJob.Sharded {
-		server = e.shardedReceiver(op, args)
-	}
-	if server == tape.None {
-		return nil
-	}
-	// The faults of a clerk also affect its requests outside operations, such as those of MakeClerk.
-	e.clerk = currentOwner().clerk
-	_, e.receiverID = splitGlobalID(server)
-	if op == nil {
-		return nil
-	}
-
-	op.triggerPlannedLoss(job.LoseRequest)
-	op.tries++
-	if e.reachableServer() == nil {
-		op.lastUnreachable = now()
-		if thisJob.Single { // the other clerks may be waiting for a Lock that this one holds
-			servers.lastFault = now()
-		}
-	}
-	t := &try{op: op, number: op.tries, server: server}
-	t.record(tape.Request, fieldsText(args), at.String())
-	return t
-}
-
 // tapeID returns the numbers that identify the try in an event. The caller holds mu.
 func (t *try) tapeID() *tape.Operation {
 	if t == nil {

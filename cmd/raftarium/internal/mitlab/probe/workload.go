@@ -20,6 +20,9 @@ const extraClient = job.Clerks
 
 // workload is the driver's state for the clients of a service test.
 type workload struct {
+	cluster *testCluster
+	expect  *expectations
+
 	clients       [job.Clerks + 1]*testClient // by ID; nil until first use
 	valuesWritten int                         // gives each write its own value
 	random        rng                         // chooses the operations of the background load
@@ -71,32 +74,32 @@ func objectsOf(result reflect.Value) (objects []any) {
 
 // performForService performs a step that only service tests have, or job.Agree in such a test. In most of these
 // steps, N is the ID of a client. chosen is the bit set of the servers that the step names.
-func (d *driver) performForService(step job.Step, chosen int) {
+func (w *workload) performForService(step job.Step, chosen int) {
 	switch step.Op {
 	case job.Agree:
-		for _, c := range d.clients[:job.Clerks] {
-			d.await(c)
+		for _, c := range w.clients[:job.Clerks] {
+			w.await(c)
 		}
-		reader := d.client(0)
-		d.enqueueOperation(reader, job.Get)
-		d.await(reader)
+		reader := w.client(0)
+		w.enqueueOperation(reader, job.Get)
+		w.await(reader)
 	case job.Await:
-		d.await(d.clients[step.N])
+		w.await(w.clients[step.N])
 	case job.Started:
 		if thisJob.Single {
-			d.awaitLoss(d.client(step.N))
+			w.awaitLoss(w.client(step.N))
 		} else {
-			d.awaitStart(step.N)
+			w.awaitStart(step.N)
 		}
 	case job.LoseRequest, job.LoseReply:
-		c := d.client(step.N)
+		c := w.client(step.N)
 		mu.Lock()
 		c.plannedLoss = step.Op
 		mu.Unlock()
 	case job.Acquire, job.Unlock: // job.Unlock calls Release; the step job.Release concerns held replies
-		d.client(step.N).useLock(step.Op == job.Acquire)
+		w.client(step.N).useLock(step.Op == job.Acquire)
 	case job.Reach:
-		c := d.client(step.N)
+		c := w.client(step.N)
 		mu.Lock()
 		c.unreachable = ^chosen
 		mu.Unlock()
@@ -105,35 +108,35 @@ func (d *driver) performForService(step job.Step, chosen int) {
 		clerks.delayHandlers = step.N == 1
 		mu.Unlock()
 	case job.Snapshotted:
-		d.expectSnapshot()
+		w.expectSnapshot()
 	default:
-		d.enqueueOperation(d.client(step.N), step.Op)
+		w.enqueueOperation(w.client(step.N), step.Op)
 	}
 }
 
 // client returns the client with an ID. On first use, it connects the client and lets it make its Clerk.
-func (d *driver) client(id int) *testClient {
-	if d.clients[id] != nil {
-		return d.clients[id]
+func (w *workload) client(id int) *testClient {
+	if w.clients[id] != nil {
+		return w.clients[id]
 	}
-	args := d.connectClerk(id)
+	args := w.connectClerk(id)
 	c := &testClient{clerk: &clerk{id: id}}
-	d.clients[id] = c
+	w.clients[id] = c
 	time.Sleep(clockSeedGap)
 	c.enqueue(func() { c.makeClerk(args) }) // as a task, because MakeClerk may wait for the servers
 	return c
 }
 
 // connectClerk gives a client an end to each server, and returns the arguments for the student's MakeClerk.
-func (d *driver) connectClerk(id int) (args []any) {
+func (w *workload) connectClerk(id int) (args []any) {
 	var ends []*ClientEnd
 	var names []string // of the servers
-	for server := range d.nodes {
+	for server := range w.cluster.nodes {
 		end := fmt.Sprint("clerk ", id, " to ", server)
-		ends = append(ends, d.net.MakeEnd(end))
+		ends = append(ends, w.cluster.net.MakeEnd(end))
 		names = append(names, job.Name(server))
-		d.net.Connect(end, job.Name(server))
-		d.net.Enable(end, true)
+		w.cluster.net.Connect(end, job.Name(server))
+		w.cluster.net.Enable(end, true)
 	}
 
 	if !versioned() {
@@ -147,19 +150,19 @@ func (d *driver) connectClerk(id int) (args []any) {
 		Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
 	}
 	if thisJob.Single {
-		return []any{MakeClient(d.net), names[0]}
+		return []any{MakeClient(w.cluster.net), names[0]}
 	}
-	return []any{MakeClient(d.net), names}
+	return []any{MakeClient(w.cluster.net), names}
 }
 
 // enqueueOperation gives a client an operation: job.Get, job.Put, job.Append, job.Fill or job.Stale. The values are
 // "[1]", "[2]" and so on. No value is a part of another one, so the judge can find each Append in a result.
-func (d *driver) enqueueOperation(c *testClient, op job.Op) {
+func (w *workload) enqueueOperation(c *testClient, op job.Op) {
 	key := job.Key
 	value := ""
 	if op != job.Get {
-		d.valuesWritten++
-		value = fmt.Sprintf("[%d]", d.valuesWritten)
+		w.valuesWritten++
+		value = fmt.Sprintf("[%d]", w.valuesWritten)
 	}
 	if op == job.Fill {
 		key = job.OtherKey
@@ -169,9 +172,9 @@ func (d *driver) enqueueOperation(c *testClient, op job.Op) {
 	c.enqueue(func() {
 		switch {
 		case op == job.Get:
-			d.get(c, key)
+			w.get(c, key)
 		case versioned():
-			d.putVersion(c, key, value, op == job.Stale)
+			w.putVersion(c, key, value, op == job.Stale)
 		case op == job.Append:
 			c.call("Append", key, value)
 		default:
@@ -218,19 +221,19 @@ var randomOperations = []job.Op{job.Append, job.Append, job.Append, job.Append, 
 
 // enqueueRandomOperation gives a random operation to a random idle client, if there is one. In a test of the lock,
 // the client acquires and releases the lock instead.
-func (d *driver) enqueueRandomOperation() {
-	first := d.random.draw(job.Clerks)
+func (w *workload) enqueueRandomOperation() {
+	first := w.random.draw(job.Clerks)
 	for i := range job.Clerks {
 		id := (first + i) % job.Clerks
-		if d.clients[id].busy() {
+		if w.clients[id].busy() {
 			continue
 		}
-		c := d.client(id)
+		c := w.client(id)
 		if thisJob.Lock {
 			c.useLock(true)
 			c.useLock(false)
 		} else {
-			d.enqueueOperation(c, randomOperations[d.random.draw(len(randomOperations))])
+			w.enqueueOperation(c, randomOperations[w.random.draw(len(randomOperations))])
 		}
 		return
 	}
@@ -238,8 +241,8 @@ func (d *driver) enqueueRandomOperation() {
 
 // expectSnapshot warns if no server has saved a snapshot, because the restart that follows then tests less than it
 // should.
-func (d *driver) expectSnapshot() {
-	for _, persister := range d.persisters {
+func (w *workload) expectSnapshot() {
+	for _, persister := range w.cluster.persisters {
 		disk, readable := persister.Interface().(snapshotReader)
 		if !readable || len(disk.ReadSnapshot()) > 0 {
 			return

@@ -5,11 +5,10 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file notes the source lines that change the state of a server, so that a report can name the line that has
-// made a wrong state. build/writes.go inserts its hooks.
+// This file has the hooks for the source lines that change the state of a server, so that a report can name the line
+// that has made a wrong state. build/writes.go inserts them.
 
 // write is an assignment that is about to happen, to a field whose name fits a meaning.
 type write struct {
@@ -44,45 +43,6 @@ func Assigns(name string, address any, isPart bool, index any) {
 	}
 }
 
-// beforeWrite notes an assignment, and lets the scheduler read the state after this step.
-func (inc *incarnation) beforeWrite(w write) {
-	mu.Lock()
-	defer mu.Unlock()
-	if w.meaning == job.Next {
-		inc.noteNextIndexWrite(w)
-		return
-	}
-
-	switch {
-	case w.meaning == job.OK: // the result of a reply is no part of the state
-		inc.writeSites[job.OK] = w.at
-	case inc.reader.raft.IsValid():
-		inc.noteWrite(w)
-	default:
-		inc.writesInMake = append(inc.writesInMake, w)
-	}
-	inc.mayHaveChanged.Store(true)
-	wakeScheduler()
-}
-
-// noteWrite notes the line of an assignment, if it changes the server's own state. The caller holds mu.
-func (inc *incarnation) noteWrite(w write) {
-	r := &inc.reader
-	if !w.changes(r.raft) {
-		return
-	}
-	// Many handlers assign the new term again when they grant a vote. That line has not raised it.
-	if w.meaning == job.Term && r.hasNewTerm() {
-		return
-	}
-
-	inc.writeSites[w.meaning] = w.at
-	if w.meaning == job.Log && !r.logAssigned {
-		r.logAssigned = true
-		inc.firstLogWrite = w.at
-	}
-}
-
 // changes reports whether the assignment is to the field of a Raft that has its meaning, or to a struct on the way
 // to that field. The caller holds mu.
 func (w write) changes(raft reflect.Value) bool {
@@ -107,14 +67,4 @@ func (w write) changes(raft reflect.Value) bool {
 	// A copy of the log's slice, as in a method with a value receiver, still has the log's own entries.
 	bothSlices := field.Kind() == reflect.Slice && target.Kind() == reflect.Slice
 	return w.isPart && bothSlices && field.UnsafePointer() == target.UnsafePointer()
-}
-
-// recordTermSite records the line that has changed the term since the last read of the state, if there is one.
-// The state itself must follow. The caller holds mu.
-func (inc *incarnation) recordTermSite() {
-	at := inc.writeSites[job.Term]
-	inc.writeSites[job.Term] = site{} // a later change without a hook, such as an atomic one, must not get this line
-	if at != (site{}) && inc.reader.hasNewTerm() {
-		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.TermRemark + at.String()})
-	}
 }

@@ -1,0 +1,152 @@
+package probe
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// ClientEnd is the connection of a client or a Raft to one server. It is guarded by mu.
+type ClientEnd struct {
+	net        *Network
+	serverName any
+	enabled    bool
+	rng        // decides the losses and latencies of its calls
+
+	sender     *incarnation // the Raft that has got it from Make, or nil for a client
+	clerk      *clerk       // the clerk that uses it, if that is known
+	receiverID int          // the ID of its server within the Raft group, if sender or clerk is set
+
+	lastRequest *requestTiming // of that Raft, or nil
+}
+
+// Call sends a request and waits for its reply. It returns false if none arrives. stacks.go has the name
+// of this method.
+func (e *ClientEnd) Call(method string, args, reply any) bool {
+	return e.roundTrip(method, args, reply, caller(0), false)
+}
+
+// roundTrip implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
+// earlier request, which the network makes and which has no such place.
+func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
+	currentServer().blockIfPausedOrCrashed(true)
+	copied, size := clone(reflect.ValueOf(args))
+	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
+
+	mu.Lock()
+	e.net.requests++
+	e.net.bytes += int64(size)
+	if e.sender != nil {
+		c.request = readRequest(method, copied)
+		commands.noteRequest(&c.request, copied)
+		e.sender.mayHaveChanged.Store(true)
+	} else if thisJob.Service {
+		c.try = e.beginTry(copied, at)
+		c.ofOperation = currentOwner().currentOperation() != nil
+	}
+	afterStep(func() { c.send(at, duplicate) })
+	mu.Unlock()
+
+	result := <-c.result
+	currentServer().blockIfPausedOrCrashed(true)
+	if !result.IsValid() {
+		return false
+	}
+	warnOfReuse(deref(reflect.ValueOf(reply)), at)
+	transfer(result, reflect.ValueOf(reply))
+	return true
+}
+
+// warnOfReuse warns of a reply variable that already has values, as the course's labgob does. gob omits
+// zero values, so these would not overwrite the old ones.
+func warnOfReuse(reply reflect.Value, at site) {
+	if !reply.IsValid() || reply.IsZero() {
+		return
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	// The texts are equal for harmless differences, such as an empty slice instead of nil.
+	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
+		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
+	}
+}
+
+// Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to
+// the network. Here the servers use their ends directly, so a call of Forward ends the run.
+func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
+	Refuse("The tester forwards " + method + " from another process.")
+	return nil, false
+}
+
+// address returns the address that the end leads to. The caller holds mu.
+func (e *ClientEnd) address() address { return address{e.net, e.serverName} }
+
+// reachableServer returns the server that a request would reach now, or nil. The caller holds mu.
+func (e *ClientEnd) reachableServer() *Server {
+	senderCrashed := e.sender != nil && e.sender.crashed.Load()
+	clerkCutOff := e.clerk != nil && inSet(e.clerk.unreachable, e.receiverID)
+	if !e.enabled || e.net.closed || senderCrashed || clerkCutOff {
+		return nil
+	}
+	return e.net.servers[e.serverName]
+}
+
+// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is no
+// such operation, or if the receiver is unknown. In any case with a known receiver, it also notes the clerk and the
+// receiver in the end, for reachableServer. The caller holds mu.
+func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
+	op := currentOwner().currentOperation()
+	server := e.unshardedReceiver()
+	if thisJob.Sharded {
+		server = e.shardedReceiver(op, args)
+	}
+	if server == tape.None {
+		return nil
+	}
+	// The faults of a clerk also affect its requests outside operations, such as those of MakeClerk.
+	e.clerk = currentOwner().clerk
+	_, e.receiverID = splitGlobalID(server)
+	if op == nil {
+		return nil
+	}
+
+	op.triggerPlannedLoss(job.LoseRequest)
+	op.tries++
+	if e.reachableServer() == nil {
+		op.lastUnreachable = now()
+		if thisJob.Single { // the other clerks may be waiting for a Lock that this one holds
+			servers.lastFault = now()
+		}
+	}
+	t := &try{op: op, number: op.tries, server: server}
+	t.record(tape.Request, fieldsText(args), at.String())
+	return t
+}
+
+// unshardedReceiver returns the ID of the server that a client's end leads to, or None if that server
+// is not in the first Raft group. The caller holds mu.
+func (e *ClientEnd) unshardedReceiver() int {
+	if len(servers.incarnations) == 0 || !servers.incarnations[0].fitsOnTape {
+		return tape.None
+	}
+	peers := servers.incarnations[0].peers
+	return slices.IndexFunc(peers, func(peer *ClientEnd) bool { return peer.address() == e.address() })
+}
+
+// shardedReceiver returns the global ID of the server that an end leads to, or None if no server has ever run
+// there. It also returns None if the request lacks the key of op, because such a request of a clerk asks for the
+// configuration, and is no try of the operation. The caller holds mu.
+func (e *ClientEnd) shardedReceiver(op *operation, args reflect.Value) int {
+	if op == nil || !strings.Contains(fieldsText(args), job.Quote(op.call.Key)) {
+		return tape.None
+	}
+	for _, inc := range slices.Backward(servers.incarnations) {
+		if inc.fitsOnTape && inc.address == e.address() {
+			return inc.globalID
+		}
+	}
+	return tape.None
+}
