@@ -79,25 +79,3 @@ func (s *search) adviseFields(ctx context.Context) error {
 	}
 	return nil
 }
-
-// confirmedCandidates repeats a run with each candidate. It returns those with which the messages confirm
-// the log, the missing field, and more fields than before. A name alone is no evidence: votedFor.Term looks
-// as much like a vote as votedFor.CandidateId.
-func (r *runner) confirmedCandidates(ctx context.Context, field missingField) (confirmed []job.Mapping, err error) {
-	if len(field.unread) == 0 {
-		return nil, nil
-	}
-	for _, m := range field.candidates {
-		trial := field.run
-		trial.inferred = append(slices.Clip(trial.inferred), m)
-		o, err := r.runWithinMemory(ctx, trial)
-		if err != nil {
-			return nil, err
-		}
-		readable := !slices.Contains(o.Unread, "log") && !slices.Contains(o.Unread, m.Meaning)
-		if readable && len(o.Unread) < len(field.unread) {
-			confirmed = append(confirmed, m)
-		}
-	}
-	return confirmed, nil
-}

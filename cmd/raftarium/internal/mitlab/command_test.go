@@ -69,7 +69,7 @@ func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
 		}
 		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
 		r.setTarget(r.findTarget())
-		if r.skips(restoreTest) == written {
+		if r.target.skips(r.Tree, restoreTest) == written {
 			t.Errorf("with snapshots %v, skips is %v", written, written)
 		}
 	}

@@ -9,6 +9,9 @@
 //	job     has the types that raftarium and the program exchange
 //	judge   checks a tape
 //
+// Here, a search makes runs with a runner, and gets an outcome for each. An examiner reduces and repeats a failed
+// one, and describes it as the Failure of a Report.
+//
 // # The way of one RPC
 //
 // Suppose that the student's code calls rf.peers[1].Call("Raft.RequestVote", &args, &reply).
@@ -71,16 +74,18 @@
 //	what the course defines                       where we know it                      if it changes
 //	folders, and the files of the tester          build/tree.go, job/stack.go           error, or wrong lines
 //	methods that get hooks                        build/rafthooks.go, wrappers.go       often silent
-//	the interface of labrpc                       probe/network.go, rpcserver.go        compile error
-//	a process for each server (2026)              build/tester*, probe/rpcserver.go     unknown tester
+//	the interface of labrpc                       probe/network.go, clientend.go,       compile error
+//	                                              rpcserver.go
+//	a process for each server (2026)              build/tester*, build/builder.go,      unknown tester
+//	                                              probe/rpcserver.go
 //	the Raft's methods, the tester's snapshots    probe/node.go                         often silent
 //	the fields of ApplyMsg                        probe/applymsg.go                     no progress, or silent
-//	the Persister's methods and its snapshot      probe/faults.go, snapshot.go,         often silent
+//	the Persister's methods and its snapshot      probe/testcluster.go, snapshot.go,    often silent
 //	                                              expect.go, state.go
 //	parameters of StartKVServer and MakeClerk     probe/student.go, workload.go         not judged
 //	the results of a Clerk, the values of Err     probe/clerk.go, judge/message.go      wrong verdict
 //	the folder of the lock                        probe/kvlock.go                       silent
-//	gids, and the RPCs that move shards           probe/groups.go, shards.go            silent
+//	gids, and the RPCs that move shards           probe/groups.go, call.go              silent
 //	the names of the churn and speed tests        probe/pace.go                         silent
 //	limits of the saved state                     probe/expect.go, workload.go          silent
 //

@@ -10,32 +10,37 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A layer is a part of the student's code: the Raft, the service, or the lock. This file decides which layer a report
-// blames for a failure. In doubt, it blames none.
-
 // noLayer omits the row "layer" from a report, whereas judge.UnknownLayer says there that lab cannot tell.
 const noLayer = ""
 
+// layerFinder decides which layer a report blames for a failure. A layer is a part of the student's code: the Raft, the
+// service, or the lock. In doubt, it blames none.
+type layerFinder struct {
+	target        target
+	raft          string // the package of the Raft
+	coursePackage string // see Options.CoursePackage
+}
+
 // failedLayer returns the layer in which a run has failed. o.Layer is the diagnosis of the judge, or "".
-func (r *runner) failedLayer(o *outcome) string {
+func (l layerFinder) failedLayer(o *outcome) string {
 	switch {
 	case resultOf(o) == NotJudged:
 		return noLayer
-	case r.target.withoutRaft():
-		return cmp.Or(o.Layer, serverOrLock(r.target, o.test, o.Failure.Finding))
-	case r.runsOnlyRaft(o.spec):
+	case l.target.withoutRaft():
+		return cmp.Or(o.Layer, serverOrLock(l.target, o.test, o.Failure.Finding))
+	case l.runsOnlyRaft(o.spec):
 		return judge.RaftLayer
 	case o.Layer == judge.ServiceLayer && o.Warned: // that diagnosis assumes a correct Raft, but --warn has hidden a finding
 		return judge.UnknownLayer
 	case o.Layer != "":
 		return o.Layer
 	}
-	return r.raftOrService(o.Failure, o.events[:o.EventsUntilFailure])
+	return l.raftOrService(o.Failure, o.events[:o.EventsUntilFailure])
 }
 
 // runsOnlyRaft reports whether a run has no code of the student above the Raft.
-func (r *runner) runsOnlyRaft(s spec) bool {
-	return !s.service && (!s.course || r.CoursePackage == r.Tree.Raft)
+func (l layerFinder) runsOnlyRaft(s spec) bool {
+	return !s.service && (!s.course || l.coursePackage == l.raft)
 }
 
 // serverOrLock selects the layer for a run without Raft. It blames the lock only if the first source line of the
@@ -56,7 +61,7 @@ func serverOrLock(t target, test string, f *job.Finding) string {
 
 // raftOrService selects the layer for a service on Raft: by the broken rule, or else by the source lines. events
 // end at the failure.
-func (r *runner) raftOrService(failure *judge.Failure, events []tape.Event) string {
+func (l layerFinder) raftOrService(failure *judge.Failure, events []tape.Event) string {
 	f := failure.Finding
 	if f.Rule == job.CourseTest {
 		return judge.UnknownLayer
@@ -65,7 +70,7 @@ func (r *runner) raftOrService(failure *judge.Failure, events []tape.Event) stri
 		return judge.RaftLayer
 	}
 
-	layers := r.layersOfLines(f)
+	layers := l.layersOfLines(f)
 	if len(layers) != 1 {
 		return judge.UnknownLayer
 	}
@@ -80,15 +85,15 @@ func (r *runner) raftOrService(failure *judge.Failure, events []tape.Event) stri
 //
 // In a deadlock, only held locks and the service's blocked sends count. For example, if the service never releases
 // its lock, Raft blocks in its send on applyCh. That is only a consequence, so the result has just the service.
-func (r *runner) layersOfLines(f *job.Finding) (layers []string) {
+func (l layerFinder) layersOfLines(f *job.Finding) (layers []string) {
 	for _, line := range decisiveLines(f) {
-		blocksOthers := line.Kind == job.HeldLock || (line.Sending && !r.onlyInRaft(line))
+		blocksOthers := line.Kind == job.HeldLock || (line.Sending && !l.onlyInRaft(line))
 		if f.Rule == job.Deadlock && !blocksOthers {
 			continue
 		}
 		for _, p := range line.Positions() {
 			layer := judge.ServiceLayer
-			if path.Dir(p.File) == r.Tree.Raft {
+			if path.Dir(p.File) == l.raft {
 				layer = judge.RaftLayer
 			}
 			layers = union(layers, []string{layer})
@@ -115,13 +120,13 @@ func showsSnapshot(e tape.Event) bool {
 }
 
 // onlyInRaft reports whether all source positions in a line belong to the Raft.
-func (r *runner) onlyInRaft(line job.Line) bool {
-	return !slices.ContainsFunc(line.Positions(), func(p job.Position) bool { return path.Dir(p.File) != r.Tree.Raft })
+func (l layerFinder) onlyInRaft(line job.Line) bool {
+	return !slices.ContainsFunc(line.Positions(), func(p job.Position) bool { return path.Dir(p.File) != l.raft })
 }
 
 // withoutIdleRaft removes the goroutines that wait in Raft from the failure of a service.
-func (r *runner) withoutIdleRaft(lines []job.Line) []job.Line {
+func (l layerFinder) withoutIdleRaft(lines []job.Line) []job.Line {
 	return slices.DeleteFunc(slices.Clone(lines), func(line job.Line) bool {
-		return line.Kind == job.Goroutines && !line.Sending && r.onlyInRaft(line)
+		return line.Kind == job.Goroutines && !line.Sending && l.onlyInRaft(line)
 	})
 }

@@ -136,7 +136,7 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 			}
 			expectPlayback(t, r, o)
 
-			text := must(r.describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
+			text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
 			oneLine := strings.Join(strings.Fields(text), " ")
 			for _, want := range c.want {
 				if !regexp.MustCompile(want).MatchString(oneLine) || strings.Contains(oneLine, c.unwanted) {

@@ -201,7 +201,7 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 	if o == nil || len(o.Failure.OutdatedStates) == 0 {
 		t.Fatalf("got the failed run %v, want one with outdated states", o != nil)
 	}
-	text := must(r.describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
+	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
 	expectTexts(t, text, "is shown as it was before 1.", "behind a held lock: "+nap)
 }
 

@@ -110,3 +110,84 @@ func (p *plan) holdReplies(d time.Duration) *plan { return p.set(job.Hold, int(d
 func (p *plan) markLeader() *plan                 { return p.holdReplies(0) }
 func (p *plan) reelect() *plan                    { return p.do(job.Reelect) }
 func (p *plan) release() *plan                    { return p.do(job.Release) }
+
+func (p *plan) unreliableNetwork() *plan {
+	return p.lossPercent(10).delayUpTo(30 * ms).lateReplyPercent(30)
+}
+
+func (p *plan) endFaults() *plan {
+	return p.lossPercent(off).delayUpTo(off).lateReplyPercent(off).heal().restart(everyone)
+}
+
+// reorderRequests delays the requests of about one heartbeat, so that they arrive after many later ones.
+func (p *plan) reorderRequests() *plan {
+	const delay = 1200 * ms
+	p.loadEvery(50*ms).delayUpTo(delay).wait(100*ms, 160*ms)
+	return p.delayUpTo(off).wait(delay, delay).loadEvery(off)
+}
+
+// stallWhileCuttingOff delays random goroutines under load, and cuts off each set of servers for a while.
+func (p *plan) stallWhileCuttingOff(sets ...int) {
+	p.stallPercent(20).loadEvery(50 * ms)
+	for _, servers := range sets {
+		p.cutOff(servers).wait(1000*ms, 1600*ms).heal().wait(500*ms, 800*ms)
+	}
+	const untilStallsEnd = 700 * ms
+	p.stallPercent(off).loadEvery(off).wait(untilStallsEnd, untilStallsEnd).expectCommit()
+}
+
+// enqueue gives a clerk operations, which it performs in order while the test goes on.
+func (p *plan) enqueue(clerk int, ops ...job.Op) *plan {
+	for _, op := range ops {
+		p.set(op, clerk)
+	}
+	return p
+}
+
+// complete is like enqueue, but waits until the clerk has finished these and all its earlier operations.
+func (p *plan) complete(clerk int, ops ...job.Op) *plan {
+	return p.enqueue(clerk, ops...).set(job.Await, clerk)
+}
+
+// awaitEntry waits until a leader has appended an entry for a request of a clerk.
+func (p *plan) awaitEntry(clerk int) *plan { return p.set(job.Started, clerk) }
+
+// begin lets c1 start an operation, and waits for its entry.
+func (p *plan) begin(op job.Op) *plan { return p.enqueue(c1, op).awaitEntry(c1) }
+
+// reach connects a clerk to these servers only. cutOff and heal do not affect clerks.
+func (p *plan) reach(clerk, servers int) *plan {
+	return p.add(job.Step{Op: job.Reach, N: clerk, Servers: servers, FromLeader: true})
+}
+
+func (p *plan) awaitFailedRPC() *plan   { return p.wait(105*ms, 120*ms) }
+func (p *plan) awaitReplication() *plan { return p.wait(150*ms, 200*ms) }
+func (p *plan) awaitHeartbeats() *plan  { return p.wait(300*ms, 400*ms) }
+
+// loseReply gets an operation of c1 into the log, and then disconnects c1, which keeps retrying.
+func (p *plan) loseReply(op job.Op) *plan { return p.begin(op).reach(c1, nobody).awaitFailedRPC() }
+
+// reconnect lets the retry of c1 arrive, and then reads the key, which shows a write that took effect twice.
+func (p *plan) reconnect() *plan { return p.reach(c1, everyone).complete(c1, job.Get) }
+
+// settle ends the load and the loss, waits for all clerks, and reads the key.
+func (p *plan) settle() *plan {
+	return p.loadEvery(off).lossPercent(off).delayUpTo(off).do(job.Agree)
+}
+
+// crowd lets all clerks start some operations at once, and then random ones: first without lost
+// messages, and then with them.
+func (p *plan) crowd(ops ...job.Op) {
+	round := func(percent int, delay time.Duration) {
+		p.lossPercent(percent).delayUpTo(delay)
+		for clerk := range job.Clerks {
+			p.enqueue(clerk, ops...)
+		}
+		p.loadEvery(30*ms).wait(800*ms, 1200*ms).settle()
+	}
+	round(off, off)
+	round(10, 20*ms)
+}
+
+// interrupt lets c1 start an operation, and cuts it off with the loss of a request or a reply.
+func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).awaitFailedRPC() }

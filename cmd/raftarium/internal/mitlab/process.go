@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/gob"
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -91,86 +90,13 @@ func (p *process) events() (events []tape.Event, end *tape.Event) {
 	return append(events[:last+1], warnings...), &events[last]
 }
 
-// wholeTape has the observations of a process, for all its Raft groups.
-type wholeTape struct {
-	events   []tape.Event
-	length   time.Duration // in virtual time
-	reported *job.Finding  // nil if the test has passed; otherwise events has a Found for it
-}
+// tail keeps the end of an output.
+type tail []byte
 
-// readTape gives one form to the three ways in which a process can fail: it dies, the probe ends it, or a test of
-// the course fails.
-func (r *runner) readTape(p *process) (w wholeTape, err error) {
-	events, end := p.events()
-	w.events = events
-	if end != nil {
-		w.length = end.At
-	} else if len(events) > 0 {
-		w.length = events[len(events)-1].At
+func (t *tail) Write(b []byte) (int, error) {
+	const kept = 1 << 20
+	if *t = append(*t, b...); len(*t) > 2*kept {
+		*t = slices.Delete(*t, 0, len(*t)-kept)
 	}
-
-	switch {
-	case end == nil:
-		w.addFailure(r.failureOfProcess(events, p), p.output)
-	case end.Kind == tape.Found:
-		w.reported, err = r.failureOfProbe(end, p)
-	case end.N != 0: // the test has finished, but failed
-		w.addFailure(r.failureOfCourseTest(events, p), p.output)
-	}
-	return w, err
-}
-
-// failureOfProcess explains a process that has died before the end of its test.
-func (r *runner) failureOfProcess(events []tape.Event, p *process) *job.Finding {
-	if p.timedOut {
-		const text = "The run has got too little processor time within %v by the clock. The machine may be overloaded or paused."
-		return &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(text, cpu.ClockLimit(r.Time))}
-	}
-	f := r.death(p.output, p.exit)
-	f.InUnrecordedStep = !hasStatesOfPanic(events)
-	return f
-}
-
-// failureOfProbe decodes the failure with which the probe has ended a run. The probe reports an endless loop whenever
-// virtual time stands still, but a real loop would have used the processor.
-func (r *runner) failureOfProbe(found *tape.Event, p *process) (*job.Finding, error) {
-	f, err := job.DecodeFinding(found)
-	nearlyIdle := p.cpu < r.Time/30 // less than a second, with the default limit
-	if err == nil && f.Rule == job.EndlessLoop && nearlyIdle {
-		f = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
-	}
-	return f, err
-}
-
-// failureOfCourseTest quotes a failed test of the course. A report shows it only if the judge finds no earlier failure.
-func (r *runner) failureOfCourseTest(events []tape.Event, p *process) *job.Finding {
-	text := "The test fails. Our checks have found no violation."
-	if len(r.Warn) > 0 {
-		text = "The test fails. Our checks have found no violation that --warn does not name."
-	}
-	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
-}
-
-// hasStatesOfPanic reports whether the probe has recorded the states of the servers at a panic.
-func hasStatesOfPanic(events []tape.Event) bool {
-	return slices.ContainsFunc(events, func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.PanicRemark })
-}
-
-// addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
-func (w *wholeTape) addFailure(f *job.Finding, output string) {
-	// The event only gives the time and the server. Its Finding is empty, because the judge gets f as an argument.
-	e := tape.Event{Kind: tape.Found, At: w.length, Server: tape.None, Finding: new(tape.Finding)}
-	w.reported = f
-
-	_, stack := crash(output)
-	if globalID, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
-		group, server := globalID/tape.MaxServers, globalID%tape.MaxServers
-		e.Server = server
-		f.Text = job.Name(e.Server) + " panics: " + f.Text
-		f.NamesServer = true
-		if slices.ContainsFunc(w.events, isGroupRemark) { // the next event belongs to the group that this remark names
-			w.events = append(w.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: group, Text: job.GroupRemark})
-		}
-	}
-	w.events = append(w.events, e)
+	return len(b), nil
 }

@@ -19,12 +19,11 @@ import (
 //  3. The failure, if there is one, ends the recording.
 
 // record returns the events of the recording for a run that has some.
-func (r *runner) record(o *outcome) []tape.Event {
+func record(o *outcome, withoutRaft bool, clean scrubber) []tape.Event {
 	run := untilFailure(o)
 	firstPrint := startOfOutput(run)
-	clean := r.scrubber()
 
-	events := r.header(o)
+	events := header(o, withoutRaft)
 	if firstPrint > 0 {
 		text := fmt.Sprintf("Your output before %.1f s is left out, to keep the file small.", run[firstPrint].At.Seconds())
 		events = append(events, note(tape.Remark, text))
@@ -35,7 +34,7 @@ func (r *runner) record(o *outcome) []tape.Event {
 		events = append(events, contradictions(o, run)...)
 		events = append(events, tape.Event{
 			Kind: tape.Found, At: f.At, Server: f.Server,
-			Text: r.property(f.Finding), Finding: clean.finding(f.Finding.Format()),
+			Text: property(f.Finding, withoutRaft), Finding: clean.finding(f.Finding.Format()),
 		})
 	}
 	return events
@@ -47,9 +46,9 @@ func note(kind tape.Kind, text string) tape.Event {
 }
 
 // header returns the first part of a recording.
-func (r *runner) header(o *outcome) []tape.Event {
+func header(o *outcome, withoutRaft bool) []tape.Event {
 	events := []tape.Event{note(tape.Remark, o.test)}
-	if r.target.withoutRaft() {
+	if withoutRaft {
 		events = append(events, note(tape.Remark, "This lab has one server and no Raft, so the server has no log."))
 	}
 	if o.sharded {
@@ -57,8 +56,8 @@ func (r *runner) header(o *outcome) []tape.Event {
 	}
 
 	events = append(events, note(tape.Seed, o.config.Value("seed")))
-	for _, property := range o.Judged {
-		events = append(events, note(tape.Judged, property))
+	for _, name := range o.Judged {
+		events = append(events, note(tape.Judged, name))
 	}
 	for _, field := range o.Unread {
 		events = append(events, note(tape.Unread, field))
@@ -200,8 +199,8 @@ func keyOf(run []tape.Event, result *tape.Operation) string {
 const clientProgress = "client progress"
 
 // property returns the visualizer's name for the property that a finding violates, or "" if the run was not judged.
-func (r *runner) property(f *job.Finding) string {
-	aboutClient := f.Section == job.ClientSection || r.target.withoutRaft()
+func property(f *job.Finding, withoutRaft bool) string {
+	aboutClient := f.Section == job.ClientSection || withoutRaft
 	switch {
 	case status(f.Rule) == statusNotJudged:
 		return ""

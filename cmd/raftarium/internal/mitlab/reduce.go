@@ -27,18 +27,6 @@ type reduction struct {
 	spent    time.Duration // the processor time of the attempts
 }
 
-// reduce returns a run that fails like found, with fewer servers and steps. If there is none, it returns found itself.
-// In any case, it sets found.keep to all steps, so that the replay command lists them.
-func (r *runner) reduce(ctx context.Context, found *outcome) (*outcome, error) {
-	found.keep = allStepNumbers(found.spec)
-	rd := reduction{runner: r, best: found, deadline: found.Failure.At}
-	if err := rd.removeServers(ctx); err != nil {
-		return nil, err
-	}
-	err := rd.removeSteps(ctx)
-	return rd.best, err
-}
-
 func allStepNumbers(s spec) (numbers []int) {
 	for i := range steps(s.test, s.config) {
 		numbers = append(numbers, i+1)

@@ -13,9 +13,15 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
+// commandPrinter writes the commands that a report suggests. Each keeps the user's settings.
+type commandPrinter struct {
+	*Options
+	withoutRaft bool // the lab has only one server
+}
+
 // replayCommand returns the command that repeats a run. rule is that of its failure, or "", and warn
 // has the rules for --warn.
-func (r *runner) replayCommand(s spec, rule string, warn []string) string {
+func (c commandPrinter) replayCommand(s spec, rule string, warn []string) string {
 	var words []string
 	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
 	switch {
@@ -32,7 +38,7 @@ func (r *runner) replayCommand(s spec, rule string, warn []string) string {
 	default:
 		flag("test", s.test)
 	}
-	if !s.course && !r.target.withoutRaft() {
+	if !s.course && !c.withoutRaft {
 		flag("servers", s.config.Value("servers"))
 	}
 	flag("seed", s.config.Value("seed"))
@@ -42,68 +48,68 @@ func (r *runner) replayCommand(s spec, rule string, warn []string) string {
 	if rule != "" && status(rule) != statusNotJudged {
 		flag("seeds", strconv.Itoa(replaySeeds))
 	}
-	limit := r.Time
+	limit := c.Time
 	if rule == job.TimeLimit {
 		limit *= 4
 	}
-	return r.command(words, limit, warn)
+	return c.command(words, limit, warn)
 }
 
 // warnCommand returns the user's command with one more rule for --warn, or "" if --warn does not
 // accept the rule.
-func (r *runner) warnCommand(rule string) string {
+func (c commandPrinter) warnCommand(rule string) string {
 	if !slices.Contains(judge.Tolerable(), rule) {
 		return ""
 	}
-	return r.command(slices.Concat(r.TestFlags, r.SeedFlags), r.Time, append(slices.Clone(r.Warn), rule))
+	return c.command(slices.Concat(c.TestFlags, c.SeedFlags), c.Time, append(slices.Clone(c.Warn), rule))
 }
 
 // moreSeedsCommand returns the user's command with more seeds.
-func (r *runner) moreSeedsCommand() string {
+func (c commandPrinter) moreSeedsCommand() string {
 	const factor = 5
-	words := slices.Clone(r.TestFlags)
-	first := r.Config.Seed
-	if len(r.Seeds) > maxSeeds/factor { // the flag has no room for more, so other seeds follow
-		first += uint64(len(r.Seeds))
+	words := slices.Clone(c.TestFlags)
+	first := c.Config.Seed
+	if len(c.Seeds) > maxSeeds/factor { // the flag has no room for more, so other seeds follow
+		first += uint64(len(c.Seeds))
 	}
 	if first != 1 {
 		words = append(words, "--seed", fmt.Sprint(first))
 	}
-	seeds := min(max(factor*len(r.Seeds), replaySeeds), maxSeeds)
-	return r.command(append(words, "--seeds", strconv.Itoa(seeds)), r.Time, r.Warn)
+	seeds := min(max(factor*len(c.Seeds), replaySeeds), maxSeeds)
+	return c.command(append(words, "--seeds", strconv.Itoa(seeds)), c.Time, c.Warn)
 }
 
 // courseCommand returns the command that runs the course's own tests. It returns "" if the runs were such tests, or
 // if the tree has none.
-func (r *runner) courseCommand() string {
+func (c commandPrinter) courseCommand() string {
 	const everyTest = "Test"
-	if r.CoursePackage != "" {
+	if c.CoursePackage != "" {
 		return ""
 	}
-	if _, _, err := r.Tree.CourseTests(regexp.MustCompile(everyTest)); err != nil {
+	if _, _, err := c.Tree.CourseTests(regexp.MustCompile(everyTest)); err != nil {
 		return ""
 	}
-	return r.command([]string{"--run", everyTest}, r.Time, r.Warn)
+	return c.command([]string{"--run", everyTest}, c.Time, c.Warn)
 }
 
 // command returns a command with the flags that select some runs, and with the user's settings.
-func (r *runner) command(selection []string, limit time.Duration, warn []string) string {
-	words := []string{r.Program, "lab"}
-	if r.Dir != "" {
-		words = append(words, cli.Quote(r.Dir))
+func (c commandPrinter) command(selection []string, limit time.Duration, warn []string) string {
+	words := []string{c.Program, "lab"}
+	if c.Dir != "" {
+		words = append(words, cli.Quote(c.Dir))
 	}
 	words = append(words, selection...)
 	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
 	if limit != defaultTime {
 		flag("time", limit.String())
 	}
-	if r.Memory != defaultMemory {
-		flag("memory", fmt.Sprint(r.Memory>>20))
+	if c.Memory != defaultMemory {
+		flag("memory", fmt.Sprint(c.Memory>>20))
 	}
-	for _, m := range r.Fields {
+	for _, m := range c.Fields {
 		flag("field", m.String())
 	}
-	if r.Race {
+	if c.Race {
 		words = append(words, "--race")
 	}
 	if len(warn) > 0 {

@@ -253,8 +253,8 @@ func TestOwnPanic(t *testing.T) { panic("of the tester") }`)
 
 func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	r := &runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: "counter"}}
-	stack := []job.Frame{{Function: "counter.TestCount", File: r.files().Root + "/counter/counter_test.go", Line: 7}}
-	f := r.testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
+	stack := []job.Frame{{Function: "counter.TestCount", File: jobTree(r.Tree).Root + "/counter/counter_test.go", Line: 7}}
+	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
 	if f.Rule != job.CourseTest || f.Text != "The test panics at a nil pointer, outside your code." || len(f.Lines) != 1 {
 		t.Errorf("the finding is %+v", f)
 	}

@@ -13,8 +13,6 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -45,29 +43,6 @@ func (s spec) plannedSteps() (kept []job.Step) {
 	return kept
 }
 
-// outcome is the result of a run. Verdict.Failure decides whether it has failed, and can differ from reported: if a
-// server votes twice at 1s and panics at 2s, Failure has the vote, and reported has the panic.
-type outcome struct {
-	spec
-	judge.Verdict
-	events       []tape.Event  // of the Raft group that the report shows
-	reported     *job.Finding  // the failure with which the process has ended, or nil
-	virtual      time.Duration // the simulated length of the run
-	cpu          time.Duration
-	addedLatency time.Duration // the longest delay that the probe has added to a client's request
-	stepsBegun   int           // in one of our tests
-	groups       int           // number of Raft groups
-	transcript   transcript    // of a failed run
-}
-
-// rule returns the rule of the failure, or "".
-func (o *outcome) rule() string {
-	if o.Failure == nil {
-		return ""
-	}
-	return o.Failure.Finding.Rule
-}
-
 // runner makes runs of one test program. Each run is a process that writes its observations to a file, the tape,
 // which the runner then passes to package judge. Several goroutines may make runs at once.
 type runner struct {
@@ -91,7 +66,29 @@ func (r *runner) setTarget(t target) {
 	}
 }
 
-func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
+// The next four methods return helpers, each with the settings that it needs.
+
+func (r *runner) tapeReader() tapeReader {
+	return tapeReader{
+		tree:          r.Tree,
+		coursePackage: r.CoursePackage,
+		withoutRaft:   r.target.withoutRaft(),
+		timeLimit:     r.Time,
+		hasWarnFlag:   len(r.Warn) > 0,
+	}
+}
+
+func (r *runner) commands() commandPrinter {
+	return commandPrinter{Options: &r.Options, withoutRaft: r.target.withoutRaft()}
+}
+
+func (r *runner) layers() layerFinder {
+	return layerFinder{target: r.target, raft: r.Tree.Raft, coursePackage: r.CoursePackage}
+}
+
+func (r *runner) folder() outputFolder {
+	return outputFolder{dir: r.Out, warn: r.Warn, withoutRaft: r.target.withoutRaft(), clean: scrubberFor(r.Tree)}
+}
 
 // runWithinMemory makes a run with its share of the memory. If that is too little, it repeats the
 // run alone.
@@ -115,9 +112,12 @@ func (r *runner) job(s spec, memory uint64) job.Job {
 		Service: s.service, Sharded: s.sharded, Single: r.target.withoutRaft(), Lock: r.target.runsLock(s.test),
 		Snapshots: s.test == snapshotTest || serviceSnapshots,
 		Time:      r.Time, Memory: memory,
-		Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred), ChangedHandlers: r.changedHandlers,
+		Tree: jobTree(r.Tree), Fields: slices.Concat(r.Fields, s.inferred), ChangedHandlers: r.changedHandlers,
 	}
 }
+
+// jobTree returns the form of a tree that the probe knows.
+func jobTree(t *build.Tree) job.Tree { return job.Tree{Root: filepath.ToSlash(t.Root)} }
 
 // runOnce makes a run with a limit of memory in bytes, and judges it.
 func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, error) {
@@ -135,7 +135,8 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 	if r.Total > 0 && used > r.Total {
 		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
 	}
-	whole, err := r.readTape(p)
+	reader := r.tapeReader()
+	whole, err := reader.readTape(p)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +151,7 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 	}
 	if o.Failure != nil && (s.course || r.SavePrints) {
 		o.transcript, err = readTranscript(dir, p.output, whole.events)
-		o.transcript.prints = r.readPrints(o, p.output, whole.events, shown.countOnWholeTape(o.EventsUntilFailure))
+		o.transcript.prints = reader.readPrints(o, p.output, whole.events, shown.countOnWholeTape(o.EventsUntilFailure))
 	}
 	shortenPrints(o.events)
 	return o, err

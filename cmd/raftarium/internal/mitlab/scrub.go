@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -21,9 +22,10 @@ type scrubber struct {
 	accounts []*regexp.Regexp
 }
 
-func (r *runner) scrubber() scrubber {
+// scrubberFor returns the scrubber for a tree, and for the account of the user.
+func scrubberFor(t *build.Tree) scrubber {
 	home, _ := os.UserHomeDir() // without one, there is none to remove
-	return newScrubber(r.Tree.Root, home, filepath.Base(home), os.Getenv("USER"), os.Getenv("USERNAME"))
+	return newScrubber(t.Root, home, filepath.Base(home), os.Getenv("USER"), os.Getenv("USERNAME"))
 }
 
 // newScrubber returns a scrubber that ignores the case of names, as Windows and macOS do.

@@ -105,8 +105,8 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 			}
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
-			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != judge.ServiceLayer {
-				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
+			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.layers().failedLayer(o) != judge.ServiceLayer {
+				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.layers().failedLayer(o))
 			}
 			expectBlame(t, c.bug, f)
 			expectPlayback(t, r, o)
@@ -120,7 +120,7 @@ func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 		r := smallService(t, "kvraft", bug, 1)
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%s is not found", bug)
-		} else if layer := r.failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
+		} else if layer := r.layers().failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
 			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
 		}
 	}
@@ -140,7 +140,7 @@ func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
 		r := smallService(t, pkg, bug, 1)
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%s is not found", bug)
-		} else if layer := r.failedLayer(o); layer != judge.UnknownLayer || !strings.Contains(fmt.Sprint(o.Failure.Finding), evidence) {
+		} else if layer := r.layers().failedLayer(o); layer != judge.UnknownLayer || !strings.Contains(fmt.Sprint(o.Failure.Finding), evidence) {
 			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
 		}
 	}

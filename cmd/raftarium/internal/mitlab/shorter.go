@@ -16,20 +16,20 @@ import (
 const shortEnough = 2 * time.Second
 
 // shorter returns a clearly shorter run that fails like a run of a course test, or nil.
-func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) {
+func (e examiner) shorter(ctx context.Context, found *outcome) (*Failure, error) {
 	if !found.repeatable() || found.Failure.At <= shortEnough {
 		return nil, nil
 	}
 	var ours, theirs []spec
 	names := Names()
 	switch {
-	case r.target.runsLock(found.test):
+	case e.runner.target.runsLock(found.test):
 		names = NamesOf(slices.Concat(singleSuite(), lockSuite()))
-	case r.target.kind == shardedService && r.failedLayer(found) != judge.RaftLayer:
+	case e.runner.target.kind == shardedService && e.layers.failedLayer(found) != judge.RaftLayer:
 		names = nil
-	case r.target.withoutRaft():
+	case e.runner.target.withoutRaft():
 		names = NamesOf(singleSuite())
-	case found.service && r.failedLayer(found) != judge.RaftLayer:
+	case found.service && e.layers.failedLayer(found) != judge.RaftLayer:
 		names = NamesOf(ServiceSuite())
 	}
 	for i := range uint64(replaySeeds) {
@@ -37,34 +37,34 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 		s.config.Seed += i + 1
 		theirs = append(theirs, s)
 		for _, name := range names {
-			if i < DefaultSeeds && found.rule() != job.CourseTest && !r.skips(name) {
+			if i < DefaultSeeds && found.rule() != job.CourseTest && !e.runner.target.skips(e.runner.Tree, name) {
 				ours = append(ours, spec{test: name, service: isServiceTest(name) || isSingleTest(name), config: s.config})
 			}
 		}
 	}
 	for _, candidates := range [][]spec{ours, theirs} {
-		o, err := r.earliest(ctx, found, candidates)
+		o, err := e.earliest(ctx, found, candidates)
 		if o != nil && !o.course {
-			o, err = r.reduce(ctx, o)
+			o, err = e.reduce(ctx, o)
 		}
 		if err != nil {
 			return nil, err
 		}
 		if o != nil && o.Cause == found.Cause && alike(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
-			return r.describe(ctx, o)
+			return e.describe(ctx, o)
 		}
 	}
 	return nil, nil
 }
 
 // earliest returns the candidate that is the first in virtual time to fail like found, or nil.
-func (r *runner) earliest(ctx context.Context, found *outcome, candidates []spec) (best *outcome, err error) {
+func (e examiner) earliest(ctx context.Context, found *outcome, candidates []spec) (best *outcome, err error) {
 	var spent time.Duration
 	for _, s := range candidates {
 		if spent > reduceTime/2 || best != nil && best.Failure.At <= shortEnough {
 			break
 		}
-		o, err := r.run(ctx, s)
+		o, err := e.runner.run(ctx, s)
 		if err != nil {
 			return nil, err
 		}

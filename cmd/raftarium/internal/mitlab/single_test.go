@@ -67,9 +67,9 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 			}
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
-			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != c.layer ||
+			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.layers().failedLayer(o) != c.layer ||
 				strings.Contains(fmt.Sprint(f), "entry") || strings.Contains(fmt.Sprint(f), "last state") {
-				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
+				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.layers().failedLayer(o))
 			}
 			if c.layer == judge.LockLayer && !strings.Contains(fmt.Sprint(f.Lines), lockPackage+"/lock.go:") {
 				t.Error("the finding names no line of the lock")

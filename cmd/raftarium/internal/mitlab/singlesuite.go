@@ -31,9 +31,6 @@ func isSingleTest(name string) bool {
 	return isLockTest(name) || slices.Contains(NamesOf(singleSuite()), name)
 }
 
-// interrupt lets c1 start an operation, and cuts it off with the loss of a request or a reply.
-func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).awaitFailedRPC() }
-
 func singleBasic(p *plan) {
 	p.complete(c1, job.Get, job.Stale, job.Get, job.Append, job.Get, job.Put, job.Append, job.Stale, job.Get)
 	p.complete(c2, job.Get, job.Append, job.Fill).complete(c1, job.Get)

@@ -92,12 +92,12 @@ func expectBlame(t *testing.T, bug string, f *job.Finding) {
 // expectPlayback plays the recording of a run, and compares its end with the tape.
 func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []cluster.Note) {
 	t.Helper()
-	text := must(os.ReadFile(must(r.save(o))))
+	text := must(os.ReadFile(must(r.folder().save(o))))
 	rec := must(recording.Read(string(text), "test"))
 	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
 	for !s.AdvanceTo(rec.End.At) {
 	}
-	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && r.property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
+	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding, r.target.withoutRaft()) != ""; got != want || len(s.Skipped()) > 0 {
 		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
 	}
 	// A clerk or a lock can wait while Raft commits, but the stage explains "progress" as a lack of commits.
@@ -312,7 +312,7 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	r := small(t, "unsaved-log", 1, "persistence")
 	_, o := searched(t, r)
-	f := must(r.examine(t.Context(), o))
+	f := must(newExaminer(r).examine(t.Context(), o))
 	if f.At > o.Failure.At || f.Failed != replays || !strings.Contains(f.Replay, "--servers 3") {
 		t.Errorf("the failure is not reduced, or not reliable: %+v", f)
 	}

@@ -48,6 +48,17 @@ func (t target) runsLock(test string) bool {
 	return isLockTest(test) || (t.kind == lockOnServer && !isSingleTest(test))
 }
 
+// skips reports whether a test needs snapshots that the student has not written, or measures memory.
+func (t target) skips(tree *build.Tree, test string) bool {
+	switch test {
+	case snapshotTest:
+		return !tree.Snapshots()
+	case restoreTest:
+		return !t.service.Snapshots
+	}
+	return t.withoutRaft() && strings.HasPrefix(test, memoryTests)
+}
+
 // findTarget returns the code that the selected tests need. The course's tests, and ours without Raft, belong to one
 // package. Our other tests can share a program, because that of the service contains the Raft.
 func (o *Options) findTarget() target {
@@ -121,17 +132,6 @@ func (o *Options) defaultTests() []string {
 
 // memoryTests begins the names of the course's tests that measure the memory of the single server.
 const memoryTests = "TestMem"
-
-// skips reports whether a test needs snapshots that the student has not written, or measures memory.
-func (r *runner) skips(test string) bool {
-	switch test {
-	case snapshotTest:
-		return !r.Tree.Snapshots()
-	case restoreTest:
-		return !r.target.service.Snapshots
-	}
-	return r.target.withoutRaft() && strings.HasPrefix(test, memoryTests)
-}
 
 // SkipReason explains the result Skipped of a test.
 func SkipReason(test string) string {

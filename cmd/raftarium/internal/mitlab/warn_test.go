@@ -63,7 +63,7 @@ func TestMoreSeedsAreAlwaysNewAndAllowed(t *testing.T) {
 	for seeds, want := range map[int]string{1: "--seeds 20", 20: "--seeds 100", maxSeeds: "--seed 1000001 --seeds 1000000"} {
 		r := &runner{Options: Options{Program: "raftarium", Seeds: make([]uint64, seeds), Time: defaultTime, Memory: defaultMemory}}
 		r.Config.Seed = 1
-		if got := r.moreSeedsCommand(); got != "raftarium lab "+want {
+		if got := r.commands().moreSeedsCommand(); got != "raftarium lab "+want {
 			t.Errorf("after %d seeds: got %q, want %q", seeds, got, want)
 		}
 	}
@@ -94,8 +94,7 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 
 func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
 	name := func(warn ...string) string {
-		r := runner{Options: Options{Warn: warn}}
-		return r.fileName(spec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
+		return outputFolder{warn: warn}.fileName(spec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
 	}
 	if got, want := name(judge.CommitRule), "backup-2-warn-commit-rule.rec.txt"; got != want {
 		t.Errorf("got %s, want %s", got, want)

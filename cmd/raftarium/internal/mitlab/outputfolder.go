@@ -1,0 +1,96 @@
+package mitlab
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// outputFolder names and writes the files about a run. record.go selects the events of a recording.
+type outputFolder struct {
+	dir         string
+	warn        []string // see Options.Warn
+	withoutRaft bool     // the lab has only one server
+	clean       scrubber
+}
+
+// save writes the recording of a run up to its failure, and returns the name of the file. If no server has started,
+// the visualizer would have nothing to show, so save writes nothing and returns "".
+func (out outputFolder) save(o *outcome) (string, error) {
+	isBoot := func(e tape.Event) bool { return e.Kind == tape.Boot }
+	if !slices.ContainsFunc(untilFailure(o), isBoot) {
+		return "", nil
+	}
+
+	if err := os.MkdirAll(out.dir, 0o777); err != nil {
+		return "", fmt.Errorf("cannot write the recording: %w", err)
+	}
+	name := out.fileName(o.spec, ".rec.txt")
+	if err := os.WriteFile(name, recording.Encode(record(o, out.withoutRaft, out.clean)), 0o666); err != nil {
+		return "", fmt.Errorf("cannot write the recording: %w", err)
+	}
+	return name, nil
+}
+
+// saveTranscript writes the transcript of a run beside its recording, and adds it to the failure.
+func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
+	write := func(ending string, data []byte) string {
+		name := out.fileName(o.spec, ending)
+		err = cmp.Or(err, os.MkdirAll(out.dir, 0o777), os.WriteFile(name, data, 0o666))
+		return name
+	}
+	if found := o.Failure.Finding; o.course && !found.FromTest { // that finding has the messages
+		others := slices.Clone(o.transcript.messages)
+		// A violation can precede the end of a test that hangs, panics or exits.
+		if end := o.reported; end != nil && end != found && end.Rule == job.CourseTest && !end.FromTest {
+			others = append(others, end.Text)
+		}
+		f.Tester = out.clean.finding(&tape.Finding{Lines: others}).Lines
+	}
+	p := &o.transcript.prints
+	if o.course || p.timed+p.untimed > 0 {
+		f.Output = write(".log", p.file)
+	}
+	f.Prints = out.clean.finding(&tape.Finding{Lines: p.last}).Lines
+	f.Redirect = p.redirect
+	f.timedPrints = p.timed
+	f.untimedPrints = p.untimed
+	for i, page := range o.transcript.pages {
+		f.Pages = append(f.Pages, write(fmt.Sprintf("-page%d.html", i+1), page))
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write the output of the test: %w", err)
+	}
+	return nil
+}
+
+// fileName returns the name for a file about a run, such as backup-2-warn-commit-rule.rec.txt. It includes the
+// findings of --warn. Otherwise a run with --warn would overwrite the files of the failure that it goes past.
+func (out outputFolder) fileName(s spec, ending string) string {
+	name := fmt.Sprintf("%s-%d", s.test, s.config.Seed)
+	if len(out.warn) > 0 {
+		name += "-warn-" + warnLabel(out.warn)
+	}
+	return filepath.Join(out.dir, name+ending)
+}
+
+// warnLabel returns the part of a file's name that stands for the rules of --warn, in whichever order they are.
+// A long list becomes a checksum, because file systems limit the length of a name.
+func warnLabel(rules []string) string {
+	const longest = 60
+	names := warnNames(rules)
+	slices.Sort(names)
+	label := strings.Join(names, "+")
+	if len(label) > longest {
+		return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(label)))
+	}
+	return label
+}
