@@ -13,8 +13,8 @@ import (
 )
 
 // When a follower's log conflicts with the leader's, the follower deletes entries (section 5.3). The table keeps
-// showing them for a while, so that the user sees what was lost. This file decides which of them show, and
-// overwriterows.go draws them.
+// showing them for a while, so that the user sees what was lost. This file decides which of them show.
+// overwriterows.go gives them their rows, and overwritepainter.go draws them.
 //
 // For example, S4 and S5 have lost entry 7, and S2 has lost entries 7 and 8. That makes two groups, one of S4 and S5
 // and one of S2, and each gets a row below the logs.
@@ -68,10 +68,10 @@ func (g *group) hasCells(c focus.Cells) bool {
 	return c.Overwritten && g.has(c.Server) && c.From <= g.to() && c.To >= g.from()
 }
 
-// maxGroups is more than any table has rows. The list has a fixed size, so that a frame allocates nothing.
+// maxGroups is more than any table has rows. The list has a fixed size, so that a picture allocates nothing.
 const maxGroups = 2 * raft.MaxServers
 
-// overwrites has the groups that a frame shows, the most important first. Each has its red corners, even if it gets no
+// overwrites has the groups that a picture shows, the most important first. Each has its red corners, even if it gets no
 // row.
 type overwrites struct {
 	list   [maxGroups]group

@@ -7,15 +7,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/viewtext"
 )
-
-// In a lesson, a row says why its server has refused a RequestVote or an AppendEntries: "No vote for S3", or
-// "Refused: It has no entry 4". Other rows may add the context, such as the numbers that the leader sent. Each of
-// these texts is a reason. This file chooses their wording, and refusalcolumn.go has their layout.
-//
-// The facts come from ServerView.Refusal, the last request that the server has refused because of its log. Its From is
-// the sender, or raft.None if there is no refusal. Its PrevIndex is 0 for a RequestVote. In.Series is set in an
-// animation, and lt.Narrow on a phone.
 
 const (
 	refusedTitle = "Refused"
@@ -31,18 +25,28 @@ type reason struct {
 	word        string // replaces the other texts of a refusal on a phone
 }
 
-// showsRefusals reports whether the logs explain refusals. Only a lesson does, once it has introduced the roles. It
-// does not while the user has a question to answer, because the explanation could give the answer away. An exam
-// question (In.Answer) shows its votes instead.
-func (lt *table) showsRefusals() bool {
-	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
+// reasonChooser words the reasons. In a lesson, a row says why its server has refused a RequestVote or an AppendEntries:
+// "No vote for S3", or "Refused: It has no entry 4". Other rows may add the context, such as the numbers that the leader
+// sent. Each of these texts is a reason.
+//
+// The facts come from ServerView.Refusal, the last request that the server has refused because of its log. Its From is
+// the sender, or raft.None if there is no refusal. Its PrevIndex is 0 for a RequestVote.
+type reasonChooser struct {
+	texts  *viewtext.Builder
+	view   *cluster.View
+	in     *In
+	narrow bool
 }
 
-// hasReasons reports whether the column of reasons has anything to show: a refusal, or in an animation any reason.
-func (lt *table) hasReasons() bool {
-	for i := range lt.View.Servers {
-		r := lt.reasonOf(&lt.View.Servers[i])
-		if r.refuses || (lt.in.Series != nil && r.title != "") {
+func newReasonChooser(cv *canvas.Canvas, v *cluster.View, in *In) reasonChooser {
+	return reasonChooser{texts: &cv.Texts, view: v, in: in, narrow: cv.Narrow}
+}
+
+// hasAny reports whether the column of reasons has anything to show: a refusal, or in an animation any reason.
+func (rc *reasonChooser) hasAny() bool {
+	for i := range rc.view.Servers {
+		r := rc.reasonOf(&rc.view.Servers[i])
+		if r.refuses || (rc.in.Series != nil && r.title != "") {
 			return true
 		}
 	}
@@ -50,53 +54,53 @@ func (lt *table) hasReasons() bool {
 }
 
 // reasonOf returns the text for a server's row, or the zero reason.
-func (lt *table) reasonOf(s *cluster.ServerView) reason {
+func (rc *reasonChooser) reasonOf(s *cluster.ServerView) reason {
 	switch {
-	case !lt.showsRefusals():
+	case !rc.in.showsRefusals():
 		return reason{}
-	case lt.in.Series != nil && s.Refusal.From == raft.None:
-		return lt.voteContext(s)
+	case rc.in.Series != nil && s.Refusal.From == raft.None:
+		return rc.voteContext(s)
 	case s.Refusal.From == raft.None:
-		return lt.requestContext(s)
+		return rc.requestContext(s)
 	case s.Refusal.PrevIndex == 0: // the refused request is a RequestVote
-		return lt.refusedVote(s)
+		return rc.refusedVote(s)
 	}
-	return lt.refusedEntries(&s.Refusal)
+	return rc.refusedEntries(&s.Refusal)
 }
 
 // refusedVote explains why a server has refused its vote.
-func (lt *table) refusedVote(s *cluster.ServerView) reason {
-	r, t := &s.Refusal, &lt.Texts
+func (rc *reasonChooser) refusedVote(s *cluster.ServerView) reason {
+	r, t := &s.Refusal, rc.texts
 	// The candidate has won anyway, and the caption is now about an entry, whose column has a frame.
-	if lt.in.Subject.Index > 0 && facts.Leads(lt.View.Server(r.From)) {
+	if rc.in.Subject.Index > 0 && facts.Leads(rc.view.Server(r.From)) {
 		return reason{} // the refusal's cross would seem to be about that entry
 	}
 	title := t.Begin().Str("No vote for ").Server(r.From).End()
-	if lt.Narrow {
+	if rc.narrow {
 		title = "No vote"
 	}
 
 	why := reason{title: title, refuses: true, word: noVoteWord}
-	if lt.in.Hidden.Terms() {
+	if rc.in.Hidden.Terms() {
 		why.full = t.Begin().Server(r.From).Str("'s log is behind").End()
 		why.brief = "log is behind"
 		return why
 	}
-	why.full = lt.withVoterName(s.ID, r.Vote.Reason)
+	why.full = rc.withVoterName(s.ID, r.Vote.Reason)
 	why.brief = r.Vote.Brief
 	return why
 }
 
 // refusedEntries explains why a server has refused an AppendEntries: it lacks the entry at prevLogIndex, or has one
 // of another term there (section 5.3).
-func (lt *table) refusedEntries(r *cluster.Refusal) reason {
-	t := &lt.Texts
+func (rc *reasonChooser) refusedEntries(r *cluster.Refusal) reason {
+	t := rc.texts
 	why := reason{title: refusedTitle, refuses: true, word: refusesWord}
 	switch {
 	case r.OwnTerm == 0: // the log ends before prevLogIndex
 		why.brief = t.Begin().Str("no entry ").Num(uint64(r.PrevIndex)).End()
 		why.full = t.Begin().Str("It has ").Str(why.brief).End()
-	case lt.in.Hidden.Terms():
+	case rc.in.Hidden.Terms():
 		why.brief = "entry differs"
 		why.full = t.Begin().Str("Its entry ").Num(uint64(r.PrevIndex)).Str(" differs").End()
 	default:
@@ -108,16 +112,16 @@ func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 
 // voteContext gives the context of a refused vote in an animation. If s supports a candidate that another server has
 // refused, it says whether s has voted for that candidate, is that candidate, or has become the leader.
-func (lt *table) voteContext(s *cluster.ServerView) reason {
+func (rc *reasonChooser) voteContext(s *cluster.ServerView) reason {
 	refusesItsCandidate := func(other cluster.ServerView) bool {
 		r := &other.Refusal
 		return r.From != raft.None && r.From == s.Raft.Vote && r.Term == s.Raft.Term && r.PrevIndex == 0
 	}
-	if !s.Up || !slices.ContainsFunc(lt.View.Servers, refusesItsCandidate) {
+	if !s.Up || !slices.ContainsFunc(rc.view.Servers, refusesItsCandidate) {
 		return reason{}
 	}
 
-	t := &lt.Texts
+	t := rc.texts
 	switch {
 	case s.Raft.Vote != s.ID:
 		candidate := t.Begin().Str("for ").Server(s.Raft.Vote).End()
@@ -132,20 +136,20 @@ func (lt *table) voteContext(s *cluster.ServerView) reason {
 
 // withVoterName replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
 // the pronoun would seem to mean S7.
-func (lt *table) withVoterName(voter raft.ID, reason string) string {
+func (rc *reasonChooser) withVoterName(voter raft.ID, reason string) string {
 	rest, found := strings.CutPrefix(reason, "its ")
 	if !found {
 		return reason
 	}
-	return lt.Texts.Begin().Server(voter).Str("'s ").Str(rest).End()
+	return rc.texts.Begin().Server(voter).Str("'s ").Str(rest).End()
 }
 
 // requestContext gives the context of a refused AppendEntries: the prevLogIndex and prevLogTerm that a leader has sent.
 // It returns the zero reason unless exactly one follower refuses that leader.
-func (lt *table) requestContext(leader *cluster.ServerView) reason {
+func (rc *reasonChooser) requestContext(leader *cluster.ServerView) reason {
 	var refuser *cluster.ServerView
-	for i := range lt.View.Servers {
-		s := &lt.View.Servers[i]
+	for i := range rc.view.Servers {
+		s := &rc.view.Servers[i]
 		r := &s.Refusal
 		refusesEntries := r.From == leader.ID && r.Term == leader.Raft.Term && r.PrevIndex != 0
 		if !refusesEntries {
@@ -156,10 +160,10 @@ func (lt *table) requestContext(leader *cluster.ServerView) reason {
 		}
 		refuser = s
 	}
-	if refuser == nil || lt.in.Hidden.Terms() {
+	if refuser == nil || rc.in.Hidden.Terms() {
 		return reason{}
 	}
-	t := &lt.Texts
+	t := rc.texts
 
 	index := uint64(refuser.Refusal.PrevIndex)
 	term := uint64(refuser.Refusal.PrevTerm)
