@@ -161,8 +161,8 @@ func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 	}
 
 	// The playhead cannot pass an open question, so the questions before the destination are closed first.
-	m.guide.SkipQuestionsBefore(l.Step - 1)
-	m.guide.SkipQuestionsTo(f, at, netsim.EventID(l.Events))
+	m.guide.Questions.SkipBefore(l.Step - 1)
+	m.guide.Questions.SkipTo(f, at, netsim.EventID(l.Events))
 
 	// An address with only a time, which is not behind the playhead, plays to that time. A scenario from the library
 	// then pauses there, unless the link says Play. Any other run plays on.

@@ -175,7 +175,7 @@ func (s *Shell) Compare(a, b string) string {
 	if err := cmp.Or(errA, errB); err != nil {
 		return jsonText(nil, err)
 	}
-	if s.guide.HasOpenQuestion() {
+	if s.guide.Questions.HasOpen() {
 		return jsonText(nil, errQuestion)
 	}
 	return jsonText(s.travel.Compare(x, y))

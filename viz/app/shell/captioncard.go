@@ -187,10 +187,10 @@ func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 	return entrytext.In{
 		View:           v,
 		AtQuestion:     m.player.AtQuestion(),
-		AskedLater:     pointing.Indexes(m.guide.NextQuestion()),
-		HidesConflicts: m.guide.HasOpenQuestion() && !m.guide.InUnscriptedFuture(),
+		AskedLater:     pointing.Indexes(m.guide.Questions.OpenText()),
+		HidesConflicts: m.guide.Questions.HasOpen() && !m.guide.InUnscriptedFuture(),
 		HidesTerms:     m.hiddenParts().Has(script.PartTerms),
-		HidesCounts:    m.guide.PreparesQuestion(),
+		HidesCounts:    m.guide.Picture.PreparesQuestion(),
 		OtherService:   m.code.Server.Name != programName,
 	}
 }

@@ -51,7 +51,7 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
 		r.t.Errorf("at a question, the card of %s says %q", id, said)
 	}
-	if !r.guide.HasOpenQuestion() && strings.Contains(said, "question") {
+	if !r.guide.Questions.HasOpen() && strings.Contains(said, "question") {
 		r.t.Errorf("without a question, the card of %s says %q", id, said)
 	}
 }
@@ -278,7 +278,7 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r.wantCard("Answer the question first.")
 
 		r.key("Escape")
-		r.guide.SkipQuestionsBefore(4)
+		r.guide.Questions.SkipBefore(4)
 		r.click("cell/2/2")
 		r.wantCard("v=a can still be lost, although 3 of 5 servers have it. S5 lacks it and could win an election")
 	}

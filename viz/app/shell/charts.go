@@ -56,7 +56,7 @@ func (s *Shell) chartsIn() charts.In {
 	if p.Alarm {
 		in.Alarm = p.AlarmIndex + 1 // violations are numbered from 1
 	}
-	if s.guide.HasOpenQuestion() {
+	if s.guide.Questions.HasOpen() {
 		in.FuturesHiddenReason = futuresHidden
 	}
 	if s.presenting {

@@ -12,7 +12,7 @@ import (
 
 // lessonComparison returns the comparison that the lesson draws now, or nil.
 func (m *model) lessonComparison() *entrytext.Comparison {
-	taught := m.guide.Taught()
+	taught := m.guide.Picture.Taught()
 	if taught.Request == nil {
 		return entrytext.CompareCount(m.view, taught.Leader, taught.Entry)
 	}
@@ -22,7 +22,7 @@ func (m *model) lessonComparison() *entrytext.Comparison {
 
 // lessonFocus returns the focus of the lesson, with the cells of its comparison.
 func (m *model) lessonFocus() scene.Focus {
-	focus := m.guide.Focus()
+	focus := m.guide.Picture.Focus()
 	if comparison := m.lessonComparison(); comparison != nil {
 		focus.Cells = append(comparison.Cells, focus.Cells...)
 	}
@@ -33,5 +33,5 @@ func (m *model) lessonFocus() scene.Focus {
 func (s *Shell) keepsRoomForComparison(r draw.Rect) bool {
 	const headingAndLegend, leastRow = 45, 22
 	needed := cards.StopHeight + headingAndLegend + leastRow*float32(len(s.view.Servers))
-	return s.guide.TeachesDecisions() && !s.areas.Narrow && !s.inTurnBasedTask() && r.H >= needed*s.areas.Scale
+	return s.guide.Picture.TeachesDecisions() && !s.areas.Narrow && !s.inTurnBasedTask() && r.H >= needed*s.areas.Scale
 }

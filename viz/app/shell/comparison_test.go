@@ -124,7 +124,7 @@ func TestAutoGivesASecondToEachDecisionAndAction(t *testing.T) {
 	for _, lesson := range []string{"lesson-4", "lesson-5", "lesson-6"} {
 		r := lessonStop(t, laptop, lesson, 1)
 		for stop := 1; stop < len(r.guide.Stops()); stop++ {
-			r.guide.SkipQuestionsBefore(stop)
+			r.guide.Questions.SkipBefore(stop)
 			r.guide.PlayTo(stop)
 			for r.Arriving() {
 				r.tick(1)

@@ -61,7 +61,7 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 func (r *rig) solveInTurns() {
 	r.t.Helper()
 	r.endGlide()
-	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	r.wantTaskTitle("the fewest possible")
 }
 

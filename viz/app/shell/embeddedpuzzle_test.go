@@ -19,7 +19,7 @@ func TestAnEmbeddedPuzzleCountsOnlyOnceItIsSolved(t *testing.T) {
 				r := open(t, size)
 				r.OpenAddress("embed=1&play=0&step=99&open="+file.Name, true)
 				r.tick(2)
-				solution := r.guide.Turns().Task.Solution
+				solution := r.guide.Turns.Attempt().Task.Solution
 				for _, move := range solution {
 					if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
 						t.Errorf("before %s, the progress is %+v, want none", move, got)
@@ -42,7 +42,7 @@ func TestAnEmbeddedLessonKeepsNoProgress(t *testing.T) {
 	r := open(t, laptop)
 	r.OpenAddress("embed=1&step=99&open=lesson-9", true)
 	r.tick(2)
-	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
 		t.Errorf("the progress is %+v, want none", got)
 	}
@@ -64,7 +64,7 @@ func TestPlayLeadsAnEmbeddedPuzzleThroughItsNotes(t *testing.T) {
 // checkLatestMove checks that the list shows all of the latest move, and paints nothing over it.
 func (r *rig) checkLatestMove() {
 	r.t.Helper()
-	attempt := r.guide.Turns()
+	attempt := r.guide.Turns.Attempt()
 	if _, freshHint := r.guide.Hints(); freshHint || len(attempt.Moves) == 0 {
 		return
 	}
@@ -87,11 +87,11 @@ func TestAnEmbeddedPuzzleShowsItsLatestMoveWhole(t *testing.T) {
 				r.tick(2)
 				r.playRandomly(uint64(puzzle), 6, r.checkLatestMove)
 
-				if len(r.guide.Turns().Moves) > 0 {
+				if len(r.guide.Turns.Attempt().Moves) > 0 {
 					r.click("stops/back")
 					r.settle()
 				}
-				for _, move := range r.guide.Turns().Task.Solution {
+				for _, move := range r.guide.Turns.Attempt().Task.Solution {
 					r.playMoves(move)
 					r.checkLatestMove()
 				}

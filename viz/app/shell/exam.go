@@ -23,7 +23,7 @@ import (
 // questions returns the exam questions about a server or a log entry. There are none while they would
 // reveal the answer to an open question or task of a lesson.
 func (m *model) questions(t scene.Thing) []widget.Item {
-	if m.guide.HasOpenQuestion() || m.guide.TaskOpen() || m.player.Recording != nil {
+	if m.guide.Questions.HasOpen() || m.guide.TaskOpen() || m.player.Recording != nil {
 		return nil
 	}
 	return exam.Questions(m.view, t)

@@ -19,7 +19,7 @@ func (m *model) switchFuture(to *travel.Future) {
 		return
 	}
 	// The other future may show the answer to the open question.
-	if m.guide.Reveals(to) {
+	if m.guide.Questions.RevealedBy(to) {
 		m.say(futuresHidden)
 		return
 	}
@@ -29,7 +29,7 @@ func (m *model) switchFuture(to *travel.Future) {
 	// here.
 	m.pauseAndSaveAddress()
 	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.addHistoryEntry})
-	if !m.guide.HasOpenQuestion() { // the name may describe a later action
+	if !m.guide.Questions.HasOpen() { // the name may describe a later action
 		m.say("Future: " + name)
 	}
 }
@@ -88,7 +88,7 @@ func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, 
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {
-	if m.guide.HasOpenQuestion() {
+	if m.guide.Questions.HasOpen() {
 		return widget.Say{Text: futuresHidden}
 	}
 	return showDialog{onscreen.DialogFutures}

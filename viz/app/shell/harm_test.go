@@ -22,7 +22,7 @@ func (r *rig) checkRoom(when string) {
 	if r.size != laptop {
 		return
 	}
-	list, a := r.node("task/list").Rect, r.guide.Turns()
+	list, a := r.node("task/list").Rect, r.guide.Turns.Attempt()
 	for i := range len(a.Moves) + len(a.Skipped) {
 		if move := r.node(fmt.Sprint("task/move/", i+1)); !r.drawsWhole(move.Value, list) {
 			r.t.Errorf("%s: the list does not show all of move %d", when, i+1)
@@ -34,7 +34,7 @@ func (r *rig) checkRoom(when string) {
 // checkCells checks that the cells of a puzzle on a laptop are as large as those of free play.
 func (r *rig) checkCells(when string) {
 	r.t.Helper()
-	if r.size != laptop || !r.guide.Turns().Task.IsPuzzle() {
+	if r.size != laptop || !r.guide.Turns.Attempt().Task.IsPuzzle() {
 		return
 	}
 	freePlayCell := open(r.t, laptop).lead().node("cell/1/1").Rect
@@ -49,7 +49,7 @@ func (r *rig) checkCells(when string) {
 // checkFollowUp shows the follow-up of a finished attempt, if it has one. That must leave the attempt as it is.
 func (r *rig) checkFollowUp() {
 	r.t.Helper()
-	run, _ := r.guide.FollowUp()
+	run, _ := r.guide.Turns.FollowUp()
 	if run == nil || run.EndsReplay {
 		return
 	}
@@ -67,7 +67,7 @@ func (r *rig) checkFollowUp() {
 func TestTwoLeadersCommitDifferentWritesAtTheTouchOfAButton(t *testing.T) {
 	for _, name := range []string{"puzzle-4", "puzzle-10"} {
 		r := openTurns(t, laptop, name)
-		solution := r.guide.Turns().Task.Solution
+		solution := r.guide.Turns.Attempt().Task.Solution
 		r.playMoves(solution...)
 		r.click("task/followup")
 		r.find("log/1", "x is dog")
@@ -117,7 +117,7 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 	for seed := range uint64(slow.Count(5, 40)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		r := openTurns(t, laptop, "puzzle-7")
-		task := r.guide.Turns().Task
+		task := r.guide.Turns.Attempt().Task
 		s, err := task.Start(code, cluster.Options{}, false)
 		r.must(err)
 
@@ -136,14 +136,14 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 		}
 
 		task.Solution = replay
-		r.guide.PlaySolution()
+		r.guide.TurnPlayer.PlaySolution()
 		r.settle()
-		for r.guide.Turns().Running() {
-			r.guide.FinishTurn()
+		for r.guide.Turns.Attempt().Running() {
+			r.guide.TurnPlayer.FinishTurn()
 			r.tick(1)
 		}
-		if got := r.guide.Turns().Moves; !slices.Equal(got, played) || !slices.Equal(r.guide.SkipReasons(), reasons) {
-			t.Errorf("%q: %d moves and the skips %q, want %d and %q", replay, len(got), r.guide.SkipReasons(), len(played), reasons)
+		if got := r.guide.Turns.Attempt().Moves; !slices.Equal(got, played) || !slices.Equal(r.guide.Turns.Effects().SkipReasons, reasons) {
+			t.Errorf("%q: %d moves and the skips %q, want %d and %q", replay, len(got), r.guide.Turns.Effects().SkipReasons, len(played), reasons)
 		}
 	}
 }
@@ -151,7 +151,7 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 func TestTheFewestMovesDoNotGiveAnAnswerAway(t *testing.T) {
 	for name, want := range map[string]bool{"lesson-1": false, "lesson-10": false, "lesson-2": true, "puzzle-1": true} {
 		r := openTurns(t, laptop, name)
-		for _, move := range r.guide.Turns().Task.Solution {
+		for _, move := range r.guide.Turns.Attempt().Task.Solution {
 			if got := r.tree.Find("task/fewest") != nil; got != want {
 				t.Errorf("%s shows the fewest moves before %s: %v, want %v", name, move, got, want)
 			}

@@ -228,7 +228,7 @@ func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
 		r.settle()
 		r.solveInTurns()
 		for _, quoted := range quotedLabel.FindAllStringSubmatch(strings.Join(lesson.Hints(), " "), -1) {
-			if !slices.ContainsFunc(r.guide.Turns().Moves, func(m *lecture.Move) bool { return m.Label == quoted[1] }) {
+			if !slices.ContainsFunc(r.guide.Turns.Attempt().Moves, func(m *lecture.Move) bool { return m.Label == quoted[1] }) {
 				t.Errorf("%s: no button of the solution has the label %s", lesson.Name, quoted[0])
 			}
 		}

@@ -127,7 +127,7 @@ func TestThePresentationOfTheIntroductionHidesTheSameParts(t *testing.T) {
 		r.restsAt(i)
 		r.endGlide()
 		r.checkHidden(fmt.Sprint("stop ", i+1))
-		if r.guide.Cue() != nil {
+		if r.guide.Staging.Cue() != nil {
 			r.checkCue(fmt.Sprint("stop ", i+1))
 		}
 	}

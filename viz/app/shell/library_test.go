@@ -160,9 +160,9 @@ func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
 			if r.tree.Find("task/chapter") != nil {
 				t.Errorf("%v: %s offers its chapter before the end", size, name)
 			}
-			r.Apply(r.guide.PlaySolution)
-			for !r.guide.Turns().Over() {
-				r.Apply(r.guide.FinishTurn)
+			r.Apply(r.guide.TurnPlayer.PlaySolution)
+			for !r.guide.Turns.Attempt().Over() {
+				r.Apply(r.guide.TurnPlayer.FinishTurn)
 				r.tick(1)
 			}
 			r.settle()

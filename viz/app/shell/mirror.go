@@ -58,7 +58,7 @@ func (s *Shell) status() string {
 		praise, _ := s.guide.Task() // not empty once the task is solved
 		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
 			text := strings.Join(append([]string{c.Text}, c.More...), " ")
-			if cue := s.guide.Cue(); cue != nil {
+			if cue := s.guide.Staging.Cue(); cue != nil {
 				text += " Press " + cue.Label + "."
 			}
 			if c.Lead == "" {

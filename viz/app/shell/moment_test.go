@@ -17,8 +17,8 @@ import (
 // checkMoment checks both pictures of the moment at which the replay on real Raft waits.
 func (r *rig) checkMoment() {
 	r.t.Helper()
-	m := r.guide.Moment()
-	if !r.guide.AtMoment() || r.view.Now != m.At {
+	m := r.guide.Turns.Moment()
+	if !r.guide.Turns.AtMoment() || r.view.Now != m.At {
 		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
 	}
 	for i, title := range []string{"shows real Raft.", "shows your run"} {
@@ -38,7 +38,7 @@ func (r *rig) checkMoment() {
 func openMoment(t *testing.T, size draw.Point, name string) *rig {
 	t.Helper()
 	r := openTurns(t, size, name)
-	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	r.click("task/real")
 	r.awaitTurn()
 	return r
@@ -67,7 +67,7 @@ func TestTheMomentShowsTheStateOfItsRule(t *testing.T) {
 
 func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-8")
-	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	r.find("task/move/1", "The flaw: S2 confirms an entry")
 	r.click("task/real")
 	for range 4 { // an impatient player must not skip it
@@ -112,13 +112,13 @@ func (r *rig) walkMoves(depth int, visit func()) {
 	if depth == 0 {
 		return
 	}
-	for _, m := range r.guide.Turns().Offered {
-		r.guide.Move(m)
-		for r.guide.Turns().Running() {
-			r.guide.FinishTurn()
+	for _, m := range r.guide.Turns.Attempt().Offered {
+		r.guide.TurnPlayer.Move(m)
+		for r.guide.Turns.Attempt().Running() {
+			r.guide.TurnPlayer.FinishTurn()
 		}
 		r.walkMoves(depth-1, visit)
-		r.guide.UndoMove()
+		r.guide.TurnPlayer.UndoMove()
 		for r.Arriving() {
 			r.tick(1)
 		}
@@ -128,7 +128,7 @@ func (r *rig) walkMoves(depth int, visit func()) {
 // checkTurn checks the sentence of the last move, and the buttons of the next ones.
 func (r *rig) checkTurn(when string) {
 	r.t.Helper()
-	a := r.guide.Turns()
+	a := r.guide.Turns.Attempt()
 	for _, m := range a.Offered {
 		if n := r.node(turns.MoveID(m.Name)); r.tree.At(n.Rect.Center()) != n {
 			r.t.Fatalf("%s: the button of %s is covered", when, m.Name)
@@ -138,7 +138,7 @@ func (r *rig) checkTurn(when string) {
 		return
 	}
 
-	effects, _ := r.guide.Effects()
+	effects := r.guide.Turns.Effects().Texts
 	effect := effects[len(effects)-1]
 	if sentences := strings.Count(effect+" ", ". "); sentences < 1 || sentences > 2 {
 		r.t.Fatalf("%s: the effect is %q, want one or two sentences", when, effect)
@@ -178,7 +178,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 			first := map[draw.Point]map[raft.ID]draw.Point{}
 			r.walkMoves(3, func() {
 				var moves []string
-				for _, m := range r.guide.Turns().Moves {
+				for _, m := range r.guide.Turns.Attempt().Moves {
 					moves = append(moves, m.Name)
 				}
 				for _, r.size = range []draw.Point{handset, laptop} {

@@ -65,7 +65,7 @@ func TestTheEvidenceAtAStopConcernsItsCaption(t *testing.T) {
 			return
 		}
 
-		taught := r.guide.Taught()
+		taught := r.guide.Picture.Taught()
 		parties := []string{words.Name(taught.Leader)}
 		if d := taught.Request; d != nil {
 			parties = []string{words.Name(d.From), words.Name(d.Server)}

@@ -94,7 +94,7 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 			compareAfter(fmt.Sprint("step ", i+1), func(r *rig) { r.Apply(headline.GoToStop(i)) })
 		}
 		if large.inTurnBasedTask() {
-			compareAfter("solved", func(r *rig) { r.playMoves(r.guide.Turns().Task.Solution...) })
+			compareAfter("solved", func(r *rig) { r.playMoves(r.guide.Turns.Attempt().Task.Solution...) })
 			small.endGlide()
 			for _, id := range small.overwrittenNodes() {
 				if cells := small.logs.Grid().Cells; small.node(id).Rect.Y < cells.Y+cells.H {
@@ -238,7 +238,7 @@ func TestALessonReservesTheRowsThatItsOverwritesNeed(t *testing.T) {
 			continue
 		}
 		r := lessonStop(t, laptop, file.Name, 1)
-		reserved, needed := r.guide.OverwriteRows(), 0
+		reserved, needed := r.guide.Picture.OverwriteRows(), 0
 		countRows := func() {
 			rows := map[float32]bool{}
 			for _, id := range r.overwrittenNodes() {

@@ -70,7 +70,7 @@ type sharePuzzle struct{ host Linker }
 func (i sharePuzzle) apply(m *model) {
 	l := link.Start{Open: m.origin.file.Name}
 	if !m.hasAddressName() {
-		text, err := m.addressRun().Annotated(m.guide.WithoutAttempts(), false)
+		text, err := m.addressRun().Annotated(m.guide.WithoutAttempts(*m.player.Base), false)
 		if err != nil {
 			m.sayProblem("The puzzle cannot be written: " + err.Error())
 			return

@@ -27,8 +27,8 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 			r.Apply(headline.GoToStop(0))
 			r.settle()
 			r.followLesson(func() {}, func() {
-				if text := r.pictureText(); r.guide.HasOpenQuestion() && strings.Contains(text, "will be overwritten") {
-					t.Fatalf("%s, at %v: the picture says %q before the question %q", file.Name, r.view.Now, text, r.guide.NextQuestion())
+				if text := r.pictureText(); r.guide.Questions.HasOpen() && strings.Contains(text, "will be overwritten") {
+					t.Fatalf("%s, at %v: the picture says %q before the question %q", file.Name, r.view.Now, text, r.guide.Questions.OpenText())
 				}
 			})
 		}

@@ -13,7 +13,7 @@ func (s *Shell) timelineIn() timeline.In {
 		Outlines:          s.played,
 		Commands:          &s.commands,
 		InLesson:          s.guide.InLesson(),
-		HidesOtherFutures: s.guide.HasOpenQuestion(),
+		HidesOtherFutures: s.guide.Questions.HasOpen(),
 	}
 }
 

@@ -27,7 +27,7 @@ func tasksInTurns() (names []string) {
 func (r *rig) playRandomly(seed uint64, steps int, look func()) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	for range steps {
-		attempt := r.guide.Turns()
+		attempt := r.guide.Turns.Attempt()
 		if attempt.Over() || len(attempt.Offered) == 0 {
 			return
 		}
@@ -108,7 +108,7 @@ func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
 // A phone lists only a fresh hint, so its list can be shorter than the attempt.
 func TestAPhoneOnItsSideShowsAHintAfterSeveralMoves(t *testing.T) {
 	r := openTurns(t, draw.Point{X: 664, Y: 390}, "puzzle-12")
-	r.playMoves(r.guide.Turns().Task.Solution[:3]...)
+	r.playMoves(r.guide.Turns.Attempt().Task.Solution[:3]...)
 	r.click("stops/hint")
 	r.node("task/hint/1")
 }

@@ -22,7 +22,7 @@ import (
 // further moves that the screen offers after the win or the replay.
 
 // inTurnBasedTask reports whether the playhead is in a task in turns, where only its moves change the run.
-func (m *model) inTurnBasedTask() bool { return m.guide.Turns() != nil }
+func (m *model) inTurnBasedTask() bool { return m.guide.Turns.Attempt() != nil }
 
 var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
 
@@ -31,12 +31,12 @@ var errOnlyMoves = errors.New("this task has its own moves: press one of their b
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
-		Attempt:             s.guide.Turns(),
+		Attempt:             s.guide.Turns.Attempt(),
 		Text:                s.guide.Stops()[stop].Text,
 		View:                s.view,
-		Moment:              s.guide.Moment(),
-		AtMoment:            s.guide.AtMoment(),
-		ShowsRunWithoutRule: s.guide.ShowsRunWithoutRule(),
+		Moment:              s.guide.Turns.Moment(),
+		AtMoment:            s.guide.Turns.AtMoment(),
+		ShowsRunWithoutRule: s.guide.Turns.ShowsRunWithoutRule(),
 		HasMoreHints:        s.guide.HasMoreHints(),
 		SolutionIsShortest:  s.isBuiltIn(),
 		Onward:              s.onwardButton(),
@@ -46,10 +46,12 @@ func (s *Shell) turnsIn() *turns.In {
 		Scale:               window.Scale(s.size, false),
 	}
 	in.HidesSolutionLength = s.origin.file.HidesFewestMoves()
-	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Hidden().Has(script.PartTools)
-	in.Effects, in.FirstMoves = s.guide.Effects()
-	in.TurnViews = s.guide.TurnViews()
-	in.SkipReasons = s.guide.SkipReasons()
+	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Staging.Hidden().Has(script.PartTools)
+	effects := s.guide.Turns.Effects()
+	in.FirstMoves = effects.FirstMoves
+	in.Effects = effects.Texts
+	in.TurnViews = effects.Views
+	in.SkipReasons = effects.SkipReasons
 	in.Notes, _ = s.player.Notes()
 
 	// After the win, the screen can show another run than that of the playhead. A follow-up takes precedence.
@@ -57,7 +59,7 @@ func (s *Shell) turnsIn() *turns.In {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
 	}
-	in.FollowUp, in.ShowsFollowUp = s.guide.FollowUp()
+	in.FollowUp, in.ShowsFollowUp = s.guide.Turns.FollowUp()
 	if in.ShowsFollowUp {
 		in.View = &in.FollowUp.View
 		in.Notes = nil
@@ -91,7 +93,7 @@ func (s *Shell) turnsIn() *turns.In {
 // drawPuzzleState draws the table of a puzzle beside the notes before it, so that they show the votes or the disks that
 // they speak of. It reports whether there is such a table. A puzzle that shows the logs has none.
 func (s *Shell) drawPuzzleState(r draw.Rect) bool {
-	task := s.guide.ComingPuzzle()
+	task := s.guide.Turns.ComingPuzzle()
 	if task == nil || r.Empty() {
 		return false
 	}
@@ -173,7 +175,7 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 // finishesTurn reports whether a click at a point skips the rest of the turn that is playing. A click on a bar or in a
 // dialog does not, and neither does one while the replay waits at its moment.
 func (s *Shell) finishesTurn(at draw.Point) bool {
-	attempt := s.guide.Turns()
+	attempt := s.guide.Turns.Attempt()
 	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)
-	return attempt != nil && attempt.Running() && !s.guide.AtMoment() && !s.screen.Modal() && !inBars
+	return attempt != nil && attempt.Running() && !s.guide.Turns.AtMoment() && !s.screen.Modal() && !inBars
 }

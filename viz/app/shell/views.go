@@ -77,7 +77,7 @@ var viewTabs = func() (tabs []topbar.View) {
 // second future.
 func (m *model) offeredViews() int {
 	// Another future could give away the answer to an open question. A tab that is already open stays in any case.
-	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.HasOpenQuestion()
+	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.Questions.HasOpen()
 	if showsOthers || m.screen.Tab() == onscreen.TabFutures {
 		return len(views)
 	}

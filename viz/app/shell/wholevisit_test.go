@@ -77,7 +77,7 @@ func TestOneVisitSolvesAllPuzzlesAndEndsAtTheirRules(t *testing.T) {
 	for n := 1; n <= puzzles; n++ {
 		r.OpenAddress(fmt.Sprintf("open=puzzle-%d&step=99", n), true)
 		r.tick(2)
-		r.playMoves(r.guide.Turns().Task.Solution...)
+		r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 		r.find("puzzles/progress", fmt.Sprintf("%d of %d solved", n, puzzles))
 	}
 	r.click("stops/next")

@@ -33,6 +33,17 @@ type lessonStyle struct {
 	watch map[int]string
 }
 
+// These methods take the index of a stop, which counts from 0, and may be NoStop.
+
+func (s lessonStyle) cellsAt(stop int) []scene.Cells  { return s.cells[stop+1] }
+func (s lessonStyle) omitsAt(stop int) scene.LogParts { return s.omits[stop+1] }
+func (s lessonStyle) watchAfter(stop int) string      { return s.watch[stop+1] }
+
+func (s lessonStyle) decisionAt(stop int) (d decision, ok bool) {
+	d, ok = s.decisions[stop+1]
+	return d, ok
+}
+
 // lessonStyles has the style of each built-in lesson, by the name of its file.
 var lessonStyles = map[string]lessonStyle{
 	scenarios.Intro: {
@@ -222,14 +233,4 @@ var lessonStyles = map[string]lessonStyle{
 			7: "We start a new run. Watch S1 win without the vote of S3.",
 		},
 	},
-}
-
-// lessonStyle returns the style of the open lesson. ok is false unless the user follows a built-in one.
-func (g *Guide) lessonStyle() (style lessonStyle, ok bool) {
-	setting := g.owner.Setting()
-	if !setting.BuiltIn || !g.InLesson() {
-		return lessonStyle{}, false
-	}
-	style, ok = lessonStyles[setting.File.Name]
-	return style, ok
 }

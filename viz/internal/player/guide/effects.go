@@ -8,10 +8,17 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// effects describes the moves of an attempt at a task in turns, in which the user chooses a move and the run then plays
-// for one turn. It plays the moves in a session of its own, because a link opens at the last turn, and a description needs
-// the state after each. It is a cache: Effects adds only the moves that are new.
-type effects struct {
+// Effects describes the finished turns of an attempt. Its lists belong to a cache, so the caller must not change them.
+type Effects struct {
+	FirstMoves  []*lecture.Move // the moves that the task offers at its start
+	Texts       []string        // a description of each turn
+	Views       []*cluster.View // the view after each turn, up to an error
+	SkipReasons []string        // a sentence for each move that a replay has skipped as impossible
+}
+
+// effectCache computes the [Effects] of an attempt. It plays the moves in a session of its own, because a link opens at
+// the last turn, and a description needs the state after each. It may have more moves than the attempt, as after Undo.
+type effectCache struct {
 	// The cache is valid for an attempt with these values.
 	task   *lecture.Task
 	real   bool     // the moves play on real Raft, with the rule that the puzzle has switched off
@@ -26,25 +33,23 @@ type effects struct {
 	skips    []string         // the reason for each move that the replay has skipped as impossible
 }
 
-// Effects returns a description for each finished turn of the attempt at the playhead, in the run that the
-// picture shows. It also returns the moves that the task offers at its start.
-// The playhead must be in a task in turns. The results belong to the cache, so the caller must not change them.
-func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
-	a := g.Turns()
-	e := &g.turns.effects
-	real := a.Real && !g.ShowsRunWithoutRule()
-	finished := a.Moves
+// finishedMoves returns the moves of an attempt whose turns are over.
+func finishedMoves(a *lecture.Attempt) []*lecture.Move {
 	if a.InTurn {
-		finished = finished[:len(finished)-1]
+		return a.Moves[:len(a.Moves)-1]
 	}
+	return a.Moves
+}
 
-	// The cache may have more moves than the attempt, as after Undo. It stays valid while one list begins with the
-	// other.
+// update plays those finished moves of an attempt that are new. It starts again if the cache has another run.
+func (e *effectCache) update(code cluster.Code, a *lecture.Attempt, real bool) {
+	// The cache stays valid while one list of moves begins with the other.
+	finished := finishedMoves(a)
 	shared := min(len(finished), len(e.moves))
 	sameRun := e.task == a.Task && e.real == real && slices.Equal(e.replay, a.Replay)
 	if !sameRun || !slices.Equal(e.moves[:shared], finished[:shared]) {
-		*e = effects{task: a.Task, real: real, replay: a.Replay}
-		e.session, _ = a.Task.Start(g.code, cluster.Options{Trace: -1, Narrate: true}, real) // the run itself reports errors
+		*e = effectCache{task: a.Task, real: real, replay: a.Replay}
+		e.session, _ = a.Task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real) // the run itself reports errors
 		if e.session != nil {
 			e.first = a.Task.Offered(e.session, nil)
 		}
@@ -55,36 +60,33 @@ func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 		e.add(finished[len(e.moves)])
 		e.addSkips(a)
 	}
-	return e.texts[:len(finished)], e.first
 }
 
-// firstDeadEnd returns the text of the first dead end of the attempt at the playhead, or "". No later move leads out of
-// it, so the advice of a later dead end would be false.
-func (g *Guide) firstDeadEnd(a *lecture.Attempt) string {
-	earlierMoves := max(len(g.TurnViews())-1, 0)
-	for i, text := range g.turns.effects.deadEnds[:earlierMoves] {
+// of returns the effects of the attempt of the last update.
+func (e *effectCache) of(a *lecture.Attempt) Effects {
+	turns := len(finishedMoves(a))
+	return Effects{
+		FirstMoves:  e.first,
+		Texts:       e.texts[:turns],
+		Views:       e.views[:min(turns, len(e.views))],
+		SkipReasons: e.skips[:len(a.Skipped)],
+	}
+}
+
+// earlierDeadEnd returns the text of the first dead end before the last move of the attempt of the last update, or "".
+// No later move leads out of it, so the advice of a later dead end would be false.
+func (e *effectCache) earlierDeadEnd(a *lecture.Attempt) string {
+	earlierMoves := max(len(e.of(a).Views)-1, 0)
+	for i, text := range e.deadEnds[:earlierMoves] {
 		if text != "" {
 			return fmt.Sprintf("After move %d: %s", i+1, text)
 		}
 	}
-	return a.DeadEnd
-}
-
-// TurnViews returns the view after each turn that [Guide.Effects] describes. They are read-only.
-func (g *Guide) TurnViews() []*cluster.View {
-	texts, _ := g.Effects()
-	views := g.turns.effects.views
-	return views[:min(len(texts), len(views))]
-}
-
-// SkipReasons returns a sentence for each move that the replay at the playhead has skipped.
-func (g *Guide) SkipReasons() []string {
-	g.Effects() // it fills the cache
-	return g.turns.effects.skips[:len(g.Turns().Skipped)]
+	return ""
 }
 
 // addSkips describes the moves that the replay skips at this point.
-func (e *effects) addSkips(a *lecture.Attempt) {
+func (e *effectCache) addSkips(a *lecture.Attempt) {
 	for len(e.skips) < len(a.Skipped) {
 		position := a.Skipped[len(e.skips)]
 		// A position in the replay counts played and skipped moves. This skip must wait for the moves before it,
@@ -101,7 +103,7 @@ func (e *effects) addSkips(a *lecture.Attempt) {
 }
 
 // add plays one more move, and records its description and the view after it.
-func (e *effects) add(m *lecture.Move) {
+func (e *effectCache) add(m *lecture.Move) {
 	text := ""
 	if e.session != nil {
 		var err error

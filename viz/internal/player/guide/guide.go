@@ -1,106 +1,61 @@
-// Package guide leads the user through the stops of a scenario: its notes, questions and tasks.
-//
-// The current stop follows from the run at the playhead, not from the buttons that were pressed, so
-// every way through time shows the right text. A [Guide] drives the player to the stops, hides the
-// events after an open question, and writes the caption. It draws nothing.
-//
-// A stop is identified by its index in [Guide.Stops]. A future is a branch of the run: a scenario may have several, and an
-// action of the user starts another one. In a task in turns, the user chooses one move after another from a list.
 package guide
 
 import (
 	"slices"
-	"sort"
 	"time"
 
-	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
 )
 
-// NoStop stands for no stop, such as the one before the first.
-const NoStop = -1
-
-// Setting has the facts about the interface on which the behaviour of a guide depends.
-type Setting struct {
-	File   *scenarios.Scenario // its comments have the summary and the hints; never nil
-	Name   string              // the name of the run
-	Listed bool                // the library of scenarios offers the file, which need not be a built-in one
-	// BuiltIn means that the file is one of raftarium's own, and runs with its own settings.
-	BuiltIn bool
-	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
-	Presenting, Embedded bool
-	// ActedInVain means that the user has just acted, and that nothing has changed.
-	ActedInVain bool
-}
-
-// Owner is the part of the interface that depends on the stops. The guide calls it at once.
-type Owner interface {
-	// Setting returns the present setting.
-	Setting() Setting
-	// Sentence returns the sentence of free play for the playhead.
-	Sentence() string
-	// Retell returns a note in the words of free play, without a prediction.
-	Retell(n *cluster.Note) string
-	// Reached reports that the run has paused at a stop.
-	Reached()
-	// Answered reports that the user has answered or skipped the open question.
-	Answered()
-	// Hinted reports that the caption has one more hint.
-	Hinted()
-	// Moved reports that the attempt at a task in turns has changed, or the error of a move.
-	Moved(err error)
-	// LimitChanged reports that another part of the run is now hidden.
-	LimitChanged()
-}
-
-// Guide has the stops of one run, and the user's way through them.
+// Guide carries out the commands that move the user between the stops of one run. Next plays to the following stop, so
+// that the user sees what happens on the way. Back jumps. In an unscripted future, both first return to the current stop.
 type Guide struct {
 	player *playback.Player
 	owner  Owner
-	code   cluster.Code
-	tour
+
+	tour             // the present one
+	suspended []tour // the tours that demonstrations have replaced, oldest first
 }
 
-// tour is a sequence of stops with the user's answers. A demonstration, which shows why the answer to an exam question
-// is right, replaces the scenario's tour for a while.
-//
-// The stops are sorted by future, and within a future by time. firstIn relies on that order.
+// tour is a list of stops with all the state that belongs to it. The guide replaces it as a whole, so a caller must not
+// keep a pointer to one of its parts. The parts that most callers need are embedded.
 type tour struct {
-	outline *lecture.Outline // finds the stops by running the scenario; nil if there are none to find
-	stops   []lecture.Stop
-	index   map[lecture.Key][]int // the positions in stops by key; several futures may have equal stops
-	futures []*travel.Future      // by lecture.Stop.Future
+	*StopList
+	*Position
+	*Tasks
+	*Captions
+	Questions  *Questions
+	Turns      *Turns
+	TurnPlayer *TurnPlayer
+	Staging    *Staging
+	Picture    *Picture
 
-	asks     bool // the scenario has a question
-	staged   bool // it has a line "hide" or "press": see staging.go
-	hasTurns bool // it has a task in turns
-	left     bool // the user has left the stops, and the run plays as in free play
-
-	demo     *Demo // nil unless the stops demonstrate an answer
-	previous *tour // the tour that the demonstration has replaced, or nil
-
-	answers       map[int]int // the choice for a question, or unanswered, by stop; call updateLimit after a change
-	openQuestion  int         // the first question that is not in answers, or NoStop
-	choicesListed bool        // a presentation shows the choices of the open question
-	hints         int         // the number of hints that are shown
-	attempt       leftAttempt // the work on a task that a presenter has left and can return to
-	turns         turnState
-
-	destination int           // the stop to which the run plays, or NoStop
-	pace        time.Duration // the least virtual time of a tick on the way there
-	showing     showTime
-}
-
-func emptyTour() tour {
-	return tour{index: map[lecture.Key][]int{}, answers: map[int]int{}, openQuestion: NoStop, destination: NoStop}
+	way         *way
+	leftAttempt leftAttempt
 }
 
 // New returns a guide without stops.
 func New(player *playback.Player, owner Owner) *Guide {
-	return &Guide{player: player, owner: owner, tour: emptyTour()}
+	return &Guide{player: player, owner: owner, tour: newTour(player, owner, &StopList{})}
+}
+
+// newTour connects the parts for a list of stops.
+func newTour(p *playback.Player, owner Owner, stops *StopList) tour {
+	pos := &Position{player: p, setting: owner.Setting, stops: stops, destination: NoStop}
+	t := tour{StopList: stops, Position: pos}
+	t.Questions = &Questions{player: p, owner: owner, stops: stops, pos: pos, answers: map[int]int{}, open: NoStop}
+	t.Turns = &Turns{player: p, stops: stops, pos: pos}
+	t.Tasks = &Tasks{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns}
+	t.Staging = &Staging{player: p, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks}
+	t.Picture = &Picture{player: p, stops: stops, pos: pos, questions: t.Questions, turns: t.Turns}
+	t.Captions = &Captions{player: p, owner: owner, stops: stops, pos: pos, questions: t.Questions, tasks: t.Tasks, staging: t.Staging}
+	t.way = &way{player: p, owner: owner, stops: stops, pos: pos, staging: t.Staging, picture: t.Picture}
+	t.TurnPlayer = &TurnPlayer{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks, way: t.way}
+	return t
 }
 
 // eventsAtOnce is the number of events that the search for stops computes when a scenario opens.
@@ -109,17 +64,10 @@ const eventsAtOnce = 30_000
 
 // Begin starts the search for the stops of the run that the player has just loaded.
 func (g *Guide) Begin(code cluster.Code) {
-	hasStops, asks := lecture.Has(g.player.Base)
-	if !hasStops {
+	if !g.beginSearch(code, g.player.Run) {
 		return
 	}
-
-	g.outline = lecture.NewOutline(code, g.player.Base)
-	g.outline.Memory = travel.Memory()
-	g.futures = g.player.Travel.Futures()
-	g.code = code
-	g.asks = asks
-	if asks { // the timeline must not show an answer in the meantime
+	if g.Asks() { // the timeline must not show an answer in the meantime
 		g.FindStops(playback.MaxEvents)
 	} else {
 		g.FindStops(eventsAtOnce)
@@ -131,79 +79,277 @@ func (g *Guide) FindStops(events int) bool {
 	if !g.FindingStops() {
 		return false
 	}
-	g.outline.Work(events)
-	known := len(g.stops)
-	g.stops = g.outline.Stops
-	for i := known; i < len(g.stops); i++ {
-		key := lecture.KeyOf(g.stops[i].Stop)
-		g.index[key] = append(g.index[key], i)
-		g.staged = g.staged || dependsOnStaging(g.stops[i])
-		g.hasTurns = g.hasTurns || g.stops[i].Turns != nil
-		g.turns.at = playback.Playhead{} // the cached attempt may belong to this new stop
+	found := g.search(events)
+	if found {
+		g.Turns.forgetAttempt() // the playhead may be in a new task
 	}
-	g.updateLimit()
-	return len(g.stops) > known
+	g.Questions.updateLimit()
+	return found
 }
-
-// FindingStops reports whether [Guide.FindStops] has work left.
-func (g *Guide) FindingStops() bool { return g.outline != nil && !g.outline.Done() }
 
 // ForgetFuture ends the tour if it needs a future that was deleted.
 func (g *Guide) ForgetFuture(f *travel.Future) {
 	for g.EndDemo() { // a demonstration may lead back to the deleted future
 	}
-	// The first future belongs to the scenario even if it has no stop of its own.
-	if g.firstIn(f) != NoStop || slices.Index(g.futures, f) == 0 {
-		g.tour = emptyTour()
+	if g.isScripted(f) {
+		g.tour = newTour(g.player, g.owner, &StopList{})
 	}
 }
 
-// Stops returns the stops that are known so far. The caller must not change them.
-func (g *Guide) Stops() []lecture.Stop { return g.stops }
-
-// Future returns the future of a stop.
-func (g *Guide) Future(stop int) *travel.Future { return g.futures[g.stops[stop].Future] }
-
-func (g *Guide) instantOf(stop int) travel.Moment {
-	return travel.Moment{Events: g.stops[stop].Event, At: g.stops[stop].At}
+// JumpTo jumps to a stop. A question there is open again.
+func (g *Guide) JumpTo(stop int) {
+	g.rejoin()
+	g.leftAttempt = leftAttempt{}
+	g.Questions.restartAt(stop)
+	g.player.JumpTo(g.playheadAt(stop), g.pauseOnArrival())
 }
 
-// firstIn returns the first stop that a future has of its own, after its fork, or NoStop.
-func (g *Guide) firstIn(f *travel.Future) int {
-	k := slices.Index(g.futures, f)
-	i := sort.Search(len(g.stops), func(i int) bool { return g.stops[i].Future >= k })
-	if i == len(g.stops) || g.stops[i].Future != k {
-		return NoStop
+// pauseOnArrival returns the end of a jump to a stop. A demonstration may end during the jump, so the function looks up
+// the tour only when it arrives.
+func (g *Guide) pauseOnArrival() playback.Arrival {
+	return playback.Arrival{Arrived: func() { g.way.arrive() }}
+}
+
+// PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
+func (g *Guide) PlayTo(stop int) {
+	p := g.player
+	// depart runs once the playhead is in the stop's future, which may be some ticks later. It must follow Halt or the
+	// jump, because both clear the destination through Interrupt.
+	depart := func() {
+		g.Questions.listChoices(false)
+		g.way.depart(stop)
 	}
-	return i
+
+	g.Questions.reopen(stop)
+	// Start at the present instant, or at the fork if the two futures have already parted.
+	from := playback.Playhead{Future: g.Future(stop), At: p.Travel.Now()}
+	if from.Future == p.Travel.Current() {
+		p.Halt()
+		depart()
+		return
+	}
+	if fork := g.forkTo(stop); fork.Before(from.At) {
+		from.At = fork
+	}
+	p.JumpTo(from, playback.Arrival{Arrived: depart})
 }
 
-// Active reports whether the scenario has stops, and the user has not left them.
-// The stops then supply the caption. PausesAtStops and InLesson each imply Active.
-func (g *Guide) Active() bool { return len(g.stops) > 0 && !g.left }
+// Pass lets the virtual time d of one tick pass. It pauses at the next stop, and when a task is solved. If no stop is
+// ahead, it does nothing and returns false, and the caller must advance the run itself.
+func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
+	switch {
+	case g.PlaysToStop():
+		g.way.advance(g.destination, d, speed)
+	case g.TaskOpen():
+		g.passInTask(d)
+	case !g.PausesAtStops() || g.InUnscriptedFuture():
+		return false
+	default:
+		// After Play, the run stays in its future. The following stop may be in another one, behind the playhead or on
+		// a branch that this future never reaches.
+		stop := g.Following()
+		if stop == NoStop || g.instantOf(stop).Events <= g.player.View.Events || !g.leadsTo(stop) {
+			return false
+		}
+		g.way.advance(stop, d, speed)
+	}
+	return true
+}
 
-// Left reports whether the scenario has stops, and the user has left them.
-func (g *Guide) Left() bool { return len(g.stops) > 0 && g.left }
+// passInTask lets time pass in a task, and pauses at the event that solves it.
+func (g *Guide) passInTask(d time.Duration) {
+	p := g.player
+	known := len(p.World.Stops())
+	p.PassTo(p.View.Now.Add(d), p.Budget)
+	if praise, _ := g.Task(); praise != "" {
+		// The tick may have run past the success, so go back to the first stop that it has added.
+		p.JumpToEvent(p.World.Stops()[known].Event, g.pauseOnArrival())
+	}
+}
 
-// PausesAtStops reports whether the run pauses at each stop. A plain file with notes plays through them.
-func (g *Guide) PausesAtStops() bool {
-	if !g.Active() {
+// Next takes the next step of the tour. Usually it plays to the next stop, and on the way there it
+// skips the rest of the way. A presentation first shows the choices of a question and the hints of
+// a task. Next returns false if no step is left.
+func (g *Guide) Next() bool {
+	if g.TurnPlayer.next() {
+		return true
+	}
+	if g.player.Seeking() {
+		return true // the last step is not over
+	}
+
+	// In a task, the user's own future is the point. Only a presenter leaves it, when no hint is left to show.
+	presenting := g.owner.Setting().Presenting
+	praise, inTask := g.Task()
+	givesUpTask := presenting && praise == "" && !g.HasMoreHints()
+	returnsToStop := g.InUnscriptedFuture() && (!inTask || givesUpTask)
+	next := g.Following()
+	switch {
+	case g.PlaysToStop():
+		g.JumpTo(g.destination)
+	// The presenter has left the work on a task with Back, and Next undoes that.
+	case g.WayToAttempt() == Forward:
+		g.returnToAttempt()
+	case returnsToStop:
+		g.leaveAttempt(Backward)
+	case g.player.AtQuestion() && !presenting:
+		g.player.Refuses() // it asks for an answer
+	case g.player.AtQuestion() && !g.Questions.ChoicesShown():
+		g.Questions.listChoices(true)
+	case g.player.AtQuestion():
+		g.Answer(unanswered)
+	case presenting && g.HasMoreHints():
+		g.ShowHint()
+	case next != NoStop:
+		g.PlayTo(next)
+	default:
 		return false
 	}
-	s := g.owner.Setting()
-	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.staged || g.hasTurns || g.demo != nil
+	return true
 }
 
-// InLesson reports whether the user follows a lesson of the course, or a scenario with a task in turns. Unlike
-// PausesAtStops, it is false for other files of the library, and during a demonstration.
-func (g *Guide) InLesson() bool {
-	return g.Active() && g.demo == nil && (g.hasTurns || g.owner.Setting().File.Lesson())
+// Back takes a step back in the tour, usually to the stop before the playhead. It returns false if
+// there is no such stop.
+func (g *Guide) Back() bool {
+	if g.player.Seeking() {
+		return true // the last step is not over
+	}
+
+	stop := g.preceding()
+	switch {
+	// The user has made a move in a task in turns, which is a task with a list of moves to choose from.
+	case g.Turns.Attempt() != nil && g.InUnscriptedFuture():
+		g.TurnPlayer.UndoMove()
+	case g.WayToAttempt() == Backward:
+		g.returnToAttempt()
+	case stop == NoStop:
+		return false
+	case g.InUnscriptedFuture() && !g.PlaysToStop():
+		g.leaveAttempt(Forward)
+	default:
+		g.JumpTo(stop)
+	}
+	return true
 }
 
-// InUnscriptedFuture reports whether the current future is one that no stop describes, because the user has acted.
-func (g *Guide) InUnscriptedFuture() bool {
-	f := g.player.Travel.Current()
-	return g.Active() && f != g.futures[0] && g.firstIn(f) == NoStop
+// leaveAttempt jumps to the current stop. In a task of a presentation, a step in the direction wayBack
+// then undoes the jump.
+func (g *Guide) leaveAttempt(wayBack Direction) {
+	// Read the attempt before the jump, and store it afterwards, because JumpTo moves the playhead and forgets any
+	// left attempt.
+	left := leftAttempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
+	_, inTask := g.Task()
+	g.JumpTo(max(left.task, 0))
+	if inTask && g.owner.Setting().Presenting {
+		g.leftAttempt = left
+	}
+}
+
+// WayToAttempt returns the direction of the step that returns to an attempt, or NoDirection.
+func (g *Guide) WayToAttempt() Direction {
+	a := &g.leftAttempt
+	// The way back is open only while the presentation still rests at the start of that task. It closes when the user
+	// deletes the attempt's future, or acts again and so enters a future that no stop describes.
+	exists := slices.Contains(g.player.Travel.Futures(), a.playhead.Future)
+	if !exists || !g.owner.Setting().Presenting || g.InUnscriptedFuture() || !g.At(a.task) {
+		return NoDirection
+	}
+	return a.wayBack
+}
+
+// returnToAttempt jumps to the instant at which the lecturer has left the attempt.
+func (g *Guide) returnToAttempt() {
+	to := g.leftAttempt.playhead
+	g.leftAttempt = leftAttempt{}
+	g.player.JumpTo(to, g.pauseOnArrival())
+}
+
+// Answer answers the question at the playhead with the index of a choice. The run then shows the result.
+func (g *Guide) Answer(choice int) {
+	if asked := g.Questions.answer(choice); asked != NoStop && g.hasResultNote(asked) {
+		g.PlayTo(asked + 1)
+	}
+}
+
+// Leave ends a demonstration, or else the tour. The run stays, and shows all its events.
+func (g *Guide) Leave() {
+	if g.EndDemo() {
+		return
+	}
+	g.leave()
+	g.Questions.updateLimit()
+}
+
+// Resume returns to a tour that the user has left. The playhead stays.
+func (g *Guide) Resume() {
+	if !g.left {
+		return
+	}
+	g.rejoin()
+	current := g.Current()
+	// The run may have played past some questions in the meantime. Close them, because an open question hides all later
+	// events.
+	hasPassedCurrent := !g.At(current)
+	g.Questions.skip(func(stop int) bool { return stop < current || (stop == current && hasPassedCurrent) })
+	g.Questions.SkipTo(g.player.Travel.Current(), g.player.View.Now, g.player.View.Events)
+}
+
+// ReplaceStops suspends the tour for one with the stops of a demonstration, which are notes at instants of the current
+// future. Calls may nest, and each EndDemo undoes one.
+func (g *Guide) ReplaceStops(stops []cluster.Stop) {
+	g.suspended = append(g.suspended, g.tour)
+	g.tour = newTour(g.player, g.owner, demoStops(stops, g.player.Travel.Current()))
+}
+
+// PlayDemo presents the stops as a demonstration, and plays to the first one after the playhead.
+// Call ReplaceStops first, unless the scenario's own stops are the demonstration.
+func (g *Guide) PlayDemo(d Demo) {
+	g.beginDemo(d)
+	g.player.Refresh()
+	now := g.player.View.Now
+	// Playing must not pass a question or a task. If one is at or before the playhead, or if no stop is ahead, the
+	// demonstration begins at its first stop.
+	later := slices.IndexFunc(g.Stops(), func(s lecture.Stop) bool { return s.At > now || s.Ask != nil || s.Task })
+	if later < 0 || g.Stops()[later].At <= now {
+		g.JumpTo(0)
+		return
+	}
+	g.PlayTo(later)
+}
+
+// EndDemo brings back the tour from before ReplaceStops, and reports whether there was such a call.
+func (g *Guide) EndDemo() bool {
+	last := len(g.suspended) - 1
+	if last < 0 {
+		return false
+	}
+	g.tour = g.suspended[last]
+	g.suspended = g.suspended[:last]
+	g.Interrupt()
+	return true
+}
+
+// ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It
+// extends the current future beyond the playhead, because an action before the end of a future always forks. Call
+// ProtectStops before each action of the user.
+func (g *Guide) ProtectStops() {
+	p := g.player
+	// Only a future with stops of its own needs protection. Waiting has each "when" that an action could still trigger.
+	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.HasTurns()) {
+		p.Travel.Extend(p.View.Now + 1)
+	}
+}
+
+// EndsScript reports whether an action of the user drops the later steps of a lesson or a presentation, because their
+// faults would look like effects of the action. A switched rule keeps the steps, which then show the purpose of the
+// rule. So does commentary, such as a note. Only the first action can drop them: after it, the run is in an unscripted
+// future.
+func (g *Guide) EndsScript(a script.Action) bool {
+	_, inTask := g.Task()
+	presents := g.Active() && (g.owner.Setting().Presenting || g.Demo() != nil)
+	lectures := g.InLesson() || presents
+	keepsScript := switchesRule(a) || script.Commentary(script.Final(a))
+	return lectures && !inTask && !keepsScript && !g.InUnscriptedFuture()
 }
 
 // ExplainsViolations reports whether the stops, and not an alarm, report violations.
@@ -212,9 +358,5 @@ func (g *Guide) ExplainsViolations() bool {
 	if _, inTask := g.Task(); inTask {
 		return true
 	}
-	follows := g.Active() && !g.InUnscriptedFuture()
-	return follows && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())
+	return g.inScriptedFuture() && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())
 }
-
-// HasTurns reports whether the scenario has a task in turns.
-func (g *Guide) HasTurns() bool { return g.hasTurns }

@@ -96,11 +96,11 @@ func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
 	play(g)
 	g.Next()
 	play(g)
-	if c := g.Caption(); !g.At(1) || !g.HasOpenQuestion() || len(c.Choices) != 2 {
+	if c := g.Caption(); !g.At(1) || !g.Questions.HasOpen() || len(c.Choices) != 2 {
 		t.Fatalf("at %v, with the caption %+v", g.player.View.Now, c)
 	}
 	g.Leave()
-	if g.player.AtQuestion() || g.HasOpenQuestion() {
+	if g.player.AtQuestion() || g.Questions.HasOpen() {
 		t.Error("the question stays after Leave")
 	}
 }

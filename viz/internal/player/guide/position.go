@@ -4,67 +4,149 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
 )
 
-// This file finds the playhead among the stops of a scenario. A stop is an index in g.stops, where the stops of each
-// future follow those of the future before. The guide stores no position: it compares the stops that the run has passed
-// with that list.
+// Position finds the playhead among the stops. It doesn't store the current stop, but compares the stops that the run
+// has passed with the list. Its fields have only the facts that the run can't tell.
+type Position struct {
+	player  *playback.Player
+	setting func() Setting
+	stops   *StopList
+
+	// destination is the stop to which Next or an answer plays the run, or NoStop. The button Play sets none: it only
+	// lets time pass in the current future.
+	destination int
+	left        bool  // the user has left the stops, and the run plays as in free play
+	demo        *Demo // nil unless the stops are a demonstration
+}
+
+// Demo describes stops that demonstrate an answer.
+type Demo struct {
+	Title string
+	Last  widget.Item // the button at the last stop
+}
+
+func (p *Position) headFor(stop int) { p.destination = stop }
+
+// Interrupt ends the way to a stop, because time has stopped or the user has acted.
+func (p *Position) Interrupt() { p.destination = NoStop }
+
+func (p *Position) leave() {
+	p.left = true
+	p.destination = NoStop
+}
+
+func (p *Position) rejoin() { p.left = false }
+
+func (p *Position) beginDemo(d Demo) { p.demo = &d }
+
+// PlaysToStop reports whether the run plays to a stop.
+func (p *Position) PlaysToStop() bool { return p.destination != NoStop }
+
+// Demo returns the demonstration in progress, or nil.
+func (p *Position) Demo() *Demo { return p.demo }
+
+// Active reports whether the scenario has stops, and the user has not left them.
+// The stops then supply the caption. PausesAtStops and InLesson each imply Active.
+func (p *Position) Active() bool { return len(p.stops.all) > 0 && !p.left }
+
+// Left reports whether the scenario has stops, and the user has left them.
+func (p *Position) Left() bool { return len(p.stops.all) > 0 && p.left }
+
+// PausesAtStops reports whether the run pauses at each stop. A plain file with notes plays through them.
+func (p *Position) PausesAtStops() bool {
+	if !p.Active() {
+		return false
+	}
+	s := p.setting()
+	needsUser := p.stops.asks || p.stops.staged || p.stops.hasTurns
+	return needsUser || s.Listed || s.File.Lesson() || s.Presenting || p.demo != nil
+}
+
+// InLesson reports whether the user follows a lesson of the course, or a scenario with a task in turns. Unlike
+// PausesAtStops, it is false for other files of the library, and during a demonstration.
+func (p *Position) InLesson() bool {
+	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().File.Lesson())
+}
+
+// lessonStyle returns the style of the open lesson. ok is false unless the user follows a built-in one.
+func (p *Position) lessonStyle() (style lessonStyle, ok bool) {
+	setting := p.setting()
+	if !setting.BuiltIn || !p.InLesson() {
+		return lessonStyle{}, false
+	}
+	style, ok = lessonStyles[setting.File.Name]
+	return style, ok
+}
+
+// InUnscriptedFuture reports whether the current future is one that no stop describes, because the user has acted.
+// It implies Active.
+func (p *Position) InUnscriptedFuture() bool {
+	return p.Active() && !p.stops.isScripted(p.player.Travel.Current())
+}
+
+// inScriptedFuture reports whether the stops describe the current future. It implies Active too.
+func (p *Position) inScriptedFuture() bool { return p.Active() && !p.InUnscriptedFuture() }
 
 // Current returns the last stop up to the playhead, or NoStop.
-func (g *Guide) Current() int {
-	stop, _ := g.locate()
+func (p *Position) Current() int {
+	stop, _ := p.locate()
 	return stop
 }
 
-// locate returns the current stop, and the later stops of the run that g.stops lacks, such as the praise for a task.
-func (g *Guide) locate() (stop int, later []cluster.Stop) {
-	passed := g.player.World.Stops()
+// locate returns the current stop, and the later stops of the run that the list lacks, such as the praise for a task.
+func (p *Position) locate() (stop int, later []cluster.Stop) {
+	passed := p.player.World.Stops()
 	for i, s := range slices.Backward(passed) {
-		// A key has the event, the time and the text of a stop. Several futures may have a stop with the same key.
-		if equal := g.index[lecture.KeyOf(s)]; equal != nil {
-			return g.nearest(equal, g.player.Travel.Current()), passed[i+1:]
+		if stop := p.stops.find(s, p.player.Travel.Current()); stop != NoStop {
+			return stop, passed[i+1:]
 		}
 	}
 	return NoStop, passed
 }
 
-// nearest returns, of equal stops, the one in a future or in its nearest ancestor.
-func (g *Guide) nearest(equal []int, f *travel.Future) int {
-	for ; f != nil; f = f.Parent() {
-		for _, stop := range equal {
-			if g.Future(stop) == f {
-				return stop
-			}
-		}
-	}
-	return equal[0]
-}
-
 // At reports whether the playhead rests at a stop.
-func (g *Guide) At(stop int) bool {
-	return stop != NoStop && g.player.Travel.Now() == g.instantOf(stop)
+func (p *Position) At(stop int) bool {
+	return stop != NoStop && p.player.Travel.Now() == p.stops.instantOf(stop)
 }
 
 // Following returns the stop after the playhead, or NoStop.
-func (g *Guide) Following() int {
-	current, f := g.Current(), g.player.Travel.Current()
-	first := g.firstIn(f)
+func (p *Position) Following() int {
+	current, f := p.Current(), p.player.Travel.Current()
+	first := p.stops.firstIn(f)
 	// If f's own stops are still ahead, the next stop of the list may be in the parent future, after the fork. f never
 	// reaches that stop, so its own first stop follows instead.
-	if first > current && f.Parent() != nil && g.instantOf(current+1).Events > f.Fork().Events {
+	if first > current && f.Parent() != nil && p.stops.all[current+1].Event > f.Fork().Events {
 		return first
 	}
-	if current+1 == len(g.stops) {
+	if current == p.stops.last() {
 		return NoStop
 	}
 	return current + 1
 }
 
+// preceding returns the stop before the playhead, or NoStop.
+func (p *Position) preceding() int {
+	current := p.Current()
+	switch {
+	case p.PlaysToStop():
+		return p.destination - 1
+	case p.At(current) && !p.InUnscriptedFuture():
+		return current - 1
+	}
+	return current
+}
+
 // leadsTo reports whether the current future passes through a stop, before or after the playhead. That is so if the
 // stop is in this future, or in the past that it shares with the stop's own future.
-func (g *Guide) leadsTo(stop int) bool {
-	f, current := g.Future(stop), g.player.Travel.Current()
-	return f == current || g.stops[stop].Event <= g.player.Travel.Parting(f, current).Events
+func (p *Position) leadsTo(stop int) bool {
+	return p.stops.Future(stop) == p.player.Travel.Current() || p.stops.all[stop].Event <= p.forkTo(stop).Events
+}
+
+// forkTo returns the last instant that the current future shares with the future of a stop.
+func (p *Position) forkTo(stop int) travel.Moment {
+	return p.player.Travel.Parting(p.stops.Future(stop), p.player.Travel.Current())
 }

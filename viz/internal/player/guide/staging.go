@@ -2,7 +2,6 @@ package guide
 
 import (
 	"slices"
-	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -11,90 +10,58 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// A scenario can stage a first lesson with two lines. "hide" hides parts of the visualizer, such as the terms, until
-// the lesson has explained them. "press" hands the next action to the user as a button, which is called a cue.
-//
-// g.staged means that the scenario has one of these lines. An experiment, or unscripted future, is a branch of the run
-// that the user has started by acting.
+// Staging applies the two lines with which a scenario can stage a first lesson. "hide" hides parts of the visualizer,
+// such as the terms, until the lesson has explained them. "press" hands the next action to the user as a button, which is
+// called a cue. Staging changes nothing.
+type Staging struct {
+	player *playback.Player
+	stops  *StopList
+	pos    *Position
+	turns  *Turns
+	tasks  *Tasks
+}
 
-// dependsOnStaging reports whether a stop depends on a "hide" or a "press".
-func dependsOnStaging(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
-
-// Hidden returns the parts of the visualizer that the scenario hides at the playhead. An experiment and a
-// task hide nothing, except that a task in turns may hide the tools.
-func (g *Guide) Hidden() script.Parts {
-	if g.Turns() != nil {
-		return g.player.View.Hidden & script.PartTools
+// Hidden returns the parts of the visualizer that the scenario hides at the playhead. An unscripted future
+// and a task hide nothing, except that a task in turns may hide the tools.
+func (s *Staging) Hidden() script.Parts {
+	if s.turns.Attempt() != nil {
+		return s.player.View.Hidden & script.PartTools
 	}
-	if !g.staged || !g.Active() || g.InUnscriptedFuture() {
+	if !s.stops.staged || !s.pos.inScriptedFuture() {
 		return 0
 	}
-	if _, inTask := g.Task(); inTask {
+	if _, inTask := s.tasks.Task(); inTask {
 		return 0
 	}
 
 	// A future may begin before its first "hide". The parts must not flash up in between.
 	switch {
-	case g.Current() != NoStop:
-		return g.player.View.Hidden
-	case g.PlaysToStop():
-		return g.stops[g.destination].Hidden
+	case s.pos.Current() != NoStop:
+		return s.player.View.Hidden
+	case s.pos.PlaysToStop():
+		return s.stops.all[s.pos.destination].Hidden
 	}
-	return g.stops[g.Following()].Hidden
-}
-
-// leastPace returns the least virtual time of a tick on the way to a stop. While parts are hidden, no
-// caption follows the events. So the run hurries through its waits, and leaves time to follow each message
-// that has an effect.
-// g.pace is the usual value, which PlayTo sets. A larger value is faster.
-func (g *Guide) leastPace() time.Duration {
-	const ticksPerHop = playback.TicksPerSecond / 2
-	v := &g.player.View
-	switch {
-	case g.Hidden() == 0:
-		return g.pace
-	case g.showsEffect(): // half a second for a message, but at least a quarter of the usual pace
-		return min(g.pace, max(v.Network.MaxLatency/ticksPerHop, g.pace/4))
-	}
-	return g.pace * 2
-}
-
-// hasEffect reports whether a message is more than a heartbeat or an acknowledgement, and can arrive.
-func hasEffect(v *cluster.View, m *cluster.MessageView) bool {
-	if slices.ContainsFunc(v.Network.Cuts, func(c cluster.CutView) bool { return c.From == m.From && c.To == m.To }) {
-		return false
-	}
-	// A server's message to a crashed server has no effect. A client's request to one still counts.
-	if to := v.Server(m.To.Server); to != nil && !to.Up && m.From.Client == 0 {
-		return false
-	}
-	switch q := m.Payload.(type) {
-	case *raft.AppendEntries:
-		return len(q.Entries) > 0
-	case *raft.AppendEntriesReply:
-		return !q.Success
-	}
-	return true
+	return s.stops.all[s.pos.Following()].Hidden
 }
 
 // Cue returns the action that the scenario hands to the user at the playhead, or nil. Its button does
 // the same as Next.
-func (g *Guide) Cue() *lecture.Cue {
-	if !g.staged || !g.Active() || g.InUnscriptedFuture() || g.PlaysToStop() || g.player.AtQuestion() {
+func (s *Staging) Cue() *lecture.Cue {
+	if !s.stops.staged || !s.pos.inScriptedFuture() || s.pos.PlaysToStop() || s.player.AtQuestion() {
 		return nil
 	}
-	current, next := g.Current(), g.Following()
+	current, next := s.pos.Current(), s.pos.Following()
 	// The button shows only while the run rests at a stop. In a task, the user chooses the action.
-	if !g.At(current) || g.stops[current].Task || next == NoStop {
+	if !s.pos.At(current) || s.stops.all[current].Task || next == NoStop {
 		return nil
 	}
 
 	// The cue belongs to the next stop, which may be in another future.
-	cue := g.stops[next].Cue
-	if cue == nil || g.leadsTo(next) {
+	cue := s.stops.all[next].Cue
+	if cue == nil || s.pos.leadsTo(next) {
 		return cue
 	}
-	if fork := g.player.Travel.Parting(g.Future(next), g.player.Travel.Current()); cue.Event < fork.Events {
+	if cue.Event < s.pos.forkTo(next).Events {
 		return nil // the way to the next stop begins after it
 	}
 	return cue
@@ -102,8 +69,8 @@ func (g *Guide) Cue() *lecture.Cue {
 
 // IsCued reports whether an action of the user is that of the cue at the playhead. A request need not
 // name the same server, and "leader" equals the leader's name.
-func (g *Guide) IsCued(a script.Action) bool {
-	cue, v := g.Cue(), &g.player.View
+func (s *Staging) IsCued(a script.Action) bool {
+	cue, v := s.Cue(), &s.player.View
 	if cue == nil || cue.Action == nil || a.Verb() != cue.Action.Verb() {
 		return false
 	}
@@ -118,7 +85,7 @@ func (g *Guide) IsCued(a script.Action) bool {
 }
 
 // CueSubject returns the one server or client on which the action of a cue acts, or the zero Endpoint.
-func (g *Guide) CueSubject(cue *lecture.Cue) script.Endpoint {
+func CueSubject(v *cluster.View, cue *lecture.Cue) script.Endpoint {
 	switch a := cue.Action.(type) {
 	case script.Do:
 		return script.Endpoint{Client: a.Client}
@@ -127,7 +94,7 @@ func (g *Guide) CueSubject(cue *lecture.Cue) script.Endpoint {
 	case script.LoseReply:
 		return script.Endpoint{Client: a.Client}
 	}
-	if servers := serversOf(&g.player.View, cue.Action); len(servers) == 1 {
+	if servers := serversOf(v, cue.Action); len(servers) == 1 {
 		return script.Endpoint{Server: servers[0]}
 	}
 	return script.Endpoint{}
@@ -150,8 +117,8 @@ func serversOf(v *cluster.View, a script.Action) []raft.ID {
 	}
 
 	leader := raft.None
-	if s := v.Leader(); s != nil {
-		leader = s.ID
+	if server := v.Leader(); server != nil {
+		leader = server.ID
 	}
 	return target.Resolve(all, leader)
 }

@@ -1,215 +1,208 @@
 package guide
 
 import (
+	"cmp"
 	"slices"
 
+	"raftarium/internal/puzzle/followup"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
 )
 
-// In a task in turns, the user chooses a move from a list, and the run then plays for one turn. A puzzle is such a task
-// in which one rule of Raft is off. In a replay, a list of moves plays by itself: the author's solution, or the user's
-// winning moves on real Raft, which has that rule.
+// Turns describes the attempt at the task in turns at the playhead. [TurnPlayer] changes that attempt.
 //
-// An attempt is one future. The guide reads it from the actions that the run has performed, and keeps nothing of it
-// that a link would lose.
+// An attempt is one future. Turns reads it from the actions that the run has performed, and keeps nothing of it that a
+// link would lose.
+//
+//   - A puzzle is a task in turns in which one rule of Raft is off.
+//   - In a replay, a list of moves plays by itself: the author's solution, or the user's winning moves on real Raft,
+//     which has that rule.
+//   - The moment is the instant at which the rule acts, so that the runs with and without it part. The replay on real
+//     Raft waits there, and the user can switch between the pictures of both runs. The playhead alone tells whether the
+//     replay waits, so a link to that instant opens the moment again.
+//   - A follow-up is a short further run after a won puzzle or its replay, which shows one more consequence.
+type Turns struct {
+	player *playback.Player
+	stops  *StopList
+	pos    *Position
 
-// turnState has the caches and the pace of a task in turns.
-type turnState struct {
-	at       playback.Playhead // the playhead at which Turns has read attempt; zero makes it read again
-	attempt  *lecture.Attempt
-	effects  effects
-	found    foundMoment // the instant at which the puzzle's rule acts
+	// Each cache holds the inputs for which it is valid.
+	read     readAttempt
+	effects  effectCache
+	moment   foundMoment
 	followUp foundFollowUp
 
-	showsFlaw bool // the user has switched to the picture of the run without the rule
-	ticks     int  // since the last move
-	rested    int  // ticks since the end of the last turn of a replay
-	freshHint bool // no move has followed the last hint
+	showsFlaw bool // at the moment, the user has switched to the picture of the run without the rule
 }
 
-// Turns returns the attempt at the playhead, or nil outside a task in turns. It is also nil during a jump, and on the
+// readAttempt caches the attempt at a playhead.
+type readAttempt struct {
+	at      playback.Playhead
+	attempt *lecture.Attempt // nil outside a task in turns
+}
+
+// foundMoment caches the moment of some moves.
+type foundMoment struct {
+	task   *lecture.Task
+	moves  []string
+	moment *lecture.Moment // nil if they have none
+}
+
+// foundFollowUp caches the follow-up of a finished attempt. Turns reads a new Attempt whenever the playhead moves, so
+// the pointer identifies the playhead too.
+type foundFollowUp struct {
+	attempt *lecture.Attempt
+	run     *followup.Run // nil if the attempt has none
+	shown   bool
+}
+
+// Attempt returns the attempt at the playhead, or nil outside a task in turns. It is also nil during a jump, and on the
 // way to a stop. The attempt is read-only.
-func (g *Guide) Turns() *lecture.Attempt {
-	if !g.hasTurns || !g.Active() || g.PlaysToStop() || g.player.Seeking() {
+func (t *Turns) Attempt() *lecture.Attempt {
+	if !t.stops.hasTurns || !t.pos.Active() || t.pos.PlaysToStop() || t.player.Seeking() {
 		return nil
 	}
-	if at := g.player.Playhead(); at != g.turns.at {
-		g.turns.at = at
-		g.turns.attempt = nil
-		if stop := g.Current(); stop != NoStop && g.stops[stop].Turns != nil && g.stops[stop].Failed == "" {
-			g.turns.attempt = g.stops[stop].Turns.Attempt(g.player.World)
-		}
-		if a := g.turns.attempt; a != nil && !a.InTurn && a.Goal == nil && a.Replay == nil {
-			a.DeadEnd = g.firstDeadEnd(a)
+	if at := t.player.Playhead(); at != t.read.at {
+		t.read = readAttempt{at: at, attempt: t.readFromRun()}
+	}
+	return t.read.attempt
+}
+
+// forgetAttempt makes Attempt read the run again, although the playhead has not moved.
+func (t *Turns) forgetAttempt() { t.read = readAttempt{} }
+
+func (t *Turns) readFromRun() *lecture.Attempt {
+	stop := t.pos.Current()
+	if stop == NoStop || t.stops.all[stop].Turns == nil || t.stops.all[stop].Failed != "" {
+		return nil
+	}
+	a := t.stops.all[stop].Turns.Attempt(t.player.World)
+	if a != nil && !a.InTurn && a.Goal == nil && a.Replay == nil {
+		a.DeadEnd = cmp.Or(t.effectsOf(a).earlierDeadEnd(a), a.DeadEnd)
+	}
+	return a
+}
+
+// Effects describes the finished turns of the attempt at the playhead, in the run that the picture shows.
+// The playhead must be in a task in turns.
+func (t *Turns) Effects() Effects {
+	a := t.Attempt()
+	return t.effectsOf(a).of(a)
+}
+
+// effectsOf brings the cache up to date with the attempt at the playhead, and returns it.
+func (t *Turns) effectsOf(a *lecture.Attempt) *effectCache {
+	onRealRaft := a.Real && !(t.showsFlaw && t.waitsAtMoment(a))
+	t.effects.update(t.stops.code, a, onRealRaft)
+	return &t.effects
+}
+
+// Moment returns the moment at which the rule acts on a won puzzle or on its replay on real Raft. It is nil
+// for another attempt.
+func (t *Turns) Moment() *lecture.Moment { return t.momentOf(t.Attempt()) }
+
+func (t *Turns) momentOf(a *lecture.Attempt) *lecture.Moment {
+	if a == nil || (!a.Real && !a.BrokeRaft()) {
+		return nil
+	}
+	// Both lists name the winning moves, so the win and its replay share one cached result.
+	moves := a.Replay
+	if !a.Real {
+		moves = moveNames(a)
+	}
+	if found := &t.moment; found.task != a.Task || !slices.Equal(found.moves, moves) {
+		*found = foundMoment{task: a.Task, moves: moves}
+		found.moment, _ = a.Task.Moment(t.stops.code, moves) // the run itself reports errors
+	}
+	return t.moment.moment
+}
+
+// momentOfTurn returns the time of the moment, if a is a replay on real Raft that is in the moment's turn and has not
+// passed it.
+func (t *Turns) momentOfTurn(a *lecture.Attempt) (at netsim.Time, ok bool) {
+	if a == nil || !a.Real {
+		return 0, false
+	}
+	m := t.momentOf(a)
+	// m.Move counts from 0, and the last of a.Moves is the one whose turn runs or has just ended.
+	if m == nil || m.Move != len(a.Moves)-1 || t.player.View.Now > m.At {
+		return 0, false
+	}
+	return m.At, true
+}
+
+// AtMoment reports whether the replay on real Raft waits at its moment.
+func (t *Turns) AtMoment() bool { return t.waitsAtMoment(t.Attempt()) }
+
+func (t *Turns) waitsAtMoment(a *lecture.Attempt) bool {
+	at, ok := t.momentOfTurn(a)
+	if !ok || t.player.View.Now < at {
+		return false
+	}
+	// The replay waits only after the last event of that time.
+	next, pending := t.player.World.NextAt()
+	return !pending || next > at
+}
+
+// ShowsRunWithoutRule reports whether the picture of the moment is that of the run without the rule.
+func (t *Turns) ShowsRunWithoutRule() bool { return t.showsFlaw && t.AtMoment() }
+
+// SwitchPicture switches between the two pictures of the moment.
+func (t *Turns) SwitchPicture() { t.showsFlaw = !t.showsFlaw }
+
+// resetPicture makes the next moment open with the picture of real Raft.
+func (t *Turns) resetPicture() { t.showsFlaw = false }
+
+// FollowUp returns the further moves that a won puzzle or its finished replay on real Raft offers, or nil.
+// shown reports whether the user has asked for them, or they end the replay.
+func (t *Turns) FollowUp() (run *followup.Run, shown bool) {
+	if a := t.Attempt(); a != t.followUp.attempt {
+		run := t.followUpOf(a)
+		t.followUp = foundFollowUp{attempt: a, run: run, shown: run != nil && run.EndsReplay}
+	}
+	return t.followUp.run, t.followUp.shown
+}
+
+// followUpOf computes a follow-up. Each function of package followup returns nil if its consequence does not apply to
+// this puzzle.
+func (t *Turns) followUpOf(a *lecture.Attempt) (run *followup.Run) {
+	code := t.stops.code
+	switch {
+	case a == nil:
+	case a.BrokeRaft():
+		run = followup.TwoLeaders(code, a.Task, moveNames(a))
+	case a.Real && a.Over():
+		run = followup.OwnTerm(code, a.Task, a.Replay, t.momentOf(a))
+		// Read replaces a last move that was impossible on real Raft, so it needs a skipped move.
+		if run == nil && len(a.Skipped) > 0 {
+			run = followup.Read(code, a.Task, a.Replay)
 		}
 	}
-	return g.turns.attempt
+	return run
+}
+
+// ShowFollowUp replaces the picture of a finished attempt with that of its follow-up, until the playhead moves.
+func (t *Turns) ShowFollowUp() {
+	run, _ := t.FollowUp()
+	t.followUp.shown = run != nil
 }
 
 // ComingPuzzle returns the puzzle that the notes at the playhead introduce, or nil. It is nil in a lesson of the
 // course, whose notes have other subjects too.
-func (g *Guide) ComingPuzzle() *lecture.Task {
-	if !g.hasTurns || !g.Active() || g.InUnscriptedFuture() || g.owner.Setting().File.Lesson() {
+func (t *Turns) ComingPuzzle() *lecture.Task {
+	if !t.stops.hasTurns || !t.pos.inScriptedFuture() || t.pos.setting().File.Lesson() {
 		return nil
 	}
-	if task := g.stops[len(g.stops)-1].Turns; task != nil && task.IsPuzzle() {
+	if task := t.stops.all[t.stops.last()].Turns; task != nil && task.IsPuzzle() {
 		return task
 	}
 	return nil
 }
 
-// Move plays a move, if it is offered.
-func (g *Guide) Move(m *lecture.Move) {
-	if a := g.Turns(); a != nil && slices.Contains(a.Offered, m) {
-		g.extendAttempt(m.Actions)
+func moveNames(a *lecture.Attempt) (names []string) {
+	for _, m := range a.Moves {
+		names = append(names, m.Name)
 	}
-}
-
-// extendAttempt performs actions in the future of the attempt.
-// If the playhead is in the past of that future, the first action forks, and the old future is deleted.
-func (g *Guide) extendAttempt(actions []script.Action) {
-	p := g.player
-	before := p.Travel.Current()
-	if !g.InUnscriptedFuture() {
-		p.Travel.Extend(p.View.Now + 1) // the action then starts a future, and the scenario's stays
-	}
-	var err error
-	for i := 0; i < len(actions) && err == nil; i++ {
-		_, err = p.Travel.ActAlone(actions[i])
-	}
-	g.discard(before)
-	p.Refresh()
-
-	g.turns.ticks = 0
-	g.turns.rested = 0
-	g.turns.freshHint = false
-	g.turns.showsFlaw = false
-	p.Playing = err == nil
-	g.owner.Moved(err)
-}
-
-// discard deletes the future of an earlier attempt. Those of the scenario stay.
-func (g *Guide) discard(f *travel.Future) {
-	ofScenario := f == g.futures[0] || g.firstIn(f) != NoStop
-	if !ofScenario && f != g.player.Travel.Current() {
-		_ = g.player.Travel.Delete(f) // it fails only if Undo has deleted the future already
-	}
-}
-
-// UndoMove takes back the last move, or a whole replay.
-func (g *Guide) UndoMove() {
-	a, p := g.Turns(), g.player
-	if a == nil {
-		return
-	}
-
-	if len(a.Moves) <= 1 || a.Replay != nil {
-		g.StartAgain()
-		return
-	}
-	before := p.Travel.Current()
-	p.Jump(func() {
-		// A move has several actions, and Undo takes back one. It leads into a future without that action, and keeps
-		// the old one, which dropAttempt then deletes.
-		for range a.Moves[len(a.Moves)-1].Actions {
-			p.Travel.Undo()
-		}
-	}, playback.Arrival{Arrived: func() { g.dropAttempt(before) }})
-}
-
-// dropAttempt deletes the attempt that a jump has left.
-func (g *Guide) dropAttempt(f *travel.Future) {
-	g.discard(f)
-	g.player.Alarm = false
-	g.owner.Moved(nil)
-	g.pauseAtStop()
-}
-
-// StartAgain returns to the start of a task in turns, and deletes the attempt.
-func (g *Guide) StartAgain() { g.startWith(nil) }
-
-// startWith starts the task again, and performs the first actions of a new attempt, if there are any.
-func (g *Guide) startWith(actions []script.Action) {
-	stop, before := g.Current(), g.player.Travel.Current()
-	start := playback.Playhead{Future: g.Future(stop), At: g.instantOf(stop)}
-	g.player.JumpTo(start, playback.Arrival{Arrived: func() {
-		g.dropAttempt(before)
-		if actions != nil {
-			g.extendAttempt(actions)
-		}
-	}})
-}
-
-// PlaySolution replaces the attempt with the author's.
-func (g *Guide) PlaySolution() {
-	if a := g.Turns(); a != nil {
-		const onRealRaft = false
-		g.startWith(a.Task.ReplayActions(a.Task.Solution, onRealRaft))
-	}
-}
-
-// PlayOnRealRaft plays the moves of a won puzzle again, with its rules on.
-func (g *Guide) PlayOnRealRaft() {
-	a := g.Turns()
-	if a == nil || !a.BrokeRaft() {
-		return
-	}
-	const onRealRaft = true
-	g.startWith(a.Task.ReplayActions(moveNames(a), onRealRaft))
-}
-
-// nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.
-// The one key leads through the hints, the solution, its follow-up (a few added turns), and the replay on real Raft.
-func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
-	followUp, shown := g.FollowUp()
-	switch {
-	case a.Running():
-		g.FinishTurn()
-	case followUp != nil && !shown:
-		g.ShowFollowUp()
-	case a.BrokeRaft():
-		g.PlayOnRealRaft()
-	case a.Over():
-		return false
-	case g.HasMoreHints():
-		g.ShowHint()
-	default:
-		g.PlaySolution()
-	}
-	return true
-}
-
-// Hints returns the hints that are shown. fresh reports that no move has followed the last one.
-func (g *Guide) Hints() (shown []string, fresh bool) {
-	if g.hints == 0 {
-		return nil, false
-	}
-	all := g.owner.Setting().File.Hints()
-	return all[:min(g.hints, len(all))], g.turns.freshHint
-}
-
-// Solved reports whether the user has solved the task at the playhead, and with how many moves if it is in
-// turns. A solution that was only watched does not count.
-func (g *Guide) Solved() (moves int, ok bool) {
-	if a := g.Turns(); a != nil {
-		return len(a.Moves), a.Goal != nil && a.Replay == nil
-	}
-	praise, _ := g.Task()
-	return 0, praise != ""
-}
-
-// WithoutAttempts returns the scenario without the futures that the user has added, at its start.
-func (g *Guide) WithoutAttempts() *script.Scenario {
-	sc := *g.player.Base
-	// The stops are sorted by future, so the last stop is in the last future of the scenario itself.
-	sc.Futures = sc.Branches()[:g.stops[len(g.stops)-1].Future+1]
-	sc.Current = 0
-	sc.Steps = sc.Futures[0].Steps
-	if len(sc.Futures) == 1 {
-		sc.Futures = nil // a single future needs only Steps
-	}
-	return &sc
+	return names
 }
