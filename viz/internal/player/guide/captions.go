@@ -36,13 +36,13 @@ const (
 )
 
 // Caption returns the caption at the playhead. The guide must be active.
-func (w *Captions) Caption() Caption {
-	setting := w.owner.Setting()
-	stop := w.pos.Current()
-	praise, inTask := w.tasks.Task() // praise is "" until the task is solved
+func (cs *Captions) Caption() Caption {
+	setting := cs.owner.Setting()
+	stop := cs.pos.Current()
+	praise, inTask := cs.tasks.Task() // praise is "" until the task is solved
 	// On the way to a stop, the caption belongs to the stop before it in the list, which may be in another future.
-	if w.pos.PlaysToStop() {
-		stop = w.pos.destination - 1
+	if cs.pos.PlaysToStop() {
+		stop = cs.pos.destination - 1
 		inTask = false
 	}
 
@@ -53,37 +53,37 @@ func (w *Captions) Caption() Caption {
 		c.Caption = widget.Caption{Lead: "Done", Tone: widget.Right, Text: praise}
 		c.Kind = Note
 	case inTask:
-		c.Lead, c.Tone = w.taskLead(stop)
-		c.Text = w.stops.all[stop].Text
+		c.Lead, c.Tone = cs.taskLead(stop)
+		c.Text = cs.stops.all[stop].Text
 		c.Kind = Task
-		c.More, _ = w.tasks.Hints()
-	case w.pos.InUnscriptedFuture():
+		c.More, _ = cs.tasks.Hints()
+	case cs.pos.InUnscriptedFuture():
 		// The user has acted, so the notes do not describe this future. One of them may have invited the action.
 		c.Lead = experimentLead
-		c.Text = w.owner.Sentence()
+		c.Text = cs.owner.Sentence()
 	// The run plays towards the next stop, and the lesson has its own line for that way.
-	case w.headsForNext(stop) && w.watchLine(stop) != "":
-		c.Text = w.watchLine(stop)
+	case cs.headsForNext(stop) && cs.watchLine(stop) != "":
+		c.Text = cs.watchLine(stop)
 		c.Kind = Between
-	case w.staging.Hidden() != 0 && w.pos.PlaysToStop() && w.stops.question(stop) == nil: // other words could name hidden parts
+	case cs.staging.Hidden() != 0 && cs.pos.PlaysToStop() && cs.stops.question(stop) == nil: // other words could name hidden parts
 		c.Text = watchServers
 		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
 	// The way to the next stop has gone back to a fork before the last note, so that note is false here.
-	case w.pos.PlaysToStop() && w.stops.question(stop) == nil && !w.pos.leadsTo(stop):
+	case cs.pos.PlaysToStop() && cs.stops.question(stop) == nil && !cs.pos.leadsTo(stop):
 		c.Lead = "Another future"
-		c.Text = "The run continues from " + names.Clock(w.pos.forkTo(stop).At.Duration()) + "."
+		c.Text = "The run continues from " + names.Clock(cs.pos.forkTo(stop).At.Duration()) + "."
 	// An expectation of the scenario fails between this stop and the next.
-	case w.stops.all[stop].Failed != "":
-		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: w.stops.all[stop].Failed}
+	case cs.stops.all[stop].Failed != "":
+		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: cs.stops.all[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
-	case w.hasPassed(stop):
-		c.Text = cmp.Or(w.latestAction(stop), w.watchLine(stop), watchServers)
+	case cs.hasPassed(stop):
+		c.Text = cmp.Or(cs.latestAction(stop), cs.watchLine(stop), watchServers)
 		c.Stale = true
 		c.Kind = Between
 	default:
-		w.describeStop(&c)
+		cs.describeStop(&c)
 	}
 	return c
 }
@@ -92,51 +92,51 @@ func (w *Captions) Caption() Caption {
 const effectsWithin = 250 * time.Millisecond
 
 // taskLead returns the lead of the caption for an open task, which tells the user how the attempt stands.
-func (w *Captions) taskLead(task int) (string, widget.Tone) {
-	p := w.player
-	acted := w.stops.all[task].At // the time of the last action, or else the start of the task
+func (cs *Captions) taskLead(task int) (string, widget.Tone) {
+	p := cs.player
+	acted := cs.stops.all[task].At // the time of the last action, or else the start of the task
 	for _, st := range p.World.Performed() {
 		acted = max(acted, st.At)
 	}
 
 	switch {
-	case w.tasks.switchedRule(w.stops.all[task].Event, p.View.Events):
+	case cs.tasks.switchedRule(cs.stops.all[task].Event, p.View.Events):
 		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= effectsWithin:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
 	// The user has acted while time is paused, and the action has changed something.
-	case w.pos.InUnscriptedFuture() && !p.Playing && !w.owner.Setting().ActedInVain:
+	case cs.pos.InUnscriptedFuture() && !p.Playing && !cs.owner.Setting().ActedInVain:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
 	return "Your turn", widget.Neutral
 }
 
 // describeStop fills the caption of a note or a question.
-func (w *Captions) describeStop(c *Caption) {
-	stop := &w.stops.all[c.Stop]
+func (cs *Captions) describeStop(c *Caption) {
+	stop := &cs.stops.all[c.Stop]
 	c.Text = stop.Text
-	c.Stale = w.player.View.Now != stop.At
+	c.Stale = cs.player.View.Now != stop.At
 	if c.Stale {
 		c.Lead = "At " + names.Clock(stop.At.Duration())
 	} else {
 		c.Kind = Note
 	}
 
-	question := w.stops.question(c.Stop)
-	choice := w.questions.choice(c.Stop)
+	question := cs.stops.question(c.Stop)
+	choice := cs.questions.choice(c.Stop)
 	switch {
 	case question == nil: // a note, which may have the result of the question before it
-		if w.stops.question(c.Stop-1) != nil {
-			w.addReply(c, c.Stop-1, w.questions.choice(c.Stop-1))
+		if cs.stops.question(c.Stop-1) != nil {
+			cs.addReply(c, c.Stop-1, cs.questions.choice(c.Stop-1))
 		}
-	case w.questions.awaitsAnswer(c.Stop):
+	case cs.questions.awaitsAnswer(c.Stop):
 		c.Lead = questionLead
 		c.Kind = Question
-		if w.questions.ChoicesShown() {
+		if cs.questions.ChoicesShown() {
 			c.Choices = question.Choices
 		}
-	case !w.stops.hasResultNote(c.Stop): // no note follows, so the reply comes at once
-		w.addReply(c, c.Stop, choice)
+	case !cs.stops.hasResultNote(c.Stop): // no note follows, so the reply comes at once
+		cs.addReply(c, c.Stop, choice)
 	default:
 		c.Lead = watchLead
 		c.Kind = Watching
@@ -154,8 +154,8 @@ func ownAnswer(question *script.Ask, choice int) string {
 
 // addReply adds the verdict on a choice, which may be unanswered, and the reply to that choice. The course needs no
 // reply, because each of its questions leads to a note that gives the reason.
-func (w *Captions) addReply(c *Caption, asked, choice int) {
-	choices := w.stops.question(asked).Choices
+func (cs *Captions) addReply(c *Caption, asked, choice int) {
+	choices := cs.stops.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
 	answer, reply := script.Caption(right.Text), script.Caption(right.Reply)
 	c.Replies = true
@@ -171,7 +171,7 @@ func (w *Captions) addReply(c *Caption, asked, choice int) {
 		c.Tone = widget.Wrong
 		reply = "You chose “" + script.Caption(choices[choice].Text) + "”. " + script.Caption(choices[choice].Reply)
 	}
-	if _, inCourse := w.pos.lessonStyle(); !inCourse {
+	if _, inCourse := cs.pos.lessonStyle(); !inCourse {
 		c.More = []string{reply}
 	}
 }
@@ -179,29 +179,29 @@ func (w *Captions) addReply(c *Caption, asked, choice int) {
 // hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
 // now. A question stays until its result shows. A run that plays through its notes keeps each of them,
 // because nobody could read it otherwise.
-func (w *Captions) hasPassed(stop int) bool {
-	questionStays := w.stops.question(stop) != nil && (w.questions.awaitsAnswer(stop) || w.stops.hasResultNote(stop))
-	if questionStays || !w.pos.PausesAtStops() || stop == w.stops.last() {
+func (cs *Captions) hasPassed(stop int) bool {
+	questionStays := cs.stops.question(stop) != nil && (cs.questions.awaitsAnswer(stop) || cs.stops.hasResultNote(stop))
+	if questionStays || !cs.pos.PausesAtStops() || stop == cs.stops.last() {
 		return false
 	}
-	v, s := &w.player.View, &w.stops.all[stop]
+	v, s := &cs.player.View, &cs.stops.all[stop]
 	hasMovedOn := v.Now != s.At && v.Events != s.Event // time without an event changes nothing
-	return w.pos.PlaysToStop() || hasMovedOn
+	return cs.pos.PlaysToStop() || hasMovedOn
 }
 
 // watchServers is the caption between two stops if nothing more exact is known.
 const watchServers = "Watch the servers."
 
 // headsForNext reports whether the run plays from a stop to the next one, after Next or after Play.
-func (w *Captions) headsForNext(stop int) bool {
-	return w.pos.PlaysToStop() || (w.player.Playing && stop != NoStop && w.hasPassed(stop))
+func (cs *Captions) headsForNext(stop int) bool {
+	return cs.pos.PlaysToStop() || (cs.player.Playing && stop != NoStop && cs.hasPassed(stop))
 }
 
 // watchLine returns the caption that a built-in lesson has for the way from a stop to the next one, or "".
-func (w *Captions) watchLine(stop int) string {
-	style, _ := w.pos.lessonStyle()
+func (cs *Captions) watchLine(stop int) string {
+	style, _ := cs.pos.lessonStyle()
 	line := style.watchAfter(stop)
-	if line == "" || !w.pos.leadsTo(stop+1) { // after Play, the run stays in its future
+	if line == "" || !cs.pos.leadsTo(stop+1) { // after Play, the run stays in its future
 		return ""
 	}
 	return line
@@ -209,17 +209,17 @@ func (w *Captions) watchLine(stop int) string {
 
 // latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words
 // could name hidden parts, so there is none while a part is hidden.
-func (w *Captions) latestAction(stop int) string {
-	if w.staging.Hidden() != 0 {
+func (cs *Captions) latestAction(stop int) string {
+	if cs.staging.Hidden() != 0 {
 		return ""
 	}
-	past, _ := w.player.Notes()
+	past, _ := cs.player.Notes()
 	for _, n := range slices.Backward(past) {
 		switch {
-		case n.ID <= w.stops.all[stop].Event:
+		case n.ID <= cs.stops.all[stop].Event:
 			return ""
 		case isWorthTelling(&n):
-			return w.owner.Retell(&n)
+			return cs.owner.Retell(&n)
 		}
 	}
 	return ""
@@ -235,24 +235,24 @@ func isWorthTelling(n *cluster.Note) bool {
 
 // Variants returns the captions of a stop for all answers, so that the layout can reserve their room.
 // It leaves out hints, short captions, and those whose text only a run can give.
-func (w *Captions) Variants(stop int) []Variant {
-	plain := Caption{Stop: stop, Caption: widget.Caption{Text: w.stops.all[stop].Text}}
+func (cs *Captions) Variants(stop int) []Variant {
+	plain := Caption{Stop: stop, Caption: widget.Caption{Text: cs.stops.all[stop].Text}}
 	experiment := Caption{Stop: stop, Caption: widget.Caption{Lead: experimentLead}}
 	all := []Variant{{Caption: plain}, {Caption: experiment, Acts: true}}
-	if w.stops.all[stop].Turns != nil {
+	if cs.stops.all[stop].Turns != nil {
 		return all // a task in turns has its own screen
 	}
 
 	addReplies := func(asked int) {
-		for choice := unanswered; choice < len(w.stops.question(asked).Choices); choice++ {
+		for choice := unanswered; choice < len(cs.stops.question(asked).Choices); choice++ {
 			reply := plain
-			w.addReply(&reply, asked, choice)
+			cs.addReply(&reply, asked, choice)
 			all = append(all, Variant{Caption: reply})
 		}
 	}
-	question := w.stops.question(stop)
+	question := cs.stops.question(stop)
 	switch {
-	case w.stops.all[stop].Task:
+	case cs.stops.all[stop].Task:
 		task := plain
 		task.Lead = taskRulesLead
 		all = append(all, Variant{Caption: task, Acts: true})
@@ -261,7 +261,7 @@ func (w *Captions) Variants(stop int) []Variant {
 		open.Lead = questionLead
 		open.Choices = question.Choices
 		all = append(all, Variant{Caption: open})
-		if !w.stops.hasResultNote(stop) {
+		if !cs.stops.hasResultNote(stop) {
 			addReplies(stop)
 			break
 		}
@@ -271,7 +271,7 @@ func (w *Captions) Variants(stop int) []Variant {
 			watch.More = []string{ownAnswer(question, choice)}
 			all = append(all, Variant{Caption: watch})
 		}
-	case w.stops.question(stop-1) != nil: // a note shows the reply to the question before it
+	case cs.stops.question(stop-1) != nil: // a note shows the reply to the question before it
 		addReplies(stop - 1)
 	}
 	return all

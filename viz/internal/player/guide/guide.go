@@ -64,7 +64,7 @@ const eventsAtOnce = 30_000
 
 // Begin starts the search for the stops of the run that the player has just loaded.
 func (g *Guide) Begin(code cluster.Code) {
-	if !g.beginSearch(code, g.player.Run) {
+	if !g.StopList.beginSearch(code, g.player.Run) {
 		return
 	}
 	if g.Asks() { // the timeline must not show an answer in the meantime
@@ -79,7 +79,7 @@ func (g *Guide) FindStops(events int) bool {
 	if !g.FindingStops() {
 		return false
 	}
-	found := g.search(events)
+	found := g.StopList.search(events)
 	if found {
 		g.Turns.forgetAttempt() // the playhead may be in a new task
 	}
@@ -91,17 +91,17 @@ func (g *Guide) FindStops(events int) bool {
 func (g *Guide) ForgetFuture(f *travel.Future) {
 	for g.EndDemo() { // a demonstration may lead back to the deleted future
 	}
-	if g.isScripted(f) {
+	if g.StopList.isScripted(f) {
 		g.tour = newTour(g.player, g.owner, &StopList{})
 	}
 }
 
 // JumpTo jumps to a stop. A question there is open again.
 func (g *Guide) JumpTo(stop int) {
-	g.rejoin()
+	g.Position.rejoin()
 	g.leftAttempt = leftAttempt{}
 	g.Questions.restartAt(stop)
-	g.player.JumpTo(g.playheadAt(stop), g.pauseOnArrival())
+	g.player.JumpTo(g.StopList.playheadAt(stop), g.pauseOnArrival())
 }
 
 // pauseOnArrival returns the end of a jump to a stop. A demonstration may end during the jump, so the function looks up
@@ -128,7 +128,7 @@ func (g *Guide) PlayTo(stop int) {
 		depart()
 		return
 	}
-	if fork := g.forkTo(stop); fork.Before(from.At) {
+	if fork := g.Position.forkTo(stop); fork.Before(from.At) {
 		from.At = fork
 	}
 	p.JumpTo(from, playback.Arrival{Arrived: depart})
@@ -139,7 +139,7 @@ func (g *Guide) PlayTo(stop int) {
 func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 	switch {
 	case g.PlaysToStop():
-		g.way.advance(g.destination, d, speed)
+		g.way.advance(g.Position.destination, d, speed)
 	case g.TaskOpen():
 		g.passInTask(d)
 	case !g.PausesAtStops() || g.InUnscriptedFuture():
@@ -148,7 +148,7 @@ func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 		// After Play, the run stays in its future. The following stop may be in another one, behind the playhead or on
 		// a branch that this future never reaches.
 		stop := g.Following()
-		if stop == NoStop || g.instantOf(stop).Events <= g.player.View.Events || !g.leadsTo(stop) {
+		if stop == NoStop || g.StopList.instantOf(stop).Events <= g.player.View.Events || !g.Position.leadsTo(stop) {
 			return false
 		}
 		g.way.advance(stop, d, speed)
@@ -186,7 +186,7 @@ func (g *Guide) Next() bool {
 	next := g.Following()
 	switch {
 	case g.PlaysToStop():
-		g.JumpTo(g.destination)
+		g.JumpTo(g.Position.destination)
 	// The presenter has left the work on a task with Back, and Next undoes that.
 	case g.WayToAttempt() == Forward:
 		g.returnToAttempt()
@@ -215,7 +215,7 @@ func (g *Guide) Back() bool {
 		return true // the last step is not over
 	}
 
-	stop := g.preceding()
+	stop := g.Position.preceding()
 	switch {
 	// The user has made a move in a task in turns, which is a task with a list of moves to choose from.
 	case g.Turns.Attempt() != nil && g.InUnscriptedFuture():
@@ -266,7 +266,7 @@ func (g *Guide) returnToAttempt() {
 
 // Answer answers the question at the playhead with the index of a choice. The run then shows the result.
 func (g *Guide) Answer(choice int) {
-	if asked := g.Questions.answer(choice); asked != NoStop && g.hasResultNote(asked) {
+	if asked := g.Questions.answer(choice); asked != NoStop && g.StopList.hasResultNote(asked) {
 		g.PlayTo(asked + 1)
 	}
 }
@@ -276,16 +276,16 @@ func (g *Guide) Leave() {
 	if g.EndDemo() {
 		return
 	}
-	g.leave()
+	g.Position.leave()
 	g.Questions.updateLimit()
 }
 
 // Resume returns to a tour that the user has left. The playhead stays.
 func (g *Guide) Resume() {
-	if !g.left {
+	if !g.Position.left {
 		return
 	}
-	g.rejoin()
+	g.Position.rejoin()
 	current := g.Current()
 	// The run may have played past some questions in the meantime. Close them, because an open question hides all later
 	// events.
@@ -304,7 +304,7 @@ func (g *Guide) ReplaceStops(stops []cluster.Stop) {
 // PlayDemo presents the stops as a demonstration, and plays to the first one after the playhead.
 // Call ReplaceStops first, unless the scenario's own stops are the demonstration.
 func (g *Guide) PlayDemo(d Demo) {
-	g.beginDemo(d)
+	g.Position.beginDemo(d)
 	g.player.Refresh()
 	now := g.player.View.Now
 	// Playing must not pass a question or a task. If one is at or before the playhead, or if no stop is ahead, the
@@ -335,7 +335,7 @@ func (g *Guide) EndDemo() bool {
 func (g *Guide) ProtectStops() {
 	p := g.player
 	// Only a future with stops of its own needs protection. Waiting has each "when" that an action could still trigger.
-	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.HasTurns()) {
+	if g.StopList.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.HasTurns()) {
 		p.Travel.Extend(p.View.Now + 1)
 	}
 }
@@ -358,5 +358,5 @@ func (g *Guide) ExplainsViolations() bool {
 	if _, inTask := g.Task(); inTask {
 		return true
 	}
-	return g.inScriptedFuture() && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())
+	return g.Position.inScriptedFuture() && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())
 }
