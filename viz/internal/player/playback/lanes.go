@@ -37,15 +37,3 @@ func (l *lanes) timeline(f *travel.Future) *scene.Timeline {
 	}
 	return l.timeline(f.Parent()).Until(f.Fork().Events, f.Fork().At)
 }
-
-// Timeline returns the lanes of a future, as far as they are computed.
-func (r *Run) Timeline(f *travel.Future) *scene.Timeline { return r.lanes.timeline(f) }
-
-// DeleteFuture deletes a future with its lanes. If it is the current one, the playhead jumps to another.
-func (p *Player) DeleteFuture(f *travel.Future) (err error) {
-	p.Jump(func() { err = p.Travel.Delete(f) }, Arrival{})
-	if err == nil {
-		delete(p.lanes.of, f)
-	}
-	return err
-}

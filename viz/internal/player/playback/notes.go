@@ -26,22 +26,12 @@ type noteKey struct {
 	events, end netsim.EventID
 }
 
-// Notes returns the notes up to the playhead and after it, oldest first. They are valid until the
-// next call.
-func (p *Player) Notes() (past, ahead []cluster.Note) {
-	if p.Dragging { // a frame of a drag has no time to compute older notes
-		past, _ = p.World.Notes(0)
-		return past[max(len(past)-notesBefore, 0):], nil
-	}
-	c := &p.notes
-	if key := (noteKey{p.Travel.Current(), p.View.Events, p.Travel.End().Events}); key != c.key {
+// around returns the notes up to the playhead and after it. events is the number of events up to the playhead.
+func (c *noteCache) around(t *travel.Run, events netsim.EventID) (past, ahead []cluster.Note) {
+	if key := (noteKey{t.Current(), events, t.End().Events}); key != c.key {
 		c.key = key
-		c.notes, c.next = p.Travel.NotesInto(c.notes, notesBefore, notesAhead)
-		c.pending = p.Travel.NotesPending()
+		c.notes, c.next = t.NotesInto(c.notes, notesBefore, notesAhead)
+		c.pending = t.NotesPending()
 	}
 	return c.notes[:c.next], c.notes[c.next:]
 }
-
-// NotesPending reports whether the last result of Notes lacks some notes. [Player.Survey] then clears the cache, so
-// that the next call of Notes computes more of them.
-func (r *Run) NotesPending() bool { return r.notes.pending }

@@ -9,6 +9,7 @@
 package playback
 
 import (
+	"slices"
 	"time"
 
 	"raftarium/netsim"
@@ -17,6 +18,7 @@ import (
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 )
 
@@ -110,3 +112,72 @@ type Playhead struct {
 
 // Playhead returns the present instant.
 func (r *Run) Playhead() Playhead { return Playhead{Future: r.Travel.Current(), At: r.Travel.Now()} }
+
+// Timeline returns the lanes of a future, as far as they are computed.
+func (r *Run) Timeline(f *travel.Future) *scene.Timeline { return r.lanes.timeline(f) }
+
+// NotesPending reports whether the last result of Notes lacks some notes. [Player.Survey] then clears the cache, so
+// that the next call of Notes computes more of them.
+func (r *Run) NotesPending() bool { return r.notes.pending }
+
+// ExpectViolation requests the final verdict of the current future, unless a future has one.
+func (r *Run) ExpectViolation() {
+	if r.final.future == nil {
+		r.final.future = r.Travel.Current()
+	}
+}
+
+// hideProperties removes the names of the violated properties from the view of a run with a seeded bug, because finding
+// the property is a part of that exercise.
+func (r *Run) hideProperties() {
+	r.NamedViolations = r.View.Verdict.Violations
+	if r.View.Bug == "" {
+		return
+	}
+	hidden := slices.Clone(r.NamedViolations)
+	for i := range hidden {
+		hidden[i].Property = rule.HiddenProperty
+	}
+	r.View.Verdict.Violations = hidden
+}
+
+// lessonVerdict is the verdict at the end of the scenario that shows the purpose of a rule.
+type lessonVerdict struct {
+	end     netsim.Time
+	verdict *check.Verdict // nil before the end
+}
+
+// BeginLesson makes the run pause at a time, and get a final verdict there.
+func (r *Run) BeginLesson(end netsim.Time) { r.lesson = &lessonVerdict{end: end} }
+
+// EndLesson takes BeginLesson back. The run continues.
+func (r *Run) EndLesson() { r.lesson = nil }
+
+// LessonVerdict returns the verdict at the end of the lesson. It returns nil before the end, and
+// without a lesson.
+func (r *Run) LessonVerdict() *check.Verdict {
+	if r.lesson == nil {
+		return nil
+	}
+	return r.lesson.verdict
+}
+
+// LessonLeft returns the remaining time of the lesson. ok is false if no lesson is in progress.
+func (r *Run) LessonLeft() (left time.Duration, ok bool) {
+	if r.lesson == nil || r.lesson.verdict != nil {
+		return 0, false
+	}
+	return r.lesson.end.Sub(r.World.Now()), true
+}
+
+// Violation returns the violation that stopped the run last, or the first one in the verdict of a
+// lesson. It returns nil if there is none.
+func (r *Run) Violation() *check.Violation {
+	if all := r.View.Verdict.Violations; len(all) > 0 {
+		return &all[min(r.AlarmIndex, len(all)-1)]
+	}
+	if verdict := r.LessonVerdict(); verdict != nil && len(verdict.Violations) > 0 {
+		return &verdict.Violations[0]
+	}
+	return nil
+}
