@@ -5,6 +5,7 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -13,8 +14,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file lists the entries of the context menus. A menu has only the actions that are possible now. An entry with
-// only a Command takes its label and its effect from the table of commands. An entry with an Intent has its own effect,
+// This file lists the entries of the context menus and cards. A menu has only the actions that are possible now. An entry
+// with only a Command takes its label and its effect from the table of commands. An entry with an Intent has its own effect,
 // and its Command only supplies the keyboard shortcut that the menu shows.
 
 // Menu lists the possible actions on a thing, or else on the whole cluster. The caller can add further entries to the
@@ -188,4 +189,61 @@ func (in In) linkItems(t scene.Thing) []widget.Item {
 // beforeLast adds entries to a menu, whose last entry stays at the end. A single entry stays at the start instead.
 func beforeLast(items, more []widget.Item) []widget.Item {
 	return slices.Insert(items, max(len(items)-1, min(len(items), 1)), more...)
+}
+
+// memberItems returns the possible membership changes for a server.
+func (in In) memberItems(s *cluster.ServerView) []widget.Item {
+	name, t := words.Name(s.ID), Only(s.ID)
+	remove := actionItem("Remove "+name+" from the cluster", noKey, script.Remove{Servers: t})
+	switch {
+	// The server exists, but the configuration does not contain it.
+	case s.Standing == cluster.Outside:
+		return []widget.Item{actionItem("Add "+name+" to the cluster", noKey, script.Add{Servers: t})}
+	case s.Standing == cluster.Learner:
+		return []widget.Item{actionItem("Promote "+name+" to a voter", noKey, script.Promote{Servers: t}), remove}
+	// The last voter cannot be removed.
+	case len(in.View.Config.Voters) > 1:
+		return []widget.Item{remove}
+	}
+	return nil
+}
+
+// CardActions returns the buttons of the card that opens when the user selects a server. A running server always has the
+// same four, so that none moves when its role changes. A button that is impossible now has no intent, which disables it.
+// A name such as "crash" is the command whose keyboard shortcut the button has. Restart shares the key of Crash.
+func (in In) CardActions(id raft.ID) []widget.Item {
+	s := in.View.Server(id)
+	if s == nil {
+		return nil
+	}
+	if !s.Up {
+		return []widget.Item{actionItem("Restart", "crash", script.Restart{Servers: Only(id)})}
+	}
+
+	crash := actionItem("Crash", "crash", script.Crash{Servers: Only(id)})
+	timeout := widget.Item{Label: "Time out", Command: "timeout"}
+	if s.Election.Running && !s.Paused { // a leader has no election timer
+		timeout.Intent = script.Timeout{Servers: Only(id)}
+	}
+
+	isolate := widget.Item{Label: "Isolate", Command: "isolate"}
+	if len(in.View.Servers) > 1 {
+		isolate.Intent = script.Isolate{Servers: Only(id)}
+	}
+	pause := actionItem("Pause", "pause", script.Pause{Servers: Only(id)})
+	if s.Paused {
+		pause = actionItem("Resume", "pause", script.Resume{Servers: Only(id)})
+	}
+	return []widget.Item{crash, timeout, isolate, pause}
+}
+
+// cardCommands are the commands that the cards have as buttons.
+var cardCommands = []string{"crash", "timeout", "isolate", "pause", "append", "put", "get", "drop"}
+
+// OtherActions is [In.Menu] for a server, a client or a message, without the entries that its card makes needless.
+func (in In) OtherActions(t scene.Thing, further []widget.Item) []widget.Item {
+	return slices.DeleteFunc(in.Menu(t, further), func(item widget.Item) bool {
+		_, opensCard := item.Intent.(Freeze)
+		return opensCard || slices.Contains(cardCommands, item.Command)
+	})
 }
