@@ -3,7 +3,9 @@ package library
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,12 +14,16 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 )
 
 // A library is either the built-in one, or a custom one from a teacher's folder. The built-in one has an
 // introduction, puzzles, a course of numbered lessons, and further scenarios. In a custom one, all lessons
-// form the course, and there is no introduction and no list of puzzles.
+// form the course, and there is no introduction and no list of puzzles. A puzzle is a task in which one rule of Raft is
+// off, and the user must make Raft fail. The methods that draw a library are in draw.go.
 
 // Library has the scenarios that the user can open by name.
 type Library struct {
@@ -137,4 +143,118 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 		text += " Did you mean " + strings.Join(near, " or ") + "?"
 	}
 	return nil, errors.New(text)
+}
+
+// PuzzleNumber returns the position of a built-in puzzle, from 1. It is 0 for another name.
+func (l *Library) PuzzleNumber(name string) int {
+	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
+}
+
+// solvedText returns a text such as "3 of 12 solved".
+func (l *Library) solvedText(p *Progress) string {
+	return fmt.Sprintf("%d of %d solved", p.done(l.Puzzles), len(l.Puzzles))
+}
+
+// answeredMatches is the number of best matches whose answers stand above the tiles.
+const answeredMatches = 3
+
+// results returns the scenarios and the answers that fit a query, the best first. A search also finds common questions
+// about Raft that have a written answer. The page shows the best answers as text, and below them a tile for each scenario.
+func (l *Library) results(query string) Topic {
+	if l.index == nil { // most visitors never search, so the start does not pay for it
+		l.index = scenarios.NewIndex(l.All)
+	}
+	matches := l.index.Rank(query)
+	t := Topic{Title: plain.Plural(len(matches), "result", "results")}
+	if len(matches) > 0 && matches[0].Partial {
+		t.Title = "No direct answer. Closest:"
+	}
+	for i, m := range matches {
+		if m.Scenario != nil {
+			t.Scenarios = append(t.Scenarios, *m.Scenario)
+		}
+		// A question without a scenario has no tile, so only its answer can show it.
+		if m.Question != nil && (i < answeredMatches || m.Scenario == nil) {
+			t.Answers = append(t.Answers, m)
+		}
+	}
+	return t
+}
+
+// progressKey returns the key in the store for the progress in the library's course.
+func (l *Library) progressKey() string {
+	if !l.Custom {
+		return progressKey
+	}
+	return progressKey + ":" + cmp.Or(l.course, l.All[0].Name+":"+l.All[0].Heading())
+}
+
+// LoadProgress returns the stored progress in the library's course.
+func (l *Library) LoadProgress(store widget.Store) Progress {
+	stored := store.Load(l.progressKey())
+	p := parseProgress(stored)
+	if stored != "" || !l.Custom {
+		return p
+	}
+
+	// Earlier releases stored all courses under the key of the built-in one. Take this course's bookmarks from
+	// there.
+	shared := parseProgress(store.Load(progressKey))
+	for name, b := range shared.Lessons {
+		if _, builtIn := scenarios.Find(name); builtIn {
+			continue
+		}
+		if file, err := l.Find(name); err == nil {
+			p.Lessons[file.Name] = b
+			if name == shared.Last {
+				p.Last = file.Name
+			}
+		}
+	}
+	return p
+}
+
+// SaveProgress records in p and in the store that the user is at stops[stop] of a lesson. The lesson is
+// done at its last stop, unless taskOpen says that the user has yet to solve a task there. moves is the
+// number of moves that the user has played in a task in turns, or 0.
+func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
+	finished := stop+1 == len(stops) && !taskOpen
+	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
+	if finished {
+		b.Moves = moves
+	}
+	b = b.withAchievementsOf(p.Lessons[lesson])
+
+	last := lesson
+	if l.LessonNumber(lesson) == 0 { // the introduction or a puzzle keeps the user's place in the course
+		last = p.Last
+	}
+	if p.Last == last && p.Lessons[lesson] == b {
+		return
+	}
+
+	// Another tab may have stored further progress. Merge it before b goes in, because merge would replace the new
+	// place with the stored one.
+	p.merge(l.LoadProgress(store))
+	b = b.withAchievementsOf(p.Lessons[lesson])
+	p.Last = last
+	p.Lessons[lesson] = b
+	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
+	store.Store(l.progressKey(), string(text))
+}
+
+// NextLesson returns the lesson that the user should take next, or nil if all are done. That is the first
+// unfinished one, counting from the last open lesson and wrapping around. The introduction comes first,
+// until it is done or a numbered lesson has begun.
+func (l *Library) NextLesson(p *Progress) *scenarios.Scenario {
+	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
+		return l.intro
+	}
+	from := max(l.LessonNumber(p.Last)-1, 0)
+	for i := range l.Lessons {
+		if lesson := &l.Lessons[(from+i)%len(l.Lessons)]; !p.Lessons[lesson.Name].Done {
+			return lesson
+		}
+	}
+	return nil
 }

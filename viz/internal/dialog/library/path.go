@@ -13,8 +13,8 @@ import (
 
 // The path is the top of the library's page. It suggests an order to a newcomer: the introduction, then the
 // puzzles, then the course of lessons. Each of these parts has a button that opens its next unfinished
-// scenario, and exactly one of these buttons is highlighted. This file decides the texts and the buttons,
-// and pathrows.go draws them.
+// scenario, and exactly one of these buttons is highlighted. A planner decides the texts and the buttons,
+// and the page draws them.
 //
 // A bookmark is the saved progress in a lesson or a puzzle. Progress.Lessons has both kinds by name, and gives the
 // zero bookmark for a scenario that was never opened. Its Step counts from 1. c.On binds the effect of a press to the
@@ -41,10 +41,18 @@ type entry struct {
 	bookmark     Bookmark
 }
 
+// planner decides the texts and the buttons of the path, and of each scenario. It draws nothing.
+type planner struct {
+	c        widget.Surface // only binds the buttons
+	library  *Library
+	progress *Progress
+	open     string // the name of the open scenario
+}
+
 // entryOf returns the button that opens a scenario. That of a lesson continues at its bookmark.
-func (p *page) entryOf(sc *scenarios.Scenario) entry {
+func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
-	e := entry{heading: sc.Heading(), summary: sc.Summary(), bookmark: p.Progress.Lessons[sc.Name]}
+	e := entry{heading: sc.Heading(), summary: sc.Summary(), bookmark: p.progress.Lessons[sc.Name]}
 	e.number = cmp.Or(l.LessonNumber(sc.Name), l.PuzzleNumber(sc.Name))
 
 	inCourse := l.LessonNumber(sc.Name) > 0 || l.IsIntro(sc)
@@ -58,7 +66,7 @@ func (p *page) entryOf(sc *scenarios.Scenario) entry {
 	}
 
 	// IconOnly keeps the button from drawing its label, because the page draws the texts over it.
-	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.progressText, e.summary), IconOnly: true, Selected: sc.Name == p.Open}
+	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.progressText, e.summary), IconOnly: true, Selected: sc.Name == p.open}
 	if e.number > 0 {
 		e.Label = strconv.Itoa(e.number) + ". " + e.heading
 	}
@@ -70,7 +78,7 @@ func (p *page) entryOf(sc *scenarios.Scenario) entry {
 	return e
 }
 
-func (p *page) entriesOf(list []scenarios.Scenario) []entry {
+func (p *planner) entriesOf(list []scenarios.Scenario) []entry {
 	entries := make([]entry, len(list))
 	for i := range list {
 		entries[i] = p.entryOf(&list[i])
@@ -80,7 +88,7 @@ func (p *page) entriesOf(list []scenarios.Scenario) []entry {
 
 // path returns the parts of the path, with the obvious next step highlighted. A teacher's library has only
 // its course, if it has lessons.
-func (p *page) path() []part {
+func (p *planner) path() []part {
 	l := p.library
 	if len(l.Lessons) == 0 {
 		return nil
@@ -95,12 +103,12 @@ func (p *page) path() []part {
 	puzzles := p.puzzlesPart()
 	// A user who has begun the course continues it. Otherwise the order is introduction, puzzles, course, but a
 	// solved puzzle skips the introduction.
-	solved := p.Progress.done(l.Puzzles)
-	inMiddleOfCourse := p.Progress.begun(l.Lessons) && p.Progress.done(l.Lessons) < len(l.Lessons)
+	solved := p.progress.done(l.Puzzles)
+	inMiddleOfCourse := p.progress.begun(l.Lessons) && p.progress.done(l.Lessons) < len(l.Lessons)
 	switch {
 	case inMiddleOfCourse:
 		course.next.Kind = ui.Primary
-	case solved == 0 && l.NextLesson(p.Progress) == l.intro:
+	case solved == 0 && l.NextLesson(p.progress) == l.intro:
 		intro.next.Kind = ui.Primary
 	case solved < len(l.Puzzles):
 		puzzles.next.Kind = ui.Primary
@@ -120,13 +128,13 @@ const continueID = "library/continue"
 
 // continueButton returns the button that opens a lesson at its bookmark. It has the given ID, except that
 // the button of the lesson to take next always has continueID.
-func (p *page) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
-	if lesson == p.library.NextLesson(p.Progress) {
+func (p *planner) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
+	if lesson == p.library.NextLesson(p.progress) {
 		id = continueID
 	}
 	name := p.library.LessonName(lesson)
 	b := ui.Button{ID: p.c.On(id, Continue{lesson}), Label: "Start " + name}
-	bookmark := p.Progress.Lessons[lesson.Name]
+	bookmark := p.progress.Lessons[lesson.Name]
 	switch {
 	case bookmark.Done:
 		b.Label = "Repeat " + name
@@ -136,7 +144,7 @@ func (p *page) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
 	return b
 }
 
-func (p *page) introPart() part {
+func (p *planner) introPart() part {
 	intro := p.library.intro
 	e := p.entryOf(intro)
 	about := "Two minutes, no prior knowledge"
@@ -151,33 +159,33 @@ func (p *page) introPart() part {
 	return part{title: "Introduction", about: about, entries: []entry{e}, next: next, intro: intro}
 }
 
-func (p *page) puzzlesPart() part {
+func (p *planner) puzzlesPart() part {
 	l := p.library
-	unsolved := slices.IndexFunc(l.Puzzles, func(sc scenarios.Scenario) bool { return !p.Progress.Lessons[sc.Name].Done })
+	unsolved := slices.IndexFunc(l.Puzzles, func(sc scenarios.Scenario) bool { return !p.progress.Lessons[sc.Name].Done })
 	due := max(unsolved, 0) // the first puzzle again if all are solved
 	verb := "Continue with"
 	switch {
 	case unsolved < 0:
 		verb = "Repeat"
-	case p.Progress.done(l.Puzzles) == 0:
+	case p.progress.done(l.Puzzles) == 0:
 		verb = "Start"
 	}
 	return part{
 		title:   scenarios.Puzzles,
-		about:   "Each puzzle lacks one rule. " + l.solvedText(p.Progress),
+		about:   "Each puzzle lacks one rule. " + l.solvedText(p.progress),
 		entries: p.entriesOf(l.Puzzles),
 		next:    ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[due]}), Label: fmt.Sprintf("%s puzzle %d", verb, due+1)},
 	}
 }
 
-func (p *page) coursePart() part {
+func (p *planner) coursePart() part {
 	l := p.library
 	course := part{
 		title:   "The course",
-		about:   fmt.Sprintf("%d of %d done", p.Progress.done(l.Lessons), len(l.Lessons)),
+		about:   fmt.Sprintf("%d of %d done", p.progress.done(l.Lessons), len(l.Lessons)),
 		entries: p.entriesOf(l.Lessons),
 	}
-	due := l.NextLesson(p.Progress)
+	due := l.NextLesson(p.progress)
 	// If all lessons are done, or the introduction is next, which has its own button, offer the first lesson.
 	if due == nil || due == l.intro {
 		due = &l.Lessons[0]

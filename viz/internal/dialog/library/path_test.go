@@ -63,7 +63,7 @@ func TestThePathHighlightsOneNextStep(t *testing.T) {
 		"Continue lesson 1 at step 3": {"puzzle-1": done, "lesson-1": {Step: 3, Steps: 11}},
 	} {
 		s := showIn(t, &l, laptop, marks)
-		p := page{In: In{Progress: &Progress{Lessons: marks}}, c: s.Surface, library: &l}
+		p := planner{progress: &Progress{Lessons: marks}, c: s.Surface, library: &l}
 		var got []string
 		for _, part := range p.path() {
 			if part.next.Kind == ui.Primary {

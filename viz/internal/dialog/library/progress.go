@@ -1,14 +1,12 @@
 package library
 
 import (
-	"cmp"
 	"encoding/json"
 	"hash/crc32"
 	"slices"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/viz/internal/widget"
 )
 
 // The store keeps a bookmark for each lesson and puzzle, under one key for each course. Several browser
@@ -88,14 +86,6 @@ func (b Bookmark) Resume(stops []lecture.Stop) int {
 // progressKey is the key in the store for the progress in the built-in course.
 const progressKey = "course"
 
-// progressKey returns the key in the store for the progress in the library's course.
-func (l *Library) progressKey() string {
-	if !l.Custom {
-		return progressKey
-	}
-	return progressKey + ":" + cmp.Or(l.course, l.All[0].Name+":"+l.All[0].Heading())
-}
-
 // parseProgress decodes stored progress. It returns none for a damaged text.
 func parseProgress(text string) Progress {
 	var p Progress
@@ -106,73 +96,3 @@ func parseProgress(text string) Progress {
 }
 
 func checksum(text string) uint32 { return crc32.ChecksumIEEE([]byte(text)) }
-
-// LoadProgress returns the stored progress in the library's course.
-func (l *Library) LoadProgress(store widget.Store) Progress {
-	stored := store.Load(l.progressKey())
-	p := parseProgress(stored)
-	if stored != "" || !l.Custom {
-		return p
-	}
-
-	// Earlier releases stored all courses under the key of the built-in one. Take this course's bookmarks from
-	// there.
-	shared := parseProgress(store.Load(progressKey))
-	for name, b := range shared.Lessons {
-		if _, builtIn := scenarios.Find(name); builtIn {
-			continue
-		}
-		if file, err := l.Find(name); err == nil {
-			p.Lessons[file.Name] = b
-			if name == shared.Last {
-				p.Last = file.Name
-			}
-		}
-	}
-	return p
-}
-
-// SaveProgress records in p and in the store that the user is at stops[stop] of a lesson. The lesson is
-// done at its last stop, unless taskOpen says that the user has yet to solve a task there. moves is the
-// number of moves that the user has played in a task in turns, or 0.
-func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
-	finished := stop+1 == len(stops) && !taskOpen
-	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
-	if finished {
-		b.Moves = moves
-	}
-	b = b.withAchievementsOf(p.Lessons[lesson])
-
-	last := lesson
-	if l.LessonNumber(lesson) == 0 { // the introduction or a puzzle keeps the user's place in the course
-		last = p.Last
-	}
-	if p.Last == last && p.Lessons[lesson] == b {
-		return
-	}
-
-	// Another tab may have stored further progress. Merge it before b goes in, because merge would replace the new
-	// place with the stored one.
-	p.merge(l.LoadProgress(store))
-	b = b.withAchievementsOf(p.Lessons[lesson])
-	p.Last = last
-	p.Lessons[lesson] = b
-	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
-	store.Store(l.progressKey(), string(text))
-}
-
-// NextLesson returns the lesson that the user should take next, or nil if all are done. That is the first
-// unfinished one, counting from the last open lesson and wrapping around. The introduction comes first,
-// until it is done or a numbered lesson has begun.
-func (l *Library) NextLesson(p *Progress) *scenarios.Scenario {
-	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
-		return l.intro
-	}
-	from := max(l.LessonNumber(p.Last)-1, 0)
-	for i := range l.Lessons {
-		if lesson := &l.Lessons[(from+i)%len(l.Lessons)]; !p.Lessons[lesson.Name].Done {
-			return lesson
-		}
-	}
-	return nil
-}

@@ -2,8 +2,8 @@ package library
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
+	"strings"
 
 	"raftarium/docs/scenarios"
 	"raftarium/viz/draw"
@@ -11,18 +11,42 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A puzzle is a task in which one rule of Raft is off, and the user must make Raft fail. This file shows
-// the progress through the built-in puzzles: as a row of dots while the user plays, and as a dialog that
-// lists all their rules at the end.
+// Draw fills the window with the path through the lessons, and the tiles of the other scenarios.
+func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
+	const barHeight, leftMargin, rightMargin = 56, 16, 20
+	p := &page{In: in, c: c, library: l, window: d.Window}
+	p.planner = planner{c: c, library: l, progress: in.Progress, open: in.Open}
+	r := d.Window
+	c.Add(ui.Node{ID: "dialog", Role: ui.RoleDialog, Label: "Library", Rect: r})
+	p.drawTop(widget.CutTop(&r, barHeight))
+	widget.CutLeft(&r, leftMargin)
+	width := r.W - rightMargin
 
-// PuzzleNumber returns the position of a built-in puzzle, from 1. It is 0 for another name.
-func (l *Library) PuzzleNumber(name string) int {
-	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
-}
+	topics := l.Search(in.Field.Text)
+	var rows []widget.Row
+	if strings.TrimSpace(in.Field.Text) == "" {
+		rows = p.pathRows(width)
+	}
+	for i := range topics {
+		rows = append(rows, p.topicRows(i, &topics[i], width)...)
+	}
 
-// solvedText returns a text such as "3 of 12 solved".
-func (l *Library) solvedText(p *Progress) string {
-	return fmt.Sprintf("%d of %d solved", p.done(l.Puzzles), len(l.Puzzles))
+	heights, _ := widget.Heights(rows)
+
+	// Each layout requests the missing pictures anew. d.List draws only the visible rows, so theirs come first.
+	l.pictures.wanted = nil
+	d.List(c, r, "scenarios", "Scenarios", heights, func(i int, r draw.Rect) {
+		r.W = width
+		rows[i].Draw(r)
+	})
+
+	// The visible tiles have just requested their pictures. Request the others after them, so that they are
+	// ready when the user scrolls.
+	for _, t := range topics {
+		for i := range t.Scenarios {
+			l.pictures.view(&t.Scenarios[i])
+		}
+	}
 }
 
 // dotPitch is the distance of the dots of two puzzles, in points.
@@ -31,8 +55,8 @@ const dotPitch = 24
 // DotsWidth returns the width that DrawDots needs.
 func (l *Library) DotsWidth() float32 { return dotPitch * float32(len(l.Puzzles)) }
 
-// DrawDots draws a dot for each puzzle. Those of solved puzzles are filled, and the open one has a ring.
-// Each dot opens its puzzle.
+// DrawDots shows the progress while the user plays, as a dot for each puzzle. Those of solved puzzles are filled, and the
+// open one has a ring. Each dot opens its puzzle.
 func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open string) {
 	c.Add(ui.Node{ID: "puzzles/progress", Role: ui.RoleText, Label: "Puzzles: " + l.solvedText(p), Rect: r})
 	for i := range l.Puzzles {
