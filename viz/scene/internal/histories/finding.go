@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/netsim/cluster"
+	"raftarium/viz/scene/internal/canvas"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -21,29 +24,29 @@ type finding struct {
 	color         draw.Color
 }
 
-// finding returns the heading. A verdict names the time up to which it holds, because it may differ from the
+// findingOf returns the heading. A verdict names the time up to which it holds, because it may differ from the
 // verdict in the top bar, which is about the time of the playhead.
-func (h *historyPlot) finding() finding {
+func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 	const keyBytes = 24
-	k, th := h.Key, h.Theme
+	k, th := h.Key, cv.Theme
 	switch {
 	case k == nil:
 		return finding{title: "Searching for an order…", color: th.Dim}
 	case len(k.Calls) == 0:
 		f := finding{title: "No operations yet", color: th.Dim}
 		f.detail = "Each Put, Append and Get of a key appears here as a bar, from its invocation to its return."
-		if h.View.Active == 0 { // the number of clients
+		if v.Active == 0 { // the number of clients
 			f.title = "This run has no clients"
 		}
 		return f
 	}
 
 	key := script.Visible(viewtext.Tail(k.Key, keyBytes))
-	t := h.Texts.Begin().Str("Key ").Str(key)
+	t := cv.Texts.Begin().Str("Key ").Str(key)
 	switch {
 	case k.Linearizable == check.No:
 		t.Str(" is not linearizable from ").Clock(h.refutedAt()).Str(" s on")
-		if h.Now < h.refutedAt() {
+		if v.Now < h.refutedAt() {
 			t.Str(", after the playhead")
 		}
 		return finding{title: t.End(), detail: k.Reason, color: th.Danger}
@@ -58,7 +61,7 @@ func (h *historyPlot) finding() finding {
 	t.Str(" is linearizable up to ").Clock(h.knownUntil()).Str(" s")
 	f := finding{title: t.End(), detail: explainOrder(k), color: th.OK}
 	// A linearizable key must not look like a correct run if another checker has found a violation.
-	violations := h.View.Verdict.Violations
+	violations := v.Verdict.Violations
 	if len(violations) > 0 {
 		f.color = th.Warning
 	}
