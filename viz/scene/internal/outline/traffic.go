@@ -7,7 +7,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/viz/scene/internal/plot"
 )
 
 // A long range of a run has too many events to replay for a picture. So the Timeline keeps samples of the run's
@@ -84,22 +83,3 @@ func SamplesUntil(t *Timeline, at netsim.Time) []Sample {
 
 // Clients returns the highest ID of a client.
 func Clients(t *Timeline) int { return t.traffic.clients }
-
-// eventsAt estimates the number of events up to a time, between the samples before and after it.
-func (t *Timeline) eventsAt(at netsim.Time) int {
-	samples := t.traffic.samples
-	n := t.traffic.count(at)
-	if n == 0 {
-		return 0
-	}
-	before := samples[n-1]
-	after := Sample{At: t.lastViewAt, Events: uint64(t.events)}
-	if n < len(samples) {
-		after = samples[n]
-	}
-	part := min(float64(at-before.At)/float64(max(after.At-before.At, 1)), 1)
-	return int(before.Events) + int((float64(after.Events)-float64(before.Events))*part)
-}
-
-// EventsIn estimates the number of events in a window.
-func EventsIn(t *Timeline, w plot.Window) int { return t.eventsAt(w.To) - t.eventsAt(w.From) }
