@@ -2,21 +2,22 @@ package canvas
 
 import "raftarium/viz/draw"
 
-// Labels must not cover each other or an important shape. So a view reserves the rectangle of each such element,
+// room keeps labels from covering each other or an important shape. A view reserves the rectangle of each such element,
 // and checks that the place of a later label is free. The order of drawing thus decides which labels appear.
+type room struct{ reserved []draw.Rect }
 
 // Reserve reserves a rectangle, so that later labels avoid it.
-func (cv *Canvas) Reserve(r draw.Rect) { cv.reserved = append(cv.reserved, r) }
+func (m *room) Reserve(r draw.Rect) { m.reserved = append(m.reserved, r) }
 
 // ReleaseAll cancels all reservations.
-func (cv *Canvas) ReleaseAll() { cv.reserved = cv.reserved[:0] }
+func (m *room) ReleaseAll() { m.reserved = m.reserved[:0] }
 
 // Reserved returns the reserved rectangles. The slice is read-only.
-func (cv *Canvas) Reserved() []draw.Rect { return cv.reserved }
+func (m *room) Reserved() []draw.Rect { return m.reserved }
 
 // IsFree reports whether r overlaps no reserved rectangle.
-func (cv *Canvas) IsFree(r draw.Rect) bool {
-	for _, t := range cv.reserved {
+func (m *room) IsFree(r draw.Rect) bool {
+	for _, t := range m.reserved {
 		if r.X < t.X+t.W && t.X < r.X+r.W && r.Y < t.Y+t.H && t.Y < r.Y+r.H {
 			return false
 		}

@@ -1,8 +1,6 @@
 package canvas
 
 import (
-	"slices"
-
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
 )
@@ -43,28 +41,6 @@ type Symbol struct {
 	// Above is the length of the draw list just after the symbol was drawn. Only the commands from there on can
 	// cover it.
 	Above int
-}
-
-// AddSymbol records a symbol that has just been drawn.
-func (cv *Canvas) AddSymbol(s Symbol) {
-	s.Above = len(cv.List.Cmds)
-	cv.symbols = append(cv.symbols, s)
-}
-
-// DrawStar draws the star of a leader with the radius r, as a part of whole, which may be empty.
-func (cv *Canvas) DrawStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
-	draw.Star(cv.List, at, r, color)
-	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: plane.Square(at, r), Whole: whole})
-}
-
-// SymbolAt returns the topmost symbol within a distance of p, or the zero Symbol.
-func (cv *Canvas) SymbolAt(p draw.Point, reach float32) Symbol {
-	for _, s := range slices.Backward(cv.symbols) {
-		if s.reaches(p, reach) {
-			return s
-		}
-	}
-	return Symbol{}
 }
 
 // reaches reports whether p is on the symbol, or at most reach points away from it.

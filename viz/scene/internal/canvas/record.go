@@ -1,19 +1,26 @@
 package canvas
 
 import (
+	"slices"
+
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/viewtext"
-	"raftarium/viz/ui"
 )
 
+// record describes the last frame, for the handling of input.
+//
 // A node is an element of the tree of controls (ui.Tree), which screen readers and the keyboard use. The tree
 // knows a node only by its ID. While a view adds its nodes, the canvas records what each one stands for: a thing,
 // such as a server, or a link to a moment of the run. The handler of a press then looks that up, and need not
 // parse the ID.
+type record struct {
+	things   []thingNode
+	parts    []part
+	instants []instantNode
+	symbols  []Symbol
+}
 
 // thingNode is a node of the tree that stands for a thing.
 type thingNode struct {
@@ -40,40 +47,30 @@ type instantNode struct {
 }
 
 // ForgetNodes forgets the things, instants and symbols of the last frame.
-func (cv *Canvas) ForgetNodes() {
-	cv.things = cv.things[:0]
-	cv.parts = cv.parts[:0]
-	cv.instants = cv.instants[:0]
-	cv.symbols = cv.symbols[:0]
-}
-
-// AddThing adds the node of a thing to the tree. n.Value is the description that a screen reader speaks after the
-// label, and AddThing extends it for a cause of a violation.
-func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
-	if cv.IsCause(t) {
-		n.Value = cv.Texts.Begin().Str(n.Value).Str(", a cause of the violation").End()
-	}
-	cv.things = append(cv.things, thingNode{id: n.ID, thing: t})
-	cv.Tree.Add(n)
+func (rec *record) ForgetNodes() {
+	rec.things = rec.things[:0]
+	rec.parts = rec.parts[:0]
+	rec.instants = rec.instants[:0]
+	rec.symbols = rec.symbols[:0]
 }
 
 // ThingOf returns the thing of a node, or the zero Thing.
-func (cv *Canvas) ThingOf(nodeID string) thing.Thing {
-	for i := range cv.things {
-		if cv.things[i].id == nodeID {
-			return cv.things[i].thing
+func (rec *record) ThingOf(nodeID string) thing.Thing {
+	for i := range rec.things {
+		if rec.things[i].id == nodeID {
+			return rec.things[i].thing
 		}
 	}
 	return thing.Thing{}
 }
 
 // AddPart records an area that belongs to a thing, such as the label of a message.
-func (cv *Canvas) AddPart(of thing.Thing, r draw.Rect) { cv.parts = append(cv.parts, part{of, r}) }
+func (rec *record) AddPart(of thing.Thing, r draw.Rect) { rec.parts = append(rec.parts, part{of, r}) }
 
 // PartAt returns the thing whose part is nearest to a point among those that contain it, or the zero Thing.
-func (cv *Canvas) PartAt(p draw.Point) (of thing.Thing) {
+func (rec *record) PartAt(p draw.Point) (of thing.Thing) {
 	var nearest float32
-	for _, part := range cv.parts {
+	for _, part := range rec.parts {
 		if !part.rect.Contains(p) {
 			continue
 		}
@@ -87,32 +84,22 @@ func (cv *Canvas) PartAt(p draw.Point) (of thing.Thing) {
 	return of
 }
 
-// AddClient adds a client to the tree, with its state in words.
-func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
-	t := &cv.Texts
-	me := thing.OfClient(c.ID)
-	cv.AddThing(me, ui.Node{
-		ID:    t.Begin().Str("client/").Num(uint64(c.ID)).End(),
-		Label: t.Begin().Str("Client ").Client(c.ID).End(),
-		Value: viewtext.ClientState(t, c),
-		Role:  ui.RoleImage, Rect: r, Focusable: true, Selected: cv.Selected == me,
-	})
-}
-
-// AddInstant adds a node to the tree as a button that links to an instant.
-func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
-	cv.instants = append(cv.instants, instantNode{id: n.ID, to: to})
-	n.Role = ui.RoleButton
-	n.Focusable = true
-	cv.Tree.Add(n)
-}
-
 // InstantOf returns the target of a link. ok is false if the node is no link to an instant.
-func (cv *Canvas) InstantOf(nodeID string) (to Instant, ok bool) {
-	for _, n := range cv.instants {
+func (rec *record) InstantOf(nodeID string) (to Instant, ok bool) {
+	for _, n := range rec.instants {
 		if n.id == nodeID {
 			return n.to, true
 		}
 	}
 	return Instant{}, false
+}
+
+// SymbolAt returns the topmost symbol within a distance of p, or the zero Symbol.
+func (rec *record) SymbolAt(p draw.Point, reach float32) Symbol {
+	for _, s := range slices.Backward(rec.symbols) {
+		if s.reaches(p, reach) {
+			return s
+		}
+	}
+	return Symbol{}
 }
