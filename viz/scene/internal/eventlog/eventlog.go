@@ -6,17 +6,12 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // The event log lists the notable events of the run, newest first (events.go). An explanation, called a story in
 // the code, lists the events that led to one result (story.go). In both lists, a line has a time, a small shape
 // called its mark, and a text that may wrap into several rows.
-
-// listDrawer draws the lines of the event log or of an explanation.
-type listDrawer struct {
-	*canvas.Canvas
-	View *cluster.View
-}
 
 // The sizes of a line, at scale 1.
 const (
@@ -28,17 +23,17 @@ const (
 )
 
 // wordsIndent returns the room for the time and the mark before the words of a line.
-func (ld *listDrawer) wordsIndent(clock string) float32 {
+func wordsIndent(cv *canvas.Canvas, clock string) float32 {
 	const usualClock = 38 // the least width for the time, so that the texts of most lines align
 	const markRoom = 34   // for the margin and the mark
-	return max(ld.Width(clock, draw.Sans, canvas.Small), ld.Pt(usualClock)) + ld.Pt(markRoom)
+	return max(cv.Width(clock, draw.Sans, canvas.Small), cv.Pt(usualClock)) + cv.Pt(markRoom)
 }
 
 // withEvent appends the number of an event to its text, but only in a run with a seeded bug. The student needs
 // that number for the answer to the exercise.
-func (ld *listDrawer) withEvent(s string, id netsim.EventID) string {
-	if ld.View.Bug == "" {
+func withEvent(t *viewtext.Builder, v *cluster.View, s string, id netsim.EventID) string {
+	if v.Bug == "" {
 		return s
 	}
-	return ld.Texts.Begin().Str(s).Str(" (event ").Num(uint64(id)).Str(")").End()
+	return t.Begin().Str(s).Str(" (event ").Num(uint64(id)).Str(")").End()
 }

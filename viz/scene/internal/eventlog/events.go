@@ -98,8 +98,8 @@ type lineLayout struct {
 // layOut measures a line, and leaves its wrapped rows in the Lines of the canvas. drawLine reads them there, so
 // draw a line before you measure the next one.
 func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
-	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), words: ld.lineWords(n)}
-	l.left = area.X + ld.wordsIndent(l.clock)
+	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), words: lineWords(&ld.Texts, ld.View, n)}
+	l.left = area.X + wordsIndent(ld.Canvas, l.clock)
 	l.width = area.X + area.W - ld.Pt(sidePadding) - l.left
 	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, l.width)
 	rows := max(len(ld.Lines), 1)
@@ -144,7 +144,7 @@ func (ld *listDrawer) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPla
 	y := r.Y + ld.Pt(topPadding) + row/2
 	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: y}, l.clock, draw.Sans, canvas.Small, draw.Left, th.Accent)
 	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: y + row}, l.until, draw.Sans, canvas.Small, draw.Left, th.Accent)
-	ld.drawLineMark(n, draw.Point{X: l.left - ld.Pt(markOffset), Y: y}, r)
+	drawLineMark(ld.Canvas, n, draw.Point{X: l.left - ld.Pt(markOffset), Y: y}, r)
 
 	color := th.Text
 	switch {
@@ -168,4 +168,10 @@ func (ld *listDrawer) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPla
 		node.Selected = n.Open || atPlayhead
 	}
 	ld.Tree.Add(node)
+}
+
+// listDrawer draws the lines of the event log.
+type listDrawer struct {
+	*canvas.Canvas
+	View *cluster.View
 }

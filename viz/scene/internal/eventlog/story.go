@@ -43,23 +43,23 @@ type storyLayout struct {
 const detailRow = 15
 
 // layOutStory measures a line, and leaves its wrapped rows in the Lines of the canvas.
-func (ld *listDrawer) layOutStory(width float32, line *story.Line) storyLayout {
-	l := storyLayout{clock: ld.Texts.Begin().Clock(line.At).End(), words: ld.withEvent(line.String(), line.Event)}
-	l.left = ld.wordsIndent(l.clock)
-	room := width - ld.Pt(sidePadding) - l.left
-	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, room)
-	l.textRows = len(ld.Lines)
+func layOutStory(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) storyLayout {
+	l := storyLayout{clock: cv.Texts.Begin().Clock(line.At).End(), words: withEvent(&cv.Texts, v, line.String(), line.Event)}
+	l.left = wordsIndent(cv, l.clock)
+	room := width - cv.Pt(sidePadding) - l.left
+	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), l.words, room)
+	l.textRows = len(cv.Lines)
 
 	if line.Detail != "" {
-		ld.Lines = text.AppendWrap(ld.Lines, draw.Sans, ld.Pt(canvas.Small), line.Detail, room)
+		cv.Lines = text.AppendWrap(cv.Lines, draw.Sans, cv.Pt(canvas.Small), line.Detail, room)
 	}
 	// View.Events is the number of the last event before the playhead, so this line is still to come.
-	if line.Event > ld.View.Events {
-		l.ahead = fromNow(line.At.Sub(ld.View.Now))
-		ld.Lines = append(ld.Lines, l.ahead)
+	if line.Event > v.Events {
+		l.ahead = fromNow(line.At.Sub(v.Now))
+		cv.Lines = append(cv.Lines, l.ahead)
 	}
-	detailRows := len(ld.Lines) - l.textRows
-	l.height = max(ld.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), ld.MinHitSize())
+	detailRows := len(cv.Lines) - l.textRows
+	l.height = max(cv.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), cv.MinHitSize())
 	return l
 }
 
@@ -76,8 +76,7 @@ func fromNow(d time.Duration) string {
 
 // StoryLineHeight returns the height of a line in a story of the given width.
 func StoryLineHeight(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) float32 {
-	ld := listDrawer{Canvas: cv, View: v}
-	return ld.layOutStory(width, line).height
+	return layOutStory(cv, v, width, line).height
 }
 
 // storyColors has the colours of a line of a story.
@@ -109,25 +108,24 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 // DrawStoryLine draws a line of a story, dimmed if it is after the playhead. It returns its time and
 // its words for screen readers.
 func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.Line) (clock, spoken string) {
-	ld := listDrawer{Canvas: cv, View: v}
-	l := ld.layOutStory(r.W, line)
-	c := colorsOf(ld.Theme, line, l.ahead != "")
-	at := draw.Point{X: r.X + l.left, Y: r.Y + ld.Pt(topPadding+rowHeight/2.0)}
-	dot := draw.Point{X: at.X - ld.Pt(markOffset), Y: at.Y}
-	ld.Text(draw.Point{X: r.X + ld.Pt(sidePadding), Y: at.Y}, l.clock, draw.Sans, canvas.Small, draw.Left, ld.Theme.Accent)
-	ld.List.Rect(draw.Rect{X: dot.X - 0.5, Y: r.Y, W: 1, H: r.H}, 0, ld.Theme.Line)
-	ld.List.Circle(dot, ld.Pt(3.5), c.dotFill, c.dot, 1.25)
+	l := layOutStory(cv, v, r.W, line)
+	c := colorsOf(cv.Theme, line, l.ahead != "")
+	at := draw.Point{X: r.X + l.left, Y: r.Y + cv.Pt(topPadding+rowHeight/2.0)}
+	dot := draw.Point{X: at.X - cv.Pt(markOffset), Y: at.Y}
+	cv.Text(draw.Point{X: r.X + cv.Pt(sidePadding), Y: at.Y}, l.clock, draw.Sans, canvas.Small, draw.Left, cv.Theme.Accent)
+	cv.List.Rect(draw.Rect{X: dot.X - 0.5, Y: r.Y, W: 1, H: r.H}, 0, cv.Theme.Line)
+	cv.List.Circle(dot, cv.Pt(3.5), c.dotFill, c.dot, 1.25)
 
-	for _, row := range ld.Lines[:l.textRows] {
-		ld.Text(at, row, draw.Sans, canvas.Body, draw.Left, c.text)
-		at.Y += ld.Pt(rowHeight)
+	for _, row := range cv.Lines[:l.textRows] {
+		cv.Text(at, row, draw.Sans, canvas.Body, draw.Left, c.text)
+		at.Y += cv.Pt(rowHeight)
 	}
-	for _, row := range ld.Lines[l.textRows:] {
-		ld.Text(at, row, draw.Sans, canvas.Small, draw.Left, c.detail)
-		at.Y += ld.Pt(detailRow)
+	for _, row := range cv.Lines[l.textRows:] {
+		cv.Text(at, row, draw.Sans, canvas.Small, draw.Left, c.detail)
+		at.Y += cv.Pt(detailRow)
 	}
 
-	t := ld.Texts.Begin().Str(l.words)
+	t := cv.Texts.Begin().Str(l.words)
 	if line.Detail != "" {
 		t.Str(". ").Str(line.Detail)
 	}

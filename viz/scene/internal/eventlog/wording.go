@@ -3,6 +3,8 @@ package eventlog
 import (
 	"strings"
 
+	"raftarium/viz/scene/internal/viewtext"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -10,8 +12,7 @@ import (
 
 // lineWords returns the text of a line of the event log. A line that folds several notes (Folds > 0) gets a
 // summary, such as "C1 tried 3 times to append A".
-func (ld *listDrawer) lineWords(n *Line) string {
-	t := &ld.Texts
+func lineWords(t *viewtext.Builder, v *cluster.View, n *Line) string {
 	switch {
 	case n.Folds > 0 && n.Try > 0: // the retries of one request; Try is the number of the newest
 		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
@@ -26,7 +27,7 @@ func (ld *listDrawer) lineWords(n *Line) string {
 	case n.Ahead: // an event after the playhead
 		return t.Begin().Str("Next: ").Str(n.Text).End()
 	}
-	return ld.withEvent(noteText(&n.Note), n.ID)
+	return withEvent(t, v, noteText(&n.Note), n.ID)
 }
 
 // noteText returns the text of a note for the event log. For an ordinary commit it returns the brief text, because
