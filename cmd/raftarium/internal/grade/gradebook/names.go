@@ -56,10 +56,6 @@ func (s *Student) mayBeIn(group string) bool {
 	return s.isIn(group) || (s.group != "" && spreadsheetCouldMake(s.group, group))
 }
 
-func (b *Book) hasStudentNamed(name string) bool {
-	return slices.ContainsFunc(b.Students, func(s *Student) bool { return s.isNamed(name) })
-}
-
 // studentKey returns the letters and digits of a name, in lower case and without accents. Both platforms
 // drop punctuation from the names of files, and Canvas also drops blanks.
 func studentKey(name string) string {

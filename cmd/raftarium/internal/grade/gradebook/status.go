@@ -58,29 +58,3 @@ func readStatus(text, submittedAt string) Status {
 	}
 	return status
 }
-
-// statusHeadings has the heading of the status in some languages.
-var statusHeadings = []string{"Status", "Statut", "Estado", "Estatus", "Stato", "Stav", "Статус"}
-
-// findStatus returns the column of the status, or -1. group is the column of the groups, or -1.
-func (b *Book) findStatus(group int) int {
-	for _, heading := range statusHeadings {
-		if i := b.table.column(heading); i >= 0 {
-			return i
-		}
-	}
-	if b.isInEnglish() {
-		return -1
-	}
-
-	// In all languages, the status precedes the group and the grade, and follows the name.
-	const nameColumn = 1
-	next := b.gradeColumn
-	if group >= 0 {
-		next = min(next, group)
-	}
-	if next-1 <= nameColumn {
-		return -1
-	}
-	return next - 1
-}
