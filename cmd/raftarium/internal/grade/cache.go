@@ -4,8 +4,6 @@ import (
 	"context"
 	"sync"
 	"time"
-
-	"raftarium/web/gotool"
 )
 
 // fillTime is the time limit for the packages that all submissions share. It only ends a go command
@@ -35,15 +33,4 @@ func (c *buildCache) fill(ctx context.Context, kind string, compile func(context
 	ctx, cancel := context.WithTimeout(ctx, fillTime)
 	defer cancel()
 	_ = compile(ctx)
-}
-
-// fillCache compiles the packages that the programs of all exercises import, with a flag -tags.
-func (b *builder) fillCache(ctx context.Context, tags string) {
-	b.cache.fill(ctx, tags, func(ctx context.Context) error {
-		cmd, err := gotool.Command(ctx, b.root, b.settings(), "build", "-buildvcs=false", tags, "./tests/exercises/course")
-		if err != nil {
-			return err
-		}
-		return cmd.Run()
-	})
 }

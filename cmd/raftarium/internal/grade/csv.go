@@ -78,21 +78,6 @@ func ownerCells(o gradebook.Owner) []string {
 	return []string{textCell(o.Name), o.ID}
 }
 
-// limitNotes names the limits that have cost points, because another machine may give more points.
-func (s *Submission) limitNotes() (notes []string) {
-	for i := range s.Tests {
-		t := &s.Tests[i]
-		note := t.Exercise + ": a " + t.Limit + " limit has cost points"
-		if t.SlowPrints {
-			note += ", because of the code's prints or formatting"
-		}
-		if t.Limit != "" && !slices.Contains(notes, note) {
-			notes = append(notes, note)
-		}
-	}
-	return notes
-}
-
 // formulaStart matches text that a spreadsheet may take for a formula. In many countries, a
 // semicolon starts a new cell.
 var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[-=+@－＝＋＠])`)

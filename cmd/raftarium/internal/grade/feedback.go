@@ -17,7 +17,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
-	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -130,26 +129,6 @@ func feedbackNames(all []Submission) (names []string) {
 // graderFault replaces the reason of a test that this computer could not run.
 const graderFault = "The computer that graded your submission had a problem. This is not your fault."
 
-// forStudent returns a copy of the results whose texts have no secret seed, and nothing about this computer
-// or another student.
-func (s *Submission) forStudent() *Submission {
-	clean := s.redactor.redact()
-	public := *s
-	public.Unusable = clean(cmp.Or(s.unusableForStudent, s.Unusable))
-
-	public.Warnings = nil
-	for _, warning := range s.Warnings {
-		public.Warnings = append(public.Warnings, clean(warning))
-	}
-
-	public.Tests = slices.Clone(s.Tests)
-	for i := range public.Tests {
-		t := &public.Tests[i]
-		t.Reason = clean(cmp.Or(t.forStudent, t.Reason))
-	}
-	return &public
-}
-
 func (s *Submission) feedback() feedbackPage {
 	s = s.forStudent()
 	page := feedbackPage{
@@ -163,16 +142,17 @@ func (s *Submission) feedback() feedbackPage {
 	page.SecretSeeds = len(s.redactor.seeds) > 0 && s.Unusable == ""
 	clean := s.redactor.redact()
 	for i := range s.Exercises {
-		page.Exercises = append(page.Exercises, s.exerciseFeedback(&s.Exercises[i], clean))
+		page.Exercises = append(page.Exercises, exerciseFeedback(&s.Exercises[i], s.Tests, clean))
 	}
 	return page
 }
 
-func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) feedbackExercise {
+// exerciseFeedback returns the part of a page about one exercise. all has the tests of the whole submission.
+func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedbackExercise {
 	shown := feedbackExercise{Name: e.Name, Score: score(e.Points, e.Of, e.NotGraded), Credit: e.credit.String()}
 	// The student sees the failures that the commands repeat, so the groups must come from those.
-	var public Submission
-	for _, t := range s.Tests {
+	var public []Test
+	for _, t := range all {
 		if t.Exercise != e.Name {
 			continue
 		}
@@ -186,10 +166,10 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		if t.Passed {
 			shown.Passed = append(shown.Passed, t.feedback(clean))
 		}
-		public.Tests = append(public.Tests, t)
+		public = append(public, t)
 	}
 	if e.Reason != "" {
-		shown.Reason = public.Tests[0].Reason
+		shown.Reason = public[0].Reason
 		if e.NotGraded == 0 && isExercise(e.Name) {
 			shown.Command = checkCommand(e.Name)
 		}
@@ -201,11 +181,11 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test is about another bug
 	if !isIndependent {
 		alike = sameCauseOrHint
-		slices.SortStableFunc(public.Tests, func(a, b Test) int {
+		slices.SortStableFunc(public, func(a, b Test) int {
 			return cmp.Or(cmp.Compare(a.rank(e.undone), b.rank(e.undone)), exam.CompareFailures(&a.Result, &b.Result))
 		})
 	}
-	for _, tests := range public.failuresOf(e.Name, alike) {
+	for _, tests := range failuresOf(public, e.Name, alike) {
 		group := feedbackGroup{First: tests[0].feedback(clean), AlsoFails: alsoFails(tests, "your code")}
 		for _, t := range tests[1:] {
 			group.Others = append(group.Others, t.feedback(clean))
@@ -221,53 +201,9 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	return shown
 }
 
-// rank orders the failures on a page, from the lowest rank on. The page begins with those that the
-// student's check shows too, and among them with undone, at which `next` stops. undone may be nil.
-func (t *Test) rank(undone *course.Undone) int {
-	switch {
-	case t.NotGraded > 0:
-		return 3
-	case t.repeat == nil:
-		return 2
-	case t.repeat.furtherSeed:
-		return 1
-	case undone != nil && t.Name == undone.Result.Name:
-		return -1
-	}
-	return 0
-}
-
 // hasKind reports whether a name is that of one of our exercises, of this kind.
 func hasKind(name string, kind syllabus.Kind) bool {
 	return isExercise(name) && syllabus.Named(name).Kind == kind
-}
-
-func (t *Test) feedback(clean func(string) string) feedbackTest {
-	shown := feedbackTest{
-		Name: t.Name, Score: t.score(), What: t.What, Section: t.Section,
-		NotGraded: t.NotGraded > 0, Reason: t.Reason, Pictures: publicPictures(&t.Result, clean),
-	}
-	shown.Report = publicReport(t.Details(), clean)
-	if len(shown.Pictures) > 0 {
-		shown.Small = clean(t.Small)
-	}
-
-	switch {
-	case t.repeat != nil:
-		shown.Report = publicReport(t.repeat.Details(), clean)
-		shown.Command = t.repeat.command
-		shown.HasRun = t.repeat.Scenario != "" || t.repeat.Replay != ""
-		shown.Folder = "your handout"
-		if !isExercise(t.Exercise) {
-			shown.Folder = "the folder of your lab"
-		}
-		if t.repeat.Limit != "" {
-			shown.Note = "The grader may have had a lower limit of " + t.repeat.Limit + " than this command has."
-		}
-	case t.Seed != 0 && t.NotGraded == 0 && !hasKind(t.Exercise, syllabus.Bugs):
-		shown.Note = "There is no command for this failure, because it appeared only with one of your teacher's secret seeds."
-	}
-	return shown
 }
 
 // publicReport cleans a report. It returns "" if a line break hides a part of a path or of a seed from clean.

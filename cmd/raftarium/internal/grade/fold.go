@@ -12,9 +12,9 @@ import (
 
 // failuresOf returns the tests of an exercise that did not pass. A test joins the first group whose first
 // test is alike, because one mistake often fails many tests.
-func (s *Submission) failuresOf(exercise string, alike func(a, b *Test) bool) (groups [][]*Test) {
-	for i := range s.Tests {
-		t := &s.Tests[i]
+func failuresOf(tests []Test, exercise string, alike func(a, b *Test) bool) (groups [][]*Test) {
+	for i := range tests {
+		t := &tests[i]
 		if t.Exercise != exercise || t.Passed {
 			continue
 		}
@@ -60,11 +60,6 @@ func sameEnding(a, b *Test) bool {
 	}
 	hint := ending(a.Reason)
 	return hint == ending(b.Reason) && len(strings.Fields(hint)) >= leastHintWords
-}
-
-// panics reports whether the simulation has stopped a machine at a panic. Only the text of a violation says so.
-func (t *Test) panics() bool {
-	return t.Property == check.Contract && strings.Contains(t.Reason, ": panic")
 }
 
 // alsoFails returns the heading for the tests of a group after the first. code names the student's code.

@@ -31,13 +31,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/rogpeppe/go-internal/robustio"
 
@@ -47,8 +47,8 @@ import (
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/web"
 	"raftarium/web/gotool"
 )
 
@@ -82,100 +82,6 @@ type Options struct {
 
 	book            *gradebook.Book // decides whose name a file of Canvas has; it may be nil
 	findsFreePoints bool            // see [builder.markFreePoints]
-}
-
-// Submission is the result of one submission.
-type Submission struct {
-	Name   string `json:"submission"`
-	Points int    `json:"points"`
-	Of     int    `json:"of"`
-	// NotGraded is the part of Of that could not be graded, and is neither reached nor lost.
-	NotGraded int `json:"not_graded,omitempty"`
-	// Unusable is the reason why the submission has nothing to grade, or "". It then has no exercises.
-	Unusable string `json:"unusable,omitempty"`
-	// Exercises contains the points of each exercise, in the order of Tests.
-	Exercises []Exercise `json:"exercises"`
-	Tests     []Test     `json:"tests"`
-	// Warnings are findings that cost no points: about a lab, or about a second copy of an exercise.
-	Warnings []string `json:"warnings,omitempty"`
-
-	student            gradebook.Owner // zero unless the submission comes from a course platform
-	unusableForStudent string          // replaces Unusable in the feedback, or is ""
-	redactor           redactor        // for the texts of the feedback
-	copyWarnings       []string        // those of Warnings that are about a second copy
-	archive            string          // see [layout]
-	hasOnlineText      bool            // Moodle's download has a text of the student beside the files
-	grade              *platformGrade  // for the feedback; see [roster.withGrade]
-}
-
-// Exercise is the result of one exercise.
-type Exercise struct {
-	Name   string `json:"exercise"`
-	Points int    `json:"points"`
-	Of     int    `json:"of"`
-	// NotGraded is the part of Of that could not be graded.
-	NotGraded int `json:"not_graded,omitempty"`
-	// Reason is the common reason if all tests failed for the same one, such as a compile error.
-	Reason string `json:"reason,omitempty"`
-
-	exam *lab.Exercise // nil for a tree of the MIT labs
-	findings
-}
-
-// findings has the facts that grading learns about an exercise, besides the results of its tests.
-type findings struct {
-	isUntouched bool        // the submission lacks the exercise, or has only its skeleton
-	code        fingerprint // zero unless the student's files were built
-	origin      origin      // of the points
-	credit      lab.Credit
-	undone      *course.Undone // nil without Options.Feedback, and for full points
-}
-
-// summed returns the sum of an exercise's tests.
-func summed(name string, tests []lab.Result) Exercise {
-	e := Exercise{Name: name}
-	same := len(tests) > 0
-	for i := range tests {
-		t := &tests[i]
-		e.Points, e.Of = e.Points+t.Points, e.Of+t.Of
-		same = same && t.Reason == tests[0].Reason && t.Seed == 0 && !t.Passed
-	}
-	if same {
-		e.Reason = tests[0].Reason
-	}
-	return e
-}
-
-// Test is the result of one test.
-type Test struct {
-	Exercise string `json:"exercise"`
-	lab.Result
-
-	repeat     *repeat // nil if the student cannot repeat the failure
-	forStudent string  // replaces Reason in the feedback, or is ""
-}
-
-// builder builds the programs of submissions.
-type builder struct {
-	root string // the root folder of the source
-	temp string
-	// program is the command that starts raftarium.
-	program string
-	// patience is the time limit of the go command for one program.
-	patience time.Duration
-	// tags has further build tags of a headless program, each after a comma.
-	tags  string
-	cache *buildCache
-}
-
-// newBuilder returns a builder that reads a source and writes to a folder.
-func newBuilder(source web.Source, temp string) builder {
-	b := builder{root: source.Dir, temp: temp, patience: buildTime, program: "go run ./cmd/raftarium"}
-	b.cache = &buildCache{filled: map[string]bool{}}
-	if source.Unpacked {
-		b.program = "raftarium"
-	}
-	return b
 }
 
 // Run grades submissions. The results are in the order of the arguments, each with all tests in the
@@ -251,6 +157,46 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		all[i].warnOfArchive()
 	}
 	return all, nil
+}
+
+// Names returns the names of submissions. A name is the name of the folder. If several are equal,
+// it includes as many parent folders as necessary to distinguish them. Each name is a valid
+// relative path, because the scenarios are saved under it.
+func Names(dirs []string) ([]string, error) {
+	paths, names := make([][]string, len(dirs)), make([]string, len(dirs))
+	for i, d := range dirs {
+		abs, err := filepath.Abs(d)
+		if err != nil {
+			return nil, err
+		}
+		paths[i] = strings.Split(strings.Trim(filepath.ToSlash(abs[len(filepath.VolumeName(abs)):]), "/"), "/")
+	}
+	for left, length := len(dirs), 1; left > 0; length++ {
+		count := map[string]int{}
+		for _, p := range paths {
+			count[last(p, length)]++
+		}
+		for i, p := range paths {
+			name := last(p, length)
+			if names[i] != "" || count[name] > 1 && length < len(p) {
+				continue
+			}
+			if !filepath.IsLocal(filepath.FromSlash(name)) {
+				return nil, fmt.Errorf("the submission %q has no name: it has no parent folder", dirs[i])
+			}
+			if slices.Contains(names, name) {
+				return nil, fmt.Errorf("the submission %q is given twice", dirs[i])
+			}
+			names[i] = name
+			left--
+		}
+	}
+	return names, nil
+}
+
+// last returns the last n elements of a path, joined with slashes.
+func last(path []string, n int) string {
+	return strings.Join(path[max(0, len(path)-n):], "/")
 }
 
 // task is one exercise of one submission.
@@ -329,77 +275,6 @@ func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 		t.results = t.exercise.Unplayed(err.Error())
 	}
 	return err
-}
-
-// add adds the results of a task to its submission.
-func (s *Submission) add(t *task) {
-	for _, w := range t.warnings {
-		if !slices.Contains(s.Warnings, w) {
-			s.Warnings = append(s.Warnings, w)
-		}
-	}
-	if t.exercise != nil { // the warnings of a lab are about its code
-		s.copyWarnings = append(s.copyWarnings, t.warnings...)
-	}
-
-	e := summed(t.name, t.results)
-	e.exam = t.exercise
-	e.findings = t.findings
-	for _, res := range t.results {
-		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
-		if t.failure != nil {
-			test.forStudent = graderFault
-		}
-		if t.failure != nil || slices.Contains(t.notJudged, res.Name) {
-			test.NotGraded = res.Of
-		}
-		e.NotGraded += test.NotGraded
-		s.Tests = append(s.Tests, test)
-	}
-	s.Exercises = append(s.Exercises, e)
-	s.Points += e.Points
-	s.Of += e.Of
-	s.NotGraded += e.NotGraded
-}
-
-// Names returns the names of submissions. A name is the name of the folder. If several are equal,
-// it includes as many parent folders as necessary to distinguish them. Each name is a valid
-// relative path, because the scenarios are saved under it.
-func Names(dirs []string) ([]string, error) {
-	paths, names := make([][]string, len(dirs)), make([]string, len(dirs))
-	for i, d := range dirs {
-		abs, err := filepath.Abs(d)
-		if err != nil {
-			return nil, err
-		}
-		paths[i] = strings.Split(strings.Trim(filepath.ToSlash(abs[len(filepath.VolumeName(abs)):]), "/"), "/")
-	}
-	for left, length := len(dirs), 1; left > 0; length++ {
-		count := map[string]int{}
-		for _, p := range paths {
-			count[last(p, length)]++
-		}
-		for i, p := range paths {
-			name := last(p, length)
-			if names[i] != "" || count[name] > 1 && length < len(p) {
-				continue
-			}
-			if !filepath.IsLocal(filepath.FromSlash(name)) {
-				return nil, fmt.Errorf("the submission %q has no name: it has no parent folder", dirs[i])
-			}
-			if slices.Contains(names, name) {
-				return nil, fmt.Errorf("the submission %q is given twice", dirs[i])
-			}
-			names[i] = name
-			left--
-		}
-	}
-	return names, nil
-}
-
-// last returns the last n elements of a path, joined with slashes.
-func last(path []string, n int) string {
-	return strings.Join(path[max(0, len(path)-n):], "/")
 }
 
 // exercise grades one exercise of a submission. The results contain the faults of the submission.
@@ -516,5 +391,70 @@ func (b *builder) notBuilt(t *task, why string, requested []string) []lab.Result
 	return t.exercise.Unplayed(why)
 }
 
-// buildTime is the time limit of the go command for one program.
-const buildTime = 5 * time.Minute
+// markFreePoints sets the origin of each graded task whose points may all be free.
+func (b *builder) markFreePoints(ctx context.Context, o Options, tasks []task) {
+	byExercise := map[string][]*task{}
+	for i := range tasks {
+		if t := &tasks[i]; t.mayHaveOnlyFreePoints() {
+			byExercise[t.name] = append(byExercise[t.name], t)
+		}
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(byExercise)) {
+		baseline, err := b.baseline(ctx, byExercise[name][0].exercise, o.Seeds)
+		if err != nil && o.Noted != nil && ctx.Err() == nil {
+			o.Noted("our solution of "+syllabus.Named(name).Continues, name,
+				fmt.Errorf("it %s, so the lists of free points and of equal code may be incomplete: %w", notGraded, err))
+		}
+		for _, t := range byExercise[name] {
+			t.origin = originOf(t.results, baseline)
+		}
+	}
+}
+
+// baseline returns the results of our solution of the preceding exercise in the tests of e.
+func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64) ([]lab.Result, error) {
+	folder := filepath.Join(b.temp, "baseline", e.Name)
+	if err := b.writePrecedingSolution(folder, e.Name); err != nil {
+		return nil, err
+	}
+	program, err := b.buildHeadless(ctx, folder, e.Name)
+	if err != nil {
+		return nil, err
+	}
+	defer os.Remove(program)
+
+	// The default limits apply, because those of the teacher may be too low for a complete run.
+	process := lab.Process{Program: program, Args: []string{"check"}, Dir: folder}
+	results, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds})
+	if err != nil {
+		return nil, err
+	}
+	for _, res := range results {
+		if res.NotGraded > 0 {
+			return nil, errors.New(res.Reason)
+		}
+	}
+	if _, err := award(ctx, e, process, nil, results); err != nil {
+		return nil, err
+	}
+	return results, nil
+}
+
+// writePrecedingSolution writes the files with which `start --from reference` begins an exercise.
+func (b *builder) writePrecedingSolution(folder, exercise string) error {
+	preceding := syllabus.Named(syllabus.Named(exercise).Continues)
+	files, err := reference.Files(preceding.Number(), "main")
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return err
+	}
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(folder, name), text, 0o666); err != nil {
+			return err
+		}
+	}
+	return b.newOpener([]string{exercise}, new(download)).addRaftChoice(folder)
+}

@@ -51,18 +51,3 @@ func WriteGradescope(w io.Writer, all []Submission) error {
 	enc.SetIndent("", "  ")
 	return enc.Encode(results)
 }
-
-func (t *Test) forGradescope() gradescopeTest {
-	test := gradescopeTest{Name: t.Exercise + ": " + t.Name, Score: t.Points, MaxScore: t.Of, Status: "failed", OutputFormat: plainFormat}
-	switch {
-	case t.Passed:
-		test.Status = "passed"
-		test.Output = "Passed: " + t.What
-	case t.NotGraded > 0:
-		test.Name += " (" + notGraded + ")"
-		test.Output = t.Reason
-	default:
-		test.Output = "Expected: " + t.What + "\nFailed: " + t.Reason
-	}
-	return test
-}

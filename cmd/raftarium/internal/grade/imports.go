@@ -1,11 +1,8 @@
 package grade
 
 import (
-	"bytes"
 	"go/parser"
 	"go/token"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 
@@ -31,24 +28,4 @@ func withOwnImports(text []byte) []byte {
 		}
 	}
 	return text
-}
-
-// fileToBuild returns the absolute name of a student's file, or of a copy if [withOwnImports]
-// changes it.
-func (b *builder) fileToBuild(name, exercise string) (string, error) {
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return "", err
-	}
-	changed := withOwnImports(text)
-	if bytes.Equal(changed, text) {
-		return filepath.Abs(name)
-	}
-	// blames finds the file in the compiler's errors by the name of its folder.
-	dir, err := os.MkdirTemp(b.temp, "*-"+exercise)
-	if err != nil {
-		return "", err
-	}
-	name = filepath.Join(dir, filepath.Base(name))
-	return name, os.WriteFile(name, changed, 0o666)
 }

@@ -41,13 +41,3 @@ func archiveWithCode(dir string) string {
 	}
 	return ""
 }
-
-// warnOfArchive adds a warning to a graded submission that has lost points, and has such an archive.
-func (s *Submission) warnOfArchive() {
-	if s.archive == "" || !s.hasLostPoints() {
-		return
-	}
-	warning := copyAdvice("the submission has lost points", s.archive)
-	s.Warnings = append(s.Warnings, warning)
-	s.copyWarnings = append(s.copyWarnings, warning)
-}

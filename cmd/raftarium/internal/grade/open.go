@@ -27,15 +27,6 @@ type opener struct {
 	download *download
 }
 
-// newOpener returns an opener for the exercises that the user has requested.
-func (b *builder) newOpener(requested []string, d *download) opener {
-	o := opener{root: b.root, temp: b.temp, download: d}
-	if len(requested) == 1 && isExercise(requested[0]) {
-		o.exercise = requested[0]
-	}
-	return o
-}
-
 func unusable(format string, args ...any) layout {
 	return layout{unusable: fmt.Sprintf(format, args...)}
 }

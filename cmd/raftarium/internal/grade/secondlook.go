@@ -230,28 +230,6 @@ func (l secondLook) lostPoints() (items []string) {
 	return items
 }
 
-// doubtfulLosses returns the reasons for lost points that need not be a mistake in the student's Raft: a
-// compile error, a forbidden import, the files of another exercise, or a limit of this computer.
-func (s *Submission) doubtfulLosses() (reasons []string) {
-	var untouched []*Exercise
-	for i := range s.Exercises {
-		switch e := &s.Exercises[i]; {
-		case e.isUntouched:
-			untouched = append(untouched, e)
-		case e.Points == 0:
-			reasons = append(reasons, e.Name+": "+shortened(cmp.Or(e.Reason, "no test passes")))
-		}
-	}
-
-	// Without --exercise, each student lacks all exercises of the coming weeks.
-	if len(untouched) == 1 {
-		reasons = append(reasons, untouched[0].Name+": "+untouched[0].Reason)
-	} else if len(untouched) > 1 {
-		reasons = append(reasons, fmt.Sprintf("%d exercises are missing or unchanged, such as %s", len(untouched), untouched[0].Name))
-	}
-	return slices.Concat(reasons, s.limitNotes(), s.copyWarnings)
-}
-
 func (l secondLook) withoutGrade() (items []string) {
 	for i := range l.all {
 		s := &l.all[i]
