@@ -2,32 +2,11 @@ package handout
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
-	"raftarium/cmd/internal/site/marked"
 	"raftarium/tests/exercises/syllabus"
 )
-
-// courseReadme is the first page of the exercises.
-const courseReadme = "tests/exercises/README.md"
-
-// courseReadme copies the first page of the exercises, and lets it name only the solutions of this handout.
-func (w *writer) courseReadme(with []int) {
-	text, err := os.ReadFile(filepath.Join(w.root, filepath.FromSlash(courseReadme)))
-	if err != nil {
-		w.err = append(w.err, err)
-		return
-	}
-	readme, err := marked.Replace(string(text), "solutions", describeSolutions(with))
-	if err != nil {
-		w.err = append(w.err, fmt.Errorf("%s: %w", courseReadme, err))
-		return
-	}
-	w.write(courseReadme, redirectBookLinks([]byte(readme), w.site))
-}
 
 // describeSolutions returns Markdown about the reference solutions of the exercises with these numbers.
 func describeSolutions(with []int) string {
