@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"sync"
 
 	"raftarium/netsim/cluster/hunt"
@@ -41,67 +40,9 @@ type seedOutcome struct {
 	err      error
 }
 
-// startWorkers starts trying the seeds of a queue. The channel is closed when all workers have ended.
-func (t *tracker) startWorkers(ctx context.Context, p Program, queue *seedQueue) <-chan seedOutcome {
-	outcomes := make(chan seedOutcome)
-	var workers sync.WaitGroup
-	for range min(uint64(t.o.jobs), t.size()) { // more workers would be idle
-		workers.Go(func() { t.work(ctx, p, queue, outcomes) })
-	}
-	go func() {
-		workers.Wait()
-		close(outcomes)
-	}()
-	return outcomes
-}
-
-// work tries seeds until the queue is empty or ctx ends.
-func (t *tracker) work(ctx context.Context, p Program, queue *seedQueue, outcomes chan<- seedOutcome) {
-	for ctx.Err() == nil {
-		position, ok := queue.take()
-		if !ok {
-			return
-		}
-		trial, err := await(ctx, func() (hunt.Trial, error) { return hunt.Try(p.Code, t.h, t.seed(position)) })
-		if err == errInterrupted {
-			return
-		}
-
-		failed := err != nil || trial.Failed()
-		if failed && !t.o.keepGoing {
-			queue.endBefore(position + 1) // earlier seeds are still needed, because one of them may fail too
-		}
-		outcomes <- seedOutcome{position, trial, err}
-	}
-}
-
 // outcomeOrder holds outcomes back until those of all earlier seeds are handled.
 type outcomeOrder struct {
 	next    uint64                 // the position whose outcome is handled next
 	early   map[uint64]seedOutcome // by position
 	stopped bool                   // a failure or an error has ended the hunt
-}
-
-// takeInOrder accepts an outcome, and handles all outcomes whose turn has come.
-func (t *tracker) takeInOrder(arrived seedOutcome, order *outcomeOrder, queue *seedQueue) (err error) {
-	order.early[arrived.position] = arrived
-	for !order.stopped {
-		out, ok := order.early[order.next]
-		if !ok {
-			return nil
-		}
-		delete(order.early, order.next)
-		order.next++
-
-		err = out.err
-		if err == nil {
-			err = t.take(&out.trial)
-		}
-		endsHunt := out.trial.Failed() && !t.o.keepGoing
-		if err != nil || endsHunt {
-			order.stopped = true
-			queue.endBefore(order.next)
-		}
-	}
-	return err
 }
