@@ -1,8 +1,6 @@
 package manual
 
 import (
-	"cmp"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -110,39 +108,4 @@ func pageName(file string) string {
 		}
 	}
 	return ""
-}
-
-// addGroups makes the pages of the book and of all documents. A teacher's own course comes first.
-func (b *builder) addGroups() error {
-	course, err := b.courseLessons()
-	if err != nil {
-		return err
-	}
-	if len(course) > 0 {
-		b.groups = append(b.groups, group{Title: "Course: " + b.CourseName, Pages: course})
-	}
-	book, err := b.book()
-	if err != nil {
-		return err
-	}
-	b.groups = append(b.groups, book)
-
-	for _, a := range audiences {
-		g := group{Title: a.title, Long: a.long}
-		for _, d := range a.documents {
-			p, err := b.convert(d.file, b.addDoors)
-			if err != nil {
-				return fmt.Errorf("%s: %w", d.file, err)
-			}
-			p.Title = cmp.Or(titles[d.file], p.Title)
-			p.Description = d.description
-			p.Book = strings.HasPrefix(d.file, exercisesFolder)
-			if p.Book && d.file != exercisesFolder+"README.md" {
-				p.Kind = "exercise"
-			}
-			g.Pages = append(g.Pages, p)
-		}
-		b.groups = append(b.groups, g)
-	}
-	return nil
 }

@@ -4,9 +4,8 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io/fs"
+	"path"
 	"strings"
-
-	"raftarium/docs/scenarios"
 )
 
 // A browser may take a file from its cache although the page that loads it is new. So the address of each such file
@@ -18,10 +17,15 @@ func editionOfFile(data []byte) string {
 	return fmt.Sprintf("%x", hash.Sum64())
 }
 
-// editionOf returns the edition of the films of a scenario. A page would take far longer if it had to record its films
-// to hash them, so this hashes all that they are made from.
-func (b *builder) editionOf(s scenarios.Scenario) string {
-	return editionOfFile([]byte(b.sourceEdition() + s.Text))
+// hashEdition returns a hash of the index and the assets. A page adds it to their addresses, because a
+// browser that reloads the page may otherwise take them from its cache.
+func hashEdition(files map[string][]byte) string {
+	hash := fnv.New64a()
+	hash.Write(files[indexName])
+	for _, name := range assets {
+		hash.Write(files[path.Base(name)])
+	}
+	return fmt.Sprintf("%x", hash.Sum64())
 }
 
 // drawingFolders has the code that plays and draws a film, and the beats of the book.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
 	"raftarium/web/link"
 )
 
@@ -108,22 +107,3 @@ var filmSizes = []struct {
 }{{".wide.js", article.WideFilm}, {".narrow.js", article.NarrowFilm}}
 
 func filmName(stem string, number int) string { return fmt.Sprintf("%s.%d", stem, number) }
-
-// addFilm adds the files of a film to the manual.
-func (b *builder) addFilm(name string, s scenarios.Scenario, r article.Request) {
-	for _, size := range filmSizes {
-		r.Form = size.form
-		b.addDrawnFile(name+size.suffix, s, r)
-	}
-}
-
-// addDrawnFile adds a film or a preview, which is drawn only when the file is written.
-func (b *builder) addDrawnFile(name string, s scenarios.Scenario, r article.Request) {
-	b.drawn[name] = func() ([]byte, error) {
-		drawn, err := b.Article(s, []article.Request{r})
-		if err != nil {
-			return nil, err
-		}
-		return []byte(drawn.Figures[0].File), nil
-	}
-}

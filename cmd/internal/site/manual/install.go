@@ -44,8 +44,8 @@ const (
 )
 
 // readmeForSite replaces the marked parts of the README. They are written for a reader who has a checkout.
-func (b *builder) readmeForSite(readme string) (string, error) {
-	parts := map[string]string{"page": "", "start": siteStart, "installation": parseSource(b.Source).installation(), "module": siteModule}
+func readmeForSite(readme string, r repository) (string, error) {
+	parts := map[string]string{"page": "", "start": siteStart, "installation": r.installation(), "module": siteModule}
 	for name, part := range parts {
 		var err error
 		if readme, err = marked.Replace(readme, name, part); err != nil {
@@ -75,4 +75,31 @@ func (r repository) installation() string {
 		installResult +
 		"Without Go, look in the [releases](" + r.releases + ") for an archive for Linux, macOS or Windows.\n" +
 		"On a Mac, first run `xattr -d com.apple.quarantine raftarium` in its folder, because macOS blocks a download that Apple has not notarised.\n"
+}
+
+// exercisesReadme is the first page of the exercises.
+const exercisesReadme = exercisesFolder + "README.md"
+
+// exercisesForSite tells a reader of the site how to get the course. The file is written for one who has it.
+func exercisesForSite(readme []byte, r repository) ([]byte, error) {
+	const handout = "**If your teacher has given you a handout of this course, use that one**, and follow its `README.md`. " +
+		"It has the tests by which you are graded.\n\n"
+	text, err := marked.Replace(string(readme), "course", handout+r.course())
+	return []byte(text), err
+}
+
+// course returns the steps that give a reader the exercises, as Markdown.
+func (r repository) course() string {
+	const inFolder = " Run all commands in its folder, with [Go](https://go.dev/dl) 1.26 or 1.27.\n"
+	if r.home == "" {
+		return "Otherwise, get raftarium's source from the owner of this site, because the course is a part of it." + inFolder
+	}
+	if r.releases == "" {
+		return "Otherwise, get [raftarium's source](" + r.home + "), because the course is a part of it." + inFolder
+	}
+	return "Otherwise, get the course with git. You also need [Go](https://go.dev/dl) 1.26 or 1.27.\n\n" +
+		"```\n" +
+		"git clone " + r.home + " raftarium\n" +
+		"cd raftarium\n" +
+		"```\n"
 }

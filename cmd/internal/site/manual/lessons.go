@@ -3,10 +3,8 @@ package manual
 import (
 	"cmp"
 	"fmt"
-	"html/template"
 	"regexp"
 	"slices"
-	"strings"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
@@ -28,49 +26,6 @@ const maxCourseFilms = 200
 // unsafeInName matches the characters of a file's name that an address or a host may treat specially.
 var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN_.-]`)
 
-// courseLessons returns the pages of a teacher's own course. Their names have a prefix, because a file
-// may be called lesson-1 or index.
-func (b *builder) courseLessons() (pages []*page, err error) {
-	if b.Article == nil {
-		return nil, nil
-	}
-	taken := map[string]bool{}
-	figures := 0
-	for _, s := range b.Course {
-		listed, err := b.Article(s, nil)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", s.File(), err)
-		}
-		if len(listed.Stops) == 0 {
-			continue
-		}
-
-		stem := "course-" + unsafeInName.ReplaceAllString(strings.ToLower(s.Name), "-")
-		for taken[stem] {
-			stem += "-"
-		}
-		taken[stem] = true
-
-		style, _ := figureStyle(s) // the command has reported a wrong comment, which must not keep a file from opening
-		requests := lessonRequests(listed.Stops, style, maxCourseFilms-figures)
-		figures += len(requests)
-		pages = append(pages, b.lessonPage(s, stem, listed.Stops, requests))
-	}
-
-	if figures > maxCourseFilms {
-		b.note("the course has %d figures, but only the first %d get a film; the other %d are still pictures",
-			figures, maxCourseFilms, figures-maxCourseFilms)
-	}
-	return pages, nil
-}
-
-// note tells the teacher that the pages of their course lack something.
-func (b *builder) note(format string, args ...any) {
-	if b.Notes != nil {
-		fmt.Fprintf(b.Notes, "note: "+format+"\n", args...)
-	}
-}
-
 // lessonRequests returns a request for each stop that needs a figure. The first ones get a film, up to a number.
 func lessonRequests(stops []article.Stop, style article.Request, films int) (requests []article.Request) {
 	var previous article.Moment
@@ -89,36 +44,6 @@ func lessonRequests(stops []article.Stop, style article.Request, films int) (req
 		previous = r.Moment
 	}
 	return requests
-}
-
-// lessonPage returns the page of a lesson, and adds its films to the manual.
-func (b *builder) lessonPage(s scenarios.Scenario, stem string, stops []article.Stop, requests []article.Request) *page {
-	for _, r := range requests {
-		if r.Form == article.Poster {
-			b.addFilm(filmName(stem, r.Moment.Step), s, r)
-		}
-	}
-
-	l, sections := arrangeLesson(s, stops, nil)
-	p := &page{Name: stem + ".html", Title: l.Title, Description: cmp.Or(l.Summary, l.Teaches, stops[0].Text), Sections: sections, Book: true}
-	p.Kind = "lesson"
-	p.draw = func() (template.HTML, error) {
-		drawn, err := b.Article(s, requests)
-		if err != nil {
-			return "", err
-		}
-		figures := map[int]*figure{}
-		for i, r := range requests {
-			step := r.Moment.Step
-			if why := article.WhyNoRows(drawn.Figures[i]); why != nil {
-				b.note("stop %d of %q gets the usual figure: %v", step, s.Name, why)
-			}
-			figures[step] = newFigure(drawn.Figures[i], filmName(stem, step), b.editionOf(s), link.Start{Open: s.Name, Step: step})
-		}
-		l, _ := arrangeLesson(s, stops, figures)
-		return b.render("lesson.html", l)
-	}
-	return p
 }
 
 // arrangeLesson arranges the stops of a lesson. Each question and each task begins a section. The notes that follow a

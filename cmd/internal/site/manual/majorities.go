@@ -1,6 +1,7 @@
 package manual
 
 import (
+	"html/template"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -33,13 +34,13 @@ func newGroupsCase(servers, size int, sentence string) groupsCase {
 }
 
 // insertMajorities replaces the mark and its table with the figure.
-func (c *chapter) insertMajorities(document ast.Node, source []byte) error {
+func insertMajorities(document ast.Node, source []byte, render func(name string, data any) (template.HTML, error)) error {
 	for node := document.FirstChild(); node != nil; node = node.NextSibling() {
 		comment, isHTML := node.(*ast.HTMLBlock)
 		if !isHTML || !strings.HasPrefix(string(comment.Lines().Value(source)), majoritiesMark) {
 			continue
 		}
-		html, err := c.render("majorities", map[string]any{
+		html, err := render("majorities", map[string]any{
 			"Choice": choice{Name: "majorities", Legend: "Two groups of", Options: []option{
 				{Label: "3 of 5 servers", Result: "share one", Default: true},
 				{Label: "2 of 4 servers", Result: "share none"},

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-
 	"raftarium/cmd/internal/article"
 )
 
@@ -171,29 +169,4 @@ func questionAnchor(stops []article.Stop, step int) string {
 		}
 	}
 	return fmt.Sprintf("question-%d", number)
-}
-
-// addForwards gives a chapter the anchors of the lesson's page that it has replaced. A question that the
-// chapter leaves out opens in the visualizer.
-func (c *chapter) addForwards(document ast.Node) error {
-	if c.lesson.Name == "" || c.whole || c.Article == nil {
-		return nil
-	}
-	lesson, err := c.Article(c.lesson, nil)
-	if err != nil {
-		return err
-	}
-
-	stops := lesson.Stops
-	forwards := []forward{{"questions", "#title"}, {"answers", "#title"}}
-	start := c.builtIn(c.lesson)
-	for i, s := range stops {
-		start.Step = i + 1
-		if s.Choices != nil && !slices.Contains(c.asked, start.Step) {
-			forwards = append(forwards, forward{questionAnchor(stops, start.Step), visualizer(start)})
-		}
-	}
-	html, err := c.render("forwards", forwards)
-	document.AppendChild(document, rawHTML(html))
-	return err
 }

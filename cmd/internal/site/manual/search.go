@@ -5,9 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"hash/fnv"
 	"io/fs"
-	"path"
 	"strings"
 
 	"raftarium/cmd/internal/article"
@@ -127,15 +125,4 @@ func keywordsOf(p *page, s *section) string {
 		}
 	}
 	return ""
-}
-
-// hashEdition returns a hash of the index and the assets. A page adds it to their addresses, because a
-// browser that reloads the page may otherwise take them from its cache.
-func (b *builder) hashEdition() string {
-	hash := fnv.New64a()
-	hash.Write(b.files[indexName])
-	for _, name := range assets {
-		hash.Write(b.files[path.Base(name)])
-	}
-	return fmt.Sprintf("%x", hash.Sum64())
 }
