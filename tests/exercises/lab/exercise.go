@@ -10,10 +10,17 @@
 package lab
 
 import (
-	"raftarium/cmd/raftarium/failure"
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/hunt"
+	"raftarium/tests/exercises/internal/prints"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/syllabus"
 )
 
@@ -73,49 +80,6 @@ func (e *Exercise) Taught(code cluster.Code) cluster.Code {
 	return code
 }
 
-// Test is a requirement for the machines of an exercise.
-type Test struct {
-	Name    string // unique within the exercise: "one-leader"
-	What    string // the requirement, as a sentence
-	Section string // its place in the paper: "§5.2"
-	Points  int
-	// Seeds is the number of seeds for the test. 0 is [DefaultSeeds].
-	Seeds int
-	// Config changes the configuration. The default is three servers, no clients, and links with a
-	// latency of 1 to 10 ms.
-	Config func(*script.Config)
-	// Ledger records the answers of the nodes to proposals, for [Run.Owed].
-	Ledger bool
-	// Machine is "server" or "client" if the test judges only that machine of a service. The test then
-	// passes if it does so with a simple machine in place of the other one, or with both of the student's.
-	// With "raft", it judges only the Raft below a service, so simple machines replace both.
-	Machine string
-	// Play performs the actions of the test and returns an error if a requirement is not met.
-	// [Steps] makes it from a scenario without error handling.
-	Play func(*Run) error
-
-	// consecutive means that the test always has Seeds seeds in a row. [Options.Seeds] selects only the
-	// first of them, so that a long list does not multiply an expensive test.
-	consecutive bool
-	// course means that the test is one of package suite, which opens its own session.
-	course bool
-}
-
-// Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics
-// at an invalid line.
-func Settings(lines ...string) func(*script.Config) {
-	return func(c *script.Config) {
-		for _, line := range lines {
-			if _, err := script.ParseConfigLine(c, line); err != nil {
-				panic(err)
-			}
-		}
-	}
-}
-
-// DefaultSeeds is the default number of seeds for a test.
-const DefaultSeeds = 3
-
 // Of returns the maximum number of points.
 func (e *Exercise) Of() int {
 	n := 0
@@ -125,79 +89,28 @@ func (e *Exercise) Of() int {
 	return n
 }
 
-// Result is the result of a test.
-type Result struct {
-	Name    string `json:"name"`
-	What    string `json:"what"`
-	Section string `json:"section,omitempty"`
-	// Points is the number of points. A failed test has only its Credit, and those of a [Finding].
-	Points int  `json:"points"`
-	Of     int  `json:"of"`
-	Passed bool `json:"passed"`
-	// Credit is the part of Points that a failed test gets for the checks of the steps.
-	Credit int `json:"credit,omitempty"`
-	// BlockedBy is the name of another failed test, if this one fails only for that reason.
-	BlockedBy string `json:"-"`
-	// Reason is the reason of a failure, as a sentence.
-	Reason string `json:"reason,omitempty"`
-	// Property is the violated guarantee. It is "" if only the test itself detects the failure.
-	Property check.Property `json:"property,omitempty"`
-	// Directed reports that the test saw a single step break a rule, and not only a later consequence.
-	Directed bool `json:"directed,omitempty"`
-	// Limit is "time" or "memory" if that limit has cost the points, and otherwise "".
-	Limit string `json:"limit,omitempty"`
-	// SlowPrints reports that the code was printing or formatting text when it reached the time limit.
-	SlowPrints bool `json:"slow_prints,omitempty"`
-	// Seed is the lowest seed with a failure.
-	Seed uint64 `json:"seed,omitempty"`
-	// Replay is the command that shows the failure in the visualizer.
-	Replay string `json:"replay,omitempty"`
-	// Scenario is the failing run. It is reduced as far as possible in a short time, or complete if
-	// only the test itself can detect the failure. A comment in it has the message of the test. At is
-	// the time of the failure, as a value for --at.
-	Scenario string `json:"scenario,omitempty"`
-	At       string `json:"at,omitempty"`
-	// Violation is the number of the failure among the violations of Scenario, from 1. It is 0 if
-	// only the test detects the failure.
-	Violation int `json:"violation,omitempty"`
-	// Link opens the failure in the page of the student's program. It is "" if it would be too long.
-	Link string `json:"link,omitempty"`
-	// Small describes the failure in the reduced scenario if its time or its servers differ from
-	// those in Reason. Otherwise it is "".
-	Small string `json:"small,omitempty"`
-	// Pictures shows the violation, in a program with the build tag pictures.
-	Pictures failure.Pictures `json:"pictures,omitzero"`
-	// Drawn names the files of the pictures, one on each line.
-	Drawn string `json:"-"`
-	// NotGraded equals Of if the test could not be graded, and is otherwise 0. These points are neither
-	// reached nor lost.
-	NotGraded int `json:"not_graded,omitempty"`
-
-	report  *details // nil if Reason says all
-	notRun  bool     // the supervisor has abandoned the exercise before this test
-	starved bool     // it has got too little processor time; for a check, NotGraded cannot say that
+// StepOf returns the number of the step that needs a test, from 1. A test that no step names belongs to the
+// last one. The result is 0 if the exercise has no steps.
+func (e *Exercise) StepOf(test string) int {
+	for i, step := range e.Steps {
+		if slices.Contains(step.Tests, test) {
+			return i + 1
+		}
+	}
+	return len(e.Steps)
 }
 
-// Finding is an error of a test that judges something other than its own run. It may still give
-// some points, and may have its own scenario.
-type Finding struct {
-	Points   int // fewer than the points of the test
-	Reason   string
-	Scenario *script.Scenario // nil for none
-	At       string           // the time of the failure, as a value for --at
-}
-
-// Error returns the reason.
-func (f *Finding) Error() string { return f.Reason }
-
-// failed returns the result of a failed test.
-func (t *Test) failed(seed uint64, reason string) Result {
-	return Result{Name: t.Name, What: t.What, Section: t.Section, Of: t.Points, Reason: reason, Seed: seed}
-}
-
-// passed returns the result of a test that passed.
-func (t *Test) passed() Result {
-	return Result{Name: t.Name, What: t.What, Section: t.Section, Points: t.Points, Of: t.Points, Passed: true}
+// CompareFailures is negative if the student should fix the failure a before b, and 0 if the order does not
+// matter. The earlier step comes first, because later tests may need code that is not written yet. Within a
+// step, a directed test names the mistake, and the others show its consequences.
+func (e *Exercise) CompareFailures(a, b *Result) int {
+	rank := func(res *Result) int {
+		if res.Directed {
+			return 0
+		}
+		return 1
+	}
+	return cmp.Or(e.StepOf(a.Name)-e.StepOf(b.Name), rank(a)-rank(b))
 }
 
 // Unplayed returns a failed result for each test, with a common reason.
@@ -207,4 +120,121 @@ func (e *Exercise) Unplayed(why string) []Result {
 		all = append(all, e.Tests[i].failed(0, why))
 	}
 	return all
+}
+
+// Run runs the tests of the exercise on the given code, in this process. It calls begin before each
+// test and seed, and done with each result. Either may be nil.
+func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed uint64), done func(Result)) []Result {
+	code = e.Taught(code)
+	var all []Result
+	effort := totalEffort
+	for i := range e.Tests {
+		t := &e.Tests[i]
+		if !o.runs(t.Name) {
+			continue
+		}
+		res := t.passed()
+		for k, seed := range o.seeds(t) {
+			if begin != nil {
+				begin(t, seed)
+			}
+			if failed := e.play(t, code, seed, k > 0, &o, &effort); failed != nil {
+				res = *failed
+				break
+			}
+		}
+		all = append(all, res)
+		if done != nil {
+			done(res)
+		}
+		if o.UntilFailure && !res.Passed {
+			break
+		}
+	}
+	return all
+}
+
+// play runs a test on a seed. It returns nil if the test passed.
+func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed bool, o *Options, effort *hunt.Effort) *Result {
+	r, err := t.perform(e, code, seed, func(r *Run) { r.isFurtherSeed = isFurtherSeed })
+	if err == nil {
+		return nil
+	}
+	res := t.failed(seed, err.Error())
+	if r.Session == nil { // the run could not begin
+		return &res
+	}
+
+	if e.Partly { // the link must count violations as the program of the exercise does
+		code.Judged = e.Judged
+	}
+	f := newFailedTest(r, err)
+	res.Property = f.property()
+	res.Directed = f.probe != nil || errors.Is(err, r.fault)
+	f.diagnose(o.Sources)
+	res.Reason = f.reason()
+
+	switch {
+	case f.finding != nil:
+		res.addFinding(f.finding)
+	case f.probe != nil: // it happened outside the run
+		res.report = f.probeReport(&res)
+		if res.report != nil {
+			res.report.Passages = passagesOf(t.recordTurns(e, code, seed, f.probe))
+		}
+	case r.standIn != "": // the student's program cannot open this run
+		res.report = f.runReport(&res, f.describe())
+	default:
+		if !o.Whole {
+			res.Small = f.reduce(effort)
+		}
+		f.addRun(&res, code)
+	}
+	return &res
+}
+
+// RunOnce makes one run in this process, without limits, and returns its failure.
+func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
+	i := slices.IndexFunc(e.Tests, func(t Test) bool { return t.Name == o.Test })
+	if i < 0 {
+		return fmt.Errorf("exercise %d has no test %q", e.Number, o.Test)
+	}
+	code = e.Taught(code)
+	r := new(Run)
+	if o.Marks != nil {
+		spy.OnStep = func(machine string, probe bool) func() { return prints.Mark(o.Marks, r.label(machine, probe)) }
+		defer func() { spy.OnStep = nil }()
+	}
+
+	if o.Scenario != nil {
+		r.Code = r.Tap.Around(code, nil)
+		r.judged = e.Judged
+		r.waitsForProgress = e.waitsForProgress
+		return r.repeat(o.Scenario, o.Until)
+	}
+	if e.Tests[i].course {
+		return playCourse(o.Test, r.Tap.Around(code, nil), o.Seed, r.continueIn)
+	}
+	_, err := e.Tests[i].perform(e, code, o.Seed, func(opened *Run) {
+		r = opened
+		r.marked = o.Marks != nil
+	})
+	return err
+}
+
+// CommandVariable is the environment variable with the command that started the program of an
+// exercise, if that was not `go run` of the exercise's folder.
+const CommandVariable = "RAFTARIUM_COMMAND"
+
+// `raftarium try` sets these environment variables for the program that it has built from a submission.
+const (
+	// SubmissionVariable names the folder with the student's files of the exercise.
+	SubmissionVariable = "RAFTARIUM_SUBMISSION"
+	// FolderVariable names the folder of the exercise in the teacher's source, which has the given files.
+	FolderVariable = "RAFTARIUM_EXERCISE_FOLDER"
+)
+
+// Command returns the command that runs the program of an exercise.
+func (e *Exercise) Command() string {
+	return cmp.Or(os.Getenv(CommandVariable), "go run ./tests/exercises/"+e.Name)
 }

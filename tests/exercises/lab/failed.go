@@ -1,13 +1,24 @@
 package lab
 
 import (
+	"cmp"
+	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
+	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failedtest"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
+	"raftarium/web/link"
 )
 
 // failedTest is the failure of a test on one seed.
@@ -85,6 +96,20 @@ func (f *failedTest) diagnose(sources []string) {
 	}
 }
 
+// slip describes a mistake in the use of Go that explains the failure, or returns "". See slips.go.
+func (f *failedTest) slip(sources []string) string {
+	if found := valueReceivers(sources); found != "" {
+		return found
+	}
+	if found := missingIndex(f.run.Code, f.scenario); found != "" {
+		return found
+	}
+	if f.probe != nil { // its events are not in the scenario
+		return missingIndex(f.run.Code, firstEntries(f.run.exercise))
+	}
+	return ""
+}
+
 // mayDependOnInspect reports whether an incomplete Inspect can cause the failure. The checkers judge effects,
 // except that of exactly once, which also compares the keys of each server.
 func (f *failedTest) mayDependOnInspect() bool {
@@ -104,6 +129,196 @@ func (f *failedTest) reason() string {
 		return f.cause
 	}
 	return f.cause + ". Without that, this test finds: " + found
+}
+
+// reduce replaces the run with a smaller one that fails alike, if it finds one. It returns the violation of
+// that run if this has another time or other servers, and otherwise "".
+func (f *failedTest) reduce(effort *hunt.Effort) string {
+	whole := f.scenario
+	f.scenario, f.at = f.run.smaller(f.err, whole, f.at, effort)
+	f.reduced = f.scenario != whole
+	if !f.reduced {
+		return ""
+	}
+	return f.run.instead(f.err, f.scenario)
+}
+
+// describe returns the message for the scenario of the failure.
+func (f *failedTest) describe() description {
+	d := description{text: f.err.Error(), place: check.Violation{At: netsim.Time(f.at)}, repeats: f.unsound == nil}
+	if h, ok := errors.AsType[*hinted](f.err); ok {
+		var bare error
+		d.hint, bare = h.split()
+		d.text = strings.Replace(d.text, h.Error(), bare.Error(), 1)
+	}
+	if f.timed != nil { // the title has the time
+		d.text = strings.Replace(d.text, f.timed.Error(), f.timed.err.Error(), 1)
+	}
+	d.place.Server, d.place.Index = entryOf(f.err)
+
+	if f.violation != nil {
+		f.describeViolation(&d)
+	} else if whole, ok := errors.AsType[*late](f.err); ok {
+		f.describeLate(&d, whole)
+	}
+
+	if f.cause != "" {
+		d.text = f.reason()
+		d.hint = ""
+	} else {
+		d.hint = joinSentences(d.hint, f.advice)
+	}
+	return d
+}
+
+// describeViolation puts the violation of the scenario into the description.
+func (f *failedTest) describeViolation(d *description) {
+	found := f.violation
+	if f.reduced {
+		found = violationOf(f.run.repeat(f.scenario, f.scenario.Config.For))
+	}
+	if found == nil {
+		d.repeats = false
+		return
+	}
+
+	d.place = found.Violation
+	sentence := fmt.Sprintf("%s is violated: %s", found.Property, found.Text)
+	if found.Property == check.Progress {
+		sentence += found.stall.text
+		found.stall.mark(&d.place)
+		f.run.markUnapplied(&d.place)
+	} else {
+		d.hint = joinSentences(strings.TrimPrefix(found.more, ". "), d.hint)
+		d.hint = cmp.Or(d.hint, meanings[found.Property])
+	}
+	d.text = strings.Replace(d.text, f.violation.Error(), sentence, 1)
+}
+
+// describeLate puts the state at the end of the scenario into the description of a wait.
+func (f *failedTest) describeLate(d *description, whole *late) {
+	short := *whole
+	if f.reduced {
+		r := f.run
+		_ = r.repeat(f.scenario, f.at) // the reduction has found no violation up to there
+		short.but = short.again()
+		short.pauses = r.pauseAllowance(short.within)
+		if short.stall.text != "" {
+			short.stall = r.diagnose()
+		}
+	}
+	short.stall.mark(&d.place)
+	d.text = strings.Replace(d.text, whole.Error(), short.brief(), 1)
+}
+
+// runReport returns the report of a failure in a run, without its commands.
+func (f *failedTest) runReport(res *Result, d description) *details {
+	report := details{Report: res.bareReport()}
+	if !d.repeats {
+		return &report
+	}
+	report.Text = d.text
+	report.Hint = d.hint
+	if remarked, ok := errors.AsType[*spy.Remarked](f.err); ok {
+		report.Remark = remarked.Remark
+	}
+	// A student's machines may report a state that cannot be drawn. The report then lacks the logs.
+	_ = guarded(f.run, func(r *Run) error {
+		report.Examine(r.Code, f.scenario, d.place)
+		return nil
+	})
+	return &report
+}
+
+// probeReport returns the report of a failure outside a run: the state of one machine, its event and its reaction.
+// It returns nil if the reason says all.
+func (f *failedTest) probeReport(res *Result) *details {
+	m := f.probe.Mismatch()
+	if m == nil || f.cause != "" {
+		return nil
+	}
+	return &details{Report: failure.Report{
+		Text: fmt.Sprintf("In the test %s, %s.", res.Name, m.Mistake),
+		Facts: []failure.Fact{
+			{Label: "it had", Text: m.Had},
+			{Label: "it got", Text: m.Got},
+			{Label: "expected", Text: m.Expected},
+			{Label: "found", Text: m.Found},
+		},
+		Conclusion: m.Rule,
+		Hint:       f.advice,
+	}}
+}
+
+// addRun gives a result its report, and the scenario and the link that open at the failure. code is that of the
+// student's program.
+func (f *failedTest) addRun(res *Result, code cluster.Code) {
+	var text strings.Builder
+	if _, err := f.scenario.WriteTo(&text); err != nil {
+		return
+	}
+	d := f.describe()
+	res.report = f.runReport(res, d)
+
+	shown := failedtest.Failure{Test: res.Name, Message: d.text, Advice: d.hint, Server: d.place.Server, Index: d.place.Index}
+	session, violation, err := f.replay(code)
+	if err != nil {
+		return
+	}
+	shown.At = session.Now()
+	shown.Events = session.Events()
+	shown.Violation = violation
+	shown.State = "unknown"
+	_ = guarded(f.run, func(*Run) error { // a student's machines may report an impossible state
+		var view cluster.View
+		session.View(&view)
+		shown.State = failedtest.StateOf(&view)
+		return nil
+	})
+
+	at := shown.At.Duration()
+	res.Scenario = shown.Annotate(text.String())
+	res.At = strings.Replace(at.String(), "µ", "u", 1)
+	res.Violation = violation
+	res.Link = failure.Link(link.Start{Scenario: res.Scenario, At: at, Events: uint64(shown.Events), Digest: failure.Digest(session)})
+	if violation > 0 {
+		res.Pictures, _ = failure.Draw(context.Background(), code, f.scenario, violation, at) // the result is complete without them
+	}
+}
+
+// replay repeats the scenario as the student's program does, and stops at the failure. It also returns the number
+// of the violation, or 0 if that program finds none.
+func (f *failedTest) replay(code cluster.Code) (s *cluster.Session, violation int, err error) {
+	options := cluster.Options{Trace: -1, Memory: -1}
+	until := netsim.Time(f.at)
+	if f.violation != nil {
+		if s, err = cluster.Open(code, f.scenario, options); err != nil {
+			return nil, 0, err
+		}
+		end := netsim.Time(f.scenario.Config.For)
+		for ended := false; !ended; {
+			ended = s.AdvanceTo(end) // it stops after each violation
+			if n := f.numberIn(s.Judge().Violations()); n > 0 {
+				return s, n, nil
+			}
+		}
+		// The checkers find some violations only at the end. That changes the digest, so s cannot be the result.
+		if violation = f.numberIn(s.Final().Violations); violation > 0 {
+			until = end
+		}
+	}
+
+	if s, err = cluster.Open(code, f.scenario, options); err != nil {
+		return nil, 0, err
+	}
+	for !s.AdvanceTo(until) {
+	}
+	return s, violation, nil
+}
+
+// numberIn returns the position of the failure's violation in a list, from 1, or 0.
+func (f *failedTest) numberIn(list []check.Violation) int {
+	return slices.IndexFunc(list, func(v check.Violation) bool { return v.Property == f.violation.Property }) + 1
 }
 
 // joinSentences returns two texts as one. Each may be "".

@@ -3,14 +3,10 @@ package lab
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/exercises/internal/prints"
-	"raftarium/tests/exercises/internal/spy"
 )
 
 // Once selects a single run of a test. A failure of it is neither reduced nor explained.
@@ -23,35 +19,6 @@ type Once struct {
 	// Marks, if set, receives a mark before and after each step, for package prints. No other test may
 	// then run in the process.
 	Marks io.Writer
-}
-
-// RunOnce makes one run in this process, without limits, and returns its failure.
-func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
-	i := slices.IndexFunc(e.Tests, func(t Test) bool { return t.Name == o.Test })
-	if i < 0 {
-		return fmt.Errorf("exercise %d has no test %q", e.Number, o.Test)
-	}
-	code = e.Taught(code)
-	r := new(Run)
-	if o.Marks != nil {
-		spy.OnStep = func(machine string, probe bool) func() { return prints.Mark(o.Marks, r.label(machine, probe)) }
-		defer func() { spy.OnStep = nil }()
-	}
-
-	if o.Scenario != nil {
-		r.Code = r.Tap.Around(code, nil)
-		r.judged = e.Judged
-		r.waitsForProgress = e.waitsForProgress
-		return r.repeat(o.Scenario, o.Until)
-	}
-	if e.Tests[i].course {
-		return playCourse(o.Test, r.Tap.Around(code, nil), o.Seed, r.continueIn)
-	}
-	_, err := e.Tests[i].perform(e, code, o.Seed, func(opened *Run) {
-		r = opened
-		r.marked = o.Marks != nil
-	})
-	return err
 }
 
 // label returns the virtual time and the name of a machine. The star marks a probe.

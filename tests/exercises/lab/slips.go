@@ -17,20 +17,6 @@ import (
 // A slip is a mistake in the use of Go, and not in Raft. It makes many tests fail, each with a hint about a rule
 // that the student has understood. So the description of a slip replaces the reason. It never changes points.
 
-// slip describes a slip that explains the failure, or returns "".
-func (f *failedTest) slip(sources []string) string {
-	if found := valueReceivers(sources); found != "" {
-		return found
-	}
-	if found := missingIndex(f.run.Code, f.scenario); found != "" {
-		return found
-	}
-	if f.probe != nil { // its events are not in the scenario
-		return missingIndex(f.run.Code, firstEntries(f.run.exercise))
-	}
-	return ""
-}
-
 // firstEntries returns a short run in which a leader appends its first entries.
 func firstEntries(e *Exercise) *script.Scenario {
 	sc := &script.Scenario{Config: driver.Config(3, 1)}

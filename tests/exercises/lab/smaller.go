@@ -22,18 +22,6 @@ const (
 	totalEffort hunt.Effort = 1_000_000
 )
 
-// reduce replaces the run with a smaller one that fails alike, if it finds one. It returns the violation of
-// that run if this has another time or other servers, and otherwise "".
-func (f *failedTest) reduce(effort *hunt.Effort) string {
-	whole := f.scenario
-	f.scenario, f.at = f.run.smaller(f.err, whole, f.at, effort)
-	f.reduced = f.scenario != whole
-	if !f.reduced {
-		return ""
-	}
-	return f.run.instead(f.err, f.scenario)
-}
-
 // smaller reduces a failing run with a limited effort. It can reduce a run that violates a
 // property, and a run in which a condition did not become true in time. Other failures can be
 // detected only by the test itself, so their runs stay complete.

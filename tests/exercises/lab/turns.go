@@ -1,13 +1,11 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"reflect"
 	"strings"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/spy"
 )
 
@@ -17,21 +15,6 @@ const (
 	maxPhrases  = 12 // of one turn
 	rowWidth    = 68 // the columns beside a label, of 80
 )
-
-// recordTurns runs a test again that has failed outside a run, and returns the turns of the failing machine. It
-// returns nil if the test does not fail in the same way.
-func (t *Test) recordTurns(e *Exercise, code cluster.Code, seed uint64, first *spy.Failure) []spy.Turn {
-	journal := new(spy.Journal)
-	_, err := t.perform(e, code, seed, func(r *Run) {
-		r.Code = journal.Around(r.Code)
-		r.Tap.Journal = journal
-	})
-	again, ok := errors.AsType[*spy.Failure](err)
-	if !ok || again.Mismatch() == nil || again.Mismatch().Mistake != first.Mismatch().Mistake {
-		return nil
-	}
-	return journal.Turns()
-}
 
 // passage has the rows of a report for one turn, or for turns that repeat earlier ones.
 type passage []failure.Fact
