@@ -1,44 +1,9 @@
 package spy
 
+import "bytes"
+
 // A fork gives a machine and its clone different events. A run never does that to the votes of a candidate,
 // so the graded test of clones misses some shared slices.
-
-import (
-	"bytes"
-	"slices"
-
-	"raftarium/kv"
-	"raftarium/raft"
-)
-
-// Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
-// step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
-func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
-	clone := p.clone()
-	expectIndependent(had, got,
-		branch{p.machine, func() { out = p.Step(event) }},
-		branch{clone.machine, func() { clone.Step(other) }},
-	)
-	return out
-}
-
-// clone returns a probe with a clone of the node. Its total effects begin now.
-func (p *Probe) clone() *Probe {
-	clone := *p
-	clone.machine = p.machine.Clone()
-	clone.timers = slices.Clone(p.timers)
-	clone.total = Effects{}
-	return &clone
-}
-
-// Fork is like [Probe.Fork], for the server of a service.
-func (s *Service) Fork(had, got string, event, other kv.ServerEvent) {
-	clone := s.clone()
-	expectIndependent(had, got,
-		branch{s.server, func() { s.step(event) }},
-		branch{clone.server, func() { clone.step(other) }},
-	)
-}
 
 // encoder is a machine of any kind.
 type encoder interface{ AppendState([]byte) []byte }

@@ -19,57 +19,6 @@ func Commands(handles ...raft.Handle) *raft.Propose {
 // From returns the arrival of a message.
 func From(sender raft.ID, m raft.Message) *raft.Deliver { return &raft.Deliver{From: sender, Msg: m} }
 
-// LeadBriefly elects the node, and lets the leader of the next term depose it.
-func (p *Probe) LeadBriefly() {
-	p.Elect()
-	p.Depose(3)
-}
-
-// NextRequest returns the first AppendEntries to a follower in sent, or else in the next heartbeats, or nil.
-func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries {
-	for range 3 {
-		if requests := Sent[*raft.AppendEntries](sent, follower); len(requests) > 0 {
-			return requests[0]
-		}
-		sent = p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
-	}
-	return nil
-}
-
-// ExpectTrueRequests fails in the situation of m, unless each AppendEntries of the leader's latest step agrees
-// with its state. A leader may send fewer entries than it has, and a lower commit index.
-func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
-	m.Mistake = "an AppendEntries does not agree with the state of its leader"
-	m.Rule = "An AppendEntries has the leader's term and its commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry there, and Entries has the log from nextIndex on."
-	st := p.Status()
-	for _, s := range sent.Sends {
-		request, ok := s.Msg.(*raft.AppendEntries)
-		if !ok {
-			continue
-		}
-		m.Require(request.PrevIndex <= st.Last(), fmt.Sprintf("a PrevIndex of at most %d", st.Last()), fmt.Sprintf("PrevIndex %d", request.PrevIndex))
-
-		var want []raft.Entry
-		for i := range raft.Index(len(request.Entries)) {
-			if e := st.Entry(request.PrevIndex + 1 + i); e != nil {
-				want = append(want, *e)
-			}
-		}
-		m.Require(slices.EqualFunc(request.Entries, want, equalEntries),
-			"Entries that begin directly after PrevIndex, and equal those of its log",
-			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describeEntries(request.Entries)))
-
-		prevTerm := st.Snapshot.Term
-		if e := st.Entry(request.PrevIndex); e != nil {
-			prevTerm = e.Term
-		}
-		m.Compare(fmt.Sprintf("an AppendEntries for PrevIndex %d", request.PrevIndex),
-			Is("Term", request.Term, st.Term),
-			Is("PrevTerm", request.PrevTerm, prevTerm),
-			Is("Commit", request.Commit, min(request.Commit, st.Commit)))
-	}
-}
-
 // ExpectLeader elects the follower of an origin, and lets it commit a command with a follower that lacks four
 // entries. It needs the lesson [Refusals].
 func ExpectLeader(origin Origin, taught Lesson) {

@@ -16,15 +16,6 @@ type Peers struct {
 	received map[raft.ID]raft.Index
 }
 
-// Campaign fires the node's election timer. It returns the other servers, which have its present log.
-func (p *Probe) Campaign() *Peers {
-	peers := &Peers{probe: p, handled: len(p.total.Sends), shared: p.Status().Last(), received: map[raft.ID]raft.Index{}}
-	if p.Runs(raft.TimerElection) {
-		p.Step(&raft.TimerFired{Key: raft.TimerElection})
-	}
-	return peers
-}
-
 // Vote lets a group of servers grant their votes, and the network repeat them. All servers grant a pre-vote.
 func (s *Peers) Vote(group ...raft.ID) {
 	p := s.probe

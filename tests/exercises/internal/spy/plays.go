@@ -1,14 +1,13 @@
 package spy
 
-// The methods in this file play the other servers of a probe. They do not depend on whether the node
-// sends at once or with its next heartbeat.
-
 import (
-	"fmt"
 	"slices"
 
 	"raftarium/raft"
 )
+
+// The methods in this file play the other servers of a probe. They do not depend on whether the node
+// sends at once or with its next heartbeat.
 
 // Elect fires the election timer, and grants all requests for votes. It returns the messages that the
 // node sends as the new leader.
@@ -26,6 +25,32 @@ func (p *Probe) Elect() *Effects {
 		}
 	}
 	return leading
+}
+
+// Campaign fires the node's election timer. It returns the other servers, which have its present log.
+func (p *Probe) Campaign() *Peers {
+	peers := &Peers{probe: p, handled: len(p.total.Sends), shared: p.Status().Last(), received: map[raft.ID]raft.Index{}}
+	if p.Runs(raft.TimerElection) {
+		p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	}
+	return peers
+}
+
+// LeadBriefly elects the node, and lets the leader of the next term depose it.
+func (p *Probe) LeadBriefly() {
+	p.Elect()
+	p.Depose(3)
+}
+
+// NextRequest returns the first AppendEntries to a follower in sent, or else in the next heartbeats, or nil.
+func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries {
+	for range 3 {
+		if requests := Sent[*raft.AppendEntries](sent, follower); len(requests) > 0 {
+			return requests[0]
+		}
+		sent = p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
+	}
+	return nil
 }
 
 // Silence lets a long time pass without any message: each running timer fires several times. A node
@@ -97,61 +122,4 @@ func Reply(m *raft.AppendEntries, last raft.Index) *raft.AppendEntriesReply {
 // UpTo returns the condition of [Probe.Replicate] that the follower has acknowledged an index.
 func UpTo(index raft.Index) func(*Effects, raft.Index) bool {
 	return func(_ *Effects, acknowledged raft.Index) bool { return acknowledged >= index }
-}
-
-// ExpectLogEnd checks that the node uses the end of its log in elections, as a candidate and as a
-// voter (§5.4.1). The log must end with the given entry, whose index and term must be at least 2. rule
-// is a whole sentence.
-func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
-	had := fmt.Sprintf("a log that ends with index %d of term %d", index, term)
-	if p.Situation != "" {
-		had += ", " + p.Situation
-	}
-
-	for _, m := range Sent[*raft.RequestVote](p.Silence(), 2) {
-		if m.LastIndex != index || m.LastTerm != term {
-			Fail(Mismatch{
-				Mistake:  "a candidate described the end of its log wrongly",
-				Had:      had,
-				Got:      "TimerFired of its election timer",
-				Expected: fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
-				Found:    fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm),
-				Rule:     rule,
-			})
-		}
-	}
-
-	for _, c := range []struct {
-		index    raft.Index
-		term     raft.Term
-		upToDate bool
-	}{
-		{index, term, true},
-		{index + 1, term, true},
-		{index - 1, term, false},
-		{index - 1, term + 1, true},
-		{index + 1, term - 1, false},
-	} {
-		got := fmt.Sprintf("a RequestVote of a new term, with LastIndex %d and LastTerm %d", c.index, c.term)
-		switch granted := p.Grants(3, c.index, c.term); {
-		case granted && !c.upToDate:
-			Fail(Mismatch{
-				Mistake:  "a server voted for a candidate whose log is less up to date",
-				Had:      had,
-				Got:      got,
-				Expected: "no vote",
-				Found:    "a granted vote",
-				Rule:     rule,
-			})
-		case !granted && c.upToDate:
-			Fail(Mismatch{
-				Mistake:  "a server did not vote for a candidate whose log is up to date",
-				Had:      had,
-				Got:      got,
-				Expected: "a granted vote",
-				Found:    "no vote",
-				Rule:     rule,
-			})
-		}
-	}
 }

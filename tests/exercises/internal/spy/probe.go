@@ -3,6 +3,7 @@ package spy
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
@@ -10,6 +11,8 @@ import (
 
 // Probe is a node outside a run, to which a test gives single events. Its disk completes each write at
 // once. A test must give it only events that the contract and Figure 2 allow.
+//
+// Its methods in plays.go play the other servers, and those in expect.go judge the node.
 type Probe struct {
 	// Situation describes the earlier events, such as "after a restart". It begins the text of Fatalf.
 	Situation string
@@ -29,15 +32,6 @@ type Probe struct {
 	start   raft.Start // with the first contents of the disk
 	total   Effects    // of all steps since the start
 }
-
-// Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
-type Failure struct {
-	text     string
-	mismatch *Mismatch // nil after Fatalf
-}
-
-// Error returns the description.
-func (f *Failure) Error() string { return f.text }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
 func (t *Tap) Copy(id raft.ID) *Probe {
@@ -61,6 +55,10 @@ func FreshOf(code raft.Implementation, size raft.ID) *Probe {
 	return p
 }
 
+// Alone returns a probe with a new node that is the only server of its cluster. It serves the checks of first
+// steps, in which a node cannot run with others yet.
+func Alone(code raft.Implementation) *Probe { return FreshOf(code, 1) }
+
 // Joining returns a probe with a new node that is not among the three first servers: s4.
 func Joining(code raft.Implementation) *Probe {
 	p := &Probe{id: 4, machine: code.New()}
@@ -72,6 +70,14 @@ func Joining(code raft.Implementation) *Probe {
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
 	p := &Probe{id: 1, machine: code.New(), term: state.Term}
 	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
+	return p
+}
+
+// Started returns a probe with a new node that has got the given Start.
+func Started(code raft.Implementation, start raft.Start) *Probe {
+	p := &Probe{id: start.ID, machine: code.New(), term: start.State.Term}
+	start.Timing = raft.DefaultTiming
+	p.Step(&start)
 	return p
 }
 
@@ -92,6 +98,83 @@ func (p *Probe) Applied() raft.Index { return p.applied }
 
 // Waits reports whether a message waits for a write that is not durable yet.
 func (p *Probe) Waits(s raft.Send) bool { return s.After > p.durable }
+
+// Total returns the effects of all steps since the start.
+func (p *Probe) Total() *Effects { return &p.total }
+
+// Runs reports whether a timer of the node is running.
+func (p *Probe) Runs(key raft.TimerKey) bool { return slices.Contains(p.timers, key) }
+
+// LastTimer returns the latest request to start a timer, or the zero value.
+func (p *Probe) LastTimer(key raft.TimerKey) raft.Timer {
+	for _, t := range slices.Backward(p.total.Timers) {
+		if t.Key == key && !t.Cancel {
+			return t
+		}
+	}
+	return raft.Timer{}
+}
+
+// HasLog reports whether the log in the node's memory has exactly these terms.
+func (p *Probe) HasLog(terms ...raft.Term) bool {
+	return slices.EqualFunc(p.Status().Log, terms, func(e raft.Entry, term raft.Term) bool { return e.Term == term })
+}
+
+// LogInWords describes the log in the node's memory: "a log with the terms 1 1 2".
+func (p *Probe) LogInWords() string {
+	var terms []string
+	for _, e := range p.Status().Log {
+		terms = append(terms, fmt.Sprint(e.Term))
+	}
+	if len(terms) == 0 {
+		return "an empty log"
+	}
+	return "a log with the terms " + strings.Join(terms, " ")
+}
+
+// LastIndex returns the index at which the node's log ends. It does not need Status.First.
+func (p *Probe) LastIndex() raft.Index { return p.logInMemory().last() }
+
+// logInMemory returns the log that Inspect shows. If it shows neither entries nor their first index, the saves stand
+// in for it, so that an incomplete Inspect is not reported as a loss of entries.
+func (p *Probe) logInMemory() storedLog {
+	st := p.Status()
+	switch {
+	case len(st.Log) > 0:
+		return storedLog{snapshotIndex: max(st.Log[0].Index, 1) - 1, entries: st.Log}
+	case st.First > 1:
+		return storedLog{snapshotIndex: st.First - 1}
+	}
+	return logOnDisk(p.diskAfter(raft.SaveSeq(len(p.total.Saves))))
+}
+
+// Disk completes all writes, and returns the event with which the node would then restart.
+func (p *Probe) Disk() raft.Start {
+	p.FinishWrites()
+	return p.diskAfter(raft.SaveSeq(len(p.total.Saves)))
+}
+
+// diskAfter returns the event with which the node would restart if its disk had completed the saves up to seq.
+func (p *Probe) diskAfter(seq raft.SaveSeq) raft.Start {
+	disk := p.start
+	disk.Log = slices.Clone(disk.Log)
+	for _, s := range p.total.Saves {
+		if s.Seq > seq {
+			break
+		}
+		disk.State = s.State
+		disk.Extra = s.Extra
+		if s.From != 0 {
+			disk.Log = slices.DeleteFunc(disk.Log, func(e raft.Entry) bool { return e.Index >= s.From })
+			disk.Log = append(disk.Log, s.Entries...)
+		}
+		if s.Snapshot != nil {
+			disk.Snapshot = s.Snapshot
+			disk.Log = slices.DeleteFunc(disk.Log, func(e raft.Entry) bool { return e.Index <= s.Snapshot.Index })
+		}
+	}
+	return disk
+}
 
 // maxWrites limits the writes that one event may cause, one after another.
 const maxWrites = 100
@@ -169,9 +252,46 @@ func (p *Probe) stopTimer(key raft.TimerKey) {
 	p.timers = slices.DeleteFunc(p.timers, func(running raft.TimerKey) bool { return running == key })
 }
 
+// FinishWrites ends [Probe.SlowDisk], and reports all writes in progress with a single Saved.
+func (p *Probe) FinishWrites() {
+	p.SlowDisk = false
+	saves := p.total.Saves
+	if len(saves) == 0 {
+		return
+	}
+
+	last := saves[len(saves)-1].Seq
+	needsReport := func(s raft.Save) bool { return s.Seq > p.durable && !s.Quiet }
+	if slices.ContainsFunc(saves, needsReport) {
+		p.Step(&raft.Saved{Seq: last})
+	}
+	p.durable = max(p.durable, last) // quiet writes end too
+}
+
+// FireOtherTimers fires each running timer except the election timer.
+func (p *Probe) FireOtherTimers() {
+	for _, key := range slices.Clone(p.timers) {
+		if key != raft.TimerElection {
+			p.Step(&raft.TimerFired{Key: key})
+		}
+	}
+}
+
 // Deliver gives the node a message.
 func (p *Probe) Deliver(from raft.ID, m raft.Message) *Effects {
 	return p.Step(&raft.Deliver{From: from, Msg: m})
+}
+
+// DeliverAndWait is like [Probe.Deliver], for a node that may collect its replies for a moment. If no reply
+// comes at once, it fires each running timer except the election timer.
+func (p *Probe) DeliverAndWait(from raft.ID, m raft.Message) *Effects {
+	out := p.Deliver(from, m)
+	for _, key := range slices.Clone(p.timers) {
+		if len(out.Sends) == 0 && key != raft.TimerElection {
+			out.Add(p.Step(&raft.TimerFired{Key: key}))
+		}
+	}
+	return out
 }
 
 // Follow gives the node a request from the leader of a newer term, and checks that it adopts the term. A
@@ -197,67 +317,32 @@ func (p *Probe) Depose(by raft.ID) *Effects {
 	return p.Deliver(by, &raft.AppendEntries{Term: p.Status().Term + 1})
 }
 
-// Effects has the effects of an event of a probe.
-type Effects struct{ raft.Effects }
+// The following methods make a Probe a [twin].
 
-// Add appends the effects of a later step.
-func (e *Effects) Add(later *Effects) {
-	e.Saves = append(e.Saves, later.Saves...)
-	e.Timers = append(e.Timers, later.Timers...)
-	e.Applies = append(e.Applies, later.Applies...)
-	e.Answers = append(e.Answers, later.Answers...)
-	e.Sends = append(e.Sends, later.Sends...)
+// clone returns a probe with a clone of the node. Its total effects begin now.
+func (p *Probe) clone() *Probe {
+	clone := *p
+	clone.machine = p.machine.Clone()
+	clone.timers = slices.Clone(p.timers)
+	clone.total = Effects{}
+	return &clone
 }
 
-// Granted reports whether the effects contain a vote for a candidate.
-func (e *Effects) Granted(candidate raft.ID) bool {
-	return slices.ContainsFunc(Sent[*raft.RequestVoteReply](e, candidate), func(m *raft.RequestVoteReply) bool { return m.Granted })
+func (p *Probe) state() encoder                { return p.machine }
+func (p *Probe) describe(ev raft.Event) string { return DescribeEvent(ev) }
+
+// visible has only the fields that every node reports. The others may be statistics, which AppendState can omit.
+func (p *Probe) visible() []string {
+	st := p.Status()
+	state := raft.Status{Role: st.Role, Term: st.Term, Vote: st.Vote, Leader: st.Leader, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
+	return nodeStep{out: new(raft.Effects), before: new(raft.Status), after: &state}.describeChanges()
 }
 
-// Acknowledged reports whether the effects tell a leader that the node has the entries up to an index.
-func (e *Effects) Acknowledged(leader raft.ID, index raft.Index) bool {
-	return slices.ContainsFunc(Sent[*raft.AppendEntriesReply](e, leader), func(m *raft.AppendEntriesReply) bool {
-		return m.Success && m.Index >= index
-	})
-}
-
-// SetsTimer reports whether the effects start a timer.
-func (e *Effects) SetsTimer(key raft.TimerKey) bool {
-	return slices.ContainsFunc(e.Timers, func(t raft.Timer) bool { return t.Key == key && !t.Cancel })
-}
-
-// Answer returns the last answer to a request, or nil.
-func (e *Effects) Answer(h raft.Handle) *raft.Answer {
-	for i := range slices.Backward(e.Answers) {
-		if e.Answers[i].Handle == h {
-			return &e.Answers[i]
-		}
+func (p *Probe) react(ev raft.Event) []string {
+	if compact, ok := ev.(*raft.Compact); ok && compact.Index > p.applied {
+		return nil // the node applies later, so no service could ask for this yet
 	}
-	return nil
-}
-
-// Outcome describes the last answer to a request: "busy", or "no answer".
-func (e *Effects) Outcome(h raft.Handle) string {
-	if a := e.Answer(h); a != nil {
-		return fmt.Sprintf("the answer %q", a.Outcome)
-	}
-	return "no answer"
-}
-
-// Answered reports whether the last answer to a request has one of the outcomes.
-func (e *Effects) Answered(h raft.Handle, outcomes ...raft.Outcome) bool {
-	a := e.Answer(h)
-	return a != nil && slices.Contains(outcomes, a.Outcome)
-}
-
-// Sent returns the messages of type M to a server.
-func Sent[M raft.Message](e *Effects, to raft.ID) (list []M) {
-	for _, s := range e.Sends {
-		if m, ok := s.Msg.(M); ok && s.To == to {
-			list = append(list, m)
-		}
-	}
-	return list
+	return DescribeEffects(&p.Step(ev).Effects)
 }
 
 // Handle is a handle for the requests of a probe. No service reaches it.
@@ -271,3 +356,12 @@ func Log(terms ...raft.Term) []raft.Entry {
 	}
 	return log
 }
+
+// Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
+type Failure struct {
+	text     string
+	mismatch *Mismatch // nil after Fatalf
+}
+
+// Error returns the description.
+func (f *Failure) Error() string { return f.text }

@@ -1,8 +1,5 @@
 package spy
 
-// Twins are two machines with a common past, which then get different events. They test the two methods that each
-// new field needs. Clone must not share the field, and AppendState must show it.
-
 import (
 	"bytes"
 	"fmt"
@@ -12,6 +9,9 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 )
+
+// Twins are two machines with a common past, which then get different events. They test the two methods that each
+// new field needs. Clone must not share the field, and AppendState must show it.
 
 // Twins describes a test of Clone and AppendState. P is *[Probe], *[Service] or *[Client], and E the type of its events.
 type Twins[P twin[P, E], E any] struct {
@@ -120,40 +120,4 @@ func firstDifference(a, b []string) string {
 		}
 	}
 	return b[len(a)]
-}
-
-func (p *Probe) state() encoder                { return p.machine }
-func (p *Probe) describe(ev raft.Event) string { return DescribeEvent(ev) }
-
-// visible has only the fields that every node reports. The others may be statistics, which AppendState can omit.
-func (p *Probe) visible() []string {
-	st := p.Status()
-	state := raft.Status{Role: st.Role, Term: st.Term, Vote: st.Vote, Leader: st.Leader, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
-	return nodeStep{out: new(raft.Effects), before: new(raft.Status), after: &state}.describeChanges()
-}
-
-func (p *Probe) react(ev raft.Event) []string {
-	if compact, ok := ev.(*raft.Compact); ok && compact.Index > p.applied {
-		return nil // the node applies later, so no service could ask for this yet
-	}
-	return DescribeEffects(&p.Step(ev).Effects)
-}
-
-func (s *Service) clone() *Service                   { return &Service{server: s.server.Clone()} }
-func (s *Service) state() encoder                    { return s.server }
-func (s *Service) describe(ev kv.ServerEvent) string { return describeServerEvent(ev) }
-func (s *Service) react(ev kv.ServerEvent) []string  { return describeServerEffects(s.step(ev)) }
-
-func (s *Service) visible() []string { return describeNewValues(nil, valuesOf(s.Status())) }
-
-func (c *Client) clone() *Client                    { return &Client{client: c.client.Clone()} }
-func (c *Client) state() encoder                    { return c.client }
-func (c *Client) describe(ev kv.ClientEvent) string { return describeClientEvent(ev) }
-func (c *Client) visible() []string                 { return nil }
-
-func (c *Client) react(ev kv.ClientEvent) []string {
-	requests := len(c.Requests)
-	results := len(c.Results)
-	c.Step(ev)
-	return describeClientEffects(&kv.ClientEffects{Sends: c.Requests[requests:], Done: c.Results[results:]})
 }

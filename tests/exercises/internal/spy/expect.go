@@ -1,0 +1,255 @@
+package spy
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// The methods in this file judge a probe. Several of them see all that its node has done since its start. So they also
+// find an effect that is right in its own step, but repeats or contradicts an earlier one.
+
+// ExpectAnswers fails in the situation of m, unless a request has got exactly these answers, in this order. It
+// returns the last answer.
+func (p *Probe) ExpectAnswers(m Mismatch, h raft.Handle, want ...raft.Outcome) (last raft.Answer) {
+	var got []raft.Outcome
+	for _, a := range p.total.Answers {
+		if a.Handle == h {
+			got = append(got, a.Outcome)
+			last = a
+		}
+	}
+	m.Require(slices.Equal(got, want), describeOutcomes(want), describeOutcomes(got))
+	return last
+}
+
+func describeOutcomes(outcomes []raft.Outcome) string {
+	var names []string
+	for _, outcome := range outcomes {
+		names = append(names, goName(outcome))
+	}
+	switch len(names) {
+	case 0:
+		return "no Answer"
+	case 1:
+		return "one Answer, with the Outcome " + names[0]
+	}
+	return fmt.Sprintf("%d Answers to the request: %s", len(names), strings.Join(names, ", then "))
+}
+
+// ExpectApplied fails in the situation of m, unless the node has applied each entry up to its commit index once.
+func (p *Probe) ExpectApplied(m Mismatch) {
+	m.Mistake = "a server did not apply each committed entry once"
+	m.Rule = "Whenever the commit index is ahead of the applied index, a server passes the entries in between to its service, each once and in order. Inspect reports the applied index in st.Applied."
+	for range 3 { // a node may apply its entries when a timer fires
+		if p.applied < p.Status().Commit {
+			p.FireOtherTimers()
+		}
+	}
+
+	var applied raft.Index
+	for _, a := range p.total.Applies {
+		m.Require(a.Snapshot != nil || len(a.Entries) > 0, "an Apply only for newly committed entries", "an Apply without entries")
+		if a.Snapshot != nil {
+			applied = a.Snapshot.Index
+		}
+		for _, e := range a.Entries {
+			applied++
+			m.Compare("the next applied entry", Is("Index", e.Index, applied))
+		}
+	}
+	st := p.Status()
+	m.Compare("", Is("applied entries up to index", applied, st.Commit), IsOrUnset("st.Applied", st.Applied, applied))
+}
+
+// ExpectSavedLog fails in the situation of m, unless the Saves have given the disk the log in the node's memory.
+func (p *Probe) ExpectSavedLog(m Mismatch) {
+	m.Mistake = "the log on the disk of a server differs from that in its memory"
+	m.Rule = "A server saves each change of its log, as a follower and as a leader. The From of a Save is the first index that has changed, and its Entries are the log from that index on."
+
+	disk := slices.Clone(p.start.Log)
+	for _, s := range p.total.Saves {
+		if len(s.Entries) > 0 {
+			m.Compare("a Save", Is("From", s.From, s.Entries[0].Index))
+		}
+		if s.From != 0 {
+			disk = slices.DeleteFunc(disk, func(e raft.Entry) bool { return e.Index >= s.From })
+			disk = append(disk, s.Entries...)
+		}
+	}
+
+	st := p.Status()
+	disk = slices.DeleteFunc(disk, func(e raft.Entry) bool { return e.Index < st.FirstIndex() })
+	m.Require(slices.EqualFunc(disk, st.Log, equalEntries), describeEntries(st.Log)+" on its disk", describeEntries(disk))
+}
+
+func equalEntries(a, b raft.Entry) bool {
+	return a.Index == b.Index && a.Term == b.Term && a.Kind == b.Kind && slices.Equal(a.Data, b.Data)
+}
+
+// ExpectSavedState fails in the situation of m, unless the disk has the term and the vote of the node.
+func (p *Probe) ExpectSavedState(m Mismatch) {
+	m.Mistake = "a server did not save its term and its vote"
+	m.Rule = "A server saves whenever its term or its vote changes, because it must still know both after a crash."
+
+	disk := p.start.State
+	for _, s := range p.total.Saves {
+		disk = s.State
+	}
+	st := p.Status()
+	m.Compare("a disk", Is("Term", disk.Term, st.Term), Is("Vote", disk.Vote, st.Vote))
+}
+
+// ExpectOnlyDurableCommits fails in the situation of m if a leader has told its service or a follower that an entry
+// is committed which its own disk lacks. The caller makes sure that a majority needs this copy.
+func (p *Probe) ExpectOnlyDurableCommits(m Mismatch) {
+	var announced raft.Index
+	for _, a := range p.total.Applies {
+		if n := len(a.Entries); n > 0 && a.After <= p.durable {
+			announced = max(announced, a.Entries[n-1].Index)
+		}
+	}
+	for _, s := range p.total.Sends {
+		if request, ok := s.Msg.(*raft.AppendEntries); ok && !p.Waits(s) {
+			announced = max(announced, request.Commit)
+		}
+	}
+	durable := logOnDisk(p.diskAfter(p.durable)).sharedWith(p.Status().Log)
+	m.Require(announced <= durable, fmt.Sprintf("no commit beyond index %d, where its disk ends", durable), fmt.Sprintf("a commit of index %d", announced))
+}
+
+// StepAndExpectRest is like [Probe.Step], for an event after which Saved changes nothing. It fails in the
+// situation of m if Saved causes a further Save.
+func (p *Probe) StepAndExpectRest(m Mismatch, ev raft.Event) {
+	saves := p.StepWithoutDisk(ev).Saves
+	if len(saves) == 0 || saves[len(saves)-1].Quiet {
+		return
+	}
+	further := p.StepWithoutDisk(&raft.Saved{Seq: saves[len(saves)-1].Seq}).Saves
+
+	m.Mistake = "a server saved although nothing had changed"
+	m.Got += ", and then Saved"
+	m.Rule = "A server saves only in a step that has changed something. Each Save causes a Saved, so a server that saves at each Saved never stops."
+	m.Require(len(further) == 0, "no Save after Saved", "another Save")
+}
+
+// ExpectTrueRequests fails in the situation of m, unless each AppendEntries of the leader's latest step agrees
+// with its state. A leader may send fewer entries than it has, and a lower commit index.
+func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
+	m.Mistake = "an AppendEntries does not agree with the state of its leader"
+	m.Rule = "An AppendEntries has the leader's term and its commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry there, and Entries has the log from nextIndex on."
+	st := p.Status()
+	for _, s := range sent.Sends {
+		request, ok := s.Msg.(*raft.AppendEntries)
+		if !ok {
+			continue
+		}
+		m.Require(request.PrevIndex <= st.Last(), fmt.Sprintf("a PrevIndex of at most %d", st.Last()), fmt.Sprintf("PrevIndex %d", request.PrevIndex))
+
+		var want []raft.Entry
+		for i := range raft.Index(len(request.Entries)) {
+			if e := st.Entry(request.PrevIndex + 1 + i); e != nil {
+				want = append(want, *e)
+			}
+		}
+		m.Require(slices.EqualFunc(request.Entries, want, equalEntries),
+			"Entries that begin directly after PrevIndex, and equal those of its log",
+			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describeEntries(request.Entries)))
+
+		prevTerm := st.Snapshot.Term
+		if e := st.Entry(request.PrevIndex); e != nil {
+			prevTerm = e.Term
+		}
+		m.Compare(fmt.Sprintf("an AppendEntries for PrevIndex %d", request.PrevIndex),
+			Is("Term", request.Term, st.Term),
+			Is("PrevTerm", request.PrevTerm, prevTerm),
+			Is("Commit", request.Commit, min(request.Commit, st.Commit)))
+	}
+}
+
+// ExpectLogEnd checks that the node uses the end of its log in elections, as a candidate and as a
+// voter (§5.4.1). The log must end with the given entry, whose index and term must be at least 2. rule
+// is a whole sentence.
+func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
+	had := fmt.Sprintf("a log that ends with index %d of term %d", index, term)
+	if p.Situation != "" {
+		had += ", " + p.Situation
+	}
+
+	for _, m := range Sent[*raft.RequestVote](p.Silence(), 2) {
+		if m.LastIndex != index || m.LastTerm != term {
+			Fail(Mismatch{
+				Mistake:  "a candidate described the end of its log wrongly",
+				Had:      had,
+				Got:      "TimerFired of its election timer",
+				Expected: fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
+				Found:    fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm),
+				Rule:     rule,
+			})
+		}
+	}
+
+	for _, c := range []struct {
+		index    raft.Index
+		term     raft.Term
+		upToDate bool
+	}{
+		{index, term, true},
+		{index + 1, term, true},
+		{index - 1, term, false},
+		{index - 1, term + 1, true},
+		{index + 1, term - 1, false},
+	} {
+		got := fmt.Sprintf("a RequestVote of a new term, with LastIndex %d and LastTerm %d", c.index, c.term)
+		switch granted := p.Grants(3, c.index, c.term); {
+		case granted && !c.upToDate:
+			Fail(Mismatch{
+				Mistake:  "a server voted for a candidate whose log is less up to date",
+				Had:      had,
+				Got:      got,
+				Expected: "no vote",
+				Found:    "a granted vote",
+				Rule:     rule,
+			})
+		case !granted && c.upToDate:
+			Fail(Mismatch{
+				Mistake:  "a server did not vote for a candidate whose log is up to date",
+				Had:      had,
+				Got:      got,
+				Expected: "a granted vote",
+				Found:    "no vote",
+				Rule:     rule,
+			})
+		}
+	}
+}
+
+// Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
+// step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
+func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
+	clone := p.clone()
+	expectIndependent(had, got,
+		branch{p.machine, func() { out = p.Step(event) }},
+		branch{clone.machine, func() { clone.Step(other) }},
+	)
+	return out
+}
+
+// ExpectOwnMaps fails if a clone of the node shares a map that was made or changed after the start.
+//
+// A step may add a map to which only a later step writes, so no event can show yet that it is shared.
+func (p *Probe) ExpectOwnMaps(had string, fresh *Probe) {
+	// A probe may have a wrapper around its machine, but a clone has none.
+	original := p.machine.Clone()
+	name := sharedMap(reflect.ValueOf(original), reflect.ValueOf(original.Clone()), reflect.ValueOf(fresh.machine.Clone()))
+	m := Mismatch{
+		Mistake: "a server and its clone share memory",
+		Had:     had,
+		Got:     "a call of Clone",
+		Rule:    "Clone gives the copy its own maps, with maps.Clone.",
+	}
+	m.Require(name == "", "two servers that share no map", "that both have the same map in the field "+name)
+}
