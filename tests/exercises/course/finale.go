@@ -14,7 +14,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/exercises/syllabus"
 )
 
 // finaleFolder has the last chapter of the course. It has no number and no points, so the syllabus lacks it.
@@ -39,14 +38,4 @@ func Finale(e lab.Exercise, code cluster.Code, commands ...*cobra.Command) {
 	code = held(&e, Complete(code))
 	program := bare.Program{Code: code, Name: e.Command(), Window: window(&e, code)}
 	bare.Main(program, append(commands, joinCommand(&e))...)
-}
-
-// printFinale points to the finale at the end of the last exercise about the service, and of the last one about Raft.
-func (s *stepper) printFinale() {
-	if s.exercise.Name != finaleService && s.exercise.Name != finaleRafts[0] {
-		return
-	}
-	fmt.Fprintf(s.out, "\nThe finale runs your Raft and your service of exercise %d as a real cluster.\n", syllabus.Named(finaleService).Number())
-	fmt.Fprintf(s.out, "Read    %s\n", s.readme(finaleFolder))
-	fmt.Fprintf(s.out, "Begin   go run ./tests/exercises/%s start\n", finaleFolder)
 }

@@ -106,46 +106,6 @@ type regression struct {
 	changes  []string // the places of the changes since then; there is at least one
 }
 
-// compareWithFurthest adds the changes that may explain a failure to the verdict on some files. If they got as
-// far as any earlier version, it remembers them.
-func (s *stepper) compareWithFurthest(files version, v *verdict) {
-	hasMemory := len(files) > 0 && len(s.ladder.Steps) > 0 && submission() == ""
-	if !hasMemory {
-		return
-	}
-	if files.isSkeleton(s.exercise.Name) {
-		furthest{Files: files, Began: files}.save(s.dir)
-		return
-	}
-
-	done := s.stepsDone(v)
-	before := loadFurthest(s.dir, len(s.ladder.Steps))
-	if done < before.Done {
-		// The same lines can finish fewer steps, if they are not deterministic or the tests have changed.
-		changes := changesSince(before.Done, before.Files, files)
-		if changes != nil && !files.goesBackFrom(before.Files) {
-			v.regression = changes
-			return
-		}
-		before = furthest{Done: done}
-	}
-
-	// New work can also break the code of an earlier exercise. The count of steps does not show that, and in
-	// step 1 it cannot fall at all.
-	if before.Began != nil && (v.cause != nil || done == 0) {
-		v.newWork = changesSince(before.Done, before.Began, files)
-		return
-	}
-
-	now := furthest{Done: done, Files: files, Began: before.Began}
-	if done > before.Done {
-		now.Began = files
-	}
-	if s.only == 0 { // a single step says nothing about those before it
-		now.save(s.dir)
-	}
-}
-
 // changesSince returns nil if the code has not changed.
 func changesSince(finished int, before, now version) *regression {
 	changes := changedPlaces(before, now)

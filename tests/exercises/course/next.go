@@ -10,6 +10,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +22,8 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// stepper runs the tests of the steps of an exercise, for the command `next`.
+// stepper runs the tests of the steps of an exercise, for the command `next`. Its methods in nextreport.go
+// write the texts.
 type stepper struct {
 	ladder   *ladder.Ladder
 	exercise *lab.Exercise // with the tests of the ladder
@@ -152,6 +155,43 @@ func (s *stepper) once(ctx context.Context) error {
 	return nil
 }
 
+// watch checks the student's files after each save, until ctx ends.
+func (s *stepper) watch(ctx context.Context) error {
+	if err := refuseForSubmission("--watch", s.exercise); err != nil {
+		return err
+	}
+	if s.dir == "" {
+		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", s.exercise.Name)
+	}
+	temp, err := os.MkdirTemp("", "raftarium-next")
+	if err != nil {
+		return fmt.Errorf("cannot create a build folder: %w", err)
+	}
+	defer os.RemoveAll(temp)
+	w := watcher{stepper: s, program: filepath.Join(temp, "program.exe"), done: -1}
+
+	polls := time.NewTicker(pollInterval)
+	defer polls.Stop()
+	files := readFolderState(s.dir)
+	for {
+		// A save ends the round, also in the middle of a test.
+		round, endRound := context.WithCancel(ctx)
+		saved := make(chan folderState, 1)
+		go func() {
+			saved <- awaitSave(round, files, func() folderState { return readFolderState(s.dir) }, polls.C)
+			endRound()
+		}()
+
+		w.round(round)
+		now := <-saved
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		fmt.Fprintf(s.out, "\n==== You have saved %s ====\n\n", strings.Join(now.changedSince(files), ", "))
+		files = now
+	}
+}
+
 // run lets a program of the exercise run the tests until one fails.
 func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 	code, err := examineCode(s.dir, s.exercise.Name)
@@ -180,6 +220,46 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.reported())
 	}
 	return v, nil
+}
+
+// compareWithFurthest adds the changes that may explain a failure to the verdict on some files. If they got as
+// far as any earlier version, it remembers them.
+func (s *stepper) compareWithFurthest(files version, v *verdict) {
+	hasMemory := len(files) > 0 && len(s.ladder.Steps) > 0 && submission() == ""
+	if !hasMemory {
+		return
+	}
+	if files.isSkeleton(s.exercise.Name) {
+		furthest{Files: files, Began: files}.save(s.dir)
+		return
+	}
+
+	done := s.stepsDone(v)
+	before := loadFurthest(s.dir, len(s.ladder.Steps))
+	if done < before.Done {
+		// The same lines can finish fewer steps, if they are not deterministic or the tests have changed.
+		changes := changesSince(before.Done, before.Files, files)
+		if changes != nil && !files.goesBackFrom(before.Files) {
+			v.regression = changes
+			return
+		}
+		before = furthest{Done: done}
+	}
+
+	// New work can also break the code of an earlier exercise. The count of steps does not show that, and in
+	// step 1 it cannot fall at all.
+	if before.Began != nil && (v.cause != nil || done == 0) {
+		v.newWork = changesSince(before.Done, before.Began, files)
+		return
+	}
+
+	now := furthest{Done: done, Files: files, Began: before.Began}
+	if done > before.Done {
+		now.Began = files
+	}
+	if s.only == 0 { // a single step says nothing about those before it
+		now.save(s.dir)
+	}
 }
 
 // stepsDone returns the number of steps before that of the failure, or of all steps without a failure.

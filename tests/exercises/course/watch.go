@@ -6,9 +6,7 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
-	"time"
 
 	"raftarium/tests/exercises/lab"
 	"raftarium/web/gotool"
@@ -21,43 +19,6 @@ type watcher struct {
 	program string // the file of the latest build
 	done    int    // the steps that were done at the last verdict, or -1 before the first
 	step    string // the title and the place of the step that failed at the last verdict, or ""
-}
-
-// watch checks the student's files after each save, until ctx ends.
-func (s *stepper) watch(ctx context.Context) error {
-	if err := refuseForSubmission("--watch", s.exercise); err != nil {
-		return err
-	}
-	if s.dir == "" {
-		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", s.exercise.Name)
-	}
-	temp, err := os.MkdirTemp("", "raftarium-next")
-	if err != nil {
-		return fmt.Errorf("cannot create a build folder: %w", err)
-	}
-	defer os.RemoveAll(temp)
-	w := watcher{stepper: s, program: filepath.Join(temp, "program.exe"), done: -1}
-
-	polls := time.NewTicker(pollInterval)
-	defer polls.Stop()
-	files := readFolderState(s.dir)
-	for {
-		// A save ends the round, also in the middle of a test.
-		round, endRound := context.WithCancel(ctx)
-		saved := make(chan folderState, 1)
-		go func() {
-			saved <- awaitSave(round, files, func() folderState { return readFolderState(s.dir) }, polls.C)
-			endRound()
-		}()
-
-		w.round(round)
-		now := <-saved
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		fmt.Fprintf(s.out, "\n==== You have saved %s ====\n\n", strings.Join(now.changedSince(files), ", "))
-		files = now
-	}
 }
 
 // round builds and checks the present files. It prints nothing more once ctx has ended.
