@@ -88,29 +88,21 @@ func liveBytes() uint64 {
 
 // full returns an error that names the limit if seven tenths of it are in use. The rest is
 // for the report and for the garbage collector.
-func (g *memoryGuard) full() error {
-	if used := g.used(); used > g.usable() {
-		return g.refusal(used)
-	}
-	return nil
-}
-
-func (g *memoryGuard) usable() uint64 { return g.limit.bytes / 10 * 7 }
+func (g *memoryGuard) full() error { return g.room(0) }
 
 // largeBlocks is the size from which an allocation may not fit into the gaps between the small objects of a run.
 const largeBlocks = 32 << 20
 
 // room is like full, after an allocation of so many bytes in a few blocks.
 func (g *memoryGuard) room(bytes uint64) error {
-	if bytes < largeBlocks {
-		return g.full()
+	isLarge := bytes >= largeBlocks
+	if isLarge {
+		runtime.GC() // the last collection may be from when the run was a quarter of its size
 	}
-
-	runtime.GC() // the last collection may be from when the run was a quarter of its size
-	if needed := g.used() + bytes; needed > g.usable() {
+	if needed := g.used() + bytes; needed > g.limit.bytes/10*7 {
 		return g.refusal(needed)
 	}
-	if g.addressesLeft == nil {
+	if !isLarge || g.addressesLeft == nil {
 		return nil
 	}
 
