@@ -2,6 +2,7 @@ package conventions
 
 import (
 	"go/ast"
+	"maps"
 	"slices"
 	"testing"
 )
@@ -40,6 +41,74 @@ func TestNoFileIsTooLong(t *testing.T) {
 		}
 		if f.size > limit {
 			t.Errorf("%s has %d lines, want at most %d: does it have a second job?", f.path, f.size, limit)
+		}
+	}
+}
+
+// maxFilesOfType is the number of files that may have methods of one type. Each of them can change any field.
+const maxFilesOfType = 3
+
+// The reasons why a type has methods in more files.
+const (
+	followsThePaper = "students read it beside the paper, with a file for each topic"
+	followsTheSteps = "it solves the exercises, with a file for each topic of their steps"
+	connectsAll     = "it connects all parts, which call each other in the course of one event"
+	tooLargeForFile = "it is too large for one file, and only a redesign of its package can split it"
+)
+
+// spreadTypes lists the exceptions to maxFilesOfType. Split a new type instead of adding it here.
+var spreadTypes = map[string]string{
+	"raft/core.Node":        followsThePaper,
+	"kv/server.machine":     followsThePaper,
+	"kv/server.sessions":    followsThePaper,
+	"kv/client.machine":     followsThePaper,
+	"tests/secondnode.node": followsThePaper,
+
+	"tests/exercises/reference/node.node":        followsTheSteps,
+	"tests/exercises/reference/service.server":   followsTheSteps,
+	"tests/exercises/internal/stepsolution.node": followsTheSteps,
+
+	"netsim/cluster.World": connectsAll,
+	"viz/app/shell.Shell":  connectsAll,
+	"viz/app/shell.model":  connectsAll,
+
+	"netsim/cluster/internal/narration.Narrator": "its topics share little state, so a type for each would only add wiring",
+	"viz/app.game": "the browser and the desktop need files of their own",
+
+	"cmd/raftarium/internal/cli.runner":      tooLargeForFile,
+	"kv/live/internal/driver.loop":           tooLargeForFile,
+	"netsim.Sim":                             tooLargeForFile,
+	"netsim/cluster.observer":                tooLargeForFile,
+	"netsim/cluster/hunt.schedule":           tooLargeForFile,
+	"tests/exercises/lab.Run":                tooLargeForFile,
+	"viz/internal/panel/turns.In":            tooLargeForFile,
+	"viz/paint.builder":                      tooLargeForFile,
+	"viz/scene/internal/inspector.inspector": tooLargeForFile,
+	"viz/ui.Context":                         tooLargeForFile,
+}
+
+func TestATypeKeepsItsMethodsTogether(t *testing.T) {
+	filesOf := map[string][]string{}
+	_, all := files(t)
+	for _, f := range all {
+		if f.test {
+			continue
+		}
+		for _, name := range receivers(f.ast) {
+			fullName := f.dir + "." + name
+			filesOf[fullName] = append(filesOf[fullName], f.path)
+		}
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(filesOf)) {
+		if paths := filesOf[name]; len(paths) > maxFilesOfType && spreadTypes[name] == "" {
+			t.Errorf("%s has methods in %d files, want at most %d; move them to its file, or split it: %v",
+				name, len(paths), maxFilesOfType, paths)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(spreadTypes)) {
+		if n := len(filesOf[name]); n <= maxFilesOfType {
+			t.Errorf("%s has methods in only %d files, so remove it from spreadTypes", name, n)
 		}
 	}
 }
