@@ -6,26 +6,22 @@ import (
 	"raftarium/raft"
 )
 
-// candidacyNarrator narrates the start of an election or a pre-vote, with its cause.
-type candidacyNarrator struct {
-	*writer
-	// leaderContact has the last event in which each server got a message of a leader that it must follow, by
-	// ID. Its time is later if the server has led since.
-	leaderContact [script.MaxServers + 1]moment
-	// forcedTimeout has the last action that made the election timer of each server run out, by ID.
-	forcedTimeout [script.MaxServers + 1]moment
-}
+// This file narrates the start of an election or a pre-vote, with its cause, and the servers that ignore it.
 
-// moment is an event with its time. The zero value is the start of the run.
-type moment struct {
-	event netsim.EventID
-	at    netsim.Time
+// startsElection reports whether a server can start an election on a message, or on a timer if
+// the message is nil.
+func startsElection(message any) bool {
+	switch m := message.(type) {
+	case nil, *raft.TimeoutNow:
+		return true
+	case *raft.PreVoteReply:
+		return m.Granted
+	}
+	return false
 }
-
-func (n *candidacyNarrator) now() moment { return moment{n.w.Events(), n.w.Now()} }
 
 // noteCandidacy narrates the start of an election, with its cause.
-func (n *candidacyNarrator) noteCandidacy(s Server, before *previousState) {
+func (n *Narrator) noteCandidacy(s Server, before *previousState) {
 	note := Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: s.Status.Term}
 	switch n.received(s).(type) {
 	case nil:
@@ -41,7 +37,7 @@ func (n *candidacyNarrator) noteCandidacy(s Server, before *previousState) {
 
 // explainTimeout adds the reason for the election timeout of a note's server, which had a role and a
 // term. A faulty machine can time out as the leader, or without a silence of the leader.
-func (n *candidacyNarrator) explainTimeout(note *Note, role raft.Role, term raft.Term) {
+func (n *Narrator) explainTimeout(note *Note, role raft.Role, term raft.Term) {
 	heard := n.leaderContact[note.Server]
 	forced := n.forcedTimeout[note.Server]
 	heardSinceTimerWasSet := heard.event > n.w.Event().Cause // the cause of a timeout is the event that set the timer
@@ -64,7 +60,7 @@ func (n *candidacyNarrator) explainTimeout(note *Note, role raft.Role, term raft
 }
 
 // notePreVote narrates the start of a pre-vote. again means that the previous one failed.
-func (n *candidacyNarrator) notePreVote(s Server, again bool) {
+func (n *Narrator) notePreVote(s Server, again bool) {
 	st := s.Status
 	ev := n.w.Event()
 	electionTimeout := ev.Kind == netsim.Timer && ev.Node == s.node() && raft.TimerKey(ev.Key) == raft.TimerElection
@@ -83,15 +79,23 @@ func (n *candidacyNarrator) notePreVote(s Server, again bool) {
 	n.add(note)
 }
 
-// recordLeaderContact records that a server gets a message from the leader of a term.
-func (n *candidacyNarrator) recordLeaderContact(s Server, term raft.Term) {
-	if term >= s.Status.Term {
-		n.leaderContact[s.ID] = n.now()
+// noteSticky narrates that a server ignores a vote request because of leader stickiness. The note
+// describes the request.
+func (n *Narrator) noteSticky(s Server, note Note) {
+	st := s.Status
+	if !st.Sticky {
+		return
 	}
+	note.Says = SaysVoteIgnored
+	note.Server = s.ID
+	note.Term = st.Term
+	switch {
+	case st.Role == raft.Leader:
+		note.Because = BecauseLeading
+	case st.Leader != raft.None: // it knows none after a restart or a forced timeout
+		note.Because = becauseLeaderHeard
+		note.heardLeader = st.Leader
+		note.Named.Add(script.Endpoint{Server: st.Leader})
+	}
+	n.add(note)
 }
-
-// recordLeading records that a server has led until now. Its own leadership is no silence.
-func (n *candidacyNarrator) recordLeading(id raft.ID) { n.leaderContact[id].at = n.w.Now() }
-
-// recordForcedTimeout records that an action makes the election timer of a server run out.
-func (n *candidacyNarrator) recordForcedTimeout(id raft.ID) { n.forcedTimeout[id] = n.now() }

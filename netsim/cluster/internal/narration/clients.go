@@ -10,19 +10,18 @@ import (
 	"raftarium/raft"
 )
 
-// clientNarrator narrates the requests of clients and their results. Each method fills in a Note, in which Says
+// This file narrates the requests of clients and their results. Each function fills in a Note, in which Says
 // selects the sentence and Because its reason. In a run with a seeded bug, the user must find the missing
 // rule, so no note may reveal it.
-type clientNarrator struct{ *writer }
 
 // Request narrates a client's request or retry.
-func (n *clientNarrator) Request(c kv.ClientID, snd *kv.ClientSend) {
+func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Try: snd.Req.Try, Op: snd.Req.Op})
 }
 
 // Reply narrates a registration or a refusal. It ignores replies that the client no longer
 // waits for. st is the status of the client before the reply.
-func (n *clientNarrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
+func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
 	call := waitsFor(st, r.Seq)
 	if call == nil {
 		return
@@ -47,7 +46,7 @@ func (n *clientNarrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID,
 
 // noteRegistration completes and adds the note of a new session. Its ID is the index of an entry only if
 // the service registers through the log.
-func (n *clientNarrator) noteRegistration(note *Note, session raft.Index) {
+func (n *Narrator) noteRegistration(note *Note, session raft.Index) {
 	if n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug {
 		note.Says = saysSessionGiven
 		note.session.id = session
@@ -59,7 +58,7 @@ func (n *clientNarrator) noteRegistration(note *Note, session raft.Index) {
 }
 
 // noteRefusedRequest completes and adds the note of a refusal after which the client retries.
-func (n *clientNarrator) noteRefusedRequest(note *Note, r *kv.Reply) {
+func (n *Narrator) noteRefusedRequest(note *Note, r *kv.Reply) {
 	switch {
 	case r.Status == kv.NotLeader && r.Leader != raft.None:
 		note.Says = SaysRedirect
@@ -103,7 +102,7 @@ func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 }
 
 // LostReply narrates the loss of a result that a client waits for.
-func (n *clientNarrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
+func (n *Narrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
 	kind, because := NoteClient, BecauseUnstated
 	if n.w.Event().Why() == netsim.LostDropped {
 		kind, because = NoteOther, BecauseDropped // a feed must not fold it into the tries of the operation
@@ -112,7 +111,7 @@ func (n *clientNarrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
 }
 
 // Done narrates the result of an operation. outcome is a clause from a recording, or "".
-func (n *clientNarrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
+func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 	note := Note{Kind: NoteClient, Says: SaysResult, Client: c, Seq: r.Seq, Op: op}
 	if r.Expired {
 		note.Because = becauseSessionExpired
@@ -130,7 +129,7 @@ func (n *clientNarrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome str
 
 // GivenUp narrates the end of an operation with "via" that has no result. refusal is nil after
 // a timeout.
-func (n *clientNarrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
+func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
 	note := Note{Kind: NoteClient, Says: SaysGivenUp, Server: via, Client: c, Seq: seq, Op: op}
 	switch {
 	case refusal != nil:
@@ -145,7 +144,7 @@ func (n *clientNarrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.I
 
 // AsksForRead narrates that a leader confirms its leadership for a read. joins means that
 // other reads already wait. service is the status of its service, which may be empty.
-func (n *clientNarrator) AsksForRead(s Server, joins bool, service *kv.ServerStatus) {
+func (n *Narrator) AsksForRead(s Server, joins bool, service *kv.ServerStatus) {
 	note := Note{Says: saysReadAsksMajority, Server: s.ID, Term: s.Status.Term}
 	if joins {
 		note.Says = saysReadWaitsForRound
@@ -158,7 +157,7 @@ func (n *clientNarrator) AsksForRead(s Server, joins bool, service *kv.ServerSta
 }
 
 // Served narrates a Get that a server answers without the log. lease is the rest of its lease.
-func (n *clientNarrator) Served(s Server, r *kv.Reply, lease time.Duration) {
+func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
 	note := Note{Kind: NoteClient, Says: SaysRead, Server: s.ID, Term: s.Status.Term, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	request, ok := n.received(s).(*kv.Request)
 	inEventOfRequest := ok && request.Client == r.Client && request.Seq == r.Seq

@@ -6,12 +6,9 @@ import (
 	"raftarium/raft"
 )
 
-// commitNarrator narrates the commits of leaders.
-type commitNarrator struct{ *writer }
-
 // noteCommit narrates a leader's commit, and gives the reason for its last entry. If the commit index moves
 // from 4 to 7, only entry 7 commits by the rule of Figure 2. Entries 5 and 6 follow from log matching (§5.4.2).
-func (n *commitNarrator) noteCommit(s Server, before *previousState) {
+func (n *Narrator) noteCommit(s Server, before *previousState) {
 	st := s.Status
 	staysLeader := before.role == raft.Leader && st.Role == raft.Leader
 	if !staysLeader || st.Commit <= before.commit {
@@ -38,7 +35,7 @@ func (n *commitNarrator) noteCommit(s Server, before *previousState) {
 
 // explainCommit adds the majority of config to the note of a commit. If there is none, the note only lists
 // the disks that have the entry.
-func (n *commitNarrator) explainCommit(note *Note, s Server, config *raft.Config) {
+func (n *Narrator) explainCommit(note *Note, s Server, config *raft.Config) {
 	if m, found := findMajority(n.w, s, config); found && !n.run.SeededBug {
 		m.explain(note)
 		return

@@ -5,11 +5,8 @@ import (
 	"raftarium/raft"
 )
 
-// logNarrator narrates conflicts between logs, torn writes and snapshots.
-type logNarrator struct{ *writer }
-
 // Save narrates a save that removes entries. last is the last index before it.
-func (n *logNarrator) Save(s Server, sv *raft.Save, last raft.Index) {
+func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 	// The first save of a recorded process only repeats the disk at its start.
 	repeatsDisk := sv.Seq == 1 && n.run.Real
 	if sv.From == 0 || sv.From > last || repeatsDisk {
@@ -35,14 +32,18 @@ func nextFor(s Server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// noteAppendReply narrates a refused AppendEntries if it lowered the leader's next index, which was oldNext
-// before the reply. Other refusals are stale.
-func (n *logNarrator) noteAppendReply(s Server, from raft.ID, r *raft.AppendEntriesReply, oldNext raft.Index) {
-	if r.Success || oldNext == 0 {
+// Delivered follows Delivery when the server has handled the message. It narrates a refused AppendEntries
+// if it lowered the leader's next index. Other refusals are stale.
+func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
+	if s.Up {
+		n.keepRefusal(s, from, m)
+	}
+	r, ok := m.(*raft.AppendEntriesReply)
+	if !ok || r.Success || n.previous.next == 0 {
 		return
 	}
 	next := nextFor(s, from)
-	if next == 0 || next >= oldNext {
+	if next == 0 || next >= n.previous.next {
 		return
 	}
 
@@ -70,22 +71,8 @@ func appendRefusal(m *raft.AppendEntriesReply, term raft.Term) Reason {
 	return becauseEntryConflicts
 }
 
-// noteStaleAppend narrates the arrival of entries from the leader of an earlier term.
-func (n *logNarrator) noteStaleAppend(s Server, from raft.ID, term raft.Term) {
-	note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: term}
-	note.otherTerm = s.Status.Term
-
-	// The sender may have stepped down since it sent the message.
-	sender := n.w.Server(from)
-	stillLeads := sender.Up && sender.Status.Role == raft.Leader && sender.Status.Term == term
-	if stillLeads {
-		note.Says = saysStaleLeader
-	}
-	n.add(note)
-}
-
 // Tear narrates a crash during a write of asked records, of which written are complete.
-func (n *logNarrator) Tear(id raft.ID, asked, written int) {
+func (n *Narrator) Tear(id raft.ID, asked, written int) {
 	note := Note{Server: id}
 	switch {
 	case asked == 0:
@@ -101,7 +88,7 @@ func (n *logNarrator) Tear(id raft.ID, asked, written int) {
 }
 
 // Compact narrates a log compaction. base is the last index of the previous snapshot.
-func (n *logNarrator) Compact(s Server, c *raft.Compact, base raft.Index) {
+func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 	note := Note{Says: SaysCompaction, Server: s.ID, Term: s.Status.Term, Index: c.Index}
 	note.firstIndex = base + 1
 	note.snapshotSize = len(c.State)
@@ -110,7 +97,7 @@ func (n *logNarrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 
 // Install narrates that a service restores its state from a snapshot. own means that this is the
 // snapshot on its disk.
-func (n *logNarrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
+func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 	note := Note{Server: s.ID, Index: snapshot.Index}
 	switch {
 	case n.run.Recorded:
@@ -130,7 +117,7 @@ type chunk struct{ offset, size, total uint64 }
 func chunkOf(m *raft.InstallSnapshot) chunk { return chunk{m.Offset, uint64(len(m.Data)), m.Size} }
 
 // noteChunk narrates the arrival of a snapshot chunk.
-func (n *logNarrator) noteChunk(s Server, from raft.ID, m *raft.InstallSnapshot) {
+func (n *Narrator) noteChunk(s Server, from raft.ID, m *raft.InstallSnapshot) {
 	if m.Term < s.Status.Term {
 		return
 	}

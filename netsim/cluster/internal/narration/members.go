@@ -52,16 +52,9 @@ type configDetails struct {
 	bothMajorities bool
 }
 
-// memberNarrator narrates changes of membership.
-type memberNarrator struct {
-	*writer
-	// changeTexts has the last sentence about each membership change, by the event of its action.
-	changeTexts map[netsim.EventID]string
-}
-
 // Change narrates the stage of a membership change, unless the sentence would repeat the last one.
 // open reports whether the change of an action is still pending.
-func (n *memberNarrator) Change(c *Change, open func(netsim.EventID) bool) {
+func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
 	note.listServers(c.IDs)
 	note.change = changeDetails{c.Noun, c.Stage, c.Index}
@@ -79,7 +72,7 @@ func (n *memberNarrator) Change(c *Change, open func(netsim.EventID) bool) {
 }
 
 // noteConfig narrates a leader's switch to a new configuration (§6).
-func (n *memberNarrator) noteConfig(s Server, before raft.Index) {
+func (n *Narrator) noteConfig(s Server, before raft.Index) {
 	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
 		note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex}
 		note.Named.addServers(st.Config.Members())
@@ -88,7 +81,7 @@ func (n *memberNarrator) noteConfig(s Server, before raft.Index) {
 	}
 }
 
-func (n *memberNarrator) copyConfig(c *raft.Config) *configDetails {
+func (n *Narrator) copyConfig(c *raft.Config) *configDetails {
 	ruleOff := n.isRuleOff(rulename.BothMajorities) || n.isRuleOff(rulename.MajorityToCommit) || n.isRuleOff(rulename.MajorityToWin)
 	return &configDetails{
 		Config:         raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)},
@@ -97,4 +90,4 @@ func (n *memberNarrator) copyConfig(c *raft.Config) *configDetails {
 }
 
 // Left narrates that a removed server leaves the network.
-func (n *memberNarrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }
+func (n *Narrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }

@@ -2,6 +2,7 @@ package narration
 
 import (
 	"maps"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -15,28 +16,33 @@ import (
 // A machine does not say what it has done. So the narrator compares the status of a server before and after
 // each step: the world calls Remember with the old status, and Status with the new one. For example, a
 // candidate that is now a leader has won its election.
-//
-// Each topic has a narrator of its own, with the state that only it needs. None refers back to the Narrator.
-// Clone must copy all their state that outlasts an event.
 type Narrator struct {
-	writer
-
-	// The world calls the exported methods of these directly. The Narrator's own methods pass on
-	// the events that concern several topics.
-	roleNarrator
-	logNarrator
-	clientNarrator
-	sessionNarrator
-	memberNarrator
-
-	candidacy candidacyNarrator
-	votes     voteNarrator
-	commits   commitNarrator
+	w    World
+	run  Run
+	book Notebook
 
 	// The state of the current event.
 	previous previousState
-	action   int // number of the note of the current action
+	action   int  // number of the note of the current action
+	newest   Note // the last note; a local variable would cost an allocation for each note
+
+	// changeTexts has the last sentence about each membership change, by the event of its action.
+	changeTexts  map[netsim.EventID]string
+	voteRefusals map[voteRequest]voteRefusal
+	// leaderContact has the last event in which each server got a message of a leader that it must follow, by
+	// ID. Its time is later if the server has led since.
+	leaderContact [script.MaxServers + 1]moment
+	// forcedTimeout has the last action that made the election timer of each server run out, by ID.
+	forcedTimeout [script.MaxServers + 1]moment
 }
+
+// moment is an event with its time. The zero value is the start of the run.
+type moment struct {
+	event netsim.EventID
+	at    netsim.Time
+}
+
+func (n *Narrator) now() moment { return moment{n.w.Events(), n.w.Now()} }
 
 // previousState is the state of a server before its current step.
 type previousState struct {
@@ -54,31 +60,43 @@ type previousState struct {
 
 // New returns the narrator of a run that begins.
 func New(w World, run Run, book Notebook) *Narrator {
-	n := &Narrator{writer: writer{w: w, run: run, book: book}}
-	out := &n.writer
-	n.roleNarrator = roleNarrator{writer: out, candidacy: &n.candidacy}
-	n.logNarrator = logNarrator{out}
-	n.clientNarrator = clientNarrator{out}
-	n.sessionNarrator = sessionNarrator{out}
-	n.memberNarrator = memberNarrator{writer: out, changeTexts: map[netsim.EventID]string{}}
-	n.candidacy = candidacyNarrator{writer: out}
-	n.votes = voteNarrator{writer: out, refusals: map[voteRequest]voteRefusal{}}
-	n.commits = commitNarrator{out}
-	return n
+	return &Narrator{w: w, run: run, book: book, changeTexts: map[netsim.EventID]string{}, voteRefusals: map[voteRequest]voteRefusal{}}
 }
 
 // Clone returns a narrator in the same state for another world.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
-	c := New(w, n.run, book)
-	c.changeTexts = maps.Clone(n.changeTexts)
-	c.votes.refusals = maps.Clone(n.votes.refusals)
-	c.candidacy.leaderContact = n.candidacy.leaderContact
-	c.candidacy.forcedTimeout = n.candidacy.forcedTimeout
-	return c
+	return &Narrator{
+		w:             w,
+		run:           n.run,
+		book:          book,
+		changeTexts:   maps.Clone(n.changeTexts),
+		voteRefusals:  maps.Clone(n.voteRefusals),
+		leaderContact: n.leaderContact,
+		forcedTimeout: n.forcedTimeout,
+	}
 }
 
 // Remark adds a given sentence. id may be None.
 func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line: text}) }
+
+// add writes a note about the current event.
+func (n *Narrator) add(note Note) {
+	n.newest = note
+	n.newest.ID = n.w.Events()
+	n.newest.At = n.w.Now()
+	n.book.Write(&n.newest)
+}
+
+// isRuleOff reports whether a rule is openly off. It ignores the rule of a seeded bug, which no sentence may reveal.
+func (n *Narrator) isRuleOff(rule string) bool { return slices.Contains(n.w.Without(), rule) }
+
+// received returns the message that a server receives in the current event, or nil.
+func (n *Narrator) received(s Server) any {
+	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
+		return ev.Payload
+	}
+	return nil
+}
 
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
@@ -101,7 +119,7 @@ func (n *Narrator) Action(note Note) {
 	n.book.Replace(n.action, &n.newest)
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
-			n.candidacy.recordForcedTimeout(id)
+			n.forcedTimeout[id] = n.now()
 		}
 	}
 }
@@ -126,14 +144,14 @@ func (n *Narrator) Remember(st *raft.Status) {
 // Status narrates the differences between a server's status and the remembered one.
 func (n *Narrator) Status(s Server) {
 	previous := &n.previous
-	if previous.role == raft.Leader {
-		n.candidacy.recordLeading(s.ID)
+	if previous.role == raft.Leader { // its own leadership is no silence
+		n.leaderContact[s.ID].at = n.w.Now()
 	}
-	n.candidacy.notePreVote(s, previous.preVoting)
+	n.notePreVote(s, previous.preVoting)
 	n.noteConfig(s, previous.configIndex)
 	n.noteRole(s, previous)
 	n.noteYield(s, previous.yielding)
-	n.commits.noteCommit(s, previous)
+	n.noteCommit(s, previous)
 }
 
 // Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
@@ -142,36 +160,47 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if !m.Transfer {
-			n.votes.noteSticky(s, Note{Peer: from})
+			n.noteSticky(s, Note{Peer: from})
 		}
 	case *raft.PreVote:
-		n.votes.noteSticky(s, Note{Peer: from, PreVote: true})
+		n.noteSticky(s, Note{Peer: from, PreVote: true})
 	case *raft.PreVoteReply:
 		if len(s.Status.PreVotes) > 0 && m.Asked == s.Status.Term {
-			n.votes.noteVote(voteRequest{voter: from, candidate: s.ID, preVote: true}, m.Asked, m.Granted)
+			n.noteVote(voteRequest{voter: from, candidate: s.ID, preVote: true}, m.Asked, m.Granted)
 		}
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
-			n.votes.noteVote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted)
+			n.noteVote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted)
 		}
 	case *raft.InstallSnapshot:
-		n.candidacy.recordLeaderContact(s, m.Term)
+		n.recordLeaderContact(s, m.Term)
 		n.noteChunk(s, from, m)
 	case *raft.AppendEntries:
-		n.candidacy.recordLeaderContact(s, m.Term)
+		n.recordLeaderContact(s, m.Term)
 		if len(m.Entries) > 0 && m.Term < s.Status.Term {
 			n.noteStaleAppend(s, from, m.Term)
 		}
 	}
 }
 
-// Delivered follows Delivery when the server has handled the message.
-func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
-	if s.Up {
-		n.votes.keepRefusal(s, from, m)
+// noteStaleAppend narrates the arrival of entries from the leader of an earlier term.
+func (n *Narrator) noteStaleAppend(s Server, from raft.ID, term raft.Term) {
+	note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: term}
+	note.otherTerm = s.Status.Term
+
+	// The sender may have stepped down since it sent the message.
+	sender := n.w.Server(from)
+	stillLeads := sender.Up && sender.Status.Role == raft.Leader && sender.Status.Term == term
+	if stillLeads {
+		note.Says = saysStaleLeader
 	}
-	if reply, ok := m.(*raft.AppendEntriesReply); ok {
-		n.noteAppendReply(s, from, reply, n.previous.next)
+	n.add(note)
+}
+
+// recordLeaderContact records that a server gets a message from the leader of a term.
+func (n *Narrator) recordLeaderContact(s Server, term raft.Term) {
+	if term >= s.Status.Term {
+		n.leaderContact[s.ID] = n.now()
 	}
 }
 

@@ -6,9 +6,8 @@ import (
 	"raftarium/raft"
 )
 
-// sessionNarrator narrates the duplicates that the session table of a service detects, and the end of a session.
-// The table remembers the last request of each client, so that a retry takes no effect again.
-type sessionNarrator struct{ *writer }
+// The session table of a service remembers the last request of each client, so that a retry takes no effect
+// again. This file narrates the duplicates that the table detects, and the end of a session.
 
 // sessionDetails has the facts of a note about a session that only the wording needs.
 type sessionDetails struct {
@@ -21,7 +20,7 @@ type sessionDetails struct {
 
 // Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client
 // has given up some operation.
-func (n *sessionNarrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
+func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	if p.Ended != 0 {
 		n.noteSessionEnd(s, p)
 	}
@@ -36,7 +35,7 @@ func (n *sessionNarrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 }
 
 // noteSessionEnd narrates that an entry ends or evicts a session.
-func (n *sessionNarrator) noteSessionEnd(s Server, p *kv.Performed) {
+func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
 	note := Note{Kind: NoteClient, Says: saysSessionEvicted, Server: s.ID, Index: p.Index, Named: clientSet(p.Client, p.EndedOf)}
 	note.session = sessionDetails{id: p.Ended, owner: p.EndedOf, client: p.Client}
 	serversMayDiffer := n.isRuleOff(rulename.ExpireThroughLog) || n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug
@@ -51,7 +50,7 @@ func (n *sessionNarrator) noteSessionEnd(s Server, p *kv.Performed) {
 }
 
 // noteSkipped narrates that the session table skips an entry.
-func (n *sessionNarrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
+func (n *Narrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Client: p.Client, Seq: p.Seq}
 	note.skippedIndex = p.Index
 
@@ -86,7 +85,7 @@ func resultOfSwap(swapped bool) opResult {
 }
 
 // firstResult returns the result of the first execution of an operation. entry is 0 if it is unknown.
-func (n *sessionNarrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
+func (n *Narrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
 	if kind != kv.CompareAndSwap {
 		return resultApplied
 	}
@@ -97,7 +96,7 @@ func (n *sessionNarrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, e
 }
 
 // FromSession narrates a repeated request that gets its reply from the session table.
-func (n *sessionNarrator) FromSession(s Server, r *kv.Reply) {
+func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	note.role = s.Status.Role
 	if request, ok := n.received(s).(*kv.Request); ok {
@@ -111,7 +110,7 @@ func (n *sessionNarrator) FromSession(s Server, r *kv.Reply) {
 
 // Expiry narrates a failed proposal to end a session. Performed narrates a successful
 // one.
-func (n *sessionNarrator) Expiry(s Server, a *raft.Answer) {
+func (n *Narrator) Expiry(s Server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 	case raft.Lost:

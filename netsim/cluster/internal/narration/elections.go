@@ -8,15 +8,11 @@ import (
 	"raftarium/raft"
 )
 
-// roleNarrator narrates changes of a server's role. s.Status is the state after a step, and "before" is the state
+// This file narrates changes of a server's role. s.Status is the state after a step, and "before" is the state
 // before it. The machine may be faulty, so a note gives only a reason that the event itself shows.
-type roleNarrator struct {
-	*writer
-	candidacy *candidacyNarrator
-}
 
 // noteRole narrates a change of a server's role or term.
-func (n *roleNarrator) noteRole(s Server, before *previousState) {
+func (n *Narrator) noteRole(s Server, before *previousState) {
 	st := s.Status
 	switch {
 	case n.run.Recorded:
@@ -26,7 +22,7 @@ func (n *roleNarrator) noteRole(s Server, before *previousState) {
 			n.noteNewTerm(s, before)
 		}
 	case st.Role == raft.Candidate:
-		n.candidacy.noteCandidacy(s, before)
+		n.noteCandidacy(s, before)
 	case st.Role == raft.Leader:
 		n.noteWin(s, before.votes)
 	case st.Role == raft.Follower:
@@ -36,18 +32,18 @@ func (n *roleNarrator) noteRole(s Server, before *previousState) {
 
 // noteNewTerm narrates that a leader or a candidate has kept its role in another term. A candidate does so
 // when it times out again. But one that gets an AppendEntries of a higher term must step down (§5.1).
-func (n *roleNarrator) noteNewTerm(s Server, before *previousState) {
+func (n *Narrator) noteNewTerm(s Server, before *previousState) {
 	st := s.Status
 	mustStepDown := st.Term > before.term && !startsElection(n.received(s))
 	if mustStepDown {
 		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
 	} else if st.Role == raft.Candidate {
-		n.candidacy.noteCandidacy(s, before)
+		n.noteCandidacy(s, before)
 	}
 }
 
 // noteWin narrates a won election. votes are those of the candidacy before this event.
-func (n *roleNarrator) noteWin(s Server, votes []raft.ID) {
+func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 	note := Note{Kind: NoteLeader, Says: SaysWin, Because: becauseVotesReceived, Server: s.ID, Term: s.Status.Term}
 	if len(votes) > 0 { // for a machine that reports no votes, the last one would seem to be the only one
 		note.listServers(n.votersFor(s, votes))
@@ -63,7 +59,7 @@ func (n *roleNarrator) noteWin(s Server, votes []raft.ID) {
 }
 
 // noteStepDown narrates that a leader or a candidate becomes a follower. The first reason that fits counts.
-func (n *roleNarrator) noteStepDown(s Server, before *previousState) {
+func (n *Narrator) noteStepDown(s Server, before *previousState) {
 	st := s.Status
 	ev := n.w.Event()
 	message := n.received(s)
@@ -107,7 +103,7 @@ func stepDown(role raft.Role) Statement {
 
 // noteYield narrates that a leader begins or ceases to yield: it stops its heartbeats while disks hang, so
 // that another server can take over. yielded is the state before the step.
-func (n *roleNarrator) noteYield(s Server, yielded bool) {
+func (n *Narrator) noteYield(s Server, yielded bool) {
 	switch st := s.Status; {
 	case st.Yielding && !yielded:
 		n.add(Note{Says: saysYield, Server: s.ID, Term: st.Term})
@@ -130,7 +126,7 @@ func leadersTerm(message any, own raft.Term) raft.Term {
 
 // votersFor returns the voters that voted for s, before this event or in it. A candidate that is no
 // voter in its own configuration votes for itself too, but this vote does not count.
-func (n *roleNarrator) votersFor(s Server, before []raft.ID) []raft.ID {
+func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
 	if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {
 		ids = append(ids, raft.ID(n.w.Event().Peer))
@@ -143,7 +139,7 @@ func (n *roleNarrator) votersFor(s Server, before []raft.ID) []raft.ID {
 }
 
 // Transfer narrates the outcome of a leadership transfer.
-func (n *roleNarrator) Transfer(s Server, a *raft.Answer) {
+func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	// The status is still that before this event.
 	note := Note{Server: s.ID, Term: s.Status.Term}
 	switch a.Outcome {
@@ -164,7 +160,7 @@ func (n *roleNarrator) Transfer(s Server, a *raft.Answer) {
 }
 
 // noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
-func (n *roleNarrator) noteRecordedRole(s Server, before *previousState) {
+func (n *Narrator) noteRecordedRole(s Server, before *previousState) {
 	st := s.Status
 	ev := n.w.Event()
 	electionTimeout := ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection
@@ -180,16 +176,4 @@ func (n *roleNarrator) noteRecordedRole(s Server, before *previousState) {
 	default:
 		n.add(Note{Kind: NoteStepDown, Says: stepDown(before.role), Server: s.ID, Term: st.Term})
 	}
-}
-
-// startsElection reports whether a server can start an election on a message, or on a timer if
-// the message is nil.
-func startsElection(message any) bool {
-	switch m := message.(type) {
-	case nil, *raft.TimeoutNow:
-		return true
-	case *raft.PreVoteReply:
-		return m.Granted
-	}
-	return false
 }
