@@ -114,3 +114,19 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 		}
 	}
 }
+
+// A column without width would send the search for the heading's step into an endless loop.
+func TestTheColumnsOfAnExamKeepAWidthInAnyRoom(t *testing.T) {
+	f := equalLogs(strings.Repeat("1:x+=a ", 40))
+	refusal := cluster.Vote{Server: 2, Reason: "its log ends in a later term (4 > 2)", Brief: "last term 4 > 2"}
+	answer := &cluster.Answer{Candidate: 1, Votes: []cluster.Vote{refusal}}
+	for _, scale := range []float32{1, 1.3, 1.8} {
+		for width := float32(40); width <= 400; width += 5 {
+			o := scene.Options{Type: scale, Answer: answer}
+			o.Subject.Index = 1
+			if _, grid := logsOf(f, o, draw.Rect{W: width, H: 300}); grid.Pitch <= 0 {
+				t.Errorf("at a width of %v and a scale of %v, the pitch is %v, want a positive one", width, scale, grid.Pitch)
+			}
+		}
+	}
+}
