@@ -53,6 +53,17 @@ func (g *group) hasEntries(entries []raft.Entry) bool {
 	return slices.EqualFunc(g.entries, entries, func(a, b raft.Entry) bool { return a.Index == b.Index && a.Term == b.Term })
 }
 
+// isReplacedByNoOp reports whether the group has one entry, in whose place each of its servers now has a no-op.
+func (g *group) isReplacedByNoOp(v *cluster.View) bool {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if e := s.Raft.Entry(g.from()); g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp) {
+			return false
+		}
+	}
+	return len(g.entries) == 1
+}
+
 // hasSubject reports whether the caption is about one of the entries. A subject without a term means an overwrite
 // that begins at its index.
 func (g *group) hasSubject(subject *thing.Subject) bool {
