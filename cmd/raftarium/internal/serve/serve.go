@@ -41,13 +41,13 @@ func Command() *cobra.Command {
 them with "raftarium kv" or curl.
 
 Without --id, it starts one process for each address in --cluster, with the data
-folders DATA/s1, DATA/s2 and so on. Kill one and the others carry on; Ctrl+C stops
-them all. If you later start it without --cluster, it uses the members stored in
-those folders.
+folders DATA/s1, DATA/s2 and so on. Kill one and the others carry on; Ctrl+C
+stops them all. If you later start it without --cluster, it uses the members
+stored in those folders.
 
-With --id, it runs just that server. The addresses belong to servers 1, 2, 3 and so
-on; write 5=HOST:PORT for a different ID. All servers must be up for the first start.
-Any address other than loopback needs mutual TLS or --insecure.`,
+With --id, it runs just that server. The addresses belong to servers 1, 2, 3 and
+so on; write 5=HOST:PORT for a different ID. All servers must be up for the
+first start. Any address other than loopback needs mutual TLS or --insecure.`,
 		Example: `  raftarium serve --data demo
   raftarium serve --data demo --record
   raftarium serve --id 2 --cluster a:7001,b:7002,c:7003 --data d2 --insecure`,
