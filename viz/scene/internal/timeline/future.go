@@ -61,6 +61,11 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 // the area and returns true. mid is the y of the strip, and left and right are its ends.
 func (tc *timeChart) drawFutureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
 	gap := tc.Pt(10)
+	// A name that lists many actions is shortened before it crowds the strips, if enough of it remains.
+	const readableWidth = 300
+	if beside := max(left-area.X, area.X+area.W-right) - 2*gap - 1; beside >= tc.Pt(readableWidth) {
+		name = tc.Fit(name, draw.Sans, canvas.Small, beside)
+	}
 	name = tc.FitEnds(name, draw.Sans, canvas.Small, area.W-2*gap)
 	w := tc.Width(name, draw.Sans, canvas.Small)
 	at := draw.Point{Y: mid}

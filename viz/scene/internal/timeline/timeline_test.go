@@ -2,6 +2,7 @@ package timeline_test
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 	"time"
 
@@ -162,5 +163,21 @@ func TestTheNameOfAFutureLeavesItsStripFree(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestALongNameOfAFutureStaysBesideItsStrip(t *testing.T) {
+	name := "what if " + strings.Repeat("S1 had crashed at 1.761s, ", 12) + "and 2 more actions had differed"
+	p := scenetest.Take(&scenetest.PartitionView().View, 1440, 844, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
+	f := &p.Frame
+	strip := f.Timeline(p.Areas["timeline"], &p.Outline, 0)
+	from := f.View.Now * 9 / 10
+
+	p.List.Reset()
+	f.Future(draw.Rect{W: 1440, H: f.Options.FutureHeight()}, &strip, &p.Outline, from, name)
+
+	label := scenetest.TextsOf(&p.List)[0]
+	if end := label.Rect.X + label.Rect.W; end > strip.X(from) || !strings.HasSuffix(label.Text, "…") {
+		t.Errorf("%q ends at %v, want an ellipsis before the strip at %v", label.Text, end, strip.X(from))
 	}
 }
