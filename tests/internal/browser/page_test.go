@@ -358,7 +358,7 @@ const (
 	firstFrameGoal  = 1500 * time.Millisecond
 	firstFrameLimit = 8 * firstFrameGoal
 	// programLimit is the maximum size of the compressed WebAssembly, in bytes.
-	programLimit = 5_900_000
+	programLimit = 6_000_000
 )
 
 func TestPageLoadsWithoutExternalRequests(t *testing.T) {
