@@ -17,7 +17,7 @@ type traffic struct {
 
 func (tr *traffic) observe(rec *netsim.Record) {
 	m, ok := rec.Payload.(raft.Message)
-	if !ok || rec.Kind != netsim.Delivery && rec.Kind != netsim.Lost {
+	if !ok || (rec.Kind != netsim.Delivery && rec.Kind != netsim.Lost) {
 		return
 	}
 	tr.buf = m.AppendTo(tr.buf[:0])

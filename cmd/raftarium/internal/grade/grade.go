@@ -178,7 +178,7 @@ func Names(dirs []string) ([]string, error) {
 		}
 		for i, p := range paths {
 			name := last(p, length)
-			if names[i] != "" || count[name] > 1 && length < len(p) {
+			if names[i] != "" || (count[name] > 1 && length < len(p)) {
 				continue
 			}
 			if !filepath.IsLocal(filepath.FromSlash(name)) {

@@ -151,7 +151,9 @@ func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding 
 	for _, frame := range stack {
 		name, ok := strings.CutPrefix(frame.File, jobTree(r.tree).Root+"/")
 		if frame.Function == "panic" { // the calls so far are deferred ones, which run during the panic
-			lines, courseLines, inProbe = nil, nil, false
+			lines = nil
+			courseLines = nil
+			inProbe = false
 		}
 		if !ok {
 			continue
