@@ -65,52 +65,44 @@ func (b Bandwidth) Time(bytes int) time.Duration {
 	return scaled(time.Duration(bytes), 8*uint64(time.Second), uint64(b))
 }
 
-// linkQueue is the queue of a directed link with a limited bandwidth.
-type linkQueue struct {
+// transmitter sends the messages of a directed link with a limited bandwidth, one after another.
+type transmitter struct {
 	idleFrom    Time // end of the last transmission
 	lastArrival Time // arrival of the last message, without the delay of reordering
 }
 
-func (s *Sim) linkQueue(from, to NodeID) *linkQueue {
-	nd := &s.nodes[from]
-	for len(nd.linkQueues) <= int(to) {
-		nd.linkQueues = append(nd.linkQueues, linkQueue{})
-	}
-	return &nd.linkQueues[to]
+// transmit occupies the link for one more message, and returns the time from which its latency counts.
+func (t *transmitter) transmit(now Time, transmission, latency time.Duration) (departure Time) {
+	start := max(t.idleFrom, now)
+	t.idleFrom = min(start.Add(transmission), maxEventTime)
+
+	// A message with a short latency departs later, so that it does not overtake the one before.
+	t.lastArrival = max(t.lastArrival, t.idleFrom.Add(latency))
+	return t.lastArrival - Time(latency)
 }
 
-// Backlog returns the time that a link needs to transmit the messages in its queue.
-func (s *Sim) Backlog(from, to NodeID) time.Duration {
-	if queues := s.nodes[from].linkQueues; int(to) < len(queues) {
-		return max(queues[to].idleFrom.Sub(s.now), 0)
+// transmitters has the transmitter of each link from one node, by receiver. It grows on demand.
+type transmitters []transmitter
+
+// to returns the transmitter for a receiver. The pointer is valid until the next call.
+func (ts *transmitters) to(receiver NodeID) *transmitter {
+	for len(*ts) <= int(receiver) {
+		*ts = append(*ts, transmitter{})
 	}
-	return 0
+	return &(*ts)[receiver]
 }
 
-// SendSized is like Send, for a message of so many bytes that obeys Network.Bandwidth. The
-// message waits for the earlier ones on its link, is transmitted, and then has the link's
-// latency. Only Network.Reorder changes the order of such messages. The queue has no limit, as
-// the sender of a TCP connection sees it, and a cut empties it.
-func (s *Sim) SendSized(from, to NodeID, payload any, digest uint64, bytes int, cause EventID) EventID {
-	s.remember(from, to, payload, digest)
-	s.largestMessage = max(s.largestMessage, bytes)
-	latency := s.Latency(from, to)
-	random := s.messageRandom(from, to, digest)
-
-	departure := s.now
-	if !s.IsCut(from, to) {
-		q := s.linkQueue(from, to)
-		start := max(q.idleFrom, s.now)
-		q.idleFrom = min(start.Add(s.net.Bandwidth.Time(bytes)), maxEventTime)
-
-		// A message with a short latency departs later, so that it does not overtake the one before.
-		flightTime := Time(latency.at(random))
-		q.lastArrival = max(q.lastArrival, q.idleFrom+flightTime)
-		departure = q.lastArrival - flightTime
+// backlog returns the time until the link to a receiver is idle.
+func (ts transmitters) backlog(to NodeID, now Time) time.Duration {
+	if int(to) >= len(ts) {
+		return 0
 	}
+	return max(ts[to].idleFrom.Sub(now), 0)
+}
 
-	i, it := s.queue.allocate()
-	number := s.initMessage(it, from, to, payload, digest, cause)
-	s.sendWithFaults(i, it, departure, latency, random)
-	return number
+// reset makes the link to a receiver idle.
+func (ts transmitters) reset(to NodeID) {
+	if int(to) < len(ts) {
+		ts[to] = transmitter{}
+	}
 }

@@ -2,6 +2,7 @@ package netsim
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 )
 
@@ -22,48 +23,45 @@ func (set *nodeSet) has(n NodeID) bool { return set[n>>6]&(1<<(n&63)) != 0 }
 func (set *nodeSet) add(n NodeID)      { set[n>>6] |= 1 << (n & 63) }
 func (set *nodeSet) remove(n NodeID)   { set[n>>6] &^= 1 << (n & 63) }
 
-// IsCut reports whether the directed link is cut.
-func (s *Sim) IsCut(from, to NodeID) bool {
-	return len(s.cuts) > 0 && s.cutFrom[from].has(to)
+// cutSet is the set of links that are cut. Both fields hold the same cuts.
+type cutSet struct {
+	list        []Cut     // ordered by sender and receiver
+	unreachable []nodeSet // for a quick lookup: the receivers, by sender
 }
 
-// Cut cuts the directed link, or restores it. A cut also drops the messages in flight
-// over the link.
-func (s *Sim) Cut(from, to NodeID, cut bool) {
-	if s.IsCut(from, to) == cut {
-		return
-	}
-	c := Cut{From: from, To: to, Since: s.now}
-	i, _ := slices.BinarySearchFunc(s.cuts, c, compareCut)
-	if !cut {
-		s.cuts = slices.Delete(s.cuts, i, i+1)
-		s.cutFrom[from].remove(to)
-		return
-	}
+func newCutSet(nodes int) cutSet { return cutSet{unreachable: make([]nodeSet, nodes+1)} }
 
-	s.cuts = slices.Insert(s.cuts, i, c)
-	s.cutFrom[from].add(to)
-	if queues := s.nodes[from].linkQueues; int(to) < len(queues) {
-		queues[to] = linkQueue{}
-	}
-	if s.playback {
-		return // the recording says which messages are lost
-	}
-	for j := range s.queue.slab {
-		if it := &s.queue.slab[j]; it.willArrive() && it.peer == from && it.node == to {
-			s.lose(uint32(j), LostCut, s.now)
-		}
-	}
+func (cs *cutSet) has(from, to NodeID) bool {
+	return len(cs.list) > 0 && cs.unreachable[from].has(to)
 }
 
-// Cuts returns the links that are cut, ordered by From and To. The slice belongs to the
-// Sim and is valid until the next Cut.
-func (s *Sim) Cuts() []Cut { return s.cuts }
+// add adds a link that isn't in the set.
+func (cs *cutSet) add(c Cut) {
+	i, _ := slices.BinarySearchFunc(cs.list, c, compareCut)
+	cs.list = slices.Insert(cs.list, i, c)
+	cs.unreachable[c.From].add(c.To)
+}
 
-// MendAll restores all links.
-func (s *Sim) MendAll() {
-	for _, c := range s.cuts {
-		s.cutFrom[c.From].remove(c.To)
+// remove removes a link that is in the set.
+func (cs *cutSet) remove(from, to NodeID) {
+	i, _ := slices.BinarySearchFunc(cs.list, Cut{From: from, To: to}, compareCut)
+	cs.list = slices.Delete(cs.list, i, i+1)
+	cs.unreachable[from].remove(to)
+}
+
+func (cs *cutSet) removeAll() {
+	cs.list = cs.list[:0]
+	clear(cs.unreachable)
+}
+
+func (cs *cutSet) clone() cutSet {
+	return cutSet{slices.Clone(cs.list), slices.Clone(cs.unreachable)}
+}
+
+func (cs *cutSet) appendState(b []byte) []byte {
+	b = binary.AppendUvarint(b, uint64(len(cs.list)))
+	for _, c := range cs.list {
+		b = append(b, byte(c.From), byte(c.To))
 	}
-	s.cuts = s.cuts[:0]
+	return b
 }

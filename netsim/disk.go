@@ -1,55 +1,90 @@
 package netsim
 
+import "time"
+
 // disk performs one write at a time. Requests during a write are combined in the next one.
 type disk struct {
-	pending uint64  // sequence number of the last request
-	cause   EventID // the event that made this request
+	owner NodeID
 
-	// The write in progress, or the last one if the disk is not busy.
-	busy    bool
-	writing uint64 // its last sequence number
-	began   Time
-	ends    Time
+	// The hardware, which survives a crash.
+	full       bool // requests wait until there is space
+	hasOwnTime bool // ownTime replaces Network.Disk
+	ownTime    time.Duration
+
+	// The work, which a crash discards.
+	requested  writeRequest // the last request
+	write      write        // the write in progress, or the last one
+	generation uint32       // number of crashes: see node.isObsolete
 }
+
+// writeRequest asks to make everything up to a sequence number durable.
+type writeRequest struct {
+	seq   uint64
+	cause EventID
+}
+
+// write carries out all requests up to a sequence number.
+type write struct {
+	running     bool
+	seq         uint64
+	began, ends Time
+}
+
+// request records a request, and reports whether a write must start.
+func (d *disk) request(seq uint64, cause EventID) (mustStart bool) {
+	d.requested = writeRequest{seq, cause}
+	return d.isReady()
+}
+
+// isReady reports whether a write can start.
+func (d *disk) isReady() bool { return !d.write.running && !d.full }
 
 // hasBacklog reports whether a request waits for the next write.
-func (d *disk) hasBacklog() bool { return d.pending > d.writing }
+func (d *disk) hasBacklog() bool { return d.requested.seq > d.write.seq }
 
-// Write requests that the disk of a node make all writes up to seq durable. Requests
-// during a write are combined in the next one.
-func (s *Sim) Write(n NodeID, seq uint64, cause EventID) {
-	nd := &s.nodes[n]
-	nd.disk.pending = seq
-	nd.disk.cause = cause
-	if !nd.disk.busy && !nd.hardware.full {
-		s.startWrite(n)
-	}
-}
+// startWrite starts one write for all requests so far, and queues the event for its end. The disk must be ready.
+func (d *disk) startWrite(q *queue, now Time, defaultTime time.Duration) {
+	d.write = write{running: true, seq: d.requested.seq, began: now, ends: now.Add(d.writeTime(defaultTime))}
 
-// startWrite starts one write for all requests so far, and queues the event for its end.
-func (s *Sim) startWrite(n NodeID) {
-	nd := &s.nodes[n]
-	d := &nd.disk
-	d.busy = true
-	d.writing = d.pending
-	d.began = s.now
-	d.ends = s.now + Time(s.DiskTime(n))
-
-	i, it := s.queue.allocate()
+	i, it := q.allocate()
 	it.kind = Written
-	it.node = n
-	it.number = EventID(d.writing)
-	it.epoch = nd.epoch
-	it.at = d.ends
-	it.cause = d.cause
-	s.queue.enter(i, it)
+	it.node = d.owner
+	it.number = EventID(d.write.seq)
+	it.generation = d.generation
+	it.at = d.write.ends
+	it.cause = d.requested.cause
+	q.enter(i, it)
 }
 
-// finishWrite ends the write in progress, and starts the next one if a request waits.
-func (s *Sim) finishWrite(n NodeID) {
-	nd := &s.nodes[n]
-	nd.disk.busy = false
-	if nd.disk.hasBacklog() && !nd.hardware.full {
-		s.startWrite(n)
-	}
+// finishWrite ends the write in progress, and reports whether the next one must start.
+func (d *disk) finishWrite() (mustStart bool) {
+	d.write.running = false
+	return d.hasBacklog() && d.isReady()
 }
+
+// setFull fills or frees the disk, and reports whether a write must start.
+func (d *disk) setFull(full bool) (mustStart bool) {
+	d.full = full
+	return d.hasBacklog() && d.isReady()
+}
+
+func (d *disk) crash() {
+	d.requested = writeRequest{}
+	d.write = write{}
+	d.generation++
+}
+
+// writeTime returns the duration of a write.
+func (d *disk) writeTime(defaultTime time.Duration) time.Duration {
+	if d.hasOwnTime {
+		return d.ownTime
+	}
+	return defaultTime
+}
+
+func (d *disk) setWriteTime(t time.Duration) {
+	d.hasOwnTime = true
+	d.ownTime = t
+}
+
+func (d *disk) resetWriteTime() { d.hasOwnTime = false }

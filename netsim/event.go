@@ -1,6 +1,9 @@
 package netsim
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Kind is the type of an event.
 type Kind uint8
@@ -54,4 +57,23 @@ func (ev *Event) Flight() Flight {
 		Number: ev.Number, From: ev.Peer, To: ev.Node, Sent: ev.Sent, Due: ev.due,
 		Lost: ev.why, LostAt: ev.lostAt, Copy: ev.copy, Cause: ev.Cause, Payload: ev.Payload,
 	}
+}
+
+// Choice is an event that can happen next if the caller chooses the order instead of the
+// time.
+type Choice struct {
+	Kind   Kind
+	Node   NodeID
+	Peer   NodeID
+	Key    uint64
+	Digest uint64
+
+	position uint32 // of its item in the queue's slab
+}
+
+func compareChoice(a, b Choice) int {
+	return cmp.Or(
+		cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Peer, b.Peer),
+		cmp.Compare(a.Key, b.Key), cmp.Compare(a.Digest, b.Digest),
+	)
 }

@@ -27,39 +27,6 @@ type sentMessage struct {
 	payload any
 }
 
-// remember adds a message to the history of its link.
-func (s *Sim) remember(from, to NodeID, payload any, digest uint64) {
-	links := s.nodes[from].histories
-	if int(to) >= len(links) || len(links[to]) == cap(links[to]) {
-		links = s.makeRoom(from, to)
-	}
-
-	// There is capacity now, so this is append without its code for growth.
-	n := len(links[to])
-	links[to] = links[to][:n+1]
-	links[to][n] = sentMessage{digest, payload}
-}
-
-// makeRoom provides capacity for one more message of a link. It returns the sender's histories.
-//
-//go:noinline
-func (s *Sim) makeRoom(from, to NodeID) []history {
-	nd := &s.nodes[from]
-	if missing := int(to) + 1 - len(nd.histories); missing > 0 {
-		nd.histories = append(nd.histories, make([]history, missing)...)
-	}
-
-	h := nd.histories[to]
-	if len(h) == maxHistoryLength {
-		var buf [ResendLimit]sentMessage
-		nd.histories[to] = append(h[:0], h.distinct(&buf)...)
-	} else {
-		capacity := min(4*len(h)+8, maxHistoryLength)
-		nd.histories[to] = append(make(history, 0, capacity), h...)
-	}
-	return nd.histories
-}
-
 // distinct returns the last ResendLimit distinct messages, oldest first, in the memory of buf. Of
 // equal messages, the last one counts.
 func (h history) distinct(buf *[ResendLimit]sentMessage) history {
@@ -83,43 +50,58 @@ func (h history) distinct(buf *[ResendLimit]sentMessage) history {
 	return buf[first:]
 }
 
-// shareHistories returns a node's histories for a clone. It shortens them first, because a kept
+// histories has the history of each link from one node, by receiver. It grows on demand.
+type histories []history
+
+// to returns the history of the link to a receiver.
+func (hs histories) to(receiver NodeID) history {
+	if int(receiver) >= len(hs) {
+		return nil
+	}
+	return hs[receiver]
+}
+
+// remember adds a message to the history of its link.
+func (hs *histories) remember(to NodeID, payload any, digest uint64) {
+	links := *hs
+	if int(to) >= len(links) || len(links[to]) == cap(links[to]) {
+		links = links.withRoom(to)
+		*hs = links
+	}
+
+	// There is capacity now, so this is append without its code for growth.
+	n := len(links[to])
+	links[to] = links[to][:n+1]
+	links[to][n] = sentMessage{digest, payload}
+}
+
+// withRoom provides capacity for one more message to a receiver. Like append, it returns the updated list.
+//
+//go:noinline
+func (hs histories) withRoom(to NodeID) histories {
+	if missing := int(to) + 1 - len(hs); missing > 0 {
+		hs = append(hs, make(histories, missing)...)
+	}
+
+	h := hs[to]
+	if len(h) == maxHistoryLength {
+		var buf [ResendLimit]sentMessage
+		hs[to] = append(h[:0], h.distinct(&buf)...)
+	} else {
+		capacity := min(4*len(h)+8, maxHistoryLength)
+		hs[to] = append(make(history, 0, capacity), h...)
+	}
+	return hs
+}
+
+// share returns the histories for a clone. It shortens the originals first, because a kept
 // clone holds their messages in memory.
-func (nd *node) shareHistories() []history {
-	for to, h := range nd.histories {
+func (hs histories) share() histories {
+	for to, h := range hs {
 		if len(h) > ResendLimit || len(h) < cap(h) {
 			var buf [ResendLimit]sentMessage
-			nd.histories[to] = slices.Clip(slices.Clone(h.distinct(&buf)))
+			hs[to] = slices.Clip(slices.Clone(h.distinct(&buf)))
 		}
 	}
-	return slices.Clone(nd.histories)
-}
-
-// HasSent reports whether a directed link has a message that Resend can repeat.
-func (s *Sim) HasSent(from, to NodeID) bool {
-	links := s.nodes[from].histories
-	return int(to) < len(links) && len(links[to]) > 0
-}
-
-// Resend sends copies of the last [ResendLimit] distinct messages of a directed link, including lost
-// ones, and returns their number. The copies arrive in the order of the originals, spread over the
-// link's latency. They stand for duplicates that were delayed in the network, so a present cut, loss,
-// reordering and bandwidth do not affect them. They do not enter the history.
-func (s *Sim) Resend(from, to NodeID, cause EventID) int {
-	if !s.HasSent(from, to) {
-		return 0
-	}
-	var buf [ResendLimit]sentMessage
-	originals := s.nodes[from].histories[to].distinct(&buf)
-	latency := s.Latency(from, to)
-	gap := Time(max(latency.Max-latency.Min, 0)) / Time(len(originals))
-	for i, m := range originals {
-		s.messages++
-		due := s.now.Add(latency.Min) + Time(i)*gap
-		s.queue.push(item{
-			kind: Delivery, copy: true, node: to, peer: from, number: s.messages, cause: cause,
-			sent: s.now, at: due, due: due, digest: m.digest, payload: m.payload,
-		})
-	}
-	return len(originals)
+	return slices.Clone(hs)
 }

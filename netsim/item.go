@@ -10,8 +10,7 @@ type item struct {
 	node       NodeID // where the event happens
 	peer       NodeID // of a message: the sender
 	key        int32  // of a timer
-	epoch      uint32 // of a timer or a write: see node.epoch
-	generation uint32 // of a timer: see timer.generation
+	generation uint32 // of a timer or a write: see node.isObsolete
 
 	number  EventID // of a message: its number; of a write: its last sequence number
 	cause   EventID
@@ -39,4 +38,23 @@ func (it *item) loseAt(t Time, why Loss) {
 	it.kind = Lost
 	it.why = why
 	it.at = t
+}
+
+func (it *item) flight() Flight {
+	return Flight{
+		Number: it.number, From: it.peer, To: it.node, Sent: it.sent, Due: it.due,
+		Lost: it.why, LostAt: it.at, Copy: it.copy, Cause: it.cause, Payload: it.payload,
+	}
+}
+
+// choice describes the item, which is at a position of the slab.
+func (it *item) choice(position uint32) Choice {
+	c := Choice{Kind: it.kind, Node: it.node, Peer: it.peer, Digest: it.digest, position: position}
+	switch it.kind {
+	case Timer:
+		c.Key = uint64(it.key)
+	case Written:
+		c.Key = uint64(it.number)
+	}
+	return c
 }

@@ -101,7 +101,7 @@ func TestASteadyRunNeedsNoMoreMemory(t *testing.T) {
 		}
 	}
 	size := func() []int {
-		return []int{cap(s.queue.slab), cap(s.queue.heap), cap(s.queue.lanes[1].refs), len(s.sameInstantCounts.slots)}
+		return []int{cap(s.queue.slab), cap(s.queue.heap), cap(s.queue.lanes[1].refs), len(s.draws.counts.slots)}
 	}
 	run()
 	before := size()

@@ -126,6 +126,23 @@ func (q *queue) remove(i uint32) item {
 	return it
 }
 
+// lose replaces the message at a position of the slab by its loss at a time.
+func (q *queue) lose(position uint32, why Loss, at Time) {
+	it := q.remove(position)
+	it.loseAt(at, why)
+	q.push(it)
+}
+
+// findMessage returns the position of the message with this number, if it can still arrive.
+func (q *queue) findMessage(number EventID) (position uint32, found bool) {
+	for i := range q.slab {
+		if it := &q.slab[i]; it.willArrive() && it.number == number {
+			return uint32(i), true
+		}
+	}
+	return 0, false
+}
+
 // addToLane appends a reference to a lane. It must not sort before the last one.
 func (q *queue) addToLane(k int, r ref) {
 	l := &q.lanes[k]

@@ -7,7 +7,7 @@ import "math/bits"
 // run differs only by the changes made to it.
 //
 // For example, the duration of a timer is a hash of the seed, domainTimer, the node with the timer's key, the
-// node's epoch, and the number of times that the timer was set.
+// node's number of crashes, and the number of times that the timer was set.
 //
 // The large constants in this file are odd numbers with well-mixed bits, and have no other meaning. Every
 // saved run depends on them and on the order of the steps, so neither may change.

@@ -1,91 +1,143 @@
 package netsim
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// timer is a timer of a node.
+// timers has the timers of one node, and the clock that measures them.
 //
-// A follower sets its election timer again at each heartbeat, so this must be cheap. If the new
-// deadline is later than the old one, the timer keeps its item in the queue. That item then becomes
-// due too early, and skip queues the timer again.
+// A follower sets its election timer again at each heartbeat, so this must be cheap. If the new deadline is
+// later than the old one, the timer keeps its item in the queue. For example, a timer is set for 300 ms, and then
+// for 350 ms. At 300 ms its item reaches the front of the queue. Sim.skip sees that the timer is postponed, and
+// replaces the item by one for 350 ms. An earlier deadline needs a new item at once.
+type timers struct {
+	owner NodeID
+	byKey []timer
+	drift Drift // survives a crash
+
+	draws   domainHash
+	crashes uint32 // is part of each draw
+}
+
 type timer struct {
 	armed    bool
-	deadline Time
+	deadline Time          // never, if it would be after maxEventTime
 	total    time.Duration // from its setting to its deadline
 	cause    EventID       // the event that set it
 	timesSet uint64        // makes each setting draw another duration
 
 	// A timer can have several items in the queue. Only the one with its generation is valid.
 	generation uint32
-	queuedAt   Time // time of the valid item, or never
+	queuedAt   Time // time of the valid item, or never; not after the deadline of an armed timer
 }
 
-// SetTimer sets a timer of a node, and replaces the one with the same key. The duration
-// is drawn from the range, which must not be negative, and measured by the node's clock.
-// A timer of more than 146 years never expires.
-func (s *Sim) SetTimer(n NodeID, key int, r Range, cause EventID) {
-	nd := &s.nodes[n]
-	for len(nd.timers) <= key {
-		nd.timers = append(nd.timers, timer{queuedAt: never})
+// left returns the time until the deadline. It is 0 for a timer that is overdue because its node is paused.
+func (t *timer) left(now Time) time.Duration { return max(t.deadline.Sub(now), 0) }
+
+// running returns the timer with a key, or nil if it doesn't run.
+func (ts *timers) running(key int) *timer {
+	if key >= len(ts.byKey) || !ts.byKey[key].armed {
+		return nil
 	}
-	t := &nd.timers[key]
+	return &ts.byKey[key]
+}
+
+// set starts a timer with a duration from a range.
+func (ts *timers) set(q *queue, now Time, key int, r Range, cause EventID) {
+	for len(ts.byKey) <= key {
+		ts.byKey = append(ts.byKey, timer{queuedAt: never})
+	}
+	t := &ts.byKey[key]
 	t.armed = true
 	t.cause = cause
 	t.timesSet++
 
 	t.total = r.Min
 	if r.Max > r.Min {
-		t.total = r.at(s.timerDraws.draw(timerID(n, key), uint64(nd.epoch), t.timesSet))
+		t.total = r.at(ts.draws.draw(timerID(ts.owner, key), uint64(ts.crashes), t.timesSet))
 	}
-	if nd.hardware.clock != 0 {
-		t.total = nd.hardware.clock.True(t.total)
+	if ts.drift != 0 {
+		t.total = ts.drift.True(t.total)
 	}
 
-	t.deadline = never
-	if Time(t.total) <= maxEventTime-s.now {
-		t.deadline = s.now + Time(t.total)
-	}
+	t.deadline = deadlineAfter(now, t.total)
 	if t.deadline < t.queuedAt {
-		s.queueTimer(n, key, t)
+		ts.enqueue(q, key)
 	}
 }
 
 // timerID identifies a timer in a random draw.
 func timerID(n NodeID, key int) uint64 { return uint64(n)<<8 | uint64(key) }
 
-// CancelTimer cancels a timer, if it runs.
-func (s *Sim) CancelTimer(n NodeID, key int) {
-	if nd := &s.nodes[n]; key < len(nd.timers) {
-		nd.timers[key].armed = false
+// deadlineAfter returns now plus d, or never if that is after the last possible event.
+func deadlineAfter(now Time, d time.Duration) Time {
+	if Time(d) > maxEventTime-now {
+		return never
+	}
+	return now.Add(d)
+}
+
+// cancel stops a timer. Its item stays in the queue, where the next setting may reuse it.
+func (ts *timers) cancel(key int) {
+	if key < len(ts.byKey) {
+		ts.byKey[key].armed = false
 	}
 }
 
-// TimerLeft returns the remaining and the total duration of a timer.
-func (s *Sim) TimerLeft(n NodeID, key int) (left, total time.Duration, running bool) {
-	nd := &s.nodes[n]
-	if key >= len(nd.timers) || !nd.timers[key].armed {
-		return 0, 0, false
-	}
-	t := &nd.timers[key]
-	return max(t.deadline.Sub(s.now), 0), t.total, true
-}
-
-// Expire makes a running timer expire now. It returns false if the timer does not run.
-func (s *Sim) Expire(n NodeID, key int) bool {
-	nd := &s.nodes[n]
-	if key >= len(nd.timers) || !nd.timers[key].armed {
+// expire moves a timer's deadline to now. It returns false if the timer doesn't run.
+func (ts *timers) expire(q *queue, now Time, key int) bool {
+	t := ts.running(key)
+	if t == nil {
 		return false
 	}
-	t := &nd.timers[key]
-	// The total becomes the time that it actually waited.
-	t.total -= max(t.deadline.Sub(s.now), 0)
-	t.deadline = s.now
-	s.queueTimer(n, key, t)
+	t.total -= t.left(now) // the time that it actually waited
+	t.deadline = now
+	ts.enqueue(q, key)
 	return true
 }
 
-// queueTimer adds an item for the timer's deadline, and makes its earlier items obsolete. A
+// setDrift changes the clock's speed, and with it the remaining time of each timer.
+func (ts *timers) setDrift(q *queue, now Time, d Drift) {
+	old := ts.drift
+	ts.drift = d
+	if old == d {
+		return
+	}
+
+	for key := range ts.byKey {
+		t := &ts.byKey[key]
+		oldLeft := t.left(now)
+		expiresLater := t.armed && t.deadline < never && oldLeft > 0
+		if !expiresLater {
+			continue
+		}
+		newLeft := scaled(oldLeft, old.speed(), d.speed())
+		t.deadline = deadlineAfter(now, newLeft)
+		if t.deadline == never {
+			t.total = newLeft // a sum could overflow
+			continue
+		}
+
+		t.total += newLeft - oldLeft
+		if t.deadline < t.queuedAt {
+			ts.enqueue(q, key)
+		}
+	}
+}
+
+// crash stops all timers, and makes their items obsolete.
+func (ts *timers) crash() {
+	ts.crashes++
+	for key, old := range ts.byKey {
+		ts.byKey[key] = timer{queuedAt: never, timesSet: old.timesSet, generation: old.generation + 1}
+	}
+}
+
+// enqueue adds an item for a timer's deadline, and makes its earlier items obsolete. A
 // timer that never expires has no item.
-func (s *Sim) queueTimer(n NodeID, key int, t *timer) {
+func (ts *timers) enqueue(q *queue, key int) {
+	t := &ts.byKey[key]
 	t.generation++
 	if t.deadline > maxEventTime {
 		t.queuedAt = never
@@ -93,35 +145,36 @@ func (s *Sim) queueTimer(n NodeID, key int, t *timer) {
 	}
 	t.queuedAt = t.deadline
 
-	i, it := s.queue.allocate()
+	i, it := q.allocate()
 	it.kind = Timer
-	it.node = n
+	it.node = ts.owner
 	it.key = int32(key)
-	it.epoch = s.nodes[n].epoch
 	it.generation = t.generation
 	it.at = t.deadline
-	s.queue.enter(i, it)
+	q.enter(i, it)
 }
 
-// markTimerUnqueued records that an obsolete item leaves the queue. If it was the valid item of a
+// isPostponed reports whether a timer's valid item is due before its deadline.
+func (ts *timers) isPostponed(it *item) bool { return ts.byKey[it.key].deadline > it.at }
+
+// discard records that an item leaves the queue without an event. If it was the valid item of a
 // cancelled timer, the next setting of that timer must add a new one.
-func (s *Sim) markTimerUnqueued(it *item) {
-	nd := &s.nodes[it.node]
-	if it.kind != Timer || it.epoch != nd.epoch {
-		return
-	}
-	if t := &nd.timers[it.key]; it.generation == t.generation {
+func (ts *timers) discard(it *item) {
+	if t := &ts.byKey[it.key]; it.generation == t.generation {
 		t.queuedAt = never
 	}
 }
 
-// fireTimer stops the timer of an item that is due, and describes it in ev.
-func (s *Sim) fireTimer(it *item, ev *Event) {
-	t := &s.nodes[it.node].timers[it.key]
+// fire stops the timer of an item that becomes an event.
+func (ts *timers) fire(it *item) (cause EventID, waited time.Duration) {
+	t := &ts.byKey[it.key]
 	t.armed = false
 	t.queuedAt = never
+	return t.cause, t.total
+}
 
-	ev.Key = uint64(it.key)
-	ev.Cause = t.cause
-	ev.Waited = t.total
+func (ts *timers) clone() timers {
+	c := *ts
+	c.byKey = slices.Clone(ts.byKey)
+	return c
 }

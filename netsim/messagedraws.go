@@ -2,6 +2,37 @@ package netsim
 
 import "slices"
 
+// messageDraws draws the random bits that decide the latency and the faults of each message.
+//
+// Equal messages on one link need different bits, or a lost request would be lost at each retry. The
+// time tells them apart, and within one instant their order does. A counter for each distinct message
+// would do the same, but it would grow with the run, and clones would copy it.
+type messageDraws struct {
+	domain domainHash
+	counts sameInstantCounts
+}
+
+func newMessageDraws(seed uint64) messageDraws {
+	return messageDraws{domainMessage.hash(seed), newSameInstantCounts()}
+}
+
+// next counts a message that is sent now, and returns its bits. Call it at most once for each message.
+func (d *messageDraws) next(from, to NodeID, digest uint64, now Time) uint64 {
+	key := d.domain.key(linkID(from, to), digest)
+	earlier := d.counts.count(uint64(key), now)
+	return key.draw(occurrenceID(now, earlier))
+}
+
+func (d *messageDraws) clone(now Time) messageDraws {
+	return messageDraws{d.domain, d.counts.clone(now)}
+}
+
+// linkID identifies a directed link in a random draw.
+func linkID(from, to NodeID) uint64 { return uint64(from)<<32 | uint64(to) }
+
+// occurrenceID identifies a message among equal ones, by its time and the number of earlier ones at that time.
+func occurrenceID(at Time, earlier uint64) uint64 { return uint64(at)<<8 + earlier }
+
 // sameInstantCounts counts equal messages over the same link at the current instant.
 //
 // The latency and the loss of a message are a hash of its link, its contents and the time: see rand.go. If S1

@@ -1,0 +1,89 @@
+package netsim
+
+import (
+	"errors"
+	"fmt"
+	"math/bits"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Drift is the error of a clock's speed, in parts per million. It is positive for a fast
+// clock, negative for a slow one, and 0 for an exact one.
+type Drift int32
+
+// The limits of a clock's drift: from a tenth of the true speed to ten times that speed.
+const (
+	MinDrift Drift = -900_000
+	MaxDrift Drift = 9_000_000
+)
+
+// ParseDrift parses a drift from -90% to +900%, with at most four decimals, such as
+// "+10%", "-0.5%" or "0%".
+func ParseDrift(s string) (Drift, error) {
+	malformed := fmt.Errorf("%q is not a clock drift: write it like +10%% or -0.5%%", s)
+	number, ok := strings.CutSuffix(s, "%")
+	if !ok && number != "0" {
+		return 0, malformed
+	}
+
+	sign := int64(1)
+	if rest, slow := strings.CutPrefix(number, "-"); slow {
+		sign, number = -1, rest
+	} else {
+		number = strings.TrimPrefix(number, "+")
+	}
+
+	// A percentage with exactly four decimals has the digits of its parts per million: 0.5% is 0.5000%, or 5000.
+	whole, decimals, _ := strings.Cut(number, ".")
+	if len(decimals) > 4 || whole == "" {
+		return 0, malformed
+	}
+	magnitude, err := strconv.ParseUint(whole+decimals+strings.Repeat("0", 4-len(decimals)), 10, 31)
+	perMillion := sign * int64(magnitude)
+	switch {
+	case err != nil && !errors.Is(err, strconv.ErrRange):
+		return 0, malformed
+	case err != nil || perMillion < int64(MinDrift) || perMillion > int64(MaxDrift):
+		return 0, fmt.Errorf("%q is out of range: a clock's drift is from %v to %v", s, MinDrift, MaxDrift)
+	}
+	return Drift(perMillion), nil
+}
+
+// String returns the drift in the format of ParseDrift, with its sign: "+10%".
+func (d Drift) String() string {
+	switch {
+	case d < 0:
+		return "-" + Ratio(-int64(d)).String()
+	case d > 0:
+		return "+" + Ratio(d).String()
+	}
+	return "0%"
+}
+
+// True returns the real time in which a clock of this drift counts the duration counted,
+// which must not be negative. For example, a timer of 300 ms takes 200 ms on a clock at +50%.
+// The result is rounded down, but is at least 1 ns for a positive duration.
+func (d Drift) True(counted time.Duration) time.Duration {
+	return scaled(counted, uint64(Always), d.speed())
+}
+
+// speed returns the speed of a clock in parts per million of the true speed, which is Always.
+func (d Drift) speed() uint64 { return uint64(int64(Always) + int64(d)) }
+
+// scaled returns d*num/den without overflow. Its maximum is the longest duration.
+func scaled(d time.Duration, num, den uint64) time.Duration {
+	if d <= 0 || num == den {
+		return d
+	}
+	hi, lo := bits.Mul64(uint64(d), num)
+	if hi >= den { // the quotient needs more than 64 bits
+		return time.Duration(never)
+	}
+	q, _ := bits.Div64(hi, lo, den)
+	if q > uint64(never) {
+		return time.Duration(never)
+	}
+	return max(time.Duration(q), 1)
+}
