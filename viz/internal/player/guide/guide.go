@@ -113,9 +113,13 @@ func (g *Guide) pauseOnArrival() playback.Arrival {
 // PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
 func (g *Guide) PlayTo(stop int) {
 	p := g.player
+	stops := g.StopList
 	// depart runs once the playhead is in the stop's future, which may be some ticks later. It must follow Halt or the
 	// jump, because both clear the destination through Interrupt.
 	depart := func() {
+		if g.StopList != stops {
+			return // another tour has begun during the jump, and stop isn't one of its stops
+		}
 		g.Questions.listChoices(false)
 		g.way.depart(stop)
 	}

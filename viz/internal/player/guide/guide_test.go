@@ -133,3 +133,36 @@ func TestATaskPausesWhenItIsSolved(t *testing.T) {
 		t.Errorf("at %v, the praise is %q", g.player.View.Now, praise)
 	}
 }
+
+// The number of a stop means nothing in another tour.
+func TestAReplacedTourDoesNotPlayOnAfterItsJump(t *testing.T) {
+	for name, replaceTour := range map[string]func(guided){
+		"the demonstration ends": func(g guided) { g.EndDemo() },
+		"another one begins":     func(g guided) { g.ReplaceStops(nil) },
+		"its future is deleted":  func(g guided) { g.ForgetFuture(g.Future(0)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := quizAt(t, 3)
+			g.ReplaceStops(g.player.World.Stops())
+			g.JumpTo(0)
+			play(g)
+			if _, err := g.player.Travel.Act(script.Crash{Servers: script.Target{All: true}}); err != nil {
+				t.Fatal(err)
+			}
+			g.player.Refresh()
+
+			g.player.Budget = 1
+			g.PlayTo(1)
+			if !g.player.Seeking() {
+				t.Fatal("the jump to the fork has ended at once, want it to take several ticks")
+			}
+			replaceTour(g)
+			for g.player.Seeking() {
+				g.player.ContinueSeek()
+			}
+			if g.PlaysToStop() || g.player.Playing {
+				t.Error("the run plays to a stop of the replaced tour, want it paused")
+			}
+		})
+	}
+}
