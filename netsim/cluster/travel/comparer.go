@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -140,7 +141,7 @@ func facts(s *cluster.Session) map[string]string {
 		"answered operations": fmt.Sprint(v.Stats.Puts + v.Stats.Appends + v.Stats.Gets + v.Stats.CompareAndSwaps),
 	}
 	if l := v.Leader(); l != nil {
-		values["leader"] = fmt.Sprintf("S%d", l.ID)
+		values["leader"] = words.Name(l.ID)
 	}
 	if list := s.Judge().Violations(); len(list) > 0 {
 		values["first violation"] = string(list[0].Property)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -270,7 +271,7 @@ func serverName(id raft.ID) string {
 	if id == raft.None {
 		return "nobody"
 	}
-	return fmt.Sprintf("S%d", id)
+	return words.Name(id)
 }
 
 func serverNames(ids []raft.ID) string {

@@ -161,5 +161,6 @@ func Time(at time.Duration) string {
 	return fmt.Sprintf("%.3fs", at.Truncate(time.Millisecond).Seconds())
 }
 
-// Name returns the name of a server on the stage, which counts from 1.
+// Name returns the name of a server on the stage, which counts from 1. It can't use package words, because this
+// package is also compiled inside the student's module.
 func Name(server int) string { return fmt.Sprintf("S%d", server+1) }
