@@ -32,7 +32,7 @@ type Event struct {
 	Payload any           // of a message
 	Sent    Time          // of a message
 	Number  EventID       // of a message
-	Waited  time.Duration // of a timer: its duration
+	Waited  time.Duration // of a timer: its duration; other events leave it unchanged
 
 	// The remaining fields describe a message, like those of Flight.
 	due    Time

@@ -1,7 +1,5 @@
 package netsim
 
-import "time"
-
 // linkLatencies lists the directed links that have a latency of their own. Most runs have none.
 type linkLatencies []linkLatency
 
@@ -28,15 +26,4 @@ func (ls *linkLatencies) set(from, to NodeID, r Range) {
 		}
 	}
 	*ls = append(*ls, linkLatency{from, to, r})
-}
-
-// longest returns the longest latency of the selected links, or atLeast if that is longer.
-func (ls linkLatencies) longest(atLeast time.Duration, selects func(from, to NodeID) bool) time.Duration {
-	longest := atLeast
-	for _, l := range ls {
-		if l.latency.Max > longest && selects(l.from, l.to) {
-			longest = l.latency.Max
-		}
-	}
-	return longest
 }

@@ -120,7 +120,7 @@ func (ts *timers) setDrift(q *queue, now Time, d Drift) {
 		}
 
 		t.total += newLeft - oldLeft
-		if t.deadline < t.queuedAt {
+		if t.deadline < t.queuedAt { // a later deadline keeps its item: see timers
 			ts.enqueue(q, key)
 		}
 	}
