@@ -18,15 +18,10 @@ import (
 // A puzzle is a task on a Raft that lacks one rule. A "cell" is an entry in the log of one server.
 // ServerView.Overwritten has the entries that a server has lost to a conflict, the latest one for each index.
 
-// Damage returns the servers, clients and cells that show the damage of a won puzzle.
-func (in *In) Damage() (things []scene.Thing) {
-	if !in.BrokeRaft() {
-		return nil
-	}
-	v := in.View
-
+// damage returns the servers, clients and cells that show the harm in a view that has reached a goal.
+func damage(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
 	// A goal such as "C1 got this value" names the client whose Get has returned the wrong result.
-	for _, f := range in.Goal.Facts {
+	for _, f := range goal.Facts {
 		if f.Kind == script.FactGot && !f.Not {
 			things = append(things, scene.ThingClient(f.Client))
 		}
@@ -51,14 +46,12 @@ func (in *In) Damage() (things []scene.Thing) {
 	return things
 }
 
-// LostIndex returns the index at which a won puzzle has overwritten an entry and left damage, or 0. The
-// logs frame that column.
-func (in *In) LostIndex() raft.Index {
-	damage := in.Damage()
-	for i := range in.View.Servers {
-		s := &in.View.Servers[i]
+// firstOverwritten returns the index of the first damaged cell that has replaced another entry, or 0.
+func firstOverwritten(v *cluster.View, damaged []scene.Thing) raft.Index {
+	for i := range v.Servers {
+		s := &v.Servers[i]
 		for _, old := range s.Overwritten {
-			if slices.Contains(damage, scene.ThingCell(s.ID, old.Index)) {
+			if slices.Contains(damaged, scene.ThingCell(s.ID, old.Index)) {
 				return old.Index
 			}
 		}

@@ -3,9 +3,12 @@ package turns
 import (
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
 
 // In the tray, the block of buttons on a small screen, each move has a fixed place. To save room, the moves
@@ -61,6 +64,29 @@ func (s slot) admits(move *lecture.Move) bool {
 	})
 }
 
+// leastWidth returns the width in which each move of a slot is legible.
+func (s slot) leastWidth(c *canvas) float32 {
+	const padding = 8
+	width := float32(ui.TouchLeast)
+	for _, move := range s {
+		first, second := longestLabels.split(move)
+		if second == "" {
+			width = max(width, labelWidth(c, first))
+			continue
+		}
+		width = max(width, c.Width(draw.SansBold, splitType, first)+padding, c.Width(draw.SansBold, splitType, second)+padding)
+	}
+	return width
+}
+
+// fullWidth returns the width in which each label of a slot needs only one line.
+func (s slot) fullWidth(c *canvas) (width float32) {
+	for _, move := range s {
+		width = max(width, labelWidth(c, move.Name+longestLabels.suffix(move)))
+	}
+	return width
+}
+
 // slotsOf divides the moves of a server among slots. A move joins the latest slot that admits it, so that
 // Restart takes the place of Crash.
 func slotsOf(moves []*lecture.Move) (slots []slot) {
@@ -81,15 +107,15 @@ func slotsOf(moves []*lecture.Move) (slots []slot) {
 // slotGroups returns the slots of the task, in groups that the tray tries to keep on one line. The first
 // group has the first slot of each server, the second group their second slots, and so on. Each move that
 // belongs to no server then forms a group of its own.
-func (in *In) slotGroups() [][]slot {
+func slotGroups(task *lecture.Task, v *cluster.View) [][]slot {
 	var ofServers, others [][]slot
-	for _, g := range (offer{moves: in.Task.Moves()}).groups() {
+	for _, g := range groupByPlace(task.Moves()) {
 		switch {
 		case g.place.Server == raft.None:
 			for _, move := range g.moves {
 				others = append(others, []slot{{move}})
 			}
-		case in.View.Server(g.place.Server) != nil:
+		case v.Server(g.place.Server) != nil:
 			for i, s := range slotsOf(g.moves) {
 				if i == len(ofServers) {
 					ofServers = append(ofServers, nil)

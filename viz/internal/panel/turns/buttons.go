@@ -9,29 +9,44 @@ import (
 // This file measures, wraps and draws lines of buttons, for the bottom bar, the tray and the moves below
 // the servers.
 
-// linePitch returns the distance from the top of one line of buttons to the top of the next.
-func linePitch(c widget.Surface) float32 { return c.ControlHeight() + 4 }
+// button is a button with its intent. Only drawing binds the two, so a layout may build buttons just to measure them.
+type button struct {
+	ui.Button
+	intent widget.Intent
+}
 
-func lineWidth(c widget.Surface, line []ui.Button) float32 {
+func newButton(id, label string, intent widget.Intent) button {
+	return button{Button: ui.Button{ID: id, Label: label, Strong: true, Centered: true}, intent: intent}
+}
+
+func (b *button) draw(c *canvas, r draw.Rect) {
+	c.bindings[b.ID] = widget.Binding{Intent: b.intent}
+	c.Button(r, b.Button)
+}
+
+// linePitch returns the distance from the top of one line of buttons to the top of the next.
+func linePitch(c *canvas) float32 { return c.ControlHeight() + 4 }
+
+func lineWidth(c *canvas, line []button) float32 {
 	width := widget.Gap * float32(len(line)-1)
 	for _, b := range line {
-		width += buttonWidth(c, b)
+		width += buttonWidth(c, b.Button)
 	}
 	return width
 }
 
 // buttonWidth returns the width of a button, which is at least wide enough for a finger.
-func buttonWidth(c widget.Surface, b ui.Button) float32 {
+func buttonWidth(c *canvas, b ui.Button) float32 {
 	return max(c.ButtonWidth(b)+1, ui.TouchLeast)
 }
 
 // labelWidth returns the width of a button with a bold label.
-func labelWidth(c widget.Surface, label string) float32 {
+func labelWidth(c *canvas, label string) float32 {
 	return buttonWidth(c, ui.Button{Label: label, Strong: true})
 }
 
 // wrap divides buttons into lines of a width. Each line has at least one.
-func wrap(c widget.Surface, list []ui.Button, width float32) (lines [][]ui.Button) {
+func wrap(c *canvas, list []button, width float32) (lines [][]button) {
 	for len(list) > 0 {
 		n := 1
 		for n < len(list) && lineWidth(c, list[:n+1]) <= width {
@@ -45,10 +60,10 @@ func wrap(c widget.Surface, list []ui.Button, width float32) (lines [][]ui.Butto
 
 // drawLine draws a line of buttons at the left of a row, and cuts their room from it. If the row is too short, the
 // buttons and their gaps shrink by the same factor.
-func drawLine(c widget.Surface, row *draw.Rect, line []ui.Button) {
+func drawLine(c *canvas, row *draw.Rect, line []button) {
 	share := min(row.W/lineWidth(c, line), 1)
 	for _, b := range line {
-		c.Button(widget.CutLeft(row, buttonWidth(c, b)*share), b)
+		b.draw(c, widget.CutLeft(row, buttonWidth(c, b.Button)*share))
 		widget.CutLeft(row, widget.Gap*share)
 	}
 }
@@ -58,10 +73,10 @@ func drawLine(c widget.Surface, row *draw.Rect, line []ui.Button) {
 const evenWidth = 118
 
 // drawCentredLine draws buttons in the middle of a row. They have the same width if the row has room for that.
-func drawCentredLine(c widget.Surface, row draw.Rect, line []ui.Button) {
+func drawCentredLine(c *canvas, row draw.Rect, line []button) {
 	width := c.Size(evenWidth)
 	for _, b := range line {
-		width = max(width, buttonWidth(c, b))
+		width = max(width, buttonWidth(c, b.Button))
 	}
 	total := (width+widget.Gap)*float32(len(line)) - widget.Gap
 	if total > row.W {
@@ -72,6 +87,6 @@ func drawCentredLine(c widget.Surface, row draw.Rect, line []ui.Button) {
 
 	widget.CutLeft(&row, (row.W-total)/2)
 	for _, b := range line {
-		c.Button(widget.CutLeftWithGap(&row, width), b)
+		b.draw(c, widget.CutLeftWithGap(&row, width))
 	}
 }

@@ -1,0 +1,140 @@
+package turns
+
+import (
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The IDs of the buttons that the ordinary stops of a lesson have too.
+const (
+	onwardID = "stops/next"
+	againID  = "stops/back"
+	hintID   = "stops/hint"
+	exitID   = "stops/leave"
+)
+
+// The IDs of the buttons that only a task in turns has.
+const (
+	undoID     = "task/undo"
+	realID     = "task/real"
+	finishID   = "task/finish"
+	followUpID = "task/followup"
+)
+
+// controls chooses the buttons of the bottom bar.
+type controls struct {
+	progress
+	onward, lesson, chapter, share, exit *widget.Item // never nil; an item without an intent gets no button
+	isFirstStop                          bool         // the lesson has nothing to read again
+	hasMoreHints                         bool
+}
+
+// bar returns the bar for a width between the margins.
+func (k *controls) bar(c *canvas, width float32) *bar {
+	switch {
+	case k.Over() && c.narrow:
+		return spillingBar(c, k.nextSteps(), k.links(), width)
+	case k.Over():
+		return &bar{main: k.nextSteps(), links: k.links()}
+	case k.pause != nil:
+		return &bar{main: pauseButtons(k.pause), links: k.links()}
+	case k.Replay != nil:
+		next := newButton(finishID, "Next move", FinishTurn{})
+		again := newButton(againID, startAgainLabel, StartAgain{})
+		return &bar{main: []button{next, again}, links: k.links()}
+	}
+	return &bar{fixed: k.playButtons(c, width), links: k.links()}
+}
+
+// The second button has one of these labels, and is wide enough for both.
+const startAgainLabel, readAgainLabel = "Start again", "Read again"
+
+// playButtons returns Undo, Start again and Hint for a bar of a width. Undo lies where the button Next was before the
+// task. It is disabled at first, so one click too many on Next does nothing.
+func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
+	undo := newButton(undoID, "Undo", widget.Command("undo"))
+	if k.DeadEnd != "" { // the moves have led to a dead end, so Undo is the next step
+		undo.Kind = ui.Primary
+	}
+
+	// Before the first move there is nothing to start again, so the second button returns to the previous stop.
+	again := newButton(againID, startAgainLabel, StartAgain{})
+	if len(k.Moves) == 0 {
+		undo.Disabled = true
+		again = newButton(againID, readAgainLabel, Back{})
+		again.Disabled = k.isFirstStop
+	}
+
+	solutionLabel := "Show a solution"
+	if c.narrow {
+		solutionLabel = "Solution"
+	}
+	hint := newButton(hintID, "Hint", Hint{})
+	if !k.hasMoreHints {
+		hint = newButton(hintID, solutionLabel, PlaySolution{})
+	}
+	return []fixedButton{
+		{button: undo, width: nextWidth(c, width) - widget.Gap},
+		{button: again, width: max(labelWidth(c, startAgainLabel), labelWidth(c, readAgainLabel))},
+		{button: hint, width: labelWidth(c, solutionLabel)},
+	}
+}
+
+// pauseButtons returns the main buttons while a replay waits at the moment.
+func pauseButtons(p *pause) []button {
+	onward := newButton(finishID, "Continue", FinishTurn{})
+	onward.Kind = ui.Primary
+	other := newButton("moment/switch", "See it without the rule", SwitchPicture{})
+	if p.withoutRule {
+		other.Label = "See it with the rule"
+	}
+	return []button{onward, other}
+}
+
+// nextSteps returns the main buttons of an attempt that is over. The first one is highlighted, and gets the focus.
+func (k *controls) nextSteps() (list []button) {
+	if playsSolution(k.Attempt) {
+		list = append(list, newButton(againID, "Try it yourself", StartAgain{}))
+	}
+	if k.offeredFollowUp != nil {
+		list = append(list, newButton(followUpID, k.offeredFollowUp.Label, ShowFollowUp{}))
+	}
+	switch {
+	case k.BrokeRaft() && playsSolution(k.Attempt):
+		list = append(list, newButton(realID, "See it on real Raft", PlayOnRealRaft{}))
+	case k.BrokeRaft():
+		list = append(list, newButton(realID, "Try your moves on real Raft", PlayOnRealRaft{}))
+	}
+	if k.onward.Intent != nil {
+		list = append(list, newButton(onwardID, k.onward.Label, k.onward.Intent))
+	}
+	if len(list) > 0 {
+		list[0].Kind = ui.Primary
+	}
+	return list
+}
+
+// links returns the quiet buttons at the right of the bar, the most important first.
+func (k *controls) links() (list []button) {
+	add := func(id string, item *widget.Item) {
+		if item.Intent != nil {
+			b := newButton(id, item.Label, item.Intent)
+			b.Kind = ui.Link
+			list = append(list, b)
+		}
+	}
+	if k.Over() {
+		if k.Real {
+			add("task/lesson", k.lesson)
+		}
+		if !playsSolution(k.Attempt) {
+			add(againID, &widget.Item{Label: "Play again", Intent: StartAgain{}})
+		}
+		add("task/chapter", k.chapter)
+		add("task/share", k.share)
+	} else {
+		add(onwardID, &widget.Item{Label: "Skip", Intent: k.onward.Intent})
+	}
+	add(exitID, k.exit)
+	return list
+}

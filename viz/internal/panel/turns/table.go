@@ -1,0 +1,205 @@
+package turns
+
+import (
+	"fmt"
+	"strings"
+
+	"raftarium/internal/words"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// table takes the place of the logs in a puzzle about votes or disks. It has a row for each server.
+type table struct {
+	title   string
+	columns []column
+	servers []cluster.ServerView
+	framed  raft.ID // the deciding server during the pause, or None
+}
+
+// column is a column of the table.
+type column struct {
+	title string
+	cell  func(*cluster.ServerView) []chip
+	share float32 // of the width
+	// optional means that the title and the remark "none" are left out while the column has nothing.
+	optional bool
+}
+
+// chip is one vote or entry in a cell, or a remark in place of those.
+type chip struct {
+	text string
+	kind chipKind
+}
+
+type chipKind uint8
+
+const (
+	remark   chipKind = iota // plain text without a box, such as "erased"
+	ordinary                 // a vote or an entry without a problem
+	unsaved                  // a vote or an entry that is only in memory
+	repeated                 // one of several votes of a server in the same term
+	lost                     // a write that the server had earlier, and no longer has
+)
+
+// stateType is the font size of the table, before the scale.
+const stateType = 12.5
+
+func (t *table) draw(c *canvas, r draw.Rect) {
+	defer c.Unclip(c.Clip(r))
+	c.Add(ui.Node{ID: "state", Role: ui.RoleGroup, Label: t.title, Rect: r})
+	r = widget.MiddleRow(r, r.H-4, 10)
+	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00") // room for two digits in each number
+	write := func(r draw.Rect, text string, font draw.Font, color draw.Color) {
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
+	}
+
+	// Lay out the columns, and draw their titles.
+	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
+	height := min(r.H/float32(len(t.servers)), c.Size(62)) // of a server's row
+	write(widget.CutLeft(&heading, nameWidth), t.title, draw.SansBold, c.Theme.Dim)
+	var filled []filledColumn
+	for _, column := range t.columns {
+		f := t.fill(c, column, draw.Point{X: column.share * (r.W - nameWidth), Y: height})
+		if place := widget.CutLeft(&heading, f.width); !column.optional || len(f.chipWidths) > 0 {
+			write(place, column.title, draw.SansBold, c.Theme.Dim)
+		}
+		filled = append(filled, f)
+	}
+
+	// Draw a row for each server, and frame the server that decides at the moment of the rule.
+	for i := range t.servers {
+		s := &t.servers[i]
+		row := widget.CutTop(&r, height)
+		node := ui.Node{ID: fmt.Sprint("state/", int(s.ID)), Role: ui.RoleText, Label: words.Name(s.ID), Rect: row}
+		if s.ID == t.framed {
+			c.List.Box(draw.Rect{X: row.X - 6, Y: row.Y, W: row.W + 10, H: row.H}, 6, c.Theme.Accent.Fade(0.08), c.Theme.Accent, 1.5)
+		}
+
+		name := widget.CutLeft(&row, nameWidth)
+		write(widget.CutLeft(&name, c.Width(draw.SansBold, stateType, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
+		write(name, fmt.Sprint("term ", s.Raft.Term), draw.Sans, c.Theme.Dim)
+		var spoken []string // the row in words, for screen readers
+		for _, f := range filled {
+			if texts := f.draw(c, widget.CutLeft(&row, f.width), f.cells[i]); texts != "" {
+				spoken = append(spoken, f.title+": "+texts)
+			}
+		}
+		node.Value = strings.Join(spoken, "; ")
+		c.Add(node)
+	}
+}
+
+// filledColumn is a column with its contents and its layout.
+type filledColumn struct {
+	column
+	cells      [][]chip // by server
+	width      float32
+	chipHeight float32
+	chipWidths []float32 // the same in all rows, so that the entries of an index align
+}
+
+// chipGap is the space between two chips, in points.
+const chipGap = 4
+
+// fill collects the cells of a column, and lays them out for cells of a size.
+func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
+	// columnGap is the free room at the right of a cell, in points. largestChip limits a chip's height, before the
+	// scale.
+	const columnGap, largestChip = 8, 52
+	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(largestChip))}
+	var texts []float32 // the width of the widest text at each position
+	for i := range t.servers {
+		chips := col.cell(&t.servers[i])
+		if chips == nil && !col.optional {
+			chips = []chip{{text: "none"}}
+		}
+		f.cells = append(f.cells, chips)
+		for k, ch := range chips {
+			if k == len(texts) {
+				texts = append(texts, 0)
+			}
+			texts[k] = max(texts[k], c.Width(draw.SansBold, stateType, ch.text))
+		}
+	}
+
+	f.chipWidths = chipWidths(c, texts, draw.Point{X: cell.X - columnGap - chipGap*float32(len(texts)), Y: f.chipHeight})
+	return f
+}
+
+// draw draws the chips of one cell, and returns their texts.
+func (f *filledColumn) draw(c *canvas, cell draw.Rect, chips []chip) string {
+	cell = widget.MiddleRow(cell, f.chipHeight, 0)
+	var texts []string
+	for i, chip := range chips {
+		texts = append(texts, chip.text)
+		if chip.kind == remark {
+			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
+		} else {
+			chip.draw(c, widget.CutLeft(&cell, f.chipWidths[i]))
+		}
+		widget.CutLeft(&cell, chipGap)
+	}
+	return strings.Join(texts, ", ")
+}
+
+// highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
+const highChip = 40
+
+// chipWidths divides room.X among chips whose texts have the given widths. room.Y is the height of a chip.
+// If the room is too narrow, the chips first lose their padding, and only then are their texts shortened.
+func chipWidths(c *canvas, texts []float32, room draw.Point) (widths []float32) {
+	// Both are before the scale. A high chip is padded to at least highWidth, which leaves room for its second line.
+	const usualPadding, highWidth = 14, 78
+	total := sum(texts)
+
+	for _, width := range texts {
+		padding := c.Size(usualPadding)
+		if room.Y >= c.Size(highChip) {
+			padding = max(padding, c.Size(highWidth)-width)
+		}
+		mostPadding := max(room.X-total, 0) / float32(len(texts))
+		share := min(room.X/total, 1)
+		widths = append(widths, share*width+min(padding, mostPadding))
+	}
+	return widths
+}
+
+// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means
+// "not known to be committed".
+func (ch chip) draw(c *canvas, r draw.Rect) {
+	const largeType, noteType = 16, 11
+	th := c.Theme
+	ink := th.Text
+	note := ""
+	switch ch.kind {
+	case unsaved:
+		c.List.Box(r, 6, th.Warning.Fade(0.1), th.Warning, 2)
+		note = "not saved"
+	case lost: // like an overwritten entry in the logs
+		c.List.Box(r, 6, th.Panel.Mix(th.Danger, 0.1), th.Danger, 1.5)
+		c.List.Line(th.Danger.Fade(0.75), 1.5, draw.Point{X: r.X + 3, Y: r.Y + r.H - 3}, draw.Point{X: r.X + r.W - 3, Y: r.Y + 3})
+	case repeated:
+		c.List.Rect(r, 6, th.Danger)
+		ink = th.OnAccent
+	default:
+		c.List.Box(r, 6, th.Raised, th.Dim, 1.25)
+	}
+
+	at := r.Center()
+	size := float32(stateType)
+	room := r.W - 2
+	high := r.H >= c.Size(highChip)
+	if high && c.Width(draw.SansBold, largeType, ch.text) <= room {
+		size = largeType
+	}
+	if high && note != "" && c.Width(draw.Sans, noteType, note) <= room {
+		// The note goes below the middle, and the text moves up to make room.
+		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, th.Warning)
+		at.Y -= c.Size(7)
+	}
+	c.Text(at, ch.text, draw.SansBold, size, draw.Center, room, ink)
+}
