@@ -61,6 +61,7 @@ func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	r = l.drawHeading(c, r)
 	if len(l.entries) == 0 || r.H < lineHeight(c) {
+		p.overflow = 0
 		return
 	}
 

@@ -1,0 +1,29 @@
+package turns
+
+import (
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+// An embed leaves a swipe on the list to the page around it only if the list fits.
+func TestAnEmptiedListFits(t *testing.T) {
+	var p Panel
+	var l list
+	for i := range 20 {
+		l.entries = append(l.entries, moveEntry(i, "Crash S1", "S1 is down.", 0))
+	}
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+		p.drawList(newCanvas(s.Surface, display{scale: 1}), draw.Rect{W: 400, H: 100}, &l)
+	})
+	if p.Fits() {
+		t.Fatal("with 20 moves, Fits() = true, want false")
+	}
+
+	l.entries = nil
+	s.Layout()
+	if !p.Fits() {
+		t.Error("without moves, Fits() = false, want true")
+	}
+}
