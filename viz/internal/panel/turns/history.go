@@ -39,9 +39,8 @@ func (h *history) list(c *canvas) *list {
 		l.entries = h.moveEntries(c.Theme)
 		l.sample = l.entries[:min(len(l.entries), l.solutionLength)]
 	}
-	l.newest = only(len(l.entries) - 1)
 	if playerChooses(h.Attempt) { // otherwise hints and warnings are of no use
-		l.entries, l.newest = h.withAdvice(c, l.entries)
+		l.entries = h.withAdvice(c, l.entries)
 	}
 	return l
 }
@@ -59,40 +58,25 @@ func (h *history) title() string {
 	return "Your moves"
 }
 
-// withAdvice adds the hints to the played moves, and the author's warning if the player is at a dead end. newest is a
-// hint that the player has just asked for, or else the latest move with its warning.
-//
+// withAdvice adds the hints to the played moves, and the author's warning if the player is at a dead end.
 // The hints come last on a wide screen. A phone has room for about one entry, so there the newest one comes last.
-func (h *history) withAdvice(c *canvas, played []entry) (all []entry, newest span) {
+func (h *history) withAdvice(c *canvas, played []entry) []entry {
 	if h.DeadEnd != "" {
-		played = append(played, entry{id: "task/deadend", name: "Dead end", text: h.DeadEnd, color: c.Theme.Warning})
+		played = append(played, entry{id: deadEndID, name: "Dead end", text: h.DeadEnd, color: c.Theme.Warning})
 	}
 	var hints []entry
 	for i, hint := range h.hints {
 		number := strconv.Itoa(i + 1)
-		hints = append(hints, entry{id: "task/hint/" + number, name: "Hint " + number, text: hint, color: c.Theme.Accent})
+		hints = append(hints, entry{id: "task/hint/" + number, name: "Hint " + number, text: hint, color: c.Theme.Accent, isOldHint: !h.freshHint})
 	}
 
-	lastPlayed := len(played) - 1 // its index in all
 	switch {
 	case !c.narrow:
-		all = slices.Concat(played, hints)
+		return slices.Concat(played, hints)
 	case h.freshHint:
-		all = hints[len(hints)-1:]
-	default:
-		all = slices.Concat(hints, played)
-		lastPlayed += len(hints)
+		return hints[len(hints)-1:]
 	}
-
-	switch {
-	case h.freshHint && len(hints) > 0:
-		return all, only(len(all) - 1)
-	case len(played) == 0:
-		return all, only(0)
-	case h.DeadEnd != "":
-		return all, span{first: max(lastPlayed-1, 0), last: lastPlayed}
-	}
-	return all, only(lastPlayed)
+	return slices.Concat(hints, played)
 }
 
 // moveEntry returns the entry of the move at a position of the list.

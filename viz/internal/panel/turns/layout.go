@@ -15,18 +15,15 @@ import (
 // Lengths are in points. A length "at scale 1" is multiplied by c.scale, and the margins are not scaled. Each
 // widget.Cut function removes a strip from its rectangle, so the order of the cuts determines the layout.
 
-// parts has the contents that are both measured and drawn. They are built once for each layout, so the two agree.
-type parts struct {
+// layout divides the room between the heading and the bar.
+type layout struct {
+	// These parts are built once, so that measuring and drawing agree.
 	notice notice
 	table  *table // nil if the scene draws the logs
 	list   *list
 	tray   *tray // nil if the moves stand below the servers, which they never do in the portrait layout
 	bar    *bar
-}
 
-// layout divides the room between the heading and the bar.
-type layout struct {
-	*parts
 	width         float32 // of the window, without its margins
 	isPuzzle      bool
 	servers       int

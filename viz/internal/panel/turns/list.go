@@ -17,7 +17,6 @@ type list struct {
 	showsSolutionLength bool
 
 	entries []entry
-	newest  span // the entries that must be fully visible; it has no meaning if there are none
 	// sample has the entries that determine the preferred height: at most as many moves as the solution has, or a whole
 	// follow-up.
 	sample []entry
@@ -26,10 +25,7 @@ type list struct {
 	givesWay bool
 }
 
-// span is a range of indices that includes both ends.
-type span struct{ first, last int }
-
-func only(index int) span { return span{first: index, last: index} }
+const deadEndID = "task/deadend"
 
 const (
 	listType  = 12.5 // the font size of the list, before the scale
@@ -53,8 +49,21 @@ func (l *list) preferredHeight(c *canvas, width float32) float32 {
 		lines = moves + 1
 	}
 	guess := float32(lines)*lineHeight(c) + float32(moves)*c.Size(entryGap)
-	actual := sum(measureRows(c, l.sample, width).heights)
+	actual := sum(entryHeights(c, l.sample, width))
 	return listHeadingHeight(c) + max(guess, actual) + 1 // so that no rounding makes it scroll
+}
+
+// newest returns the range entries[from:end] that must be fully visible: a hint that the player has
+// just asked for, or else the latest move with its dead end. The list must not be empty.
+func (l *list) newest() (from, end int) {
+	end = len(l.entries)
+	for end > 1 && l.entries[end-1].isOldHint {
+		end--
+	}
+	if l.entries[end-1].id == deadEndID {
+		return max(end-2, 0), end
+	}
+	return end - 1, end
 }
 
 // newestHeight returns the height that a list of a width needs to show its newest entries whole, and
@@ -63,12 +72,13 @@ func (l *list) newestHeight(c *canvas, width float32) (all, last float32) {
 	if len(l.entries) == 0 || l.givesWay {
 		return 0, 0
 	}
-	heights := measureRows(c, l.entries, width).heights
-	all = sum(heights[l.newest.first : l.newest.last+1])
+	heights := entryHeights(c, l.entries, width)
+	from, end := l.newest()
+	all = sum(heights[from:end])
 	if !c.narrow {
 		all += listHeadingHeight(c)
 	}
-	return all, heights[l.newest.last]
+	return all, heights[end-1]
 }
 
 // drawHeading draws the title, the length of the solution and the placeholder. It returns the rest of r, which is for
@@ -89,14 +99,8 @@ func (l *list) drawHeading(c *canvas, r draw.Rect) draw.Rect {
 	return r
 }
 
-// rows are entries that are measured for a list of some width.
-type rows struct {
-	entries   []entry
-	heights   []float32 // by entry
-	nameWidth float32
-}
-
-func measureRows(c *canvas, entries []entry, width float32) rows {
+// entryHeights returns the heights of the entries in a list of a width.
+func entryHeights(c *canvas, entries []entry, width float32) []float32 {
 	names := nameWidth(c, entries, width)
 	heights := make([]float32, len(entries))
 	for i, e := range entries {
@@ -105,17 +109,7 @@ func measureRows(c *canvas, entries []entry, width float32) rows {
 			heights[i] += lineHeight(c)
 		}
 	}
-	return rows{entries: entries, heights: heights, nameWidth: names}
-}
-
-// draw draws the rows that are visible in r at the scroll position top.
-func (rs *rows) draw(c *canvas, r draw.Rect, top float32) {
-	for i, height := range rs.heights {
-		row := draw.Rect{X: r.X, Y: r.Y + sum(rs.heights[:i]) - top, W: r.W - scrollBar, H: height}
-		if row.Intersect(r).H > tolerance {
-			rs.entries[i].draw(c, row, rs.nameWidth)
-		}
-	}
+	return heights
 }
 
 // nameWidth returns the width of the column of names in a list of a width. It is 0 on a phone, where each
@@ -145,6 +139,7 @@ type entry struct {
 	id, name, text string
 	color          draw.Color // of the text
 	mark           draw.Color // tints the move in which the rule acts, and the added moves of a follow-up; else 0
+	isOldHint      bool       // the player has moved since the last hint
 }
 
 // draw draws an entry with its name at the left of its text. Without a width, the name is above it.

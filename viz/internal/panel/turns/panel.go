@@ -22,25 +22,25 @@ type listContents struct {
 	height  float32
 }
 
-// Draw draws all but the heading, the cluster and the logs. a is the result of [In.Divide], and g has the places of the
-// servers.
+// Draw draws all but the heading, the cluster and the logs. a is the result of [In.Divide] for the same in, and g
+// has the places of the servers.
 func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 	c := in.canvas(s)
-	parts := a.parts
-	if parts.table != nil {
-		parts.table.draw(c, a.Logs)
+	l := a.layout
+	if l.table != nil {
+		l.table.draw(c, a.Logs)
 	}
-	parts.notice.draw(c, a.noticeArea)
+	l.notice.draw(c, a.noticeArea)
 
 	// The moves come before the bar, because the bar takes those that have no place at a server or client.
 	moves := offer{moves: in.Offered, labels: labels{serverIsolated: hasIsolatedServer(in.View)}}
 	var unplaced []button
-	if parts.tray != nil {
-		parts.tray.draw(c, a.trayArea, moves)
+	if l.tray != nil {
+		l.tray.draw(c, a.trayArea, moves)
 	} else {
 		unplaced = drawBelowServers(c, a.Stage, g, moves)
 	}
-	parts.bar.draw(c, a.Bar, unplaced)
+	l.bar.draw(c, a.Bar, unplaced)
 
 	var x *exchange
 	if pause := in.pause(); pause != nil && g != nil {
@@ -54,7 +54,7 @@ func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 		x.drawCentred(c, a.List)
 		return
 	}
-	p.drawList(c, a.List, parts.list)
+	p.drawList(c, a.List, l.list)
 }
 
 // drawList draws the list at its scroll position.
@@ -66,18 +66,26 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	}
 
 	// Scroll to the newest entry if the list has changed since the last layout.
-	rows := measureRows(c, l.entries, r.W)
-	p.overflow = offsetShowing(rows.heights, r.H)
-	now := listContents{entries: len(l.entries), newest: l.entries[l.newest.last], height: r.H}
+	heights := entryHeights(c, l.entries, r.W)
+	p.overflow = offsetShowing(heights, r.H)
+	_, end := l.newest()
+	now := listContents{entries: len(l.entries), newest: l.entries[end-1], height: r.H}
 	if now != p.listed {
 		p.listed = now
-		p.top = offsetShowing(rows.heights[:l.newest.last+1], r.H)
+		p.top = offsetShowing(heights[:end], r.H)
 	}
 	p.top = min(max(p.top, 0), p.overflow)
 
 	c.Add(ui.Node{ID: "task/list", Role: ui.RoleGroup, Label: "Played moves", Rect: r})
 	defer c.Unclip(c.Clip(r))
-	rows.draw(c, r, p.top)
+	names := nameWidth(c, l.entries, r.W)
+	for i, height := range heights {
+		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.top, W: r.W - scrollBar, H: height}
+		if row.Intersect(r).H > tolerance {
+			l.entries[i].draw(c, row, names)
+		}
+	}
+
 	if p.overflow > 0 { // draw the scroll bar
 		total := p.overflow + r.H
 		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.top/total, W: 4, H: r.H * r.H / total}

@@ -11,11 +11,12 @@ import (
 func TestAnEmptiedListFits(t *testing.T) {
 	var p Panel
 	var l list
+	in := In{Scale: 1}
 	for i := range 20 {
 		l.entries = append(l.entries, moveEntry(i, "Crash S1", "S1 is down.", 0))
 	}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
-		p.drawList(newCanvas(s.Surface, display{scale: 1}), draw.Rect{W: 400, H: 100}, &l)
+		p.drawList(in.canvas(s.Surface), draw.Rect{W: 400, H: 100}, &l)
 	})
 	if p.Fits() {
 		t.Fatal("with 20 moves, Fits() = true, want false")

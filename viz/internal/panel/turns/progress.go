@@ -10,7 +10,7 @@ import (
 // A puzzle usually takes this course:
 //
 //  1. The player chooses moves (playerChooses), or watches the author's (playsSolution).
-//  2. The moves reach a goal (Over and BrokeRaft).
+//  2. The moves reach a goal (Over), which wins the puzzle (BrokeRaft).
 //  3. The same moves play on real Raft (Real), with a pause at the moment.
 //  4. That replay ends (Over and Real).
 //

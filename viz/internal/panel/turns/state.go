@@ -22,28 +22,18 @@ import (
 // In a ServerView, Raft is the state in memory, Saved has the term and the vote on the disk, and Durable is the last
 // index on the disk.
 
-// subject is the state that the table shows.
-type subject uint8
-
-const (
-	noTable subject = iota // the task needs the usual logs
-	savedLogs
-	savedVotes
-	givenVotes
-)
-
 // mostChips is the length of the longest log that the table can show.
 const mostChips = 3
 
-// subjectOf returns noTable if the task is not about votes or disks, or its logs are compacted or too long for the
-// table.
-func subjectOf(task *lecture.Task, v *cluster.View) subject {
+// stateColumns returns the title and the columns of the table. columns is nil if the task needs the usual
+// logs: it is not about votes or disks, or its logs are compacted or too long for the table.
+func stateColumns(task *lecture.Task, v *cluster.View, p past) (title string, columns []column) {
 	var longest raft.Index
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		longest = max(longest, s.Raft.Last())
 		if s.Raft.Snapshot.Index > 0 {
-			return noTable
+			return "", nil
 		}
 	}
 
@@ -52,31 +42,18 @@ func subjectOf(task *lecture.Task, v *cluster.View) subject {
 	isOff := func(name string) bool { return task.IsPuzzle() && slices.Contains(task.Rules, name) }
 	switch {
 	case isOff(rule.PersistentLog) && longest <= mostChips:
-		return savedLogs
-	case isOff(rule.PersistentVote) && longest == 0:
-		return savedVotes
-	case isOff(rule.OneVotePerTerm) && longest == 0:
-		return givenVotes
-	}
-	return noTable
-}
-
-// columns returns the title and the columns of the table.
-func (s subject) columns(p *past) (title string, columns []column) {
-	switch s {
-	case savedLogs:
 		return "Logs", []column{
 			{title: "in memory", cell: logInMemory, share: 0.41},
 			{title: "on disk", cell: logOnDisk, share: 0.41},
 			{title: "lost", cell: p.lostWrites, share: 0.18, optional: true},
 		}
-	case savedVotes:
+	case isOff(rule.PersistentVote) && longest == 0:
 		return "Votes", []column{
 			{title: "has voted for", cell: p.votesGiven, share: 1.0 / 3},
 			{title: "in memory", cell: voteInMemory, share: 1.0 / 3},
 			{title: "on disk", cell: voteOnDisk, share: 1.0 / 3},
 		}
-	case givenVotes:
+	case isOff(rule.OneVotePerTerm) && longest == 0:
 		return "Votes", []column{{title: "in its term, it has voted for", cell: p.votesGiven, share: 1}}
 	}
 	return "", nil
@@ -91,7 +68,7 @@ type past struct {
 // votesGiven returns all votes that a server has given in its current term, including those that it has
 // forgotten or overwritten. The notes reveal these: a candidate votes for itself, and the note of a win
 // names the voters.
-func (p *past) votesGiven(s *cluster.ServerView) (chips []chip) {
+func (p past) votesGiven(s *cluster.ServerView) (chips []chip) {
 	var candidates []raft.ID
 	for i := range p.notes {
 		n := &p.notes[i]
@@ -119,7 +96,7 @@ func (p *past) votesGiven(s *cluster.ServerView) (chips []chip) {
 // lostWrites returns the writes that a server had after an earlier turn, and now has neither in memory nor
 // on its disk, in the order of their indices. They have their own column, because between the other entries
 // they would push later ones out of line with the other rows.
-func (p *past) lostWrites(s *cluster.ServerView) (chips []chip) {
+func (p past) lostWrites(s *cluster.ServerView) (chips []chip) {
 	var writes []raft.Entry
 	for _, view := range p.turnViews {
 		earlier := view.Server(s.ID)
@@ -184,7 +161,7 @@ func logInMemory(s *cluster.ServerView) (chips []chip) {
 }
 
 func logOnDisk(s *cluster.ServerView) (chips []chip) {
-	// An index is also a length here, because subjectOf allows no table for a compacted log.
+	// An index is also a length here, because stateColumns allows no table for a compacted log.
 	for _, e := range s.Raft.Log[:min(s.Durable, s.Raft.Last())] {
 		chips = append(chips, chip{text: entryText(&e), kind: ordinary})
 	}
