@@ -53,8 +53,7 @@ const (
 )
 
 // colors returns the colours of a button's surface, outline and text. A colour of 0 is not drawn.
-func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
-	t := c.Theme
+func (b *Button) colors(t *Theme, st state) (fill, line, ink draw.Color) {
 	fill = t.Raised
 	line = t.Line
 	ink = t.Text
@@ -78,14 +77,14 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	}
 
 	// The button reacts to the pointer, and its text must stay readable on the changed surface.
-	underPointer := c.Pressed == b.ID || c.Hover == b.ID
+	underPointer := st.underPointer()
 	switch {
 	case b.filled():
-		fill = c.primarySurface(b.ID)
+		fill = st.accentSurface(t)
 		line = 0
 		ink = t.OnAccent
-	case fill != 0: // Surface shades the colour while the button is under the pointer or held
-		fill = c.Surface(b.ID, fill, false)
+	case fill != 0: // surface shades the colour while the button is under the pointer or held
+		fill = st.surface(t, fill)
 	case underPointer: // a Quiet or Link button has a background only now
 		fill = t.Raised
 	}
@@ -125,7 +124,8 @@ func (c *Context) ButtonWidth(b Button) float32 {
 
 // Button draws a button and adds its node.
 func (c *Context) Button(r draw.Rect, b Button) {
-	fill, line, ink := b.colors(c)
+	st := c.stateOf(b.ID)
+	fill, line, ink := b.colors(c.Theme, st)
 	if b.Selected && fill == 0 {
 		fill = c.Theme.Raised
 	}
@@ -144,7 +144,7 @@ func (c *Context) Button(r draw.Rect, b Button) {
 	}
 
 	c.drawButtonLabel(r, b, ink)
-	c.drawFocusRing(b.ID, r, buttonRadius)
+	c.drawFocusRing(st, r, buttonRadius)
 	c.Add(Node{ID: b.ID, Role: RoleButton, Label: cmp.Or(b.Name, b.Label), Value: b.Value, Rect: r,
 		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
 }

@@ -66,11 +66,12 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 	}
 
 	// The knob, with a halo under the pointer, and with the focus ring.
-	if !s.Disabled && (c.Hover == s.ID || c.Pressed == s.ID) {
+	st := c.stateOf(s.ID)
+	if !s.Disabled && st.underPointer() {
 		c.List.Circle(draw.Point{X: x, Y: y}, knobRadius+4, t.Accent.Fade(0.25), 0, 0)
 	}
 	c.List.Circle(draw.Point{X: x, Y: y}, knobRadius, knob, 0, 0)
-	if c.FocusVisible && c.Focus == s.ID {
+	if st.showsRing {
 		c.List.Circle(draw.Point{X: x, Y: y}, knobRadius+3, 0, t.Accent, 2)
 	}
 
@@ -127,10 +128,13 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 		end -= c.KeyCap(draw.Point{X: end, Y: y}, s.Key) + iconGap
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, max(end-r.X, 1), ink)
-	// Only a switch that is off and enabled changes its shade under the pointer.
-	c.List.Box(track, h/2, c.Surface(s.ID, fill, s.Disabled || s.On), edge, 1)
+	st := c.stateOf(s.ID)
+	if !s.On && !s.Disabled {
+		fill = st.surface(t, fill)
+	}
+	c.List.Box(track, h/2, fill, edge, 1)
 	c.List.Circle(draw.Point{X: knobX, Y: y}, h/2-3.5, knob, 0, 0)
-	c.drawFocusRing(s.ID, track, h/2)
+	c.drawFocusRing(st, track, h/2)
 
 	value := "off"
 	if s.On {
@@ -154,17 +158,18 @@ func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
 	for _, tab := range tabs {
 		w := c.Width(draw.Sans, SizeBody, tab.Label) + 2*padding
 		box := draw.Rect{X: x, Y: r.Y, W: w, H: r.H}
+		st := c.stateOf(tab.ID)
 		ink := t.Dim
 		switch {
 		case tab.ID == selected:
 			c.List.Rect(box, radius, t.Raised)
 			ink = t.Text
-		case c.Hover == tab.ID:
+		case st.hovered:
 			c.List.Rect(box, radius, t.Raised.Fade(0.5))
 			ink = t.Text
 		}
 		c.Text(box.Center(), tab.Label, draw.Sans, SizeBody, draw.Center, 0, ink)
-		c.drawFocusRing(tab.ID, box, radius)
+		c.drawFocusRing(st, box, radius)
 
 		if c.Touch && box.H < TouchLeast {
 			box.Y, box.H = box.Y-(TouchLeast-box.H)/2, TouchLeast
@@ -203,7 +208,7 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 		font = draw.Mono
 	}
 	edge, width := t.Line, float32(1)
-	focused := c.Focus == f.ID
+	focused := c.stateOf(f.ID).focused
 	switch {
 	case f.Error != "":
 		edge = t.Danger

@@ -42,12 +42,13 @@ func (c *Context) Heading(p draw.Point, label string) float32 {
 // is open. The button's node must directly follow that of the heading, because parentOf and Tree.Mirror pair them
 // by position.
 func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
-	if c.Hover == b.ID {
+	st := c.stateOf(b.ID)
+	if st.hovered {
 		c.List.Rect(r, buttonRadius, c.Theme.Raised)
 	}
 	w := c.Heading(p, b.Label)
 	b.Icon.Draw(c.List, draw.Point{X: p.X + w + c.Size(9), Y: p.Y}, c.Size(10), c.Theme.Dim)
-	c.drawFocusRing(b.ID, r, buttonRadius)
+	c.drawFocusRing(st, r, buttonRadius)
 	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
 }
 
@@ -83,10 +84,11 @@ func (c *Context) BadgeWidth(b Badge) float32 {
 
 // Badge draws a badge that fills r and adds its node as a status or a button.
 func (c *Context) Badge(r draw.Rect, b Badge) {
+	st := c.stateOf(b.ID)
 	col := cmp.Or(b.Color, c.Theme.Dim)
 	fill := c.Theme.Panel.Mix(col, 0.08)
 	if b.Button {
-		fill = c.Surface(b.ID, fill, false)
+		fill = st.surface(c.Theme, fill)
 	}
 	c.List.Box(r, buttonRadius, fill, col, 1)
 
@@ -99,7 +101,7 @@ func (c *Context) Badge(r draw.Rect, b Badge) {
 	role := RoleStatus
 	if b.Button {
 		role = RoleButton
-		c.drawFocusRing(b.ID, r, buttonRadius)
+		c.drawFocusRing(st, r, buttonRadius)
 	}
 	c.Add(Node{ID: b.ID, Role: role, Label: b.Label, Value: b.Value, Rect: r, Focusable: b.Button, Key: b.Key})
 }
