@@ -152,11 +152,17 @@ type Tab struct{ ID, Label, Key string }
 func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
 	const padding, gap, radius = 12, 4, 5
 	t := c.Theme
-	x := r.X
-	list := len(c.Tree.Nodes) // the index of the next node, whose width is known only at the end
-	c.Add(Node{ID: "tabs", Role: RoleTabList, Label: "Views", Rect: r})
+	widthOf := func(label string) float32 { return c.Width(draw.Sans, SizeBody, label) + 2*padding }
+	end := r.X
 	for _, tab := range tabs {
-		w := c.Width(draw.Sans, SizeBody, tab.Label) + 2*padding
+		end += widthOf(tab.Label) + gap
+	}
+	list := draw.Rect{X: r.X, Y: r.Y, W: end - r.X, H: r.H}
+	c.Add(Node{ID: "tabs", Role: RoleTabList, Label: "Views", Rect: list})
+
+	x := r.X
+	for _, tab := range tabs {
+		w := widthOf(tab.Label)
 		box := draw.Rect{X: x, Y: r.Y, W: w, H: r.H}
 		st := c.stateOf(tab.ID)
 		ink := t.Dim
@@ -178,8 +184,7 @@ func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
 			Selected: tab.ID == selected, Key: tab.Key})
 		x += w + gap
 	}
-	c.Tree.Nodes[list].Rect.W = x - r.X
-	return x - r.X
+	return list.W
 }
 
 // TextField describes a text field.
