@@ -109,7 +109,7 @@ func BenchmarkBuild(b *testing.B) {
 		for b.Loop() {
 			bl.build(&l, 1, pixelRect{0, 0, 1280, 800}, a)
 		}
-		b.ReportMetric(float64(len(bl.vertices)), "vertices")
-		b.ReportMetric(float64(len(bl.indices)/3), "triangles")
+		b.ReportMetric(float64(len(bl.mesh.vertices)), "vertices")
+		b.ReportMetric(float64(len(bl.mesh.indices)/3), "triangles")
 	})
 }

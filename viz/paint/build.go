@@ -2,7 +2,6 @@ package paint
 
 import (
 	"math"
-	"slices"
 
 	"github.com/hajimehoshi/ebiten/v2"
 
@@ -10,52 +9,18 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// This file converts each command of a draw.List to triangles. A list is in points, and everything here is
-// in device pixels.
-//
-// Rectangles and horizontal or vertical lines are moved onto the pixel grid, so that their edges are sharp.
-// Other shapes are drawn in two steps: a method such as circlePath (path.go) puts the outline into
-// builder.path, and drawFill or drawStroke (stroke.go) makes its triangles. These have a fringe, which is a
-// band of one pixel that fades to transparent and so smooths the edge. A small shape that recurs is drawn
-// from a sprite, a mask of it in the atlas (sprite.go).
-//
-// A draw.Color is 0xRRGGBBAA, so c&0xff is its alpha.
-
-// pixelRect is a rectangle in device pixels, given by two corners.
-type pixelRect struct{ x0, y0, x1, y1 float32 }
-
-// color is a premultiplied colour with channels from 0 to 1.
-type color struct{ r, g, b, a float32 }
-
-// opaque is white, the colour in which sprites are stored.
-var opaque = color{1, 1, 1, 1}
-
-func premultiply(c draw.Color) color {
-	a := float32(c&0xff) / 255
-	f := a / 255
-	return color{float32(c>>24&0xff) * f, float32(c>>16&0xff) * f, float32(c>>8&0xff) * f, a}
-}
-
-// fade multiplies the opacity by f.
-func (c color) fade(f float32) color { return color{c.r * f, c.g * f, c.b * f, c.a * f} }
-
 // builder converts a list to triangles. It needs no screen, and reuses its memory.
+//
+// It has a draw method for each kind of command, which converts points to pixels, skips the command if it is out of
+// sight, and chooses the cheapest way to draw it. Each returns the command's bounds, or noBounds if it skipped the
+// command. Bounds may be too large, but if they are too small, the command can escape clipping.
 type builder struct {
-	vertices []ebiten.Vertex
-	indices  []uint32 // three positions in vertices for each triangle
-
-	scale   float32   // device pixels per point
-	view    pixelRect // the visible rectangle
-	clip    pixelRect // valid only while clipped is true
-	clipped bool
-	// commandBounds encloses the current command, without its fringe. cull sets it, and build reads it
-	// to skip the clipping of a command that is well inside the clip rectangle.
-	commandBounds pixelRect
-	atlas         *atlas
-
-	path           []pathPoint // the outline that drawFill and drawStroke draw
-	scratchPath    []pathPoint // working memory of linePath and drawDashes
-	scratchIndices []uint32    // working memory of clipFrom
+	mesh    mesh // the result
+	view    viewport
+	clipper clipper
+	tracer  tracer
+	stroker stroker
+	atlas   *atlas
 }
 
 // A builder starts with room for a crowded frame. Growing to that size would take a dozen steps in
@@ -66,369 +31,170 @@ const (
 )
 
 func newBuilder() builder {
-	return builder{vertices: make([]ebiten.Vertex, 0, initialVertices), indices: make([]uint32, 0, initialIndices)}
+	return builder{mesh: mesh{vertices: make([]ebiten.Vertex, 0, initialVertices), indices: make([]uint32, 0, initialIndices)}}
 }
 
-// build replaces the triangles with those of l. The list's origin is the view's top left corner.
-func (b *builder) build(l *draw.List, scale float32, view pixelRect, a *atlas) {
-	b.vertices, b.indices = b.vertices[:0], b.indices[:0]
-	b.scale = scale
-	b.view = view
-	b.clip = view
-	b.clipped = false
+// build replaces the mesh with the triangles of l. The list's origin is the top left corner of area.
+func (b *builder) build(l *draw.List, scale float32, area pixelRect, a *atlas) {
+	b.mesh.truncate(mark{})
+	b.view = viewport{area, scale}
+	b.clipper.set(&b.view, draw.Rect{})
 	b.atlas = a
 
 	for k := range l.Cmds {
 		c := &l.Cmds[k]
-		firstVertex, firstIndex := len(b.vertices), len(b.indices)
-		b.commandBounds = everywhere
+		start := b.mesh.end()
+		bounds := everywhere
 		switch c.Op {
 		case draw.OpRect:
-			b.drawRect(c)
+			bounds = b.drawRect(c)
 		case draw.OpCircle:
-			b.drawCircle(c)
+			bounds = b.drawCircle(c)
 		case draw.OpArc:
-			b.drawArc(c)
+			bounds = b.drawArc(c)
 		case draw.OpLine:
-			b.drawLine(c, l.Points(c))
+			bounds = b.drawLine(c, l.Points(c))
 		case draw.OpPolygon:
-			b.drawPolygon(c, l.Points(c))
+			bounds = b.drawPolygon(c, l.Points(c))
 		case draw.OpText:
-			b.drawText(c)
+			bounds = b.drawText(c)
 		case draw.OpClip:
-			b.setClip(c.Rect)
+			b.clipper.set(&b.view, c.Rect)
 		}
-		if b.clipped && len(b.indices) > firstIndex && !b.isInsideClip() {
-			b.clipFrom(firstVertex, firstIndex)
+		if b.clipper.mayCut(bounds) {
+			b.clipper.cut(&b.mesh, start)
 		}
 	}
 }
 
-// toPixels converts a position to device pixels.
-func (b *builder) toPixels(p draw.Point) (x, y float32) {
-	return b.view.x0 + p.X*b.scale, b.view.y0 + p.Y*b.scale
+// strokeOf returns the style of an arc or a line.
+func strokeOf(c *draw.Cmd, scale float32) strokeStyle {
+	return strokeStyle{color: premultiply(c.Stroke), width: c.Width * scale, dash: c.Dash * scale, gap: c.Gap * scale, round: c.Round}
 }
 
-func round(v float32) float32 { return float32(math.Floor(float64(v) + 0.5)) }
-
-// wholeWidth converts the width of a stroke along the pixel grid to whole pixels, at least one.
-func (b *builder) wholeWidth(width float32) float32 { return max(round(width*b.scale), 1) }
-
-// snap moves a coordinate so that a stroke of w pixels around it ends between pixels. For an edge,
-// w is 0.
-func snap(v, w float32) float32 { return round(v-w/2) + w/2 }
-
-// setClip limits the following commands to r. An empty r ends the clipping.
-func (b *builder) setClip(r draw.Rect) {
-	b.clipped = !r.Empty()
-	if !b.clipped {
-		return
+// fillingOf returns the kind of c's filling, given the width of its outline in pixels. Only an opaque outline without
+// dashes covers the filling's edge, and one of less than a pixel is drawn translucent.
+func fillingOf(c *draw.Cmd, width float32) part {
+	if isOpaque(c.Stroke) && width >= 1 && c.Dash <= 0 {
+		return coveredFilling
 	}
-	x0, y0 := b.toPixels(draw.Point{X: r.X, Y: r.Y})
-	x1, y1 := b.toPixels(draw.Point{X: r.X + r.W, Y: r.Y + r.H})
-	b.clip = pixelRect{max(round(x0), b.view.x0), max(round(y0), b.view.y0), min(round(x1), b.view.x1), min(round(y1), b.view.y1)}
+	return filling
 }
 
-// everywhere is the bounds of a command that was not measured.
-var everywhere = pixelRect{-1e9, -1e9, 1e9, 1e9}
-
-// noBounds is the value from which include starts: the first point replaces all four sides.
-var noBounds = pixelRect{1e9, 1e9, -1e9, -1e9}
-
-// include returns the smallest rectangle that contains d and a point.
-func (d pixelRect) include(x, y float32) pixelRect {
-	return pixelRect{min(d.x0, x), min(d.y0, y), max(d.x1, x), max(d.y1, y)}
-}
-
-// boundsFrom returns the bounds of the vertices from firstVertex to the last one.
-func (b *builder) boundsFrom(firstVertex int) pixelRect {
-	box := noBounds
-	for k := firstVertex; k < len(b.vertices); k++ {
-		box = box.include(b.vertices[k].DstX, b.vertices[k].DstY)
-	}
-	return box
-}
-
-// isInsideClip reports whether the bounds of the current command are inside the clip rectangle. It does
-// not examine vertices.
-func (b *builder) isInsideClip() bool {
-	// commandBounds omits the fringe and the rounding to the pixel grid, so allow this many pixels for them.
-	const fringe = 2
-	r, c := &b.commandBounds, &b.clip
-	return r.x0-fringe >= c.x0 && r.y0-fringe >= c.y0 && r.x1+fringe <= c.x1 && r.y1+fringe <= c.y1
-}
-
-// cull records d as the bounds of the current command. It reports whether they are outside the view or the
-// clip rectangle, so that the caller need not draw the command.
-func (b *builder) cull(d pixelRect) bool {
-	b.commandBounds = d
-	c := &b.view
-	if b.clipped {
-		c = &b.clip
-	}
-	return d.x1 < c.x0 || d.x0 > c.x1 || d.y1 < c.y0 || d.y0 > c.y1
-}
-
-// addVertices appends n vertices and returns the index of the first. The caller must write them in place,
-// because a frame spends most of its time here. They contain the values of an earlier frame, except
-// for the custom fields, which are never set.
-func (b *builder) addVertices(n int) int {
-	at := len(b.vertices)
-	if at+n > cap(b.vertices) {
-		b.vertices = slices.Grow(b.vertices, max(n, at)) // small steps would allocate five times the final size
-	}
-	b.vertices = b.vertices[:at+n]
-	return at
-}
-
-// setVertex gives a vertex a position and a plain colour. The triangles multiply their colour with the
-// atlas, so the vertex points at the white square there.
-func setVertex(v *ebiten.Vertex, x, y, r, g, b, a float32) {
-	v.DstX, v.DstY = x, y
-	v.SrcX, v.SrcY = whiteUV, whiteUV
-	setColor(v, r, g, b, a)
-}
-
-func setColor(v *ebiten.Vertex, r, g, b, a float32) {
-	v.ColorR, v.ColorG = r, g
-	v.ColorB, v.ColorA = b, a
-}
-
-// addVertex appends a vertex with the texture of the white square and returns its index.
-func (b *builder) addVertex(x, y float32, c color) uint32 {
-	n := b.addVertices(1)
-	setVertex(&b.vertices[n], x, y, c.r, c.g, c.b, c.a)
-	return uint32(n)
-}
-
-// drawQuad appends a rectangle without a fringe.
-func (b *builder) drawQuad(d pixelRect, c color) {
-	at := b.addVertices(4)
-	v := b.vertices[at : at+4 : at+4]
-	setVertex(&v[0], d.x0, d.y0, c.r, c.g, c.b, c.a)
-	setVertex(&v[1], d.x1, d.y0, c.r, c.g, c.b, c.a)
-	setVertex(&v[2], d.x1, d.y1, c.r, c.g, c.b, c.a)
-	setVertex(&v[3], d.x0, d.y1, c.r, c.g, c.b, c.a)
-	n := uint32(at)
-	b.indices = append(b.indices, n, n+1, n+2, n, n+2, n+3)
-}
-
-// strokeCoversEdge reports whether c has an opaque outline without dashes. Such an outline covers the edge
-// of the filling, which then needs no fringe.
-func strokeCoversEdge(c *draw.Cmd) bool { return c.Stroke&0xff == 0xff && c.Width > 0 && c.Dash <= 0 }
-
-// drawRect fills and outlines a rectangle, with its edges on the pixel grid.
-func (b *builder) drawRect(c *draw.Cmd) {
-	stroked := c.Stroke&0xff != 0 && c.Width > 0
+// drawRect fills and outlines a rectangle, with its edges on the pixel grid so that they are sharp.
+func (b *builder) drawRect(c *draw.Cmd) pixelRect {
+	scale := b.view.scale
+	stroked := !isInvisible(c.Stroke) && c.Width > 0
 	w := float32(0)
 	if stroked {
-		w = b.wholeWidth(c.Width)
+		w = wholeWidth(c.Width * scale)
 	}
-	x0, y0 := b.toPixels(draw.Point{X: c.Rect.X, Y: c.Rect.Y})
-	x1, y1 := b.toPixels(draw.Point{X: c.Rect.X + c.Rect.W, Y: c.Rect.Y + c.Rect.H})
-	if c.Rect.Empty() || b.cull(pixelRect{x0 - w, y0 - w, x1 + w, y1 + w}) {
-		return
+	exact := b.view.rect(c.Rect)
+	bounds := exact.grow(w)
+	if c.Rect.Empty() || b.clipper.hides(bounds) {
+		return noBounds
 	}
 
-	d := pixelRect{snap(x0, w), snap(y0, w), snap(x1, w), snap(y1, w)}
+	d := pixelRect{snap(exact.x0, w), snap(exact.y0, w), snap(exact.x1, w), snap(exact.y1, w)}
 	// Every shape is at least one pixel large.
 	d.x1, d.y1 = max(d.x1, d.x0+1), max(d.y1, d.y0+1)
-	radius := min(c.Radius*b.scale, (d.x1-d.x0)/2, (d.y1-d.y0)/2)
+	radius := min(c.Radius*scale, (d.x1-d.x0)/2, (d.y1-d.y0)/2)
 	// A corner of less than half a pixel counts as square, which allows the plain quads below.
 	if radius < 0.5 {
 		radius = 0
 	}
 
-	if c.Fill&0xff != 0 {
+	if !isInvisible(c.Fill) {
 		fill := premultiply(c.Fill)
 		if radius == 0 {
-			b.drawQuad(d, fill)
+			b.mesh.drawQuad(d, fill)
 		} else {
-			b.drawRectFill(d, radius, fill, strokeCoversEdge(c))
+			s := shape{form: rectangle, part: fillingOf(c, w), box: d, radius: radius}
+			b.atlas.sprites.draw(&b.mesh, &s, fill)
 		}
 	}
 	if !stroked {
-		return
+		return bounds
 	}
 
 	stroke := premultiply(c.Stroke)
 	if radius == 0 && c.Dash <= 0 {
 		// The top, bottom, left and right sides. They do not overlap, because the colour may be translucent.
 		h := w / 2
-		b.drawQuad(pixelRect{d.x0 - h, d.y0 - h, d.x1 + h, d.y0 + h}, stroke)
-		b.drawQuad(pixelRect{d.x0 - h, d.y1 - h, d.x1 + h, d.y1 + h}, stroke)
-		b.drawQuad(pixelRect{d.x0 - h, d.y0 + h, d.x0 + h, d.y1 - h}, stroke)
-		b.drawQuad(pixelRect{d.x1 - h, d.y0 + h, d.x1 + h, d.y1 - h}, stroke)
-		return
+		b.mesh.drawQuad(pixelRect{d.x0 - h, d.y0 - h, d.x1 + h, d.y0 + h}, stroke)
+		b.mesh.drawQuad(pixelRect{d.x0 - h, d.y1 - h, d.x1 + h, d.y1 + h}, stroke)
+		b.mesh.drawQuad(pixelRect{d.x0 - h, d.y0 + h, d.x0 + h, d.y1 - h}, stroke)
+		b.mesh.drawQuad(pixelRect{d.x1 - h, d.y0 + h, d.x1 + h, d.y1 - h}, stroke)
+		return bounds
 	}
-	b.drawRectStroke(d, radius, strokeStyle{color: stroke, width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true, snapped: true})
-}
-
-// splitPixel splits a coordinate into whole pixels and a fraction.
-func splitPixel(v float32) (pixels, rest float32) {
-	pixels = float32(math.Floor(float64(v)))
-	return pixels, v - pixels
-}
-
-// drawSprite draws a shape from its sprite, with its origin at the whole pixel (x, y). It returns false if
-// the shape has no sprite, and the caller must then draw its triangles.
-//
-// To make the sprite, it calls build, which must draw the shape near (0, 0) in the colour opaque.
-func (b *builder) drawSprite(key *spriteKey, x, y float32, c color, build func()) bool {
-	s := b.atlas.sprite(key)
-	if s == nil {
-		return false
-	}
-	if !s.stored {
-		firstVertex, firstIndex := len(b.vertices), len(b.indices)
-		build()
-		b.storeSprite(s, firstVertex, firstIndex)
-	}
-	if s.stored {
-		b.drawMask(&s.glyph, x, y, c)
-	}
-	return s.stored
-}
-
-// drawRectFill fills a rectangle with round corners. noFringe omits the fringe, for a shape whose outline will cover
-// the edge.
-//
-// Like drawRectStroke, drawDisc and drawRing, it tries a sprite first, and otherwise draws the triangles in place. The
-// key must contain every value that build reads, or two different shapes would share a sprite.
-func (b *builder) drawRectFill(d pixelRect, radius float32, c color, noFringe bool) {
-	w, h := d.x1-d.x0, d.y1-d.y0
-	x, fx := splitPixel(d.x0)
-	y, fy := splitPixel(d.y0)
-	key := spriteKey{kind: rectFill, noFringe: noFringe, fx: fx, fy: fy, w: w, h: h, r: radius}
-	build := func() {
-		b.rectPath(pixelRect{fx, fy, fx + w, fy + h}, radius)
-		b.drawFill(opaque, noFringe)
-	}
-	if max(w, h) > maxSpriteSide || !b.drawSprite(&key, x, y, c, build) {
-		b.rectPath(d, radius)
-		b.drawFill(c, noFringe)
-	}
-}
-
-// drawRectStroke outlines a rectangle that has round corners or dashes.
-func (b *builder) drawRectStroke(d pixelRect, radius float32, st strokeStyle) {
-	w, h := d.x1-d.x0, d.y1-d.y0
-	x, fx := splitPixel(d.x0)
-	y, fy := splitPixel(d.y0)
-	key := spriteKey{kind: rectStroke, fx: fx, fy: fy, w: w, h: h, r: radius, stroke: st.width, dash: st.dash, gap: st.gap}
-	build := func() {
-		b.rectPath(pixelRect{fx, fy, fx + w, fy + h}, radius)
-		b.drawStroke(st.forSprite())
-	}
-	if max(w, h) > maxSpriteSide || !b.drawSprite(&key, x, y, st.color, build) {
-		b.rectPath(d, radius)
-		b.drawStroke(st)
-	}
-}
-
-// forSprite returns the style without its colour, which drawMask adds at each use of the sprite.
-func (st strokeStyle) forSprite() strokeStyle {
-	st.color = opaque
-	return st
+	s := shape{form: rectangle, part: outline, box: d, radius: radius, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
+	b.atlas.sprites.draw(&b.mesh, &s, stroke)
+	return bounds
 }
 
 // drawCircle fills and outlines a circle.
-func (b *builder) drawCircle(c *draw.Cmd) {
-	x, y := b.toPixels(c.Center)
-	r, w := c.Radius*b.scale, c.Width*b.scale
-	reach := r + w/2 + 1
-	if r <= 0 || b.cull(pixelRect{x - reach, y - reach, x + reach, y + reach}) {
-		return
+func (b *builder) drawCircle(c *draw.Cmd) pixelRect {
+	scale := b.view.scale
+	center := b.view.point(c.Center)
+	r, w := c.Radius*scale, c.Width*scale
+	bounds := center.around(r + w/2 + 1)
+	if r <= 0 || b.clipper.hides(bounds) {
+		return noBounds
 	}
 
-	if c.Fill&0xff != 0 {
-		// An outline of less than one pixel is drawn translucent, so it cannot cover the edge of the filling.
-		b.drawDisc(x, y, r, premultiply(c.Fill), strokeCoversEdge(c) && w >= 1)
+	box := center.around(0)
+	if !isInvisible(c.Fill) {
+		s := shape{form: circle, part: fillingOf(c, w), box: box, radius: r}
+		b.atlas.sprites.draw(&b.mesh, &s, premultiply(c.Fill))
 	}
-
-	stroked := c.Stroke&0xff != 0 && w > 0
-	if !stroked {
-		return
+	if !isInvisible(c.Stroke) && w > 0 {
+		s := shape{form: circle, part: outline, box: box, radius: r, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
+		if w/2 >= r { // the outline is so wide that it leaves no hole
+			s = shape{form: circle, part: filling, box: box, radius: r + w/2}
+		}
+		b.atlas.sprites.draw(&b.mesh, &s, premultiply(c.Stroke))
 	}
-	if w/2 >= r { // the outline is so wide that it leaves no hole
-		b.drawDisc(x, y, r+w/2, premultiply(c.Stroke), withFringe)
-	} else {
-		b.drawRing(x, y, r, strokeStyle{color: premultiply(c.Stroke), width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true})
-	}
-}
-
-// splitSubpixel is splitPixel after rounding v to one of subpixelSteps positions within a pixel. The
-// difference is invisible, and a moving circle then needs only a few sprites.
-func splitSubpixel(v float32) (pixels, rest float32) {
-	return splitPixel(float32(math.Floor(float64(v)*subpixelSteps+0.5)) / subpixelSteps)
-}
-
-// drawDisc fills a circle. For noFringe, see drawFill.
-func (b *builder) drawDisc(x, y, r float32, c color, noFringe bool) {
-	px, fx := splitSubpixel(x)
-	py, fy := splitSubpixel(y)
-	key := spriteKey{kind: circleFill, noFringe: noFringe, fx: fx, fy: fy, r: r}
-	build := func() {
-		b.circlePath(fx, fy, r)
-		b.drawFill(opaque, noFringe)
-	}
-	if 2*r > maxSpriteSide || !b.drawSprite(&key, px, py, c, build) {
-		b.circlePath(x, y, r)
-		b.drawFill(c, noFringe)
-	}
-}
-
-// drawRing outlines a circle.
-func (b *builder) drawRing(x, y, r float32, st strokeStyle) {
-	px, fx := splitSubpixel(x)
-	py, fy := splitSubpixel(y)
-	key := spriteKey{kind: circleStroke, fx: fx, fy: fy, r: r, stroke: st.width, dash: st.dash, gap: st.gap}
-	build := func() {
-		b.circlePath(fx, fy, r)
-		b.drawStroke(st.forSprite())
-	}
-	if 2*r+st.width > maxSpriteSide || !b.drawSprite(&key, px, py, st.color, build) {
-		b.circlePath(x, y, r)
-		b.drawStroke(st)
-	}
+	return bounds
 }
 
 // drawArc strokes a part of a circle. c.From and c.To are in turns, clockwise from 12 o'clock.
-func (b *builder) drawArc(c *draw.Cmd) {
-	x, y := b.toPixels(c.Center)
-	r, w := c.Radius*b.scale, c.Width*b.scale
-	reach := r + w/2 + 1
-	isEmpty := r <= 0 || w <= 0 || c.To <= c.From || c.Stroke&0xff == 0
-	if isEmpty || b.cull(pixelRect{x - reach, y - reach, x + reach, y + reach}) {
-		return
+func (b *builder) drawArc(c *draw.Cmd) pixelRect {
+	center := b.view.point(c.Center)
+	r, w := c.Radius*b.view.scale, c.Width*b.view.scale
+	bounds := center.around(r + w/2 + 1)
+	isEmpty := r <= 0 || w <= 0 || c.To <= c.From || isInvisible(c.Stroke)
+	if isEmpty || b.clipper.hides(bounds) {
+		return noBounds
 	}
 
-	s := strokeStyle{color: premultiply(c.Stroke), width: min(w, 2*r), dash: c.Dash * b.scale, gap: c.Gap * b.scale, round: c.Round}
-	if c.To-c.From >= 1 { // a full turn
-		s.closed = true
-		b.circlePath(x, y, r)
+	s := strokeOf(c, b.view.scale)
+	s.width = min(w, 2*r)
+	s.closed = c.To-c.From >= 1 // a full turn
+	if s.closed {
+		b.stroker.stroke(&b.mesh, b.tracer.circle(center.x, center.y, r), &s)
 	} else {
-		b.arcPath(x, y, r, c.From, c.To)
+		b.stroker.stroke(&b.mesh, b.tracer.arc(center.x, center.y, r, c.From, c.To), &s)
 	}
-	b.drawStroke(s)
+	return bounds
 }
 
 // drawLine strokes a line through the points.
-func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) {
-	if len(points) < 2 || c.Width <= 0 || c.Stroke&0xff == 0 {
-		return
+func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) pixelRect {
+	if len(points) < 2 || c.Width <= 0 || isInvisible(c.Stroke) {
+		return noBounds
 	}
-	s := strokeStyle{color: premultiply(c.Stroke), width: c.Width * b.scale, dash: c.Dash * b.scale, gap: c.Gap * b.scale, round: c.Round}
+	s := strokeOf(c, b.view.scale)
 
 	// Most lines have two points and flat ends, and there are faster ways to draw those.
 	if len(points) == 2 && !c.Round {
 		p, q := points[0], points[1]
 		if p.X == q.X || p.Y == q.Y {
-			b.drawGridLine(p, q, s)
-			return
+			return b.drawGridLine(p, q, s)
 		}
-		if s.dash <= 0 && b.drawSegment(p, q, s) {
-			return
+		if s.dash <= 0 {
+			if line, ok := newSegment(b.view.point(p), b.view.point(q)); ok {
+				return b.drawSegment(&line, &s)
+			}
 		}
 	}
 
@@ -438,76 +204,98 @@ func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) {
 	if s.closed {
 		points = points[:len(points)-1]
 	}
-	if b.linePath(points, s) {
-		b.drawStroke(s)
+
+	// A corner extends up to lineMiterLimit times half the width, which is s.width. The margin is at least 8 points.
+	corners, box := b.tracer.corners(&b.view, points)
+	bounds := box.grow(max(8*b.view.scale, s.width))
+	if len(corners) < 2 || b.clipper.hides(bounds) {
+		return noBounds
 	}
+	b.stroker.stroke(&b.mesh, b.tracer.line(corners, &s), &s)
+	return bounds
+}
+
+// drawSegment strokes a slanted line without dashes.
+func (b *builder) drawSegment(line *segment, s *strokeStyle) pixelRect {
+	_, reach := s.fringeEdges()
+	bounds := spanning(line.from, line.to).grow(reach)
+	if b.clipper.hides(bounds) {
+		return noBounds
+	}
+	line.draw(&b.mesh, s)
+	return bounds
 }
 
 // drawGridLine strokes a horizontal or vertical line with sharp sides.
-func (b *builder) drawGridLine(p, q draw.Point, s strokeStyle) {
-	w := max(round(s.width), 1)
-	x0, y0 := b.toPixels(p)
-	x1, y1 := b.toPixels(q)
+func (b *builder) drawGridLine(from, to draw.Point, s strokeStyle) pixelRect {
+	w := wholeWidth(s.width)
+	p, q := b.view.point(from), b.view.point(to)
 
 	// Put the sides of the line between two pixels, and also its ends if it has no dashes.
-	if p.X == q.X {
-		x0 = snap(x0, w)
-		x1 = x0
+	if from.X == to.X {
+		p.x = snap(p.x, w)
+		q.x = p.x
 		if s.dash <= 0 {
-			y0, y1 = round(min(y0, y1)), round(max(y0, y1))
+			p.y, q.y = round(min(p.y, q.y)), round(max(p.y, q.y))
 		}
 	} else {
-		y0 = snap(y0, w)
-		y1 = y0
+		p.y = snap(p.y, w)
+		q.y = p.y
 		if s.dash <= 0 {
-			x0, x1 = round(min(x0, x1)), round(max(x0, x1))
+			p.x, q.x = round(min(p.x, q.x)), round(max(p.x, q.x))
 		}
 	}
-	if b.cull(pixelRect{min(x0, x1) - w, min(y0, y1) - w, max(x0, x1) + w, max(y0, y1) + w}) {
-		return
+	bounds := spanning(p, q).grow(w)
+	if b.clipper.hides(bounds) {
+		return noBounds
 	}
 
 	h := w / 2
 	switch {
 	case s.dash > 0:
-		s.width, s.snapped = w, true
-		b.path = b.path[:0]
-		d := float32(math.Hypot(float64(x1-x0), float64(y1-y0)))
+		s.width = w
+		s.snapped = true
+		d := float32(math.Hypot(float64(q.x-p.x), float64(q.y-p.y)))
 		if d == 0 {
-			return
+			return noBounds
 		}
-		nx, ny := (y1-y0)/d, -(x1-x0)/d
-		b.path = append(b.path, pathPoint{x: x0, y: y0, nx: nx, ny: ny}, pathPoint{x: x1, y: y1, nx: nx, ny: ny})
-		b.drawStroke(s)
-	case x0 == x1:
+		nx, ny := (q.y-p.y)/d, -(q.x-p.x)/d
+		b.stroker.stroke(&b.mesh, []pathPoint{{p.x, p.y, nx, ny}, {q.x, q.y, nx, ny}}, &s)
+	case p.x == q.x:
 		// Here and below, max keeps a very short line at least one pixel long.
-		b.drawQuad(pixelRect{x0 - h, y0, x0 + h, max(y1, y0+1)}, s.color)
+		b.mesh.drawQuad(pixelRect{p.x - h, p.y, p.x + h, max(q.y, p.y+1)}, s.color)
 	default:
-		b.drawQuad(pixelRect{x0, y0 - h, max(x1, x0+1), y0 + h}, s.color)
+		b.mesh.drawQuad(pixelRect{p.x, p.y - h, max(q.x, p.x+1), p.y + h}, s.color)
 	}
+	return bounds
 }
 
-// drawPolygon fills a polygon. All of its edge must be visible from its middle, because drawFill uses a fan of
+// drawPolygon fills a polygon. All of its edge must be visible from its middle, because mesh.fill uses a fan of
 // triangles.
-func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) {
-	if len(points) < 3 || c.Fill&0xff == 0 || !b.polygonPath(points) {
-		return
+func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) pixelRect {
+	if isInvisible(c.Fill) {
+		return noBounds
 	}
-	b.drawFill(premultiply(c.Fill), withFringe)
+	corners, bounds := b.tracer.corners(&b.view, points)
+	if len(corners) < 3 || b.clipper.hides(bounds) {
+		return noBounds
+	}
+	b.mesh.fill(b.tracer.polygon(corners), premultiply(c.Fill))
+	return bounds
 }
 
 // drawText draws a line of text, glyph by glyph. A line with letters that the embedded fonts lack is
 // "foreign": the fonts of the system draw it as a whole, if they can.
-func (b *builder) drawText(c *draw.Cmd) {
-	px := c.Size * b.scale // the font size in pixels
-	if c.Text == "" || px < 1 || c.Fill&0xff == 0 {
-		return
+func (b *builder) drawText(c *draw.Cmd) pixelRect {
+	px := c.Size * b.view.scale // the font size in pixels
+	if c.Text == "" || px < 1 || isInvisible(c.Fill) {
+		return noBounds
 	}
-	x, y := b.toPixels(c.Center)
-	// The width of the text is not known yet, so only its height can cull it. The loop at the end narrows
-	// commandBounds to the real width.
-	if b.cull(pixelRect{everywhere.x0, y - px, everywhere.x1, y + px}) {
-		return
+	p := b.view.point(c.Center)
+	x, y := p.x, p.y
+	// The width of the text is not known yet, so only its height can show that it is out of sight.
+	if b.clipper.hides(pixelRect{everywhere.x0, y - px, everywhere.x1, y + px}) {
+		return noBounds
 	}
 
 	switch c.Align {
@@ -517,32 +305,31 @@ func (b *builder) drawText(c *draw.Cmd) {
 		x -= face.Of(uint8(c.Font)).Width(c.Text) * px
 	}
 	col := premultiply(c.Fill)
-	a := b.atlas
-	g := a.face(c.Font, px)
+	glyphs := &b.atlas.glyphs
+	g := glyphs.font(c.Font, px)
 	// The baseline is on the pixel grid, half the height of a capital below the middle.
 	base := round(y + g.capHeight/2)
 
 	if g.face.Foreign(c.Text) {
-		if tiles := a.foreignTiles(g, c.Text); tiles != nil {
-			b.commandBounds = everywhere
+		if tiles := glyphs.foreignTiles(g, c.Text); tiles != nil {
 			for i := range tiles {
-				b.drawMask(&tiles[i], round(x), base, col)
+				b.mesh.drawMask(&tiles[i], round(x), base, col)
 			}
-			return
+			return everywhere
 		}
 	}
 
-	b.commandBounds.x0 = x - px // no letter extends further to the left than its size
+	left := x - px // no letter extends further to the left than its size
 	for _, r := range c.Text {
 		// The atlas has each glyph at subpixelSteps offsets within a pixel. Choose the one nearest to x.
 		at := math.Floor(float64(x)*subpixelSteps+0.5) / subpixelSteps
 		pixels := math.Floor(at)
-		e := a.glyph(g, r, int((at-pixels)*subpixelSteps))
+		e := glyphs.glyph(g, r, int((at-pixels)*subpixelSteps))
 		x += g.face.Advance(r) * px
 		if e.w == 0 { // a space, or a glyph for which the atlas had no room
 			continue
 		}
-		b.drawMask(e, float32(pixels), base, col)
+		b.mesh.drawMask(e, float32(pixels), base, col)
 	}
-	b.commandBounds.x1 = x + px
+	return pixelRect{left, y - px, x + px, y + px}
 }

@@ -24,7 +24,7 @@ func TestAForeignLineWiderThanTheAtlasIsDrawnOnce(t *testing.T) {
 			l.Text(draw.Point{Y: 50}, s, draw.Sans, 20, draw.Left, white)
 		}
 	})
-	if right := b.vertices[len(b.vertices)-2].DstX; fonts.drawn != 1 || b.atlas.full || right < 2000 || right > 2010 {
-		t.Errorf("drawn %d times up to %v, atlas full: %v", fonts.drawn, right, b.atlas.full)
+	if right := b.mesh.vertices[len(b.mesh.vertices)-2].DstX; fonts.drawn != 1 || b.atlas.packer.full || right < 2000 || right > 2010 {
+		t.Errorf("drawn %d times up to %v, atlas full: %v", fonts.drawn, right, b.atlas.packer.full)
 	}
 }

@@ -2,7 +2,20 @@
 // which all take their pixels from one texture, the atlas.
 //
 // The graphics card does not smooth edges. So each shape gets a fringe: a band of one device pixel across
-// its edge, in which the colour fades from opaque to transparent.
+// its edge, in which the colour fades from opaque to transparent. It has two rows of vertices, half a pixel
+// inside and half a pixel outside the edge. The outer row's colour is written as 0, 0, 0, 0 or color{}.
+//
+// A list is in points. The builder (build.go) converts each command to device pixels, and passes it to these
+// parts, none of which knows the builder:
+//
+//   - The tracer (path.go) returns a shape's outline as a path.
+//   - The mesh (mesh.go) collects the triangles. It draws plain rectangles and masks, and fills paths.
+//   - The stroker (stroke.go) divides a path into dashes, each of which is a strip (strip.go).
+//   - The clipper (clip.go) cuts a command's triangles at the clip rectangle.
+//   - The atlas (atlas.go) has two caches, which share its texture: one for glyphs (glyphs.go), and one for
+//     small rectangles and circles (sprite.go).
+//
+// The tests need the build tag slow.
 package paint
 
 import (
@@ -43,14 +56,14 @@ func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	at := dst.Bounds().Min
 	view := pixelRect{float32(at.X), float32(at.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
 	p.builder.build(l, s, view, p.atlas)
-	if p.atlas.full {
+	if p.atlas.packer.full {
 		// The atlas had no room for some glyphs. It never frees any, so start again with an empty and
 		// larger one. If that is full too, this frame lacks those glyphs.
-		p.reset(min(2*p.atlas.size, maxAtlasSize, ebiten.MaxImageSize()))
+		p.reset(min(2*p.atlas.packer.size, maxAtlasSize, ebiten.MaxImageSize()))
 		p.builder.build(l, s, view, p.atlas)
-		p.atlas.full = false
+		p.atlas.packer.full = false
 	}
-	dst.DrawTriangles32(p.builder.vertices, p.builder.indices, p.img, &p.opts)
+	dst.DrawTriangles32(p.builder.mesh.vertices, p.builder.mesh.indices, p.img, &p.opts)
 }
 
 // reset creates an empty atlas of the given size.

@@ -100,7 +100,7 @@ func TestKeptShapesLookLikeTheirTriangles(t *testing.T) {
 	first := paintImage(p, &l, galleryW, galleryH, 1)
 	p.warm(&l)
 	last := paintImage(p, &l, galleryW, galleryH, 1)
-	if len(p.atlas.sprites) == 0 || p.atlas.spriteArea == 0 {
+	if len(p.atlas.sprites.entries) == 0 || p.atlas.sprites.area == 0 {
 		t.Fatal("nothing was kept")
 	}
 	differ, worst := 0, 0
@@ -127,8 +127,8 @@ func TestScaleMayChangeAndTheAtlasMayOverflow(t *testing.T) {
 	p := NewPainter()
 	paintImage(p, &l, 200, 100, 1)
 	paintImage(p, &l, 200, 100, 2)
-	if p.atlas.size <= initialAtlasSize || p.atlas.full {
-		t.Errorf("the atlas has %d pixels a side (full: %v)", p.atlas.size, p.atlas.full)
+	if p.atlas.packer.size <= initialAtlasSize || p.atlas.packer.full {
+		t.Errorf("the atlas has %d pixels a side (full: %v)", p.atlas.packer.size, p.atlas.packer.full)
 	}
 	img := paintImage(p, &l, 200, 100, math.NaN())
 	if p.scale != 1 || img.Rect.Empty() {

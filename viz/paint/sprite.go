@@ -5,188 +5,188 @@ import (
 	"math"
 )
 
-// The atlas caches small shapes that are drawn often, such as log cells, key caps and messages. Such a
-// cached shape is a sprite: a white mask, which is rasterised from the triangles of the shape and can be
-// drawn in any colour. It needs four vertices instead of a hundred.
-
 const (
 	maxSpriteSide     = 96   // in pixels: larger shapes stay triangles
 	usesBeforeCaching = 16   // number of uses before a shape is cached
 	maxSprites        = 1024 // number of shapes that are cached or counted
 )
 
-// spriteKey describes a shape without its whole-pixel position and its colour.
-type spriteKey struct {
-	kind            shapeKind
-	noFringe        bool    // see drawFill
-	fx, fy          float32 // the position of its corner or centre within a pixel
-	w, h, r, stroke float32 // width, height, radius, and the width of the outline
-	dash, gap       float32
+// shape is the filling or the outline of a rectangle or circle, without its colour. Its triangles are made from this
+// value alone, so equal shapes can share a sprite.
+type shape struct {
+	form             form
+	part             part
+	box              pixelRect // a rectangle's edges; for a circle, both corners are its centre
+	radius           float32   // of the circle, or of the rectangle's corners
+	width, dash, gap float32   // of an outline
 }
 
-type shapeKind uint8
+type form uint16
 
 const (
-	rectFill shapeKind = iota
-	rectStroke
-	circleFill
-	circleStroke
+	rectangle form = iota // its box is on the pixel grid
+	circle
 )
 
-// sprite is the atlas's entry for a shape. It only counts the uses until its glyph is stored.
+type part uint16
+
+const (
+	filling        part = iota
+	coveredFilling      // an outline will cover its edge, so it needs no fringe
+	outline
+)
+
+// shapeKey has the bits of a shape. A map hashes them in one piece, which it can't do with floats.
+// TestShapeKeyHasRoomForEveryField keeps the two types in step.
+type shapeKey [9]uint32
+
+func (s *shape) key() shapeKey {
+	f := math.Float32bits
+	kind := uint32(s.form)<<16 | uint32(s.part)
+	return shapeKey{kind, f(s.box.x0), f(s.box.y0), f(s.box.x1), f(s.box.y1), f(s.radius), f(s.width), f(s.dash), f(s.gap)}
+}
+
+// tooLargeForSprite compares the shape with maxSpriteSide. It ignores the width of a rectangle's outline.
+func (s *shape) tooLargeForSprite() bool {
+	if s.form == circle {
+		return 2*s.radius+s.width > maxSpriteSide
+	}
+	return max(s.box.x1-s.box.x0, s.box.y1-s.box.y0) > maxSpriteSide
+}
+
+// split divides the shape's position into a whole pixel and a box relative to that pixel. For example, a circle at
+// (40.27, 7) becomes the pixel (40, 7) and a circle at (0.25, 0), so it shares its sprite with one at (90.23, 12).
+func (s *shape) split() (origin pixelPoint, box pixelRect) {
+	if s.form == circle {
+		x, fx := splitSubpixel(s.box.x0)
+		y, fy := splitSubpixel(s.box.y0)
+		return pixelPoint{x, y}, pixelRect{fx, fy, fx, fy}
+	}
+	x, fx := splitPixel(s.box.x0)
+	y, fy := splitPixel(s.box.y0)
+	w, h := s.box.x1-s.box.x0, s.box.y1-s.box.y0
+	return pixelPoint{x, y}, pixelRect{fx, fy, fx + w, fy + h}
+}
+
+// spriteCache draws shapes, and caches the small ones that recur, such as log cells, key caps and messages. A cached
+// shape is a sprite: a mask that is rasterised from the shape's triangles. It needs four vertices instead of a hundred.
+type spriteCache struct {
+	packer  *packer
+	entries map[shapeKey]*sprite
+	area    int // the number of pixels that sprites take in the atlas
+
+	lastShape shape
+	last      *sprite // the entry of lastShape, which saves most lookups
+
+	// Working memory.
+	tracer    tracer
+	stroker   stroker
+	triangles mesh // of the shape that is being stored
+	raster    rasterizer
+}
+
+// sprite is the cache's entry for a shape. It only counts the uses until its mask is stored.
 type sprite struct {
-	glyph
+	mask
 	uses int
 }
 
-// spriteBits is a spriteKey as a map key that can be hashed and compared in one piece. A new field of spriteKey must
-// be added here and in bits.
-type spriteBits [9]uint32
-
-func (k *spriteKey) bits() spriteBits {
-	kind := uint32(k.kind) << 1
-	if k.noFringe {
-		kind |= 1
+// draw adds a shape to m, from its sprite if it has one, and as triangles otherwise.
+func (c *spriteCache) draw(m *mesh, s *shape, col color) {
+	if !s.tooLargeForSprite() {
+		origin, box := s.split()
+		atOrigin := *s
+		atOrigin.box = box
+		if e := c.use(&atOrigin); e != nil && e.stored {
+			m.drawMask(&e.mask, origin.x, origin.y, col)
+			return
+		}
 	}
-	f := math.Float32bits
-	return spriteBits{kind, f(k.fx), f(k.fy), f(k.w), f(k.h), f(k.r), f(k.stroke), f(k.dash), f(k.gap)}
+	c.triangulate(m, s, col)
 }
 
-// sprite counts a use of a shape, and returns its entry. If that is not stored yet, the caller must store
-// it. sprite returns nil for a shape that must be drawn as triangles.
-func (a *atlas) sprite(key *spriteKey) *sprite {
-	if a.lastSprite != nil && a.lastKey == *key {
-		return a.lastSprite.use(a)
+// triangulate adds the triangles of a shape to m.
+func (c *spriteCache) triangulate(m *mesh, s *shape, col color) {
+	var path []pathPoint
+	switch s.form {
+	case rectangle:
+		path = c.tracer.rect(s.box, s.radius)
+	case circle:
+		path = c.tracer.circle(s.box.x0, s.box.y0, s.radius)
 	}
-	bits := key.bits()
-	s := a.sprites[bits]
-	if s == nil {
-		if len(a.sprites) >= maxSprites {
-			// Remove the shapes that were never cached, such as those of a shape that changes its
-			// size.
-			for k, s := range a.sprites {
-				if !s.stored {
-					delete(a.sprites, k)
-				}
-			}
-			if len(a.sprites) >= maxSprites {
-				return nil
+
+	switch s.part {
+	case filling:
+		m.fill(path, col)
+	case coveredFilling:
+		m.fillSharp(path, col)
+	case outline:
+		style := strokeStyle{color: col, width: s.width, dash: s.dash, gap: s.gap, closed: true, snapped: s.form == rectangle}
+		c.stroker.stroke(m, path, &style)
+	}
+}
+
+// use counts a use of a shape, and stores its mask once that is due. It returns the shape's entry, or nil if the cache
+// has no room for one.
+func (c *spriteCache) use(s *shape) *sprite {
+	if c.last == nil || c.lastShape != *s {
+		c.lastShape = *s
+		c.last = c.entry(s)
+	}
+	e := c.last
+	if e == nil || e.stored {
+		return e
+	}
+
+	e.uses++
+	maxArea := c.packer.size * c.packer.size / 2 // the other half of the atlas is for glyphs
+	if e.uses > usesBeforeCaching && c.area <= maxArea {
+		e.mask = c.store(s)
+	}
+	return e
+}
+
+// entry finds or adds the entry of a shape. It returns nil if maxSprites other shapes are stored.
+func (c *spriteCache) entry(s *shape) *sprite {
+	key := s.key()
+	if e := c.entries[key]; e != nil {
+		return e
+	}
+	if len(c.entries) >= maxSprites {
+		// Remove the entries that were never stored, such as those of a shape that changes its size.
+		for k, e := range c.entries {
+			if !e.stored {
+				delete(c.entries, k)
 			}
 		}
-		s = &sprite{}
-		a.sprites[bits] = s
+		if len(c.entries) >= maxSprites {
+			return nil
+		}
 	}
-	a.lastKey, a.lastSprite = *key, s
-	return s.use(a)
+	e := &sprite{}
+	c.entries[key] = e
+	return e
 }
 
-// use counts a use. It returns s if that is stored or due to be stored, and nil otherwise.
-func (s *sprite) use(a *atlas) *sprite {
-	if s.stored {
-		return s
-	}
-	s.uses++
-	// Sprites may take half of the atlas. The other half is for glyphs.
-	if s.uses <= usesBeforeCaching || a.spriteArea > a.size*a.size/2 {
-		return nil
-	}
-	return s
-}
+// store draws a shape into the atlas. It returns the zero mask if the shape is empty or doesn't fit.
+func (c *spriteCache) store(s *shape) mask {
+	c.triangles.truncate(mark{})
+	c.triangulate(&c.triangles, s, opaque)
 
-// storeSprite turns the triangles from firstIndex on into the mask of s, and removes them and their
-// vertices from the frame. They must be white and near the origin. If there is no room, s stays unstored.
-func (b *builder) storeSprite(s *sprite, firstVertex, firstIndex int) {
-	a := b.atlas
-	box := b.boundsFrom(firstVertex)
+	box := c.triangles.boundsFrom(mark{})
 	left, top := math.Floor(float64(box.x0)), math.Floor(float64(box.y0))
 	w, h := int(math.Ceil(float64(box.x1))-left), int(math.Ceil(float64(box.y1))-top)
-	defer func() { b.vertices, b.indices = b.vertices[:firstVertex], b.indices[:firstIndex] }()
-	isEmpty := len(b.indices) == firstIndex || w <= 0 || h <= 0
-	// The callers compare a rectangle with maxSpriteSide without its outline, so the mask may be larger than that.
+	isEmpty := len(c.triangles.indices) == 0 || w <= 0 || h <= 0
+	// A rectangle's outline can make the mask larger than maxSpriteSide.
 	if isEmpty || max(w, h) > 2*maxSpriteSide {
-		return
-	}
-	at, ok := a.allocate(w, h)
-	if !ok {
-		a.full = true // Painter.Paint then builds the frame again with a new atlas
-		return
+		return mask{}
 	}
 
-	a.mask = append(a.mask[:0], make([]float32, w*h)...)
-	for k := firstIndex; k < len(b.indices); k += 3 {
-		b.rasterize(a.mask, w, h, float32(left), float32(top), b.indices[k:k+3])
+	corner := image.Pt(int(left), int(top))
+	img := c.raster.render(&c.triangles, image.Rect(0, 0, w, h).Add(corner))
+	result := c.packer.store(img, corner.X, corner.Y)
+	if result.stored {
+		c.area += (w + 1) * (h + 1) // the packer leaves a free pixel after each mask
 	}
-
-	// Convert the opacities to premultiplied white, in which all four channels are equal.
-	a.pix = a.pix[:0]
-	for _, v := range a.mask {
-		c := byte(min(v, 1)*255 + 0.5)
-		a.pix = append(a.pix, c, c, c, c)
-	}
-	a.tex.upload(image.Rect(at.X, at.Y, at.X+w, at.Y+h), a.pix)
-	a.spriteArea += (w + 1) * (h + 1) // allocate leaves a free pixel after each mask
-	s.glyph = glyph{u: float32(at.X), v: float32(at.Y), w: float32(w), h: float32(h), left: float32(left), top: float32(top), stored: true}
-}
-
-// rasterize adds a triangle to the mask, as the graphics card would draw it. The mask has w x h opacities,
-// and its top left corner is at (left, top).
-func (b *builder) rasterize(mask []float32, w, h int, left, top float32, corners []uint32) {
-	p := &b.vertices[corners[0]]
-	q := &b.vertices[corners[1]]
-	r := &b.vertices[corners[2]]
-
-	// The samples are slightly beside the centres of the pixels, so that none is on an edge between two
-	// triangles. The offsets in x and y differ, which also keeps them off the diagonals.
-	const beside = 0.5 + 1.0/1031
-	px, py := p.DstX-left-beside, p.DstY-top-beside-1.0/4099
-	qx, qy := q.DstX-left-beside, q.DstY-top-beside-1.0/4099
-	rx, ry := r.DstX-left-beside, r.DstY-top-beside-1.0/4099
-	area := (qx-px)*(ry-py) - (rx-px)*(qy-py)
-	if area == 0 {
-		return
-	}
-
-	x0, x1 := max(int(min(px, qx, rx)), 0), min(int(max(px, qx, rx))+1, w-1)
-	y0, y1 := max(int(min(py, qy, ry)), 0), min(int(max(py, qy, ry))+1, h-1)
-	for y := y0; y <= y1; y++ {
-		for x := x0; x <= x1; x++ {
-			fx, fy := float32(x), float32(y)
-			// u, v and t are the weights of p, q and r at this pixel. Outside the triangle, one is
-			// negative.
-			u := ((qx-fx)*(ry-fy) - (rx-fx)*(qy-fy)) / area
-			v := ((rx-fx)*(py-fy) - (px-fx)*(ry-fy)) / area
-			if t := 1 - u - v; u >= 0 && v >= 0 && t >= 0 {
-				alpha := u*p.ColorA + v*q.ColorA + t*r.ColorA
-				m := &mask[y*w+x]
-				*m = alpha + *m*(1-alpha) // blend over the earlier triangles
-			}
-		}
-	}
-}
-
-// drawMask draws a glyph or a sprite in the colour c. Its origin (x, y) must be at a whole pixel.
-func (b *builder) drawMask(e *glyph, x, y float32, c color) {
-	n := b.addVertices(4)
-	v := b.vertices[n : n+4 : n+4]
-	for k := range v {
-		setColor(&v[k], c.r, c.g, c.b, c.a)
-	}
-
-	// The corners on the screen, clockwise from the top left.
-	x0, y0 := x+e.left, y+e.top
-	x1, y1 := x0+e.w, y0+e.h
-	v[0].DstX, v[0].DstY = x0, y0
-	v[1].DstX, v[1].DstY = x1, y0
-	v[2].DstX, v[2].DstY = x1, y1
-	v[3].DstX, v[3].DstY = x0, y1
-
-	// The same corners in the atlas.
-	u1, v1 := e.u+e.w, e.v+e.h
-	v[0].SrcX, v[0].SrcY = e.u, e.v
-	v[1].SrcX, v[1].SrcY = u1, e.v
-	v[2].SrcX, v[2].SrcY = u1, v1
-	v[3].SrcX, v[3].SrcY = e.u, v1
-
-	f := uint32(n)
-	b.indices = append(b.indices, f, f+1, f+2, f, f+2, f+3)
+	return result
 }
