@@ -1,15 +1,6 @@
 package ui
 
-import (
-	"cmp"
-
-	"raftarium/viz/draw"
-	"raftarium/viz/text"
-)
-
-// A button shows, from left to right, an optional icon, its label, and an optional key cap (the picture of
-// its keyboard shortcut). If the button is too narrow, the label is shortened, and a very narrow button
-// omits the key cap. In this package, "ink" is the colour of text and icons.
+import "raftarium/viz/draw"
 
 // kind is the emphasis of a button.
 type kind uint8
@@ -25,6 +16,9 @@ const (
 )
 
 // Button describes a button. Only ID and Label are required.
+//
+// A button shows, from left to right, an optional icon, its label, and an optional key cap. If the button is too
+// narrow, the label is shortened, and a very narrow button omits the key cap.
 type Button struct {
 	ID    string // the ID of its node: "button/crash"
 	Label string // its effect; with IconOnly, only screen readers use it
@@ -48,58 +42,9 @@ type Button struct {
 const (
 	buttonRadius = 6  // of the corners, in points
 	buttonPad    = 11 // between an edge and the label
-	iconSide     = 12 // of an icon beside a text, before scaling
-	iconGap      = 6  // between the label and an icon or a key cap
 )
 
-// colors returns the colours of a button's surface, outline and text. A colour of 0 is not drawn.
-func (b *Button) colors(t *Theme, st state) (fill, line, ink draw.Color) {
-	fill = t.Raised
-	line = t.Line
-	ink = t.Text
-	if b.Strong {
-		fill = t.Panel
-	}
-	switch b.Kind { // a Primary button is filled, and gets its colours below
-	case Danger:
-		line, ink = t.Danger, t.Danger
-	case Outlined:
-		line, ink = t.Accent, t.Accent
-	case Quiet:
-		fill, line = 0, 0
-	case Link:
-		fill = 0
-		line = 0
-		ink = t.Accent
-	}
-	if b.Disabled {
-		return 0, t.Down, t.Dim
-	}
-
-	// The button reacts to the pointer, and its text must stay readable on the changed surface.
-	underPointer := st.underPointer()
-	switch {
-	case b.filled():
-		fill = st.accentSurface(t)
-		line = 0
-		ink = t.OnAccent
-	case fill != 0: // surface shades the colour while the button is under the pointer or held
-		fill = st.surface(t, fill)
-	case underPointer: // a Quiet or Link button has a background only now
-		fill = t.Raised
-	}
-	if underPointer && b.Kind == normal && !b.Armed {
-		line = line.Mix(t.Dim, 0.5)
-	}
-	if underPointer && !b.filled() {
-		ink = t.Readable(ink, fill)
-	}
-	return fill, line, ink
-}
-
-// filled reports whether the surface has the accent colour.
-func (b *Button) filled() bool { return b.Kind == Primary || b.Armed }
-
+// font returns the font of the enabled button. ButtonWidth uses it too, so disabling a button keeps its width.
 func (b *Button) font() draw.Font {
 	if b.Kind == Primary || b.Strong {
 		return draw.SansBold
@@ -107,113 +52,88 @@ func (b *Button) font() draw.Font {
 	return draw.Sans
 }
 
-// ButtonWidth returns the width of a button with room for all of b. It must agree with the lengths in drawButtonLabel.
-func (c *Context) ButtonWidth(b Button) float32 {
-	if b.IconOnly {
-		return c.ControlHeight()
-	}
-	w := 2*buttonPad + c.Width(b.font(), SizeBody, b.Label)
-	if b.Icon != draw.NoIcon {
-		w += c.Size(iconSide) + iconGap
-	}
-	if b.Key != "" {
-		w += c.KeyCapWidth(b.Key) + iconGap
-	}
-	return w
+// buttonLook is the appearance that follows from a button's kind, flags and state. A colour of 0 is not drawn.
+type buttonLook struct {
+	fill, line, ink draw.Color
+	font            draw.Font
+	frame           buttonFrame
 }
 
-// Button draws a button and adds its node.
-func (c *Context) Button(r draw.Rect, b Button) {
-	st := c.stateOf(b.ID)
-	fill, line, ink := b.colors(c.Theme, st)
-	if b.Selected && fill == 0 {
-		fill = c.Theme.Raised
-	}
-	t := c.Theme
-	switch {
-	case b.Disabled: // its label must stay readable, so a paler colour cannot be the only sign
-		c.List.DashedBox(r, buttonRadius, fill, line, 1, 3, 3)
-		b.Kind = normal // for a label that is not bold
-		b.Strong = false
-	case b.Selected && !b.filled():
-		c.List.Box(r, buttonRadius, fill, t.Accent, 2)
-	case line != 0:
-		c.List.Box(r, buttonRadius, fill, line, 1)
-	default:
-		c.List.Rect(r, buttonRadius, fill)
-	}
+type buttonFrame uint8
 
-	c.drawButtonLabel(r, b, ink)
-	c.drawFocusRing(st, r, buttonRadius)
-	c.Add(Node{ID: b.ID, Role: RoleButton, Label: cmp.Or(b.Name, b.Label), Value: b.Value, Rect: r,
-		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
-}
+const (
+	plainFrame    buttonFrame = iota
+	selectedFrame             // a thick outline
+	filledFrame               // the accent colour, without an outline
+	disabledFrame             // dashes: the label must stay readable, so a paler colour cannot be the only sign
+)
 
-// drawButtonLabel draws the icon, the label and the key cap of a button.
-func (c *Context) drawButtonLabel(r draw.Rect, b Button, ink draw.Color) {
-	y := r.Y + r.H/2
-	size := c.Size(iconSide)
-	if b.IconOnly {
-		b.Icon.Draw(c.List, r.Center(), c.Size(14), ink)
-		return
-	}
-
-	// The label gets the room from x to end that the key cap and the icon leave.
-	x, end := r.X+buttonPad, r.X+r.W-buttonPad
-	// The key cap must leave the paddings and a little of the label (20, before scaling).
-	showsKeyCap := b.Key != "" && r.W > 3*buttonPad+c.KeyCapWidth(b.Key)+c.Size(20)
-	if showsKeyCap {
-		end = r.X + r.W - 8
-		edge, dim := c.keyCapColors()
-		if b.filled() && !b.Disabled {
-			edge, dim = ink.Fade(0.45), ink
+// look decides the button's appearance. Disabled takes precedence over Primary and Armed, and those over Selected.
+func (b *Button) look(t *Theme, st state) buttonLook {
+	if b.Disabled {
+		look := buttonLook{frame: disabledFrame, line: t.Down, ink: t.Dim, font: draw.Sans}
+		if b.Selected {
+			look.fill = t.Raised
 		}
-		end -= c.drawKeyCap(draw.Point{X: end, Y: y}, b.Key, edge, dim) + iconGap
+		return look
 	}
-	if b.Icon != draw.NoIcon {
-		end -= size + iconGap
+	if b.Kind == Primary || b.Armed {
+		return buttonLook{frame: filledFrame, fill: st.accentSurface(t), ink: t.OnAccent, font: b.font()}
 	}
 
-	label := text.Truncate(b.font(), c.Size(SizeBody), b.Label, end-x)
-	w := text.Width(b.font(), c.Size(SizeBody), label)
-	if b.Centered {
-		x += max((end-x-w)/2, 0)
+	look := buttonLook{frame: plainFrame, fill: t.Raised, line: t.Line, ink: t.Text, font: b.font()}
+	if b.Strong {
+		look.fill = t.Panel
 	}
-	if !b.IconAfter && !b.IconEnd {
-		x += c.drawLeadingIcon(draw.Point{X: x, Y: y}, b.Icon, iconGap, ink)
+	switch b.Kind {
+	case Danger:
+		look.line, look.ink = t.Danger, t.Danger
+	case Outlined:
+		look.line, look.ink = t.Accent, t.Accent
+	case Quiet:
+		look.fill, look.line = 0, 0
+	case Link:
+		look.fill, look.line = 0, 0
+		look.ink = t.Accent
 	}
-	c.List.Text(draw.Point{X: x, Y: y}, label, b.font(), c.Size(SizeBody), draw.Left, ink)
 
-	// NoIcon draws nothing.
+	// The button reacts to the pointer, and its text must stay readable on the changed surface.
+	if look.fill != 0 {
+		look.fill = st.surface(t, look.fill)
+	} else if st.underPointer() || b.Selected { // a Quiet or Link button has a background only now
+		look.fill = t.Raised
+	}
+	if st.underPointer() {
+		look.ink = t.Readable(look.ink, look.fill)
+		if b.Kind == normal {
+			look.line = look.line.Mix(t.Dim, 0.5)
+		}
+	}
+
+	if b.Selected {
+		look.frame = selectedFrame
+		look.line = t.Accent
+	}
+	return look
+}
+
+// drawFrame draws the button's surface and outline.
+func (look *buttonLook) drawFrame(l *draw.List, r draw.Rect) {
 	switch {
-	case b.IconEnd:
-		b.Icon.Draw(c.List, draw.Point{X: end + iconGap + size/2, Y: y}, size, ink)
-	case b.IconAfter:
-		b.Icon.Draw(c.List, draw.Point{X: x + w + iconGap + size/2, Y: y}, size, ink)
+	case look.frame == disabledFrame:
+		l.DashedBox(r, buttonRadius, look.fill, look.line, 1, 3, 3)
+	case look.frame == selectedFrame:
+		l.Box(r, buttonRadius, look.fill, look.line, 2)
+	case look.line != 0:
+		l.Box(r, buttonRadius, look.fill, look.line, 1)
+	default:
+		l.Rect(r, buttonRadius, look.fill)
 	}
 }
 
-// KeyCapWidth returns the width of a key cap.
-func (c *Context) KeyCapWidth(key string) float32 {
-	return max(c.Width(draw.Sans, SizeSmall, key)+c.Size(10), c.Size(18))
-}
-
-// KeyCap draws a key cap and returns its width. right is the middle of its right edge.
-func (c *Context) KeyCap(right draw.Point, key string) float32 {
-	edge, ink := c.keyCapColors()
-	return c.drawKeyCap(right, key, edge, ink)
-}
-
-// keyCapColors returns the colours of the outline and the letter of a key cap. The letter is readable
-// on every surface of a button.
-func (c *Context) keyCapColors() (edge, ink draw.Color) {
-	return c.Theme.Dim.Fade(0.4), c.Theme.Dim.Mix(c.Theme.Text, 0.35)
-}
-
-func (c *Context) drawKeyCap(right draw.Point, key string, edge, ink draw.Color) float32 {
-	w, h := c.KeyCapWidth(key), c.Size(18)
-	r := draw.Rect{X: right.X - w, Y: right.Y - h/2, W: w, H: h}
-	c.List.Box(r, 3, 0, edge, 1)
-	c.List.Text(r.Center(), key, draw.Sans, c.Size(SizeSmall), draw.Center, ink)
-	return w
+func (look *buttonLook) keyCapColors(t *Theme) keyCapColors {
+	if look.frame == filledFrame {
+		return keyCapColors{edge: look.ink.Fade(0.45), ink: look.ink}
+	}
+	return plainKeyCap(t)
 }

@@ -1,6 +1,3 @@
-// Package ui is the widget toolkit of the interface. Its central type is a tree of nodes with
-// roles, labels, values and rectangles. Hit testing, the keyboard focus, tests and the mirror for
-// screen readers use the tree. Widgets add their nodes to it while they draw.
 package ui
 
 import (

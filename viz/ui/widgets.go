@@ -2,14 +2,77 @@ package ui
 
 import (
 	"cmp"
+	"unicode/utf8"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )
 
-// This file has the widgets that show a value: sliders, switches, tabs and text fields. Each is described
-// by a struct, and drawn by the method of Context with the same name. The caller owns the value and handles
-// the input. Lengths are in points, and those that pass through c.Size grow with the text.
+// This file has the widgets that fill a panel. Most are described by a struct, and drawn by the method of Context with
+// the same name. The caller owns a widget's value, including a scroll position, and handles the input.
+
+// ButtonWidth returns the width of a button with room for all of b.
+func (c *Context) ButtonWidth(b Button) float32 {
+	if b.IconOnly {
+		return c.ControlHeight()
+	}
+	w := 2*buttonPad + c.Width(b.font(), SizeBody, b.Label) + c.iconWidth(b.Icon, iconGap)
+	if b.Key != "" {
+		w += c.KeyCapWidth(b.Key) + iconGap
+	}
+	return w
+}
+
+// Button draws a button and adds its node.
+func (c *Context) Button(r draw.Rect, b Button) {
+	st := c.stateOf(b.ID)
+	look := b.look(c.Theme, st)
+	look.drawFrame(c.List, r)
+	c.drawButtonLabel(r, &b, &look)
+	c.drawFocusRing(st, r, buttonRadius)
+	c.Add(Node{ID: b.ID, Role: RoleButton, Label: cmp.Or(b.Name, b.Label), Value: b.Value, Rect: r,
+		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
+}
+
+// drawButtonLabel draws the icon, the label and the key cap of a button.
+func (c *Context) drawButtonLabel(r draw.Rect, b *Button, look *buttonLook) {
+	y := r.Y + r.H/2
+	size := c.Size(iconSide)
+	if b.IconOnly {
+		b.Icon.Draw(c.List, r.Center(), c.Size(14), look.ink)
+		return
+	}
+
+	// The label gets the room from x to end that the key cap and the icon leave.
+	x, end := r.X+buttonPad, r.X+r.W-buttonPad
+	if b.Key != "" {
+		// The key cap must leave the paddings and a little of the label (20, before scaling).
+		if k := c.measureKeyCap(b.Key); r.W > 3*buttonPad+k.w+c.Size(20) {
+			end = r.X + r.W - 8
+			k.draw(c.List, draw.Point{X: end, Y: y}, look.keyCapColors(c.Theme))
+			end -= k.w + iconGap
+		}
+	}
+	end -= c.iconWidth(b.Icon, iconGap)
+
+	label := text.Truncate(look.font, c.Size(SizeBody), b.Label, end-x)
+	w := text.Width(look.font, c.Size(SizeBody), label)
+	if b.Centered {
+		x += max((end-x-w)/2, 0)
+	}
+	if !b.IconAfter && !b.IconEnd {
+		x += c.drawLeadingIcon(draw.Point{X: x, Y: y}, b.Icon, iconGap, look.ink)
+	}
+	c.List.Text(draw.Point{X: x, Y: y}, label, look.font, c.Size(SizeBody), draw.Left, look.ink)
+
+	// NoIcon draws nothing.
+	switch {
+	case b.IconEnd:
+		b.Icon.Draw(c.List, draw.Point{X: end + iconGap + size/2, Y: y}, size, look.ink)
+	case b.IconAfter:
+		b.Icon.Draw(c.List, draw.Point{X: x + w + iconGap + size/2, Y: y}, size, look.ink)
+	}
+}
 
 // Slider describes a slider: the label at the left, the track, and the value at the right.
 type Slider struct {
@@ -263,4 +326,128 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 	}
 	c.Add(Node{ID: f.ID, Role: RoleTextBox, Label: f.Label, Value: value, Rect: r,
 		Focusable: !f.Disabled, Disabled: f.Disabled})
+}
+
+// Badge describes a verdict or a state in a pill-shaped frame.
+type Badge struct {
+	ID    string
+	Label string
+	Value string // further details for screen readers
+	Icon  draw.Icon
+	Color draw.Color // colour of outline, icon and text; 0 is Theme.Dim
+	// Button makes the badge a button.
+	Button bool
+	Key    string
+}
+
+// badgePad is the distance between the left or right edge of a badge and its contents, in points.
+const badgePad = 11
+
+// BadgeWidth returns the width of a badge.
+func (c *Context) BadgeWidth(b Badge) float32 {
+	return c.Width(draw.Sans, SizeBody, b.Label) + 2*badgePad + c.iconWidth(b.Icon, iconGap)
+}
+
+// Badge draws a badge that fills r and adds its node as a status or a button.
+func (c *Context) Badge(r draw.Rect, b Badge) {
+	st := c.stateOf(b.ID)
+	col := cmp.Or(b.Color, c.Theme.Dim)
+	fill := c.Theme.Panel.Mix(col, 0.08)
+	if b.Button {
+		fill = st.surface(c.Theme, fill)
+	}
+	c.List.Box(r, buttonRadius, fill, col, 1)
+
+	col = c.Theme.Readable(col, fill)
+	y := r.Y + r.H/2
+	x, end := r.X+badgePad, r.X+r.W-badgePad
+	x += c.drawLeadingIcon(draw.Point{X: x, Y: y}, b.Icon, iconGap, col)
+	c.Text(draw.Point{X: x, Y: y}, b.Label, draw.Sans, SizeBody, draw.Left, max(end-x, 1), col)
+
+	role := RoleStatus
+	if b.Button {
+		role = RoleButton
+		c.drawFocusRing(st, r, buttonRadius)
+	}
+	c.Add(Node{ID: b.ID, Role: role, Label: b.Label, Value: b.Value, Rect: r, Focusable: b.Button, Key: b.Key})
+}
+
+// Panel fills a panel and adds it to the tree as a group.
+func (c *Context) Panel(r draw.Rect, id, label string) {
+	c.List.Rect(r, 0, c.Theme.Panel)
+	c.Add(Node{ID: id, Role: RoleGroup, Label: label, Rect: r})
+}
+
+// capitals contains the letters of Heading as substrings, so that Heading does not allocate.
+const capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+
+// Heading draws the heading of a panel or section in spaced capitals and adds its node. p.Y is the
+// middle of the text. Heading returns its width.
+func (c *Context) Heading(p draw.Point, label string) float32 {
+	// A draw.List has no letter spacing, so each letter is a text of its own.
+	const spacing = 0.09 // as a share of the font size
+	size := c.Size(SizeSmall)
+	x := p.X
+	for rest := label; rest != ""; {
+		r, n := utf8.DecodeRuneInString(rest)
+		s := rest[:n]
+		rest = rest[n:]
+		if r >= 'a' && r <= 'z' {
+			s = capitals[r-'a' : r-'a'+1]
+		}
+		c.List.Text(draw.Point{X: x, Y: p.Y}, s, draw.SansBold, size, draw.Left, c.Theme.Dim)
+		x += text.Width(draw.SansBold, size, s) + size*spacing
+	}
+
+	c.Add(Node{Role: RoleHeading, ID: "heading/" + label, Label: label,
+		Rect: draw.Rect{X: p.X, Y: p.Y - size*0.7, W: x - p.X, H: size * 1.4}})
+	return x - p.X
+}
+
+// FoldHeading draws the heading of a section that can be folded, with a chevron to the right of the label. The text
+// begins at p. r is the hit area of the heading's button. b.Icon is the chevron, and b.Selected means that the section
+// is open. The button's node must directly follow that of the heading, because parentOf and Tree.Mirror pair them
+// by position.
+func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
+	st := c.stateOf(b.ID)
+	if st.hovered {
+		c.List.Rect(r, buttonRadius, c.Theme.Raised)
+	}
+	w := c.Heading(p, b.Label)
+	b.Icon.Draw(c.List, draw.Point{X: p.X + w + c.Size(9), Y: p.Y}, c.Size(10), c.Theme.Dim)
+	c.drawFocusRing(st, r, buttonRadius)
+	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
+}
+
+// Scroll lays out the visible rows of a list. row draws row i in its rectangle. Scroll returns the
+// maximum offset.
+func (c *Context) Scroll(r draw.Rect, s ScrollArea, row func(i int, r draw.Rect)) float32 {
+	c.Add(Node{ID: s.ID, Role: RoleGroup, Label: s.Label, Rect: r})
+	if r.Empty() {
+		return 0
+	}
+	height, w := s.Height(), r.W
+	if height > r.H {
+		w -= scrollRowInset
+	}
+	return c.ScrollContent(r, height, s.Offset, func(y float32) {
+		for i, h := range s.Heights {
+			if y < r.Y+r.H && y+h > r.Y {
+				row(i, draw.Rect{X: r.X, Y: y, W: w, H: h})
+			}
+			y += h
+		}
+	})
+}
+
+// ScrollContent draws scrollable content of the given height in r, with a scroll bar. It calls body
+// with the position of the content's top. It returns the maximum offset.
+func (c *Context) ScrollContent(r draw.Rect, height, offset float32, body func(top float32)) float32 {
+	v := newScrollView(r, height, offset)
+	old := c.Clip(r)
+	body(r.Y - v.offset)
+	v.drawEdges(c.List, c.Theme, c.Size(14))
+	v.drawBar(c.List, c.Theme)
+	c.Unclip(old)
+	return v.maxOffset()
 }
