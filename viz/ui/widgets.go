@@ -11,12 +11,54 @@ import (
 // This file has the widgets that fill a panel. Most are described by a struct, and drawn by the method of Context with
 // the same name. The caller owns a widget's value, including a scroll position, and handles the input.
 
-// ButtonWidth returns the width of a button with room for all of b.
+// kind is the emphasis of a button.
+type kind uint8
+
+// The kinds of button.
+const (
+	normal   kind = iota
+	Primary       // the recommended next step: filled with the accent colour
+	Danger        // cuts links or destroys something
+	Quiet         // no background until the pointer is on it
+	Link          // like Quiet, in the accent colour: Undo in a toast
+	Outlined      // one of several equal next steps
+)
+
+// Button describes a button. Only ID and Label are required.
+//
+// A button shows, from left to right, an optional icon, its label, and an optional key cap. If the button is too
+// narrow, the label is shortened, and a very narrow button omits the key cap.
+type Button struct {
+	ID    string // the ID of its node: "button/crash"
+	Label string // its effect; with IconOnly, only screen readers use it
+	Name  string // replaces Label for screen readers, if the place of the button completes its label
+	Value string // its state for screen readers: "1/20 of real time"
+	Key   string // the keyboard shortcut, drawn as a key cap at the right
+	Icon  draw.Icon
+	// IconAfter places the icon after the label, as the chevron of a menu. IconEnd places it at the
+	// right end, so that the icons of a column of buttons are aligned.
+	IconAfter, IconEnd, IconOnly bool
+	Kind                         kind
+	Centered                     bool
+	Selected, Disabled           bool
+	// Armed fills the button with the accent colour, to show that its tool is active, such as the tool that
+	// cuts links. Selected only gives it an outline in that colour.
+	Armed bool
+	// Strong writes the label in bold, on the colour of a panel.
+	Strong bool
+}
+
+const (
+	buttonRadius = 6  // of the corners, in points
+	buttonPad    = 11 // between an edge and the label
+)
+
+// ButtonWidth returns the width of a button with room for all of b. It must agree with the lengths in drawButtonLabel.
 func (c *Context) ButtonWidth(b Button) float32 {
 	if b.IconOnly {
 		return c.ControlHeight()
 	}
-	w := 2*buttonPad + c.Width(b.font(), SizeBody, b.Label) + c.iconWidth(b.Icon, iconGap)
+	w := 2*buttonPad + c.Width(b.enabledFont(), SizeBody, b.Label) + c.iconWidth(b.Icon, iconGap)
 	if b.Key != "" {
 		w += c.KeyCapWidth(b.Key) + iconGap
 	}
@@ -45,13 +87,11 @@ func (c *Context) drawButtonLabel(r draw.Rect, b *Button, look *buttonLook) {
 
 	// The label gets the room from x to end that the key cap and the icon leave.
 	x, end := r.X+buttonPad, r.X+r.W-buttonPad
-	if b.Key != "" {
-		// The key cap must leave the paddings and a little of the label (20, before scaling).
-		if k := c.measureKeyCap(b.Key); r.W > 3*buttonPad+k.w+c.Size(20) {
-			end = r.X + r.W - 8
-			k.draw(c.List, draw.Point{X: end, Y: y}, look.keyCapColors(c.Theme))
-			end -= k.w + iconGap
-		}
+	// The key cap must leave the paddings and a little of the label (20, before scaling).
+	showsKeyCap := b.Key != "" && r.W > 3*buttonPad+c.KeyCapWidth(b.Key)+c.Size(20)
+	if showsKeyCap {
+		end = r.X + r.W - 8
+		end -= c.drawKeyCap(draw.Point{X: end, Y: y}, b.Key, look.keyCapColors(c.Theme)) + iconGap
 	}
 	end -= c.iconWidth(b.Icon, iconGap)
 
@@ -419,6 +459,29 @@ func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
 	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
 }
 
+// ScrollArea describes a list that lays out only its visible rows.
+type ScrollArea struct {
+	ID, Label string
+	Offset    float32   // the scroll position: the height of the content above the visible part
+	Heights   []float32 // the heights of the rows, owned by the caller
+}
+
+// Height returns the total height of all rows.
+func (s *ScrollArea) Height() float32 {
+	total := float32(0)
+	for _, h := range s.Heights {
+		total += h
+	}
+	return total
+}
+
+// The distances from the right edge of a scrolling area at which its parts end or begin.
+const (
+	scrollRowInset  = 10 // the rows of a list that has a scroll bar
+	scrollFadeInset = 8
+	scrollBarInset  = 6
+)
+
 // Scroll lays out the visible rows of a list. row draws row i in its rectangle. Scroll returns the
 // maximum offset.
 func (c *Context) Scroll(r draw.Rect, s ScrollArea, row func(i int, r draw.Rect)) float32 {
@@ -443,11 +506,43 @@ func (c *Context) Scroll(r draw.Rect, s ScrollArea, row func(i int, r draw.Rect)
 // ScrollContent draws scrollable content of the given height in r, with a scroll bar. It calls body
 // with the position of the content's top. It returns the maximum offset.
 func (c *Context) ScrollContent(r draw.Rect, height, offset float32, body func(top float32)) float32 {
-	v := newScrollView(r, height, offset)
+	maxOffset := max(height-r.H, 0)
+	offset = min(max(offset, 0), maxOffset)
 	old := c.Clip(r)
-	body(r.Y - v.offset)
-	v.drawEdges(c.List, c.Theme, c.Size(14))
-	v.drawBar(c.List, c.Theme)
+	body(r.Y - offset)
+	if offset > 1 {
+		c.drawScrollEdge(r, r.Y, 1, draw.IconChevronUp)
+	}
+	if offset < maxOffset-1 {
+		c.drawScrollEdge(r, r.Y+r.H, -1, draw.IconChevronDown)
+	}
+	c.drawScrollBar(r, offset, height)
 	c.Unclip(old)
-	return v.maxOffset()
+	return maxOffset
+}
+
+// drawScrollEdge fades the content at an edge that hides more of it, and draws a chevron there, so that the user
+// notices. inwards is 1 if the content is below the edge at y, and -1 if it is above.
+func (c *Context) drawScrollEdge(r draw.Rect, y, inwards float32, icon draw.Icon) {
+	// The fade consists of bands in the colour of the panel, each more transparent than the one before.
+	const bandHeight, bands = 7, 4
+	for i := range bands {
+		top := y + inwards*float32(i)*bandHeight
+		if inwards < 0 {
+			top -= bandHeight
+		}
+		c.List.Rect(draw.Rect{X: r.X, Y: top, W: r.W - scrollFadeInset, H: bandHeight}, 0, c.Theme.Panel.Fade(1-0.24*float32(i)))
+	}
+	icon.Draw(c.List, draw.Point{X: r.X + r.W/2, Y: y + inwards*8}, c.Size(14), c.Theme.Text)
+}
+
+// drawScrollBar draws the thumb at the right edge of r, unless the content fits. total is the height of the
+// content.
+func (c *Context) drawScrollBar(r draw.Rect, offset, total float32) {
+	if total <= r.H || r.Empty() {
+		return
+	}
+	h := max(r.H*r.H/total, 24) // the thumb's share of the height is the visible share of the content
+	y := r.Y + (r.H-h)*offset/(total-r.H)
+	c.List.Rect(draw.Rect{X: r.X + r.W - scrollBarInset, Y: y + 2, W: 4, H: max(h-4, 4)}, 2, c.Theme.Dim.Fade(0.6))
 }

@@ -2,50 +2,47 @@ package ui
 
 import "raftarium/viz/draw"
 
-// kind is the emphasis of a button.
-type kind uint8
-
-// The kinds of button.
-const (
-	normal   kind = iota
-	Primary       // the recommended next step: filled with the accent colour
-	Danger        // cuts links or destroys something
-	Quiet         // no background until the pointer is on it
-	Link          // like Quiet, in the accent colour: Undo in a toast
-	Outlined      // one of several equal next steps
-)
-
-// Button describes a button. Only ID and Label are required.
-//
-// A button shows, from left to right, an optional icon, its label, and an optional key cap. If the button is too
-// narrow, the label is shortened, and a very narrow button omits the key cap.
-type Button struct {
-	ID    string // the ID of its node: "button/crash"
-	Label string // its effect; with IconOnly, only screen readers use it
-	Name  string // replaces Label for screen readers, if the place of the button completes its label
-	Value string // its state for screen readers: "1/20 of real time"
-	Key   string // the keyboard shortcut, drawn as a key cap at the right
-	Icon  draw.Icon
-	// IconAfter places the icon after the label, as the chevron of a menu. IconEnd places it at the
-	// right end, so that the icons of a column of buttons are aligned.
-	IconAfter, IconEnd, IconOnly bool
-	Kind                         kind
-	Centered                     bool
-	Selected, Disabled           bool
-	// Armed fills the button with the accent colour, to show that its tool is active, such as the tool that
-	// cuts links. Selected only gives it an outline in that colour.
-	Armed bool
-	// Strong writes the label in bold, on the colour of a panel.
-	Strong bool
+// state is the user's interaction with one widget. Widgets get it from Context.stateOf, and compare no IDs with Hover,
+// Focus or Pressed. The zero state is a widget at rest.
+type state struct {
+	hovered   bool
+	pressed   bool
+	focused   bool
+	showsRing bool // it has the focus, and the user is using the keyboard
 }
 
-const (
-	buttonRadius = 6  // of the corners, in points
-	buttonPad    = 11 // between an edge and the label
-)
+// underPointer also holds while the pointer drags a held widget from outside it.
+func (s state) underPointer() bool { return s.hovered || s.pressed }
 
-// font returns the font of the enabled button. ButtonWidth uses it too, so disabling a button keeps its width.
-func (b *Button) font() draw.Font {
+// surface returns base, slightly mixed with the text colour under the pointer, and more so while the widget is held.
+func (s state) surface(t *Theme, base draw.Color) draw.Color {
+	switch {
+	case s.pressed:
+		return base.Mix(t.Text, 0.12)
+	case s.hovered:
+		return base.Mix(t.Text, 0.06)
+	}
+	return base
+}
+
+// accentSurface is surface for a background in the accent colour. It mixes in white or black, whichever
+// increases the contrast to the text on it.
+func (s state) accentSurface(t *Theme) draw.Color {
+	tint := draw.RGB(0xffffff)
+	if luminance(t.OnAccent) > luminance(t.Accent) {
+		tint = draw.RGB(0)
+	}
+	switch {
+	case s.pressed:
+		return t.Accent.Mix(tint, 0.2)
+	case s.hovered:
+		return t.Accent.Mix(tint, 0.1)
+	}
+	return t.Accent
+}
+
+// enabledFont ignores Disabled. ButtonWidth uses it too, so disabling a button keeps its width.
+func (b *Button) enabledFont() draw.Font {
 	if b.Kind == Primary || b.Strong {
 		return draw.SansBold
 	}
@@ -78,10 +75,10 @@ func (b *Button) look(t *Theme, st state) buttonLook {
 		return look
 	}
 	if b.Kind == Primary || b.Armed {
-		return buttonLook{frame: filledFrame, fill: st.accentSurface(t), ink: t.OnAccent, font: b.font()}
+		return buttonLook{frame: filledFrame, fill: st.accentSurface(t), ink: t.OnAccent, font: b.enabledFont()}
 	}
 
-	look := buttonLook{frame: plainFrame, fill: t.Raised, line: t.Line, ink: t.Text, font: b.font()}
+	look := buttonLook{frame: plainFrame, fill: t.Raised, line: t.Line, ink: t.Text, font: b.enabledFont()}
 	if b.Strong {
 		look.fill = t.Panel
 	}
