@@ -67,7 +67,7 @@ func (b *builder) build(l *draw.List, scale float32, area pixelRect, a *atlas) {
 	}
 }
 
-// strokeOf returns the style of an arc or a line.
+// strokeOf returns the style of an arc or a line. Rectangles and circles get theirs in spriteCache.triangulate.
 func strokeOf(c *draw.Cmd, scale float32) strokeStyle {
 	return strokeStyle{color: premultiply(c.Stroke), width: c.Width * scale, dash: c.Dash * scale, gap: c.Gap * scale, round: c.Round}
 }

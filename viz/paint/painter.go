@@ -13,7 +13,7 @@
 //   - The stroker (stroke.go) divides a path into dashes, each of which is a strip (strip.go).
 //   - The clipper (clip.go) cuts a command's triangles at the clip rectangle.
 //   - The atlas (atlas.go) has two caches, which share its texture: one for glyphs (glyphs.go), and one for
-//     small rectangles and circles (sprite.go).
+//     sprites (sprite.go). The latter draws every circle and every rounded or dashed rectangle, cached or not.
 //
 // The tests need the build tag slow.
 package paint

@@ -37,7 +37,7 @@ const (
 )
 
 // shapeKey has the bits of a shape. A map hashes them in one piece, which it can't do with floats.
-// TestShapeKeyHasRoomForEveryField keeps the two types in step.
+// Add each new field of shape to key. TestShapeKeyHasRoomForEveryField keeps the two types in step.
 type shapeKey [9]uint32
 
 func (s *shape) key() shapeKey {

@@ -46,7 +46,7 @@ func newStrip(m *mesh, path []pathPoint, s *strokeStyle) strip {
 func isAlongGrid(path []pathPoint) bool {
 	a := &path[0]
 	slanted := a.nx != 0 && a.ny != 0
-	if len(path) < 2 || slanted {
+	if slanted {
 		return false
 	}
 	for k := range path[1:] {

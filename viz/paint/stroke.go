@@ -13,7 +13,7 @@ type strokeStyle struct {
 
 // stroker strokes paths. It divides a path into dashes, and draws each one as a strip.
 type stroker struct {
-	dash []pathPoint // working memory: the points of the current dash
+	points []pathPoint // working memory: the points of the current dash
 }
 
 // stroke strokes a path, with or without dashes.
@@ -64,13 +64,13 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 	s.closed = false // a single dash has two ends
 	inDash := true
 	remaining := s.dash // the length that the current dash or gap still needs
-	st.dash = append(st.dash[:0], path[0])
+	st.points = append(st.points[:0], path[0])
 	for k := range sides {
 		p, q := path[k], path[(k+1)%n]
 		length := hypot(q.x-p.x, q.y-p.y)
 		if length == 0 { // a corner that repeats its point with another normal
 			if inDash {
-				st.dash = append(st.dash, q)
+				st.points = append(st.points, q)
 			}
 			continue
 		}
@@ -79,26 +79,26 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 			if length-at < remaining {
 				remaining -= length - at
 				if inDash {
-					st.dash = append(st.dash, q)
+					st.points = append(st.points, q)
 				}
 				break
 			}
 			at += remaining
 			cut := between(p, q, at/length)
 			if inDash {
-				st.dash = append(st.dash, cut)
-				drawStrip(m, st.dash, &s)
-				st.dash = st.dash[:0]
+				st.points = append(st.points, cut)
+				drawStrip(m, st.points, &s)
+				st.points = st.points[:0]
 				remaining = period - s.dash
 			} else {
-				st.dash = append(st.dash[:0], cut)
+				st.points = append(st.points[:0], cut)
 				remaining = s.dash
 			}
 			inDash = !inDash
 		}
 	}
-	if inDash && len(st.dash) > 1 {
-		drawStrip(m, st.dash, &s)
+	if inDash && len(st.points) > 1 {
+		drawStrip(m, st.points, &s)
 	}
 }
 
