@@ -181,17 +181,17 @@ func (t *tracer) corners(view *viewport, points []draw.Point) (corners []pixelPo
 // polygon returns the path of a polygon with at least two corners. Its normals point outwards.
 func (t *tracer) polygon(corners []pixelPoint) []pathPoint {
 	n := len(corners)
-	area := float32(0) // twice the area, negative if the corners run anticlockwise
-	for i := 1; i < n; i++ {
-		area += cross(corners[i-1], corners[i])
-	}
 	// The path is closed anyway, so drop a last corner that repeats the first.
 	if corners[n-1].coincides(corners[0]) {
 		n--
 	}
 
 	// The sign of the area tells which side of the outline is outside.
-	area += cross(corners[n-1], corners[0])
+	area := float32(0) // twice the area, negative if the corners run anticlockwise
+	for i, p := range corners[:n] {
+		q := corners[(i+1)%n]
+		area += p.x*q.y - q.x*p.y
+	}
 	sign := float32(1)
 	if area < 0 {
 		sign = -1
@@ -208,8 +208,6 @@ func (t *tracer) polygon(corners []pixelPoint) []pathPoint {
 	}
 	return t.path
 }
-
-func cross(p, q pixelPoint) float32 { return p.x*q.y - q.x*p.y }
 
 // line returns the path of a line through at least two corners, with normals to its left. It rounds a sharp corner if
 // s.round is set, and cuts it off otherwise.
