@@ -12,14 +12,17 @@
 // in its [Options] keeps its runs when a later version adds others.
 //
 // So there are two ways to make a run, each with its own files:
-//   - A long run is drawn in full before it starts, by a schedule (schedule.go). It consists of single
-//     faults (faults.go) or planned sequences of them (sequences.go, members.go), and a recovery
-//     (ending.go). Some seeds have a special long run instead (lasting.go, disks.go, bandwidth.go).
+//   - A long run is drawn in full before it starts. Its seed selects a shape (scenario.go). The usual one
+//     (usual.go) consists of single faults (faults.go) or planned sequences of them (sequences.go,
+//     members.go), and a recovery (ending.go). The others are in lock.go, lasting.go, disks.go and bandwidth.go.
+//     Each piece is a function that takes dice and the run's setup, and returns its steps as a timeline.
 //   - A short run is made while it runs, by a driver (driver.go). Its subject (subjects.go) selects the
 //     settings (settings.go) and the moves (moves.go), which are a few actions around one server.
 //
 // The order of the random draws decides the run of a seed, and the exams rely on certain seeds. So do not
-// add, remove or reorder a draw in existing code, even one whose result is unused.
+// add, remove or reorder a draw in existing code, even one whose result is unused. In a long run, only a
+// call that is given the dice can draw. A new choice takes its numbers from a substream, as the lock does
+// in [Scenario].
 //
 // [Minimize] reduces a failing run to fewer faults, servers and clients, less time and a simpler
 // network. The same property must still be violated first.

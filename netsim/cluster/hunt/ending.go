@@ -11,8 +11,13 @@ import (
 )
 
 // This file draws the recovery at the end of a long run, in which a healthy majority must make progress.
-// Each call of pick, oneIn, below, between or server is a random draw. Exams rely on the run of each seed, so
-// keep the draws, their order and the times of the existing endings.
+// The times of an ending count from the start of the recovery. Exams rely on them, as they do on the draws.
+
+// aftermath has the facts about a run's faults that its recovery needs.
+type aftermath struct {
+	suspendedRules    []string // to be switched on again
+	membershipChanged bool
+}
 
 // ending is a difficulty during the recovery, which a correct Raft overcomes.
 type ending int
@@ -41,162 +46,161 @@ func (e ending) needsAllServers() bool {
 	return e == onePossibleLeader || e == abortedTransfer || e == promotion
 }
 
-// recovery heals a random majority at s.end, and crashes, pauses or cuts off the other servers. It then adds
+// drawRecovery heals a random majority, and crashes, pauses or cuts off the other servers. It then adds
 // an ending.
-func (s *schedule) recovery() {
-	order := s.shuffledServers()
-	end := pick(s.dice, endings...)
-	if s.changesMembership {
-		end = promotion
+func drawRecovery(d *dice, cfg *setup, after aftermath) (t timeline) {
+	order := cfg.shuffledServers(d)
+	difficulty := pick(d, endings...)
+	if after.membershipChanged {
+		difficulty = promotion
 	}
-	minority := order[:s.below(s.largestMinority()+1)]
-	if s.oneIn(3) || end.needsAllServers() {
+	minority := order[:d.below(cfg.largestMinority()+1)]
+	if d.oneIn(3) || difficulty.needsAllServers() {
 		minority = nil
 	}
 	slices.Sort(minority)
 
-	s.repairEverything()
+	t = repairEverything(cfg, after.suspendedRules)
 	if len(minority) > 0 {
-		t := only(minority...)
-		s.addToRecovery(0, pick[script.Action](s.dice, script.Crash{Servers: t}, s.cutOff(minority), script.Pause{Servers: t}))
+		servers := only(minority...)
+		t.add(pick[script.Action](d, script.Crash{Servers: servers}, cutOff(cfg, minority), script.Pause{Servers: servers}))
 	}
 
-	switch end {
+	switch difficulty {
 	case onePossibleLeader:
-		s.leaveOnePossibleLeader()
+		t.include(0, leaveOnePossibleLeader(d, cfg))
 	case abortedTransfer:
-		if s.cfg.Servers > 1 {
-			s.abortedTransfer(order[0])
+		if cfg.Servers > 1 {
+			t.include(0, abortTransfer(order[0]))
 		}
 	case idleLeaderCrash:
-		s.crashIdleLeader(minority)
+		t.include(0, crashIdleLeader(d, cfg, minority))
 	case splitVotes:
-		s.splitVotes(minority)
+		t.include(0, timeOutTogether(d, cfg, minority))
 	case promotion:
-		s.promoteDuringRecovery()
+		t.include(0, promoteNewcomers(cfg))
 	}
+	return t
 }
 
 // repairEverything ends all faults at the start of the recovery, and switches the optimisations on again.
-func (s *schedule) repairEverything() {
-	s.addToRecovery(0,
+func repairEverything(cfg *setup, suspendedRules []string) (t timeline) {
+	t.add(
 		script.Heal{}, script.Loss{}, script.Duplicate{}, script.Reorder{},
 		// Progress needs election timeouts well above the latency (§5.6).
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 5 * time.Millisecond}},
-		script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
+		script.Disk{Write: cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
 	)
-	if len(s.disabledRules) > 0 {
-		s.addToRecovery(0, script.With{Rules: s.disabledRules})
+	if len(suspendedRules) > 0 {
+		t.add(script.With{Rules: suspendedRules})
 	}
+	return t
 }
 
 const oldLeaderLatency = 3 * time.Second
 
-// faultsAndDelayedLeader draws the faults of a run, and a recovery during which the messages of a deposed
-// leader still arrive. If the recovery begins at 7s:
+// delayLeaderAndRecover draws a recovery during which the messages of a deposed leader still arrive. Its
+// timeline starts oldLeaderLatency before the recovery. If the recovery begins at 7s:
 //
 //	4s      the faults end early
 //	4.01s   a server times out, and becomes the old leader
 //	4.06s   its messages begin to take 3s, so the others soon elect a new leader
 //	7s      the new leader crashes, and only the old leader's heartbeats arrive
-func (s *schedule) faultsAndDelayedLeader(o *Options) {
-	faultsEnd := s.end - oldLeaderLatency
-	s.faultsUntil(o, faultsEnd)
-	// Unlike repairEverything, this leaves duplication, reordering and the disabled rules as they are.
-	s.addToRecovery(-oldLeaderLatency,
-		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
+func delayLeaderAndRecover(d *dice, cfg *setup, after aftermath) (t timeline) {
+	// Unlike repairEverything, this leaves duplication, reordering and the suspended rules as they are.
+	t.add(
+		script.Heal{}, script.Loss{}, script.Disk{Write: cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		// This differs from the recovery's latency, because only a change resets single links.
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
 	)
 
-	oldLeader := s.server()
-	s.add(faultsEnd+10*time.Millisecond, script.Timeout{Servers: only(oldLeader)})
-	s.setLatency(faultsEnd+60*time.Millisecond, oldLeader, netsim.Exactly(oldLeaderLatency))
+	oldLeader := cfg.randomServer(d)
+	t.addAt(10*time.Millisecond, script.Timeout{Servers: only(oldLeader)})
+	t.addAt(60*time.Millisecond, cfg.latencyOf(oldLeader, netsim.Exactly(oldLeaderLatency))...)
 
-	s.repairEverything()
-	if s.cfg.Servers > 1 {
-		s.addToRecovery(0, script.Crash{Servers: currentLeader})
+	t.wait(oldLeaderLatency)
+	t.include(t.now, repairEverything(cfg, after.suspendedRules))
+	if cfg.Servers > 1 {
+		t.add(script.Crash{Servers: currentLeader})
 	}
-	if s.changesMembership {
+	if after.membershipChanged {
 		// Without this leader, a majority may need the server with the slow links. That
 		// server receives delayed heartbeats for 3 s and rejects candidates until then.
-		s.addToRecovery(500*time.Millisecond, script.Restart{Servers: all})
+		t.addAt(t.now+500*time.Millisecond, script.Restart{Servers: all})
 	}
+	return t
 }
 
-// abortedTransfer starts a leadership transfer and isolates its target, so the leader must abort it.
-func (s *schedule) abortedTransfer(to raft.ID) {
-	const at = 500 * time.Millisecond // there is a leader by then
-	s.addToRecovery(at, script.Transfer{To: to})
-	s.addToRecovery(at, script.Isolate{Servers: only(to)})
+// abortTransfer starts a leadership transfer and isolates its target, so the leader must abort it.
+func abortTransfer(to raft.ID) (t timeline) {
+	t.wait(500 * time.Millisecond) // there is a leader by then
+	t.add(script.Transfer{To: to})
+	t.add(script.Isolate{Servers: only(to)})
+	return t
 }
 
-// splitVotes lets all servers of the majority time out together.
-func (s *schedule) splitVotes(minority []raft.ID) {
-	majority := only(s.serversExcept(minority...)...)
-	if s.oneIn(2) { // restart them first, because a leader has no election timer
-		s.addToRecovery(0, script.Crash{Servers: majority})
-		s.addToRecovery(0, script.Restart{Servers: majority})
+// timeOutTogether lets all servers of the majority time out together.
+func timeOutTogether(d *dice, cfg *setup, minority []raft.ID) (t timeline) {
+	majority := only(cfg.serversExcept(minority...)...)
+	if d.oneIn(2) { // restart them first, because a leader has no election timer
+		t.add(script.Crash{Servers: majority})
+		t.add(script.Restart{Servers: majority})
 	}
-	s.addToRecovery(time.Microsecond, script.Timeout{Servers: majority})
-}
-
-// addToRecovery adds actions, in this order, at a time that counts from s.end, the start of the recovery.
-func (s *schedule) addToRecovery(after time.Duration, actions ...script.Action) {
-	for _, a := range actions {
-		s.addAtAnyTime(s.end+after, a)
-	}
+	t.addAt(time.Microsecond, script.Timeout{Servers: majority})
+	return t
 }
 
 // leaveOnePossibleLeader leaves a majority in which only one server has the newest entries and can win. Its
 // clock is slow. The failing elections of the others must not keep resetting its timer.
-func (s *schedule) leaveOnePossibleLeader() {
-	if s.cfg.Servers < 3 || s.readsByLease() {
-		return
+func leaveOnePossibleLeader(d *dice, cfg *setup) (t timeline) {
+	if cfg.Servers < 3 || cfg.readsByLease() {
+		return t
 	}
-	oldLeader := s.server()
-	upToDate := s.serverAfter(oldLeader)
+	oldLeader := cfg.randomServer(d)
+	upToDate := cfg.serverAfter(oldLeader)
 
 	// A leader is elected, and then replicates entries to only one follower.
-	at := 10 * time.Millisecond
-	s.addToRecovery(at, script.Timeout{Servers: only(oldLeader)})
-	at += 60 * time.Millisecond
-	s.addToRecovery(at, script.Isolate{Servers: only(oldLeader, upToDate)})
+	t.wait(10 * time.Millisecond)
+	t.add(script.Timeout{Servers: only(oldLeader)})
+	t.wait(60 * time.Millisecond)
+	t.add(script.Isolate{Servers: only(oldLeader, upToDate)})
 
 	// The leader and further servers crash, so that a bare majority remains.
-	at += s.between(10*time.Millisecond, 50*time.Millisecond)
+	t.wait(d.between(10*time.Millisecond, 50*time.Millisecond))
 	crashed := only(oldLeader)
-	for id := upToDate; len(crashed.IDs) < s.largestMinority(); {
-		id = s.serverAfter(id)
+	for id := upToDate; len(crashed.IDs) < cfg.largestMinority(); {
+		id = cfg.serverAfter(id)
 		crashed.IDs = append(crashed.IDs, id)
 	}
-	s.addToRecovery(at, script.Crash{Servers: crashed})
-	s.addToRecovery(at, script.Heal{})
-	s.addToRecovery(at, script.Clock{Servers: only(upToDate), Drift: -netsim.Drift(netsim.Percent(30))})
+	t.add(script.Crash{Servers: crashed})
+	t.add(script.Heal{})
+	t.add(script.Clock{Servers: only(upToDate), Drift: -netsim.Drift(netsim.Percent(30))})
+	return t
 }
 
 // crashIdleLeader stops the workload and crashes the leader before its followers learn the last commit
 // index. The next leader must commit those entries without new requests.
-func (s *schedule) crashIdleLeader(minority []raft.ID) {
-	at := 2 * s.cfg.Timing.ElectionMax // time enough for an election
-	s.addToRecovery(at, script.Load{Workload: script.NoWorkload})
-	at += s.between(0, s.cfg.Timing.Heartbeat)
-	s.addToRecovery(at, script.Crash{Servers: currentLeader})
-	if len(minority)+1 > s.largestMinority() {
+func crashIdleLeader(d *dice, cfg *setup, minority []raft.ID) (t timeline) {
+	t.wait(2 * cfg.Timing.ElectionMax) // time enough for an election
+	t.add(script.Load{Workload: script.NoWorkload})
+	t.wait(d.between(0, cfg.Timing.Heartbeat))
+	t.add(script.Crash{Servers: currentLeader})
+	if len(minority)+1 > cfg.largestMinority() {
 		// No majority would remain.
-		at += time.Millisecond
-		s.addToRecovery(at, script.Restart{Servers: all})
-		s.addToRecovery(at, script.Resume{Servers: all})
-		s.addToRecovery(at, script.Heal{})
+		t.wait(time.Millisecond)
+		t.add(script.Restart{Servers: all})
+		t.add(script.Resume{Servers: all})
+		t.add(script.Heal{})
 	}
+	return t
 }
 
 // cutOff cuts servers off from all others and from the clients.
-func (s *schedule) cutOff(minority []raft.ID) script.Action {
-	others := endpoints(s.serversExcept(minority...))
-	for id := range s.cfg.Clients {
+func cutOff(cfg *setup, minority []raft.ID) script.Action {
+	others := endpoints(cfg.serversExcept(minority...))
+	for id := range cfg.Clients {
 		others = append(others, script.Endpoint{Client: kv.ClientID(id + 1)})
 	}
 	return script.Partition{Groups: [][]script.Endpoint{endpoints(minority), others}}

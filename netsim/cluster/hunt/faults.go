@@ -9,267 +9,173 @@ import (
 	"raftarium/raft"
 )
 
-// fault adds the steps of one fault, from a given time on.
-type fault func(s *schedule, at time.Duration)
+// fault draws the steps of one fault of a long run, and usually its repair. The fault strikes at time 0, and
+// the caller moves it to its place. It must not change cfg.
+//
+// The end of the faults can cut a repair off, so add the repair of a new fault to both lists in ending.go.
+type fault func(d *dice, cfg *setup) timeline
 
-// The percentages of the long runs in which a kind occurs. Each run has only some kinds, so that
-// bugs that need many faults of one kind also appear.
-const (
-	usualPercent = 50
-	rarePercent  = 15
-)
-
-// faults draws the faults of a run. Their times come from the run's stream, and all else from the
-// streams of the kinds.
-func (s *schedule) faults(o *Options) {
-	candidates := o.kindsWith((*kind).hasFault)
-	present := s.presentKinds(candidates)
-	meanGap := pick(s.dice, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
-	switch s.below(8) {
-	case 0: // one kind alone, undisturbed
-		if solo, _ := s.lottery(candidates, soloRound); solo != nil {
-			present = []*kind{solo}
-			meanGap = 400 * time.Millisecond
-		}
-	case 1, 2: // one sequence, repeated
-		solo, stream := s.lottery(o.kindsWith((*kind).hasSequence), soloRound)
-		if solo != nil && !s.readsByLease() { // sequences force timeouts
-			s.drawFrom(stream, func() { s.repeatSequence(solo.sequence) })
-			return
-		}
-	}
-
-	round := firstFaultRound
-	for at := s.between(100*time.Millisecond, 500*time.Millisecond); at < s.end; at += s.between(5*time.Millisecond, 2*meanGap) {
-		switch s.below(8) {
-		case 0:
-			s.add(at, script.Heal{})
-		case 1:
-			s.add(at, script.Restart{Servers: all})
-			s.add(at, script.Resume{Servers: all})
-		default:
-			if k, stream := s.lottery(present, round); k != nil {
-				s.drawFrom(stream, func() { k.fault(s, at) })
-			}
-			round++
-		}
-	}
-}
-
-// faultsUntil is like faults, but ends them at a time before the recovery.
-func (s *schedule) faultsUntil(o *Options, end time.Duration) {
-	recoveryStart := s.end
-	s.end = end
-	s.faults(o)
-	s.end = recoveryStart
-}
-
-// presentKinds draws the kinds that occur in a run. If it draws none, it returns all.
-func (s *schedule) presentKinds(candidates []*kind) []*kind {
-	var present []*kind
-	for _, k := range candidates {
-		percent := usualPercent
-		if k.rare {
-			percent = rarePercent
-		}
-		if s.substream(k.name, presenceRound).below(100) < percent {
-			present = append(present, k)
-		}
-	}
-	if len(present) == 0 {
-		return candidates
-	}
-	return present
-}
-
-// server returns a random server.
-func (s *schedule) server() raft.ID { return raft.ID(1 + s.below(s.cfg.Servers)) }
-
-func endpoint(id raft.ID) script.Endpoint { return script.Endpoint{Server: id} }
-
-func endpoints(ids []raft.ID) (list []script.Endpoint) {
-	for _, id := range ids {
-		list = append(list, endpoint(id))
-	}
-	return list
-}
-
-// target draws the leader, or one or two servers.
-func (s *schedule) target() script.Target {
-	if s.oneIn(3) {
-		return currentLeader
-	}
-	return s.oneOrTwoServers()
-}
-
-func (s *schedule) oneOrTwoServers() script.Target {
-	t := only(s.server())
-	if second := s.server(); second != t.IDs[0] && s.oneIn(2) {
-		t.IDs = append(t.IDs, second)
-	}
+// timeoutFault lets one or two servers start an election.
+func timeoutFault(d *dice, cfg *setup) (t timeline) {
+	t.add(script.Timeout{Servers: cfg.oneOrTwoServers(d)})
 	return t
 }
 
-// faultDuration draws the duration of a fault. Half of the results are near the election timeout; the
-// others are much shorter or longer.
-func (s *schedule) faultDuration() time.Duration {
-	timeout := s.cfg.Timing.ElectionMax
-	return pick(s.dice,
-		s.between(time.Millisecond, timeout/4),
-		s.between(timeout/4, 2*timeout),
-		s.between(timeout/4, 2*timeout),
-		s.between(2*timeout, 8*timeout),
-	)
-}
-
-// Each of the following methods is a fault: it adds the steps for the given time, and usually its repair.
-
-// timeouts lets one or two servers start an election.
-func (s *schedule) timeouts(at time.Duration) {
-	s.add(at, script.Timeout{Servers: s.oneOrTwoServers()})
-}
-
-func (s *schedule) crashes(at time.Duration) {
-	t := s.target()
-	if s.oneIn(8) {
-		t = all
+func crashFault(d *dice, cfg *setup) (t timeline) {
+	servers := cfg.randomTarget(d)
+	if d.oneIn(8) {
+		servers = all
 	}
-	s.add(at, script.Crash{Servers: t})
-	s.add(at+s.faultDuration(), script.Restart{Servers: all})
+	t.add(script.Crash{Servers: servers})
+	t.addAt(cfg.faultDuration(d), script.Restart{Servers: all})
+	return t
 }
 
-// tornWrites crashes servers in the middle of a write.
-func (s *schedule) tornWrites(at time.Duration) {
-	t := s.target()
-	if s.oneIn(8) {
-		t = all
+// tornWriteFault crashes servers in the middle of a write.
+func tornWriteFault(d *dice, cfg *setup) (t timeline) {
+	servers := cfg.randomTarget(d)
+	if d.oneIn(8) {
+		servers = all
 	}
-	s.add(at, script.Tear{Servers: t})
-	s.add(at+s.faultDuration(), script.Restart{Servers: all})
+	t.add(script.Tear{Servers: servers})
+	t.addAt(cfg.faultDuration(d), script.Restart{Servers: all})
+	return t
 }
 
-// partitions make two groups. Clients go with one of them, or reach both.
-func (s *schedule) partitions(at time.Duration) {
+// partitionFault makes two groups. Clients go with one of them, or reach both.
+func partitionFault(d *dice, cfg *setup) (t timeline) {
 	var groups [2][]script.Endpoint
-	for id := range s.cfg.Servers {
-		side := s.below(2)
+	for id := range cfg.Servers {
+		side := d.below(2)
 		groups[side] = append(groups[side], endpoint(raft.ID(id+1)))
 	}
-	for id := range s.cfg.Clients {
-		if side := s.below(4); side < 2 {
+	for id := range cfg.Clients {
+		if side := d.below(4); side < 2 {
 			groups[side] = append(groups[side], script.Endpoint{Client: kv.ClientID(id + 1)})
 		}
 	}
 	if len(groups[0]) > 0 && len(groups[1]) > 0 {
-		s.add(at, script.Partition{Groups: groups[:]})
-		s.add(at+s.faultDuration(), script.Heal{})
+		t.add(script.Partition{Groups: groups[:]})
+		t.addAt(cfg.faultDuration(d), script.Heal{})
 	}
+	return t
 }
 
-func (s *schedule) isolations(at time.Duration) {
-	t := s.target()
-	if s.cfg.Servers < 3 {
-		return
+func isolationFault(d *dice, cfg *setup) (t timeline) {
+	servers := cfg.randomTarget(d)
+	if cfg.Servers < 3 {
+		return t
 	}
-	s.add(at, script.Isolate{Servers: t})
-	s.add(at+s.faultDuration(), script.Heal{})
+	t.add(script.Isolate{Servers: servers})
+	t.addAt(cfg.faultDuration(d), script.Heal{})
+	return t
 }
 
-// oneWayCuts cuts some links in one direction.
-func (s *schedule) oneWayCuts(at time.Duration) {
-	for range 1 + s.below(s.cfg.Servers) {
-		if a, b := s.server(), s.server(); a != b {
-			s.add(at, script.Cut{From: endpoint(a), To: endpoint(b), OneWay: true})
+// oneWayCutFault cuts some links in one direction.
+func oneWayCutFault(d *dice, cfg *setup) (t timeline) {
+	for range 1 + d.below(cfg.Servers) {
+		if a, b := cfg.randomServer(d), cfg.randomServer(d); a != b {
+			t.add(script.Cut{From: endpoint(a), To: endpoint(b), OneWay: true})
 		}
 	}
-	s.add(at+s.faultDuration(), script.Heal{})
+	t.addAt(cfg.faultDuration(d), script.Heal{})
+	return t
 }
 
-// bridges divides the servers into two groups, which only one server connects.
-func (s *schedule) bridges(at time.Duration) {
-	if s.cfg.Servers >= 3 {
-		s.add(at, script.Bridge{Server: s.server()})
-		s.add(at+s.faultDuration(), script.Heal{})
+// bridgeFault divides the servers into two groups, which only one server connects.
+func bridgeFault(d *dice, cfg *setup) (t timeline) {
+	if cfg.Servers >= 3 {
+		t.add(script.Bridge{Server: cfg.randomServer(d)})
+		t.addAt(cfg.faultDuration(d), script.Heal{})
 	}
+	return t
 }
 
-func (s *schedule) pauses(at time.Duration) {
-	s.add(at, script.Pause{Servers: s.target()})
-	s.add(at+s.faultDuration(), script.Resume{Servers: all})
+func pauseFault(d *dice, cfg *setup) (t timeline) {
+	t.add(script.Pause{Servers: cfg.randomTarget(d)})
+	t.addAt(cfg.faultDuration(d), script.Resume{Servers: all})
+	return t
 }
 
-// lateMessages slows down a server's links for a while, so that their messages arrive in a later term.
-func (s *schedule) lateMessages(at time.Duration) {
-	slow := netsim.Exactly(s.between(s.cfg.Timing.ElectionMin, 10*s.cfg.Timing.ElectionMax))
-	until := at + s.faultDuration()
-	a := s.server()
-	for id := range raft.ID(s.cfg.Servers) {
-		if b := id + 1; b != a && s.below(4) > 0 {
-			s.add(at, script.Latency{From: endpoint(a), To: endpoint(b), Range: slow})
-			s.add(until, script.Latency{From: endpoint(a), To: endpoint(b), Range: s.cfg.Latency})
+// lateMessageFault slows down a server's links for a while, so that their messages arrive in a later term.
+func lateMessageFault(d *dice, cfg *setup) (t timeline) {
+	slow := netsim.Exactly(d.between(cfg.Timing.ElectionMin, 10*cfg.Timing.ElectionMax))
+	until := cfg.faultDuration(d)
+	a := cfg.randomServer(d)
+	for _, b := range cfg.serversExcept(a) {
+		if d.below(4) > 0 {
+			t.add(script.Latency{From: endpoint(a), To: endpoint(b), Range: slow})
+			t.addAt(until, script.Latency{From: endpoint(a), To: endpoint(b), Range: cfg.Latency})
 		}
 	}
-	if s.oneIn(2) { // another server starts that term
-		s.add(until, script.Timeout{Servers: only(a%raft.ID(s.cfg.Servers) + 1)})
+	if d.oneIn(2) { // another server starts that term
+		t.addAt(until, script.Timeout{Servers: only(cfg.serverAfter(a))})
 	}
+	return t
 }
 
-// slowDisks slow disks down, and sometimes crash them before they have written.
-func (s *schedule) slowDisks(at time.Duration) {
-	t := s.target()
-	slow := s.between(5*time.Millisecond, s.cfg.Timing.ElectionMin)
-	s.add(at, script.SlowDisk{Servers: t, Write: slow})
-	until := at + s.faultDuration()
-	if s.oneIn(2) {
-		down := at + s.between(0, 4*slow)
-		s.add(down, script.Crash{Servers: t})
-		s.add(down+s.faultDuration(), script.Restart{Servers: all})
+// slowDiskFault slows disks down, and sometimes crashes them before they have written.
+func slowDiskFault(d *dice, cfg *setup) (t timeline) {
+	servers := cfg.randomTarget(d)
+	slow := d.between(5*time.Millisecond, cfg.Timing.ElectionMin)
+	t.add(script.SlowDisk{Servers: servers, Write: slow})
+	until := cfg.faultDuration(d)
+	if d.oneIn(2) {
+		down := d.between(0, 4*slow)
+		t.addAt(down, script.Crash{Servers: servers})
+		t.addAt(down+cfg.faultDuration(d), script.Restart{Servers: all})
 		until = max(until, down)
 	}
-	s.add(until, script.Disk{Write: s.cfg.Disk})
+	t.addAt(until, script.Disk{Write: cfg.Disk})
+	return t
 }
 
-// fullDisks fills disks for a while, and sometimes crashes their servers at the end.
-func (s *schedule) fullDisks(at time.Duration) {
-	t := s.target()
-	s.add(at, script.Fill{Servers: t})
-	until := at + s.faultDuration()
-	if s.oneIn(3) {
-		s.add(until, script.Crash{Servers: t})
-		s.add(until+s.faultDuration(), script.Restart{Servers: all})
+// fullDiskFault fills disks for a while, and sometimes crashes their servers at the end.
+func fullDiskFault(d *dice, cfg *setup) (t timeline) {
+	servers := cfg.randomTarget(d)
+	t.add(script.Fill{Servers: servers})
+	until := cfg.faultDuration(d)
+	if d.oneIn(3) {
+		t.addAt(until, script.Crash{Servers: servers})
+		t.addAt(until+cfg.faultDuration(d), script.Restart{Servers: all})
 	}
-	s.add(until, script.Free{Servers: all})
+	t.addAt(until, script.Free{Servers: all})
+	return t
 }
 
-// clocks lets some clocks run too fast or too slow for a while.
-func (s *schedule) clocks(at time.Duration) {
+// clockFault lets some clocks run too fast or too slow for a while.
+func clockFault(d *dice, cfg *setup) (t timeline) {
 	maxPercent := 30
-	if s.readsByLease() {
+	if cfg.readsByLease() {
 		maxPercent = 4 // leases allow clock rates to differ by 10 %
 	}
-	drift := netsim.Drift(1+s.below(maxPercent)) * netsim.Drift(netsim.Percent(1))
-	if s.oneIn(2) {
+	drift := netsim.Drift(1+d.below(maxPercent)) * netsim.Drift(netsim.Percent(1))
+	if d.oneIn(2) {
 		drift = -drift
 	}
-	s.add(at, script.Clock{Servers: s.target(), Drift: drift})
-	s.add(at+4*s.faultDuration(), script.Clock{Servers: all})
+	t.add(script.Clock{Servers: cfg.randomTarget(d), Drift: drift})
+	t.addAt(4*cfg.faultDuration(d), script.Clock{Servers: all})
+	return t
 }
 
-// bursts lets several clients write to one key at once.
-func (s *schedule) bursts(at time.Duration) {
-	if s.cfg.Clients > 0 {
-		s.add(at, script.Fire{N: 1 + s.below(s.cfg.Clients), Key: "x"})
+// burstFault lets several clients write to one key at once.
+func burstFault(d *dice, cfg *setup) (t timeline) {
+	if cfg.Clients > 0 {
+		t.add(script.Fire{N: 1 + d.below(cfg.Clients), Key: "x"})
 	}
+	return t
 }
 
-func (s *schedule) losses(at time.Duration) {
-	s.add(at, script.Loss{Ratio: netsim.Percent(5 + s.below(50))})
-	s.add(at+s.faultDuration(), script.Loss{})
+func lossFault(d *dice, cfg *setup) (t timeline) {
+	t.add(script.Loss{Ratio: netsim.Percent(5 + d.below(50))})
+	t.addAt(cfg.faultDuration(d), script.Loss{})
+	return t
 }
 
-// transfers requests a leadership transfer to a random server.
-func (s *schedule) transfers(at time.Duration) {
-	if s.cfg.Servers > 1 {
-		s.add(at, script.Transfer{To: s.server()})
+// transferFault requests a leadership transfer to a random server.
+func transferFault(d *dice, cfg *setup) (t timeline) {
+	if cfg.Servers > 1 {
+		t.add(script.Transfer{To: cfg.randomServer(d)})
 	}
+	return t
 }

@@ -10,17 +10,17 @@ import (
 // shift those of another kind. Exams list the names, so a name never changes.
 type kind struct {
 	name string
-	// fault adds one fault to a long run. It may be nil.
+	// fault draws one fault of a long run. It may be nil.
 	fault fault
-	// sequence is repeated in a long run that has no other faults. It may be nil.
-	sequence faultSequence
+	// sequence is repeated in a long run that has no other faults. Its waits give its length. It may be nil.
+	sequence fault
 	// rare puts the fault into fewer long runs, in which it is twice as frequent as another one.
 	rare bool
 	// moves are for the short runs of the subject "mixed".
 	moves []move
 }
 
-// These kinds shape a whole long run, so [Scenario] asks for them by name.
+// These kinds shape a whole long run, so [shapeOf] asks for them by name.
 const (
 	lastingKind   = "lasting-faults"
 	badDisksKind  = "bad-disks"
@@ -30,26 +30,26 @@ const (
 
 // kinds lists all kinds of faults. After a change, renew the table of tests/tools/seeds.
 var kinds = []kind{
-	{name: "timeouts", fault: (*schedule).timeouts},
-	{name: "crashes", fault: (*schedule).crashes, moves: []move{crash, restartAtOnce, restartAll}},
-	{name: "torn-writes", fault: (*schedule).tornWrites, moves: []move{tear}},
-	{name: "partitions", fault: (*schedule).partitions, moves: []move{split}},
-	{name: "isolations", fault: (*schedule).isolations, moves: []move{leaveBehind}},
-	{name: "cuts", fault: (*schedule).oneWayCuts, moves: []move{cut}},
-	{name: "bridges", fault: (*schedule).bridges},
-	{name: "pauses", fault: (*schedule).pauses, moves: []move{pause}},
-	{name: "late-messages", fault: (*schedule).lateMessages, moves: []move{slowLinks}},
-	{name: "lost-messages", fault: (*schedule).losses, moves: []move{loseReply}},
-	{name: "slow-disks", fault: (*schedule).slowDisks, moves: []move{slowDisk}},
-	{name: "full-disks", fault: (*schedule).fullDisks},
-	{name: "clocks", fault: (*schedule).clocks},
-	{name: "bursts", fault: (*schedule).bursts, moves: []move{writeMany}},
-	{name: "transfers", fault: (*schedule).transfers, moves: []move{transfer, depose}},
-	{name: "late-votes", fault: (*schedule).lateVotes},
-	{name: "short-terms", fault: (*schedule).shortTerms},
-	{name: "figure-8", fault: asFault((*schedule).figure8), sequence: (*schedule).figure8},
-	{name: "late-replies", fault: asFault((*schedule).lateReplies), sequence: (*schedule).lateReplies},
-	{name: "membership", fault: (*schedule).changeMembership, sequence: (*schedule).changeDuringPartition, rare: true, moves: []move{changeMembers}},
+	{name: "timeouts", fault: timeoutFault},
+	{name: "crashes", fault: crashFault, moves: []move{crash, restartAtOnce, restartAll}},
+	{name: "torn-writes", fault: tornWriteFault, moves: []move{tear}},
+	{name: "partitions", fault: partitionFault, moves: []move{split}},
+	{name: "isolations", fault: isolationFault, moves: []move{leaveBehind}},
+	{name: "cuts", fault: oneWayCutFault, moves: []move{cut}},
+	{name: "bridges", fault: bridgeFault},
+	{name: "pauses", fault: pauseFault, moves: []move{pause}},
+	{name: "late-messages", fault: lateMessageFault, moves: []move{slowLinks}},
+	{name: "lost-messages", fault: lossFault, moves: []move{loseReply}},
+	{name: "slow-disks", fault: slowDiskFault, moves: []move{slowDisk}},
+	{name: "full-disks", fault: fullDiskFault},
+	{name: "clocks", fault: clockFault},
+	{name: "bursts", fault: burstFault, moves: []move{writeMany}},
+	{name: "transfers", fault: transferFault, moves: []move{transfer, depose}},
+	{name: "late-votes", fault: lateVotes},
+	{name: "short-terms", fault: shortTerms},
+	{name: "figure-8", fault: figure8, sequence: figure8},
+	{name: "late-replies", fault: lateReplies, sequence: lateReplies},
+	{name: "membership", fault: membershipFault, sequence: changeDuringPartition, rare: true, moves: []move{changeMembers}},
 	{name: "expired-sessions", moves: []move{expire}},
 	{name: lockKind, moves: []move{swap}},
 	{name: lastingKind},
@@ -78,6 +78,7 @@ func (k *kind) hasMoves() bool    { return len(k.moves) > 0 }
 // lottery draws one of some kinds, and returns it with its stream for this round. Each kind draws a
 // ticket, and the highest wins. So a further kind wins some rounds and leaves the others unchanged,
 // whereas an index into a longer list would change nearly all. Without kinds, the winner is nil.
+// It uses only substreams, and so draws nothing from d.
 func (d *dice) lottery(among []*kind, round int) (winner *kind, stream *dice) {
 	var highest uint64
 	for _, k := range among {

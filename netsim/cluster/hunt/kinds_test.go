@@ -28,7 +28,10 @@ func namedHunt() Options {
 // marker is the action of the kind and the subject that the tests add.
 var marker = script.Fire{N: 1, Key: "marker"}
 
-func markerFault(s *schedule, at time.Duration) { s.add(at+s.faultDuration(), marker) }
+func markerFault(d *dice, cfg *setup) (t timeline) {
+	t.addAt(cfg.faultDuration(d), marker)
+	return t
+}
 
 func markerMove(d *driver, _ raft.ID) { d.act(marker) }
 
@@ -109,11 +112,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 
 	for halves, place := range []string{"first", "in the middle", "last"} {
 		t.Run(place, func(t *testing.T) {
-			markerStory := func(s *schedule, at time.Duration) time.Duration {
-				markerFault(s, at)
-				return at
-			}
-			insert(t, &kinds, len(kinds)*halves/2, kind{name: "marker", fault: markerFault, sequence: markerStory, moves: []move{markerMove}})
+			insert(t, &kinds, len(kinds)*halves/2, kind{name: "marker", fault: markerFault, sequence: markerFault, moves: []move{markerMove}})
 			unnamed := Default(builtin.Code())
 			if !slices.ContainsFunc(longRunsOf(unnamed), hasMarker) || !slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker) {
 				t.Error("a hunt without names lacks the new kind in its long runs or in its short runs")

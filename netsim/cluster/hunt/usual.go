@@ -1,0 +1,164 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// recoveryStart returns the time at which the recovery of a usual run begins.
+func recoveryStart(cfg *setup) time.Duration { return cfg.For - Recovery(cfg.For) }
+
+// drawUsualRun draws the usual long run. One of 10s has dense faults for 7s, and then a recovery of 3s in
+// which a majority must make progress.
+func drawUsualRun(d *dice, cfg *setup, o *Options) (t timeline) {
+	if d.oneIn(2) { // many elections, and messages that outlive terms
+		cfg.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 60 * time.Millisecond, ElectionMax: 160 * time.Millisecond}
+	}
+	if d.oneIn(2) {
+		// Use a step, because cluster.Schedule would end a configured loss at a time that
+		// depends on the length of the run.
+		t.add(script.Loss{Ratio: netsim.Percent(1 + d.below(15))})
+	}
+	rules := &optimisations{on: o.optionalRules(), leases: cfg.readsByLease()}
+	t.add(disableSomeRules(d, rules)...)
+
+	faultsEnd := recoveryStart(cfg)
+	finish := drawRecovery
+	if d.oneIn(5) && faultsEnd > 2*oldLeaderLatency {
+		faultsEnd -= oldLeaderLatency
+		finish = delayLeaderAndRecover
+	}
+
+	meanGap := pick(d, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
+	candidates := o.kindsWith((*kind).hasFault)
+	solo, _ := d.lottery(candidates, soloRound)
+	repeated, stream := d.lottery(o.kindsWith((*kind).hasSequence), soloRound)
+
+	var faults timeline
+	switch mix := faultMixes[d.below(len(faultMixes))]; {
+	case mix == oneKind && solo != nil:
+		faults = scatterFaults(d, cfg, faultSupply{[]*kind{solo}, 400 * time.Millisecond}, faultsEnd)
+	case mix == oneSequence && repeated != nil && !cfg.readsByLease(): // sequences force timeouts
+		t.add(prepareForSequences(stream, cfg, rules)...)
+		faults = repeatSequence(stream, cfg, repeated.sequence, faultsEnd)
+	default:
+		faults = scatterFaults(d, cfg, faultSupply{presentKinds(d, candidates), meanGap}, faultsEnd)
+	}
+
+	t.include(0, faults.before(faultsEnd))
+	t.include(faultsEnd, finish(d, cfg, aftermath{suspendedRules: rules.suspended, membershipChanged: faults.changesMembership()}))
+	return t
+}
+
+// disableSomeRules draws the optimisations that are off at the start.
+func disableSomeRules(d *dice, rules *optimisations) (actions []script.Action) {
+	if d.oneIn(2) {
+		actions = rules.suspend(func(string) bool { return d.oneIn(2) })
+	}
+
+	// Appends overtake each other only if the leader sends them at once. This draw is
+	// independent of the dice, so it does not shift the other draws of a seed.
+	if sendsAtOnce := netsim.Draw(d.seed, domain, 0, 0, 0)%2 == 0; sendsAtOnce {
+		actions = append(actions, rules.suspend(func(rule string) bool { return rule == rulename.GatherSmallAppends })...)
+	}
+	if d.oneIn(3) {
+		actions = append(actions, rules.dropElectionExtensions()...)
+	}
+	return actions
+}
+
+// faultMix says which faults a usual run has.
+type faultMix int
+
+const (
+	manyKinds   faultMix = iota
+	oneKind              // alone, and so undisturbed
+	oneSequence          // repeated
+)
+
+// faultMixes lists each mix as often as its share of the runs. Exams rely on the order.
+var faultMixes = []faultMix{oneKind, oneSequence, oneSequence, manyKinds, manyKinds, manyKinds, manyKinds, manyKinds}
+
+// faultSupply has the kinds of a run's faults, and the mean time from one fault to the next.
+type faultSupply struct {
+	kinds   []*kind
+	meanGap time.Duration
+}
+
+// scatterFaults draws overlapping faults that begin before end. Their times come from d, and all else from
+// the streams of the kinds.
+func scatterFaults(d *dice, cfg *setup, supply faultSupply, end time.Duration) (t timeline) {
+	round := firstFaultRound
+	for at := d.between(100*time.Millisecond, 500*time.Millisecond); at < end; at += d.between(5*time.Millisecond, 2*supply.meanGap) {
+		switch d.below(8) {
+		case 0:
+			t.addAt(at, script.Heal{})
+		case 1:
+			t.addAt(at, script.Restart{Servers: all}, script.Resume{Servers: all})
+		default:
+			if k, stream := d.lottery(supply.kinds, round); k != nil {
+				t.include(at, k.fault(stream, cfg))
+			}
+			round++
+		}
+	}
+	return t
+}
+
+// The percentages of the long runs in which a kind occurs. Each run has only some kinds, so that
+// bugs that need many faults of one kind also appear.
+const (
+	usualPercent = 50
+	rarePercent  = 15
+)
+
+// presentKinds draws the kinds that occur in a run. If it draws none, it returns all.
+func presentKinds(d *dice, candidates []*kind) []*kind {
+	var present []*kind
+	for _, k := range candidates {
+		percent := usualPercent
+		if k.rare {
+			percent = rarePercent
+		}
+		if d.substream(k.name, presenceRound).below(100) < percent {
+			present = append(present, k)
+		}
+	}
+	if len(present) == 0 {
+		return candidates
+	}
+	return present
+}
+
+// batchingRules lists the rules that combine entries into fewer messages. They make reordering
+// unlikely.
+var batchingRules = []string{rulename.Batching, rulename.GatherSmallAppends}
+
+// prepareForSequences changes cfg and rules for a run that repeats a sequence, and returns the actions for its
+// start. Sequences need a predictable network, elections as in Figure 2, and one entry in each message.
+func prepareForSequences(d *dice, cfg *setup, rules *optimisations) []script.Action {
+	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Duration(2+d.below(3)) * time.Millisecond}
+	cfg.Disk = 200 * time.Microsecond
+	cfg.Duplicate = 0
+	cfg.Reorder = 0
+	cfg.Timing = raft.DefaultTiming
+	without := rules.suspend(func(rule string) bool {
+		return slices.Contains(batchingRules, rule) || slices.Contains(electionExtensions, rule) || d.oneIn(4)
+	})
+	return append([]script.Action{script.Loss{}}, without...)
+}
+
+// repeatSequence draws repetitions of a sequence that begin before end. Each follows the last wait of the previous one.
+func repeatSequence(d *dice, cfg *setup, sequence fault, end time.Duration) (t timeline) {
+	for at := 300 * time.Millisecond; at < end; {
+		repetition := sequence(d, cfg)
+		t.include(at, repetition)
+		at += repetition.now + d.between(20*time.Millisecond, 120*time.Millisecond)
+	}
+	return t
+}
