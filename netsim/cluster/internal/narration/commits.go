@@ -6,56 +6,54 @@ import (
 	"raftarium/raft"
 )
 
-// noteCommit narrates a leader's commit, and gives the reason for its last entry. If the commit index moves
+// commitNote narrates a leader's commit, and gives the reason for its last entry. If the commit index moves
 // from 4 to 7, only entry 7 commits by the rule of Figure 2. Entries 5 and 6 follow from log matching (§5.4.2).
-func (n *Narrator) noteCommit(s Server, before *previousState) {
+func commitNote(w World, s Server, before *previousState, volatile bool) Note {
 	st := s.Status
-	staysLeader := before.role == raft.Leader && st.Role == raft.Leader
-	if !staysLeader || st.Commit <= before.commit {
-		return
-	}
-
 	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
 	note.firstIndex = before.commit + 1
 	switch {
-	case n.run.Volatile:
+	case volatile:
 		// These machines need not use their disks, so the disks show no reason.
-	case st.ConfigIndex > before.applied && n.w.ConfigOnApply(s.ID):
+	case st.ConfigIndex > before.applied && w.ConfigOnApply(s.ID):
 		// This node uses a configuration only after applying it, so an older one has decided.
 		note.Because = becausePreviousConfig
 	case len(before.joint.Outgoing) > 0:
 		// The commit may have ended joint consensus, but it needed both majorities.
-		n.explainCommit(&note, s, &before.joint)
+		explainCommit(w, &note, s, &before.joint)
 	default:
-		n.explainCommit(&note, s, &st.Config)
+		explainCommit(w, &note, s, &st.Config)
 	}
-	n.add(note)
-	n.book.PrecedeEffects(n.w.Events(), s.ID) // the applies of this step have their notes already
+	return note
 }
 
 // explainCommit adds the majority of config to the note of a commit. If there is none, the note only lists
 // the disks that have the entry.
-func (n *Narrator) explainCommit(note *Note, s Server, config *raft.Config) {
-	if m, found := findMajority(n.w, s, config); found && !n.run.SeededBug {
+func explainCommit(w World, note *Note, s Server, config *raft.Config) {
+	if m, found := findMajority(w, s, config); found {
 		m.explain(note)
-		return
+	} else {
+		listDisks(w, note)
 	}
+}
 
-	term := n.w.TermAt(s.ID, note.Index)
+// listDisks adds the disks that have the entry to the note of a commit.
+func listDisks(w World, note *Note) {
+	term := w.TermAt(note.Server, note.Index)
 	if term == 0 {
 		return // the leader has no such entry
 	}
-	lacksEntry := func(id raft.ID) bool { return !n.w.Stores(id, note.Index, term) }
+	lacksEntry := func(id raft.ID) bool { return !w.Stores(id, note.Index, term) }
 	note.Because = becauseOnDisks
-	note.otherTerm = term
-	note.listServers(slices.DeleteFunc(n.w.Servers(), lacksEntry))
+	note.entryTerm = term
+	note.listServers(slices.DeleteFunc(w.Servers(), lacksEntry))
 }
 
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after
 // the commit. It returns "" if the state of the server does not show the reason. With a seeded bug, the caller must
 // not show the clause.
 //
-// Unlike noteCommit, it lacks the state before the step. So it gives up if the
+// Unlike commitNote, it lacks the state before the step. So it gives up if the
 // newest configuration is uncommitted, or if the node adopts configurations only when it applies them.
 func CommitReason(w World, s Server) string {
 	st := s.Status
@@ -76,8 +74,7 @@ func CommitReason(w World, s Server) string {
 // voters during joint consensus, and is nil otherwise.
 type majority struct{ voters, outgoing []raft.ID }
 
-// findMajority applies the commit rule to the entry at a leader's commit index. With a seeded bug,
-// callers must not give the reason, because the one commit without it would reveal the solution.
+// findMajority applies the commit rule to the entry at a leader's commit index.
 func findMajority(w World, s Server, c *raft.Config) (m majority, found bool) {
 	if w.TermAt(s.ID, s.Status.Commit) != s.Status.Term {
 		return majority{}, false

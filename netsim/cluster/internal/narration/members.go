@@ -1,7 +1,6 @@
 package narration
 
 import (
-	"maps"
 	"slices"
 
 	"raftarium/netsim"
@@ -52,42 +51,19 @@ type configDetails struct {
 	bothMajorities bool
 }
 
-// Change narrates the stage of a membership change, unless the sentence would repeat the last one.
-// open reports whether the change of an action is still pending.
-func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
-	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
-	note.listServers(c.IDs)
-	note.change = changeDetails{c.Noun, c.Stage, c.Index}
-	if c.Stage == Completed {
-		note.config = n.copyConfig(c.Config)
-	}
-
-	text := stageText(&note)
-	if n.changeTexts[c.Event] == text {
-		return
-	}
-	maps.DeleteFunc(n.changeTexts, func(event netsim.EventID, _ string) bool { return !open(event) })
-	n.changeTexts[c.Event] = text
-	n.add(note)
+// configNote narrates a leader's switch to a new configuration (§6).
+func configNote(w World, s Server) Note {
+	st := s.Status
+	note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex}
+	note.Named.addServers(st.Config.Members())
+	note.config = copyConfig(w, &st.Config)
+	return note
 }
 
-// noteConfig narrates a leader's switch to a new configuration (§6).
-func (n *Narrator) noteConfig(s Server, before raft.Index) {
-	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
-		note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex}
-		note.Named.addServers(st.Config.Members())
-		note.config = n.copyConfig(&st.Config)
-		n.add(note)
-	}
-}
-
-func (n *Narrator) copyConfig(c *raft.Config) *configDetails {
-	ruleOff := n.isRuleOff(rulename.BothMajorities) || n.isRuleOff(rulename.MajorityToCommit) || n.isRuleOff(rulename.MajorityToWin)
+func copyConfig(w World, c *raft.Config) *configDetails {
+	ruleOff := anyRuleOff(w, rulename.BothMajorities, rulename.MajorityToCommit, rulename.MajorityToWin)
 	return &configDetails{
 		Config:         raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)},
-		bothMajorities: !ruleOff && !n.run.SeededBug,
+		bothMajorities: !ruleOff,
 	}
 }
-
-// Left narrates that a removed server leaves the network.
-func (n *Narrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }

@@ -2,10 +2,12 @@ package narration
 
 import (
 	"maps"
-	"slices"
+	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -15,34 +17,34 @@ import (
 //
 // A machine does not say what it has done. So the narrator compares the status of a server before and after
 // each step: the world calls Remember with the old status, and Status with the new one. For example, a
-// candidate that is now a leader has won its election.
+// candidate that is now a leader has won its election. The calls for one message are:
+//
+//	Delivery             before the receiver handles it
+//	Save, Performed, …   for its effects
+//	Remember, Status     for each step that it causes
+//	Delivered            after all of them
 type Narrator struct {
 	w    World
 	run  Run
 	book Notebook
 
 	// The state of the current event.
-	previous previousState
-	action   int  // number of the note of the current action
-	newest   Note // the last note; a local variable would cost an allocation for each note
+	previous previousState // from Remember to Status
+	oldNext  raft.Index    // from Delivery to Delivered: the receiver's next index for the sender (see nextFor)
+	action   reservation   // from ReserveAction to Action
+	newest   Note          // the last note; a local variable would cost an allocation for each note
 
-	// changeTexts has the last sentence about each membership change, by the event of its action.
-	changeTexts  map[netsim.EventID]string
-	voteRefusals map[voteRequest]voteRefusal
-	// leaderContact has the last event in which each server got a message of a leader that it must follow, by
-	// ID. Its time is later if the server has led since.
-	leaderContact [script.MaxServers + 1]moment
-	// forcedTimeout has the last action that made the election timer of each server run out, by ID.
-	forcedTimeout [script.MaxServers + 1]moment
+	// The past, as far as later notes need it.
+	changeTexts map[netsim.EventID]string // the last sentence about each membership change, by the event of its action
+	refusals    voteRefusals
+	timeouts    [script.MaxServers + 1]timeoutHistory // by ID
 }
 
-// moment is an event with its time. The zero value is the start of the run.
-type moment struct {
-	event netsim.EventID
-	at    netsim.Time
+// reservation is the place of an action's note in the notebook.
+type reservation struct {
+	number int
+	held   bool // false if the action needs no note
 }
-
-func (n *Narrator) now() moment { return moment{n.w.Events(), n.w.Now()} }
 
 // previousState is the state of a server before its current step.
 type previousState struct {
@@ -55,74 +57,95 @@ type previousState struct {
 	yielding    bool
 	votes       []raft.ID
 	joint       raft.Config // the configuration, if it has Outgoing
-	next        raft.Index  // a leader's next index for the sender of the current message
 }
 
 // New returns the narrator of a run that begins.
 func New(w World, run Run, book Notebook) *Narrator {
-	return &Narrator{w: w, run: run, book: book, changeTexts: map[netsim.EventID]string{}, voteRefusals: map[voteRequest]voteRefusal{}}
+	return &Narrator{w: w, run: run, book: book, changeTexts: map[netsim.EventID]string{}, refusals: voteRefusals{}}
 }
 
 // Clone returns a narrator in the same state for another world.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 	return &Narrator{
-		w:             w,
-		run:           n.run,
-		book:          book,
-		changeTexts:   maps.Clone(n.changeTexts),
-		voteRefusals:  maps.Clone(n.voteRefusals),
-		leaderContact: n.leaderContact,
-		forcedTimeout: n.forcedTimeout,
+		w:           w,
+		run:         n.run,
+		book:        book,
+		changeTexts: maps.Clone(n.changeTexts),
+		refusals:    maps.Clone(n.refusals),
+		timeouts:    n.timeouts,
 	}
 }
-
-// Remark adds a given sentence. id may be None.
-func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line: text}) }
 
 // add writes a note about the current event.
 func (n *Narrator) add(note Note) {
 	n.newest = note
 	n.newest.ID = n.w.Events()
 	n.newest.At = n.w.Now()
+	if n.run.SeededBug {
+		conceal(n.w, &n.newest)
+	}
 	n.book.Write(&n.newest)
 }
 
-// isRuleOff reports whether a rule is openly off. It ignores the rule of a seeded bug, which no sentence may reveal.
-func (n *Narrator) isRuleOff(rule string) bool { return slices.Contains(n.w.Without(), rule) }
+// The run as a whole, and its actions.
 
-// received returns the message that a server receives in the current event, or nil.
-func (n *Narrator) received(s Server) any {
-	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
-		return ev.Payload
+// Remark adds a given sentence. id may be None.
+func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line: text}) }
+
+// Stop narrates that the world stopped a faulty machine.
+func (n *Narrator) Stop(e script.Endpoint, reason string) {
+	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Line: reason})
+}
+
+// Overflow narrates that the network has reached its capacity.
+func (n *Narrator) Overflow(capacity int) {
+	note := Note{Says: saysNetworkFull}
+	note.capacity = capacity
+	n.add(note)
+}
+
+// Violations narrates new violations.
+func (n *Narrator) Violations(list []check.Violation) {
+	for i := range list {
+		v := &list[i]
+		note := Note{Kind: NoteViolation, Says: saysViolation, Server: v.Server, Line: v.Text}
+		note.property = v.Property
+		if n.run.Recorded {
+			note.Says = saysRecordedFailure
+		}
+		n.add(note)
 	}
-	return nil
 }
 
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
-	n.action = n.book.Next()
+	n.action = reservation{number: n.book.Next(), held: true}
 	n.add(Note{Kind: NoteAction})
 }
 
 // ReleaseAction removes the reserved note, which must be the last one.
 func (n *Narrator) ReleaseAction() {
 	n.book.DropLast()
-	n.action = -1
+	n.action = reservation{}
 }
 
-// Action fills in the reserved note.
+// Action fills in the reserved note, unless it was released.
 func (n *Narrator) Action(note Note) {
 	note.ID = n.w.Events()
 	note.At = n.w.Now()
 	note.Kind = NoteAction
 	n.newest = note
-	n.book.Replace(n.action, &n.newest)
+	if n.action.held {
+		n.book.Replace(n.action.number, &n.newest)
+	}
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
-			n.forcedTimeout[id] = n.now()
+			n.timeouts[id].recordForced(note.At)
 		}
 	}
 }
+
+// The steps and the messages of Raft nodes.
 
 // Remember keeps a server's status before the world reads the new one.
 func (n *Narrator) Remember(st *raft.Status) {
@@ -143,90 +166,352 @@ func (n *Narrator) Remember(st *raft.Status) {
 
 // Status narrates the differences between a server's status and the remembered one.
 func (n *Narrator) Status(s Server) {
-	previous := &n.previous
-	if previous.role == raft.Leader { // its own leadership is no silence
-		n.leaderContact[s.ID].at = n.w.Now()
+	st, before := s.Status, &n.previous
+	led := before.role == raft.Leader
+	leads := st.Role == raft.Leader
+	if led {
+		n.timeouts[s.ID].recordLeading(n.w.Now())
 	}
-	n.notePreVote(s, previous.preVoting)
-	n.noteConfig(s, previous.configIndex)
-	n.noteRole(s, previous)
-	n.noteYield(s, previous.yielding)
-	n.noteCommit(s, previous)
+
+	if len(st.PreVotes) > 0 && timerExpires(n.w, s, raft.TimerElection) {
+		n.add(preVoteNote(n.w, s, before, &n.timeouts[s.ID]))
+	}
+	if leads && st.ConfigIndex > before.configIndex {
+		n.add(configNote(n.w, s))
+	}
+	n.noteRole(s, before)
+
+	// A leader yields while disks hang: it stops its heartbeats, so that another server can take over.
+	switch {
+	case st.Yielding && !before.yielding:
+		n.add(Note{Says: saysYield, Server: s.ID, Term: st.Term})
+	case before.yielding && !st.Yielding && leads:
+		n.add(Note{Says: saysYieldEnds, Server: s.ID, Term: st.Term})
+	}
+
+	if led && leads && st.Commit > before.commit {
+		n.add(commitNote(n.w, s, before, n.run.Volatile))
+		n.book.PrecedeEffects(n.w.Events(), s.ID) // the applies of this step have their notes already
+	}
+}
+
+// noteRole narrates a change of a server's role or term.
+func (n *Narrator) noteRole(s Server, before *previousState) {
+	st := s.Status
+	sameRole := st.Role == before.role
+	switch {
+	case n.run.Recorded && startsRecordedPreVote(n.w, s):
+		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
+	case sameRole && (st.Term == before.term || st.Role == raft.Follower):
+	// Nothing has changed, or only the term of a follower.
+	case n.run.Recorded: // a recording doesn't reveal the reason
+		n.add(roleNote(s, before))
+	case sameRole && st.Term > before.term && !startsElection(received(n.w, s)):
+		// A candidate keeps its role when it times out again. But a server that gets an AppendEntries of a
+		// higher term must step down (§5.1).
+		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
+	case st.Role == raft.Candidate:
+		n.add(candidacyNote(n.w, s, before, &n.timeouts[s.ID]))
+	case st.Role == raft.Leader && !sameRole:
+		n.add(winNote(n.w, s, before))
+	case st.Role == raft.Follower:
+		n.add(stepDownNote(n.w, s, before))
+	}
 }
 
 // Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
 func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
-	n.previous.next = nextFor(s, from)
+	n.oldNext = nextFor(s, from)
 	switch m := m.(type) {
 	case *raft.RequestVote:
-		if !m.Transfer {
-			n.noteSticky(s, Note{Peer: from})
+		if s.Status.Sticky && !m.Transfer {
+			n.add(ignoredRequestNote(s, from, m))
 		}
 	case *raft.PreVote:
-		n.noteSticky(s, Note{Peer: from, PreVote: true})
+		if s.Status.Sticky {
+			n.add(ignoredRequestNote(s, from, m))
+		}
 	case *raft.PreVoteReply:
 		if len(s.Status.PreVotes) > 0 && m.Asked == s.Status.Term {
-			n.noteVote(voteRequest{voter: from, candidate: s.ID, preVote: true}, m.Asked, m.Granted)
+			n.add(n.refusals.voteNote(voteRequest{voter: from, candidate: s.ID, preVote: true}, m.Asked, m.Granted))
 		}
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
-			n.noteVote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted)
+			n.add(n.refusals.voteNote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted))
 		}
 	case *raft.InstallSnapshot:
-		n.recordLeaderContact(s, m.Term)
-		n.noteChunk(s, from, m)
+		n.timeouts[s.ID].recordContact(n.w, s, m.Term)
+		if m.Term >= s.Status.Term {
+			n.add(chunkNote(s, from, m))
+		}
 	case *raft.AppendEntries:
-		n.recordLeaderContact(s, m.Term)
+		n.timeouts[s.ID].recordContact(n.w, s, m.Term)
 		if len(m.Entries) > 0 && m.Term < s.Status.Term {
-			n.noteStaleAppend(s, from, m.Term)
+			n.add(staleAppendNote(n.w, s, from, m.Term))
 		}
 	}
 }
 
-// noteStaleAppend narrates the arrival of entries from the leader of an earlier term.
-func (n *Narrator) noteStaleAppend(s Server, from raft.ID, term raft.Term) {
-	note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: term}
-	note.otherTerm = s.Status.Term
+// Delivered follows Delivery when the server has handled the message. It keeps the reason for a refused vote, and
+// narrates a refused AppendEntries if it lowered the leader's next index. Other refusals are stale.
+func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
+	if s.Up {
+		n.refusals.keep(n.w, s, from, m)
+	}
+	if r, ok := m.(*raft.AppendEntriesReply); ok && !r.Success {
+		if next := nextFor(s, from); next != 0 && next < n.oldNext {
+			n.add(appendRefusedNote(n.w, s, from, r))
+		}
+	}
+}
 
-	// The sender may have stepped down since it sent the message.
-	sender := n.w.Server(from)
-	stillLeads := sender.Up && sender.Status.Role == raft.Leader && sender.Status.Term == term
-	if stillLeads {
-		note.Says = saysStaleLeader
+// Disks and snapshots.
+
+// Save narrates a save that removes entries. last is the last index before it.
+func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
+	// The first save of a recorded process only repeats the disk at its start.
+	repeatsDisk := sv.Seq == 1 && n.run.Real
+	if sv.From == 0 || sv.From > last || repeatsDisk {
+		return
+	}
+	note := Note{Kind: NoteConflict, Says: SaysEntriesRemoved, Server: s.ID, Term: sv.State.Term, Index: sv.From}
+	note.lastRemoved = last
+	if k := len(sv.Entries); k > 0 {
+		note.replacement = sv.Entries[k-1].Index
 	}
 	n.add(note)
 }
 
-// recordLeaderContact records that a server gets a message from the leader of a term.
-func (n *Narrator) recordLeaderContact(s Server, term raft.Term) {
-	if term >= s.Status.Term {
-		n.leaderContact[s.ID] = n.now()
+// Tear narrates a crash during a write of asked records, of which written are complete.
+func (n *Narrator) Tear(id raft.ID, asked, written int) {
+	note := Note{Server: id}
+	switch {
+	case asked == 0:
+		note.Says = saysNothingTorn
+	case written == asked:
+		note.Says = saysWriteUnconfirmed
+	default:
+		note.Says = SaysTornWrite
+		note.records = asked
+		note.intact = written
 	}
-}
-
-// Stop narrates that the world stopped a faulty machine.
-func (n *Narrator) Stop(e script.Endpoint, reason string) {
-	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Line: reason})
-}
-
-// Overflow narrates that the network has reached its capacity.
-func (n *Narrator) Overflow(capacity int) {
-	note := Note{Says: saysNetworkFull}
-	note.capacity = capacity
 	n.add(note)
 }
 
-// Violations narrates new violations.
-func (n *Narrator) Violations(list []check.Violation) {
-	for i := range list {
-		v := &list[i]
-		note := Note{Kind: NoteViolation, Says: saysViolation, Server: v.Server, Line: v.Text}
-		if !n.run.SeededBug { // the user must find the property
-			note.property = v.Property
+// Compact narrates a log compaction. base is the last index of the previous snapshot.
+func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
+	note := Note{Says: SaysCompaction, Server: s.ID, Term: s.Status.Term, Index: c.Index}
+	note.firstIndex = base + 1
+	note.snapshotSize = len(c.State)
+	n.add(note)
+}
+
+// Install narrates that a service restores its state from a snapshot. own means that this is the
+// snapshot on its disk.
+func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
+	note := Note{Server: s.ID, Index: snapshot.Index}
+	switch {
+	case n.run.Recorded:
+		note.Says = saysSnapshotRecorded
+	case own:
+		note.Says = saysSnapshotRestored
+	default:
+		note.Says = SaysSnapshotInstalled
+		note.Term = s.Status.Term
+	}
+	n.add(note)
+}
+
+// The operations of clients, and their sessions.
+
+// Request narrates a client's request or retry.
+func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
+	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Try: snd.Req.Try, Op: snd.Req.Op})
+}
+
+// Reply narrates a registration or a refusal. It ignores replies that the client no longer
+// waits for. st is the status of the client before the reply.
+func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
+	call := waitsFor(st, r.Seq)
+	if call == nil {
+		return
+	}
+
+	note := Note{Kind: NoteClient, Server: from, Client: c, Seq: r.Seq}
+	isRefusal := r.Status != kv.OK
+	reasonUnknown := isRefusal && n.run.Recorded
+	awaited := call.Server == from && !call.Resting // otherwise the client has moved on
+	causesRetry := r.Status == kv.NotLeader || r.Status == kv.Busy || r.Status == kv.Lost
+	switch {
+	case r.Status == mark.Uninterpreted || reasonUnknown: // the sentence only quotes the reply
+		note.Says = saysReply
+		note.reply = r
+	case causesRetry && awaited:
+		explainRetry(n.w, &note, r)
+	case !isRefusal && call.Op.Kind == kv.Register: // Done narrates all other results
+		explainRegistration(n.w, &note, r.Index)
+	default:
+		return
+	}
+	n.add(note)
+}
+
+// LostReply narrates the loss of a result that a client waits for.
+func (n *Narrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
+	kind, because := NoteClient, BecauseUnstated
+	if n.w.Event().Why() == netsim.LostDropped {
+		kind, because = NoteOther, BecauseDropped // a feed must not fold it into the tries of the operation
+	}
+	n.add(Note{Kind: kind, Says: SaysReplyLost, Because: because, Server: from, Client: r.Client, Seq: r.Seq, Op: op})
+}
+
+// Done narrates the result of an operation. outcome is a clause from a recording, or "".
+func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
+	note := Note{Kind: NoteClient, Says: SaysResult, Client: c, Seq: r.Seq, Op: op}
+	if r.Expired {
+		note.Because = becauseSessionExpired
+	} else {
+		note.Index = r.Index
+		note.Line = outcome
+		note.value = r.Value
+		note.tries = int(r.Tries)
+	}
+	if op.Kind == kv.CompareAndSwap {
+		note.result = resultOfSwap(r.Swapped)
+	}
+	n.add(note)
+}
+
+// GivenUp narrates the end of an operation with "via" that has no result. refusal is nil after
+// a timeout.
+func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
+	note := Note{Kind: NoteClient, Says: SaysGivenUp, Server: via, Client: c, Seq: seq, Op: op}
+	switch {
+	case refusal != nil:
+		note.Because = reasonOfRefusal(refusal)
+	case n.w.Event().Kind == netsim.Delivery: // it would retry in a new session
+		note.Because = becauseRefused
+	default:
+		note.Because = becauseNoReply
+	}
+	n.add(note)
+}
+
+// AsksForRead narrates that a leader confirms its leadership for a read. joins means that
+// other reads already wait. service is the status of its service, which may be empty.
+func (n *Narrator) AsksForRead(s Server, joins bool, service *kv.ServerStatus) {
+	note := Note{Says: saysReadAsksMajority, Server: s.ID, Term: s.Status.Term}
+	if joins {
+		note.Says = saysReadWaitsForRound
+	}
+	if k := len(service.Reading); k > 0 {
+		note.reader = &service.Reading[k-1]
+		note.Named = clientSet(note.reader.Client)
+	}
+	n.add(note)
+}
+
+// Served narrates a Get that a server answers without the log. lease is the rest of its lease.
+func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
+	note := Note{Kind: NoteClient, Says: SaysRead, Server: s.ID, Term: s.Status.Term, Index: r.Index, Client: r.Client, Seq: r.Seq}
+	request, ok := received(n.w, s).(*kv.Request)
+	inEventOfRequest := ok && request.Client == r.Client && request.Seq == r.Seq
+	switch {
+	case r.By == kv.ReadsByLease:
+		note.Because = becauseLease
+		note.leaseEnds = n.w.Now().Add(lease)
+	case inEventOfRequest:
+		note.Because = becauseUnconfirmed
+	default:
+		note.Because = becauseReadIndex
+	}
+	n.add(note)
+}
+
+// Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client
+// has given up some operation.
+func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
+	if p.Ended != 0 {
+		n.add(sessionEndNote(n.w, s, p))
+	}
+	if p.Expired {
+		note := Note{Kind: NoteClient, Says: saysSessionMissing, Server: s.ID, Index: p.Index, Named: clientSet(p.Client)}
+		note.session = sessionDetails{client: p.Client, seq: p.Seq}
+		n.add(note)
+	}
+	if p.Duplicate {
+		n.add(skippedNote(n.w, s, p, gaveUp))
+	}
+}
+
+// FromSession narrates a repeated request that gets its reply from the session table.
+func (n *Narrator) FromSession(s Server, r *kv.Reply) {
+	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
+	note.role = s.Status.Role
+	if request, ok := received(n.w, s).(*kv.Request); ok {
+		note.result = firstResult(n.w, r.Client, r.Seq, request.Op.Kind, r.Index)
+		if request.Try > 1 {
+			note.Because = BecauseRetry
 		}
-		if n.run.Recorded {
-			note.Says = saysRecordedFailure
-		}
+	}
+	n.add(note)
+}
+
+// The operator's requests.
+
+// Transfer narrates the outcome of a leadership transfer.
+func (n *Narrator) Transfer(s Server, a *raft.Answer) {
+	// The status is still that before this event.
+	note := Note{Server: s.ID, Term: s.Status.Term}
+	switch a.Outcome {
+	case raft.Done:
+		note.Says = saysTransferDone
+		note.Peer = a.Leader
+	case raft.Aborted:
+		note.Says = saysTransferAborted
+		note.Peer = s.Status.Transferee
+	case raft.Lost:
+		note.Says = saysTransferLost
+		note.Peer = s.Status.Transferee
+	default: // s is not the leader or is busy, or the target is not a voter
+		note.Says = SaysTransferRefused
+		note.outcome = a.Outcome
+	}
+	n.add(note)
+}
+
+// Change narrates the stage of a membership change, unless the sentence would repeat the last one.
+// open reports whether the change of an action is still pending.
+func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
+	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
+	note.listServers(c.IDs)
+	note.change = changeDetails{c.Noun, c.Stage, c.Index}
+	if c.Stage == Completed {
+		note.config = copyConfig(n.w, c.Config)
+	}
+
+	text := stageText(&note)
+	if n.changeTexts[c.Event] == text {
+		return
+	}
+	maps.DeleteFunc(n.changeTexts, func(event netsim.EventID, _ string) bool { return !open(event) })
+	n.changeTexts[c.Event] = text
+	n.add(note)
+}
+
+// Left narrates that a removed server leaves the network.
+func (n *Narrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }
+
+// Expiry narrates a failed proposal to end a session. Performed narrates a successful
+// one.
+func (n *Narrator) Expiry(s Server, a *raft.Answer) {
+	switch a.Outcome {
+	case raft.Accepted:
+	case raft.Lost:
+		n.add(Note{Says: saysExpiryLost, Server: s.ID})
+	default:
+		note := Note{Says: saysExpiryRefused, Server: s.ID}
+		note.outcome = a.Outcome
 		n.add(note)
 	}
 }

@@ -49,13 +49,18 @@ type Note struct {
 // details has the facts that only the wording needs. Package cluster does not keep them. No slice
 // or pointer refers to memory that the world changes later.
 type details struct {
-	servers   []raft.ID // those that the sentence lists; set it with Note.listServers
-	otherTerm raft.Term // the second term of the sentence, such as the one before a step-down
+	servers []raft.ID // those that the sentence lists; set it with Note.listServers
+
+	// The second term of a sentence, beside Term.
+	previousTerm raft.Term // of Server, before it stepped down or its election failed
+	messageTerm  raft.Term // of a stale vote, or of the leader's message on which Server steps down
+	receiverTerm raft.Term // of Server, when it gets a late AppendEntries
+	entryTerm    raft.Term // of a committed entry, or of a follower's conflicting one
 
 	// Elections.
 	nonBinding  bool          // the reply is to a pre-vote, so the sentence says "would" or "would not"
 	heardLeader raft.ID       // the leader because of which Server ignores a candidate
-	staleVoter  raft.ID       // a winner counts the vote that this server gave in otherTerm
+	staleVoter  raft.ID       // a winner counts the vote that this server gave in messageTerm
 	waited      time.Duration // before a timeout or a step-down; 0 if the latter has no timer of its own
 	voter       *voterState   // of a refused vote
 

@@ -59,41 +59,43 @@ type voteRequest struct {
 	preVote          bool
 }
 
-// voteRefusal is the reason for the refusal of the last such request. The narrator keeps it until the
-// reply arrives, because the voter's state may have changed by then.
+// voteRefusal is the reason for the refusal of the last such request.
 type voteRefusal struct {
 	term    raft.Term
 	because Reason
 	voter   *voterState // immutable
 }
 
-// keepRefusal records why a server would refuse the vote request that it has just handled. noteVote uses
+// voteRefusals keeps each reason until the reply arrives, because the voter's state may have changed by then.
+type voteRefusals map[voteRequest]voteRefusal
+
+// keep records why a server would refuse the vote request that it has just handled. voteNote uses
 // the reason only if the reply turns out to be a refusal.
-func (n *Narrator) keepRefusal(s Server, from raft.ID, m raft.Message) {
+func (v voteRefusals) keep(w World, s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		// The reply to a stale request has a later term, so it must not replace an earlier reason.
 		if s.Status.Term == m.Term && s.Status.Vote != from {
-			because, voter := explainRefusal(s.Status, n.w.LogEnd(s.ID), m, n.w.Without())
-			n.voteRefusals[voteRequest{voter: s.ID, candidate: from}] = voteRefusal{m.Term, because, voter}
+			because, voter := explainRefusal(s.Status, w.LogEnd(s.ID), m, w.Without())
+			v[voteRequest{voter: s.ID, candidate: from}] = voteRefusal{m.Term, because, voter}
 		}
 	case *raft.PreVote:
-		voter := &voterState{end: n.w.LogEnd(s.ID), candidateEnd: proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
+		voter := &voterState{end: w.LogEnd(s.ID), candidateEnd: proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
 		request := voteRequest{voter: s.ID, candidate: from, preVote: true}
-		n.voteRefusals[request] = voteRefusal{m.Term, voter.compareLogs(n.w.Without()), voter}
+		v[request] = voteRefusal{m.Term, voter.compareLogs(w.Without()), voter}
 	}
 }
 
-// noteVote narrates the reply to a request of a term. A refusal gets the kept reason.
-func (n *Narrator) noteVote(r voteRequest, term raft.Term, granted bool) {
+// voteNote narrates the reply to a request of a term. A refusal gets the kept reason.
+func (v voteRefusals) voteNote(r voteRequest, term raft.Term, granted bool) Note {
 	note := Note{Says: SaysVote, Server: r.candidate, Peer: r.voter, Term: term}
 	note.nonBinding = r.preVote
 	if !granted {
 		note.Says = SaysVoteRefused
-		if kept := n.voteRefusals[r]; kept.term == term {
+		if kept := v[r]; kept.term == term {
 			note.Because = kept.because
 			note.voter = kept.voter
 		}
 	}
-	n.add(note)
+	return note
 }

@@ -3,7 +3,7 @@ package narration
 // Statement is the content of a note.
 type Statement uint8
 
-// The statements. Package cluster describes the exported ones.
+// The public statements, which package cluster describes.
 const (
 	SaysOther Statement = iota
 	SaysCommentary
@@ -40,8 +40,12 @@ const (
 	SaysResult
 	SaysGivenUp
 
-	// The unexported statements begin here: see Public.
-	saysNetworkFull
+	publicStatementCount
+)
+
+// The statements that only the wording tells apart.
+const (
+	saysNetworkFull = publicStatementCount + iota
 	saysViolation
 	saysRecordedFailure
 
@@ -78,7 +82,7 @@ const (
 
 // Public returns the statement that package cluster shows: SaysOther for an unexported one.
 func (s Statement) Public() Statement {
-	if s >= saysNetworkFull {
+	if s >= publicStatementCount {
 		return SaysOther
 	}
 	return s
@@ -87,7 +91,7 @@ func (s Statement) Public() Statement {
 // Reason is the reason that a note gives.
 type Reason uint8
 
-// The reasons. Package cluster describes the exported ones.
+// The public reasons, which package cluster describes.
 const (
 	BecauseUnstated Reason = iota
 	BecauseNoLeader
@@ -102,8 +106,13 @@ const (
 	BecauseDropped
 	BecauseRetry
 
-	// The unexported reasons begin here, with those for an election: see Public.
-	becauseForcedTimeout
+	publicReasonCount
+)
+
+// The reasons that only the wording tells apart.
+const (
+	// For an election.
+	becauseForcedTimeout = publicReasonCount + iota
 	becauseTimeout
 	becauseTimeoutDespiteLeader
 	becauseTransfer
@@ -154,7 +163,7 @@ const (
 
 // Public returns the reason that package cluster shows: BecauseUnstated for an unexported one.
 func (r Reason) Public() Reason {
-	if r >= becauseForcedTimeout {
+	if r >= publicReasonCount {
 		return BecauseUnstated
 	}
 	return r

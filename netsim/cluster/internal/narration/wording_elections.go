@@ -37,7 +37,7 @@ func electionCause(n *Note) string {
 	case becauseForcedTimeout:
 		return "times out early"
 	case BecauseElectionFailed:
-		return fmt.Sprintf("did not get a majority in term %d within %d ms", n.otherTerm, waited)
+		return fmt.Sprintf("did not get a majority in term %d within %d ms", n.previousTerm, waited)
 	case becauseTimeout:
 		return fmt.Sprintf("times out after %d ms", waited)
 	case becauseTimeoutDespiteLeader:
@@ -116,7 +116,7 @@ func winText(n *Note) string {
 	}
 	text := winBrief(n) + votesText(n.Server, n.servers)
 	if n.staleVoter != raft.None {
-		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.staleVoter), n.otherTerm)
+		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.staleVoter), n.messageTerm)
 	}
 	return text
 }
@@ -148,7 +148,7 @@ func stepDownText(n *Note) string {
 		if n.Says == SaysCandidateStepsDown {
 			was = "candidate"
 		}
-		return fmt.Sprintf("%s steps down as %s of term %d: it has seen term %d", n.server(), was, n.otherTerm, n.Term)
+		return fmt.Sprintf("%s steps down as %s of term %d: it has seen term %d", n.server(), was, n.previousTerm, n.Term)
 	case becauseRemoved:
 		return n.server() + " steps down because it is no longer a voter"
 	case becauseDiskFull:
@@ -159,7 +159,7 @@ func stepDownText(n *Note) string {
 		}
 		return fmt.Sprintf("%s has not heard from a majority in the last %d ms and steps down", n.server(), n.waited.Milliseconds())
 	case BecauseLeaderFound:
-		return fmt.Sprintf("%s steps down and follows %s, the leader of term %d", n.server(), n.peer(), n.otherTerm)
+		return fmt.Sprintf("%s steps down and follows %s, the leader of term %d", n.server(), n.peer(), n.messageTerm)
 	}
 	return fmt.Sprintf("%s steps down and is a follower in term %d", n.server(), n.Term)
 }
@@ -195,5 +195,5 @@ func staleLeaderText(n *Note) string {
 }
 
 func lateAppendText(n *Note) string {
-	return fmt.Sprintf("%s, in term %d, gets a late AppendEntries that %s sent as leader of term %d", n.server(), n.otherTerm, n.peer(), n.Term)
+	return fmt.Sprintf("%s, in term %d, gets a late AppendEntries that %s sent as leader of term %d", n.server(), n.receiverTerm, n.peer(), n.Term)
 }

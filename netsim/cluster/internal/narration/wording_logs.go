@@ -23,7 +23,7 @@ func commitText(n *Note) string {
 		if len(n.servers) > 0 {
 			disks = words.ByCount(len(n.servers), "the disk of ", "the disks of ") + words.Names(n.servers)
 		}
-		return commitBrief(n) + " of term " + words.Digits(n.otherTerm) + " as leader of term " + words.Digits(n.Term) + ". It is on " + disks + earlier
+		return commitBrief(n) + " of term " + words.Digits(n.entryTerm) + " as leader of term " + words.Digits(n.Term) + ". It is on " + disks + earlier
 	}
 	return commitBrief(n) + earlier
 }
@@ -51,7 +51,7 @@ func appendRefusedText(n *Note) string {
 	case becauseEntryMissing:
 		why = fmt.Sprintf("it had no entry %d", n.prevLogIndex)
 	case becauseEntryConflicts:
-		why = fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", n.prevLogIndex, n.otherTerm)
+		why = fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", n.prevLogIndex, n.entryTerm)
 	default:
 		why = fmt.Sprintf("prevLogIndex was %d", n.prevLogIndex)
 	}

@@ -15,7 +15,8 @@ func sample(says Statement, because Reason) *Note {
 		Says: says, Because: because, Server: 1, Peer: 2, Term: 5, Index: 9, Client: 3, Seq: 4, Line: "a line",
 		Op: kv.Op{Kind: kv.Put, Key: "x", Value: "1"},
 		details: details{
-			servers: []raft.ID{1, 2}, outgoing: []raft.ID{1, 3}, heardLeader: 3, staleVoter: 3, otherTerm: 4, waited: time.Second,
+			servers: []raft.ID{1, 2}, outgoing: []raft.ID{1, 3}, heardLeader: 3, staleVoter: 3, waited: time.Second,
+			previousTerm: 4, messageTerm: 4, receiverTerm: 4, entryTerm: 4,
 			firstIndex: 7, lastRemoved: 7, prevLogIndex: 7, skippedIndex: 7,
 			voter: &voterState{term: 6, vote: 3}, config: &configDetails{Config: raft.Config{Voters: []raft.ID{1, 2}}},
 			change: changeDetails{noun: "Adding", stage: Completed}, reply: &kv.Reply{Status: kv.Busy},

@@ -2,11 +2,17 @@
 // has no effect on it. A sentence states only facts that the narrator can observe, never the
 // expected effect of a rule, because the rule may be off.
 //
-// The work has two steps. The [Narrator] observes an event and fills the fields of a [Note]. The files
-// wording*.go make the text from these fields alone, so that the two cannot disagree.
+// A sentence is made in three steps:
+//
+//  1. The [Narrator] (narrator.go) decides whether an event gets a [Note], and fills in its facts. Where a
+//     reason must be worked out, it calls a function in the file of the topic, such as stepDownNote in
+//     elections.go. These functions only read the world, and cannot write to the notebook.
+//  2. In a run with a seeded bug, conceal (conceal.go) removes the facts that would give the bug away.
+//  3. The files wording*.go make the text from the note's fields alone, so that the two cannot disagree.
 package narration
 
 import (
+	"slices"
 	"time"
 
 	"raftarium/kv"
@@ -45,6 +51,25 @@ type World interface {
 	Swapped(c kv.ClientID, seq uint64, entry raft.Index) (swapped, known bool)
 }
 
+// received returns the message that a server receives in the current event, or nil.
+func received(w World, s Server) any {
+	if ev := w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
+		return ev.Payload
+	}
+	return nil
+}
+
+// timerExpires reports whether the current event is the expiry of a server's timer.
+func timerExpires(w World, s Server, key raft.TimerKey) bool {
+	ev := w.Event()
+	return ev.Kind == netsim.Timer && ev.Node == s.node() && raft.TimerKey(ev.Key) == key
+}
+
+// anyRuleOff reports whether one of the rules is openly off. It ignores the rule of a seeded bug: see conceal.
+func anyRuleOff(w World, rules ...string) bool {
+	return slices.ContainsFunc(w.Without(), func(off string) bool { return slices.Contains(rules, off) })
+}
+
 // Server is a server with its status after its last step. The status is read-only and has no log.
 type Server struct {
 	Status *raft.Status
@@ -56,7 +81,7 @@ func (s Server) node() netsim.NodeID { return netsim.NodeID(s.ID) }
 
 // Run has the properties of a run that never change.
 type Run struct {
-	SeededBug bool // no sentence may reveal its rule
+	SeededBug bool // no sentence may reveal its rule: see conceal
 	Recorded  bool
 	Real      bool // it is the recording of real processes
 	Volatile  bool // the machines need not use their disks
