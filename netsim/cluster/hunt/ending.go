@@ -13,12 +13,6 @@ import (
 // This file draws the recovery at the end of a long run, in which a healthy majority must make progress.
 // The times of an ending count from the start of the recovery. Exams rely on them, as they do on the draws.
 
-// aftermath has the facts about a run's faults that its recovery needs.
-type aftermath struct {
-	suspendedRules    []string // to be switched on again
-	membershipChanged bool
-}
-
 // ending is a difficulty during the recovery, which a correct Raft overcomes.
 type ending int
 
@@ -48,10 +42,10 @@ func (e ending) needsAllServers() bool {
 
 // drawRecovery heals a random majority, and crashes, pauses or cuts off the other servers. It then adds
 // an ending.
-func drawRecovery(d *dice, cfg *setup, after aftermath) (t timeline) {
+func drawRecovery(d *dice, cfg *setup, suspendedRules []string, membershipChanged bool) (t timeline) {
 	order := cfg.shuffledServers(d)
 	difficulty := pick(d, endings...)
-	if after.membershipChanged {
+	if membershipChanged {
 		difficulty = promotion
 	}
 	minority := order[:d.below(cfg.largestMinority()+1)]
@@ -60,7 +54,7 @@ func drawRecovery(d *dice, cfg *setup, after aftermath) (t timeline) {
 	}
 	slices.Sort(minority)
 
-	t = repairEverything(cfg, after.suspendedRules)
+	t = repairEverything(cfg, suspendedRules)
 	if len(minority) > 0 {
 		servers := only(minority...)
 		t.add(pick[script.Action](d, script.Crash{Servers: servers}, cutOff(cfg, minority), script.Pause{Servers: servers}))
@@ -69,9 +63,10 @@ func drawRecovery(d *dice, cfg *setup, after aftermath) (t timeline) {
 	switch difficulty {
 	case onePossibleLeader:
 		t.include(0, leaveOnePossibleLeader(d, cfg))
-	case abortedTransfer:
+	case abortedTransfer: // the target is isolated, so the leader must abort the transfer
 		if cfg.Servers > 1 {
-			t.include(0, abortTransfer(order[0]))
+			t.wait(500 * time.Millisecond) // there is a leader by then
+			t.add(script.Transfer{To: order[0]}, script.Isolate{Servers: only(order[0])})
 		}
 	case idleLeaderCrash:
 		t.include(0, crashIdleLeader(d, cfg, minority))
@@ -107,7 +102,7 @@ const oldLeaderLatency = 3 * time.Second
 //	4.01s   a server times out, and becomes the old leader
 //	4.06s   its messages begin to take 3s, so the others soon elect a new leader
 //	7s      the new leader crashes, and only the old leader's heartbeats arrive
-func delayLeaderAndRecover(d *dice, cfg *setup, after aftermath) (t timeline) {
+func delayLeaderAndRecover(d *dice, cfg *setup, suspendedRules []string, membershipChanged bool) (t timeline) {
 	// Unlike repairEverything, this leaves duplication, reordering and the suspended rules as they are.
 	t.add(
 		script.Heal{}, script.Loss{}, script.Disk{Write: cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
@@ -121,23 +116,15 @@ func delayLeaderAndRecover(d *dice, cfg *setup, after aftermath) (t timeline) {
 	t.addAt(60*time.Millisecond, cfg.latencyOf(oldLeader, netsim.Exactly(oldLeaderLatency))...)
 
 	t.wait(oldLeaderLatency)
-	t.include(t.now, repairEverything(cfg, after.suspendedRules))
+	t.include(t.now, repairEverything(cfg, suspendedRules))
 	if cfg.Servers > 1 {
 		t.add(script.Crash{Servers: currentLeader})
 	}
-	if after.membershipChanged {
+	if membershipChanged {
 		// Without this leader, a majority may need the server with the slow links. That
 		// server receives delayed heartbeats for 3 s and rejects candidates until then.
 		t.addAt(t.now+500*time.Millisecond, script.Restart{Servers: all})
 	}
-	return t
-}
-
-// abortTransfer starts a leadership transfer and isolates its target, so the leader must abort it.
-func abortTransfer(to raft.ID) (t timeline) {
-	t.wait(500 * time.Millisecond) // there is a leader by then
-	t.add(script.Transfer{To: to})
-	t.add(script.Isolate{Servers: only(to)})
 	return t
 }
 

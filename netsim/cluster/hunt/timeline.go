@@ -19,7 +19,7 @@ import (
 //	run.include(2*time.Second, fault)
 type timeline struct {
 	steps []script.Step // in any order of time; those of one instant run in this order
-	now   time.Duration // the sum of all waits
+	now   time.Duration // the sum of all waits, and so the length of a sequence; addAt and include leave it alone
 }
 
 // wait lets time pass before the next call of add.

@@ -28,30 +28,27 @@ func drawUsualRun(d *dice, cfg *setup, o *Options) (t timeline) {
 	t.add(disableSomeRules(d, rules)...)
 
 	faultsEnd := recoveryStart(cfg)
-	finish := drawRecovery
-	if d.oneIn(5) && faultsEnd > 2*oldLeaderLatency {
+	delaysLeader := d.oneIn(5) && faultsEnd > 2*oldLeaderLatency
+	if delaysLeader {
 		faultsEnd -= oldLeaderLatency
-		finish = delayLeaderAndRecover
 	}
-
-	meanGap := pick(d, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
-	candidates := o.kindsWith((*kind).hasFault)
-	solo, _ := d.lottery(candidates, soloRound)
-	repeated, stream := d.lottery(o.kindsWith((*kind).hasSequence), soloRound)
 
 	var faults timeline
-	switch mix := faultMixes[d.below(len(faultMixes))]; {
-	case mix == oneKind && solo != nil:
-		faults = scatterFaults(d, cfg, faultSupply{[]*kind{solo}, 400 * time.Millisecond}, faultsEnd)
-	case mix == oneSequence && repeated != nil && !cfg.readsByLease(): // sequences force timeouts
-		t.add(prepareForSequences(stream, cfg, rules)...)
-		faults = repeatSequence(stream, cfg, repeated.sequence, faultsEnd)
-	default:
-		faults = scatterFaults(d, cfg, faultSupply{presentKinds(d, candidates), meanGap}, faultsEnd)
+	mix := drawFaultMix(d, o)
+	if mix.repeated != nil && !cfg.readsByLease() { // sequences force timeouts
+		t.add(prepareForSequences(mix.stream, cfg, rules)...)
+		faults = repeatSequence(mix.stream, cfg, mix.repeated.sequence, faultsEnd)
+	} else {
+		faults = scatterFaults(d, cfg, mix, faultsEnd)
 	}
-
 	t.include(0, faults.before(faultsEnd))
-	t.include(faultsEnd, finish(d, cfg, aftermath{suspendedRules: rules.suspended, membershipChanged: faults.changesMembership()}))
+
+	membershipChanged := faults.changesMembership() // a change after faultsEnd counts too, or some seeds would get another ending
+	if delaysLeader {
+		t.include(faultsEnd, delayLeaderAndRecover(d, cfg, rules.suspended, membershipChanged))
+	} else {
+		t.include(faultsEnd, drawRecovery(d, cfg, rules.suspended, membershipChanged))
+	}
 	return t
 }
 
@@ -73,35 +70,40 @@ func disableSomeRules(d *dice, rules *optimisations) (actions []script.Action) {
 }
 
 // faultMix says which faults a usual run has.
-type faultMix int
+type faultMix struct {
+	kinds    []*kind
+	meanGap  time.Duration // from one of their faults to the next
+	repeated *kind         // if not nil, its sequence replaces these faults in a run without leases
+	stream   *dice         // of repeated
+}
 
-const (
-	manyKinds   faultMix = iota
-	oneKind              // alone, and so undisturbed
-	oneSequence          // repeated
-)
-
-// faultMixes lists each mix as often as its share of the runs. Exams rely on the order.
-var faultMixes = []faultMix{oneKind, oneSequence, oneSequence, manyKinds, manyKinds, manyKinds, manyKinds, manyKinds}
-
-// faultSupply has the kinds of a run's faults, and the mean time from one fault to the next.
-type faultSupply struct {
-	kinds   []*kind
-	meanGap time.Duration
+func drawFaultMix(d *dice, o *Options) (mix faultMix) {
+	candidates := o.kindsWith((*kind).hasFault)
+	mix.kinds = presentKinds(d, candidates)
+	mix.meanGap = pick(d, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
+	switch d.below(8) {
+	case 0: // one kind alone, undisturbed
+		if solo, _ := d.lottery(candidates, soloRound); solo != nil {
+			return faultMix{kinds: []*kind{solo}, meanGap: 400 * time.Millisecond}
+		}
+	case 1, 2:
+		mix.repeated, mix.stream = d.lottery(o.kindsWith((*kind).hasSequence), soloRound)
+	}
+	return mix
 }
 
 // scatterFaults draws overlapping faults that begin before end. Their times come from d, and all else from
 // the streams of the kinds.
-func scatterFaults(d *dice, cfg *setup, supply faultSupply, end time.Duration) (t timeline) {
+func scatterFaults(d *dice, cfg *setup, mix faultMix, end time.Duration) (t timeline) {
 	round := firstFaultRound
-	for at := d.between(100*time.Millisecond, 500*time.Millisecond); at < end; at += d.between(5*time.Millisecond, 2*supply.meanGap) {
+	for at := d.between(100*time.Millisecond, 500*time.Millisecond); at < end; at += d.between(5*time.Millisecond, 2*mix.meanGap) {
 		switch d.below(8) {
 		case 0:
 			t.addAt(at, script.Heal{})
 		case 1:
 			t.addAt(at, script.Restart{Servers: all}, script.Resume{Servers: all})
 		default:
-			if k, stream := d.lottery(supply.kinds, round); k != nil {
+			if k, stream := d.lottery(mix.kinds, round); k != nil {
 				t.include(at, k.fault(stream, cfg))
 			}
 			round++
