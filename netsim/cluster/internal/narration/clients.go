@@ -9,9 +9,10 @@ import (
 // explainRegistration completes the note of a new session. Its ID is the index of an entry only if
 // the service registers through the log.
 func explainRegistration(w World, note *Note, session raft.Index) {
-	note.Says = saysSessionGiven
-	note.session.id = session
-	if !anyRuleOff(w, rulename.RegisterThroughLog) {
+	if anyRuleOff(w, rulename.RegisterThroughLog) {
+		note.Says = saysSessionGiven
+		note.session.id = session
+	} else {
 		note.Says = saysSessionRegistered
 		note.Index = session
 	}

@@ -1,14 +1,12 @@
 package narration
 
-import (
-	"raftarium/raft"
-)
+import "raftarium/raft"
 
 // conceal prepares a note for a run with a seeded bug, in which the user must find the missing rule. It removes
-// each fact that shows a rule to be missing, and each claim that holds only if a rule is on. It doesn't know which
+// details that show a rule to be missing, and claims that hold only if a rule is on. It doesn't know which
 // rule is missing, so its omissions are no clue either.
 //
-// The narrator passes each new note through here, so the code that makes notes ignores seeded bugs.
+// Each note except an action's passes through here. None is dropped, so a symptom such as saysTermIgnored still shows.
 func conceal(w World, note *Note) {
 	note.property = "" // the user must find the violated property too
 	note.staleVoter = raft.None
@@ -17,6 +15,7 @@ func conceal(w World, note *Note) {
 	}
 	if note.Says == saysSessionRegistered { // the session's ID may not be the index of an entry
 		note.Says = saysSessionGiven
+		note.session.id = note.Index
 		note.Index = 0
 	}
 

@@ -31,7 +31,7 @@ type Narrator struct {
 	// The state of the current event.
 	previous previousState // from Remember to Status
 	oldNext  raft.Index    // from Delivery to Delivered: the receiver's next index for the sender (see nextFor)
-	action   reservation   // from ReserveAction to Action
+	action   int           // from ReserveAction to Action: the number of the reserved note
 	newest   Note          // the last note; a local variable would cost an allocation for each note
 
 	// The past, as far as later notes need it.
@@ -40,11 +40,8 @@ type Narrator struct {
 	timeouts    [script.MaxServers + 1]timeoutHistory // by ID
 }
 
-// reservation is the place of an action's note in the notebook.
-type reservation struct {
-	number int
-	held   bool // false if the action needs no note
-}
+// noReservation is the value of Narrator.action for an action that needs no note.
+const noReservation = -1
 
 // previousState is the state of a server before its current step.
 type previousState struct {
@@ -119,14 +116,14 @@ func (n *Narrator) Violations(list []check.Violation) {
 
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
-	n.action = reservation{number: n.book.Next(), held: true}
+	n.action = n.book.Next()
 	n.add(Note{Kind: NoteAction})
 }
 
 // ReleaseAction removes the reserved note, which must be the last one.
 func (n *Narrator) ReleaseAction() {
 	n.book.DropLast()
-	n.action = reservation{}
+	n.action = noReservation
 }
 
 // Action fills in the reserved note, unless it was released.
@@ -135,8 +132,8 @@ func (n *Narrator) Action(note Note) {
 	note.At = n.w.Now()
 	note.Kind = NoteAction
 	n.newest = note
-	if n.action.held {
-		n.book.Replace(n.action.number, &n.newest)
+	if n.action != noReservation {
+		n.book.Replace(n.action, &n.newest)
 	}
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
@@ -179,7 +176,12 @@ func (n *Narrator) Status(s Server) {
 	if leads && st.ConfigIndex > before.configIndex {
 		n.add(configNote(n.w, s))
 	}
-	n.noteRole(s, before)
+	newTerm := st.Term != before.term && st.Role != raft.Follower // that of a follower needs no note
+	if n.run.Recorded && startsRecordedPreVote(n.w, s) {
+		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
+	} else if st.Role != before.role || newTerm {
+		n.noteRole(s, before)
+	}
 
 	// A leader yields while disks hang: it stops its heartbeats, so that another server can take over.
 	switch {
@@ -200,10 +202,6 @@ func (n *Narrator) noteRole(s Server, before *previousState) {
 	st := s.Status
 	sameRole := st.Role == before.role
 	switch {
-	case n.run.Recorded && startsRecordedPreVote(n.w, s):
-		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
-	case sameRole && (st.Term == before.term || st.Role == raft.Follower):
-	// Nothing has changed, or only the term of a follower.
 	case n.run.Recorded: // a recording doesn't reveal the reason
 		n.add(roleNote(s, before))
 	case sameRole && st.Term > before.term && !startsElection(received(n.w, s)):
