@@ -124,11 +124,11 @@ func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
 		if refused {
 			r.fillLog()
 		}
-		r.request(&request{Request: plain}) // its proposal waits for the end of the round
+		r.handler.handle(&request{Request: plain}) // its proposal waits for the end of the round
 		got := r.ask(conditional)
 		r.sync()
 		if refused && got().Status == kv.Busy {
-			r.examined = 0 // the next round
+			r.handler.writes.resetBudget() // the next round
 			got = r.ask(conditional)
 			r.sync()
 		}

@@ -27,7 +27,7 @@ func (d *deadline) passed() bool {
 	return at != 0 && int64(time.Since(epoch)) > at
 }
 
-// health has a deadline for each task that can hang.
+// health has a deadline for each task that can hang. It is safe for concurrent use.
 type health struct {
 	write, snapshot deadline
 	round           deadline    // of the loop, which also writes the record and the identity
@@ -39,29 +39,50 @@ type health struct {
 	otherVersion atomic.Pointer[error] // the last refusal of a server's version, until a connection succeeds
 }
 
-// watchFollower updates the deadlines of a follower at the end of a round.
-func (l *loop) watchFollower() {
-	st, h := &l.state, &l.health
-	follows := st.Leader != raft.None && st.Leader != l.ID
-	if !follows {
-		h.reply.end()
-	}
-	advanced := st.Commit != l.follower.commit || st.Have != l.follower.have
-	behind := follows && st.Commit < l.follower.leaderCommit
-	if !behind || advanced {
-		h.catchUp.end()
-	}
-	l.follower.commit, l.follower.have = st.Commit, st.Have
-	if behind {
-		h.catchUp.begin(l.now, l.stallLimit)
-	}
-	l.watchLag()
-}
+// followerHealth watches whether a follower keeps up with its leader. It belongs to the loop, and reports
+// to the other goroutines through health's reply, catchUp and lagGrows.
+type followerHealth struct {
+	self       raft.ID
+	stallLimit time.Duration
+	health     *health
 
-// followerProgress shows whether a follower keeps up with its leader.
-type followerProgress struct {
 	leaderCommit raft.Index // the highest in a message
 	commit       raft.Index // its own, at the end of the last round
 	have         int        // the bytes of an incoming snapshot, likewise
 	lag          lagTrend
+}
+
+func (f *followerHealth) noteLeaderCommit(commit raft.Index) {
+	f.leaderCommit = max(f.leaderCommit, commit)
+}
+
+// noteReply records whether a message to the leader has found a connection.
+func (f *followerHealth) noteReply(sent bool, now time.Time) {
+	if sent {
+		f.health.reply.end()
+	} else {
+		f.health.reply.begin(now, f.stallLimit)
+	}
+}
+
+// update runs at the end of a round. announced is the last announcement of any leader, or nil.
+func (f *followerHealth) update(st *raft.Status, announced *notice, now time.Time) {
+	h := f.health
+	follows := st.Leader != raft.None && st.Leader != f.self
+	if !follows {
+		h.reply.end()
+	}
+	advanced := st.Commit != f.commit || st.Have != f.have
+	behind := follows && st.Commit < f.leaderCommit
+	if !behind || advanced {
+		h.catchUp.end()
+	}
+	f.commit = st.Commit
+	f.have = st.Have
+	if behind {
+		h.catchUp.begin(now, f.stallLimit)
+	}
+
+	f.lag.observe(st, announced, now, f.stallLimit)
+	h.lagGrows.Store(f.lag.grows)
 }

@@ -106,7 +106,8 @@ func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
 }
 
 func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
-	l := loop{server: &server{Config: Config{ID: 1, stallLimit: time.Hour}}, follower: followerProgress{leaderCommit: 9}}
+	var s server
+	f := followerHealth{self: 1, stallLimit: time.Hour, health: &s.health, leaderCommit: 9}
 	for i, round := range []struct {
 		state   raft.Status
 		healthy bool
@@ -116,12 +117,11 @@ func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
 		{raft.Status{Leader: 2, Commit: 1, Have: 100}, true},
 		{raft.Status{Leader: 1, Commit: 1}, true},
 	} {
-		l.health.catchUp.end()
-		l.state, l.now = raft.Status{Leader: 2, Commit: 1}, time.Now().Add(-2*time.Hour)
-		l.watchFollower()
-		l.state, l.now = round.state, time.Now()
-		if l.watchFollower(); (l.problem() == "") != round.healthy {
-			t.Errorf("case %d: the problem is %q", i, l.problem())
+		s.health.catchUp.end()
+		f.update(&raft.Status{Leader: 2, Commit: 1}, nil, time.Now().Add(-2*time.Hour))
+		f.update(&round.state, nil, time.Now())
+		if (s.problem() == "") != round.healthy {
+			t.Errorf("case %d: the problem is %q", i, s.problem())
 		}
 	}
 }

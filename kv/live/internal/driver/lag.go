@@ -49,17 +49,14 @@ func (t *lagTrend) add(now lagSample, period time.Duration) {
 	}
 }
 
-// watchLag takes a sample for each commit index that the leader announces.
-func (l *loop) watchLag() {
-	t, announced := &l.follower.lag, l.announced.Load()
-	if t.last != nil && t.last.Term != l.state.Term {
+// observe takes a sample for each commit index that the leader announces.
+func (t *lagTrend) observe(st *raft.Status, announced *notice, now time.Time, period time.Duration) {
+	if t.last != nil && t.last.Term != st.Term {
 		*t = lagTrend{}
-		l.health.lagGrows.Store(false)
 	}
-	if announced == t.last || announced.Term != l.state.Term {
+	if announced == t.last || announced.Term != st.Term {
 		return
 	}
 	t.last = announced
-	t.add(lagSample{l.now, announced.Commit, l.state.Commit, l.state.Snapshot.Index}, l.stallLimit)
-	l.health.lagGrows.Store(t.grows)
+	t.add(lagSample{now, announced.Commit, st.Commit, st.Snapshot.Index}, period)
 }

@@ -11,37 +11,41 @@ import (
 	"raftarium/raft"
 )
 
-// The driver enforces the size limits of the store and of a value, which the service does not know.
+// sizeLimits enforces the size limits of the store and of a value, which the service does not know.
+type sizeLimits struct {
+	machines *machines
+	maxStore int
+}
 
-// checkSize returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
-func (l *loop) checkSize(r *request) (status kv.Status, reason string) {
-	if status, reason = l.checkStoreLimit(r); status != kv.OK || !l.mayExceedValueLimit(r) {
+// check returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
+func (s *sizeLimits) check(r *request) (status kv.Status, reason string) {
+	if status, reason = s.checkStoreLimit(r); status != kv.OK || !s.mayExceedValueLimit(r) {
 		return status, reason
 	}
-	l.submit() // the exact check needs all earlier writes in the log
-	return l.checkValueLimit(r)
+	unapplied := s.machines.submitForUnapplied()
+	return checkValueLimit(r, s.machines.service, unapplied)
 }
 
 // checkStoreLimit refuses a write for which the applied store has no room. So the store can exceed its
 // limit by the writes in progress.
-func (l *loop) checkStoreLimit(r *request) (status kv.Status, reason string) {
+func (s *sizeLimits) checkStoreLimit(r *request) (status kv.Status, reason string) {
 	if len(r.Value) > wire.MaxValue { // a conditional Append carries the whole new value
 		return wire.TooLarge, valueTooLarge(len(r.Value))
 	}
-	free := max(l.maxStore-kvserver.StoreSize(l.service), 0)
+	free := max(s.maxStore-kvserver.StoreSize(s.machines.service), 0)
 	surelyFits := r.Value == "" || len(r.Key)+len(r.Value) <= free // this saves the lookup in growth
 	switch {
-	case l.state.Role != raft.Leader || surelyFits || l.growth(r) <= free:
+	case !s.machines.leads() || surelyFits || growth(r, s.machines.service) <= free:
 		return kv.OK, ""
-	case l.appliedTerm != l.state.Term:
+	case s.machines.appliedTerm != s.machines.status().Term:
 		return kv.Busy, "the new leader does not know the size of the store yet"
 	}
-	return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", l.maxStore)
+	return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", s.maxStore)
 }
 
 // growth returns the bytes that a write adds to the applied store. They may be negative.
-func (l *loop) growth(r *request) int {
-	size := kvserver.ValueSize(l.service, r.Key)
+func growth(r *request, service kv.Server) int {
+	size := kvserver.ValueSize(service, r.Key)
 	switch {
 	case size == 0:
 		return len(r.Key) + len(r.Value)
@@ -52,19 +56,19 @@ func (l *loop) growth(r *request) int {
 }
 
 // mayExceedValueLimit is a quick test before checkValueLimit. It assumes that all writes in progress append to the same key.
-func (l *loop) mayExceedValueLimit(r *request) bool {
-	if l.state.Role != raft.Leader || r.Kind != kv.Append || r.Value == "" {
+func (s *sizeLimits) mayExceedValueLimit(r *request) bool {
+	if !s.machines.leads() || r.Kind != kv.Append || r.Value == "" {
 		return false
 	}
-	inProgress := l.state.Uncommitted + l.proposed
-	return kvserver.ValueSize(l.service, r.Key)+inProgress+len(r.Value) > wire.MaxValue
+	inProgress := s.machines.status().Uncommitted + s.machines.proposedBytes
+	return kvserver.ValueSize(s.machines.service, r.Key)+inProgress+len(r.Value) > wire.MaxValue
 }
 
 // checkValueLimit refuses an Append that could make its value too long. A leader knows all entries
 // before the new one, so the limit holds on all servers.
-func (l *loop) checkValueLimit(r *request) (status kv.Status, reason string) {
-	size := kvserver.ValueSize(l.service, r.Key) + len(r.Value)
-	_, writes := l.unapplied(r.Key)
+func checkValueLimit(r *request, service kv.Server, unapplied []raft.Entry) (status kv.Status, reason string) {
+	size := kvserver.ValueSize(service, r.Key) + len(r.Value)
+	writes := writesTo(r.Key, unapplied)
 	for _, w := range writes {
 		size += len(w.Op.Value)
 	}

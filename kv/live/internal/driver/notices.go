@@ -3,8 +3,6 @@
 package driver
 
 import (
-	"time"
-
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
@@ -24,37 +22,15 @@ type notice struct {
 func (n *notice) isProgress() bool     { return n.Term == 0 }   // a leader's term is at least 1
 func (n *notice) isAnnouncement() bool { return n.Commit != 0 } // none is sent before the first commit
 
-// deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
-func (l *loop) deliver(m *message) {
-	if l.Record {
-		l.setClock(time.Now()) // the message may be younger than the round
-	}
-	reminder := l.reminded.Load() // one that arrives during the step proves no loss
-	slow := l.saves.writing && l.now.Sub(l.saves.writeBegan) >= l.Timing.Heartbeat
-	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
-
-	switch msg := m.Msg.(type) {
-	case *raft.AppendEntriesReply:
-		l.remind(m, msg)
-	case *raft.AppendEntries:
-		l.follower.leaderCommit = max(l.follower.leaderCommit, msg.Commit)
-		for _, s := range l.out.Sends {
-			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && reminder != nil && reminder.provesLoss(msg, reply) {
-				l.retire()
-			}
-		}
-	}
-}
-
 // remind tells a follower which entries it has acknowledged, if it refuses one of them. The
 // refusal may be late, so it proves nothing to the leader.
-func (l *loop) remind(m *message, reply *raft.AppendEntriesReply) {
-	if reply.Success || reply.Term != l.state.Term {
+func remind(m *message, reply *raft.AppendEntriesReply, leader *raft.Status) {
+	if reply.Success || reply.Term != leader.Term {
 		return
 	}
-	for _, p := range l.state.Peers {
+	for _, p := range leader.Peers {
 		if p.ID == m.from && reply.Index <= p.Match {
-			m.back.Send(wire.JSON(notice{Term: l.state.Term, Match: p.Match}))
+			m.back.Send(wire.JSON(notice{Term: leader.Term, Match: p.Match}))
 		}
 	}
 }

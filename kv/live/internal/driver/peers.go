@@ -127,12 +127,12 @@ func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 	}
 }
 
-// link is the outgoing connection to another server. While it is down, messages are lost,
-// and Raft repeats them.
-type link struct {
-	conn   atomic.Pointer[wire.Conn] // nil while it is down
-	failed atomic.Pointer[error]     // of the last dial, or nil
-	close  context.CancelFunc
+// openLink starts the goroutine of a new link.
+func (s *server) openLink(to raft.ID) *link {
+	ctx, cancel := context.WithCancel(s.ctx)
+	k := &link{close: cancel}
+	s.running.Go(func() { s.keepConnected(ctx, to, k) })
+	return k
 }
 
 // keepConnected dials again after each failed or ended connection, until ctx ends.
@@ -231,11 +231,18 @@ func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
 
 // The probes of a follower with a slow leader: see takeover.go.
 
-// waitedRecently reports whether the server is in a period of waiting. The period outlasts the
-// gap between two large messages, in which the timers run again.
-func (s *server) waitedRecently() bool {
-	last := s.lastWait.Load()
-	return last != nil && time.Since(*last) < 3*s.Timing.ElectionMin
+// startProbes sets replace as soon as a majority without the leader has passed its probes.
+func (s *server) startProbes(leader raft.ID, voters []raft.ID, leaderRate int, replace *atomic.Bool) {
+	needed := int32(raft.Quorum(len(voters)) - 1) // besides this server
+	var passed atomic.Int32
+	for _, id := range without(without(voters, leader), s.ID) {
+		s.running.Go(func() {
+			if s.probe(id, max(speedup*leaderRate, slowRate)) && passed.Add(1) == needed {
+				s.Log.Warn("the leader is too slow; a majority has faster links", "leader", leader.String(), "kbit/s", 8*leaderRate/1000)
+				replace.Store(true)
+			}
+		})
+	}
 }
 
 // probe reports whether another server waits for the leader too, and its link carries a rate, in
@@ -268,7 +275,7 @@ func (s *server) probe(id raft.ID, rate int) bool {
 // acceptProbe acknowledges each frame of a probe.
 func (s *server) acceptProbe(w http.ResponseWriter, r *http.Request) {
 	status := s.status.Load()
-	waits := status.Leader == raft.None || s.waitedRecently()
+	waits := status.Leader == raft.None || s.transfers.waitedRecently()
 	conn := wire.Accept(w, r, probeGreeting{Server: s.ID, Cluster: status.Cluster, Waits: waits})
 	if conn == nil {
 		return
@@ -280,41 +287,5 @@ func (s *server) acceptProbe(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		conn.Send(wire.Bytes("received"))
-	}
-}
-
-// links has the loop's outgoing connections, with the identity and the members for which they were opened.
-type links struct {
-	to       map[raft.ID]*link
-	greeting *identity.Identity
-	config   raft.Config
-}
-
-// link returns the link to a server, and opens it at its first use.
-func (l *loop) link(to raft.ID) *link {
-	if l.links.to[to] == nil {
-		ctx, cancel := context.WithCancel(l.ctx)
-		k := &link{close: cancel}
-		l.running.Go(func() { l.server.keepConnected(ctx, to, k) })
-		l.links.to[to] = k
-	}
-	return l.links.to[to]
-}
-
-// transmit sends a message, or drops it if its link is down or full.
-func (l *loop) transmit(s send) {
-	conn := l.link(s.To).conn.Load()
-	sent := conn != nil && conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg})
-	if !sent {
-		l.metrics.dropped.Add(1)
-	}
-
-	if s.To != l.state.Leader {
-		return
-	}
-	if sent {
-		l.health.reply.end()
-	} else {
-		l.health.reply.begin(l.now, l.stallLimit)
 	}
 }

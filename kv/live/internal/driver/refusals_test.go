@@ -14,28 +14,31 @@ import (
 	"raftarium/raft"
 )
 
-// rig steps the loop of a single leader, without sockets, a disk or a clock. Nothing commits
+// rig steps the machines of a single leader, without sockets, a disk or a clock. Nothing commits
 // before the test calls sync.
 type rig struct {
-	*loop
-	tag uint64
+	*machines
+	handler *requestHandler
+	limits  *sizeLimits
+	tag     uint64
 }
 
 func newRig() *rig {
 	s := &server{Config: Config{ID: 1, maxStore: maxStore}}
 	s.identity.Store(identity.New(identity.Settings{}))
-	r := &rig{loop: newLoop(s)}
-	r.stepService(&kv.ServerStart{ID: 1, Reads: kv.ReadsByIndex, Sessions: maxSessions})
-	r.step(&raft.Start{ID: 1, Servers: []raft.ID{1}, Timing: raft.DefaultTiming})
+	l := newLoop(s, nil)
+	r := &rig{machines: l.machines, handler: &l.requests, limits: &l.requests.writes.limits}
+	r.start(&raft.Start{ID: 1, Servers: []raft.ID{1}, Timing: raft.DefaultTiming}, maxSessions)
 	r.step(&raft.TimerFired{Key: raft.TimerElection})
 	r.sync()
 	return r
 }
 
 func (r *rig) sync() {
-	for len(r.saves.waiting) > 0 {
-		r.saves.durable, r.saves.waiting = r.saves.waiting[len(r.saves.waiting)-1].Seq, nil
-		r.step(&raft.Saved{Seq: r.saves.durable})
+	saves := &r.queues.saves
+	for len(saves.waiting) > 0 {
+		saves.durable, saves.waiting = saves.waiting[len(saves.waiting)-1].Seq, nil
+		r.step(&raft.Saved{Seq: saves.durable})
 	}
 	r.submit()
 }
@@ -44,10 +47,10 @@ func (r *rig) sync() {
 func (r *rig) ask(q wire.Request) func() *wire.Response {
 	r.tag++
 	q.Tag = r.tag
-	r.request(&request{Request: q})
+	r.handler.handle(&request{Request: q})
 	r.submit()
 	return func() *wire.Response {
-		for _, response := range r.responses {
+		for _, response := range r.queues.clients.responses {
 			if response.Tag == q.Tag {
 				return response.Response
 			}
@@ -96,9 +99,9 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		"condition":           {wire.Invalid, "invalid condition", func(_ *rig, q *wire.Request) { q.Condition = "*" }},
 		"full log":            {kv.Busy, overloaded, func(r *rig, _ *wire.Request) { r.fillLog() }},
 		"full log, Expire":    {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.fillLog(); q.Kind = kv.Expire }},
-		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.maxStore = 2 }},
-		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.maxStore, q.Kind = 2, kv.CompareAndSwap }},
-		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.maxStore, r.appliedTerm = 2, 0 }},
+		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.limits.maxStore = 2 }},
+		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.limits.maxStore, q.Kind = 2, kv.CompareAndSwap }},
+		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.limits.maxStore, r.appliedTerm = 2, 0 }},
 		"full value":          {wire.TooLarge, "1048577 bytes", func(r *rig, _ *wire.Request) { r.commit(almostFull) }},
 		"full value, condition": {wire.TooLarge, "1048577 bytes", func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
@@ -108,17 +111,17 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		"many conditions": {kv.Busy, overloaded, func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
 			other := r.first(appendOp("x", ""))
-			for other.Condition = `{"Match":["\"other\""]}`; r.examined <= maxExamined; other.Seq++ {
+			for other.Condition = `{"Match":["\"other\""]}`; r.handler.writes.examined <= maxExamined; other.Seq++ {
 				r.ask(other)
 			}
 			q.Condition = always
 		}},
 		"many requests": {kv.Busy, overloaded, func(r *rig, _ *wire.Request) {
 			for i := range kv.ClientID(maxRequests) {
-				r.pending[firstReader+i] = request{}
+				r.queues.clients.pending[firstReader+i] = request{}
 			}
 		}},
-		"ClientID in use": {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.pending[clientOf(q.Session.Index())] = request{} }},
+		"ClientID in use": {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.queues.clients.pending[clientOf(q.Session.Index())] = request{} }},
 	} {
 		r := newRig()
 		q := r.first(appendOp("x", "!!"))
@@ -138,9 +141,9 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	r := newRig()
 	q := r.first(appendOp("x", "a"))
-	r.maxStore = 1
+	r.limits.maxStore = 1
 	r.ask(q)
-	r.maxStore = 2
+	r.limits.maxStore = 2
 	got := r.ask(q)
 	if r.sync(); got() == nil || got().Status != kv.OK || got().Duplicate || r.value("x") != "a" {
 		t.Errorf("got %+v, and x is %q", got(), r.value("x"))

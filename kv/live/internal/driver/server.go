@@ -1,11 +1,33 @@
 //go:build !js
 
-// Package driver runs the machines of raft/core and kv/server with a clock, a disk and
-// sockets. One goroutine owns the machines (loop.go). All others only move bytes.
+// Package driver runs the machines of raft/core and kv/server with a clock, a disk and sockets.
 //
 // The driver adds the checks that a simulation does not need: identities, signed sessions and checksums. A
 // leader turns a conditional HTTP write into one compare-and-swap (writes.go), because its log
 // determines the value that the entry will meet.
+//
+// # Goroutines
+//
+// One goroutine runs the loop, and owns the machines. All others only move bytes. Methods of server start
+// them, and server has no pointer to the loop or its parts, so they can't reach that state.
+//
+//	goroutine               method of server   gives the loop
+//	one for each client     serveClient        requests
+//	one from each server    acceptPeer         messages
+//	one to each server      openLink           a connection, and notices
+//	the writer              startWriter        the last durable save
+//	one for each snapshot   startSnapshot      the stored snapshot
+//	one for each probe      startProbes        a flag that ends the wait for a slow leader
+//
+// # The loop's parts
+//
+// Start with loop.round and loop.release, which fix the order of saving, sending and replying.
+// Each of these layers calls only later ones:
+//
+//	loop             runs the rounds, with the help of links, publisher, followerHealth and transferWait
+//	requestHandler   refuses or serves requests, with writeHandler and memberHandler
+//	machines         steps the node and the service
+//	queues           hold the effects: saves, messages, timers, and the responses to clients
 package driver
 
 import (
@@ -24,6 +46,7 @@ import (
 	"raftarium/kv"
 	"raftarium/kv/live/internal/disk"
 	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/record"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	kvserver "raftarium/kv/server"
@@ -81,21 +104,20 @@ type server struct {
 	// From the goroutines of connections to the loop.
 	messages    chan message
 	requests    chan request
-	queued      atomic.Int64 // bytes in requests
-	transfers   transfers
+	queued      atomic.Int64           // bytes in requests
 	reminded    atomic.Pointer[notice] // the last reminder of a leader, or nil
 	announced   atomic.Pointer[notice] // the last announcement of a leader, or nil
 	clientConns sync.Map               // its keys are the *wire.Conn of all clients
 
 	// From the loop to the other goroutines.
-	status   atomic.Pointer[wire.Status]
-	lastWait atomic.Pointer[time.Time] // at which a timer last waited for a message of the leader
+	status atomic.Pointer[wire.Status]
 
 	// Any goroutine updates these.
-	metrics  metrics
-	health   health
-	warnedMu sync.Mutex
-	warned   map[string]time.Time // the warnings of the last minute, by their reason
+	transfers transfers
+	metrics   metrics
+	health    health
+	warnedMu  sync.Mutex
+	warned    map[string]time.Time // the warnings of the last minute, by their reason
 }
 
 // newServer fills in the default limits. It opens nothing.
@@ -109,7 +131,7 @@ func newServer(c Config) *server {
 		connections: connectionLimit(openFilesLimit()),
 		messages:    make(chan message, maxMessages),
 		requests:    make(chan request, maxRequests),
-		transfers:   transfers{peers: map[raft.ID]transfer{}},
+		transfers:   transfers{electionMin: c.Timing.ElectionMin, peers: map[raft.ID]transfer{}},
 		gateway:     httpGateway{timeout: cmp.Or(c.httpTimeout, operationTimeout)},
 		warned:      map[string]time.Time{},
 	}
@@ -181,7 +203,17 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	gateway.Local = s.connectLocally
 	s.gateway.client.Store(gateway)
 	s.running.Go(func() { s.watchRemoval(gateway) })
-	return newLoop(s).run(contents)
+
+	var recordFile *record.Writer
+	if s.Record {
+		header := record.Header{Cluster: s.identity.Load().Cluster, Server: s.ID}
+		if recordFile, err = record.Create(s.Data, header, record.FileLimit); err != nil {
+			return fmt.Errorf("cannot start the record: %w", err)
+		}
+		defer recordFile.Close() // a record without its last mark is readable too
+	}
+	newLoop(s, recordFile).run(contents)
+	return nil
 }
 
 func (s *server) listen() (net.Listener, error) {
@@ -203,17 +235,47 @@ func (s *server) listen() (net.Listener, error) {
 	return listener, nil
 }
 
-// writeSnapshot encodes and stores the state of a clone of the service. It runs on its own goroutine.
-func (s *server) writeSnapshot(service kv.Server, done chan<- raft.Compact) {
-	c := kvserver.Snapshot(service)
-	s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
-	defer s.health.snapshot.end()
-	if err := s.disk.Prepare(c.State); err != nil {
-		s.stop(err)
-		return
-	}
-	s.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
-	done <- c
+// startWriter starts the goroutine that stores batches of saves, until batches is closed. See saveQueue.
+func (s *server) startWriter(batches <-chan []raft.Save, written chan<- raft.SaveSeq) {
+	s.running.Go(func() {
+		for saves := range batches {
+			var err error
+			begun := time.Now()
+			s.health.write.begin(begun, s.stallLimit)
+			if s.beforeWrite != nil {
+				err = s.beforeWrite()
+			}
+			if err == nil {
+				err = s.disk.Write(saves)
+			}
+			if err != nil {
+				s.stop(err)
+				return
+			}
+			s.health.write.end()
+			s.metrics.writes.Add(1)
+			s.metrics.writeTime.Add(int64(time.Since(begun)))
+			written <- saves[len(saves)-1].Seq
+		}
+	})
+}
+
+// snapshotPerStall is the number of bytes for which a snapshot may take one more stallLimit.
+const snapshotPerStall = 32 << 20
+
+// startSnapshot starts a goroutine that encodes and stores the state of a clone of the service. That goroutine owns the clone.
+func (s *server) startSnapshot(clone kv.Server, done chan<- raft.Compact) {
+	s.running.Go(func() {
+		c := kvserver.Snapshot(clone)
+		s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
+		defer s.health.snapshot.end()
+		if err := s.disk.Prepare(c.State); err != nil {
+			s.stop(err)
+			return
+		}
+		s.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
+		done <- c
+	})
 }
 
 // problem returns the reason why a running server cannot do its work, or "".

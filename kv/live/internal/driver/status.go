@@ -4,70 +4,69 @@ package driver
 
 import (
 	"fmt"
+	"log/slog"
 	"net/http"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/wire"
-	kvserver "raftarium/kv/server"
+	"raftarium/raft"
 )
 
-// metrics has the values of /metrics that are not in the status. metrics.write describes them.
-type metrics struct {
-	clients                   atomic.Int64 // open connections
-	requests, dropped, writes atomic.Int64 // since the start
-	writeTime                 atomic.Int64 // in nanoseconds
+// publisher passes the loop's status to the other goroutines and to the clients.
+type publisher struct {
+	log         *slog.Logger
+	status      *atomic.Pointer[wire.Status] // server.status
+	clientConns *sync.Map                    // server.clientConns
+	lags        []wire.Lag                   // buffer for currentStatus
 }
 
-// publish updates the links, and the status that other goroutines read. A published status is
-// immutable. publish runs in each round, so it allocates a new one only after a change.
-func (l *loop) publish() {
-	me := l.identity.Load()
-	old := l.status.Load()
-	l.node.Inspect(&l.state)
-
-	status := l.currentStatus(me)
+// publish runs in each round. A published status is immutable, and publish allocates a new one only after a change.
+// newMembers is nil if the members haven't changed.
+func (p *publisher) publish(st *raft.Status, me *identity.Identity, storeSize int, newMembers map[raft.ID]string) {
+	old := p.status.Load()
+	status := p.currentStatus(st, me, storeSize)
 	status.Members = old.Members
-	membersChanged := me != l.links.greeting || !l.links.config.Equal(&l.state.Config)
+	membersChanged := newMembers != nil
 	if membersChanged {
-		status.Members = l.relink(me)
+		status.Members = newMembers
 	}
 
 	leadershipChanged := status.Role != old.Role || status.Term != old.Term || status.Leader != old.Leader
 	if leadershipChanged {
-		l.Log.Info("state changed", "role", status.Role, "term", status.Term, "leader", status.Leader.String())
+		p.log.Info("state changed", "role", status.Role, "term", status.Term, "leader", status.Leader.String())
 	}
 	if membersChanged || leadershipChanged || !sameProgress(&status, old) {
 		published := status
 		published.Lags = slices.Clone(status.Lags)
-		l.status.Store(&published)
+		p.status.Store(&published)
 	}
 
 	if membersChanged {
-		update := membersUpdate(l.status.Load())
-		for conn := range l.clientConns.Range {
+		update := membersUpdate(p.status.Load())
+		for conn := range p.clientConns.Range {
 			conn.(*wire.Conn).Send(update)
 		}
 	}
 }
 
 // currentStatus returns the status without Members. Its Lags are valid until the next call.
-func (l *loop) currentStatus(me *identity.Identity) wire.Status {
-	st := &l.state
+func (p *publisher) currentStatus(st *raft.Status, me *identity.Identity, storeSize int) wire.Status {
 	role := st.Role.String()
-	if slices.Contains(st.Config.Learners, l.ID) {
+	if slices.Contains(st.Config.Learners, st.ID) {
 		role = "learner"
 	}
-	l.lags = l.lags[:0]
+	p.lags = p.lags[:0]
 	for i := range st.Peers {
-		p := &st.Peers[i]
-		l.lags = append(l.lags, wire.Lag{ID: p.ID, Entries: st.Commit - min(p.Match, st.Commit)})
+		peer := &st.Peers[i]
+		p.lags = append(p.lags, wire.Lag{ID: peer.ID, Entries: st.Commit - min(peer.Match, st.Commit)})
 	}
 	return wire.Status{
-		ID: l.ID, Disk: me.Disk, Cluster: me.Cluster, Role: role, Term: st.Term, Leader: st.Leader,
-		Commit: st.Commit, Snapshot: st.Snapshot.Index, Store: kvserver.StoreSize(l.service), Lags: l.lags,
+		ID: st.ID, Disk: me.Disk, Cluster: me.Cluster, Role: role, Term: st.Term, Leader: st.Leader,
+		Commit: st.Commit, Snapshot: st.Snapshot.Index, Store: storeSize, Lags: p.lags,
 	}
 }
 
@@ -78,6 +77,13 @@ func sameProgress(a, b *wire.Status) bool {
 // membersUpdate returns the response that tells a client the members.
 func membersUpdate(status *wire.Status) *wire.Response {
 	return &wire.Response{Tag: wire.Unrequested, Value: wire.JSON(status)}
+}
+
+// metrics has the values of /metrics that are not in the status. metrics.write describes them.
+type metrics struct {
+	clients                   atomic.Int64 // open connections
+	requests, dropped, writes atomic.Int64 // since the start
+	writeTime                 atomic.Int64 // in nanoseconds
 }
 
 // write writes the text format of Prometheus. queued is the number of requests that wait for the loop.

@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -30,7 +31,6 @@ const (
 )
 
 // leaderRate measures the leader during one period in which the timers of a follower wait for it.
-// Only the loop uses it.
 type leaderRate struct {
 	leader   raft.ID
 	before   traffic       // from the leader, at the start of the interval
@@ -51,40 +51,41 @@ func (m *leaderRate) measure(received traffic) (rate int, complete bool) {
 	return rate, true
 }
 
-// waitForLeader begins or continues a period of waiting, for a timer that has expired during a message of the
-// leader. It starts probes if the leader is slow. After they have passed, it returns false, and the timer fires.
-func (l *loop) waitForLeader() bool {
-	m := &l.leaderRate
-	received := l.transfers.with(l.state.Leader).received
-	if newPeriod := m.leader != l.state.Leader || !l.waitedRecently(); newPeriod {
-		*m = leaderRate{leader: l.state.Leader, before: received, interval: firstInterval, replace: new(atomic.Bool)}
+// transferWait decides whether an expired timer waits for a large message. It belongs to the loop.
+type transferWait struct {
+	transfers   *transfers
+	startProbes func(leader raft.ID, voters []raft.ID, leaderRate int, replace *atomic.Bool)
+	rate        leaderRate
+}
+
+// forFollowers reports whether a leader's quorum check must wait, because a silent follower is busy with a message.
+func (w *transferWait) forFollowers(peers []raft.PeerStatus, now time.Time) bool {
+	return slices.ContainsFunc(peers, func(p raft.PeerStatus) bool { return !p.Active && w.transfers.inTransit(p.ID, now) })
+}
+
+// forLeader reports whether a follower's timer must wait for a message of the leader, and begins or continues a period
+// of waiting. It starts probes if the leader is slow. After they have passed, it returns false, and the timer fires.
+func (w *transferWait) forLeader(st *raft.Status, now time.Time) bool {
+	if !w.transfers.inTransit(st.Leader, now) {
+		return false
 	}
-	l.lastWait.Store(new(l.now)) // acceptProbe reads it on other goroutines
+
+	m := &w.rate
+	received := w.transfers.with(st.Leader).received
+	if newPeriod := m.leader != st.Leader || !w.transfers.waitedRecently(); newPeriod {
+		*m = leaderRate{leader: st.Leader, before: received, interval: firstInterval, replace: new(atomic.Bool)}
+	}
+	w.transfers.noteWait(now) // acceptProbe reads it on other goroutines
 	if m.replace.Load() {
 		return false
 	}
 
 	rate, complete := m.measure(received)
-	if complete && rate < slowRate && l.state.Config.IsVoter(l.ID) {
+	if complete && rate < slowRate && st.Config.IsVoter(st.ID) {
 		m.interval = min(2*m.interval, lastInterval)
-		l.startProbes(rate, m.replace)
+		w.startProbes(st.Leader, st.Config.Voters, rate, m.replace)
 	}
 	return true
-}
-
-// startProbes sets replace as soon as a majority without the leader has passed its probes.
-func (l *loop) startProbes(leaderRate int, replace *atomic.Bool) {
-	leader, voters := l.state.Leader, l.state.Config.Voters
-	needed := int32(raft.Quorum(len(voters)) - 1) // besides this server
-	var passed atomic.Int32
-	for _, id := range without(without(voters, leader), l.ID) {
-		l.running.Go(func() {
-			if l.probe(id, max(speedup*leaderRate, slowRate)) && passed.Add(1) == needed {
-				l.Log.Warn("the leader is too slow; a majority has faster links", "leader", leader.String(), "kbit/s", 8*leaderRate/1000)
-				replace.Store(true)
-			}
-		})
-	}
 }
 
 // probeGreeting is the first frame on the connection of a probe.

@@ -3,8 +3,8 @@
 package driver
 
 import (
-	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftarium/raft"
@@ -16,7 +16,12 @@ import (
 // must not overtake it: the follower would refuse them, and the leader would send the entries
 // again. Instead, each arriving part counts as a sign of life, and postpones the timers that
 // detect a silent server. A late timer is always safe. takeover.go has the limit of this wait.
+//
+// It is safe for concurrent use.
 type transfers struct {
+	electionMin time.Duration
+	lastWait    atomic.Pointer[time.Time] // at which a timer last waited for a message of the leader
+
 	mu    sync.Mutex
 	peers map[raft.ID]transfer
 }
@@ -49,6 +54,19 @@ func (t *transfers) with(peer raft.ID) transfer {
 	return t.peers[peer]
 }
 
+func (t *transfers) inTransit(peer raft.ID, now time.Time) bool {
+	return now.Sub(t.with(peer).last) < t.electionMin
+}
+
+func (t *transfers) noteWait(now time.Time) { t.lastWait.Store(&now) }
+
+// waitedRecently reports whether the server is in a period of waiting. The period outlasts the
+// gap between two large messages, in which the timers run again.
+func (t *transfers) waitedRecently() bool {
+	last := t.lastWait.Load()
+	return last != nil && time.Since(*last) < 3*t.electionMin
+}
+
 // trafficMeter adds up the arriving bytes of one connection, and yields at most one part for each heartbeat.
 //
 // With a heartbeat of 50 ms, if 1,000 bytes arrive 20, 40 and 60 ms after the last part, the third
@@ -74,18 +92,4 @@ func (m *trafficMeter) add(bytes int, now time.Time) (part traffic, complete boo
 	m.since = now
 	m.bytes = 0
 	return part, true
-}
-
-// awaitsTransfer reports whether an expired timer must wait, because it would mistake a large
-// message for silence. A follower also measures its leader meanwhile, and may stop waiting.
-func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
-	inTransit := func(peer raft.ID) bool { return l.now.Sub(l.transfers.with(peer).last) < l.Timing.ElectionMin }
-	switch key {
-	case raft.TimerElection, raft.TimerStickiness:
-		return inTransit(l.state.Leader) && l.waitForLeader()
-	case raft.TimerQuorum:
-		l.node.Inspect(&l.state)
-		return slices.ContainsFunc(l.state.Peers, func(p raft.PeerStatus) bool { return !p.Active && inTransit(p.ID) })
-	}
-	return false
 }
