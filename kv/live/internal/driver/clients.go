@@ -31,13 +31,13 @@ type answeredChange struct {
 	read    raft.Answer
 }
 
-func newClients(id raft.ID, signer *signer, address func(raft.ID) string) *clients {
+func newClients(id raft.ID, secret string, address func(raft.ID) string) *clients {
 	readers := make([]kv.ClientID, maxRequests)
 	for i := range readers { // the lowest ID comes last, and is lent first
 		readers[maxRequests-1-i] = firstReader + kv.ClientID(id)*maxRequests + kv.ClientID(i)
 	}
 	return &clients{
-		signer: signer, address: address, idleReaders: readers,
+		signer: newSigner(secret), address: address, idleReaders: readers,
 		pending: map[kv.ClientID]request{}, unconfirmed: map[raft.Handle]request{},
 	}
 }
@@ -136,22 +136,10 @@ func (c *clients) finish(client kv.ClientID, seq uint64) (request, bool) {
 	return r, true
 }
 
-func (c *clients) awaitRead(r *request, read raft.Handle) { c.unconfirmed[read] = *r }
-
-// noteAnswer ends the wait of a request, if the answer belongs to its read.
+// noteAnswer ends the wait of a membership change, if the answer belongs to its read.
 func (c *clients) noteAnswer(answer raft.Answer) {
 	if r, waits := c.unconfirmed[answer.Handle]; waits {
 		delete(c.unconfirmed, answer.Handle)
 		c.answered = append(c.answered, answeredChange{r, answer})
 	}
-}
-
-// nextAnswered removes and returns the first request whose read has an answer.
-func (c *clients) nextAnswered() (change answeredChange, ok bool) {
-	if len(c.answered) == 0 {
-		return change, false
-	}
-	change = c.answered[0]
-	c.answered = c.answered[1:]
-	return change, true
 }

@@ -54,7 +54,7 @@ func (t *lagTrend) observe(st *raft.Status, announced *notice, now time.Time, pe
 	if t.last != nil && t.last.Term != st.Term {
 		*t = lagTrend{}
 	}
-	if announced == t.last || announced.Term != st.Term {
+	if announced == nil || announced == t.last || announced.Term != st.Term {
 		return
 	}
 	t.last = announced

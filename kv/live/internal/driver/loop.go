@@ -42,12 +42,11 @@ type loop struct {
 
 // newLoop connects the parts. It starts no goroutine. recordFile is nil without Config.Record.
 func newLoop(s *server, recordFile *record.Writer) *loop {
-	signer := newSigner(s.identity.Load().Secret)
 	q := &queues{
 		record:     recorder{file: recordFile, begun: time.Now()},
 		saves:      saveQueue{batches: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1)},
 		timers:     timers{},
-		clients:    newClients(s.ID, signer, s.address),
+		clients:    newClients(s.ID, s.identity.Load().Secret, s.address),
 		compaction: compaction{minLog: s.minLog, done: make(chan raft.Compact, 1)},
 	}
 	m := newMachines(&s.Config, q, s.learn, s.stop)
@@ -55,8 +54,8 @@ func newLoop(s *server, recordFile *record.Writer) *loop {
 	return &loop{
 		shared: s, machines: m, queues: q, links: links,
 		requests: requestHandler{
-			machines: m, clients: q.clients, signer: signer, keepsRecord: s.Record,
-			writes:  writeHandler{machines: m, clients: q.clients, limits: sizeLimits{machines: m, maxStore: s.maxStore}},
+			machines: m, clients: q.clients, keepsRecord: s.Record,
+			writes:  writeHandler{machines: m, clients: q.clients, maxStore: s.maxStore},
 			members: memberHandler{machines: m, clients: q.clients, links: links, identity: s.identity.Load, security: s.Security},
 		},
 		publisher: publisher{log: s.Log, status: &s.status, clientConns: &s.clientConns},

@@ -22,8 +22,8 @@ import (
 //	node to service   applies and answers, as soon as their saves are durable (handOver)
 //	service to node   proposals and reads, in batches (submit)
 //
-// So a step of the node may step the service, but never the reverse. All effects for the outside go into queues.
-// Other parts may read node and service, but only these methods step them.
+// So a step of the node may step the service, but never the reverse. All effects for the outside go into queues,
+// except that learn writes at once. Other parts may read node and service, but only these methods step them.
 type machines struct {
 	config *Config
 	queues *queues
@@ -212,7 +212,7 @@ func (m *machines) forward(r *request, c kv.Command) (proposed, replied bool) {
 	out := m.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: c, Try: 1}})
 	proposed = len(out.Proposals) > 0
 	if proposed {
-		m.proposedBytes += len(c.Op.Value)
+		m.proposedBytes += len(r.Value)
 	}
 	return proposed, len(out.Replies) > 0
 }
@@ -235,10 +235,10 @@ func (m *machines) nextHandle() raft.Handle {
 	return m.lastHandle
 }
 
-// confirmLeadership starts a read for a request. clients.nextAnswered later returns the request with the node's answer.
-func (m *machines) confirmLeadership(r *request) {
+// readForMemberChange starts the read of a request to add or remove a server. memberHandler.respondToAnswered continues it.
+func (m *machines) readForMemberChange(r *request) {
 	handle := m.nextHandle()
-	m.queues.clients.awaitRead(r, handle)
+	m.queues.clients.unconfirmed[handle] = *r
 	m.step(&raft.Read{Handle: handle})
 }
 

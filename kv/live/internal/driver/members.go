@@ -46,7 +46,9 @@ type memberHandler struct {
 
 // respondToAnswered responds to the requests whose reads have an answer.
 func (h *memberHandler) respondToAnswered() {
-	for c, ok := h.clients.nextAnswered(); ok; c, ok = h.clients.nextAnswered() {
+	for len(h.clients.answered) > 0 {
+		c := h.clients.answered[0]
+		h.clients.answered = h.clients.answered[1:]
 		stillLeads := h.machines.leads() && h.machines.status().Term == c.read.Term
 		switch {
 		case c.read.Outcome != raft.Done || !stillLeads:

@@ -19,7 +19,6 @@ import (
 type rig struct {
 	*machines
 	handler *requestHandler
-	limits  *sizeLimits
 	tag     uint64
 }
 
@@ -27,7 +26,7 @@ func newRig() *rig {
 	s := &server{Config: Config{ID: 1, maxStore: maxStore}}
 	s.identity.Store(identity.New(identity.Settings{}))
 	l := newLoop(s, nil)
-	r := &rig{machines: l.machines, handler: &l.requests, limits: &l.requests.writes.limits}
+	r := &rig{machines: l.machines, handler: &l.requests}
 	r.start(&raft.Start{ID: 1, Servers: []raft.ID{1}, Timing: raft.DefaultTiming}, maxSessions)
 	r.step(&raft.TimerFired{Key: raft.TimerElection})
 	r.sync()
@@ -99,9 +98,9 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		"condition":           {wire.Invalid, "invalid condition", func(_ *rig, q *wire.Request) { q.Condition = "*" }},
 		"full log":            {kv.Busy, overloaded, func(r *rig, _ *wire.Request) { r.fillLog() }},
 		"full log, Expire":    {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.fillLog(); q.Kind = kv.Expire }},
-		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.limits.maxStore = 2 }},
-		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.limits.maxStore, q.Kind = 2, kv.CompareAndSwap }},
-		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.limits.maxStore, r.appliedTerm = 2, 0 }},
+		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore = 2 }},
+		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.handler.writes.maxStore, q.Kind = 2, kv.CompareAndSwap }},
+		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore, r.appliedTerm = 2, 0 }},
 		"full value":          {wire.TooLarge, "1048577 bytes", func(r *rig, _ *wire.Request) { r.commit(almostFull) }},
 		"full value, condition": {wire.TooLarge, "1048577 bytes", func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
@@ -141,9 +140,9 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	r := newRig()
 	q := r.first(appendOp("x", "a"))
-	r.limits.maxStore = 1
+	r.handler.writes.maxStore = 1
 	r.ask(q)
-	r.limits.maxStore = 2
+	r.handler.writes.maxStore = 2
 	got := r.ask(q)
 	if r.sync(); got() == nil || got().Status != kv.OK || got().Duplicate || r.value("x") != "a" {
 		t.Errorf("got %+v, and x is %q", got(), r.value("x"))

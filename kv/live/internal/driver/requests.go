@@ -19,7 +19,6 @@ import (
 type requestHandler struct {
 	machines    *machines
 	clients     *clients
-	signer      *signer
 	keepsRecord bool // Config.Record
 
 	writes  writeHandler
@@ -33,7 +32,7 @@ func (h *requestHandler) handle(r *request) {
 	switch {
 	case h.clients.isFull():
 		h.clients.respond(r, kv.Busy, overloaded)
-	case needsSession && !h.signer.isAuthentic(&r.Session):
+	case needsSession && !h.clients.signer.isAuthentic(&r.Session):
 		h.clients.respond(r, wire.Invalid, "this cluster did not issue the session token")
 	case write && r.Seq == 0:
 		h.clients.respond(r, wire.Invalid, "sequence numbers begin at 1")
@@ -54,7 +53,7 @@ func (h *requestHandler) handle(r *request) {
 	case r.Kind == kv.Expire:
 		h.expire(r)
 	case r.Kind == wire.AddMember || r.Kind == wire.RemoveMember:
-		h.machines.confirmLeadership(r) // h.members continues in endRound
+		h.machines.readForMemberChange(r) // h.members continues in endRound
 	default:
 		h.clients.respond(r, wire.Invalid, strconv.Itoa(int(r.Kind))+wire.UnknownKind)
 	}

@@ -9,7 +9,7 @@
 // # Goroutines
 //
 // One goroutine runs the loop, and owns the machines. All others only move bytes. Methods of server start
-// them, and server has no pointer to the loop or its parts, so they can't reach that state.
+// them, and server has no pointer to the loop or its parts, so they can't reach that state. These ones feed the loop:
 //
 //	goroutine               method of server   gives the loop
 //	one for each client     serveClient        requests

@@ -4,6 +4,7 @@ package driver
 
 import (
 	"encoding/json"
+	"fmt"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/wire"
@@ -15,7 +16,7 @@ import (
 type writeHandler struct {
 	machines *machines
 	clients  *clients
-	limits   sizeLimits
+	maxStore int
 	examined int // bytes that conditions have read in this round; see maxExamined
 }
 
@@ -27,7 +28,7 @@ const superseded = "the session has already used a higher sequence number"
 // duplicate. For example, an Append fills the store, and its reply is lost. The retry no longer fits, but must
 // get OK. So update refuses a write only after the service has proposed it, and withdraws that proposal.
 func (h *writeHandler) update(r *request) {
-	sizeStatus, sizeReason := h.limits.check(r)
+	sizeStatus, sizeReason := h.checkSize(r)
 
 	client := clientOf(r.Session.Index())
 	old, hasOld := h.clients.pending[client]
@@ -113,4 +114,74 @@ func writesTo(key string, entries []raft.Entry) (writes []kv.Command) {
 		}
 	}
 	return writes
+}
+
+// The driver enforces the size limits of the store and of a value, which the service does not know.
+
+// checkSize returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
+func (h *writeHandler) checkSize(r *request) (status kv.Status, reason string) {
+	if status, reason = h.checkStoreLimit(r); status != kv.OK || !h.mayExceedValueLimit(r) {
+		return status, reason
+	}
+	unapplied := h.machines.submitForUnapplied()
+	return checkValueLimit(r, h.machines.service, unapplied)
+}
+
+// checkStoreLimit refuses a write for which the applied store has no room. So the store can exceed its
+// limit by the writes in progress.
+func (h *writeHandler) checkStoreLimit(r *request) (status kv.Status, reason string) {
+	if len(r.Value) > wire.MaxValue { // a conditional Append carries the whole new value
+		return wire.TooLarge, valueTooLarge(len(r.Value))
+	}
+	free := max(h.maxStore-kvserver.StoreSize(h.machines.service), 0)
+	surelyFits := r.Value == "" || len(r.Key)+len(r.Value) <= free // this saves the lookup in growth
+	switch {
+	case !h.machines.leads() || surelyFits || growth(r, h.machines.service) <= free:
+		return kv.OK, ""
+	case h.machines.appliedTerm != h.machines.status().Term:
+		return kv.Busy, "the new leader does not know the size of the store yet"
+	}
+	return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", h.maxStore)
+}
+
+// growth returns the bytes that a write adds to the applied store. They may be negative.
+func growth(r *request, service kv.Server) int {
+	size := kvserver.ValueSize(service, r.Key)
+	switch {
+	case size == 0:
+		return len(r.Key) + len(r.Value)
+	case r.Kind == kv.Append:
+		return len(r.Value)
+	}
+	return len(r.Value) - size
+}
+
+// mayExceedValueLimit is a quick test before checkValueLimit. It assumes that all writes in progress append to the same key.
+func (h *writeHandler) mayExceedValueLimit(r *request) bool {
+	if !h.machines.leads() || r.Kind != kv.Append || r.Value == "" {
+		return false
+	}
+	inProgress := h.machines.status().Uncommitted + h.machines.proposedBytes
+	return kvserver.ValueSize(h.machines.service, r.Key)+inProgress+len(r.Value) > wire.MaxValue
+}
+
+// checkValueLimit refuses an Append that could make its value too long. A leader knows all entries
+// before the new one, so the limit holds on all servers.
+func checkValueLimit(r *request, service kv.Server, unapplied []raft.Entry) (status kv.Status, reason string) {
+	size := kvserver.ValueSize(service, r.Key) + len(r.Value)
+	writes := writesTo(r.Key, unapplied)
+	for _, w := range writes {
+		size += len(w.Op.Value)
+	}
+	switch {
+	case size <= wire.MaxValue:
+		return kv.OK, ""
+	case len(writes) > 0:
+		return kv.Busy, "the value is near its limit, and other writes to it are in progress"
+	}
+	return wire.TooLarge, valueTooLarge(size)
+}
+
+func valueTooLarge(size int) string {
+	return fmt.Sprintf("the value would have %d bytes; the limit is %d", size, wire.MaxValue)
 }
