@@ -25,26 +25,33 @@ type storyLine struct {
 	at netsim.Time
 }
 
-// subject returns the subject of --about, or the zero value without the flag.
-func subject(o runOptions) (story.Subject, error) {
+// aboutFlag is the value of --about: either a subject to explain, or exam questions.
+type aboutFlag struct {
+	subject   story.Subject
+	questions []question
+}
+
+// parseAbout reads --about. It returns the zero value without the flag.
+func parseAbout(o runOptions) (aboutFlag, error) {
 	if len(o.about) == 0 {
-		return story.Subject{}, nil
+		return aboutFlag{}, nil
 	}
 	if o.asks() {
-		return story.Subject{}, o.checkQuestions()
+		questions, err := parseQuestions(o)
+		return aboutFlag{questions: questions}, err
 	}
 	if len(o.about) > 1 {
 		explained := o.about[slices.IndexFunc(o.about, func(value string) bool { return !isQuestion(value) })]
-		return story.Subject{}, misusef("--about %s cannot be combined with another --about: repeat it only for questions, like --about electable:s3 --about safe:4:2", Quote(explained))
+		return aboutFlag{}, misusef("--about %s cannot be combined with another --about: repeat it only for questions, like --about electable:s3 --about safe:4:2", Quote(explained))
 	}
 	if !o.explain {
-		return story.Subject{}, misusef("--about selects a part of the explanation: add --explain, or ask a question like electable:s3 or safe:4:2")
+		return aboutFlag{}, misusef("--about selects a part of the explanation: add --explain, or ask a question like electable:s3 or safe:4:2")
 	}
-	about, err := story.ParseSubject(o.about[0])
+	subject, err := story.ParseSubject(o.about[0])
 	if err != nil {
-		return about, misuse{fmt.Errorf("--about: %w", err)}
+		return aboutFlag{}, misuse{fmt.Errorf("--about: %w", err)}
 	}
-	return about, nil
+	return aboutFlag{subject: subject}, nil
 }
 
 // tellStory repeats a run up to an event and returns the story of a subject.

@@ -37,46 +37,45 @@ type voteJSON struct {
 	Reason  string `json:"reason"`
 }
 
-// addAnswers adds the answers to the questions of --about, in their order. v is the view of s.
-func (r *runner) addAnswers(ctx context.Context, o *outcomes, s *cluster.Session, v *cluster.View) error {
-	if !r.flags.asks() || r.interrupted {
-		return nil
-	}
+// examiner answers exam questions about a scenario.
+type examiner struct {
+	code     cluster.Code
+	scenario *script.Scenario
+	program  string // the name of this program in commands
+}
+
+// answerAll answers the questions in their order. v is the view of s.
+func (e *examiner) answerAll(ctx context.Context, asked []question, s *cluster.Session, v *cluster.View) ([]answerJSON, error) {
 	var questions []question
-	for _, value := range r.flags.about {
-		q, _ := parseQuestion(value) // checked before the run
+	for _, q := range asked {
 		questions = append(questions, q.expand(v)...)
 	}
 	if len(questions) > maxQuestions {
-		return misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
+		return nil, misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
 	}
 
+	warnings := e.scenario.Warnings()
 	var answers []answerJSON
 	for _, q := range questions {
 		if context.Cause(ctx) != nil {
-			return fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
+			return nil, fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
 		}
-		answer, err := r.answer(s, q)
+		answer, err := e.answer(s, q, warnings)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		answers = append(answers, *answer)
 	}
-	if r.flags.asksSeveral() {
-		o.Answers = answers
-	} else if len(answers) > 0 {
-		o.Answer = &answers[0]
-	}
-	return nil
+	return answers, nil
 }
 
 // answer answers a question about one server, about one entry, or about the given logs.
-func (r *runner) answer(s *cluster.Session, q question) (*answerJSON, error) {
+func (e *examiner) answer(s *cluster.Session, q question, warnings []string) (*answerJSON, error) {
 	var a cluster.Answer
 	var err error
 	switch q.kind {
 	case aboutPossible:
-		return r.flags.possible(r.code, r.scenario)
+		return e.possible()
 	case aboutCommittable:
 		a, err = s.Committable(raft.Index(q.fact.N), q.fact.Term)
 	default:
@@ -85,7 +84,55 @@ func (r *runner) answer(s *cluster.Session, q question) (*answerJSON, error) {
 	if err != nil {
 		return nil, misusef("--about: %w", err)
 	}
-	return r.flags.reply(&a, r.warnings, r.scenario.AddedServers(), s.Now().Duration())
+	return e.reply(&a, warnings, s.Now().Duration())
+}
+
+var errNoGivenLogs = misusef("--about possible needs a file with given logs, in lines like `log s1 1 1 2`")
+
+// possible answers whether Raft can produce the given logs.
+func (e *examiner) possible() (*answerJSON, error) {
+	if e.scenario.Config.Given.IsZero() {
+		return nil, errNoGivenLogs
+	}
+	a, err := cluster.Possible(e.code, e.scenario)
+	if err != nil {
+		return nil, misuse{flagged(err)}
+	}
+	return e.reply(&a, e.scenario.Remarks(), 0)
+}
+
+// reply formats an answer, with the warnings and the note on its given logs. Its demonstration
+// opens at a time.
+func (e *examiner) reply(a *cluster.Answer, warnings []string, at time.Duration) (*answerJSON, error) {
+	out := &answerJSON{
+		Question: a.Question, Decision: string(a.Decision), Reason: a.Reason, WhileDown: string(a.WhileDown),
+		Warnings: warnings, Note: e.scenario.AddedServers(),
+		brief: a.Question + "\n" + decisionText(a),
+	}
+	out.text = out.brief + strings.Join(out.remarks(), "")
+	for _, id := range a.Down {
+		out.Down = append(out.Down, int(id))
+	}
+	for _, v := range a.Votes {
+		out.Votes = append(out.Votes, voteJSON{int(v.Server), v.Granted, v.Reason})
+	}
+	if a.Demo == nil {
+		return out, nil
+	}
+	out.text += "\n"
+	for _, stop := range a.Demo.Stops {
+		out.text += fmt.Sprintf("%s  %s\n", clock(stop.At), stop.Text)
+	}
+	var file strings.Builder
+	_, err := a.Demo.Scenario.WriteTo(&file)
+	out.Scenario = file.String()
+	start := link.Start{Scenario: out.Scenario, At: at}
+	if address := start.Encode(); len(address) <= longestDemoLink {
+		out.text += fmt.Sprintf("\nshow me: %s \"#%s\"\n", e.program, address)
+	} else {
+		out.text += "\nwith --json, answer.scenario is a file that shows this\n"
+	}
+	return out, err
 }
 
 // answerKey formats several answers for people. It omits their examples, whose links would fill the
@@ -125,7 +172,7 @@ func (a *answerJSON) remarks() (lines []string) {
 
 // answerPossible answers --about possible. It needs no run, so it also takes logs that run refuses.
 func answerPossible(ctx context.Context, p Program, o runOptions, s Streams) error {
-	if err := o.checkQuestions(); err != nil {
+	if _, err := parseQuestions(o); err != nil {
 		return err
 	}
 	sc, err := openScenario(ctx, o.scenario, p, s, o.override)
@@ -138,7 +185,8 @@ func answerPossible(ctx context.Context, p Program, o runOptions, s Streams) err
 	if err := o.override(&sc.Config); err != nil {
 		return err
 	}
-	out, err := o.possible(p.Code, sc)
+	e := examiner{code: p.Code, scenario: sc, program: o.program}
+	out, err := e.possible()
 	if err != nil {
 		return err
 	}
@@ -147,53 +195,6 @@ func answerPossible(ctx context.Context, p Program, o runOptions, s Streams) err
 	}
 	_, err = io.WriteString(s.Out, out.text)
 	return err
-}
-
-var errNoGivenLogs = misusef("--about possible needs a file with given logs, in lines like `log s1 1 1 2`")
-
-// possible answers whether Raft can produce the given logs of a scenario.
-func (o *runOptions) possible(code cluster.Code, sc *script.Scenario) (*answerJSON, error) {
-	if sc.Config.Given.IsZero() {
-		return nil, errNoGivenLogs
-	}
-	a, err := cluster.Possible(code, sc)
-	if err != nil {
-		return nil, misuse{flagged(err)}
-	}
-	return o.reply(&a, sc.Remarks(), sc.AddedServers(), 0)
-}
-
-// reply formats an answer, with the warnings and the note on its given logs. Its demonstration
-// opens at a time.
-func (o *runOptions) reply(a *cluster.Answer, warnings []string, note string, at time.Duration) (*answerJSON, error) {
-	out := &answerJSON{
-		Question: a.Question, Decision: string(a.Decision), Reason: a.Reason, WhileDown: string(a.WhileDown), Warnings: warnings, Note: note,
-		brief: a.Question + "\n" + decisionText(a),
-	}
-	out.text = out.brief + strings.Join(out.remarks(), "")
-	for _, id := range a.Down {
-		out.Down = append(out.Down, int(id))
-	}
-	for _, v := range a.Votes {
-		out.Votes = append(out.Votes, voteJSON{int(v.Server), v.Granted, v.Reason})
-	}
-	if a.Demo == nil {
-		return out, nil
-	}
-	out.text += "\n"
-	for _, stop := range a.Demo.Stops {
-		out.text += fmt.Sprintf("%s  %s\n", clock(stop.At), stop.Text)
-	}
-	var file strings.Builder
-	_, err := a.Demo.Scenario.WriteTo(&file)
-	out.Scenario = file.String()
-	start := link.Start{Scenario: out.Scenario, At: at}
-	if address := start.Encode(); len(address) <= longestDemoLink {
-		out.text += fmt.Sprintf("\nshow me: %s \"#%s\"\n", o.program, address)
-	} else {
-		out.text += "\nwith --json, answer.scenario is a file that shows this\n"
-	}
-	return out, err
 }
 
 // longestDemoLink keeps the command for a demonstration within the limits of all shells, in bytes.

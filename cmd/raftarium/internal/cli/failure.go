@@ -47,28 +47,28 @@ func (r *report) shown() int {
 }
 
 // addFailure prepares the part of a report that is about its violation, if it has one.
-func (r *runner) addFailure(ctx context.Context, rep *report) (err error) {
-	if len(rep.checked.Violations) == 0 || rep.Interrupted {
+func (r *report) addFailure(ctx context.Context, played *playedRun, o runOptions, s Streams) (err error) {
+	if len(r.checked.Violations) == 0 || r.Interrupted {
 		return nil
 	}
-	n := rep.shown() + 1
-	if r.flags.json {
+	n := r.shown() + 1
+	if o.json {
 		n = 1
 	}
-	violation := rep.checked.Violations[n-1]
+	violation := r.checked.Violations[n-1]
 
-	if r.flags.json || !r.streams.Style.Terminal { // a link would fill a terminal
-		rep.Link, err = linkBefore(ctx, r.code, r.scenario, n, violation)
+	if o.json || !s.Style.Terminal { // a link would fill a terminal
+		r.Link, err = linkBefore(ctx, played.code, played.scenario, n, violation)
 	}
 	if err == nil {
-		rep.Open, rep.replay, err = reopenCommands(r.flags, r.scenario, n, rep.Link)
+		r.Open, r.replay, err = reopenCommands(o, played.scenario, n, r.Link)
 	}
-	if r.flags.json || err == errInterrupted || outOfMemory(err) {
+	if o.json || err == errInterrupted || outOfMemory(err) {
 		return err
 	}
 
-	evidence, stopped := examine(ctx, r.streams, postmortem.Subject{Code: r.code, Scenario: r.scenario, Violation: violation})
-	rep.evidence = evidence
+	evidence, stopped := examine(ctx, s, postmortem.Subject{Code: played.code, Scenario: played.scenario, Violation: violation})
+	r.evidence = evidence
 	return cmp.Or(err, stopped)
 }
 

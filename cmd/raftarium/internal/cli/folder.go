@@ -84,13 +84,13 @@ func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, fil
 		return nil
 	}
 
-	r := runner{code: code, scenario: sc}
-	var o outcomes
-	if err := r.checkSolutions(ctx, &o); err != nil {
+	tasks := taskChecker{code: code, scenario: sc}
+	solutions, err := tasks.check(ctx)
+	if err != nil {
 		return fmt.Errorf("checking %s: %w", file, err)
 	}
-	warnOfSolutions(s.Err, file, o.Solutions)
-	for _, solution := range o.Solutions {
+	warnOfSolutions(s.Err, file, solutions)
+	for _, solution := range solutions {
 		if !solution.Wins {
 			return misusef("%s: %sthe task fails: %s", solution.place(file), inFuture(solution.Future), solution.Text)
 		}

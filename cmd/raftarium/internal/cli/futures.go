@@ -7,62 +7,67 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
 
 // A scenario can fork into futures, which share the steps before the fork. `run` plays and reports the current one.
 
-// checkFutures collects the outcomes of the finished run, and plays the other futures for theirs. It skips a file
+// futureChecker checks the "expect" and "when" lines in all futures of a scenario.
+type futureChecker struct {
+	current     *playedRun
+	monitor     *monitor
+	fixedLength bool // --for applies to all futures; without it, each one plays to its last step
+}
+
+// check adds the outcomes of the current future to o, and plays the other futures for theirs. It skips a file
 // without the steps of a lecture, such as one that was saved from free play.
-func (r *runner) checkFutures(ctx context.Context, o *outcomes) error {
-	futures := r.scenario.Branches()
+func (c *futureChecker) check(ctx context.Context, o *outcomes) error {
+	sc, session := c.current.scenario, c.current.session
+	futures := sc.Branches()
 	if !slices.ContainsFunc(futures, func(f script.Future) bool { return slices.ContainsFunc(f.Steps, lectureStep) }) {
 		return nil
 	}
-	file := scenarios.New(r.scenario.Source.Name, r.scenario.Source.Text)
+	file := scenarios.New(sc.Source.Name, sc.Source.Text)
 	o.lesson.hints = len(file.Hints())
 
 	switch {
-	case r.interrupted:
-		o.addUnfinished(r.session, r.scenario)
+	case c.current.interrupted():
+		o.addUnfinished(session, sc)
 		return nil
 	case len(futures) == 1:
-		o.addFinished(r.session, r.scenario, noFuture)
+		o.addFinished(session, sc, noFuture)
 		return nil
 	}
 
 	for i, f := range futures {
-		if i == r.scenario.Current {
-			o.addFinished(r.session, r.scenario, i+1)
-		} else if err := r.checkOtherFuture(ctx, o, f, i+1); err != nil {
+		if i == sc.Current {
+			o.addFinished(session, sc, i+1)
+		} else if err := c.checkOther(ctx, o, f, i+1); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkOtherFuture plays a future from the start, and adds its outcomes.
-func (r *runner) checkOtherFuture(ctx context.Context, o *outcomes, f script.Future, number int) error {
-	sc := &script.Scenario{Config: r.scenario.Config, Set: r.scenario.Set, Steps: f.Steps}
-	session, err := cluster.Open(r.code, sc, cluster.Options{Trace: -1, Memory: -1})
+// checkOther plays a future from the start, and adds its outcomes.
+func (c *futureChecker) checkOther(ctx context.Context, o *outcomes, f script.Future, number int) error {
+	sc := &script.Scenario{Config: c.current.scenario.Config, Set: c.current.scenario.Set, Steps: f.Steps}
+	sim, err := openSimulation(c.current.code, sc, simulationOptions{explain: explainNothing})
 	if err != nil {
 		return err
 	}
 	end := netsim.Time(sc.Config.For)
-	if !r.flags.given("for") {
+	if !c.fixedLength {
 		longer := *sc // sc keeps its length, on which its random faults depend
 		extend(&longer)
 		end = max(netsim.Time(longer.Config.For), f.Until)
 	}
 
-	// A runner without flags shows its progress and watches the memory, but narrates nothing.
-	silent := runner{streams: r.streams, session: session, memory: r.memory, heap: r.heap}
-	if err := silent.advance(ctx, end); err != nil {
+	if err := sim.advance(ctx, c.monitor, end); err != nil {
 		return fmt.Errorf("future %d: %w", number, err)
 	}
-	o.addFinished(session, sc, number)
-	o.addViolation(session, number)
+	o.addFinished(sim.session, sc, number)
+	o.addViolation(sim.session, number)
 	return nil
 }
 

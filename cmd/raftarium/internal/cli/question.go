@@ -42,38 +42,35 @@ func (o *runOptions) asks() bool {
 	return len(o.about) > 0 && !slices.ContainsFunc(o.about, func(value string) bool { return !isQuestion(value) })
 }
 
-// asksSeveral reports whether --about asks for a list of answers. It does so for "safe" even if the logs have
+// asksSeveral reports whether the output is a list of answers. It is one for "safe" even if the logs have
 // only one entry, so that the form of the output depends only on the command.
-func (o *runOptions) asksSeveral() bool {
-	if !o.asks() {
-		return false
-	}
-	q, _ := parseQuestion(o.about[0])
-	return q.all || len(o.about) > 1
+func asksSeveral(questions []question) bool {
+	return len(questions) > 1 || (len(questions) == 1 && questions[0].all)
 }
 
-// checkQuestions returns an error if a question is malformed, or does not fit --at and --until.
-func (o *runOptions) checkQuestions() error {
-	until, err := parseStop(*o)
+// parseQuestions reads the questions of --about, and checks that they fit --at and --until.
+func parseQuestions(o runOptions) (questions []question, err error) {
+	until, err := parseBreakpoint(o)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	afterStart := until.at != 0 || until.violation != 0
+	afterStart := until.at != 0 || until.kind == breakAtViolation
 	for _, value := range o.about {
 		q, err := parseQuestion(value)
 		switch {
 		case err != nil:
-			return err
+			return nil, err
 		case q.kind == aboutPossible && afterStart:
-			return misusef("--about possible asks about the given logs at the start: leave out --at and --until, or write --at 0s")
-		case q.kind != aboutPossible && until == (stop{}):
-			return misusef("--about %s asks about one instant: add it, like --at 0s or --at 2.1s", Quote(value))
+			return nil, misusef("--about possible asks about the given logs at the start: leave out --at and --until, or write --at 0s")
+		case q.kind != aboutPossible && until.kind == noBreakpoint:
+			return nil, misusef("--about %s asks about one instant: add it, like --at 0s or --at 2.1s", Quote(value))
 		}
+		questions = append(questions, q)
 	}
-	if len(o.about) > 1 && until == (stop{}) {
-		return misusef("--about possible is given twice: ask it once")
+	if len(o.about) > 1 && until.kind == noBreakpoint {
+		return nil, misusef("--about possible is given twice: ask it once")
 	}
-	return nil
+	return questions, nil
 }
 
 // parseQuestion reads a value for which isQuestion is true, such as "electable", "electable:s3", "safe:4:2"

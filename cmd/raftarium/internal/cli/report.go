@@ -70,9 +70,11 @@ type opsReport struct {
 	CompareAndSwap uint64 `json:"cas,omitempty"`
 }
 
-// newReport returns the statistics of a finished session, with its final verdict v. The caller adds the parts that
-// need more than this session, such as Story, Link and outcomes.
-func newReport(s *cluster.Session, v check.Verdict, wall time.Duration, o runOptions) *report {
+// newReport returns the statistics of a run that has just ended, with its final verdict v. The caller adds the parts that
+// need more than its session, such as Story, Link and outcomes.
+func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
+	s := played.session
+	wall := time.Since(played.began)
 	cfg, st := s.Config(), s.Stats()
 	details := textDetails{
 		virtual: s.Now().Duration(), wall: wall, lost: st.Lost, without: cfg.Without,
@@ -96,6 +98,8 @@ func newReport(s *cluster.Session, v check.Verdict, wall time.Duration, o runOpt
 		Verdict:      newVerdictJSON(&v, s.Expectations()),
 		Digest:       fmt.Sprintf("%016x", s.Digest()),
 		skippedSteps: newSkippedSteps(slices.Concat(s.Skipped(), s.Unfinished())),
+		Interrupted:  played.interrupted(),
+		outcomes:     outcomes{LinkDiffers: played.linkDiffers},
 		textDetails:  details,
 	}
 }

@@ -1,187 +1,216 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"io"
-	"strings"
+	"runtime"
 	"time"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/internal/failedtest"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/story"
 )
 
-// runner plays the scenario of `run`. Call newRunner, open and advance, each once and in this order.
+// runner coordinates `run`: it sets up each part from the flags, and combines their results. Its fields never change
+// after newRunner.
 type runner struct {
-	// The inputs do not change during the run.
+	program    Program
 	flags      runOptions
 	streams    Streams
-	narration  io.Writer // standard output, or standard error with --json
-	code       cluster.Code
+	narration  Streams // like streams, but with --json its Out is standard error
 	scenario   *script.Scenario
-	warnings   []string            // on the scenario's given logs and tasks
-	stop       stop                // of --at or --until
-	about      story.Subject       // of --about
+	breakpoint breakpoint
+	about      aboutFlag
+	explain    explainMode
 	failedTest *failedtest.Failure // the failure that the scenario describes if this run repeats it, or nil
-
-	// open sets these.
-	session     *cluster.Session
-	memory      *memoryGuard // ends the run before the memory is full
-	heap        *spare       // delays the first garbage collection
-	linkDiffers bool         // the scenario comes from a link whose digest this program does not reproduce
-
-	// advance updates these.
-	interrupted  bool // Ctrl-C or full memory has ended the run early
-	notesWritten int
-	// chains has the causes of each violation and of the event that it contradicts, but only with --explain.
-	chains map[netsim.EventID][]netsim.Record
 }
 
-// newRunner reads the scenario and the flags of a run, and prints the scenario's warnings.
-func newRunner(ctx context.Context, p Program, o runOptions, s Streams) (*runner, error) {
-	about, err := subject(o)
+// newRunner reads the scenario and the flags of a run, and prints the scenario's warnings. The note, if there is one,
+// belongs after all other output.
+func newRunner(ctx context.Context, p Program, o runOptions, s Streams) (r *runner, note string, err error) {
+	about, err := parseAbout(o)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	until, err := parseStop(o)
+	until, err := parseBreakpoint(o)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	sc, err := scenarioToRun(ctx, p, o, s)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	if err := checkSolve(o, sc); err != nil {
-		return nil, err
+		return nil, "", err
 	}
-
-	r := &runner{
-		flags: o, streams: s, narration: s.Out, code: p.Code, scenario: sc, warnings: sc.Warnings(), stop: until, about: about,
-	}
-	if o.json {
-		r.narration = s.Err
-	}
-	for _, warning := range r.warnings {
+	for _, warning := range sc.Warnings() {
 		fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(sc.Source.Name), warning)
 	}
-	return r, nil
-}
-
-// open starts the session, and prepares the memory for it.
-func (r *runner) open(ctx context.Context, p Program, observe func(*netsim.Record)) (err error) {
-	options := cluster.Options{Narrate: r.narrates(), Observe: observe, Memory: -1} // r.memory limits the whole process
-	if !r.flags.explain {
-		options.Trace = -1 // no causes are needed
-	}
-	r.session, err = cluster.Open(r.code, r.scenario, options)
+	test, note, err := findFailedTest(ctx, p.Code, sc, o)
 	if err != nil {
-		return misuse{err}
+		return nil, "", err
 	}
-	r.memory = guardMemory(ctx)
-	r.heap = spareMemory()
-	r.linkDiffers, err = checkLink(ctx, p, r.flags.scenario, r.streams)
-	return err
+
+	r = &runner{
+		program: p, flags: o, streams: s, narration: s, scenario: sc,
+		breakpoint: until, about: about, explain: chooseExplainMode(o, until, test), failedTest: test,
+	}
+	if o.json {
+		r.narration = Streams{Out: s.Err, Err: s.Err}
+	}
+	return r, note, nil
 }
 
-// chunk is the virtual time between two checks of the wall clock and of ctx. chunkEvents is the
-// maximum number of events between them. In a fast network with many clients, a chunk could
-// otherwise take minutes.
-const (
-	chunk       = 100 * time.Millisecond
-	chunkEvents = 10_000
-)
-
-// memoryEvents is the number of events between two checks of the memory in use.
-const memoryEvents = 50_000
-
-// advance runs until end, and shows narration and progress. It returns an error if ctx ends first,
-// or if the memory is nearly full.
-func (r *runner) advance(ctx context.Context, end netsim.Time) error {
-	r.chains = map[netsim.EventID][]netsim.Record{}
-	m := meter{w: r.streams.Err, on: r.streams.Terminal && !r.flags.explain, start: time.Now()}
-	defer m.clear()
-
-	memoryCheckedAt := r.session.Events()
-	events := netsim.EventID(chunkEvents)
-	if r.flags.explain {
-		events /= 20 // the world keeps only a few thousand sentences
+// playWithTrace is like play, and writes each event to the file of --trace.
+func (r *runner) playWithTrace(ctx context.Context) (err error) {
+	file, err := create(r.flags.trace)
+	if err != nil {
+		return fmt.Errorf("--trace: %w", err)
 	}
-	for done := false; !done && !r.reachedViolation(); {
-		if context.Cause(ctx) != nil {
-			r.interrupted = true
-			return fmt.Errorf("interrupted at %s of %s", r.session.Now(), end)
+	trace := NewTrace(file)
+	defer func() { err = errors.Join(err, closeTrace(trace, file)) }()
+
+	if SameFile(r.flags.trace, r.flags.history) { // for some names, this shows only once the file exists
+		return misusef("--history: found %q, but --trace writes that file: name another one", r.flags.history)
+	}
+	return r.play(ctx, trace.Write)
+}
+
+// play simulates the scenario, writes all results, and returns the error of the whole command. observe gets each
+// event, and may be nil.
+func (r *runner) play(ctx context.Context, observe func(*netsim.Record)) error {
+	mon := &monitor{streams: r.streams, memory: guardMemory(ctx), heap: spareMemory()}
+	defer runtime.KeepAlive(mon.heap) // it delays garbage collections, also during the replays for the output
+
+	result, err := r.simulateAndPrint(ctx, mon, observe)
+	if err != nil {
+		return err
+	}
+
+	interrupted := result.interruption != nil
+	var pictureErr error
+	if !interrupted && !outOfMemory(result.replayErr) && !outOfMemory(result.outputErr) {
+		pictureErr = r.flags.picture.write(ctx, r.program.Pictures, result.drawing, r.narration)
+	}
+	err = errors.Join(result.outputErr, pictureErr, result.interruption, result.replayErr)
+	return commandError(result.status, interrupted, err)
+}
+
+// simulateAndPrint writes all output that needs the session. It does so after an interrupt too, because an earlier
+// violation still counts. An error means that the run could not start.
+//
+// The session doesn't outlive this call, because a picture plays the run again and needs the memory.
+func (r *runner) simulateAndPrint(ctx context.Context, mon *monitor, observe func(*netsim.Record)) (result runResult, err error) {
+	options := simulationOptions{breakpoint: r.breakpoint, explain: r.explain, narration: r.narration, observe: observe}
+	sim, err := openSimulation(r.program.Code, r.scenario, options)
+	if err != nil {
+		return result, misuse{err}
+	}
+	linkDiffers, err := checkLink(ctx, r.program, r.flags.scenario, r.streams)
+	if err != nil {
+		return result, err
+	}
+
+	played := &playedRun{code: r.program.Code, scenario: r.scenario, session: sim.session, began: time.Now(), linkDiffers: linkDiffers}
+	played.interruption = sim.advance(ctx, mon, netsim.Time(r.scenario.Config.For))
+
+	if r.breakpoint.kind == noBreakpoint {
+		result = r.reportRun(ctx, played, sim, mon)
+	} else {
+		result = r.showState(ctx, played)
+	}
+	if r.flags.history != "" {
+		historyErr := writeHistory(ctx, r.flags.history, sim.session.Judge().History())
+		result.outputErr = errors.Join(result.outputErr, historyErr)
+	}
+	result.interruption = played.interruption
+	result.drawing = Drawing{
+		Code: r.program.Code, Scenario: r.scenario,
+		Events: sim.session.Events(), At: sim.session.Now(), Timed: r.breakpoint.kind != noBreakpoint,
+	}
+	return result, nil
+}
+
+// showState prints the state at the breakpoint.
+func (r *runner) showState(ctx context.Context, played *playedRun) runResult {
+	printer := statePrinter{
+		played: played, breakpoint: r.breakpoint,
+		examiner: examiner{code: r.program.Code, scenario: r.scenario, program: r.flags.program},
+		streams:  r.streams, json: r.flags.json, drawsLogs: r.flags.picture.view == logsView,
+	}
+	if !played.interrupted() { // the questions are about the breakpoint
+		printer.questions = r.about.questions
+	}
+
+	status, err := printer.print(ctx)
+	if outOfMemory(err) && outOfMemory(played.interruption) {
+		err = nil // one message is enough
+	}
+	return runResult{status: status, outputErr: err}
+}
+
+// reportRun judges the run, and prints the report. Most parts of the report need a replay. If one fails, the report
+// is printed without that part.
+func (r *runner) reportRun(ctx context.Context, played *playedRun, sim *simulation, mon *monitor) runResult {
+	verdict := sim.finalVerdict()
+	rep := newReport(played, verdict, r.flags)
+
+	var causesErr error
+	if r.explain != explainNothing {
+		causesErr = sim.causes.addTo(ctx, played, rep.Verdict.Violations, verdict.Violations)
+	}
+	futures := futureChecker{current: played, monitor: mon, fixedLength: r.flags.given("for")}
+	futuresErr := futures.check(ctx, &rep.outcomes)
+	solutions, solutionsErr := r.checkSolutions(ctx, played)
+	rep.addSolutions(solutions)
+	warnOfSolutions(r.streams.Err, r.scenario.Source.Name, solutions)
+	replayErr := errors.Join(causesErr, futuresErr, solutionsErr)
+
+	var explainErr error
+	memoryIsFull := outOfMemory(played.interruption) || outOfMemory(replayErr)
+	if r.explain == explainAbout && !memoryIsFull {
+		events := played.session.Events()
+		rep.Story, explainErr = guarded(ctx, func(ctx context.Context) ([]storyLine, error) {
+			return tellStory(ctx, r.program.Code, r.scenario, r.about.subject, events)
+		})
+	}
+	if explainErr == nil {
+		explainErr = rep.addFailure(ctx, played, r.flags, r.streams)
+	}
+
+	printErr := r.printReport(ctx, played, rep)
+	return runResult{status: rep.status(), replayErr: replayErr, outputErr: errors.Join(explainErr, printErr)}
+}
+
+// checkSolutions checks the scenario's tasks in turns, unless the run was interrupted.
+func (r *runner) checkSolutions(ctx context.Context, played *playedRun) ([]solutionJSON, error) {
+	if played.interrupted() || !hasTask(r.scenario) {
+		return nil, nil
+	}
+	tasks := taskChecker{code: r.program.Code, scenario: r.scenario, narrates: r.explain == explainRun, style: r.narration.Style}
+	if r.flags.solve {
+		tasks.solver = &solver{code: r.program.Code, scenario: r.scenario, streams: r.streams}
+	}
+	return tasks.check(ctx)
+}
+
+// printReport writes the report as JSON or for people.
+func (r *runner) printReport(ctx context.Context, played *playedRun, rep *report) error {
+	out, style := r.streams.Out, r.streams.Style
+	if r.flags.json {
+		return printJSON(out, rep)
+	}
+	if r.explain == explainFailedTest && !played.interrupted() {
+		explanation, err := explainTest(ctx, r.failedTest, played, rep.checked.Violations)
+		if err == nil {
+			_, err = fmt.Fprint(out, explanation.Format(style.Fitted(out)))
 		}
-		if now := r.session.Events(); now-memoryCheckedAt >= memoryEvents {
-			memoryCheckedAt = now
-			if err := r.memory.full(); err != nil {
-				r.interrupted = true
-				return fmt.Errorf("stopped at %s of %s: %w", r.session.Now(), end, err)
-			}
-		}
-
-		next := min(r.session.Now().Add(chunk), end)
-		reached := r.session.AdvanceWithin(next, events)
-		if !reached { // the session pauses at each new violation
-			r.saveCauses()
-		}
-		done = reached && next == end
-		r.narrate()
-		r.heap.restoreCollector()
-		if m.on { // reading the clock costs a WebAssembly program a call of its host
-			m.show(time.Now(), r.session.Now(), end, r.session.Events())
-		}
+		return err
 	}
-	return nil
-}
-
-// reachedViolation reports whether the run has reached the violation of --until.
-func (r *runner) reachedViolation() bool {
-	return r.stop.violation > 0 && len(r.session.Judge().Violations()) >= r.stop.violation
-}
-
-// narrates reports whether the output has the notes of the whole run.
-func (r *runner) narrates() bool {
-	return r.flags.explain && len(r.flags.about) == 0 && !r.explainsTest()
-}
-
-// narrate writes the new notes since its last call.
-func (r *runner) narrate() {
-	if !r.narrates() {
-		return
-	}
-	var notes []cluster.Note
-	notes, r.notesWritten = r.session.Notes(r.notesWritten)
-	for i := range notes {
-		fmt.Fprintln(r.narration, r.narrationOf(&notes[i]))
-	}
-}
-
-// narrationOf returns the line of a note, which a terminal gets in several rows.
-func (r *runner) narrationOf(n *cluster.Note) string {
-	at, rows := clock(n.At), []string{postmortem.Safe(n.Text)}
-	if r.streams.Style.Terminal && !r.flags.json {
-		rows = postmortem.Wrap(n.Text, postmortem.Columns-len(at+"  "))
-	}
-	return at + "  " + strings.Join(rows, "\n  "+strings.Repeat(" ", len(at)))
-}
-
-// clock formats a time for a column, in microseconds, so that --at can use it.
-func clock(t netsim.Time) string { return fmt.Sprintf("%11.6fs", t.Duration().Seconds()) }
-
-// saveCauses saves the causes of the newest violations before the trace drops them.
-func (r *runner) saveCauses() {
-	if !r.flags.explain {
-		return
-	}
-	for _, v := range r.session.Judge().Violations() {
-		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
-			if _, ok := r.chains[e]; !ok && e != 0 {
-				r.chains[e] = r.session.Causes(e, story.ChainReach)
-			}
-		}
-	}
+	storyErr := printStory(out, first(r.flags.about), rep.Story)
+	reportErr := rep.print(out, style)
+	testErr := mentionTest(r.failedTest, r.flags, r.streams)
+	return cmp.Or(storyErr, reportErr, testErr)
 }

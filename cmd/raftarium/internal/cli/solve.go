@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/internal/puzzle/solve"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )
@@ -53,13 +54,20 @@ func checkSolve(o runOptions, sc *script.Scenario) error {
 	return nil
 }
 
+// solver does the searches of --solve.
+type solver struct {
+	code     cluster.Code
+	scenario *script.Scenario
+	streams  Streams // for the progress
+}
+
 // searchTask searches the moves of the task at a stop, and those of a puzzle also on real Raft.
-func (r *runner) searchTask(ctx context.Context, task *lecture.Task, stop *lecture.Stop) (*searchJSON, error) {
+func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lecture.Stop) (*searchJSON, error) {
 	result := &searchJSON{stored: len(task.Solution)}
 	depth := cmp.Or(result.stored, defaultSolveDepth)
 
 	var err error
-	result.searchedJSON, err = r.searchWins(ctx, task, false, depth, func(win solve.Position) {
+	result.searchedJSON, err = s.searchWins(ctx, task, false, depth, func(win solve.Position) {
 		switch {
 		case win.DeadEnd == "" && result.Shortest == nil:
 			result.Shortest = win.Names()
@@ -78,7 +86,7 @@ func (r *runner) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 	if result.Stopped != "" { // the next depth would only reach the limit again
 		depth = max(result.Depth, len(result.Shortest))
 	}
-	searched, err := r.searchWins(ctx, task, true, depth, func(win solve.Position) {
+	searched, err := s.searchWins(ctx, task, true, depth, func(win solve.Position) {
 		if result.OnRealRaft == nil && len(win.Played) > 0 {
 			result.OnRealRaft = win.Names()
 		}
@@ -89,15 +97,15 @@ func (r *runner) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 
 // searchWins runs one search, shows its progress, and calls found with each win, the shorter ones first.
 // The limit and an interrupt are no errors.
-func (r *runner) searchWins(ctx context.Context, task *lecture.Task, real bool, depth int, found func(solve.Position)) (searchedJSON, error) {
-	first, err := solve.Start(r.code, task, real)
+func (s *solver) searchWins(ctx context.Context, task *lecture.Task, real bool, depth int, found func(solve.Position)) (searchedJSON, error) {
+	first, err := solve.Start(s.code, task, real)
 	if err != nil {
 		return searchedJSON{}, err
 	}
-	m := meter{w: r.streams.Err, on: r.streams.Terminal, start: time.Now()}
+	m := meter{w: s.streams.Err, on: s.streams.Terminal, start: time.Now()}
 	defer m.clear()
 
-	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(r.scenario)}
+	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(s.scenario)}
 	win := ""
 	search.Visit = func(p solve.Position) error {
 		if ctx.Err() != nil {

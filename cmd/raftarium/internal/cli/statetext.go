@@ -2,37 +2,12 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"strings"
 	"text/tabwriter"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/web/state"
 )
-
-// printStateText writes the answers to --about, the state, and the results of the expectations.
-func (r *runner) printStateText(st *state.State, now netsim.Time, results *outcomes) error {
-	var parts []string
-	if results.Answer != nil {
-		parts = append(parts, results.Answer.text)
-	} else if r.flags.asksSeveral() && !r.interrupted {
-		parts = append(parts, answerKey(results.Answers))
-	}
-
-	// The tables would show the author of an exam only clients that are not part of the question.
-	hasOnlyLogs := !r.scenario.Config.Given.IsZero() && len(r.scenario.Steps) == 0
-	forExam := hasOnlyLogs && (len(parts) > 0 || r.flags.picture.view == logsView)
-	if !forExam || len(st.Verdict.Violations) > 0 {
-		parts = append(parts, stateText(st, now))
-	}
-
-	var b strings.Builder
-	b.WriteString(strings.Join(parts, "\n"))
-	results.tell(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) })
-	_, err := io.WriteString(r.streams.Out, postmortem.Safe(b.String()))
-	return err
-}
 
 // stateText formats a state for people.
 func stateText(st *state.State, now netsim.Time) string {

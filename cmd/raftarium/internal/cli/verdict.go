@@ -95,27 +95,43 @@ func newAgainst(a *check.Against) *againstJSON {
 	return &againstJSON{Seconds: a.At.Duration().Seconds(), Event: uint64(a.Event), Text: a.Text, at: a.At}
 }
 
-// addCauses adds the chains of causes that --explain has saved. lines[i] is the JSON of violations[i].
+// savedCauses has the chain of causes of each violation, and of the event that it contradicts.
+type savedCauses map[netsim.EventID][]netsim.Record
+
+// save saves the causes of the newest violations before the session's trace drops them.
+func (c savedCauses) save(s *cluster.Session) {
+	for _, v := range s.Judge().Violations() {
+		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
+			if _, ok := c[e]; !ok && e != 0 {
+				c[e] = s.Causes(e, story.ChainReach)
+			}
+		}
+	}
+}
+
+// addTo adds the chains to the violations of a report. lines[i] is the JSON of violations[i].
 //
 // A chain marks each event that a disabled rule would have changed. If the first violation gets no mark, its chain
 // begins with suspects, which are such events elsewhere in the run. Both need replays, so an interrupt omits them.
-func (r *runner) addCauses(ctx context.Context, lines []violationJSON, violations []check.Violation) (err error) {
+func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) (err error) {
 	var marks story.Marks
-	if len(r.chains) > 0 && !r.interrupted {
-		chains := slices.Collect(maps.Values(r.chains))
-		marks, err = guarded(ctx, func(context.Context) (story.Marks, error) { return marksOf(r.code, r.scenario, chains...), nil })
+	if len(c) > 0 && !played.interrupted() {
+		chains := slices.Collect(maps.Values(c))
+		marks, err = guarded(ctx, func(context.Context) (story.Marks, error) {
+			return marksOf(played.code, played.scenario, chains...), nil
+		})
 	}
 	for i, v := range violations {
-		lines[i].setCauses(r.chains[v.Event], r.chains[v.Against.Event], marks)
+		lines[i].setCauses(c[v.Event], c[v.Against.Event], marks)
 	}
 
-	needsSuspects := r.flags.explain && len(lines) > 0 && !lines[0].hasMark()
-	if err != nil || r.interrupted || !needsSuspects {
+	needsSuspects := len(lines) > 0 && !lines[0].hasMark()
+	if err != nil || played.interrupted() || !needsSuspects {
 		return err
 	}
 	causes := lines[0].Causes
 	longer, err := guarded(ctx, func(context.Context) ([]chainLine, error) {
-		return withSuspects(causes, r.code, r.scenario, &violations[0]), nil
+		return withSuspects(causes, played.code, played.scenario, &violations[0]), nil
 	})
 	if err == nil {
 		lines[0].Causes = longer
