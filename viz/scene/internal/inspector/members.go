@@ -7,23 +7,23 @@ import (
 
 // addMemberRows adds the rows about the latest configuration in a server's log. A server uses that configuration
 // at once, even before it is committed (section 6).
-func (ins *inspector) addMemberRows(s *cluster.ServerView) {
-	c, t := &s.Raft.Config, &ins.Texts
+func addMemberRows(rows *table, s *cluster.ServerView) {
+	c, t := &s.Raft.Config, rows.texts
 	if len(c.Voters) == 0 { // the server has no configuration
 		return
 	}
 	// Standing is the server's membership in the cluster's configuration, which may lag behind its own log. Promoted
 	// means that it is a learner there, but already a voter by its own log. Such a server gets no warning.
 	if s.Standing != cluster.Voter && !facts.Promoted(s) {
-		ins.addColored("membership", standingWords(s.Standing), ins.Theme.Warning)
+		rows.addColored("membership", standingWords(s.Standing), warning)
 	}
-	ins.addRow("members", t.Begin().Config(c, "S").End())
+	rows.add("members", t.Begin().Config(c, "S").End())
 	if s.Raft.ConfigIndex > 0 { // 0 means that no log entry has set the configuration
 		t.Begin().Str("entry ").Num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
 			t.Str(", commit unknown")
 		}
-		ins.addRow("since", t.End())
+		rows.add("since", t.End())
 	}
 }
 

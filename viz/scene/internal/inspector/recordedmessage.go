@@ -19,34 +19,34 @@ import (
 
 // describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
 // message, it adds nothing and returns false.
-func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
-	if q, ok := m.Payload.(*kv.Request); ok && !facts.CoversInternals(ins.View) {
-		ins.addRow("type", "request of a client")
-		ins.addRow("operation", ins.Texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
-		ins.addNumber("try", uint64(q.Try))
-		ins.addRecordedFields(facts.OwnText(ins.View, q))
+func describeRecordedMessage(rows *table, v *cluster.View, m *cluster.MessageView) bool {
+	if q, ok := m.Payload.(*kv.Request); ok && !facts.CoversInternals(v) {
+		rows.add("type", "request of a client")
+		rows.add("operation", rows.texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
+		rows.addNumber("try", uint64(q.Try))
+		addRecordedFields(rows, facts.OwnText(v, q))
 		return true
 	}
-	if facts.CoversMessageFields(ins.View) {
+	if facts.CoversMessageFields(v) {
 		return false
 	}
 
 	switch q := m.Payload.(type) {
 	case *kv.Reply:
-		ins.addRow("type", "reply to a client")
-		ins.addRecordedFields(string(q.Value))
+		rows.add("type", "reply to a client")
+		addRecordedFields(rows, string(q.Value))
 	case *raft.AppendEntriesReply:
 		if q.Success {
 			return false
 		}
-		ins.addTypeAndTerm("AppendEntries reply", q.Term)
-		ins.addNumber("refused at", uint64(q.Index))
+		addTypeAndTerm(rows, "AppendEntries reply", q.Term)
+		rows.addNumber("refused at", uint64(q.Index))
 	case *raft.InstallSnapshot:
-		ins.addTypeAndTerm("InstallSnapshot", q.Term)
-		ins.addNumber("up to", uint64(q.LastIndex))
+		addTypeAndTerm(rows, "InstallSnapshot", q.Term)
+		rows.addNumber("up to", uint64(q.LastIndex))
 	case *raft.InstallSnapshotReply:
-		ins.addTypeAndTerm("InstallSnapshot reply", q.Term)
-		ins.addNumber("up to", uint64(q.LastIndex))
+		addTypeAndTerm(rows, "InstallSnapshot reply", q.Term)
+		rows.addNumber("up to", uint64(q.LastIndex))
 	default:
 		return false
 	}
@@ -55,9 +55,15 @@ func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 
 // addRecordedFields adds a row for each field of a recorded program's own message, which a recording stores as
 // "Name: value, Name: value".
-func (ins *inspector) addRecordedFields(fields string) {
+func addRecordedFields(rows *table, fields string) {
 	for field := range strings.SplitSeq(fields, ", ") {
 		name, value, _ := strings.Cut(field, ": ")
-		ins.addRow(name, value)
+		rows.add(name, value)
 	}
+}
+
+// addTypeAndTerm adds the first rows of a recorded message of Raft.
+func addTypeAndTerm(rows *table, name string, term raft.Term) {
+	rows.add("type", name)
+	rows.addNumber("term", uint64(term))
 }

@@ -3,71 +3,95 @@ package inspector
 import (
 	"cmp"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/viz/draw"
+	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
-// This file has the helpers with which the other files add rows. They only collect the rows, and draw.go draws
-// them.
-
-// row is a line of the inspector: a heading without a value, or a label with a value.
+// row is a heading, or a label with a value.
 type row struct {
-	label, value string
-	color        draw.Color     // of the value; 0 is the normal text colour
-	linked       bool           // the value is a link
-	to           canvas.Instant // the moment of the run to which the link moves the playhead
-
-	// measure sets these fields.
-	height float32
-	margin float32 // the part of height above the text, which makes a link large enough to press
+	kind  rowKind
+	label string
+	value string // of a valueRow or a linkRow
+	color valueColor
+	to    canvas.Instant // of a linkRow
 }
 
-func (r *row) isHeading() bool { return r.value == "" }
+type rowKind uint8
 
-func (ins *inspector) addHeading(label string) {
-	ins.rows = append(ins.rows, row{label: label})
+const (
+	titleRow   rowKind = iota // the first heading, which also names the panel
+	headingRow                // begins a further section
+	valueRow
+	linkRow // a value that moves the playhead when it is pressed
+)
+
+// valueColor is the meaning of a value's colour. The painter looks it up in the theme.
+type valueColor uint8
+
+const (
+	normal valueColor = iota
+	dim
+	good
+	warning
+	danger
+)
+
+// table collects the rows about one thing. A row never changes after it has been added.
+type table struct {
+	rows []row
+	// texts builds one text at a time, from Begin to End. Adding a row may begin a text, so end yours first. A function
+	// whose name starts with "write" only continues its caller's text.
+	texts   *viewtext.Builder
+	entries *facts.Entries // decodes log entries
 }
 
-// addRow adds a row with a label and a value.
-func (ins *inspector) addRow(label, value string) { ins.addColored(label, value, 0) }
-
-// addNumber adds a row whose value is a number.
-func (ins *inspector) addNumber(label string, n uint64) {
-	ins.addRow(label, ins.Texts.Begin().Num(n).End())
-}
-
-// addColored adds a row whose value has a colour. An empty value becomes a dash, because a row without a value is
-// a heading.
-func (ins *inspector) addColored(label, value string, c draw.Color) {
-	ins.rows = append(ins.rows, row{label: label, value: cmp.Or(value, "–"), color: c})
-}
-
-// linkLastRow makes the last row a link that moves the playhead to an event at a time.
-func (ins *inspector) linkLastRow(event netsim.EventID, at netsim.Time) {
-	r := &ins.rows[len(ins.rows)-1]
-	r.linked = true
-	r.to = canvas.Instant{Event: event, At: at}
-}
-
-// linkLastRowToTime is like linkLastRow, for a time whose event is not known.
-func (ins *inspector) linkLastRowToTime(at netsim.Time) { ins.linkLastRow(0, at) }
-
-// addTimerRow adds the remaining and the total time of a timer, if it is running.
-func (ins *inspector) addTimerRow(name string, timer cluster.TimerView) {
-	if timer.Running {
-		t := ins.Texts.Begin()
-		ins.addRow(name, t.Duration(timer.Left).Str(" of ").Duration(timer.Total).End())
+func (t *table) addHeading(label string) {
+	kind := headingRow
+	if len(t.rows) == 0 {
+		kind = titleRow
 	}
+	t.rows = append(t.rows, row{kind: kind, label: label})
+}
+
+// add adds a row with a label and a value. An empty value is shown as a dash.
+func (t *table) add(label, value string) { t.addColored(label, value, normal) }
+
+// addColored is like add, for a value with a colour.
+func (t *table) addColored(label, value string, c valueColor) {
+	t.rows = append(t.rows, row{kind: valueRow, label: label, value: cmp.Or(value, "–"), color: c})
+}
+
+// addLink adds a row whose value is a link to an instant of the run.
+func (t *table) addLink(label, value string, c valueColor, to canvas.Instant) {
+	t.rows = append(t.rows, row{kind: linkRow, label: label, value: value, color: c, to: to})
+}
+
+func (t *table) addNumber(label string, n uint64) {
+	t.add(label, t.texts.Begin().Num(n).End())
+}
+
+// addTimer adds the remaining and the total time of a timer, if it is running.
+func (t *table) addTimer(label string, timer cluster.TimerView) {
+	if timer.Running {
+		t.add(label, t.texts.Begin().Duration(timer.Left).Str(" of ").Duration(timer.Total).End())
+	}
+}
+
+// addEntry adds the index, the command and the term of a log entry.
+func (t *table) addEntry(e *raft.Entry) {
+	label := t.texts.Begin().Str("entry ").Num(uint64(e.Index)).End()
+	t.add(label, t.texts.Begin().Str(t.entries.Text(e)).Str(", term ").Num(uint64(e.Term)).End())
 }
 
 // maxListed is the maximum length of a list in the inspector.
 const maxListed = 16
 
 // addOmittedCount ends a list of n elements with the number of those that it omits.
-func (ins *inspector) addOmittedCount(n int) {
+func (t *table) addOmittedCount(n int) {
 	if n > maxListed {
-		ins.addRow("", ins.Texts.Begin().Str("and ").Num(uint64(n-maxListed)).Str(" more").End())
+		t.add("", t.texts.Begin().Str("and ").Num(uint64(n-maxListed)).Str(" more").End())
 	}
 }

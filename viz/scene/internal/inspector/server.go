@@ -3,6 +3,7 @@ package inspector
 import (
 	"strings"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -10,79 +11,78 @@ import (
 
 // describeServer adds the rows about a server: the state that all servers have, a section for its role, and the
 // sections about its key-value service.
-func (ins *inspector) describeServer(s *cluster.ServerView) {
-	t := &ins.Texts
-	ins.cuts.Fill(ins.View) // the table of the cut links, for addQuorumRow and addFollowersSection
-	ins.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
-	if !facts.CoversInternals(ins.View) { // the run is a recording of another program, and no simulation
-		ins.describeRecordedServer(s)
+func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEvent *netsim.Record) {
+	t := rows.texts
+	rows.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
+	if !facts.CoversInternals(v) { // the run is a recording of another program, and no simulation
+		describeRecordedServer(rows, v, s, lastEvent)
 		return
 	}
 
-	ins.addStateRows(s)
-	ins.addSnapshotRows(s)
-	ins.addMemberRows(s)
-	ins.addQuorumRow(s)
+	addStateRows(rows, s)
+	addSnapshotRows(rows, s)
+	addMemberRows(rows, s)
+	addQuorumRow(rows, v, s)
 	// Durable is the last index on disk, and Writing is the number of writes that are not on disk yet.
-	ins.addRow("disk", t.Begin().Str("synced ").Num(uint64(s.Durable)).Str(" · ").Num(uint64(s.Writing)).Str(" pending").End())
-	ins.addEventRow("last event")
-	ins.addTimerRow("election", s.Election)
-	ins.addTimerRow("heartbeat", s.Heartbeat)
-	ins.addElectionRows(s)
-	ins.addReadRows(s)
+	rows.add("disk", t.Begin().Str("synced ").Num(uint64(s.Durable)).Str(" · ").Num(uint64(s.Writing)).Str(" pending").End())
+	addEventRow(rows, v, "last event", lastEvent)
+	rows.addTimer("election", s.Election)
+	rows.addTimer("heartbeat", s.Heartbeat)
+	addElectionRows(rows, s)
+	addReadRows(rows, v, s)
 
 	if s.Up {
-		ins.addRoleSection(s)
+		addRoleSection(rows, v, s)
 	}
-	ins.addWaitingSection(s)
-	ins.addReadersSection(s)
-	ins.addSessionsSection(s)
+	addWaitingSection(rows, s.KV.Waiting)
+	addReadersSection(rows, s.KV.Reading)
+	addSessionsSection(rows, s)
 }
 
 // addRoleSection adds the section about a running server's pre-vote, followers or votes. A follower has none.
-func (ins *inspector) addRoleSection(s *cluster.ServerView) {
+func addRoleSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 	switch {
 	case facts.InPreVote(s):
-		ins.addPreVoteSection(s)
+		addPreVoteSection(rows, v, s)
 	case s.Raft.Role == raft.Leader:
-		ins.addUncommittedRow(s)
-		ins.addFollowersSection(s)
+		addUncommittedRow(rows, s)
+		addFollowersSection(rows, v, s)
 	case s.Raft.Role == raft.Candidate:
-		ins.addVotesSection(s)
+		addVotesSection(rows, v, s)
 	}
 }
 
 // addStateRows adds the state that Figure 2 lists for all servers.
-func (ins *inspector) addStateRows(s *cluster.ServerView) {
-	t, r := &ins.Texts, &s.Raft
+func addStateRows(rows *table, s *cluster.ServerView) {
+	t, r := rows.texts, &s.Raft
 	if s.Failed != "" {
-		ins.addColored("stopped", s.Failed, ins.Theme.Danger)
+		rows.addColored("stopped", s.Failed, danger)
 	}
-	ins.addNumber("currentTerm", uint64(r.Term))
-	ins.addRow("votedFor", t.Begin().Server(r.Vote).End())
+	rows.addNumber("currentTerm", uint64(r.Term))
+	rows.add("votedFor", t.Begin().Server(r.Vote).End())
 	if s.Up && r.Role != raft.Leader {
-		ins.addRow("leader", t.Begin().Server(r.Leader).End())
+		rows.add("leader", t.Begin().Server(r.Leader).End())
 	}
-	ins.addRow("log", t.Begin().Str("last index ").Num(uint64(r.Last())).End())
-	ins.addNumber("commitIndex", uint64(r.Commit))
-	ins.addNumber("lastApplied", uint64(r.Applied))
+	rows.add("log", t.Begin().Str("last index ").Num(uint64(r.Last())).End())
+	rows.addNumber("commitIndex", uint64(r.Commit))
+	rows.addNumber("lastApplied", uint64(r.Applied))
 }
 
 // describeRecordedServer describes a server of a recording, which has no running timers. A field that could
 // not be read stays empty.
-func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
-	t, r := &ins.Texts, &s.Raft
+func describeRecordedServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEvent *netsim.Record) {
+	t, r := rows.texts, &s.Raft
 	field := func(name, value string) {
-		if !facts.CoversField(ins.View, name) {
+		if !facts.CoversField(v, name) {
 			value = ""
 		}
-		ins.addRow(name, value)
+		rows.add(name, value)
 	}
 
 	// A lab is a student's own program. raftarium infers its state from the names of its fields.
-	if !facts.HasExactState(ins.View) {
-		ins.addColored("source", "inferred from your fields", ins.Theme.Dim)
-		ins.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
+	if !facts.HasExactState(v) {
+		rows.addColored("source", "inferred from your fields", dim)
+		rows.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
 	}
 
 	field("currentTerm", t.Begin().Num(uint64(r.Term)).End())
@@ -96,51 +96,54 @@ func (ins *inspector) describeRecordedServer(s *cluster.ServerView) {
 	field("log", t.End())
 
 	// A crashed server has lost its commit index. The row is also omitted if the recording lacks the log.
-	if s.Up && facts.CoversField(ins.View, "log") {
+	if s.Up && facts.CoversField(v, "log") {
 		field("commitIndex", t.Begin().Num(uint64(r.Commit)).End())
 	}
 
-	ins.addQuorumRow(s)
-	ins.addEventRow("last event")
+	addQuorumRow(rows, v, s)
+	addEventRow(rows, v, "last event", lastEvent)
 	if len(r.Peers) > 0 {
-		ins.addFollowersSection(s)
+		addFollowersSection(rows, v, s)
 	}
 }
 
 // addSnapshotRows adds the rows about a server's snapshot, the snapshot that it is receiving, and the size of its
 // log, which triggers the next snapshot.
-func (ins *inspector) addSnapshotRows(s *cluster.ServerView) {
-	t := &ins.Texts
+func addSnapshotRows(rows *table, s *cluster.ServerView) {
+	t := rows.texts
 	if snap := &s.Raft.Snapshot; snap.Index > 0 {
 		t.Begin().Str("through ").Num(uint64(snap.Index)).Str(" (term ").Num(uint64(snap.Term)).Str("), ")
-		ins.addRow("snapshot", t.Num(uint64(snap.Size)).Str(" bytes").End())
+		rows.add("snapshot", t.Num(uint64(snap.Size)).Str(" bytes").End())
 	}
 	if in := &s.Raft.Incoming; in.Index > 0 {
 		t.Begin().Str("snapshot through ").Num(uint64(in.Index)).Str(": ")
 		t.Num(uint64(s.Raft.Have)).Str(" of ").Num(uint64(in.Size)).Str(" bytes")
-		ins.addColored("incoming", t.End(), ins.Theme.Warning)
+		rows.addColored("incoming", t.End(), warning)
 	}
 	if limit := s.KV.LogLimit; limit > 0 && s.Up {
-		ins.addRow("log size", t.Begin().Num(uint64(s.KV.LogBytes)).Str(" of ").Num(uint64(limit)).Str(" bytes").End())
+		rows.add("log size", t.Begin().Num(uint64(s.KV.LogBytes)).Str(" of ").Num(uint64(limit)).Str(" bytes").End())
 	}
 }
 
 // addQuorumRow lists the voters with which a server can communicate in both directions, including itself.
 // Other servers do not count for a quorum.
-func (ins *inspector) addQuorumRow(s *cluster.ServerView) {
+func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	if !s.Up {
 		return
 	}
-	t := ins.Texts.Begin()
+	var cuts facts.CutTable
+	cuts.Fill(v)
+
+	t := rows.texts.Begin()
 	reached, voters := 0, 0
-	for i := range ins.View.Servers {
-		o := &ins.View.Servers[i]
+	for i := range v.Servers {
+		o := &v.Servers[i]
 		if !facts.HasVote(o) {
 			continue
 		}
 		voters++
 		// A paused server is up, but not running. The server itself counts even while it is paused.
-		answers := facts.IsRunning(o) && !ins.cuts.CutEitherWay(s.ID, o.ID)
+		answers := facts.IsRunning(o) && !cuts.CutEitherWay(s.ID, o.ID)
 		if answers || o.ID == s.ID {
 			t.Server(o.ID).Str(" ")
 			reached++
@@ -153,8 +156,8 @@ func (ins *inspector) addQuorumRow(s *cluster.ServerView) {
 	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
 	// Quorum follows the server's own configuration, whereas the count above follows that of the cluster.
 	if s.Quorum {
-		ins.addRow("reaches", t.End())
+		rows.add("reaches", t.End())
 	} else {
-		ins.addColored("reaches", t.Str(", no majority").End(), ins.Theme.Warning)
+		rows.addColored("reaches", t.Str(", no majority").End(), warning)
 	}
 }
