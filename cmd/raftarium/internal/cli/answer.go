@@ -41,7 +41,8 @@ type voteJSON struct {
 type examiner struct {
 	code     cluster.Code
 	scenario *script.Scenario
-	program  string // the name of this program in commands
+	program  string   // the name of this program in commands
+	warnings []string // the scenario's, which are costly to find; possible doesn't need them
 }
 
 // answerAll answers the questions in their order. v is the view of s.
@@ -54,13 +55,12 @@ func (e *examiner) answerAll(ctx context.Context, asked []question, s *cluster.S
 		return nil, misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
 	}
 
-	warnings := e.scenario.Warnings()
 	var answers []answerJSON
 	for _, q := range questions {
 		if context.Cause(ctx) != nil {
 			return nil, fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
 		}
-		answer, err := e.answer(s, q, warnings)
+		answer, err := e.answer(s, q)
 		if err != nil {
 			return nil, err
 		}
@@ -70,7 +70,7 @@ func (e *examiner) answerAll(ctx context.Context, asked []question, s *cluster.S
 }
 
 // answer answers a question about one server, about one entry, or about the given logs.
-func (e *examiner) answer(s *cluster.Session, q question, warnings []string) (*answerJSON, error) {
+func (e *examiner) answer(s *cluster.Session, q question) (*answerJSON, error) {
 	var a cluster.Answer
 	var err error
 	switch q.kind {
@@ -84,7 +84,7 @@ func (e *examiner) answer(s *cluster.Session, q question, warnings []string) (*a
 	if err != nil {
 		return nil, misusef("--about: %w", err)
 	}
-	return e.reply(&a, warnings, s.Now().Duration())
+	return e.reply(&a, e.warnings, s.Now().Duration())
 }
 
 var errNoGivenLogs = misusef("--about possible needs a file with given logs, in lines like `log s1 1 1 2`")

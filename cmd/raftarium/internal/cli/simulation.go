@@ -59,12 +59,9 @@ func openSimulation(code cluster.Code, sc *script.Scenario, o simulationOptions)
 	return &simulation{simulationOptions: o, session: session, causes: savedCauses{}}, nil
 }
 
-// advance runs until end or the breakpoint, and shows narration and progress. The time of a breakpoint may be
-// after end. advance returns an error if ctx ends first, or if the memory is nearly full.
+// advance runs until end or the violation of --until, and shows narration and progress.
+// It returns an error if ctx ends first, or if the memory is nearly full.
 func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time) error {
-	if s.breakpoint.kind == breakAtTime {
-		end = s.breakpoint.at
-	}
 	m := meter{w: mon.streams.Err, on: mon.streams.Terminal && s.explain == explainNothing, start: time.Now()}
 	defer m.clear()
 
