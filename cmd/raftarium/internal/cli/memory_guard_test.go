@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/kv"
 )
 
 // filling returns a context in which each check of the memory finds 100 MB more in use. The limit
@@ -43,6 +44,32 @@ func TestFindingsCountMoreThanTheEndOfTheMemory(t *testing.T) {
 	status, stdout, stderr := command(filling(t), program(), "", false, "run", "--for", "10h", "--without", "majority-to-commit", "--faults", "crash,partition")
 	if status != StatusUnsafe || !strings.Contains(stdout, "\nviolation of ") || !strings.Contains(stderr, "the test allows 1000 MB") {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)
+	}
+}
+
+func TestAnExpectedViolationStaysExpectedIfTheReplayForUntilFails(t *testing.T) {
+	const text = "without check-applied-entry\nfaults partition,crash\nloss 3%\nseed 5\nfor 8s\n" +
+		"at 7s expect violation acknowledged-means-durable\n"
+	args := []string{"run", "-", "--until", "violation:4"} // only the final check finds it
+	if status, _, stderr := command(t.Context(), program(), text, false, args...); status != StatusOK {
+		t.Fatalf("with enough memory: status %d, want %d: %s", status, StatusOK, stderr)
+	}
+
+	var runs, used atomic.Uint64
+	fillDuringReplay := func() {
+		if runs.Add(1) == 2 {
+			used.Store(900 << 20)
+			<-t.Context().Done()
+		}
+	}
+	p := program()
+	newClient := p.Code.Client.New
+	p.Code.Client.New = func() kv.Client { return starting{newClient(), fillDuringReplay} }
+	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{limit: memoryLimit{1000 << 20, "the test"}, used: used.Load})
+
+	status, _, stderr := command(ctx, p, text, false, args...)
+	if status != StatusFailed || !strings.Contains(stderr, "the test allows") {
+		t.Errorf("status %d with %q, want %d and the memory limit", status, stderr, StatusFailed)
 	}
 }
 
