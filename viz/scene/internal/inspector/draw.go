@@ -23,10 +23,9 @@ func (p *painter) draw(top float32) {
 	p.Tree.Add(ui.Node{ID: "inspector", Role: ui.RoleGroup, Label: l.boxes[0].label, Rect: p.area, Focusable: true})
 	y := p.area.Y + p.Pt(endPadding) - top
 	for i := range l.boxes {
-		switch l.boxes[i].kind {
-		case titleRow, headingRow:
+		if l.boxes[i].kind == headingRow {
 			p.drawHeading(i, y)
-		case valueRow, linkRow:
+		} else {
 			p.drawValue(i, y)
 		}
 		y += l.boxes[i].height
@@ -58,7 +57,7 @@ func (p *painter) drawHeading(i int, y float32) {
 	}
 	label := p.Fit(b.label, draw.SansBold, canvas.Small, l.w)
 	p.Text(draw.Point{X: l.x, Y: y + line/2}, label, draw.SansBold, canvas.Small, draw.Left, p.Theme.Dim)
-	if b.kind == headingRow { // the title is the label of the panel's own node
+	if i > 0 { // the first heading is the label of the panel's own node
 		rect := draw.Rect{X: l.x, Y: y, W: l.w, H: line}.Intersect(p.area)
 		p.Tree.Add(ui.Node{ID: p.rowID(i), Role: ui.RoleHeading, Label: b.label, Rect: rect})
 	}
@@ -75,7 +74,10 @@ func (p *painter) drawValue(i int, y float32) {
 	label := p.Fit(b.label, draw.Sans, canvas.Small, l.labels-p.Pt(6))
 	p.Text(draw.Point{X: l.x, Y: firstLine}, label, draw.Sans, canvas.Small, draw.Left, p.Theme.Dim)
 
-	color := colorOf(b.row, p.Theme)
+	color := b.color.in(p.Theme)
+	if b.kind == linkRow && b.color == normal {
+		color = p.Theme.Accent
+	}
 	for k, line := range b.lines {
 		at := draw.Point{X: l.x + l.labels, Y: firstLine + float32(k)*p.Pt(wrappedLine)}
 		p.Text(at, line, draw.Sans, canvas.Small, draw.Left, color)
@@ -97,13 +99,4 @@ func (p *painter) drawValue(i int, y float32) {
 // rowID returns the ID of the i-th row's node in the tree.
 func (p *painter) rowID(i int) string {
 	return p.Texts.Begin().Str("inspector/").Num(uint64(i)).End()
-}
-
-// colorOf returns the colour of a row's value.
-func colorOf(r *row, th *ui.Theme) draw.Color {
-	if r.kind == linkRow && r.color == normal {
-		return th.Accent
-	}
-	colors := [...]draw.Color{normal: th.Text, dim: th.Dim, good: th.OK, warning: th.Warning, danger: th.Danger}
-	return colors[r.color]
 }

@@ -47,12 +47,12 @@ func (l *layout) measure(rows []row, style *canvas.Style, area draw.Rect) {
 
 	for i := range rows {
 		b := box{row: &rows[i]}
-		switch b.kind {
-		case titleRow:
+		switch {
+		case b.kind == headingRow && i == 0: // it needs no gap above it
 			b.height = style.Pt(lineHeight) + style.Pt(belowHeading)
-		case headingRow:
+		case b.kind == headingRow:
 			b.height = style.Pt(aboveHeading) + style.Pt(lineHeight) + style.Pt(belowHeading)
-		case valueRow, linkRow:
+		default:
 			first := len(l.lines)
 			l.lines = text.AppendWrap(l.lines, draw.Sans, style.Pt(canvas.Small), b.value, l.w-l.labels)
 			b.lines = l.lines[first:]

@@ -5,9 +5,11 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/viewtext"
+	"raftarium/viz/ui"
 )
 
 // row is a heading, or a label with a value.
@@ -22,8 +24,7 @@ type row struct {
 type rowKind uint8
 
 const (
-	titleRow   rowKind = iota // the first heading, which also names the panel
-	headingRow                // begins a further section
+	headingRow rowKind = iota // begins a section; the first one also names the panel
 	valueRow
 	linkRow // a value that moves the playhead when it is pressed
 )
@@ -39,6 +40,11 @@ const (
 	danger
 )
 
+func (c valueColor) in(th *ui.Theme) draw.Color {
+	colors := [...]draw.Color{normal: th.Text, dim: th.Dim, good: th.OK, warning: th.Warning, danger: th.Danger}
+	return colors[c]
+}
+
 // table collects the rows about one thing. A row never changes after it has been added.
 type table struct {
 	rows []row
@@ -49,11 +55,7 @@ type table struct {
 }
 
 func (t *table) addHeading(label string) {
-	kind := headingRow
-	if len(t.rows) == 0 {
-		kind = titleRow
-	}
-	t.rows = append(t.rows, row{kind: kind, label: label})
+	t.rows = append(t.rows, row{kind: headingRow, label: label})
 }
 
 // add adds a row with a label and a value. An empty value is shown as a dash.
@@ -66,7 +68,7 @@ func (t *table) addColored(label, value string, c valueColor) {
 
 // addLink adds a row whose value is a link to an instant of the run.
 func (t *table) addLink(label, value string, c valueColor, to canvas.Instant) {
-	t.rows = append(t.rows, row{kind: linkRow, label: label, value: value, color: c, to: to})
+	t.rows = append(t.rows, row{kind: linkRow, label: label, value: cmp.Or(value, "–"), color: c, to: to})
 }
 
 func (t *table) addNumber(label string, n uint64) {
