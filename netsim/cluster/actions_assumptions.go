@@ -55,7 +55,7 @@ type corruptible interface {
 }
 
 func planCorrupt(w *World, a script.Corrupt) (actionFunc, error) {
-	leader := w.leader()
+	leader := w.servers.leader()
 	if leader == nil {
 		return nil, fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
 	}

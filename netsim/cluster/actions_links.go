@@ -18,9 +18,9 @@ var linkVerbs = []verb{
 
 func planPartition(w *World, a script.Partition) (actionFunc, error) {
 	return func() string {
-		w.obs.actsOn(w.serverIDs()) // the unnamed ones form a group too
+		w.obs.actsOn(w.servers.ids()) // the unnamed ones form a group too
 		partition(w, a.Groups)
-		return "A partition " + partitionText(a.Groups, w.serverIDs())
+		return "A partition " + partitionText(a.Groups, w.servers.ids())
 	}, nil
 }
 
@@ -34,7 +34,7 @@ func partition(w *World, groups [][]script.Endpoint) {
 		}
 	}
 
-	servers := w.serverIDs()
+	servers := w.servers.ids()
 	for _, id := range servers {
 		node := serverNode(id)
 		for _, otherID := range servers {
@@ -87,12 +87,12 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 
 func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
-	if err == nil && len(ids) == len(w.serverIDs()) {
+	if err == nil && len(ids) == len(w.servers.ids()) {
 		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", words.Names(ids))
 	}
 	return func() string {
 		w.obs.actsOn(ids)
-		for _, other := range except(w.serverIDs(), ids...) {
+		for _, other := range except(w.servers.ids(), ids...) {
 			for _, id := range ids {
 				w.cutBothWays(serverNode(id), serverNode(other), true)
 			}
@@ -111,7 +111,7 @@ func planBridge(w *World, a script.Bridge) (actionFunc, error) {
 // bridge divides the other servers into two halves that reach each other only through one server. It
 // restores all other links between servers.
 func bridge(w *World, id raft.ID) {
-	others := slices.DeleteFunc(w.serverIDs(), func(o raft.ID) bool { return o == id })
+	others := slices.DeleteFunc(w.servers.ids(), func(o raft.ID) bool { return o == id })
 	half := (len(others) + 1) / 2
 	for i, a := range others {
 		for j, b := range others {

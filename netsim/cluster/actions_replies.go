@@ -53,18 +53,7 @@ func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, fou
 // matchesReply reports whether an action applies to a reply. An action without a client applies to all clients.
 func (w *World) matchesReply(a script.LoseReply, r *kv.Reply) bool {
 	matchesClient := a.Client == 0 || a.Client == r.Client
-	return matchesClient && w.completedBy(r) != nil
-}
-
-// completedBy returns the outstanding operation that a reply would complete, or nil.
-func (w *World) completedBy(r *kv.Reply) *operation {
-	outstanding := w.clients[r.Client-1].outstanding
-	for i := range outstanding {
-		if outstanding[i].seq == r.Seq && r.Status == kv.OK {
-			return &outstanding[i]
-		}
-	}
-	return nil
+	return matchesClient && w.clients.completedBy(r) != nil
 }
 
 // loseReply loses a reply that was just sent, if an action waits for it.
@@ -89,39 +78,19 @@ func (w *World) loseReply(r *kv.Reply) {
 func (w *World) LosesReply() bool {
 	for f := range w.sim.Flights {
 		r, isReply := f.Payload.(*kv.Reply)
-		if isReply && f.Lost == netsim.LostDropped && w.completedBy(r) != nil {
+		if isReply && f.Lost == netsim.LostDropped && w.clients.completedBy(r) != nil {
 			return true
 		}
 	}
 	return len(w.repliesToLose) > 0
 }
 
-// LostReply describes a result that an action dropped, and the fate of the client's retry.
-type LostReply struct {
-	Event netsim.EventID // of the loss; 0 if no reply was dropped
-	From  raft.ID        // the server that sent the reply
-	// Client, Seq and Op are the operation that the reply would have completed.
-	Client kv.ClientID
-	Seq    uint64
-	Op     kv.Op
-	Index  raft.Index // of the operation's entry, according to the reply
-
-	// Recognized is the first later event in which a session table recognized a retry as a duplicate, or 0.
-	Recognized netsim.EventID
-	By         raft.ID    // the server of that table
-	Skipped    raft.Index // the log entry of that retry, or 0 if it got none
-	// Repeated is the first later event in which the write took effect again, or 0.
-	Repeated netsim.EventID
-	// Waits means that the operation is still outstanding.
-	Waits bool
-}
-
 // LostReply returns the last result that "lose reply" or "drop" kept from a client that retries.
 func (w *World) LostReply() LostReply {
-	lost := w.obs.lostReply
+	lost := w.obs.retries.lost
 	if lost.Event != 0 {
 		reply := kv.Reply{Client: lost.Client, Seq: lost.Seq, Status: kv.OK}
-		lost.Waits = w.completedBy(&reply) != nil
+		lost.Waits = w.clients.completedBy(&reply) != nil
 	}
 	return lost
 }

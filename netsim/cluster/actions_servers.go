@@ -91,7 +91,7 @@ func planTimeout(w *World, a script.Timeout) (actionFunc, error) {
 
 func planTransfer(w *World, a script.Transfer) (actionFunc, error) {
 	return func() string {
-		leader := w.leader()
+		leader := w.servers.leader()
 		w.obs.actsOn([]raft.ID{leader.id})
 		leader.transferTarget = a.To
 		leader.transferTerm = leader.status.Term
@@ -103,7 +103,7 @@ func planTransfer(w *World, a script.Transfer) (actionFunc, error) {
 // refuseTransfer returns an error if leadership cannot be transferred to a server now. An
 // unreachable target is valid; the leader aborts that transfer.
 func refuseTransfer(w *World, to raft.ID) error {
-	leader := w.leader()
+	leader := w.servers.leader()
 	target := &w.servers[to-1]
 	switch {
 	case leader == nil:

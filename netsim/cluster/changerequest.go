@@ -118,7 +118,7 @@ func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 // attempt asks the leader for a change if that is possible and still necessary. Each call counts as a try.
 func (o *operator) attempt(r *changeRequest) {
 	w := o.world
-	leader := w.leader()
+	leader := w.servers.leader()
 	r.tries++
 	if r.tries > operatorTries {
 		o.giveUp(r, leader)

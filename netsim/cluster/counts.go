@@ -28,11 +28,11 @@ type Count struct {
 func (c *Count) Confirmed(id raft.ID) bool { return c.confirmed&(1<<id) != 0 }
 
 // canCount reports whether the status of a leader shows the count of an entry.
-func (o *observer) canCount(leader *server, index raft.Index) bool {
+func canCount(sys *system, leader *server, index raft.Index) bool {
 	st := &leader.status
-	voters := cmp.Or(len(st.Config.Voters), o.w.cfg.Servers)
+	voters := cmp.Or(len(st.Config.Voters), sys.cfg.Servers)
 	omitsMatchIndex := len(st.Peers) == 0 && voters > 1
-	isRecording := o.w.code.Playback != nil
+	isRecording := sys.code.Playback != nil
 	if omitsMatchIndex || isRecording {
 		return false
 	}
@@ -44,19 +44,18 @@ func (o *observer) canCount(leader *server, index raft.Index) bool {
 }
 
 // countNow returns the present count of an entry for which canCount holds.
-func (o *observer) countNow(s *server, index raft.Index) Count {
-	w := o.w
+func countNow(sys *system, s *server, index raft.Index) Count {
 	st := &s.status
 	c := Count{Leader: s.id, Term: st.Term, Index: index, Committed: index <= st.Commit}
-	c.LogTerm = o.termInMemory(s, index)
+	c.LogTerm = sys.termInMemory(s, index)
 	c.Voters = slices.Clone(st.Config.Voters)
 	c.Outgoing = slices.Clone(st.Config.Outgoing)
 	if len(c.Voters) == 0 { // this Raft has no changes of membership
-		c.Voters = script.FirstServers(w.cfg.Servers)
+		c.Voters = script.FirstServers(sys.cfg.Servers)
 	}
 
 	// The Raft of an early exercise saves nothing, so its own copy always counts.
-	if !w.code.needsDisks() || (narratedWorld{w}).Stores(s.id, index, c.LogTerm) {
+	if !sys.code.needsDisks() || s.disk.has(index, c.LogTerm) {
 		c.confirmed = 1 << s.id
 	}
 	for i := range st.Peers {

@@ -38,22 +38,44 @@ type RequestDecision struct {
 // decisionsKept bounds the memory of each clone of a world.
 const decisionsKept = 256
 
-// decisions is a ring of the latest decisions of a run. It has no pointers, so it keeps no message alive.
+// decisions is a ring of the latest decisions of a run. The ring has no pointers, so it keeps no message alive.
 type decisions struct {
 	ring  []RequestDecision // decision n of the run, from 0, is at n%decisionsKept
 	count int
+	open  raft.Message // the request of the newest decision, until its receiver has made its step
 }
 
 // at returns a decision by its age. The newest has the age 0.
 func (ds *decisions) at(age int) *RequestDecision { return &ds.ring[(ds.count-1-age)%decisionsKept] }
 
-// add returns the place for a new decision, which the caller must overwrite.
-func (ds *decisions) add() *RequestDecision {
+// begin adds the decision about the request that is arriving. Its facts must be read before the server's step.
+func (ds *decisions) begin(sys *system, s *server, from raft.ID, request raft.Message) {
 	if len(ds.ring) < decisionsKept {
 		ds.ring = append(ds.ring, RequestDecision{})
 	}
 	ds.count++
-	return ds.at(0)
+
+	d := ds.at(0)
+	*d = RequestDecision{Event: sys.event, Request: sys.currentEvent.Number, From: from}
+	d.readFacts(sys, s, request)
+	ds.open = request
+}
+
+// end adds the answer in a server's step to the open decision, and returns that decision. It returns nil if the step
+// has not handled the request.
+func (ds *decisions) end(event netsim.EventID, id raft.ID, sends []raft.Send) *RequestDecision {
+	request := ds.open
+	if request == nil {
+		return nil
+	}
+	ds.open = nil
+
+	d := ds.at(0)
+	if d.Event != event || d.Server != id {
+		return nil // the receiver was stopped in its step, and this is a later one
+	}
+	d.readAnswer(request, sends)
+	return d
 }
 
 // hasReply reports whether a message with the given payload is certain to be the reply of a decision.
@@ -64,16 +86,16 @@ func (d *RequestDecision) hasReply(m *MessageView, payload raft.Message) bool {
 }
 
 // needsDecision reports whether a message is a request whose facts are known. A recording may lack the logs.
-func (o *observer) needsDecision(m raft.Message) bool {
+func needsDecision(sys *system, m raft.Message) bool {
 	switch m.(type) {
 	case *raft.AppendEntries, *raft.RequestVote, *raft.PreVote, *raft.InstallSnapshot:
-		return o.w.code.Playback == nil
+		return sys.code.Playback == nil
 	}
 	return false
 }
 
 // readFacts adds a request and the present state of its receiver to a decision that has only its sender.
-func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message) {
+func (d *RequestDecision) readFacts(sys *system, s *server, request raft.Message) {
 	st := &s.status
 	d.Kind = request.Kind()
 	d.Server = s.id
@@ -81,7 +103,7 @@ func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message
 	d.OwnTerm = st.Term
 
 	readLastEntries := func(index raft.Index, term raft.Term) {
-		end := narratedWorld{o.w}.LogEnd(s.id)
+		end := sys.logEnd(s)
 		d.Index, d.LogTerm = index, term
 		d.OwnIndex, d.OwnLogTerm = end.Index, end.Term
 	}
@@ -91,7 +113,7 @@ func (o *observer) readFacts(d *RequestDecision, s *server, request raft.Message
 		d.OwnIndex = m.PrevIndex
 		d.Compacted = m.PrevIndex > 0 && m.PrevIndex < st.FirstIndex()
 		if m.PrevIndex >= st.FirstIndex() {
-			d.OwnLogTerm = o.termInMemory(s, m.PrevIndex)
+			d.OwnLogTerm = sys.termInMemory(s, m.PrevIndex)
 		}
 	case *raft.PreVote:
 		readLastEntries(m.LastIndex, m.LastTerm)

@@ -101,7 +101,7 @@ func (run *demoRun) roundTrip() time.Duration {
 }
 
 func (run *demoRun) serversThat(meets func(*server) bool) []raft.ID {
-	return slices.DeleteFunc(run.session.serverIDs(), func(id raft.ID) bool { return !meets(run.session.serverByID(id)) })
+	return slices.DeleteFunc(run.session.servers.ids(), func(id raft.ID) bool { return !meets(run.session.servers.byID(id)) })
 }
 
 // joinIDs returns servers as the arguments of an action.
@@ -130,8 +130,8 @@ func (run *demoRun) healLinks() {
 
 // cutLinks separates all servers, which also drops the messages in flight.
 func (run *demoRun) cutLinks() {
-	if len(run.session.serverIDs()) > 1 {
-		run.do("partition %s", joinIDs(run.session.serverIDs(), " | "))
+	if len(run.session.servers.ids()) > 1 {
+		run.do("partition %s", joinIDs(run.session.servers.ids(), " | "))
 		run.addToCaption("The links between the servers fail.")
 	}
 }

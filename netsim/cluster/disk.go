@@ -36,6 +36,12 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 	return d.log.at(d.position(i))
 }
 
+// has reports whether the log has an entry, or the snapshot covers its index.
+func (d *disk) has(i raft.Index, term raft.Term) bool {
+	e := d.entry(i)
+	return i <= d.base() || (e != nil && e.Term == term)
+}
+
 // store carries out a validated save. The pool provides the memory for the entries.
 func (d *disk) store(pool *chunkPool, sv *raft.Save) {
 	d.state = sv.State

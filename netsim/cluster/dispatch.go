@@ -48,7 +48,7 @@ func (w *World) fireTimer(ev *netsim.Event) {
 		w.operator.retry()
 	default:
 		w.evClientTimer.Key = int(ev.Key)
-		w.driveClient(w.client(ev.Node), &w.evClientTimer)
+		w.driveClient(w.clients.at(ev.Node), &w.evClientTimer)
 	}
 }
 
@@ -58,7 +58,7 @@ func (w *World) deliverToClient(ev *netsim.Event) {
 	if !ok {
 		return
 	}
-	c := w.client(ev.Node)
+	c := w.clients.at(ev.Node)
 	if c.isRefusalOfRouted(reply) {
 		w.endRefused(c, reply)
 		return

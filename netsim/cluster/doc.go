@@ -35,7 +35,7 @@
 //
 // # Files
 //
-// Start at world.go, events.go, dispatch.go and session.go. The other files, by subject:
+// Start at world.go, system.go, events.go, dispatch.go and session.go. The other files, by subject:
 //
 //   - the implementations: code.go, machinecall.go
 //   - servers: server.go, effects.go, service.go, servicesnapshots.go, status.go
@@ -48,10 +48,10 @@
 //   - membership: membership.go, operator.go, changekinds.go, changerequest.go, changewait.go, lastconfig.go
 //   - facts for conditions and tasks: facts.go, facttext.go, committedstore.go, goalfacts.go
 //   - the verdict: progress.go, culprit.go; limit.go ends a run that needs too much memory
-//   - the observer and its records: observer*.go, output.go, records.go, executions.go,
+//   - the observer and its records: observer.go, tracer.go, completions.go, retries.go, output.go, records.go, executions.go,
 //     overwritten.go, decisions.go, counts.go, takeover.go, refusals.go
-//   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
-//   - the view: view.go, fillview*.go, refresh.go, viewlog.go, worldref.go, glance.go
+//   - the narration: note.go, notebook.go, narrated.go, words.go
+//   - the view: view.go, fillview.go, refresh.go, viewlog.go, worldref.go, glance.go
 //   - questions about given logs: answer.go, answer_possible.go, proofs.go
 //   - the examples for their answers: example.go, examplesearch.go, tactics.go, demorun.go
 //   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go

@@ -144,7 +144,7 @@ func (w *World) checkSaveRequested(s *server, after raft.SaveSeq) bool {
 func (w *World) sendAll(s *server, out *raft.Effects) bool {
 	for i := range out.Sends {
 		snd := &out.Sends[i]
-		wellFormed := snd.Msg != nil && snd.To != s.id && w.hasServer(snd.To)
+		wellFormed := snd.Msg != nil && snd.To != s.id && w.servers.has(snd.To)
 		if !wellFormed || !s.up || snd.After > s.lastSave {
 			w.refuseSend(s, snd)
 			return false

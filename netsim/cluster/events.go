@@ -122,7 +122,7 @@ func (w *World) beginEvent(ev *netsim.Event) {
 
 // needsConclusion has one condition for each step of concludeEvent. It saves most events that call.
 func (w *World) needsConclusion() bool {
-	return len(w.operator.changes) > 0 || w.hasUnseenConfig() || w.obs.violations < len(w.judge.Violations())
+	return len(w.operator.changes) > 0 || w.hasUnseenConfig() || w.pastViolations < len(w.judge.Violations())
 }
 
 // concludeEvent handles the membership changes and violations that an event caused.
@@ -131,7 +131,14 @@ func (w *World) concludeEvent() {
 	if w.hasUnseenConfig() {
 		w.handleNewConfig()
 	}
-	w.obs.judged()
+	w.announceViolations()
+}
+
+// announceViolations passes the violations of the current event to the observer.
+func (w *World) announceViolations() {
+	all := w.judge.Violations()
+	w.obs.judged(all[w.pastViolations:])
+	w.pastViolations = len(all)
 }
 
 // recoverEvent recovers from a panic and stops the machine of the current event.
@@ -143,7 +150,7 @@ func (w *World) recoverEvent() {
 	if n := w.currentEvent.Node; isServerNode(n) {
 		w.fail(&w.servers[n-1], "%s", panicText(r))
 	} else {
-		w.failClient(w.client(n), "%s", panicText(r))
+		w.failClient(w.clients.at(n), "%s", panicText(r))
 	}
 	w.concludeEvent()
 }

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -71,11 +72,15 @@ func (v *ServiceView) Find(client kv.ClientID, seq uint64) *Execution {
 	return nil
 }
 
-// keepExecution records a command if s is the first server to apply it.
-func (o *observer) keepExecution(s *server, p *kv.Performed) {
-	w := o.w
-	entries := w.evApplied.Entries
-	if p.Index <= w.committed || len(entries) == 0 {
+// executions records how the services have treated the latest commands. Clones and views share its lists.
+type executions struct {
+	service    ServiceView
+	deviations [script.MaxServers][]*Execution // by ID-1: see ServerView.Outcome
+}
+
+// keepFirst records a command if s is the first server to apply it. entries are those that it is applying.
+func (x *executions) keepFirst(sys *system, s *server, p *kv.Performed, entries []raft.Entry) {
+	if p.Index <= sys.committed || len(entries) == 0 {
 		return
 	}
 	position := p.Index - entries[0].Index // unsigned, so an earlier index is out of range too
@@ -89,50 +94,44 @@ func (o *observer) keepExecution(s *server, p *kv.Performed) {
 	}
 
 	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Swapped: p.Swapped}
-	o.service.Executions = appendRecent(o.service.Executions, e)
-	o.service.hasSwaps = o.service.hasSwaps || e.Op.Kind == kv.CompareAndSwap
+	x.service.Executions = appendRecent(x.service.Executions, e)
+	x.service.hasSwaps = x.service.hasSwaps || e.Op.Kind == kv.CompareAndSwap
 	if !e.Op.Kind.Writes() || p.Expired {
 		return
 	}
 
 	// The judge also recognizes a retry with a new sequence number.
-	if first := w.judge.FirstEntry(e.Client, e.Seq); first != 0 && first < e.Index {
+	if first := sys.judge.FirstEntry(e.Client, e.Seq); first != 0 && first < e.Index {
 		e.First = first
-		o.service.Repeats = appendRecent(o.service.Repeats, e)
-		o.service.Duplicate = DuplicateView{At: w.sim.Now(), Server: s.id, Of: e}
+		x.service.Repeats = appendRecent(x.service.Repeats, e)
+		x.service.Duplicate = DuplicateView{At: sys.sim.Now(), Server: s.id, Of: e}
 	}
 }
 
 // keepDeviation records that a server treats a repeated entry differently from the first server that has
 // applied it. That happens if their session tables differ.
-func (o *observer) keepDeviation(s *server, p *kv.Performed) {
-	i, found := slices.BinarySearchFunc(o.service.Repeats, p.Index, byIndex)
+func (x *executions) keepDeviation(s *server, p *kv.Performed) {
+	i, found := slices.BinarySearchFunc(x.service.Repeats, p.Index, byIndex)
 	skipped := p.Duplicate || p.Expired
-	if !found || o.service.Repeats[i].Skipped == skipped {
+	if !found || x.service.Repeats[i].Skipped == skipped {
 		return
 	}
-	own := *o.service.Repeats[i]
+	own := *x.service.Repeats[i]
 	own.Skipped = skipped
-	o.deviations[s.id-1] = appendRecent(slices.Clip(o.deviations[s.id-1]), &own) // clones share the list
+	x.deviations[s.id-1] = appendRecent(slices.Clip(x.deviations[s.id-1]), &own) // clones share the list
+}
+
+// forget drops the deviations of a server that restarts, because it applies its entries anew.
+func (x *executions) forget(id raft.ID) { x.deviations[id-1] = nil }
+
+// keepAnswer records a reply from the session table.
+func (x *executions) keepAnswer(s *server, r *kv.Reply, now netsim.Time) {
+	if e := x.service.Find(r.Client, r.Seq); e != nil {
+		x.service.Duplicate = DuplicateView{At: now, Server: s.id, Of: e, Answered: true}
+	}
 }
 
 func byIndex(e *Execution, index raft.Index) int { return cmp.Compare(e.Index, index) }
-
-// Outcome returns the outcome of a repeated entry on this server, which must have applied it. That is the
-// argument, unless only one of this server and the first one has skipped the entry.
-func (s *ServerView) Outcome(repeat *Execution) *Execution {
-	if i, found := slices.BinarySearchFunc(s.deviations, repeat.Index, byIndex); found {
-		return s.deviations[i]
-	}
-	return repeat
-}
-
-// keepAnswer records a reply from the session table.
-func (o *observer) keepAnswer(s *server, r *kv.Reply) {
-	if e := o.service.Find(r.Client, r.Seq); e != nil {
-		o.service.Duplicate = DuplicateView{At: o.w.sim.Now(), Server: s.id, Of: e, Answered: true}
-	}
-}
 
 // appendRecent appends to a list that keeps at least the last executionsKept elements. It drops older ones
 // by a copy, because clones and views share the list.

@@ -24,7 +24,7 @@ func Work(w *World) (applied uint64, copied int) {
 
 // Copied returns the number of records and notes that a world copied, of those that it had or
 // shares with another world.
-func Copied(w *World) (records, notes int) { return w.obs.trace.copied, w.obs.notebook.copied }
+func Copied(w *World) (records, notes int) { return w.obs.tracer.records.copied, w.obs.notebook.copied }
 
 // FactsBook passes notes on to a world's notebook, and keeps the facts that this one drops.
 type FactsBook struct {
@@ -35,7 +35,7 @@ type FactsBook struct {
 // KeepFacts returns the book that gets a world's further notes.
 func KeepFacts(w *World) *FactsBook {
 	b := &FactsBook{&w.obs.notebook, map[int]narration.Note{}}
-	w.obs.narrator = w.obs.narrator.Clone(narratedWorld{w}, b)
+	w.obs.narrator = w.obs.narrator.Clone(w.obs.forNarrator(), b)
 	return b
 }
 

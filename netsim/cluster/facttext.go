@@ -44,7 +44,7 @@ func (w *World) stateText(f *script.Fact) string {
 		}
 		return text
 	case script.FactLog, script.FactStores:
-		return w.logText(w.serverByID(f.Server))
+		return w.logText(w.servers.byID(f.Server))
 	case script.FactWaits:
 		if w.Busy(f.Client) {
 			return fmt.Sprintf("C%d waits for a reply", f.Client)
@@ -59,7 +59,7 @@ func (w *World) stateText(f *script.Fact) string {
 	}
 
 	// The remaining facts are about the state of one server.
-	switch s := w.serverByID(f.Server); {
+	switch s := w.servers.byID(f.Server); {
 	case s.offNetwork:
 		return words.Name(s.id) + " is not in the cluster"
 	case !s.up:

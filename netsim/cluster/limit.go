@@ -59,7 +59,7 @@ func (w *World) limitMemory(last raft.Index) {
 		return
 	}
 	w.outOfMemory = true
-	w.obs.runEnded(w.Full())
+	w.obs.remarked(raft.None, w.Full().Error())
 }
 
 // ErrFull is the cause of the error of [World.Full].

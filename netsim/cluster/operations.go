@@ -38,7 +38,7 @@ func (w *World) window() int { return max(w.cfg.Window, 1) }
 
 // Busy reports whether a client has an operation outstanding or waiting.
 func (w *World) Busy(id kv.ClientID) bool {
-	if !w.hasClient(id) {
+	if !w.clients.has(id) {
 		return false
 	}
 	c := &w.clients[id-1]

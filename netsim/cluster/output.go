@@ -4,14 +4,29 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/raft"
 )
 
 // The methods in this file read the observer.
 
 // View fills v with the current state of the world. It reuses the memory of v.
-func (w *World) View(v *View) { w.obs.view(v) }
+func (w *World) View(v *View) {
+	v.source.set(w)
+	v.Digest = w.Digest()
+	v.Stats = w.Stats()
+	v.Load = w.load
+	v.Reads = w.reads
+	v.Hidden = w.scriptState.hidden
+
+	w.flights = w.sim.InFlight(w.flights[:0])
+	w.viewFiller().fill(v, w.flights)
+}
+
+func (w *World) viewFiller() *viewFiller {
+	return &viewFiller{sys: &w.system, obs: &w.obs, joinsLogs: w.cloned}
+}
 
 // Stats returns the counters of the run.
 func (w *World) Stats() Stats {
@@ -33,7 +48,7 @@ func (w *World) Notes(from int) ([]Note, int) {
 }
 
 // Trace returns the record of an event, if it is still kept.
-func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.trace.get(id) }
+func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.tracer.records.get(id) }
 
 // Causes returns the chain of events that led to an event, the first cause first
 // and the event itself last, as far back as the trace reaches. A chain ends at an
@@ -58,29 +73,16 @@ func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 // events before, clone an earlier one of them and run it up to this time.
 func (w *World) KeepLast(events int) {
 	events = max(events, 0)
-	w.obs.trace.keep(events)
+	w.obs.tracer.records.keep(events)
 	if w.obs.narrator != nil {
 		w.obs.notebook.Keep(w.event + 1 - min(w.event, netsim.EventID(events)))
 	}
 }
 
-// Completion is a finished operation of a client.
-type Completion struct {
-	Client  kv.ClientID
-	Op      kv.Op
-	Result  kv.Result
-	Invoked netsim.Time
-	At      netsim.Time
-}
-
 // TakeCompleted returns the operations that completed since the last call. Without
 // Options.Completions, these are only the last 100 that actions started. The slice is valid
 // until the next event.
-func (w *World) TakeCompleted() []Completion {
-	done := w.obs.completed
-	w.obs.completed = w.obs.completed[:0]
-	return done
-}
+func (w *World) TakeCompleted() []Completion { return w.obs.completions.take() }
 
 // Transitions counts the changes of role and term on all servers. A caller that samples views misses
 // no such change if it takes one whenever this number grows.
@@ -91,3 +93,13 @@ func (w *World) Transitions() uint64 { return w.obs.transitions }
 // rules, like that of package kv/client. The bounds of progress depend on the time between requests, and
 // not on this value: see [check.Judge.LongestRetryPause].
 func (w *World) LongestPause() time.Duration { return w.longestPause }
+
+// CommitReason returns a clause that explains the entry at a leader's commit index, right after
+// the commit: "it is from S1's current term, and a majority (S1 and S3) has acknowledged it". It
+// returns "" if the state of the server does not show that reason.
+func (w *World) CommitReason(leader raft.ID) string {
+	if !w.servers.has(leader) || w.rules.bug != "" {
+		return ""
+	}
+	return narration.CommitReason(w.obs.forNarrator(), w.servers[leader-1].forNarration())
+}

@@ -15,6 +15,30 @@ type Overwrite struct {
 	From  raft.Index // of the first such entry
 }
 
+// overwrites records the entries that one server has replaced or removed on its disk.
+type overwrites struct {
+	entries overwritten
+	last    Overwrite // the save that added to them last, or zero
+}
+
+// record handles a save that the disk does not have yet.
+func (o *overwrites) record(event netsim.EventID, d *disk, sv *raft.Save) {
+	list, from := o.entries.after(d, sv)
+	o.entries = list
+	if from > 0 {
+		o.last = Overwrite{Event: event, From: from}
+	}
+}
+
+// dropAfter forgets the entries after an index.
+func (o *overwrites) dropAfter(index raft.Index) {
+	kept, _ := o.entries.find(index + 1)
+	o.entries = o.entries[:kept]
+	if o.last.From > index {
+		o.last = Overwrite{}
+	}
+}
+
 // overwritten has the entries that a server replaced or removed, by index. Clones share it, so a
 // change makes a new list.
 type overwritten []raft.Entry

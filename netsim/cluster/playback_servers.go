@@ -59,14 +59,13 @@ func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies
 
 // reportRemarks passes the texts of a recorded step to the narration, and its failure to the judge.
 func (w *World) reportRemarks(s *server, remarks *Remarks) {
+	for _, text := range remarks.Notes {
+		w.obs.remarked(s.id, text)
+	}
 	for _, text := range remarks.Evidence {
+		w.obs.remarked(s.id, text)
 		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
 		w.evidence = append(slices.Clip(w.evidence), publicNote(&note)) // clones share the list
-	}
-	if n := w.obs.narrator; n != nil {
-		for _, text := range slices.Concat(remarks.Notes, remarks.Evidence) {
-			n.Remark(s.id, text)
-		}
 	}
 	if remarks.Failure != nil {
 		w.judge.Adopt(*remarks.Failure)

@@ -32,7 +32,7 @@ func (w *World) inspect(s *server) {
 	if learnedOfCommit && w.wasVoter(s) {
 		w.updateLiveness() // a former voter now starts no more elections
 	}
-	w.obs.status(s)
+	w.obs.status(s, &w.raftOut)
 }
 
 // handleNewRole handles a change of a server's role or term. The required progress depends on who leads.

@@ -22,16 +22,15 @@ func (t *takeover) covers(index raft.Index) bool {
 	return t.count != nil && t.first <= index && index <= t.count.Index
 }
 
-// keepTakeover updates the takeover of a server after its step.
-func (o *observer) keepTakeover(s *server) {
-	t := &o.takeovers[s.id-1]
+// update handles a step of the server.
+func (t *takeover) update(sys *system, s *server) {
 	st := &s.status
 	oldCommit := t.lastCommit
 	t.lastCommit = st.Commit
 
 	commitsAsLeader := st.Role == raft.Leader && st.Commit > oldCommit
-	if commitsAsLeader && t.finishedTerm != st.Term && o.canCount(s, st.Commit) {
-		t.count = new(o.countNow(s, st.Commit))
+	if commitsAsLeader && t.finishedTerm != st.Term && canCount(sys, s, st.Commit) {
+		t.count = new(countNow(sys, s, st.Commit))
 		t.first = oldCommit + 1
 		if t.count.LogTerm == st.Term {
 			t.finishedTerm = st.Term

@@ -1,0 +1,30 @@
+package cluster
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// clientList has the clients of a run by ID-1, including those that are no longer active.
+type clientList []client
+
+// has reports whether a client exists. A foreign machine may name any ID, even one that
+// overflows a 32-bit int.
+func (clients clientList) has(id kv.ClientID) bool {
+	return id >= 1 && uint64(id) <= uint64(len(clients))
+}
+
+// at returns the client at a node of the network.
+func (clients clientList) at(n netsim.NodeID) *client { return &clients[n-script.MaxServers-1] }
+
+// completedBy returns the outstanding operation that a reply would complete, or nil.
+func (clients clientList) completedBy(r *kv.Reply) *operation {
+	outstanding := clients[r.Client-1].outstanding
+	for i := range outstanding {
+		if outstanding[i].seq == r.Seq && r.Status == kv.OK {
+			return &outstanding[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package cluster
+
+import (
+	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/raft"
+)
+
+// serverList has the servers of a run by ID-1, including those that have left. If S7 joins a cluster of five, S6
+// gets a placeholder, whose id is raft.None.
+type serverList []server
+
+// has reports whether there is a server with that ID.
+func (servers serverList) has(id raft.ID) bool {
+	// IDs begin at 1. They are unsigned, so raft.None wraps around to a position beyond the list.
+	return id-1 < raft.ID(len(servers)) && servers[id-1].id != raft.None
+}
+
+// byID returns a server. One that never joined is down and has no log.
+func (servers serverList) byID(id raft.ID) *server {
+	if id < 1 || uint64(id) > uint64(len(servers)) {
+		return &server{id: id, offNetwork: true}
+	}
+	return &servers[id-1]
+}
+
+// ids returns the IDs of all servers on the network.
+func (servers serverList) ids() []raft.ID {
+	ids := make([]raft.ID, 0, len(servers))
+	for i := range servers {
+		if s := &servers[i]; !s.offNetwork {
+			ids = append(ids, s.id)
+		}
+	}
+	return ids
+}
+
+// idsWithFormer returns the IDs of all servers, including those that have left.
+func (servers serverList) idsWithFormer() []raft.ID {
+	var ids []raft.ID
+	for i := range servers {
+		if id := servers[i].id; id != raft.None {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (servers serverList) upSet() liveness.Set {
+	var up liveness.Set
+	for i := range servers {
+		if s := &servers[i]; s.up {
+			up = up.With(s.id)
+		}
+	}
+	return up
+}
+
+// leader returns the server that leads the highest term, or nil.
+func (servers serverList) leader() *server {
+	var latest *server
+	for i := range servers {
+		s := &servers[i]
+		if !s.leading() {
+			continue
+		}
+		if latest == nil || s.status.Term > latest.status.Term {
+			latest = s
+		}
+	}
+	return latest
+}
