@@ -115,95 +115,29 @@ func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	return next, require(next.Check() == nil, "no voter would remain")
 }
 
-// attempt asks the leader for a change if that is possible and still necessary. Each call counts as a try.
-func (o *operator) attempt(r *changeRequest) {
-	w := o.world
-	leader := w.servers.leader()
-	r.tries++
-	if r.tries > operatorTries {
-		o.giveUp(r, leader)
-		return
-	}
-	if leader == nil || w.sim.Paused(leader.node) {
-		w.obs.changeStage(r, nil, narration.AwaitsLeader)
-		return
-	}
-	if r.awaitsAnswerOf(leader) {
-		return
-	}
-	r.endAttempt()
-
-	present := w.config()
-	next, whyNot := r.apply(present)
-	isBeingAdded := func(id raft.ID) bool { return o.hasPending("add", id) }
-	switch {
-	case whyNot != "" && slices.ContainsFunc(r.ids, isBeingAdded):
-		w.obs.changeStage(r, leader, narration.AwaitsJoin)
-	case whyNot != "":
-		o.close(r, leader, narration.Impossible)
-	case hasSameVotersAndLearners(&next, present):
-		// The change is in the log already. It ends when it is committed.
-		if !hasUncommittedConfig(&leader.status) && len(present.Outgoing) == 0 {
-			o.close(r, leader, narration.Completed)
-		}
-	default:
-		r.want = next
-		o.request(r, leader)
-	}
-}
-
 // hasSameVotersAndLearners reports whether two configurations have the same voters and learners.
 func hasSameVotersAndLearners(a, b *raft.Config) bool {
 	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Learners, b.Learners)
 }
 
-// request asks the leader for the configuration r.want, unless it would leave no quorum.
-func (o *operator) request(r *changeRequest, leader *server) {
-	if len(o.stoppedVoters(r)) > 0 {
-		o.world.obs.changeStage(r, leader, narration.Blocked)
-		return
-	}
-	r.handle = o.newHandle(changeHandle)
+// ask begins an attempt, and returns the event that asks the leader for the configuration r.want.
+func (r *changeRequest) ask(leader *server, handle raft.Handle, committed raft.Index) *raft.ChangeMembership {
+	r.handle = handle
 	r.leader = leader.id
 	r.term = leader.status.Term
-	r.since = max(leader.status.Commit, o.world.committed)
+	r.since = max(leader.status.Commit, committed)
 
-	// The node may answer during this call, so handleChangeAnswer must already find the handle.
-	o.world.runRaft(leader, &raft.ChangeMembership{
+	return &raft.ChangeMembership{
 		Handle:   r.handle,
 		Voters:   slices.Clone(r.want.Voters),
 		Learners: slices.Clone(r.want.Learners),
 		Joint:    r.joint,
 		Force:    r.force,
-	})
+	}
 }
 
-// stoppedVoters returns the crashed and paused voters, if a change that removes voters would leave no
-// quorum. The leader detects a silent server only after an election timeout; the operator sees
-// it at once. It returns nil for a forced change.
-func (o *operator) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
-	if !r.kind.removesVoters || r.force {
-		return nil
-	}
-	for _, id := range r.want.Voters {
-		if s := &o.world.servers[id-1]; !s.up || o.world.sim.Paused(s.node) {
-			stopped = append(stopped, id)
-		}
-	}
-	if len(r.want.Voters)-len(stopped) >= raft.Quorum(len(r.want.Voters)) {
-		return nil
-	}
-	return stopped
-}
-
-// handleChangeAnswer handles a node's answer to a change of membership.
-func (o *operator) handleChangeAnswer(s *server, a *raft.Answer) {
-	i := slices.IndexFunc(o.changes, func(r changeRequest) bool { return r.handle == a.Handle })
-	if i < 0 {
-		return // a later attempt replaced this one, or the request is closed
-	}
-	r := &o.changes[i]
-	obs := &o.world.obs
+// handleAnswer handles a node's answer to the present attempt.
+func (r *changeRequest) handleAnswer(obs *observer, s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 		r.appended = true
@@ -218,7 +152,7 @@ func (o *operator) handleChangeAnswer(s *server, a *raft.Answer) {
 		r.endAttempt()
 		obs.changeStage(r, s, narration.Uncertain)
 	case raft.Invalid:
-		o.close(r, s, narration.Rejected)
+		r.close(obs, s, narration.Rejected)
 	default:
 		r.handle = 0
 		r.refusal = a.Outcome
@@ -227,16 +161,16 @@ func (o *operator) handleChangeAnswer(s *server, a *raft.Answer) {
 }
 
 // giveUp closes a request that has used all its attempts. leader may be nil.
-func (o *operator) giveUp(r *changeRequest, leader *server) {
-	why := o.changeObstacle(leader, r)
+func (r *changeRequest) giveUp(sys *system, obs *observer, leader *server) {
+	why := changeObstacle(sys, leader, r)
 	r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, why)
-	o.world.judge.ChangeGivenUp(r.at, why)
-	o.close(r, nil, narration.TimedOut)
+	sys.judge.ChangeGivenUp(r.at, why)
+	r.close(obs, nil, narration.TimedOut)
 }
 
 // close reports the last stage of a request and closes it.
-func (o *operator) close(r *changeRequest, leader *server, last narration.Stage) {
-	o.world.obs.changeStage(r, leader, last)
+func (r *changeRequest) close(obs *observer, leader *server, last narration.Stage) {
+	obs.changeStage(r, leader, last)
 	r.endAttempt()
 	r.state = changeClosed
 }

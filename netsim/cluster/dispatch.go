@@ -45,7 +45,7 @@ func (w *World) fireTimer(ev *netsim.Event) {
 		w.evTimer.DiskFull = w.sim.Full(s.node)
 		w.driveRaft(s, &w.evTimer)
 	case ev.Node == operatorNode:
-		w.operator.retry()
+		w.retryChanges()
 	default:
 		w.evClientTimer.Key = int(ev.Key)
 		w.driveClient(w.clients.at(ev.Node), &w.evClientTimer)

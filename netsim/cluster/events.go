@@ -127,7 +127,7 @@ func (w *World) needsConclusion() bool {
 
 // concludeEvent handles the membership changes and violations that an event caused.
 func (w *World) concludeEvent() {
-	w.operator.finishChanges()
+	w.operator.finishChanges(&w.system, &w.obs)
 	if w.hasUnseenConfig() {
 		w.handleNewConfig()
 	}
