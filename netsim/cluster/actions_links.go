@@ -47,16 +47,16 @@ func partition(w *World, groups [][]script.Endpoint) {
 			client := w.clients[j].node
 			if group[client] != 0 {
 				separated := group[node] != group[client]
-				w.cutBothWays(node, client, separated)
+				cutBothWays(w.sim, node, client, separated)
 			}
 		}
 	}
 }
 
 // cutBothWays cuts both directions between two nodes, or restores them if cut is false.
-func (w *World) cutBothWays(a, b netsim.NodeID, cut bool) {
-	w.sim.Cut(a, b, cut)
-	w.sim.Cut(b, a, cut)
+func cutBothWays(sim *netsim.Sim, a, b netsim.NodeID, cut bool) {
+	sim.Cut(a, b, cut)
+	sim.Cut(b, a, cut)
 }
 
 // partitionText returns the predicate for a partition of the given servers, such as "cuts S1 and S2
@@ -94,7 +94,7 @@ func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 		w.obs.actsOn(ids)
 		for _, other := range except(w.servers.ids(), ids...) {
 			for _, id := range ids {
-				w.cutBothWays(serverNode(id), serverNode(other), true)
+				cutBothWays(w.sim, serverNode(id), serverNode(other), true)
 			}
 		}
 		return words.Names(ids) + words.ByCount(len(ids), " is", " are") + " isolated"
@@ -120,7 +120,7 @@ func bridge(w *World, id raft.ID) {
 				w.sim.Cut(serverNode(a), serverNode(b), inDifferentHalves)
 			}
 		}
-		w.cutBothWays(serverNode(a), serverNode(id), false)
+		cutBothWays(w.sim, serverNode(a), serverNode(id), false)
 	}
 }
 

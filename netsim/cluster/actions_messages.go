@@ -17,7 +17,7 @@ func planDrop(w *World, a script.Drop) (actionFunc, error) {
 	if !w.sim.InTransit(a.Message) {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
-	if a.Checksum != 0 && a.Checksum != w.messageChecksum(a.Message) {
+	if a.Checksum != 0 && a.Checksum != messageChecksum(w.sim, a.Message) {
 		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
 	}
 	return func() string {
@@ -29,11 +29,11 @@ func planDrop(w *World, a script.Drop) (actionFunc, error) {
 // messageChecksum identifies a message in flight in any run, or is 0 if there is none. The number of a
 // message is not enough: with other code or earlier actions, a saved "drop" would hit another message of that
 // number. The checksum has at most five digits, to keep the web address of a run short.
-func (w *World) messageChecksum(number netsim.EventID) uint32 {
-	for f := range w.sim.Flights {
+func messageChecksum(sim *netsim.Sim, number netsim.EventID) uint32 {
+	for f := range sim.Flights {
 		if f.Number == number {
 			h := netsim.Mix(uint64(f.From)<<8|uint64(f.To), uint64(f.Sent))
-			return 1 + uint32(netsim.Mix(h, w.digestOf(f.Payload))%99_999)
+			return 1 + uint32(netsim.Mix(h, new(digester).of(f.Payload))%99_999)
 		}
 	}
 	return 0
@@ -42,7 +42,7 @@ func (w *World) messageChecksum(number netsim.EventID) uint32 {
 // Pin returns an action as a journal records it now: a [script.Drop] gets its checksum.
 func (w *World) Pin(a script.Action) script.Action {
 	if drop, ok := a.(script.Drop); ok && drop.Checksum == 0 {
-		drop.Checksum = w.messageChecksum(drop.Message)
+		drop.Checksum = messageChecksum(w.sim, drop.Message)
 		return drop
 	}
 	return a

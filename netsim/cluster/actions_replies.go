@@ -7,7 +7,6 @@ import (
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -17,17 +16,17 @@ import (
 // operation, and never a redirect or another refusal.
 //
 // If such a reply is in flight, the action drops it. Otherwise the action waits in World.repliesToLose, and
-// loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
+// replyLosses.lose drops the next one that a server sends. The observer then follows the retry: see LostReply.
 
 func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
 	return func() string {
-		if reply, found := w.firstReplyInFlight(a); found {
+		if reply, found := firstReplyInFlight(&w.system, a); found {
 			w.obs.actsOnLink(reply.From, reply.To)
 			w.sim.DropOnTheWay(reply.Payload)
 			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
 		}
 
-		w.repliesToLose = append(slices.Clip(w.repliesToLose), a) // a copy, because clones share the list
+		w.repliesToLose.add(a)
 		if a.Client != 0 {
 			return fmt.Sprintf("The next reply to C%d will be lost", a.Client)
 		}
@@ -36,10 +35,10 @@ func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
 }
 
 // firstReplyInFlight returns the reply that would arrive first, among those to which an action applies.
-func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, found bool) {
-	for _, f := range w.sim.InFlight(nil) {
+func firstReplyInFlight(sys *system, a script.LoseReply) (first netsim.Flight, found bool) {
+	for _, f := range sys.sim.InFlight(nil) {
 		r, isReply := f.Payload.(*kv.Reply)
-		if !isReply || f.Lost != netsim.NotLost || !w.matchesReply(a, r) {
+		if !isReply || f.Lost != netsim.NotLost || !matchesReply(sys.clients, a, r) {
 			continue
 		}
 		if !found || f.Due < first.Due {
@@ -51,26 +50,30 @@ func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, fou
 }
 
 // matchesReply reports whether an action applies to a reply. An action without a client applies to all clients.
-func (w *World) matchesReply(a script.LoseReply, r *kv.Reply) bool {
+func matchesReply(clients clientList, a script.LoseReply, r *kv.Reply) bool {
 	matchesClient := a.Client == 0 || a.Client == r.Client
-	return matchesClient && w.clients.completedBy(r) != nil
+	return matchesClient && clients.completedBy(r) != nil
 }
 
-// loseReply loses a reply that was just sent, if an action waits for it.
-func (w *World) loseReply(r *kv.Reply) {
-	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
+// replyLosses has the actions that wait for a reply. Clones share it, so a change makes a new list.
+type replyLosses []script.LoseReply
+
+func (waiting *replyLosses) add(a script.LoseReply) { *waiting = append(slices.Clip(*waiting), a) }
+
+// lose loses a reply that was just sent, if an action waits for it.
+func (waiting *replyLosses) lose(sys *system, r *kv.Reply) (lost bool) {
+	list := *waiting
+	i := slices.IndexFunc(list, func(a script.LoseReply) bool { return matchesReply(sys.clients, a, r) })
 	if i < 0 {
-		return
+		return false
 	}
-	dropped := w.sim.DropOnTheWay(r)
+	dropped := sys.sim.DropOnTheWay(r)
 	if !dropped {
-		return // the network loses this reply anyway, so the action waits for the next
+		return false // the network loses this reply anyway, so the action waits for the next
 	}
 
-	w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
-	// The fault happens only now, so the cluster gets new time to make progress.
-	w.liveness.Disturb(liveness.Disruption)
-	w.updateLiveness()
+	*waiting = slices.Concat(list[:i], list[i+1:])
+	return true
 }
 
 // LosesReply reports whether an action has yet to lose its reply. That is so while it waits for a reply,

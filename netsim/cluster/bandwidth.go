@@ -25,12 +25,12 @@ func batchLimitOf(cfg *script.Config) int {
 
 // sendLimited puts a message into the queue of its link.
 func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	digest := w.digestToSend(m)
+	digest := w.digests.toSend(m)
 	oldMaxLatency := w.sim.MaxLatency()
-	w.buf = m.AppendTo(w.buf[:0])
-	w.sim.SendSized(s.node, serverNode(to), m, digest, len(w.buf), cause)
+	size := len(w.digests.encode(m))
+	w.sim.SendSized(s.node, serverNode(to), m, digest, size, cause)
 	if w.sim.MaxLatency() != oldMaxLatency { // the largest message counts for the timing requirement
-		w.updateLiveness()
+		w.progress.update(&w.system)
 	}
 }
 
@@ -45,9 +45,8 @@ func (w *World) receiveLimited(s *server) {
 
 	tookData := s.lastSave != oldSave || s.status.Have > oldSnapshotBytes
 	newDataWaited := waited && carriesData(w.evDeliver.Msg) && tookData
-	if newDataWaited || w.liveness.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
-		w.liveness.Disturb(liveness.Congestion)
-		w.updateLiveness()
+	if newDataWaited || w.progress.monitor.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
+		w.progress.disturb(&w.system, liveness.Congestion)
 	}
 }
 

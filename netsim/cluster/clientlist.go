@@ -28,3 +28,11 @@ func (clients clientList) completedBy(r *kv.Reply) *operation {
 	}
 	return nil
 }
+
+// byID returns a client. One that does not exist yet has done nothing.
+func (clients clientList) byID(id kv.ClientID) *client {
+	if !clients.has(id) {
+		return &client{id: id}
+	}
+	return &clients[id-1]
+}

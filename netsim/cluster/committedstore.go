@@ -16,6 +16,7 @@ import (
 type newestStore struct {
 	server raft.ID       // the first server that applied the last entry; None after its crash
 	keys   []kv.KeyValue // its store at the crash; read-only
+	cache  storeCache
 }
 
 // storeCache is the last store that committedKeys has read. It is valid until the next commit.
@@ -24,32 +25,41 @@ type storeCache struct {
 	keys      []kv.KeyValue // sorted by key
 }
 
+// clone returns a copy without the cache, which refers to the memory of a service.
+func (store *newestStore) clone() newestStore {
+	return newestStore{server: store.server, keys: store.keys}
+}
+
+// moveTo records the server that is the first to have applied a further entry.
+func (store *newestStore) moveTo(id raft.ID) { store.server = id }
+
 // committedKeys returns the store after all committed entries.
-func (w *World) committedKeys() []kv.KeyValue {
-	if w.newestStore.server == raft.None {
-		return w.newestStore.keys
+func (store *newestStore) committedKeys(sys *system) []kv.KeyValue {
+	if store.server == raft.None {
+		return store.keys
 	}
-	if w.cachedStore.committed != w.committed {
+	if store.cache.committed != sys.committed {
 		var st kv.ServerStatus
-		s := &w.servers[w.newestStore.server-1]
+		s := &sys.servers[store.server-1]
 		if !s.up || callMachine("Inspect", func() { s.kv.Inspect(&st) }) != "" {
-			return w.newestStore.keys
+			return store.keys
 		}
-		w.cachedStore = storeCache{committed: w.committed, keys: st.Keys}
+		store.cache = storeCache{committed: sys.committed, keys: st.Keys}
 	}
-	return w.cachedStore.keys
+	return store.cache.keys
 }
 
-// keepStore keeps the committed values before a server crashes.
-func (w *World) keepStore(s *server) {
-	if w.newestStore.server == s.id {
-		w.newestStore = newestStore{keys: w.committedKeys()}
+// rescue keeps the committed values before a server crashes.
+func (store *newestStore) rescue(sys *system, s *server) {
+	if store.server == s.id {
+		store.keys = store.committedKeys(sys)
+		store.server = raft.None
 	}
 }
 
-// committedValue returns the value of a key after all committed entries, or nil.
-func (w *World) committedValue(key string) []byte {
-	keys := w.committedKeys()
+// value returns the value of a key after all committed entries, or nil.
+func (store *newestStore) value(sys *system, key string) []byte {
+	keys := store.committedKeys(sys)
 	i, found := slices.BinarySearchFunc(keys, key, func(k kv.KeyValue, key string) int { return strings.Compare(k.Key, key) })
 	if found {
 		return keys[i].Value

@@ -21,21 +21,34 @@ const (
 	initialReply
 )
 
-// digestOf is the digest of a payload.
-func (w *World) digestOf(payload any) uint64 {
+// digester computes the digests and sizes of messages without allocating. Its zero value is ready for use.
+type digester struct {
+	buf              []byte
+	lastAppend       *raft.AppendEntries // cache of toSend
+	lastAppendDigest uint64
+}
+
+// encode returns the encoding of a message. It is valid until the next call of any method.
+func (d *digester) encode(m raft.Message) []byte {
+	d.buf = m.AppendTo(d.buf[:0])
+	return d.buf
+}
+
+// of returns the digest of a payload.
+func (d *digester) of(payload any) uint64 {
 	switch m := payload.(type) {
 	case *kv.Request:
 		return digestRequest(m)
 	case *kv.Reply:
 		return digestReply(m)
 	case raft.Message:
-		return w.digestMessage(m)
+		return d.ofMessage(m)
 	}
 	return 0
 }
 
-// digestMessage returns the digest of a Raft message.
-func (w *World) digestMessage(m raft.Message) uint64 {
+// ofMessage returns the digest of a Raft message.
+func (d *digester) ofMessage(m raft.Message) uint64 {
 	switch m := m.(type) {
 	case *raft.AppendEntries:
 		return digestAppend(m)
@@ -44,22 +57,21 @@ func (w *World) digestMessage(m raft.Message) uint64 {
 		h = netsim.Fold(netsim.Fold(h, uint64(m.Index)), m.Round)
 		return netsim.Fold(netsim.Fold(h, uint64(m.ConflictTerm)), uint64(m.ConflictIndex))
 	}
-	w.buf = m.AppendTo(w.buf[:0])
-	return netsim.Digest(w.buf)
+	return netsim.Digest(d.encode(m))
 }
 
-// digestToSend is like digestMessage, but caches the last AppendEntries, which often goes to
+// toSend is like ofMessage, but caches the last AppendEntries, which often goes to
 // several servers. Messages are immutable, so equal pointers mean equal contents.
-func (w *World) digestToSend(m raft.Message) uint64 {
+func (d *digester) toSend(m raft.Message) uint64 {
 	a, ok := m.(*raft.AppendEntries)
 	if !ok {
-		return w.digestMessage(m)
+		return d.ofMessage(m)
 	}
-	if a != w.lastAppend {
-		w.lastAppend = a
-		w.lastAppendDigest = digestAppend(a)
+	if a != d.lastAppend {
+		d.lastAppend = a
+		d.lastAppendDigest = digestAppend(a)
 	}
-	return w.lastAppendDigest
+	return d.lastAppendDigest
 }
 
 func digestAppend(m *raft.AppendEntries) uint64 {

@@ -75,8 +75,7 @@ func TestTheDigestOfAMessageDependsOnEachOfItsFields(t *testing.T) {
 	} {
 		seen := map[uint64]string{}
 		look := func(name string) {
-			var w World
-			d := w.digestOf(payload)
+			d := new(digester).of(payload)
 			if other, taken := seen[d]; taken {
 				t.Errorf("%T: %q and %q have the same digest", payload, name, other)
 			}

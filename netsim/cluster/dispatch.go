@@ -24,8 +24,8 @@ func (w *World) dispatch(ev *netsim.Event) {
 	case netsim.Timer:
 		w.fireTimer(ev)
 	case netsim.Written:
-		if w.liveness.Written(ev.Node) {
-			w.updateLiveness()
+		if w.progress.monitor.Written(ev.Node) {
+			w.progress.update(&w.system)
 		}
 		w.makeDurable(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
 	}

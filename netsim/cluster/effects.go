@@ -185,5 +185,5 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 		w.sendLimited(s, to, m, cause)
 		return
 	}
-	w.sim.Send(s.node, serverNode(to), m, w.digestToSend(m), cause)
+	w.sim.Send(s.node, serverNode(to), m, w.digests.toSend(m), cause)
 }

@@ -39,12 +39,12 @@ func (w *World) Step(limit netsim.Time) bool {
 		return true
 	}
 
-	if w.outOfMemory || !w.sim.Next(limit, &w.currentEvent) {
+	if w.memory.exhausted || !w.sim.Next(limit, &w.currentEvent) {
 		return false
 	}
 	w.execute()
 	if len(w.scriptState.armed) > 0 {
-		w.checkTriggers()
+		w.scriptState.checkTriggers(&w.system, &w.facts)
 	}
 	return true
 }
@@ -64,7 +64,7 @@ func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choi
 func (w *World) Take(c netsim.Choice) {
 	w.sim.Take(c, &w.currentEvent)
 	w.execute()
-	w.checkTriggers()
+	w.scriptState.checkTriggers(&w.system, &w.facts)
 	for w.Triggering() {
 		w.runTrigger()
 	}
@@ -75,7 +75,7 @@ func (w *World) Take(c netsim.Choice) {
 // Steps, because it defers only one call. It does not watch the facts of "when".
 func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) (reachedLimit bool) {
 	defer w.recoverEvent()
-	for !w.outOfMemory && w.sim.Next(limit, &w.currentEvent) {
+	for !w.memory.exhausted && w.sim.Next(limit, &w.currentEvent) {
 		w.executeCurrent()
 		if len(w.judge.Violations()) > violations || w.event >= last {
 			return false
@@ -102,7 +102,7 @@ func (w *World) executeCurrent() {
 	w.renewEffectsIfDue()
 	w.beginEvent(ev)
 	w.obs.event(ev)
-	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
+	if w.verifiesMessages && ev.Kind == netsim.Delivery {
 		w.verifyMessage(ev)
 	}
 	w.dispatch(ev)
@@ -157,7 +157,7 @@ func (w *World) recoverEvent() {
 
 // verifyMessage reports a violation if a message was modified after it was sent.
 func (w *World) verifyMessage(ev *netsim.Event) {
-	if w.digestOf(ev.Payload) == ev.Digest {
+	if w.digests.of(ev.Payload) == ev.Digest {
 		return
 	}
 	from, to := endpoint(ev.Peer), endpoint(ev.Node)

@@ -14,7 +14,7 @@ func Disturbance(a script.Action) liveness.Fault { return verbOf(a).disturbance 
 func Node(w *World, id raft.ID) raft.Machine { return w.servers[id-1].raft }
 
 // Size is the estimate of a run's memory.
-func Size(w *World) int { return w.size() }
+func Size(w *World) int { return estimateMemory(&w.system, w.memory.hasViews) }
 
 // Work returns the cost of restarts: the number of entries that services applied one by one, and
 // the number that were copied into the servers' shared log.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/internal/words"
+	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
@@ -19,39 +20,39 @@ import (
 const maxShownInFact = 60
 
 // stateText describes the part of the state that a fact is about.
-func (w *World) stateText(f *script.Fact) string {
+func stateText(sys *system, store *newestStore, f *script.Fact) string {
 	switch f.Kind {
 	case script.FactLeaders, script.FactLeadersInTerm:
-		return w.leadersText()
+		return leadersText(sys.servers)
 	case script.FactDone, script.FactGot, script.FactUnanswered:
-		return w.resultText(w.clientOfFact(f))
+		return resultText(sys.clients.byID(f.Client))
 	case script.FactCommitted:
-		if term := w.judge.CommittedTerm(raft.Index(f.N)); term != 0 {
+		if term := sys.judge.CommittedTerm(raft.Index(f.N)); term != 0 {
 			return fmt.Sprintf("the committed entry %d is from term %d", f.N, term)
 		}
 		return fmt.Sprintf("no entry %d is committed", f.N)
 	case script.FactCopies, script.FactTwice:
-		logs, repeating := w.writesOf(f.Value)
+		logs, repeating := writesOf(sys.servers, f.Value)
 		return fmt.Sprintf("the write is in %d of the logs, and more than once in %d", logs, repeating)
 	case script.FactApplied:
-		return actionText("%s has that value", "%s have that value", w.serversWithValue(f.Key, f.Value), "no running server has that value")
+		return actionText("%s has that value", "%s have that value", serversWithValue(sys.servers, f.Key, f.Value), "no running server has that value")
 	case script.FactElectable:
-		return w.proofCluster().Ballot(f.Server).Text
+		return sys.proofCluster().Ballot(f.Server).Text
 	case script.FactSafe:
-		proved, text := w.proofCluster().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
+		proved, text := sys.proofCluster().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
 		if !proved {
 			return "safety is not proved: " + text
 		}
 		return text
 	case script.FactLog, script.FactStores:
-		return w.logText(w.servers.byID(f.Server))
+		return logText(sys, sys.servers.byID(f.Server))
 	case script.FactWaits:
-		if w.Busy(f.Client) {
+		if sys.clients.byID(f.Client).busy() {
 			return fmt.Sprintf("C%d waits for a reply", f.Client)
 		}
 		return fmt.Sprintf("C%d is idle", f.Client)
 	case script.FactValue:
-		value := w.committedValue(f.Key)
+		value := store.value(sys, f.Key)
 		if len(value) > maxShownInFact {
 			return fmt.Sprintf("%s has %d bytes and begins with %.*q", script.Visible(f.Key), len(value), maxShownInFact, value)
 		}
@@ -59,7 +60,7 @@ func (w *World) stateText(f *script.Fact) string {
 	}
 
 	// The remaining facts are about the state of one server.
-	switch s := w.servers.byID(f.Server); {
+	switch s := sys.servers.byID(f.Server); {
 	case s.offNetwork:
 		return words.Name(s.id) + " is not in the cluster"
 	case !s.up:
@@ -73,10 +74,10 @@ func (w *World) stateText(f *script.Fact) string {
 	}
 }
 
-func (w *World) leadersText() string {
+func leadersText(servers serverList) string {
 	var parts []string
-	for i := range w.servers {
-		if s := &w.servers[i]; s.leading() {
+	for i := range servers {
+		if s := &servers[i]; s.leading() {
 			parts = append(parts, fmt.Sprintf("%s leads term %d", words.Name(s.id), s.status.Term))
 		}
 	}
@@ -86,8 +87,8 @@ func (w *World) leadersText() string {
 	return strings.Join(parts, ", ")
 }
 
-func (w *World) logText(s *server) string {
-	last, termAt := w.logOf(s)
+func logText(sys *system, s *server) string {
+	last, termAt := sys.logOf(s)
 	if last == 0 {
 		return words.Name(s.id) + " has an empty log"
 	}
@@ -112,4 +113,18 @@ func violationsText(list []check.Violation) string {
 		return "no property is violated"
 	}
 	return "the run violates " + check.List(violated)
+}
+
+func resultText(c *client) string {
+	switch {
+	case c.busy():
+		return fmt.Sprintf("C%d waits for a reply", c.id)
+	case c.lacksResult():
+		return fmt.Sprintf("C%d has given up", c.id)
+	case !c.hasResult():
+		return fmt.Sprintf("C%d has no result", c.id)
+	case c.lastOp.Kind == kv.Get:
+		return fmt.Sprintf("C%d has read %.*q", c.id, maxShownInFact, c.last.Value)
+	}
+	return fmt.Sprintf("C%d has the result of its write", c.id)
 }

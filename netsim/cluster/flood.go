@@ -27,18 +27,23 @@ type floodCounter struct {
 	since    netsim.Time
 }
 
+// count adds a message, and returns the number in the present window.
+func (f *floodCounter) count(now netsim.Time, window time.Duration) int {
+	if f.messages == 0 || now.Sub(f.since) >= window {
+		*f = floodCounter{since: now}
+	}
+	f.messages++
+	return f.messages
+}
+
 // limitFlood counts a message that a node sends into a crowded network, and stops a node that
 // exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
 //
 //go:noinline
 func (w *World) limitFlood(s *server) bool {
 	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
-	if now := w.sim.Now(); s.flood.messages == 0 || now.Sub(s.flood.since) >= window {
-		s.flood = floodCounter{since: now}
-	}
-	s.flood.messages++
-	if s.flood.messages > maxFloodMessages {
-		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, w.describeFlood(s))
+	if sent := s.flood.count(w.sim.Now(), window); sent > maxFloodMessages {
+		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, describeFlood(w.sim, s))
 		return false
 	}
 	if w.sim.Pending() <= networkCapacity {
@@ -46,17 +51,16 @@ func (w *World) limitFlood(s *server) bool {
 	}
 
 	w.obs.messageDiscarded()
-	if !w.networkFull {
-		w.networkFull = true
+	if !w.progress.networkFull {
 		w.obs.networkOverflowed()
-		w.updateLiveness() // progress is no longer required
+		w.progress.waiveForFullNetwork(&w.system)
 	}
 	return false
 }
 
 // describeFlood returns a clause with the most frequent kind and receiver among a server's messages in
 // flight, or "" if it has none.
-func (w *World) describeFlood(s *server) string {
+func describeFlood(sim *netsim.Sim, s *server) string {
 	type class struct {
 		kind raft.MessageKind
 		to   raft.ID
@@ -64,7 +68,7 @@ func (w *World) describeFlood(s *server) string {
 	counts := map[class]int{}
 	var commonest class
 	total := 0
-	for _, f := range w.sim.InFlight(nil) {
+	for _, f := range sim.InFlight(nil) {
 		m, isRaft := f.Payload.(raft.Message)
 		if !isRaft || f.From != s.node {
 			continue

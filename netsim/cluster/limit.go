@@ -33,33 +33,42 @@ const (
 	commandCopies = 2
 )
 
-// size estimates the memory that the run takes, in bytes.
-func (w *World) size() int {
-	judgeBytes, commandBytes, valueBytes := w.judge.Size()
+// estimateMemory estimates the memory that the run takes, in bytes.
+func estimateMemory(sys *system, hasViews bool) int {
+	judgeBytes, commandBytes, valueBytes := sys.judge.Size()
 	longestLog := 0
-	for i := range w.servers {
-		longestLog = max(longestLog, w.servers[i].disk.log.len())
+	for i := range sys.servers {
+		longestLog = max(longestLog, sys.servers[i].disk.log.len())
 	}
 
 	bytesPerEntry := entryBytes
-	if w.opt.Narrate {
-		bytesPerEntry += viewEntryBytes * len(w.servers)
+	if hasViews {
+		bytesPerEntry += viewEntryBytes * len(sys.servers)
 	}
-	if committed := int(w.committed); longestLog < committed {
+	if committed := int(sys.committed); longestLog < committed {
 		commandBytes = commandBytes / committed * longestLog // a snapshot stands for the others
 	}
-	return judgeBytes + longestLog*bytesPerEntry + commandBytes*commandCopies + valueBytes*2*len(w.servers)
+	return judgeBytes + longestLog*bytesPerEntry + commandBytes*commandCopies + valueBytes*2*len(sys.servers)
 }
 
-// limitMemory ends the run if it takes too much memory. last is the last index committed.
-func (w *World) limitMemory(last raft.Index) {
-	w.nextMemoryCheck = last + memoryCheckEvery
-	limit := w.opt.memoryLimit()
-	if limit == 0 || w.outOfMemory || w.size() < limit {
-		return
+// memoryBudget decides when a run takes too much memory.
+type memoryBudget struct {
+	limit     int        // in bytes, or 0 for none
+	hasViews  bool       // the run is narrated, so a view has its logs too
+	nextCheck raft.Index // commit index of the next estimate
+	exhausted bool       // the run has ended; it stays set
+}
+
+func (m *memoryBudget) isDue(committed raft.Index) bool { return committed >= m.nextCheck }
+
+// check estimates the memory, and reports whether it has reached the limit for the first time.
+func (m *memoryBudget) check(sys *system) (ranOut bool) {
+	m.nextCheck = sys.committed + memoryCheckEvery
+	if m.limit == 0 || m.exhausted {
+		return false
 	}
-	w.outOfMemory = true
-	w.obs.remarked(raft.None, w.Full().Error())
+	m.exhausted = estimateMemory(sys, m.hasViews) >= m.limit
+	return m.exhausted
 }
 
 // ErrFull is the cause of the error of [World.Full].
@@ -69,7 +78,7 @@ var ErrFull = errors.New("the run has ended")
 // Options.Memory allows. Then no event happens any more, and an action is refused with this
 // error. It is nil as long as the run can go on.
 func (w *World) Full() error {
-	if !w.outOfMemory {
+	if !w.memory.exhausted {
 		return nil
 	}
 	return fmt.Errorf("%w: %s. Start a new one; with `snapshot 100000` the log stays short", ErrFull, w.FullReason())
@@ -77,5 +86,5 @@ func (w *World) Full() error {
 
 // FullReason returns the clause that follows ErrFull in the error of Full, without its advice.
 func (w *World) FullReason() string {
-	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.opt.memoryLimit()>>20)
+	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.memory.limit>>20)
 }

@@ -33,17 +33,8 @@ func appendOperations(b []byte, list []operation) []byte {
 	return b
 }
 
-// window returns the limit of outstanding operations for each client.
-func (w *World) window() int { return max(w.cfg.Window, 1) }
-
 // Busy reports whether a client has an operation outstanding or waiting.
-func (w *World) Busy(id kv.ClientID) bool {
-	if !w.clients.has(id) {
-		return false
-	}
-	c := &w.clients[id-1]
-	return len(c.outstanding) > 0 || len(c.queue) > 0
-}
+func (w *World) Busy(id kv.ClientID) bool { return w.clients.has(id) && w.clients[id-1].busy() }
 
 // invoke gives a client the operation of an action. busy means that its window is full, so the operation has to wait.
 func (w *World) invoke(c *client, op kv.Op, via raft.ID) (busy bool) {
@@ -79,7 +70,7 @@ func (w *World) startOperations(c *client) {
 			return
 		}
 		queued := len(c.queue) > 0
-		if !queued && !w.hasWorkloadFor(c) {
+		if !queued && !w.load.includes(c, w.activeClients) {
 			return
 		}
 
@@ -91,7 +82,7 @@ func (w *World) startOperations(c *client) {
 			o.route = c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)
 		} else {
-			w.drawOperation(c, &o.op)
+			w.load.draw(c, &o.op)
 		}
 
 		w.judge.Invoked(c.id, o.op)
@@ -108,8 +99,7 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 		return
 	}
 	if o.givenUp {
-		c.gaveUp = true
-		c.completedAtGiveUp = c.completed
+		c.recordGiveUp()
 		w.judge.Abandoned(c.id, o.sent)
 		return
 	}

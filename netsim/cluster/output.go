@@ -16,7 +16,7 @@ func (w *World) View(v *View) {
 	v.source.set(w)
 	v.Digest = w.Digest()
 	v.Stats = w.Stats()
-	v.Load = w.load
+	v.Load = w.load.Load
 	v.Reads = w.reads
 	v.Hidden = w.scriptState.hidden
 

@@ -55,8 +55,7 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	}
 	if r := step.Result; r != nil && r.Expired {
 		c.takeFinished(r.Seq, w.window())
-		c.gaveUp = true
-		c.completedAtGiveUp = c.completed
+		c.recordGiveUp()
 		w.judge.Abandoned(c.id, r.Seq)
 	} else if r != nil {
 		w.finishOperation(c, r)
@@ -67,14 +66,14 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 }
 
 // sendRecordedReply sends a reply of a server in a recording.
-func (w *World) sendRecordedReply(s *server, t *Transit) {
+func sendRecordedReply(sys *system, obs *observer, s *server, t *Transit) {
 	r := t.Payload.(*kv.Reply)
-	_, isRequest := w.currentEvent.Payload.(*kv.Request)
-	answersAtOnce := isRequest && w.currentEvent.Kind == netsim.Delivery
+	_, isRequest := sys.currentEvent.Payload.(*kv.Request)
+	answersAtOnce := isRequest && sys.currentEvent.Kind == netsim.Delivery
 	if r.Duplicate && answersAtOnce {
-		w.obs.answeredFromSession(s, r)
+		obs.answeredFromSession(s, r)
 	} else if r.By != kv.ReadsByLog {
-		w.obs.readServed(s, r)
+		obs.readServed(s, r)
 	}
-	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
+	sys.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, sys.event, t.Latency, t.LostAfter)
 }

@@ -21,7 +21,7 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	player.Step(ev, out)
 	remarks := player.Remarks()
 
-	w.sendRecorded(s, player, out.Sends, remarks.Copies)
+	sendRecorded(&w.system, s, out.Sends, remarks.Copies)
 	out.Sends = out.Sends[:0]
 
 	if remarks.Synced > s.durable {
@@ -36,23 +36,23 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 
 	for _, t := range remarks.Replies {
-		w.sendRecordedReply(s, t)
+		sendRecordedReply(&w.system, &w.obs, s, t)
 	}
 	w.reportRemarks(s, &remarks)
 }
 
 // sendRecorded puts messages on the network with their recorded latencies and losses. copies has the positions of
 // those that the network has duplicated, in increasing order.
-func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies []int) {
+func sendRecorded(sys *system, s *server, sends []raft.Send, copies []int) {
 	for i, snd := range sends {
 		to := serverNode(snd.To)
 		digest := uint64(snd.Msg.MessageTerm())
-		latency, lostAfter := player.Flight(snd.Msg)
+		latency, lostAfter := s.raft.(Player).Flight(snd.Msg)
 		if len(copies) > 0 && copies[0] == i {
 			copies = copies[1:]
-			w.sim.SendRecordedCopy(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
+			sys.sim.SendRecordedCopy(s.node, to, snd.Msg, digest, sys.event, latency, lostAfter)
 		} else {
-			w.sim.SendRecorded(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
+			sys.sim.SendRecorded(s.node, to, snd.Msg, digest, sys.event, latency, lostAfter)
 		}
 	}
 }

@@ -16,7 +16,7 @@ import (
 //
 // A rule is off either because the user has said so (rules.without), or in secret, as a seeded bug (rules.bug).
 
-// ruleRerun has the settings and the results of these second runs of a step. It sees the world only through a stepIn.
+// ruleRerun has the settings and the results of these second runs of a step.
 type ruleRerun struct {
 	twins   bool                      // each step is compared with that of a machine without the seeded bug
 	selects func(netsim.EventID) bool // see Options.Compare
@@ -26,15 +26,6 @@ type ruleRerun struct {
 	states      [2][]byte        // the memory of sameState
 }
 
-// stepIn has the facts about the world that a ruleRerun needs for one step.
-type stepIn struct {
-	code  *Code
-	rules *switches
-	event netsim.EventID
-}
-
-func (w *World) stepIn() stepIn { return stepIn{code: &w.code, rules: &w.rules, event: w.event} }
-
 func (r *ruleRerun) clone() ruleRerun {
 	return ruleRerun{twins: r.twins, selects: r.selects, departures: slices.Clone(r.departures), differences: slices.Clone(r.differences)}
 }
@@ -43,32 +34,32 @@ func (r *ruleRerun) clone() ruleRerun {
 func (r *ruleRerun) active() bool { return r.twins || r.selects != nil }
 
 // comparedRules returns the switched-off rules that need a comparison machine in the current event.
-func (r *ruleRerun) comparedRules(in stepIn, ev any) []string {
+func (r *ruleRerun) comparedRules(sys *system, ev any) []string {
 	switch ev.(type) {
 	case *raft.SetRules, *kv.SetRules:
 		return nil // the rules of the two machines differ by design
 	}
 	switch {
 	case r.twins:
-		return []string{in.rules.bug}
-	case r.selects != nil && r.selects(in.event):
-		return in.rules.without
+		return []string{sys.rules.bug}
+	case r.selects != nil && r.selects(sys.event):
+		return sys.rules.without
 	}
 	return nil
 }
 
 // record records that a machine differs from its comparison machine for a rule in the current event.
-func (r *ruleRerun) record(in stepIn, rule string) {
-	if rule == in.rules.bug {
-		if n := len(r.departures); n == 0 || r.departures[n-1] != in.event {
-			r.departures = append(r.departures, in.event)
+func (r *ruleRerun) record(sys *system, rule string) {
+	if rule == sys.rules.bug {
+		if n := len(r.departures); n == 0 || r.departures[n-1] != sys.event {
+			r.departures = append(r.departures, sys.event)
 		}
 		return
 	}
 
 	// An event can have several steps. It has at most one difference for each rule, so those are the last ones.
-	d := Difference{Event: in.event, Rule: rule}
-	recent := r.differences[max(0, len(r.differences)-len(in.rules.without)):]
+	d := Difference{Event: sys.event, Rule: rule}
+	recent := r.differences[max(0, len(r.differences)-len(sys.rules.without)):]
 	if !slices.Contains(recent, d) {
 		r.differences = append(r.differences, d)
 	}
@@ -84,14 +75,14 @@ type machine[M, Event, Effects any] interface {
 // stepAndCompare steps m and its comparison machines, and records the differences. create makes a new machine of that
 // kind, and setRules the event that tells it which rules are off.
 func stepAndCompare[M machine[M, Event, Effects], Event, Effects any](
-	r *ruleRerun, in stepIn, m M, ev Event, out *Effects,
+	r *ruleRerun, sys *system, m M, ev Event, out *Effects,
 	create func() M, setRules func(off []string) Event, sameEffects func(a, b *Effects) bool,
 ) {
-	rules := r.comparedRules(in, ev)
+	rules := r.comparedRules(sys, ev)
 	others := make([]M, len(rules))
 	effects := make([]Effects, len(rules))
 	for i, rule := range rules {
-		off := in.rules.allOffExcept(rule)
+		off := sys.rules.allOffExcept(rule)
 		if start, isStart := startWithout(ev, off).(Event); isStart {
 			others[i] = create()
 			others[i].Step(start, &effects[i])
@@ -104,9 +95,9 @@ func stepAndCompare[M machine[M, Event, Effects], Event, Effects any](
 
 	m.Step(ev, out)
 	for i, rule := range rules {
-		others[i].Step(setRules(in.rules.allOff()), new(Effects)) // the rules are part of the state
+		others[i].Step(setRules(sys.rules.allOff()), new(Effects)) // the rules are part of the state
 		if !sameEffects(&effects[i], out) || !r.sameState(others[i], m) {
-			r.record(in, rule)
+			r.record(sys, rule)
 		}
 	}
 }
@@ -131,23 +122,23 @@ func startWithout(ev any, off []string) any {
 }
 
 // stepRaft steps a node and its comparison machines. A Raft without rules has none: its clones may be slow.
-func (r *ruleRerun) stepRaft(in stepIn, m raft.Machine, ev raft.Event, out *raft.Effects) {
-	if len(in.code.Raft.Rules) == 0 {
+func (r *ruleRerun) stepRaft(sys *system, m raft.Machine, ev raft.Event, out *raft.Effects) {
+	if len(sys.code.Raft.Rules) == 0 {
 		m.Step(ev, out)
 		return
 	}
 	setRules := func(off []string) raft.Event { return &raft.SetRules{Without: off} }
-	stepAndCompare(r, in, m, ev, out, in.code.Raft.New, setRules, sameRaftEffects)
+	stepAndCompare(r, sys, m, ev, out, sys.code.Raft.New, setRules, sameRaftEffects)
 }
 
-func (r *ruleRerun) stepService(in stepIn, m kv.Server, ev kv.ServerEvent, out *kv.ServerEffects) {
+func (r *ruleRerun) stepService(sys *system, m kv.Server, ev kv.ServerEvent, out *kv.ServerEffects) {
 	setRules := func(off []string) kv.ServerEvent { return &kv.SetRules{Without: off} }
-	stepAndCompare(r, in, m, ev, out, in.code.Server.New, setRules, sameServiceEffects)
+	stepAndCompare(r, sys, m, ev, out, sys.code.Server.New, setRules, sameServiceEffects)
 }
 
-func (r *ruleRerun) stepClient(in stepIn, m kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
+func (r *ruleRerun) stepClient(sys *system, m kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
 	setRules := func(off []string) kv.ClientEvent { return &kv.SetRules{Without: off} }
-	stepAndCompare(r, in, m, ev, out, in.code.Client.New, setRules, sameClientEffects)
+	stepAndCompare(r, sys, m, ev, out, sys.code.Client.New, setRules, sameClientEffects)
 }
 
 // sameState reports whether two machines are in the same state. A state has the whole log, so this reuses its memory.

@@ -77,7 +77,7 @@ func rerunProbe(r *ruleRerun, machine string, rules *switches) *ruleProbe {
 	code.Server.New = func() kv.Server { return new(probeService) }
 	code.Client.New = func() kv.Client { return new(probeClient) }
 	events := []netsim.EventID{1, 2, 2, 3}
-	in := func(step int) stepIn { return stepIn{code: &code, rules: rules, event: events[step]} }
+	in := func(step int) *system { return &system{code: code, rules: *rules, event: events[step]} }
 	off := rules.allOff()
 
 	switch machine {

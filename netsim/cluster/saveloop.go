@@ -28,31 +28,30 @@ type saveLoop struct {
 	lastIndex raft.Index // of the node's log when the chain began
 }
 
-// limitSaveLoop counts the Saves that a node has requested in reply to one Saved. It stops a node that exceeds
-// the limit.
-func (w *World) limitSaveLoop(s *server, saves uint64) {
-	loop := &s.saveLoop
-	if now := w.sim.Now(); loop.saves == 0 || loop.at != now {
-		limit := maxSavesWithoutEntries + maxSavesPerEntry*uint64(w.largestBacklog())
+// count counts the Saves that a node has requested in reply to one Saved. It returns an error if the node exceeds
+// the limit, and must be stopped.
+func (loop *saveLoop) count(sys *system, s *server, saves uint64) error {
+	if now := sys.sim.Now(); loop.saves == 0 || loop.at != now {
+		limit := maxSavesWithoutEntries + maxSavesPerEntry*uint64(largestBacklog(sys.servers))
 		*loop = saveLoop{limit: limit, at: now, lastIndex: s.lastLog}
 	}
 	loop.saves += saves
 	if loop.saves <= loop.limit || len(s.saves) == 0 {
-		return
+		return nil
 	}
 
 	s.loopedEntries += s.lastLog - min(loop.lastIndex, s.lastLog)
 	last := &s.saves[len(s.saves)-1]
-	w.fail(s, "saves without end at one instant: it has answered Saved with a further Save %d times, and no time has passed. "+
+	return fmt.Errorf("saves without end at one instant: it has answered Saved with a further Save %d times, and no time has passed. "+
 		"The last Save has %s", loop.saves, saveContents(last))
 }
 
 // largestBacklog returns the length of the longest log. The entries of stopped chains do not count, or each such
 // chain would multiply the limit of the next one.
-func (w *World) largestBacklog() raft.Index {
+func largestBacklog(servers serverList) raft.Index {
 	var longest, looped raft.Index
-	for i := range w.servers {
-		s := &w.servers[i]
+	for i := range servers {
+		s := &servers[i]
 		longest = max(longest, s.lastLog, s.status.Last())
 		looped += s.loopedEntries
 	}

@@ -16,7 +16,7 @@ import (
 // save starts a durable write. If the save is invalid, it stops the server and returns false.
 func (w *World) save(s *server, sv *raft.Save) bool {
 	base, last := s.logAfterSnapshot(sv.Snapshot)
-	if err := w.checkSave(s, sv, base, last); err != nil {
+	if err := checkSave(&w.code, s, sv, base, last); err != nil {
 		w.fail(s, "%v", err)
 		return false
 	}
@@ -40,13 +40,13 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 
 // checkSave returns an error if a save breaks the contract. Its text follows the name of the server. base and last are
 // the results of logAfterSnapshot.
-func (w *World) checkSave(s *server, sv *raft.Save, base, last raft.Index) error {
+func checkSave(code *Code, s *server, sv *raft.Save, base, last raft.Index) error {
 	switch {
 	case sv.Seq != s.lastSave+1:
 		return fmt.Errorf("numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
 	case sv.From == 0 && len(sv.Entries) > 0:
 		return errors.New("saves entries without saying from where (Save.From is 0)")
-	case sv.Snapshot != nil && base == 0 && w.code.Playback == nil: // a recorded server can lose its snapshot
+	case sv.Snapshot != nil && base == 0 && code.Playback == nil: // a recorded server can lose its snapshot
 		return errors.New("saves a snapshot of index 0, but a snapshot covers at least entry 1")
 	case base < s.lastBase && sv.From != base+1:
 		return fmt.Errorf("saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", base, s.lastBase)
@@ -101,7 +101,9 @@ func (w *World) reportSaved(s *server) {
 	w.evSaved.Seq = s.reportedSave
 	w.driveRaft(s, &w.evSaved)
 	if s.lastSave > earlierSave && s.up {
-		w.limitSaveLoop(s, uint64(s.lastSave-earlierSave))
+		if err := s.saveLoop.count(&w.system, s, uint64(s.lastSave-earlierSave)); err != nil {
+			w.fail(s, "%v", err)
+		}
 	}
 }
 

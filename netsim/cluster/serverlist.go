@@ -69,3 +69,35 @@ func (servers serverList) leader() *server {
 	}
 	return latest
 }
+
+// mostUpToDate returns the running server with the most up-to-date log, or nil.
+func (servers serverList) mostUpToDate() (best *server) {
+	var bestStatus raft.Status
+	for i := range servers {
+		s := &servers[i]
+		if !s.up {
+			continue
+		}
+		st := s.readStatus()
+		if best == nil || isMoreUpToDate(&st, &bestStatus) {
+			best = s
+			bestStatus = st
+		}
+	}
+	return best
+}
+
+// isMoreUpToDate reports whether one log is more up to date than another (section 5.4.1).
+func isMoreUpToDate(a, b *raft.Status) bool {
+	if lastTerm(a) != lastTerm(b) {
+		return lastTerm(a) > lastTerm(b)
+	}
+	return a.Last() > b.Last()
+}
+
+func lastTerm(st *raft.Status) raft.Term {
+	if e := st.Entry(st.Last()); e != nil {
+		return e.Term
+	}
+	return st.Snapshot.Term
+}

@@ -23,14 +23,14 @@ func (w *World) inspect(s *server) {
 	w.judge.Status(s.id, st)
 
 	if st.ConfigIndex != oldConfigIndex || w.hasUnseenConfig() {
-		w.checkLastConfig(s)
+		checkLastConfig(&w.system, s)
 	}
 	if st.Role != oldRole || st.Term != oldTerm {
 		w.handleNewRole(st, oldRole, oldTerm)
 	}
 	learnedOfCommit := hadUncommittedConfig && !hasUncommittedConfig(st)
-	if learnedOfCommit && w.wasVoter(s) {
-		w.updateLiveness() // a former voter now starts no more elections
+	if learnedOfCommit && w.progress.wasVoter(s) {
+		w.progress.update(&w.system) // a former voter now starts no more elections
 	}
 	w.obs.status(s, &w.raftOut)
 }
@@ -39,6 +39,6 @@ func (w *World) inspect(s *server) {
 func (w *World) handleNewRole(st *raft.Status, oldRole raft.Role, oldTerm raft.Term) {
 	w.obs.roleChanged(st, oldRole, oldTerm)
 	if oldRole == raft.Leader || st.Role == raft.Leader {
-		w.updateLiveness()
+		w.progress.update(&w.system)
 	}
 }

@@ -89,3 +89,61 @@ func (sys *system) logEnd(s *server) proof.Position {
 func (sys *system) savesShowLogs() bool {
 	return sys.rules.wasOff == "" && sys.rules.bug == "" && sys.pastViolations == 0
 }
+
+// window returns the limit of outstanding operations for each client.
+func (sys *system) window() int { return max(sys.cfg.Window, 1) }
+
+// allowsPauses reports whether the clients may pause. A client that declares rules must keep the usual
+// bounds, because these guard package kv/client. A recording has no timers.
+func (sys *system) allowsPauses() bool {
+	return len(sys.code.Client.Rules) == 0 && sys.code.Playback == nil
+}
+
+// logOf returns the log of a server: in memory or, if it is down, on disk. A snapshot stands for
+// the committed entries that it covers.
+func (sys *system) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
+	last, entry := entriesOf(s)
+	return last, func(i raft.Index) raft.Term {
+		if e := entry(i); e != nil {
+			return e.Term
+		}
+		return sys.judge.CommittedTerm(i)
+	}
+}
+
+// currentLog returns the log in memory or, if the server is down, on disk.
+func (sys *system) currentLog(s *server) proof.Log {
+	last, termAt := sys.logOf(s)
+	return proof.Log{Last: last, TermAt: termAt}
+}
+
+// durableLog returns the log that a crash would leave.
+func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&server{disk: s.disk}) }
+
+// proofCluster describes the world for package proof. The result is valid until the next event.
+func (sys *system) proofCluster() *proof.Cluster {
+	// A proof asks for each log many times.
+	logs := map[raft.ID]proof.Log{}
+	logOf := func(id raft.ID) proof.Log {
+		if _, known := logs[id]; !known {
+			logs[id] = sys.currentLog(sys.servers.byID(id))
+		}
+		return logs[id]
+	}
+
+	c := &proof.Cluster{
+		Now: sys.sim.Now(), Servers: make([]proof.Server, len(sys.servers)), Founders: sys.cfg.Servers, Without: sys.rules.without,
+		CodeDoubt: whyNotStandardRaft(sys), Judge: sys.judge,
+		Undelivered: func(yield func(any) bool) { undelivered(sys, yield) },
+		Log:         logOf,
+		DurableLog:  func(id raft.ID) proof.Log { return sys.durableLog(sys.servers.byID(id)) },
+	}
+	for i := range sys.servers {
+		s := &sys.servers[i]
+		c.Servers[i] = proof.Server{
+			ID: raft.ID(i + 1), Joined: s.id != raft.None, Away: s.offNetwork, Up: s.up, ConfigOnApply: s.usesConfigOnApply(),
+			Status: &s.status, Snapshot: s.disk.snapshot, Stored: s.disk.last(), Disk: diskReader{&s.disk}, Saves: s.saves,
+		}
+	}
+	return c
+}

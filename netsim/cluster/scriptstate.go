@@ -1,0 +1,133 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// Stop is a note or a question of a run. A lecture pauses there.
+type Stop struct {
+	Event     netsim.EventID // equals World.Events directly after it
+	At        netsim.Time
+	Text      string       // the note or the question, through script.Caption
+	Ask       *script.Ask  // nil for a note; read-only
+	Triggered bool         // it is the action of a "when"
+	Hidden    script.Parts // see View.Hidden
+}
+
+// Expectation is the result of an "expect".
+type Expectation struct {
+	Event  netsim.EventID
+	At     netsim.Time
+	Fact   script.Fact
+	OK     bool
+	Actual string // see World.Holds
+}
+
+// Trigger is a "when" of a run.
+type Trigger struct {
+	When  script.When
+	Since netsim.Time // when it was armed
+	// Event and At are those of the triggered action. Event is 0 before that.
+	Event netsim.EventID
+	At    netsim.Time
+	Err   error // the reason why the action was refused, or nil
+
+	cause netsim.EventID // the event after which the fact held
+}
+
+// scriptState is the state of the verbs note, ask, hide, expect and when. Clones share the lists,
+// so their elements never change. A trigger moves from armed to ready to triggered.
+type scriptState struct {
+	stops        []Stop
+	expectations []Expectation
+	armed        []Trigger      // the fact has not held yet
+	ready        []Trigger      // the fact has held: these actions are the next events
+	triggered    []Trigger      // the action was performed or refused
+	cause        netsim.EventID // of the current action if a "when" triggered it, else 0
+	hidden       script.Parts
+}
+
+func (state *scriptState) clone() scriptState {
+	return scriptState{
+		stops:        slices.Clip(state.stops),
+		expectations: slices.Clip(state.expectations),
+		armed:        slices.Clip(state.armed),
+		ready:        slices.Clip(state.ready),
+		triggered:    slices.Clip(state.triggered),
+		hidden:       state.hidden,
+	}
+}
+
+// appendState appends each "when" that has yet to perform its action.
+func (state *scriptState) appendState(b []byte) []byte {
+	for i := range state.ready {
+		b = fmt.Appendln(b, state.ready[i].When.Action)
+	}
+	for i := range state.armed {
+		b = fmt.Appendln(b, state.armed[i].When)
+	}
+	return b
+}
+
+// addStop records the current action as a stop, and returns its caption.
+func (state *scriptState) addStop(sys *system, text string, ask *script.Ask) string {
+	text = script.Caption(text)
+	state.stops = append(state.stops, Stop{Event: sys.event, At: sys.sim.Now(), Text: text, Ask: ask, Triggered: state.cause != 0, Hidden: state.hidden})
+	return text
+}
+
+func (state *scriptState) hide(parts script.Parts) { state.hidden = parts }
+
+func (state *scriptState) addExpectation(e Expectation) {
+	state.expectations = append(state.expectations, e)
+}
+
+// hasPendingTrigger reports whether a "when" has yet to perform its action.
+func (state *scriptState) hasPendingTrigger() bool { return len(state.armed)+len(state.ready) > 0 }
+
+// arm adds a trigger. If its fact holds already, it is ready at once.
+func (state *scriptState) arm(t Trigger, holds bool) {
+	if holds {
+		state.ready = append(state.ready, t)
+	} else {
+		state.armed = append(state.armed, t)
+	}
+}
+
+// checkTriggers finds the facts that hold after an event. Their actions follow in the order of arming,
+// even if one of them undoes the fact of another.
+func (state *scriptState) checkTriggers(sys *system, facts *factReader) {
+	// Usually no fact holds, and the list needs no copy.
+	first := 0
+	for first < len(state.armed) && !facts.holds(sys, &state.armed[first].When.Fact) {
+		first++
+	}
+	if first == len(state.armed) {
+		return
+	}
+
+	rest := state.armed[first:]
+	state.armed = slices.Clone(state.armed[:first])
+	for _, t := range rest {
+		t.cause = sys.event
+		state.arm(t, facts.holds(sys, &t.When.Fact))
+	}
+}
+
+// beginTrigger removes and returns the next ready trigger. Its action is the current one until endTrigger.
+func (state *scriptState) beginTrigger() Trigger {
+	t := state.ready[0]
+	state.ready = state.ready[1:]
+	state.cause = t.cause
+	return t
+}
+
+// endTrigger records the result of a trigger.
+func (state *scriptState) endTrigger(t Trigger) {
+	state.triggered = append(state.triggered, t)
+	state.cause = 0
+}
