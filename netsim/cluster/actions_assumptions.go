@@ -13,9 +13,9 @@ import (
 // assumptionVerbs are the faults outside Raft's model. Random faults and hunts do not use them.
 var assumptionVerbs = []verb{fault(planWipe), fault(planForget), fault(planCorrupt)}
 
-func planWipe(w *World, a script.Wipe) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, anyServer)
-	return func() string {
+func planWipe(sys *system, a script.Wipe) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, anyServer)
+	return func(w *World) string {
 		w.each(ids, func(s *server) {
 			s.disk = disk{}
 			w.loseData(s, actionText("%s lost its disk", "%s lost their disks", ids, ""))
@@ -24,13 +24,13 @@ func planWipe(w *World, a script.Wipe) (actionFunc, error) {
 	}, err
 }
 
-func planForget(w *World, a script.Forget) (actionFunc, error) {
-	s := &w.servers[a.Server-1]
+func planForget(sys *system, a script.Forget) (actionFunc, error) {
+	s := &sys.servers[a.Server-1]
 	length := s.disk.log.len()
 	if a.Entries > length {
 		return nil, fmt.Errorf("the log on the disk of %s has %s: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(length, "entry", "entries"))
 	}
-	return func() string {
+	return func(w *World) string {
 		s.disk.log.truncate(length - a.Entries)
 		lost := fmt.Sprintf("lost its log from index %d on", s.disk.last()+1)
 		w.loseData(s, words.Name(s.id)+" "+lost)
@@ -54,10 +54,10 @@ type corruptible interface {
 	CorruptProgress(follower raft.ID, match, next raft.Index)
 }
 
-func planCorrupt(w *World, a script.Corrupt) (actionFunc, error) {
-	leader := w.servers.leader()
+func planCorrupt(sys *system, a script.Corrupt) (actionFunc, error) {
+	leader := sys.servers.leader()
 	if leader == nil {
-		return nil, fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
+		return nil, fmt.Errorf("there is no leader at %v: wait for an election", sys.sim.Now())
 	}
 	node, ok := leader.raft.(corruptible)
 	if !ok {
@@ -81,7 +81,7 @@ func planCorrupt(w *World, a script.Corrupt) (actionFunc, error) {
 		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, highest)
 	}
 
-	return func() (description string) {
+	return func(w *World) (description string) {
 		defer w.recoverServer(leader)
 		description = fmt.Sprintf("%s's %s for %s was set to %d", words.Name(leader.id), field, words.Name(a.Follower), a.Index)
 		w.obs.actsOn([]raft.ID{leader.id})

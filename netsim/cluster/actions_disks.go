@@ -11,25 +11,25 @@ import (
 // diskVerbs are the actions on the disks of servers.
 var diskVerbs = []verb{degradation(planDisk), degradation(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
 
-func planDisk(w *World, a script.Disk) (actionFunc, error) {
-	return func() string {
+func planDisk(_ *system, a script.Disk) (actionFunc, error) {
+	return func(w *World) string {
 		w.sim.ResetDisks()
-		setNetwork(w, func(n *netsim.Network) { n.Disk = a.Write })
+		setNetwork(w.sim, func(n *netsim.Network) { n.Disk = a.Write })
 		return "A durable write takes " + a.Write.String()
 	}, nil
 }
 
-func planSlowDisk(w *World, a script.SlowDisk) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, anyServer)
-	return func() string {
+func planSlowDisk(sys *system, a script.SlowDisk) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, anyServer)
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
 		return fmt.Sprintf("A durable write on %s takes %v", words.Names(ids), a.Write)
 	}, err
 }
 
-func planTear(w *World, a script.Tear) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, mustBeUp)
-	return func() string {
+func planTear(sys *system, a script.Tear) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, mustBeUp)
+	return func(w *World) string {
 		w.each(ids, func(s *server) {
 			records, intact := w.tearWrite(s)
 			w.obs.writeTorn(s.id, records, intact)
@@ -41,17 +41,17 @@ func planTear(w *World, a script.Tear) (actionFunc, error) {
 	}, err
 }
 
-func planFill(w *World, a script.Fill) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string { return require(!w.sim.Full(s.node), "has a full disk already") })
-	return func() string {
+func planFill(sys *system, a script.Fill) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string { return require(!sys.sim.Full(s.node), "has a full disk already") })
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
 		return actionText("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
 	}, err
 }
 
-func planFree(w *World, a script.Free) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Full(s.node), "has room on its disk") })
-	return func() string {
+func planFree(sys *system, a script.Free) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string { return require(sys.sim.Full(s.node), "has room on its disk") })
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })
 		return actionText("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")
 	}, err

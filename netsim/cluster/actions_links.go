@@ -16,17 +16,17 @@ var linkVerbs = []verb{
 	fault(planPartition), degradation(planIsolate), fault(planBridge), degradation(planCut), fault(planMend), fault(planHeal),
 }
 
-func planPartition(w *World, a script.Partition) (actionFunc, error) {
-	return func() string {
+func planPartition(_ *system, a script.Partition) (actionFunc, error) {
+	return func(w *World) string {
 		w.obs.actsOn(w.servers.ids()) // the unnamed ones form a group too
-		partition(w, a.Groups)
+		partition(&w.system, a.Groups)
 		return "A partition " + partitionText(a.Groups, w.servers.ids())
 	}, nil
 }
 
 // partition cuts the links between groups and restores those within them. Unnamed servers form
 // one more group. Unnamed clients keep their links.
-func partition(w *World, groups [][]script.Endpoint) {
+func partition(sys *system, groups [][]script.Endpoint) {
 	group := map[netsim.NodeID]int{} // from 1 on, so that unnamed nodes have 0
 	for g, members := range groups {
 		for _, e := range members {
@@ -34,20 +34,20 @@ func partition(w *World, groups [][]script.Endpoint) {
 		}
 	}
 
-	servers := w.servers.ids()
+	servers := sys.servers.ids()
 	for _, id := range servers {
 		node := serverNode(id)
 		for _, otherID := range servers {
 			if other := serverNode(otherID); other != node {
 				separated := group[node] != group[other]
-				w.sim.Cut(node, other, separated)
+				sys.sim.Cut(node, other, separated)
 			}
 		}
-		for j := range w.clients {
-			client := w.clients[j].node
+		for j := range sys.clients {
+			client := sys.clients[j].node
 			if group[client] != 0 {
 				separated := group[node] != group[client]
-				cutBothWays(w.sim, node, client, separated)
+				cutBothWays(sys.sim, node, client, separated)
 			}
 		}
 	}
@@ -85,12 +85,12 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, "; "))
 }
 
-func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, anyServer)
-	if err == nil && len(ids) == len(w.servers.ids()) {
+func planIsolate(sys *system, a script.Isolate) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, anyServer)
+	if err == nil && len(ids) == len(sys.servers.ids()) {
 		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", words.Names(ids))
 	}
-	return func() string {
+	return func(w *World) string {
 		w.obs.actsOn(ids)
 		for _, other := range except(w.servers.ids(), ids...) {
 			for _, id := range ids {
@@ -101,43 +101,43 @@ func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 	}, err
 }
 
-func planBridge(w *World, a script.Bridge) (actionFunc, error) {
-	return func() string {
-		bridge(w, a.Server)
+func planBridge(_ *system, a script.Bridge) (actionFunc, error) {
+	return func(w *World) string {
+		bridge(&w.system, a.Server)
 		return "The network has two halves, connected through " + words.Name(a.Server) + " only"
 	}, nil
 }
 
 // bridge divides the other servers into two halves that reach each other only through one server. It
 // restores all other links between servers.
-func bridge(w *World, id raft.ID) {
-	others := slices.DeleteFunc(w.servers.ids(), func(o raft.ID) bool { return o == id })
+func bridge(sys *system, id raft.ID) {
+	others := slices.DeleteFunc(sys.servers.ids(), func(o raft.ID) bool { return o == id })
 	half := (len(others) + 1) / 2
 	for i, a := range others {
 		for j, b := range others {
 			if a != b {
 				inDifferentHalves := (i < half) != (j < half)
-				w.sim.Cut(serverNode(a), serverNode(b), inDifferentHalves)
+				sys.sim.Cut(serverNode(a), serverNode(b), inDifferentHalves)
 			}
 		}
-		cutBothWays(w.sim, serverNode(a), serverNode(id), false)
+		cutBothWays(sys.sim, serverNode(a), serverNode(id), false)
 	}
 }
 
-func planCut(w *World, a script.Cut) (actionFunc, error) {
+func planCut(sys *system, a script.Cut) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
-	wasCut := w.sim.IsCut(from, to) && (a.OneWay || w.sim.IsCut(to, from))
-	return func() string {
-		setLink(w, a.From, a.To, a.OneWay, true)
+	wasCut := sys.sim.IsCut(from, to) && (a.OneWay || sys.sim.IsCut(to, from))
+	return func(w *World) string {
+		setLink(w.sim, a.From, a.To, a.OneWay, true)
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is cut"
 	}, noEffectIf(wasCut)
 }
 
-func planMend(w *World, a script.Mend) (actionFunc, error) {
+func planMend(sys *system, a script.Mend) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
-	wasCut := w.sim.IsCut(from, to) || (!a.OneWay && w.sim.IsCut(to, from))
-	return func() string {
-		setLink(w, a.From, a.To, a.OneWay, false)
+	wasCut := sys.sim.IsCut(from, to) || (!a.OneWay && sys.sim.IsCut(to, from))
+	return func(w *World) string {
+		setLink(w.sim, a.From, a.To, a.OneWay, false)
 		if !wasCut {
 			return "The " + linkText(a.From, a.To, a.OneWay) + " is not cut"
 		}
@@ -146,16 +146,16 @@ func planMend(w *World, a script.Mend) (actionFunc, error) {
 }
 
 // setLink cuts a link, or restores it if cut is false.
-func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
-	w.sim.Cut(nodeOf(from), nodeOf(to), cut)
+func setLink(sim *netsim.Sim, from, to script.Endpoint, oneWay, cut bool) {
+	sim.Cut(nodeOf(from), nodeOf(to), cut)
 	if !oneWay {
-		w.sim.Cut(nodeOf(to), nodeOf(from), cut)
+		sim.Cut(nodeOf(to), nodeOf(from), cut)
 	}
 }
 
-func planHeal(w *World, _ script.Heal) (actionFunc, error) {
-	cuts := w.sim.Cuts()
-	return func() string {
+func planHeal(sys *system, _ script.Heal) (actionFunc, error) {
+	cuts := sys.sim.Cuts()
+	return func(w *World) string {
 		if len(cuts) == 0 {
 			return "No link is cut"
 		}

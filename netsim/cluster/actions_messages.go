@@ -13,14 +13,14 @@ var messageVerbs = []verb{
 	fault(planDrop), fault(planLoseReply), fault(planResend), fault(planLatency), fault(planLoss), fault(planDuplicate), fault(planReorder),
 }
 
-func planDrop(w *World, a script.Drop) (actionFunc, error) {
-	if !w.sim.InTransit(a.Message) {
+func planDrop(sys *system, a script.Drop) (actionFunc, error) {
+	if !sys.sim.InTransit(a.Message) {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
-	if a.Checksum != 0 && a.Checksum != messageChecksum(w.sim, a.Message) {
+	if a.Checksum != 0 && a.Checksum != messageChecksum(sys.sim, a.Message) {
 		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
 	}
-	return func() string {
+	return func(w *World) string {
 		w.sim.Drop(a.Message)
 		return "Message " + strconv.FormatUint(uint64(a.Message), 10) + " is dropped"
 	}, nil
@@ -56,14 +56,14 @@ func unpinned(a script.Action) script.Action {
 	return a
 }
 
-func planLatency(w *World, a script.Latency) (actionFunc, error) {
-	return func() string {
+func planLatency(_ *system, a script.Latency) (actionFunc, error) {
+	return func(w *World) string {
 		allLinks := a.From == a.To // the action names no link
 		if allLinks {
 			if a.Range != w.sim.Network().Latency { // otherwise the links keep their own latencies
 				w.obs.latencySet(false)
 			}
-			setNetwork(w, func(n *netsim.Network) { n.Latency = a.Range })
+			setNetwork(w.sim, func(n *netsim.Network) { n.Latency = a.Range })
 			return "Every link takes " + a.Range.String()
 		}
 		from, to := nodeOf(a.From), nodeOf(a.To)
@@ -74,23 +74,23 @@ func planLatency(w *World, a script.Latency) (actionFunc, error) {
 	}, nil
 }
 
-func planLoss(w *World, a script.Loss) (actionFunc, error) {
-	return func() string {
-		setNetwork(w, func(n *netsim.Network) { n.Loss = a.Ratio })
+func planLoss(_ *system, a script.Loss) (actionFunc, error) {
+	return func(w *World) string {
+		setNetwork(w.sim, func(n *netsim.Network) { n.Loss = a.Ratio })
 		return a.Ratio.String() + " of all messages are lost"
 	}, nil
 }
 
-func planDuplicate(w *World, a script.Duplicate) (actionFunc, error) {
-	return func() string {
-		setNetwork(w, func(n *netsim.Network) { n.Duplicate = a.Ratio })
+func planDuplicate(_ *system, a script.Duplicate) (actionFunc, error) {
+	return func(w *World) string {
+		setNetwork(w.sim, func(n *netsim.Network) { n.Duplicate = a.Ratio })
 		return a.Ratio.String() + " of all messages arrive twice"
 	}, nil
 }
 
-func planReorder(w *World, a script.Reorder) (actionFunc, error) {
-	return func() string {
-		setNetwork(w, func(n *netsim.Network) { n.Reorder, n.Detour = a.Ratio, a.Detour })
+func planReorder(_ *system, a script.Reorder) (actionFunc, error) {
+	return func(w *World) string {
+		setNetwork(w.sim, func(n *netsim.Network) { n.Reorder, n.Detour = a.Ratio, a.Detour })
 		text := a.Ratio.String() + " of all messages get an extra delay"
 		if a.Detour != (netsim.Range{}) {
 			text += " of " + a.Detour.String()
@@ -100,8 +100,8 @@ func planReorder(w *World, a script.Reorder) (actionFunc, error) {
 }
 
 // setNetwork changes the settings that all links and disks share.
-func setNetwork(w *World, change func(*netsim.Network)) {
-	n := w.sim.Network()
+func setNetwork(sim *netsim.Sim, change func(*netsim.Network)) {
+	n := sim.Network()
 	change(&n)
-	w.sim.SetNetwork(n)
+	sim.SetNetwork(n)
 }

@@ -12,21 +12,21 @@ var noteVerbs = []verb{nonFault(planNote), nonFault(planAsk), nonFault(planHide)
 // Stops returns the notes and questions so far, with any Options. The slice is read-only.
 func (w *World) Stops() []Stop { return slices.Clip(w.scriptState.stops) }
 
-func planNote(w *World, a script.Note) (actionFunc, error) {
-	return func() string { return w.scriptState.addStop(&w.system, a.Text, nil) }, nil
+func planNote(_ *system, a script.Note) (actionFunc, error) {
+	return func(w *World) string { return w.scriptState.addStop(&w.system, a.Text, nil) }, nil
 }
 
-func planAsk(w *World, a script.Ask) (actionFunc, error) {
-	return func() string { return w.scriptState.addStop(&w.system, a.Question, &a) }, nil
+func planAsk(_ *system, a script.Ask) (actionFunc, error) {
+	return func(w *World) string { return w.scriptState.addStop(&w.system, a.Question, &a) }, nil
 }
 
-func planHide(w *World, a script.Hide) (actionFunc, error) {
-	return func() string {
+func planHide(_ *system, a script.Hide) (actionFunc, error) {
+	return func(w *World) string {
 		w.scriptState.hide(a.Parts)
 		return "Hidden parts of the visualizer: " + a.Parts.String()
 	}, nil
 }
 
-func planPress(_ *World, a script.Press) (actionFunc, error) {
-	return func() string { return "The learner presses " + script.Caption(a.Label) }, nil
+func planPress(_ *system, a script.Press) (actionFunc, error) {
+	return func(*World) string { return "The learner presses " + script.Caption(a.Label) }, nil
 }

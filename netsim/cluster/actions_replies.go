@@ -18,8 +18,8 @@ import (
 // If such a reply is in flight, the action drops it. Otherwise the action waits in World.repliesToLose, and
 // replyLosses.lose drops the next one that a server sends. The observer then follows the retry: see LostReply.
 
-func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
-	return func() string {
+func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
+	return func(w *World) string {
 		if reply, found := firstReplyInFlight(&w.system, a); found {
 			w.obs.actsOnLink(reply.From, reply.To)
 			w.sim.DropOnTheWay(reply.Payload)

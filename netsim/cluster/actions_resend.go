@@ -8,12 +8,12 @@ import (
 
 // planResend lets the network deliver old messages of a link again. Raft must tolerate this, because
 // a network may duplicate a message and delay the copy for any time (§5.1).
-func planResend(w *World, a script.Resend) (actionFunc, error) {
+func planResend(sys *system, a script.Resend) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
-	if !w.sim.HasSent(from, to) {
+	if !sys.sim.HasSent(from, to) {
 		return nil, fmt.Errorf("%s has sent no message to %s so far: name another link, or a later time", a.From, a.To)
 	}
-	return func() string {
+	return func(w *World) string {
 		n := w.sim.Resend(from, to, w.event)
 		copies := "a copy of the only message"
 		if n > 1 {

@@ -16,9 +16,9 @@ var serverVerbs = []verb{
 	fault(planTimeout), fault(planTransfer), fault(planClock),
 }
 
-func planCrash(w *World, a script.Crash) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, mustBeUp)
-	return func() string {
+func planCrash(sys *system, a script.Crash) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, mustBeUp)
+	return func(w *World) string {
 		w.each(ids, w.crash)
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), false)
@@ -29,9 +29,9 @@ func planCrash(w *World, a script.Crash) (actionFunc, error) {
 
 func mustBeUp(s *server) string { return require(s.up, "is down already: restart it first") }
 
-func planRestart(w *World, a script.Restart) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string { return require(!s.up, "is up already: crash it first") })
-	return func() string {
+func planRestart(sys *system, a script.Restart) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string { return require(!s.up, "is up already: crash it first") })
+	return func(w *World) string {
 		anyRejoins := false
 		w.each(ids, func(s *server) {
 			anyRejoins = anyRejoins || s.offNetwork
@@ -49,21 +49,21 @@ func planRestart(w *World, a script.Restart) (actionFunc, error) {
 	}, err
 }
 
-func planPause(w *World, a script.Pause) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string {
+func planPause(sys *system, a script.Pause) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string {
 		return cmp.Or(
 			require(s.up, "is down: a crashed server cannot be paused"),
-			require(!w.sim.Paused(s.node), "is paused already: resume it first"))
+			require(!sys.sim.Paused(s.node), "is paused already: resume it first"))
 	})
-	return func() string {
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.Pause(s.node) })
 		return actionText("%s is paused", "%s are paused", ids, "Every server is down or paused already")
 	}, err
 }
 
-func planResume(w *World, a script.Resume) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Paused(s.node), "is not paused") })
-	return func() string {
+func planResume(sys *system, a script.Resume) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string { return require(sys.sim.Paused(s.node), "is not paused") })
+	return func(w *World) string {
 		w.each(ids, func(s *server) {
 			defer w.recoverServer(s)
 			w.sim.Resume(s.node)
@@ -75,12 +75,12 @@ func planResume(w *World, a script.Resume) (actionFunc, error) {
 	}, err
 }
 
-func planTimeout(w *World, a script.Timeout) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, func(s *server) string {
-		_, _, running := w.sim.TimerLeft(s.node, int(raft.TimerElection))
-		return require(running && !w.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
+func planTimeout(sys *system, a script.Timeout) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, func(s *server) string {
+		_, _, running := sys.sim.TimerLeft(s.node, int(raft.TimerElection))
+		return require(running && !sys.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
 	})
-	return func() string {
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
 		if len(ids) == 0 {
 			return "No server has a running election timer"
@@ -89,34 +89,34 @@ func planTimeout(w *World, a script.Timeout) (actionFunc, error) {
 	}, err
 }
 
-func planTransfer(w *World, a script.Transfer) (actionFunc, error) {
-	return func() string {
+func planTransfer(sys *system, a script.Transfer) (actionFunc, error) {
+	return func(w *World) string {
 		leader := w.servers.leader()
 		w.obs.actsOn([]raft.ID{leader.id})
 		leader.transferTarget = a.To
 		leader.transferTerm = leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return words.Name(leader.id) + " is asked to transfer leadership to " + words.Name(a.To)
-	}, refuseTransfer(w, a.To)
+	}, refuseTransfer(sys, a.To)
 }
 
 // refuseTransfer returns an error if leadership cannot be transferred to a server now. An
 // unreachable target is valid; the leader aborts that transfer.
-func refuseTransfer(w *World, to raft.ID) error {
-	leader := w.servers.leader()
-	target := &w.servers[to-1]
+func refuseTransfer(sys *system, to raft.ID) error {
+	leader := sys.servers.leader()
+	target := &sys.servers[to-1]
 	switch {
 	case leader == nil:
-		return fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
+		return fmt.Errorf("there is no leader at %v: wait for an election", sys.sim.Now())
 	case leader == target:
 		return fmt.Errorf("%s leads already: name another server", to)
-	case standing(w.config(), to) != Voter:
+	case standing(sys.config(), to) != Voter:
 		return fmt.Errorf("%s has no vote, so it cannot lead: name a voter", to)
 	case !target.up:
 		return fmt.Errorf("%s is down: restart it first", to)
-	case w.sim.Paused(target.node):
+	case sys.sim.Paused(target.node):
 		return fmt.Errorf("%s is paused: resume it first", to)
-	case w.sim.Paused(leader.node):
+	case sys.sim.Paused(leader.node):
 		return fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
 	case leader.status.Transferee != raft.None:
 		return fmt.Errorf("%s is handing over to %s: wait until it completes or times out", leader.id, leader.status.Transferee)
@@ -124,9 +124,9 @@ func refuseTransfer(w *World, to raft.ID) error {
 	return nil
 }
 
-func planClock(w *World, a script.Clock) (actionFunc, error) {
-	ids, err := w.targets(a.Servers, anyServer)
-	return func() string {
+func planClock(sys *system, a script.Clock) (actionFunc, error) {
+	ids, err := targets(sys, a.Servers, anyServer)
+	return func(w *World) string {
 		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
 		clocks := words.ByCount(len(ids), "The clock of ", "The clocks of ") + words.Names(ids) + words.ByCount(len(ids), " runs", " run")
 		switch {

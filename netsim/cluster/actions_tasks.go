@@ -14,8 +14,8 @@ var taskVerbs = []verb{
 }
 
 // planTaskLine plans a line of a task. It changes nothing in the world, and only has to be in the journal.
-func planTaskLine[A script.Action](w *World, a A) (actionFunc, error) {
-	return func() string {
+func planTaskLine[A script.Action](_ *system, a A) (actionFunc, error) {
+	return func(w *World) string {
 		w.obs.omitNarration()
 		return "The next task has a line `" + a.Verb() + "`"
 	}, nil
