@@ -38,17 +38,6 @@ func planForget(sys *system, a script.Forget) (actionFunc, error) {
 	}, nil
 }
 
-// loseData stops a server whose disk has lost data, and informs the judge.
-func (w *World) loseData(s *server, event string) {
-	if s.up {
-		w.crash(s)
-	}
-	s.statusFromDisk()
-	w.obs.assumptionBroken()
-	w.obs.logLost(s)
-	w.judge.LostData(s.id, s.disk.state, s.disk.last(), event)
-}
-
 // corruptible is a node whose record of a follower can be overwritten.
 type corruptible interface {
 	CorruptProgress(follower raft.ID, match, next raft.Index)

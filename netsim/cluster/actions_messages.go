@@ -39,15 +39,6 @@ func messageChecksum(sim *netsim.Sim, number netsim.EventID) uint32 {
 	return 0
 }
 
-// Pin returns an action as a journal records it now: a [script.Drop] gets its checksum.
-func (w *World) Pin(a script.Action) script.Action {
-	if drop, ok := a.(script.Drop); ok && drop.Checksum == 0 {
-		drop.Checksum = messageChecksum(w.sim, drop.Message)
-		return drop
-	}
-	return a
-}
-
 // unpinned undoes Pin, which must not change the digest or the trace of a run.
 func unpinned(a script.Action) script.Action {
 	if drop, ok := a.(script.Drop); ok {

@@ -1,16 +1,9 @@
 package cluster
 
-import (
-	"slices"
-
-	"raftarium/netsim/cluster/script"
-)
+import "raftarium/netsim/cluster/script"
 
 // noteVerbs are the actions that add a user's sentence to the narration, or stage a lesson.
 var noteVerbs = []verb{nonFault(planNote), nonFault(planAsk), nonFault(planHide), nonFault(planPress)}
-
-// Stops returns the notes and questions so far, with any Options. The slice is read-only.
-func (w *World) Stops() []Stop { return slices.Clip(w.scriptState.stops) }
 
 func planNote(_ *system, a script.Note) (actionFunc, error) {
 	return func(w *World) string { return w.scriptState.addStop(&w.system, a.Text, nil) }, nil

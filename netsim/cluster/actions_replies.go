@@ -75,25 +75,3 @@ func (waiting *replyLosses) lose(sys *system, r *kv.Reply) (lost bool) {
 	*waiting = slices.Concat(list[:i], list[i+1:])
 	return true
 }
-
-// LosesReply reports whether an action has yet to lose its reply. That is so while it waits for a reply,
-// and while the dropped reply is still on its way to the point of its loss.
-func (w *World) LosesReply() bool {
-	for f := range w.sim.Flights {
-		r, isReply := f.Payload.(*kv.Reply)
-		if isReply && f.Lost == netsim.LostDropped && w.clients.completedBy(r) != nil {
-			return true
-		}
-	}
-	return len(w.repliesToLose) > 0
-}
-
-// LostReply returns the last result that "lose reply" or "drop" kept from a client that retries.
-func (w *World) LostReply() LostReply {
-	lost := w.obs.retries.lost
-	if lost.Event != 0 {
-		reply := kv.Reply{Client: lost.Client, Seq: lost.Seq, Status: kv.OK}
-		lost.Waits = w.clients.completedBy(&reply) != nil
-	}
-	return lost
-}

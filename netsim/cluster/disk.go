@@ -1,9 +1,6 @@
 package cluster
 
-import (
-	"raftarium/netsim"
-	"raftarium/raft"
-)
+import "raftarium/raft"
 
 // disk is the durable state of a server.
 type disk struct {
@@ -64,23 +61,4 @@ func (d *disk) storeSnapshot(snapshot *raft.Snapshot) {
 		d.log = diskLog{base: snapshot.Index}
 	}
 	d.snapshot = snapshot
-}
-
-// store carries out a save and adds it to the digest. It omits the entries' data, which the
-// digests of messages cover.
-//
-// Each shift packs two small numbers into one word, to save a Fold. Stored runs depend on the digest, so this formula
-// must not change.
-func (w *World) store(s *server, sv *raft.Save) {
-	h := netsim.Fold(w.digest, uint64(sv.State.Term)<<8^uint64(sv.State.Vote))
-	if n := len(sv.Entries); n > 0 {
-		h = netsim.Fold(h, uint64(sv.Entries[n-1].Term)<<16^uint64(n))
-	}
-	if sv.Snapshot != nil {
-		h = netsim.Fold(netsim.Fold(h, uint64(sv.Snapshot.Index)), netsim.Digest(sv.Snapshot.Data))
-	}
-	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
-
-	w.obs.storing(s, sv)
-	s.disk.store(w.chunkPool, sv)
 }

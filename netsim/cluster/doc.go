@@ -33,27 +33,44 @@
 //     the hunt. The tests of the exercises and the seeded bugs do not check that a server reports the last
 //     configuration in its log.
 //
-// # Files
+// # Structure
 //
-// Start at world.go, system.go, events.go, dispatch.go and session.go. The other files, by subject:
+// The World drives the machines. Delivering, stepping, saving and sending call each other, so they are all its
+// methods, in these files:
 //
-//   - the implementations: code.go, machinecall.go
-//   - servers: server.go, effects.go, service.go, servicesnapshots.go, status.go
-//   - clients: client.go, operations.go, workload.go, pauses.go
-//   - disks: disk.go, disklog.go, saving.go, tornwrite.go, given.go
-//   - quick restarts: sharedlog.go, sharedstart.go, checkpoint.go
-//   - messages: digest.go, bandwidth.go, flood.go, via.go
+//   - world.go: its fields, New, Clone and AppendState
+//   - world_events.go: the main loop, which passes each event to its machine
+//   - world_servers.go, world_clients.go: starting, stopping and stepping machines
+//   - world_effects.go, world_service.go: the effects of a node and of a service
+//   - world_actions.go: actions and changes of membership
+//   - world_playback.go: the steps of a recording
+//   - world_queries.go: the methods with which callers read a run
+//
+// Its parts own their state, and have no way back to it. They get at most a system (system.go), which has the
+// servers, the clients, the network and the judge, and no method that steps a machine.
+//
+//   - operator requests and retries changes of membership: operator.go, change*.go
+//   - scriptState has the stops, expectations and triggers: scriptstate.go
+//   - factReader evaluates their facts: facts.go, goalfacts.go, facttext.go, committedstore.go
+//   - requiredProgress tells the judge when the cluster must make progress: progress.go
+//   - workload draws the operations of clients: workload.go
+//   - memoryBudget ends a run that needs too much memory: limit.go
+//   - checkpoints and sharedLog make restarts quick: checkpoint.go, sharedlog.go, sharedstart.go
+//   - ruleRerun finds the steps in which a switched-off rule matters: rerun.go, switches.go, bug.go, explain.go
+//   - observer passes each report to the narrator and to its records: observer.go, tracer.go, records.go,
+//     completions.go, retries.go, executions.go, overwritten.go, decisions.go, refusals.go, takeover.go, counts.go
+//   - viewFiller copies the system and these records into a View: fillview.go, view.go, viewlog.go, worldref.go
+//
+// The other files, by subject:
+//
+//   - the journal and random faults: session.go, plan.go, schedule.go
+//   - the implementations: code.go, machinecall.go, culprit.go, playback.go
+//   - servers: server.go, serverlist.go, membership.go, lastconfig.go
+//   - clients: client.go, clientlist.go, pauses.go, via.go
+//   - disks: disk.go, disklog.go, saveloop.go, tornwrite.go, given.go
+//   - messages: digest.go, bandwidth.go, flood.go
 //   - actions: actions.go, and actions_SUBJECT.go for each subject, such as actions_links.go
-//   - random faults: schedule.go, plan.go
-//   - membership: membership.go, operator.go, changekinds.go, changerequest.go, changewait.go, lastconfig.go
-//   - facts for conditions and tasks: facts.go, facttext.go, committedstore.go, goalfacts.go
-//   - the verdict: progress.go, culprit.go; limit.go ends a run that needs too much memory
-//   - the observer and its records: observer.go, tracer.go, completions.go, retries.go, output.go, records.go, executions.go,
-//     overwritten.go, decisions.go, counts.go, takeover.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, words.go
-//   - the view: view.go, fillview.go, refresh.go, viewlog.go, worldref.go, glance.go
 //   - questions about given logs: answer.go, answer_possible.go, proofs.go
 //   - the examples for their answers: example.go, examplesearch.go, tactics.go, demorun.go
-//   - rules that are switched off: bug.go, switches.go, rerun.go, explain.go
-//   - recordings: playback.go, playback_servers.go, playback_clients.go
 package cluster

@@ -36,28 +36,6 @@ func (f *floodCounter) count(now netsim.Time, window time.Duration) int {
 	return f.messages
 }
 
-// limitFlood counts a message that a node sends into a crowded network, and stops a node that
-// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
-//
-//go:noinline
-func (w *World) limitFlood(s *server) bool {
-	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
-	if sent := s.flood.count(w.sim.Now(), window); sent > maxFloodMessages {
-		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, describeFlood(w.sim, s))
-		return false
-	}
-	if w.sim.Pending() <= networkCapacity {
-		return true
-	}
-
-	w.obs.messageDiscarded()
-	if !w.progress.networkFull {
-		w.obs.networkOverflowed()
-		w.progress.waiveForFullNetwork(&w.system)
-	}
-	return false
-}
-
 // describeFlood returns a clause with the most frequent kind and receiver among a server's messages in
 // flight, or "" if it has none.
 func describeFlood(sim *netsim.Sim, s *server) string {

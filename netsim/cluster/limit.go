@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"errors"
-	"fmt"
 
 	"raftarium/raft"
 )
@@ -73,18 +72,3 @@ func (m *memoryBudget) check(sys *system) (ranOut bool) {
 
 // ErrFull is the cause of the error of [World.Full].
 var ErrFull = errors.New("the run has ended")
-
-// Full returns an error if the run has ended because it takes as much memory as
-// Options.Memory allows. Then no event happens any more, and an action is refused with this
-// error. It is nil as long as the run can go on.
-func (w *World) Full() error {
-	if !w.memory.exhausted {
-		return nil
-	}
-	return fmt.Errorf("%w: %s. Start a new one; with `snapshot 100000` the log stays short", ErrFull, w.FullReason())
-}
-
-// FullReason returns the clause that follows ErrFull in the error of Full, without its advice.
-func (w *World) FullReason() string {
-	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.memory.limit>>20)
-}

@@ -95,9 +95,6 @@ type Remarks struct {
 	Synced   raft.SaveSeq // the last save that becomes durable, in a real run
 }
 
-// Evidence returns the evidence for the failure of a recording so far. The slice is read-only.
-func (w *World) Evidence() []Note { return w.evidence }
-
 // TimerPlayback is the timer of a Player's next step, which stands for all timers and calls of
 // the recorded program.
 const TimerPlayback = mark.TimerPlayback
@@ -127,4 +124,30 @@ func Label(data []byte) (text string, ok bool) {
 		return string(rest), true
 	}
 	return "", false
+}
+
+// Uninterpreted is the status of a recorded reply whose meaning is unknown. Its Value has the
+// fields of the reply as a text.
+const Uninterpreted = mark.Uninterpreted
+
+// ClientPlayer is a client that repeats recorded steps. Its clones are ClientPlayers too.
+type ClientPlayer interface {
+	kv.Client
+	// Played returns the last step. It replaces the effects.
+	Played() *ClientStep
+}
+
+// ClientStep is a recorded step of a client. Each part is optional.
+type ClientStep struct {
+	Call    *kv.Command
+	Request *Transit
+	Result  *kv.Result    // Expired means that the operation ends without a result
+	Wait    time.Duration // until the next step; 0 if a reply causes it
+}
+
+// Transit is a recorded *kv.Request or *kv.Reply with its fate, as in Player.Flight.
+type Transit struct {
+	Payload            any
+	Server             raft.ID
+	Latency, LostAfter time.Duration
 }

@@ -13,25 +13,6 @@ import (
 // domainTear separates the random numbers of torn writes from all others.
 const domainTear = netsim.DomainUser + 2
 
-// tearWrite crashes a server during a write. It returns the number of records in the write, and the
-// number that became durable.
-func (w *World) tearWrite(s *server) (asked, written int) {
-	seq, busy := w.sim.Writing(s.node)
-	for busy && asked < len(s.saves) && uint64(s.saves[asked].Seq) <= seq {
-		asked++
-	}
-	if asked > 0 {
-		s.tornWrites++
-		draw := netsim.Draw(w.cfg.Seed, domainTear, uint64(s.id), s.tornWrites, 0)
-		written = intactRecords(s.saves[:asked], draw)
-	}
-	for i := range s.saves[:written] {
-		w.store(s, &s.saves[i])
-	}
-	w.crash(s)
-	return asked, written
-}
-
 // intactRecords simulates a power failure. It encodes saves as records, overwrites a random tail
 // with zeros or garbage, and returns the number of intact records.
 func intactRecords(saves []raft.Save, draw uint64) int {

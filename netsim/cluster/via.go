@@ -1,11 +1,6 @@
 package cluster
 
-import (
-	"slices"
-
-	"raftarium/kv"
-	"raftarium/raft"
-)
+import "raftarium/raft"
 
 // An operation with "via", as in "put c1 x A via s2", has one request, which goes to that server. The
 // world enforces this, so that it works with every client machine: it redirects the first request and
@@ -41,28 +36,4 @@ func (r *route) recordSent(chosen raft.ID, seq uint64) {
 func (r *route) recordWithheld(chosen raft.ID) {
 	r.chosen = chosen
 	r.givenUp = true
-}
-
-// endRefused ends the operation of such a refusal. The machine does not get the reply, because it would retry.
-func (w *World) endRefused(c *client, refusal *kv.Reply) {
-	c.routed(refusal.Seq).givenUp = true
-	w.giveUp(c, refusal)
-	w.startOperations(c)
-}
-
-// giveUp ends the operations that a client must not retry. refusal is nil after a timeout.
-func (w *World) giveUp(c *client, refusal *kv.Reply) {
-	// A faulty machine may answer the made-up reply with another retry, for which stepClient calls giveUp again.
-	if c.givingUp {
-		return
-	}
-	c.givingUp = true
-	for _, o := range slices.Clone(c.outstanding) { // each step removes its operation from the list
-		if o.givenUp && c.failed == "" {
-			w.obs.gaveUp(c, &o, refusal)
-			madeUp := &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}
-			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: madeUp})
-		}
-	}
-	c.givingUp = false
 }

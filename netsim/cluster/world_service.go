@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/liveness"
@@ -27,6 +29,16 @@ func (w *World) apply(s *server, snapshot *raft.Snapshot, entries []raft.Entry) 
 		entries = w.checkpoints.resume(w.judge, s, entries, w.rerun.active())
 	}
 	w.applyToService(s, entries)
+}
+
+// applyTogether gives the service both parts of a log in one batch, as a node with a copied log would do.
+func (w *World) applyTogether(s *server, shared, rest []raft.Entry) {
+	// The judge recognises the shared entries by their address, so it gets them without a copy.
+	w.judge.Applied(s.id, shared)
+	w.judge.Applied(s.id, rest)
+
+	afterCheckpoint := w.checkpoints.resume(w.judge, s, shared, w.rerun.active())
+	w.applyToService(s, slices.Concat(afterCheckpoint, rest))
 }
 
 // applyToService lets the service apply entries that the judge knows of.
@@ -141,4 +153,110 @@ func (w *World) reportStores() {
 		w.judge.Store(s.id, &st)
 	}
 	w.announceViolations()
+}
+
+// passToNode passes the service's snapshots, reads and proposals to its node. It is short enough to be
+// inlined, because most events have none.
+func (w *World) passToNode(s *server) {
+	if w.hasServiceRequests() {
+		w.passAllToNode(s)
+	}
+}
+
+// maxProposeRounds bounds how often node and service may answer each other within
+// one event.
+const maxProposeRounds = 1000
+
+// passAllToNode repeats until the service asks for nothing more, because each step of the node can
+// cause a further request.
+func (w *World) passAllToNode(s *server) {
+	for round := 0; w.hasServiceRequests() && s.up; round++ {
+		switch {
+		case round == maxProposeRounds:
+			w.fail(s, "the service proposes without end within one event")
+			return
+		case len(w.compacts) > 0:
+			w.passSnapshot(s)
+		case len(w.queuedReads) > 0:
+			w.askRead(s)
+		default:
+			w.passProposals(s)
+		}
+	}
+}
+
+// passSnapshot passes the service's newest snapshot to the node. It replaces all older ones.
+func (w *World) passSnapshot(s *server) {
+	newest := w.compacts[len(w.compacts)-1]
+	w.obs.compacting(s, &newest)
+	clear(w.compacts)
+	w.compacts = w.compacts[:0]
+	w.stepRaft(s, &newest)
+}
+
+// askRead passes the oldest queued read of a service to its node, which must find the read index.
+func (w *World) askRead(s *server) {
+	w.evRead = w.queuedReads[0]
+	w.queuedReads = slices.Delete(w.queuedReads, 0, 1)
+	waiting := s.status.Reads
+	w.stepRaft(s, &w.evRead)
+	w.obs.readAsked(s, waiting)
+}
+
+// passProposals passes all waiting proposals to the node. The two lists swap their roles, because the
+// service may add further proposals during the step.
+func (w *World) passProposals(s *server) {
+	w.proposals, w.proposing = w.proposing[:0], w.proposals
+	w.evPropose.Proposals = w.proposing
+	w.stepRaft(s, &w.evPropose)
+	clear(w.proposing)
+}
+
+// Snapshots pass between a service and its node in both directions. The service makes one so that the node can compact
+// its log, and the node hands one over at a start or after a transfer. The judge checks both.
+
+// queueCompactions reports a service's snapshots to the judge and queues them for its node.
+func (w *World) queueCompactions(s *server, ev kv.ServerEvent, out *kv.ServerEffects) {
+	for i := range out.Compacts {
+		c := &out.Compacts[i]
+		if appliesIndex(ev, c.Index) { // a service may compact in the middle of a batch
+			w.judge.CompactedEarlier(s.id, c.Index, c.State)
+		} else {
+			w.judge.Compacted(s.id, c.Index, c.State)
+		}
+	}
+	w.compacts = append(w.compacts, out.Compacts...)
+}
+
+// appliesIndex reports whether an event passes the entry at an index to the service.
+func appliesIndex(ev kv.ServerEvent, index raft.Index) bool {
+	applied, ok := ev.(*kv.Applied)
+	if !ok || len(applied.Entries) == 0 {
+		return false
+	}
+	return applied.Entries[0].Index <= index && index <= applied.Entries[len(applied.Entries)-1].Index
+}
+
+// installSnapshot passes a snapshot to the service, at a start or after a transfer from the leader.
+func (w *World) installSnapshot(s *server, snapshot *raft.Snapshot) {
+	if !s.up {
+		return
+	}
+	w.judge.Installed(s.id, snapshot)
+	w.obs.installing(s, snapshot)
+	w.stepService(s, &kv.Restored{Index: snapshot.Index, State: snapshot.Data})
+	if !s.up {
+		return
+	}
+	s.kv.Inspect(&w.restored)
+	w.judge.Restored(s.id, &w.restored)
+}
+
+// chunkLimitOf returns the chunk size for snapshots of a log that is compacted at limit bytes. It is
+// small, so that faults can hit single chunks. 0 selects the node's default.
+func chunkLimitOf(limit int) int {
+	if limit == 0 {
+		return 0
+	}
+	return min(max(limit/4, 64), raft.DefaultLimits.Chunk)
 }

@@ -1,0 +1,388 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// carryOut carries out the effects of a node's step, and reads its new status. An effect that breaks the
+// contract stops the server, and the remaining effects are lost.
+//
+// The parts of carryOut are not inlined. In Go's WebAssembly output, the cost of a jump grows
+// with the size of its function, and engines optimise large functions late. The module has no
+// profile for the compiler, because it would inline the rare cases again.
+func (w *World) carryOut(s *server) {
+	out := &w.raftOut
+	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndSetTimers(s, out) {
+		return
+	}
+	if len(out.Applies)+len(out.Answers) > 0 && !w.passToService(s, out) {
+		return
+	}
+	if len(out.Sends) > 0 && !w.sendAll(s, out) {
+		return
+	}
+	if s.up {
+		w.inspect(s)
+	}
+}
+
+// saveAndSetTimers asks for the saves and sets the timers of a step. It reports false if one
+// of them is impossible and the server was stopped for it.
+//
+//go:noinline
+func (w *World) saveAndSetTimers(s *server, out *raft.Effects) bool {
+	for i := range out.Saves {
+		if !w.save(s, &out.Saves[i]) {
+			return false
+		}
+	}
+	for i := range out.Timers {
+		if !w.setTimer(s, &out.Timers[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// minTimer is the shortest timeout. Timers of length 0 could fire forever at one instant.
+const minTimer = time.Microsecond
+
+// isValidTimeout reports whether a machine may ask for a timer within this range.
+func isValidTimeout(r netsim.Range) bool { return r.Min >= 0 && r.Max >= r.Min && r.Max >= minTimer }
+
+// setTimer sets or cancels a timer. It reports false if that is impossible and
+// the server was stopped for it.
+func (w *World) setTimer(s *server, t *raft.Timer) bool {
+	if t.Cancel {
+		w.sim.CancelTimer(s.node, int(t.Key))
+		return true
+	}
+	timeout := netsim.Range{Min: t.Min, Max: t.Max}
+	if !isValidTimeout(timeout) {
+		w.refuseTimer(s, t)
+		return false
+	}
+	w.sim.SetTimer(s.node, int(t.Key), timeout, w.event)
+	return true
+}
+
+// refuseTimer stops a server that requested an invalid timer.
+//
+//go:noinline
+func (w *World) refuseTimer(s *server, t *raft.Timer) {
+	w.fail(s, "asks for the timer %s within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
+		t.Key, t.Min, t.Max, minTimer)
+}
+
+// passToService passes committed entries and answers to the service, or holds them until their save is
+// durable. It returns false if the server has stopped.
+//
+//go:noinline
+func (w *World) passToService(s *server, out *raft.Effects) bool {
+	applies := out.Applies
+	if len(applies) > 1 && s.sharesLog && s.canApplyTogether(&applies[0], &applies[1]) {
+		w.applyTogether(s, applies[0].Entries, applies[1].Entries)
+		applies = applies[2:]
+	}
+	for i := range applies {
+		a := &applies[i]
+		// Entries must not overtake those that wait already.
+		if s.up && a.After <= s.durable && len(s.heldApplies) == 0 {
+			w.apply(s, a.Snapshot, a.Entries)
+			continue
+		}
+		if !w.checkSaveRequested(s, a.After) {
+			return false
+		}
+		s.heldApplies = append(s.heldApplies, heldApply{a.After, a.Snapshot, a.Entries})
+	}
+
+	for i := range out.Answers {
+		a := &out.Answers[i]
+		if s.up && a.After <= s.durable {
+			w.answer(s, a)
+			continue
+		}
+		if !w.checkSaveRequested(s, a.After) {
+			return false
+		}
+		s.heldAnswers = append(s.heldAnswers, *a)
+	}
+	return true
+}
+
+// checkSaveRequested stops a server whose effect waits for a save that it never requested. It reports
+// whether the server is up.
+func (w *World) checkSaveRequested(s *server, after raft.SaveSeq) bool {
+	if s.up && after > s.lastSave {
+		w.fail(s, "waits for save %d, which it never asked for; the last one is %d", after, s.lastSave)
+	}
+	return s.up
+}
+
+// sendAll sends the messages of a step, at once or when their save is durable. It
+// reports false if one of them cannot be sent, and the server was stopped for it or is
+// down already.
+//
+//go:noinline
+func (w *World) sendAll(s *server, out *raft.Effects) bool {
+	for i := range out.Sends {
+		snd := &out.Sends[i]
+		wellFormed := snd.Msg != nil && snd.To != s.id && w.servers.has(snd.To)
+		if !wellFormed || !s.up || snd.After > s.lastSave {
+			w.refuseSend(s, snd)
+			return false
+		}
+		if snd.After <= s.durable {
+			w.send(s, snd.To, snd.Msg, w.event)
+			continue
+		}
+
+		s.heldSends = extendByOne(s.heldSends)
+		held := &s.heldSends[len(s.heldSends)-1]
+		held.Send = *snd
+		held.cause = w.event
+	}
+	return true
+}
+
+// refuseSend stops a server for a message that cannot be sent, if it is not down
+// already.
+func (w *World) refuseSend(s *server, snd *raft.Send) {
+	if !w.checkSaveRequested(s, snd.After) {
+		return
+	}
+	if snd.Msg == nil {
+		w.fail(s, "sends no message (Send.Msg is nil) to %s", snd.To)
+		return
+	}
+	w.fail(s, "sends a %s to %s, which is not another server of the cluster", snd.Msg.Kind(), snd.To)
+}
+
+// send shows a node's message to the judge, and puts it on the network.
+func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
+	if w.sim.Pending() > crowdedEvents && !w.limitFlood(s) {
+		return
+	}
+	w.judge.Sent(s.id, to, m)
+	if w.cfg.Bandwidth != 0 {
+		w.sendLimited(s, to, m, cause)
+		return
+	}
+	w.sim.Send(s.node, serverNode(to), m, w.digests.toSend(m), cause)
+}
+
+// sendLimited puts a message into the queue of its link.
+func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
+	digest := w.digests.toSend(m)
+	oldMaxLatency := w.sim.MaxLatency()
+	size := len(w.digests.encode(m))
+	w.sim.SendSized(s.node, serverNode(to), m, digest, size, cause)
+	if w.sim.MaxLatency() != oldMaxLatency { // the largest message counts for the timing requirement
+		w.progress.update(&w.system)
+	}
+}
+
+// limitFlood counts a message that a node sends into a crowded network, and stops a node that
+// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
+//
+//go:noinline
+func (w *World) limitFlood(s *server) bool {
+	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
+	if sent := s.flood.count(w.sim.Now(), window); sent > maxFloodMessages {
+		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, describeFlood(w.sim, s))
+		return false
+	}
+	if w.sim.Pending() <= networkCapacity {
+		return true
+	}
+
+	w.obs.messageDiscarded()
+	if !w.progress.networkFull {
+		w.obs.networkOverflowed()
+		w.progress.waiveForFullNetwork(&w.system)
+	}
+	return false
+}
+
+// A node asks for a durable write with a raft.Save, and marks the effects that must wait for it. For example,
+// a follower saves new entries, and its reply waits for that save. The world checks the save and starts the
+// write. When the disk is done, makeDurable stores the save, and releaseEffects sends the reply. A crash
+// before that loses both.
+
+// save starts a durable write. If the save is invalid, it stops the server and returns false.
+func (w *World) save(s *server, sv *raft.Save) bool {
+	base, last := s.logAfterSnapshot(sv.Snapshot)
+	if err := checkSave(&w.code, s, sv, base, last); err != nil {
+		w.fail(s, "%v", err)
+		return false
+	}
+
+	w.obs.saving(s, sv)
+	s.lastSave = sv.Seq
+	s.lastBase = base
+	s.lastLog = last
+	if sv.From > 0 {
+		s.lastLog = sv.From + raft.Index(len(sv.Entries)) - 1
+	}
+	w.judge.Saving(s.id, sv)
+
+	s.saves = extendByOne(s.saves)
+	s.saves[len(s.saves)-1] = *sv
+	if !w.code.Playback.Real() { // a recording of real servers says itself when the write ends
+		w.sim.Write(s.node, uint64(sv.Seq), w.event)
+	}
+	return true
+}
+
+// checkSave returns an error if a save breaks the contract. Its text follows the name of the server. base and last are
+// the results of logAfterSnapshot.
+func checkSave(code *Code, s *server, sv *raft.Save, base, last raft.Index) error {
+	switch {
+	case sv.Seq != s.lastSave+1:
+		return fmt.Errorf("numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
+	case sv.From == 0 && len(sv.Entries) > 0:
+		return errors.New("saves entries without saying from where (Save.From is 0)")
+	case sv.Snapshot != nil && base == 0 && code.Playback == nil: // a recorded server can lose its snapshot
+		return errors.New("saves a snapshot of index 0, but a snapshot covers at least entry 1")
+	case base < s.lastBase && sv.From != base+1:
+		return fmt.Errorf("saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", base, s.lastBase)
+	case sv.From > last+1:
+		return fmt.Errorf("saves entries from %d, but its log ends at %d", sv.From, last)
+	case sv.From > 0 && sv.From <= base:
+		return fmt.Errorf("saves entries from %d, but its snapshot covers the log up to %d", sv.From, base)
+	}
+
+	for i := range sv.Entries {
+		if want := sv.From + raft.Index(i); sv.Entries[i].Index != want {
+			return fmt.Errorf("saves an entry of index %d in place %d", sv.Entries[i].Index, want)
+		}
+	}
+	return nil
+}
+
+// makeDurable makes saves durable, up to seq.
+func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
+	n := 0
+	quiet := true // the node needs no event Saved for any of these saves
+	for n < len(s.saves) && s.saves[n].Seq <= seq {
+		w.store(s, &s.saves[n])
+		quiet = quiet && s.saves[n].Quiet
+		n++
+	}
+	s.saves = dropFirst(s.saves, n)
+	s.durable = seq
+	w.judge.Saved(s.id, seq)
+
+	switch {
+	case w.sim.Paused(s.node):
+		// The node learns of the saves when it resumes.
+	case quiet:
+		s.reportedSave = seq
+		w.releaseEffects(s)
+	default:
+		w.reportSaved(s)
+	}
+}
+
+// store carries out a save and adds it to the digest. It omits the entries' data, which the
+// digests of messages cover.
+//
+// Each shift packs two small numbers into one word, to save a Fold. Stored runs depend on the digest, so this formula
+// must not change.
+func (w *World) store(s *server, sv *raft.Save) {
+	h := netsim.Fold(w.digest, uint64(sv.State.Term)<<8^uint64(sv.State.Vote))
+	if n := len(sv.Entries); n > 0 {
+		h = netsim.Fold(h, uint64(sv.Entries[n-1].Term)<<16^uint64(n))
+	}
+	if sv.Snapshot != nil {
+		h = netsim.Fold(netsim.Fold(h, uint64(sv.Snapshot.Index)), netsim.Digest(sv.Snapshot.Data))
+	}
+	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
+
+	w.obs.storing(s, sv)
+	s.disk.store(w.chunkPool, sv)
+}
+
+// reportSaved releases the effects that waited for the disk, and informs the node. The caller must
+// recover from a panic of the machine.
+func (w *World) reportSaved(s *server) {
+	s.reportedSave = s.durable
+	w.releaseEffects(s)
+	if !s.up {
+		return
+	}
+
+	earlierSave := s.lastSave
+	w.evSaved.Seq = s.reportedSave
+	w.driveRaft(s, &w.evSaved)
+	if s.lastSave > earlierSave && s.up {
+		if err := s.saveLoop.count(&w.system, s, uint64(s.lastSave-earlierSave)); err != nil {
+			w.fail(s, "%v", err)
+		}
+	}
+}
+
+// releaseEffects carries out the effects whose saves are durable. If one of them stops the server, the
+// rest is lost.
+//
+// A stop empties the three lists of held effects, so each loop must expect that. Nothing is added to them meanwhile,
+// because the node makes no step before passToNode.
+func (w *World) releaseEffects(s *server) {
+	if len(s.heldApplies) > 0 {
+		w.releaseApplies(s)
+	}
+	if len(s.heldAnswers) > 0 {
+		w.releaseAnswers(s)
+	}
+
+	waiting := 0 // these messages move to the front of the list
+	for i := 0; s.up && i < len(s.heldSends); i++ {
+		if held := &s.heldSends[i]; held.After <= s.durable {
+			w.send(s, held.To, held.Msg, held.cause)
+		} else {
+			s.heldSends[waiting] = *held
+			waiting++
+		}
+	}
+	if s.up {
+		s.heldSends = s.heldSends[:waiting]
+	}
+	w.passToNode(s)
+}
+
+// releaseApplies applies held entries in their order, up to the first ones that must still wait.
+func (w *World) releaseApplies(s *server) {
+	released := 0
+	for _, held := range s.heldApplies {
+		if held.after > s.durable {
+			break
+		}
+		w.apply(s, held.snapshot, held.entries)
+		if !s.up {
+			return
+		}
+		released++
+	}
+	s.heldApplies = dropFirst(s.heldApplies, released)
+}
+
+// releaseAnswers passes on the answers whose saves are durable. It removes each one first, because passing
+// it on may stop the server, which empties the list.
+func (w *World) releaseAnswers(s *server) {
+	for i := 0; i < len(s.heldAnswers); {
+		a := s.heldAnswers[i]
+		if a.After > s.durable {
+			i++
+			continue
+		}
+		s.heldAnswers = slices.Delete(s.heldAnswers, i, i+1)
+		w.answer(s, &a)
+	}
+}

@@ -1,0 +1,215 @@
+package cluster
+
+import (
+	"fmt"
+
+	"raftarium/internal/words"
+	"raftarium/kv"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// This file starts, stops and steps the machines of a server. One event can cause several steps. For example, the
+// service proposes a client's request, the node commits it, and the service applies it. world_effects.go carries out
+// the effects of the node, and world_service.go those of the service.
+
+// start creates a server's machines and starts them from its disk.
+func (w *World) start(s *server) {
+	defer w.recoverServer(s)
+	s.up = true
+	s.failed = ""
+	s.sharesLog = false
+	s.raft = w.code.Raft.New()
+	s.kv = w.code.Server.New()
+	s.status = raft.Status{}
+
+	// Each process numbers its saves from 1.
+	s.lastSave = 0
+	s.durable = 0
+	s.reportedSave = 0
+	s.saveLoop = saveLoop{}
+	s.lastBase = s.disk.base()
+	s.lastLog = s.disk.last()
+
+	if s.usesConfigOnApply() {
+		w.judge.ConfigOnApply()
+	}
+	w.startService(s)
+	w.startRaft(s, &raft.Start{
+		ID:      s.id,
+		Servers: script.FirstServers(w.cfg.Servers),
+		Timing:  w.cfg.Timing,
+		Limits: raft.Limits{
+			Batch:       batchLimitOf(&w.cfg),
+			Chunk:       chunkLimitOf(w.cfg.Snapshot),
+			Uncommitted: w.cfg.Uncommitted,
+		},
+		State:    s.disk.state,
+		Snapshot: s.disk.snapshot,
+		Extra:    s.disk.extra,
+		Without:  w.rules.allOff(),
+	})
+}
+
+// startService starts a server's service, and tells the judge how the service treats retries.
+func (w *World) startService(s *server) {
+	if w.code.AtLeastOnce {
+		w.judge.AtLeastOnce()
+	}
+	w.runService(s, &kv.ServerStart{
+		ID:       s.id,
+		Without:  w.rules.allOff(),
+		LogLimit: w.cfg.Snapshot,
+		Reads:    w.reads,
+		Sessions: w.cfg.Sessions,
+	})
+	if w.cfg.Sessions == 0 || !s.up {
+		return
+	}
+
+	var st kv.ServerStatus
+	s.kv.Inspect(&st)
+	if st.ReusesSessions {
+		w.judge.ReusesSessions()
+	}
+}
+
+// startRaft starts a node from its disk. The caller must recover from a panic of the machines.
+func (w *World) startRaft(s *server, ev *raft.Start) {
+	log, isSplit := readStartLog(&w.system, &w.chunkPool.sharedLog, s)
+	node, canShare := s.raft.(logSharer)
+	s.sharesLog = isSplit && canShare && !w.rerun.active() // a rerun repeats only ordinary steps
+
+	if s.sharesLog {
+		// This is stepRaft, with StartShared in place of Step.
+		ev.Log = log.shared
+		w.raftOut.Reset()
+		node.StartShared(ev, log.rest, log.configs, &w.raftOut)
+		w.carryOut(s)
+	} else {
+		ev.Log = log.private()
+		w.stepRaft(s, ev)
+	}
+	w.passToNode(s)
+}
+
+// crash stops a server. Pending saves are lost, with the effects that wait for them.
+func (w *World) crash(s *server) {
+	w.facts.store.rescue(&w.system, s)
+	w.sim.Crash(s.node)
+
+	s.up = false
+	s.raft = nil
+	s.kv = nil
+	s.saves = nil
+	s.heldApplies = nil
+	s.heldAnswers = nil
+	s.heldSends = nil
+	s.statusFromDisk()
+
+	w.judge.Crashed(s.id)
+}
+
+// fail stops a server whose machine broke the contract, and reports a violation.
+func (w *World) fail(s *server, format string, args ...any) {
+	w.stop(s, check.Contract, fmt.Sprintf(format, args...))
+}
+
+// stop stops a server that broke a property and cannot go on.
+func (w *World) stop(s *server, broken check.Property, text string) {
+	w.report(broken, s.id, words.Name(s.id)+": "+text)
+	w.dropServiceRequests()
+	w.crash(s)
+	s.failed = text
+	w.obs.machineStopped(s.node, text)
+	w.progress.update(&w.system)
+}
+
+// driveRaft passes an event to the node, and handles the resulting steps of service and node. The
+// caller must recover from a panic of the machines.
+func (w *World) driveRaft(s *server, ev raft.Event) {
+	w.stepRaft(s, ev)
+	w.passToNode(s)
+}
+
+// driveService is driveRaft for an event of the service.
+func (w *World) driveService(s *server, ev kv.ServerEvent) {
+	w.stepService(s, ev)
+	w.passToNode(s)
+}
+
+// runRaft calls driveRaft and recovers from a panic of the machines.
+func (w *World) runRaft(s *server, ev raft.Event) {
+	defer w.recoverServer(s)
+	w.driveRaft(s, ev)
+}
+
+// runService calls driveService and recovers from a panic of the machines.
+func (w *World) runService(s *server, ev kv.ServerEvent) {
+	defer w.recoverServer(s)
+	w.driveService(s, ev)
+}
+
+// recoverServer stops a server if one of its machines is panicking. It must be deferred.
+func (w *World) recoverServer(s *server) {
+	if r := recover(); r != nil {
+		w.fail(s, "%s", panicText(r))
+	}
+}
+
+// stepRaft makes one step of a node, and carries out its effects.
+func (w *World) stepRaft(s *server, ev raft.Event) {
+	out := &w.raftOut
+	out.Reset()
+	switch {
+	case w.rerun.active():
+		w.rerun.stepRaft(&w.system, s.raft, ev, out)
+	case w.code.Playback != nil:
+		w.stepPlayer(s, ev, out)
+	default:
+		s.raft.Step(ev, out)
+	}
+	w.carryOut(s)
+}
+
+// The world reads a node's status after each of its steps, and keeps it in server.status. It asks for the status
+// without the log, which can be costly to assemble. So status.Log is valid only while status.NoLog is false:
+//
+//	after inspect or statusFromDisk   NoLog is true, unless the node has supplied its log anyway
+//	after statusWithLog               NoLog is false, until the next step
+
+// inspect reads a node's status and reports it to the judge and the observer.
+func (w *World) inspect(s *server) {
+	st := &s.status
+	oldRole := st.Role
+	oldTerm := st.Term
+	oldConfigIndex := st.ConfigIndex
+	hadUncommittedConfig := hasUncommittedConfig(st)
+
+	// Inspect overwrites the status, so the observer must see the old one first.
+	w.obs.inspecting(st)
+	st.NoLog = true
+	s.raft.Inspect(st)
+	w.judge.Status(s.id, st)
+
+	if st.ConfigIndex != oldConfigIndex || w.hasUnseenConfig() {
+		checkLastConfig(&w.system, s)
+	}
+	if st.Role != oldRole || st.Term != oldTerm {
+		w.handleNewRole(st, oldRole, oldTerm)
+	}
+	learnedOfCommit := hadUncommittedConfig && !hasUncommittedConfig(st)
+	if learnedOfCommit && w.progress.wasVoter(s) {
+		w.progress.update(&w.system) // a former voter now starts no more elections
+	}
+	w.obs.status(s, &w.raftOut)
+}
+
+// handleNewRole handles a change of a server's role or term. The required progress depends on who leads.
+func (w *World) handleNewRole(st *raft.Status, oldRole raft.Role, oldTerm raft.Term) {
+	w.obs.roleChanged(st, oldRole, oldTerm)
+	if oldRole == raft.Leader || st.Role == raft.Leader {
+		w.progress.update(&w.system)
+	}
+}
