@@ -61,13 +61,10 @@ func (ds *decisions) begin(sys *system, s *server, from raft.ID, request raft.Me
 	ds.open = request
 }
 
-// end adds the answer in a server's step to the open decision, and returns that decision. It returns nil if the step
-// has not handled the request.
+// end adds the answer in a server's step to the open decision, which must exist, and returns that decision. It returns
+// nil if the step has not handled the request.
 func (ds *decisions) end(event netsim.EventID, id raft.ID, sends []raft.Send) *RequestDecision {
 	request := ds.open
-	if request == nil {
-		return nil
-	}
 	ds.open = nil
 
 	d := ds.at(0)

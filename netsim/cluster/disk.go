@@ -35,8 +35,11 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 
 // has reports whether the log has an entry, or the snapshot covers its index.
 func (d *disk) has(i raft.Index, term raft.Term) bool {
+	if i <= d.base() {
+		return true
+	}
 	e := d.entry(i)
-	return i <= d.base() || (e != nil && e.Term == term)
+	return e != nil && e.Term == term
 }
 
 // store carries out a validated save. The pool provides the memory for the entries.

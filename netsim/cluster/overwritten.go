@@ -23,6 +23,9 @@ type overwrites struct {
 
 // record handles a save that the disk does not have yet.
 func (o *overwrites) record(event netsim.EventID, d *disk, sv *raft.Save) {
+	if onlyAppends := sv.Snapshot == nil && sv.From > d.last(); onlyAppends {
+		return
+	}
 	list, from := o.entries.after(d, sv)
 	o.entries = list
 	if from > 0 {
