@@ -15,7 +15,7 @@ func planAsk(_ *system, a script.Ask) (actionFunc, error) {
 
 func planHide(_ *system, a script.Hide) (actionFunc, error) {
 	return func(w *World) string {
-		w.scriptState.hide(a.Parts)
+		w.scriptState.hidden = a.Parts
 		return "Hidden parts of the visualizer: " + a.Parts.String()
 	}, nil
 }

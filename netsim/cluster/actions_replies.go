@@ -15,8 +15,8 @@ import (
 // client never gets the result, and so it retries. The action loses only a reply that would complete an
 // operation, and never a redirect or another refusal.
 //
-// If such a reply is in flight, the action drops it. Otherwise the action waits in World.repliesToLose, and
-// replyLosses.lose drops the next one that a server sends. The observer then follows the retry: see LostReply.
+// If such a reply is in flight, the action drops it. Otherwise the action waits in system.repliesToLose, and
+// World.loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
 
 func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
 	return func(w *World) string {
@@ -26,7 +26,7 @@ func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
 			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
 		}
 
-		w.repliesToLose.add(a)
+		w.repliesToLose = append(slices.Clip(w.repliesToLose), a) // a copy, because clones share the list
 		if a.Client != 0 {
 			return fmt.Sprintf("The next reply to C%d will be lost", a.Client)
 		}
@@ -53,25 +53,4 @@ func firstReplyInFlight(sys *system, a script.LoseReply) (first netsim.Flight, f
 func matchesReply(clients clientList, a script.LoseReply, r *kv.Reply) bool {
 	matchesClient := a.Client == 0 || a.Client == r.Client
 	return matchesClient && clients.completedBy(r) != nil
-}
-
-// replyLosses has the actions that wait for a reply. Clones share it, so a change makes a new list.
-type replyLosses []script.LoseReply
-
-func (waiting *replyLosses) add(a script.LoseReply) { *waiting = append(slices.Clip(*waiting), a) }
-
-// lose loses a reply that was just sent, if an action waits for it.
-func (waiting *replyLosses) lose(sys *system, r *kv.Reply) (lost bool) {
-	list := *waiting
-	i := slices.IndexFunc(list, func(a script.LoseReply) bool { return matchesReply(sys.clients, a, r) })
-	if i < 0 {
-		return false
-	}
-	dropped := sys.sim.DropOnTheWay(r)
-	if !dropped {
-		return false // the network loses this reply anyway, so the action waits for the next
-	}
-
-	*waiting = slices.Concat(list[:i], list[i+1:])
-	return true
 }

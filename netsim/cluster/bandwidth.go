@@ -8,6 +8,7 @@ import (
 )
 
 // Links between servers with a limited bandwidth. The size of a message is that of its encoding.
+// World.sendLimited and World.receiveLimited handle their messages.
 
 // batchLimitOf returns the limit of one append, or 0 for the default. On a slow link it is the amount
 // that takes half a heartbeat interval, so that appends do not starve heartbeats.

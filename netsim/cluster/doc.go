@@ -28,7 +28,7 @@
 //     timeouts. The search for an example tries one further election, for up to 60,000 events. The slow
 //     tests in tests/internal/given compare the answers with an exhaustive search of small clusters.
 //   - view.go declares the [View], and fillview.go overwrites it from the world, so new state needs a line
-//     in both.
+//     in both. [World.View] sets the few fields whose source is outside the system and the observer.
 //   - For unfinished machines, [Code.Judged] names the properties that count, and [Code.Features] limits
 //     the hunt. The tests of the exercises and the seeded bugs do not check that a server reports the last
 //     configuration in its log.
@@ -40,9 +40,9 @@
 //
 //   - world.go: its fields, New, Clone and AppendState
 //   - world_events.go: the main loop, which passes each event to its machine
-//   - world_servers.go, world_clients.go: starting, stopping and stepping machines
+//   - world_servers.go, world_clients.go: starting, stopping and stepping machines, and changes of membership
 //   - world_effects.go, world_service.go: the effects of a node and of a service
-//   - world_actions.go: actions and changes of membership
+//   - world_actions.go: actions
 //   - world_playback.go: the steps of a recording
 //   - world_queries.go: the methods with which callers read a run
 //
@@ -53,7 +53,6 @@
 //   - scriptState has the stops, expectations and triggers: scriptstate.go
 //   - factReader evaluates their facts: facts.go, goalfacts.go, facttext.go, committedstore.go
 //   - requiredProgress tells the judge when the cluster must make progress: progress.go
-//   - workload draws the operations of clients: workload.go
 //   - memoryBudget ends a run that needs too much memory: limit.go
 //   - checkpoints and sharedLog make restarts quick: checkpoint.go, sharedlog.go, sharedstart.go
 //   - ruleRerun finds the steps in which a switched-off rule matters: rerun.go, switches.go, bug.go, explain.go
@@ -66,7 +65,7 @@
 //   - the journal and random faults: session.go, plan.go, schedule.go
 //   - the implementations: code.go, machinecall.go, culprit.go, playback.go
 //   - servers: server.go, serverlist.go, membership.go, lastconfig.go
-//   - clients: client.go, clientlist.go, pauses.go, via.go
+//   - clients: client.go, clientlist.go, workload.go, pauses.go, via.go
 //   - disks: disk.go, disklog.go, saveloop.go, tornwrite.go, given.go
 //   - messages: digest.go, bandwidth.go, flood.go
 //   - actions: actions.go, and actions_SUBJECT.go for each subject, such as actions_links.go

@@ -80,12 +80,6 @@ func (state *scriptState) addStop(sys *system, text string, ask *script.Ask) str
 	return text
 }
 
-func (state *scriptState) hide(parts script.Parts) { state.hidden = parts }
-
-func (state *scriptState) addExpectation(e Expectation) {
-	state.expectations = append(state.expectations, e)
-}
-
 // hasPendingTrigger reports whether a "when" has yet to perform its action.
 func (state *scriptState) hasPendingTrigger() bool { return len(state.armed)+len(state.ready) > 0 }
 

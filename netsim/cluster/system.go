@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/proof"
@@ -10,17 +11,24 @@ import (
 
 // system is the present state of the simulated cluster: the part of a World that its other parts may read. Its methods
 // are queries. Only the World steps, starts and stops machines, so code that gets a system can't cause any of that.
+// Such code may report to the judge. It must not change the network, but the compiler does not check this.
 type system struct {
 	// The settings, which do not change during a run.
 	code Code
 	cfg  script.Config
 
-	sim           *netsim.Sim
-	servers       serverList
-	clients       clientList
+	sim      *netsim.Sim
+	servers  serverList
+	clients  clientList
+	operator operator
+
+	// The state that actions have set.
 	activeClients int // they have the IDs from 1 to this number
-	operator      operator
 	rules         switches
+	load          script.Load
+	reads         kv.Reads           // how Gets are answered from now on
+	firedAppends  uint64             // number of Appends by "fire"; makes their values unique
+	repliesToLose []script.LoseReply // these actions wait for a reply; shared with clones
 
 	event           netsim.EventID // number of the last event
 	currentEvent    netsim.Event   // the network's event in progress; it means nothing between two events

@@ -8,7 +8,7 @@ import (
 )
 
 // A torn write is a crash in the middle of a write, as in a power failure. A write can contain several saves,
-// each as one record with a checksum. The records before the first damaged one survive.
+// each as one record with a checksum. The records before the first damaged one survive: see World.tearWrite.
 
 // domainTear separates the random numbers of torn writes from all others.
 const domainTear = netsim.DomainUser + 2

@@ -7,7 +7,7 @@ import "raftarium/raft"
 // withholds a retry. If a machine sends a request to several servers in one step, only the first copy counts.
 //
 // After a timeout or a refusal, the world ends the machine's call with a made-up reply. The judge never sees
-// that result, so the operation stays open in the history.
+// that result, so the operation stays open in the history. See World.sendRequests and World.giveUp.
 
 // route is the state of an operation with "via". It is zero for other operations.
 //

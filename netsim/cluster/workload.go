@@ -50,41 +50,26 @@ func (s *workloadSource) makeBatch(id kv.ClientID) {
 	s.batchEnd = s.count + valuesPerBatch
 }
 
-// workload has the settings of the workload, which the action "load" changes.
-type workload struct {
-	script.Load
-	seed uint64
+// hasWorkloadFor reports whether a client starts operations by itself.
+func hasWorkloadFor(sys *system, c *client) bool {
+	switchedOff := sys.load.Workload == script.NoWorkload || sys.load.Workload == ""
+	return !switchedOff && int(c.id) <= sys.activeClients
 }
 
-// set changes the settings. Without a number of keys, the old one stays.
-func (l *workload) set(a script.Load) {
-	l.Workload = a.Workload
-	if a.Keys > 0 {
-		l.Keys = a.Keys
-	}
-	l.Keys = max(l.Keys, 1)
-}
-
-// includes reports whether a client starts operations by itself.
-func (l *workload) includes(c *client, activeClients int) bool {
-	switchedOff := l.Workload == script.NoWorkload || l.Workload == ""
-	return !switchedOff && int(c.id) <= activeClients
-}
-
-// draw writes the client's next operation of the workload to op.
-func (l *workload) draw(c *client, op *kv.Op) {
+// drawOperation writes the client's next operation of the workload to op.
+func drawOperation(sys *system, c *client, op *kv.Op) {
 	const (
 		forKey  = 1
 		forKind = 2
 		kinds   = 3 // Get, Put and Append
 	)
 	c.workload.count++
-	random := netsim.Draw(l.seed, domainWorkload, uint64(c.id), c.workload.count, 0)
+	random := netsim.Draw(sys.cfg.Seed, domainWorkload, uint64(c.id), c.workload.count, 0)
 
-	keys := uint64(max(l.Keys, 1))
+	keys := uint64(max(sys.load.Keys, 1))
 	op.Key = KeyName(int(netsim.Below(netsim.Mix(random, forKey), keys)))
 	op.Kind = kv.Append
-	if l.Workload == script.Mixed {
+	if sys.load.Workload == script.Mixed {
 		op.Kind = kv.Get + kv.Kind(netsim.Below(netsim.Mix(random, forKind), kinds))
 	}
 	if op.Kind != kv.Get {

@@ -214,7 +214,7 @@ func (w *World) startOperations(c *client) {
 			return
 		}
 		queued := len(c.queue) > 0
-		if !queued && !w.load.includes(c, w.activeClients) {
+		if !queued && !hasWorkloadFor(&w.system, c) {
 			return
 		}
 
@@ -226,7 +226,7 @@ func (w *World) startOperations(c *client) {
 			o.route = c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)
 		} else {
-			w.load.draw(c, &o.op)
+			drawOperation(&w.system, c, &o.op)
 		}
 
 		w.judge.Invoked(c.id, o.op)

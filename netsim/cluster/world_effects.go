@@ -205,8 +205,9 @@ func (w *World) limitFlood(s *server) bool {
 
 	w.obs.messageDiscarded()
 	if !w.progress.networkFull {
+		w.progress.networkFull = true
 		w.obs.networkOverflowed()
-		w.progress.waiveForFullNetwork(&w.system)
+		w.progress.update(&w.system) // progress is no longer required
 	}
 	return false
 }

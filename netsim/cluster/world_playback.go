@@ -24,7 +24,7 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	player.Step(ev, out)
 	remarks := player.Remarks()
 
-	sendRecorded(&w.system, s, out.Sends, remarks.Copies)
+	w.sendRecorded(s, player, out.Sends, remarks.Copies)
 	out.Sends = out.Sends[:0]
 
 	if remarks.Synced > s.durable {
@@ -39,23 +39,23 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 
 	for _, t := range remarks.Replies {
-		sendRecordedReply(&w.system, &w.obs, s, t)
+		w.sendRecordedReply(s, t)
 	}
 	w.reportRemarks(s, &remarks)
 }
 
 // sendRecorded puts messages on the network with their recorded latencies and losses. copies has the positions of
 // those that the network has duplicated, in increasing order.
-func sendRecorded(sys *system, s *server, sends []raft.Send, copies []int) {
+func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies []int) {
 	for i, snd := range sends {
 		to := serverNode(snd.To)
 		digest := uint64(snd.Msg.MessageTerm())
-		latency, lostAfter := s.raft.(Player).Flight(snd.Msg)
+		latency, lostAfter := player.Flight(snd.Msg)
 		if len(copies) > 0 && copies[0] == i {
 			copies = copies[1:]
-			sys.sim.SendRecordedCopy(s.node, to, snd.Msg, digest, sys.event, latency, lostAfter)
+			w.sim.SendRecordedCopy(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
 		} else {
-			sys.sim.SendRecorded(s.node, to, snd.Msg, digest, sys.event, latency, lostAfter)
+			w.sim.SendRecorded(s.node, to, snd.Msg, digest, w.event, latency, lostAfter)
 		}
 	}
 }
@@ -107,14 +107,14 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 }
 
 // sendRecordedReply sends a reply of a server in a recording.
-func sendRecordedReply(sys *system, obs *observer, s *server, t *Transit) {
+func (w *World) sendRecordedReply(s *server, t *Transit) {
 	r := t.Payload.(*kv.Reply)
-	_, isRequest := sys.currentEvent.Payload.(*kv.Request)
-	answersAtOnce := isRequest && sys.currentEvent.Kind == netsim.Delivery
+	_, isRequest := w.currentEvent.Payload.(*kv.Request)
+	answersAtOnce := isRequest && w.currentEvent.Kind == netsim.Delivery
 	if r.Duplicate && answersAtOnce {
-		obs.answeredFromSession(s, r)
+		w.obs.answeredFromSession(s, r)
 	} else if r.By != kv.ReadsByLog {
-		obs.readServed(s, r)
+		w.obs.readServed(s, r)
 	}
-	sys.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, sys.event, t.Latency, t.LostAfter)
+	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
 }

@@ -20,8 +20,6 @@ func (w *World) View(v *View) {
 	v.source.set(w)
 	v.Digest = w.Digest()
 	v.Stats = w.Stats()
-	v.Load = w.load.Load
-	v.Reads = w.reads
 	v.Hidden = w.scriptState.hidden
 
 	w.flights = w.sim.InFlight(w.flights[:0])

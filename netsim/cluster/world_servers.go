@@ -2,10 +2,13 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -210,6 +213,106 @@ func (w *World) inspect(s *server) {
 func (w *World) handleNewRole(st *raft.Status, oldRole raft.Role, oldTerm raft.Term) {
 	w.obs.roleChanged(st, oldRole, oldTerm)
 	if oldRole == raft.Leader || st.Role == raft.Leader {
+		w.progress.update(&w.system)
+	}
+}
+
+// The next methods change the membership: see operator.
+
+// submitChange starts the change of membership that the current action asks for.
+func (w *World) submitChange(r changeRequest) {
+	r.at = w.Now()
+	r.event = w.event
+	w.obs.actsOn(r.ids)
+	w.operator.submit(r)
+	w.retryChanges()
+}
+
+// retryChanges lets the operator make an attempt at each open request, and sets the timer for the next retry.
+func (w *World) retryChanges() {
+	for i := range w.operator.changes {
+		r := &w.operator.changes[i]
+		if !r.isOpen() {
+			continue
+		}
+		if request := w.operator.attempt(&w.system, &w.obs, r); request != nil {
+			w.runRaft(&w.servers[r.leader-1], request) // the node may answer during this call
+		}
+	}
+
+	if anyOpen := w.operator.dropClosed(); anyOpen {
+		w.sim.SetTimer(operatorNode, 0, netsim.Exactly(operatorPause), w.event)
+	}
+}
+
+// join adds servers to the network and starts them.
+func (w *World) join(ids []raft.ID) {
+	for _, id := range ids {
+		// The list is by ID, so the unused IDs before this one get placeholders.
+		for int(id) > len(w.servers) {
+			w.servers = append(w.servers, server{offNetwork: true})
+		}
+		s := &w.servers[id-1]
+		if s.id == raft.None {
+			s.id = id
+			s.node = serverNode(id)
+			w.judge.Joined(id)
+		}
+		if s.offNetwork {
+			s.offNetwork = false
+			w.start(s)
+		}
+	}
+	w.announceServers()
+}
+
+// announceServers sends the current list of servers to the clients.
+func (w *World) announceServers() {
+	for i := range w.clients {
+		w.runClient(&w.clients[i], &kv.SetServers{Servers: w.servers.ids()})
+	}
+}
+
+// hasUnseenConfig reports whether the judge has seen a configuration that handleNewConfig has yet to handle.
+func (w *World) hasUnseenConfig() bool { return w.seenConfigChanges != w.judge.Reconfigured() }
+
+// handleNewConfig updates the world after the judge has seen a new configuration.
+func (w *World) handleNewConfig() {
+	w.seenConfigChanges = w.judge.Reconfigured()
+
+	source := w.servers.leader()
+	if source == nil {
+		source = w.servers.mostUpToDate()
+	}
+	if source != nil && len(source.status.Config.Voters) > 0 {
+		// Copy the slices: a node may reuse them, and clones of the world share w.lastKnownConfig.
+		c := &source.status.Config
+		w.lastKnownConfig = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
+	}
+
+	w.progress.disturb(&w.system, liveness.Disruption)
+	w.removeFormerMembers()
+}
+
+// removeFormerMembers takes crashed servers off the network if no current or pending configuration contains
+// them. They keep their disks.
+func (w *World) removeFormerMembers() {
+	members := liveness.Set(w.judge.Members())
+	anyLeft := false
+	for i := range w.servers {
+		s := &w.servers[i]
+		hasCrashed := !s.offNetwork && !s.up && s.failed == "" // one that was stopped for a bug stays visible
+		if !hasCrashed || members.Has(s.id) || w.operator.hasPending(&adding, s.id) {
+			continue
+		}
+		s.offNetwork = true
+		anyLeft = true
+		restoreLinks(w.sim, s)
+		w.obs.serverLeft(s)
+	}
+
+	if anyLeft {
+		w.announceServers()
 		w.progress.update(&w.system)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -132,10 +133,25 @@ func (w *World) sendReply(s *server, r *kv.Reply, cause kv.ServerEvent) {
 	}
 
 	w.sim.Send(s.node, clientNode(r.Client), r, digestReply(r), w.event)
-	if len(w.repliesToLose) > 0 && w.repliesToLose.lose(&w.system, r) {
-		// The fault happens only now, so the cluster gets new time to make progress.
-		w.progress.disturb(&w.system, liveness.Disruption)
+	if len(w.repliesToLose) > 0 {
+		w.loseReply(r)
 	}
+}
+
+// loseReply loses a reply that was just sent, if an action waits for it.
+func (w *World) loseReply(r *kv.Reply) {
+	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return matchesReply(w.clients, a, r) })
+	if i < 0 {
+		return
+	}
+	dropped := w.sim.DropOnTheWay(r)
+	if !dropped {
+		return // the network loses this reply anyway, so the action waits for the next
+	}
+
+	w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
+	// The fault happens only now, so the cluster gets new time to make progress.
+	w.progress.disturb(&w.system, liveness.Disruption)
 }
 
 // reportStores passes each running server's key-value store to the judge.
