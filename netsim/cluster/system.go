@@ -11,7 +11,7 @@ import (
 
 // system is the present state of the simulated cluster: the part of a World that its other parts may read. Its methods
 // are queries. Only the World steps, starts and stops machines, so code that gets a system can't cause any of that.
-// Such code may report to the judge. It must not change the network, but the compiler does not check this.
+// It may report to the judge. Only the helpers of an actionFunc may change the network; the compiler can't check this.
 type system struct {
 	// The settings, which do not change during a run.
 	code Code
