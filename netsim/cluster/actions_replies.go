@@ -7,7 +7,6 @@ import (
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -16,12 +15,12 @@ import (
 // client never gets the result, and so it retries. The action loses only a reply that would complete an
 // operation, and never a redirect or another refusal.
 //
-// If such a reply is in flight, the action drops it. Otherwise the action waits in World.repliesToLose, and
-// loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
+// If such a reply is in flight, the action drops it. Otherwise the action waits in system.repliesToLose, and
+// World.loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
 
-func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
-	return func() string {
-		if reply, found := w.firstReplyInFlight(a); found {
+func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
+	return func(w *World) string {
+		if reply, found := firstReplyInFlight(&w.system, a); found {
 			w.obs.actsOnLink(reply.From, reply.To)
 			w.sim.DropOnTheWay(reply.Payload)
 			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
@@ -36,10 +35,10 @@ func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
 }
 
 // firstReplyInFlight returns the reply that would arrive first, among those to which an action applies.
-func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, found bool) {
-	for _, f := range w.sim.InFlight(nil) {
+func firstReplyInFlight(sys *system, a script.LoseReply) (first netsim.Flight, found bool) {
+	for _, f := range sys.sim.InFlight(nil) {
 		r, isReply := f.Payload.(*kv.Reply)
-		if !isReply || f.Lost != netsim.NotLost || !w.matchesReply(a, r) {
+		if !isReply || f.Lost != netsim.NotLost || !matchesReply(sys.clients, a, r) {
 			continue
 		}
 		if !found || f.Due < first.Due {
@@ -51,77 +50,7 @@ func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, fou
 }
 
 // matchesReply reports whether an action applies to a reply. An action without a client applies to all clients.
-func (w *World) matchesReply(a script.LoseReply, r *kv.Reply) bool {
+func matchesReply(clients clientList, a script.LoseReply, r *kv.Reply) bool {
 	matchesClient := a.Client == 0 || a.Client == r.Client
-	return matchesClient && w.completedBy(r) != nil
-}
-
-// completedBy returns the outstanding operation that a reply would complete, or nil.
-func (w *World) completedBy(r *kv.Reply) *operation {
-	outstanding := w.clients[r.Client-1].outstanding
-	for i := range outstanding {
-		if outstanding[i].seq == r.Seq && r.Status == kv.OK {
-			return &outstanding[i]
-		}
-	}
-	return nil
-}
-
-// loseReply loses a reply that was just sent, if an action waits for it.
-func (w *World) loseReply(r *kv.Reply) {
-	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
-	if i < 0 {
-		return
-	}
-	dropped := w.sim.DropOnTheWay(r)
-	if !dropped {
-		return // the network loses this reply anyway, so the action waits for the next
-	}
-
-	w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
-	// The fault happens only now, so the cluster gets new time to make progress.
-	w.liveness.Disturb(liveness.Disruption)
-	w.updateLiveness()
-}
-
-// LosesReply reports whether an action has yet to lose its reply. That is so while it waits for a reply,
-// and while the dropped reply is still on its way to the point of its loss.
-func (w *World) LosesReply() bool {
-	for f := range w.sim.Flights {
-		r, isReply := f.Payload.(*kv.Reply)
-		if isReply && f.Lost == netsim.LostDropped && w.completedBy(r) != nil {
-			return true
-		}
-	}
-	return len(w.repliesToLose) > 0
-}
-
-// LostReply describes a result that an action dropped, and the fate of the client's retry.
-type LostReply struct {
-	Event netsim.EventID // of the loss; 0 if no reply was dropped
-	From  raft.ID        // the server that sent the reply
-	// Client, Seq and Op are the operation that the reply would have completed.
-	Client kv.ClientID
-	Seq    uint64
-	Op     kv.Op
-	Index  raft.Index // of the operation's entry, according to the reply
-
-	// Recognized is the first later event in which a session table recognized a retry as a duplicate, or 0.
-	Recognized netsim.EventID
-	By         raft.ID    // the server of that table
-	Skipped    raft.Index // the log entry of that retry, or 0 if it got none
-	// Repeated is the first later event in which the write took effect again, or 0.
-	Repeated netsim.EventID
-	// Waits means that the operation is still outstanding.
-	Waits bool
-}
-
-// LostReply returns the last result that "lose reply" or "drop" kept from a client that retries.
-func (w *World) LostReply() LostReply {
-	lost := w.obs.lostReply
-	if lost.Event != 0 {
-		reply := kv.Reply{Client: lost.Client, Seq: lost.Seq, Status: kv.OK}
-		lost.Waits = w.completedBy(&reply) != nil
-	}
-	return lost
+	return matchesClient && clients.completedBy(r) != nil
 }

@@ -27,36 +27,18 @@ type floodCounter struct {
 	since    netsim.Time
 }
 
-// limitFlood counts a message that a node sends into a crowded network, and stops a node that
-// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
-//
-//go:noinline
-func (w *World) limitFlood(s *server) bool {
-	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
-	if now := w.sim.Now(); s.flood.messages == 0 || now.Sub(s.flood.since) >= window {
-		s.flood = floodCounter{since: now}
+// count adds a message, and returns the number in the present window.
+func (f *floodCounter) count(now netsim.Time, window time.Duration) int {
+	if f.messages == 0 || now.Sub(f.since) >= window {
+		*f = floodCounter{since: now}
 	}
-	s.flood.messages++
-	if s.flood.messages > maxFloodMessages {
-		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, w.describeFlood(s))
-		return false
-	}
-	if w.sim.Pending() <= networkCapacity {
-		return true
-	}
-
-	w.obs.messageDiscarded()
-	if !w.networkFull {
-		w.networkFull = true
-		w.obs.networkOverflowed()
-		w.updateLiveness() // progress is no longer required
-	}
-	return false
+	f.messages++
+	return f.messages
 }
 
 // describeFlood returns a clause with the most frequent kind and receiver among a server's messages in
 // flight, or "" if it has none.
-func (w *World) describeFlood(s *server) string {
+func describeFlood(sim *netsim.Sim, s *server) string {
 	type class struct {
 		kind raft.MessageKind
 		to   raft.ID
@@ -64,7 +46,7 @@ func (w *World) describeFlood(s *server) string {
 	counts := map[class]int{}
 	var commonest class
 	total := 0
-	for _, f := range w.sim.InFlight(nil) {
+	for _, f := range sim.InFlight(nil) {
 		m, isRaft := f.Payload.(raft.Message)
 		if !isRaft || f.From != s.node {
 			continue

@@ -51,25 +51,25 @@ func (s *workloadSource) makeBatch(id kv.ClientID) {
 }
 
 // hasWorkloadFor reports whether a client starts operations by itself.
-func (w *World) hasWorkloadFor(c *client) bool {
-	switchedOff := w.load.Workload == script.NoWorkload || w.load.Workload == ""
-	return !switchedOff && int(c.id) <= w.activeClients
+func hasWorkloadFor(sys *system, c *client) bool {
+	switchedOff := sys.load.Workload == script.NoWorkload || sys.load.Workload == ""
+	return !switchedOff && int(c.id) <= sys.activeClients
 }
 
 // drawOperation writes the client's next operation of the workload to op.
-func (w *World) drawOperation(c *client, op *kv.Op) {
+func drawOperation(sys *system, c *client, op *kv.Op) {
 	const (
 		forKey  = 1
 		forKind = 2
 		kinds   = 3 // Get, Put and Append
 	)
 	c.workload.count++
-	random := netsim.Draw(w.cfg.Seed, domainWorkload, uint64(c.id), c.workload.count, 0)
+	random := netsim.Draw(sys.cfg.Seed, domainWorkload, uint64(c.id), c.workload.count, 0)
 
-	keys := uint64(max(w.load.Keys, 1))
+	keys := uint64(max(sys.load.Keys, 1))
 	op.Key = KeyName(int(netsim.Below(netsim.Mix(random, forKey), keys)))
 	op.Kind = kv.Append
-	if w.load.Workload == script.Mixed {
+	if sys.load.Workload == script.Mixed {
 		op.Kind = kv.Get + kv.Kind(netsim.Below(netsim.Mix(random, forKind), kinds))
 	}
 	if op.Kind != kv.Get {

@@ -3,6 +3,9 @@ package cluster
 import (
 	"slices"
 
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/raft"
 )
@@ -59,17 +62,59 @@ func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies
 
 // reportRemarks passes the texts of a recorded step to the narration, and its failure to the judge.
 func (w *World) reportRemarks(s *server, remarks *Remarks) {
+	for _, text := range remarks.Notes {
+		w.obs.remarked(s.id, text)
+	}
 	for _, text := range remarks.Evidence {
+		w.obs.remarked(s.id, text)
 		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
 		w.evidence = append(slices.Clip(w.evidence), publicNote(&note)) // clones share the list
-	}
-	if n := w.obs.narrator; n != nil {
-		for _, text := range slices.Concat(remarks.Notes, remarks.Evidence) {
-			n.Remark(s.id, text)
-		}
 	}
 	if remarks.Failure != nil {
 		w.judge.Adopt(*remarks.Failure)
 		w.judge.AdoptProof(w.code.Playback.Contradiction, remarks.Failure.Text+".")
 	}
+}
+
+// stepClientPlayer is the step of a client in a recording.
+func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
+	if _, unrecorded := ev.(*kv.SetServers); unrecorded {
+		return
+	}
+	c.m.Step(ev, &w.clientOut)
+	step := c.m.(ClientPlayer).Played()
+
+	if call := step.Call; call != nil {
+		c.outstanding = append(c.outstanding, operation{op: call.Op, seq: call.Seq, since: w.sim.Now()})
+		w.judge.Invoked(c.id, call.Op)
+		w.judge.Requested(c.id, raft.None, &kv.Request{Command: *call})
+	}
+	if t := step.Request; t != nil {
+		r := t.Payload.(*kv.Request)
+		w.obs.requested(c, &kv.ClientSend{To: t.Server, Req: r})
+		w.sim.SendRecorded(c.node, serverNode(t.Server), r, r.Seq, w.event, t.Latency, t.LostAfter)
+	}
+	if r := step.Result; r != nil && r.Expired {
+		c.takeFinished(r.Seq, w.window())
+		c.recordGiveUp()
+		w.judge.Abandoned(c.id, r.Seq)
+	} else if r != nil {
+		w.finishOperation(c, r)
+	}
+	if step.Wait > 0 {
+		w.sim.SetTimer(c.node, mark.TimerClientPlayback, netsim.Range{Min: step.Wait, Max: step.Wait}, w.event)
+	}
+}
+
+// sendRecordedReply sends a reply of a server in a recording.
+func (w *World) sendRecordedReply(s *server, t *Transit) {
+	r := t.Payload.(*kv.Reply)
+	_, isRequest := w.currentEvent.Payload.(*kv.Request)
+	answersAtOnce := isRequest && w.currentEvent.Kind == netsim.Delivery
+	if r.Duplicate && answersAtOnce {
+		w.obs.answeredFromSession(s, r)
+	} else if r.By != kv.ReadsByLog {
+		w.obs.readServed(s, r)
+	}
+	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
 }

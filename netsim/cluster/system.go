@@ -1,0 +1,157 @@
+package cluster
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/proof"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// system is the present state of the simulated cluster: the part of a World that its other parts may read. Its methods
+// are queries. Only the World steps, starts and stops machines, so code that gets a system can't cause any of that.
+// It may report to the judge. Only the helpers of an actionFunc may change the network; the compiler can't check this.
+type system struct {
+	// The settings, which do not change during a run.
+	code Code
+	cfg  script.Config
+
+	sim      *netsim.Sim
+	servers  serverList
+	clients  clientList
+	operator operator
+
+	// The state that actions have set.
+	activeClients int // they have the IDs from 1 to this number
+	rules         switches
+	load          script.Load
+	reads         kv.Reads           // how Gets are answered from now on
+	firedAppends  uint64             // number of Appends by "fire"; makes their values unique
+	repliesToLose []script.LoseReply // these actions wait for a reply; shared with clones
+
+	event           netsim.EventID // number of the last event
+	currentEvent    netsim.Event   // the network's event in progress; it means nothing between two events
+	committed       raft.Index     // highest index that any server has applied
+	lastKnownConfig raft.Config    // of the leader or the most up-to-date server at the last change
+
+	judge          *check.Judge
+	pastViolations int // number of the judge's violations when the last event ended
+}
+
+// config returns the leader's configuration. Without a leader, it returns the last known one of
+// the server with the most up-to-date log.
+func (sys *system) config() *raft.Config {
+	if l := sys.servers.leader(); l != nil && len(l.status.Config.Voters) > 0 {
+		return &l.status.Config
+	}
+	return &sys.lastKnownConfig
+}
+
+// termAt returns the term of the entry at an index of a server's log, or 0 if there is none.
+func (sys *system) termAt(s *server, i raft.Index) raft.Term {
+	if term := sys.judge.TermAt(s.id, i); term != 0 {
+		return term
+	}
+	if e := s.statusWithLog().Entry(i); e != nil { // it has not asked to save the entry
+		return e.Term
+	}
+	return 0
+}
+
+// termInMemory returns the term of an entry in the log that a running server uses, or 0 if that ends earlier.
+// Asking the node can take linear time, so the judge's copy stands in for that log where it is reliable.
+func (sys *system) termInMemory(s *server, i raft.Index) raft.Term {
+	logIsAtHand := len(s.status.Log) > 0
+	if !logIsAtHand && sys.savesShowLogs() {
+		if term := sys.judge.TermAt(s.id, i); term != 0 {
+			return term
+		}
+	}
+	if e := s.statusWithLog().Entry(i); e != nil {
+		return e.Term
+	}
+	return 0
+}
+
+// logEnd returns the last entry of a log, or that of the snapshot if the log is empty.
+func (sys *system) logEnd(s *server) proof.Position {
+	// Reading a shared log takes linear time. A node with such a log saves each entry as it appends it, so
+	// its disk has the last entry if no save is pending.
+	lastOnDisk := s.disk.entry(s.disk.last())
+	diskIsCurrent := s.sharesLog && len(s.saves) == 0 && sys.savesShowLogs()
+	if diskIsCurrent && lastOnDisk != nil {
+		return proof.Position{Index: lastOnDisk.Index, Term: lastOnDisk.Term}
+	}
+
+	st := s.statusWithLog()
+	if len(st.Log) > 0 {
+		last := &st.Log[len(st.Log)-1]
+		return proof.Position{Index: last.Index, Term: last.Term}
+	}
+	return proof.Position{Index: st.Snapshot.Index, Term: st.Snapshot.Term}
+}
+
+// savesShowLogs reports whether the logs can be read from the saves of the nodes. A faulty node may not save its log,
+// and the judge does not keep the terms of logs that break Log Matching.
+func (sys *system) savesShowLogs() bool {
+	return sys.rules.wasOff == "" && sys.rules.bug == "" && sys.pastViolations == 0
+}
+
+// window returns the limit of outstanding operations for each client.
+func (sys *system) window() int { return max(sys.cfg.Window, 1) }
+
+// allowsPauses reports whether the clients may pause. A client that declares rules must keep the usual
+// bounds, because these guard package kv/client. A recording has no timers.
+func (sys *system) allowsPauses() bool {
+	return len(sys.code.Client.Rules) == 0 && sys.code.Playback == nil
+}
+
+// logOf returns the log of a server: in memory or, if it is down, on disk. A snapshot stands for
+// the committed entries that it covers.
+func (sys *system) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
+	last, entry := entriesOf(s)
+	return last, func(i raft.Index) raft.Term {
+		if e := entry(i); e != nil {
+			return e.Term
+		}
+		return sys.judge.CommittedTerm(i)
+	}
+}
+
+// currentLog returns the log in memory or, if the server is down, on disk.
+func (sys *system) currentLog(s *server) proof.Log {
+	last, termAt := sys.logOf(s)
+	return proof.Log{Last: last, TermAt: termAt}
+}
+
+// durableLog returns the log that a crash would leave.
+func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&server{disk: s.disk}) }
+
+// proofCluster describes the world for package proof. The result is valid until the next event.
+func (sys *system) proofCluster() *proof.Cluster {
+	// A proof asks for each log many times.
+	logs := map[raft.ID]proof.Log{}
+	logOf := func(id raft.ID) proof.Log {
+		if _, known := logs[id]; !known {
+			logs[id] = sys.currentLog(sys.servers.byID(id))
+		}
+		return logs[id]
+	}
+
+	c := &proof.Cluster{
+		Now: sys.sim.Now(), Servers: make([]proof.Server, len(sys.servers)), Founders: sys.cfg.Servers, Without: sys.rules.without,
+		CodeDoubt: whyNotStandardRaft(sys), Judge: sys.judge,
+		Undelivered: func(yield func(any) bool) { undelivered(sys, yield) },
+		Log:         logOf,
+		DurableLog:  func(id raft.ID) proof.Log { return sys.durableLog(sys.servers.byID(id)) },
+	}
+	for i := range sys.servers {
+		s := &sys.servers[i]
+		c.Servers[i] = proof.Server{
+			ID: raft.ID(i + 1), Joined: s.id != raft.None, Away: s.offNetwork, Up: s.up, ConfigOnApply: s.usesConfigOnApply(),
+			Status: &s.status, Snapshot: s.disk.snapshot, Stored: s.disk.last(), Disk: diskReader{&s.disk}, Saves: s.saves,
+		}
+	}
+	return c
+}
