@@ -44,7 +44,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	// The address has a history of client operations, and no run.
 	if err == nil && l.History != "" {
 		s.history.Enter(l, s.travel)
-		openHistory{text: l.History, linked: true}.apply(&s.model)
+		openWrittenHistory{text: l.History, linked: true}.apply(&s.model)
 		return
 	}
 
@@ -145,7 +145,7 @@ func (m *model) openLink(l link.Start) error {
 // jump can take many ticks, so restoreMoment may return before the playhead arrives.
 func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
-	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
+	m.presentation = presentationOf(l)
 
 	// A link without an instant leads to a stop of the lesson.
 	hasInstant := l.Events != 0 || at != 0
@@ -167,8 +167,7 @@ func (m *model) restoreMoment(l link.Start, f *travel.Future, back func()) {
 	// An address with only a time, which is not behind the playhead, plays to that time. A scenario from the library
 	// then pauses there, unless the link says Play. Any other run plays on.
 	if l.Events == 0 && at >= m.view.Now {
-		onlyLogs := m.hasInitialLogs() && len(m.player.Base.Steps) == 0
-		m.player.Playing = !onlyLogs || at > 0 || l.Play // the first election would overwrite the logs
+		m.player.Playing = !m.hasOnlyLogs() || at > 0 || l.Play
 		m.player.Preview()
 		m.restoreView(l)
 		if at > 0 {

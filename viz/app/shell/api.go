@@ -181,18 +181,6 @@ func (s *Shell) Compare(a, b string) string {
 	return jsonText(s.travel.Compare(x, y))
 }
 
-// future finds a future by its number or its name.
-func (r *run) future(name string) (*travel.Future, error) {
-	all := r.travel.Futures()
-	if n, err := strconv.Atoi(name); err == nil && n >= 1 && n <= len(all) {
-		return all[n-1], nil
-	}
-	if i := slices.IndexFunc(all, func(f *travel.Future) bool { return r.travel.Name(f) == name }); i >= 0 {
-		return all[i], nil
-	}
-	return nil, fmt.Errorf("there is no future %s: use a name from futures(), or a number from 1 to %d", names.Quoted(name), len(all))
-}
-
 // jsonText returns v as JSON. If problem is not nil, it returns {"error": "..."} instead.
 func jsonText(v any, problem error) string {
 	if problem != nil {

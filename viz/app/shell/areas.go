@@ -27,7 +27,7 @@ func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas,
 		More:                drawer == onscreen.DrawerMore,
 		Details:             drawer == onscreen.DrawerDetails,
 		Presenting:          s.presenting,
-		Offer:               s.offerShare(),
+		Offer:               s.offerShare(card.ID),
 		HasInspectorSubject: s.hasDetailsSubject() || s.player.Recording != nil,
 		ShowsExplanation:    s.explanation.IsOpen(),
 		LogsFirst:           o.LogsFirst,
@@ -46,7 +46,7 @@ func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas,
 	viewHasServers := !areas.Logs.Empty() || s.screen.Tab() == onscreen.TabKeys || n.Hidden.Has(script.PartLogs)
 	viewIsCovered := (areas.Stage.Empty() && areas.Inspector.Empty()) || n.Answer != nil
 	// A phone in landscape orientation is too low to reserve the height of a lesson's tallest card.
-	tooLow := window.Landscape(s.size) && s.headlineSource.ShowsStops()
+	tooLow := window.Landscape(s.size) && s.head.source.ShowsStops()
 	if viewHasServers && !viewIsCovered && !tooLow {
 		areas = window.KeepServersInPlace(c, n, areas, s.headroom(card, areas.Headline.W), &parts)
 	}
@@ -56,8 +56,8 @@ func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas,
 // headroom returns the height to reserve above the stage, for cards of the given width. It depends on the tallest
 // card of the lesson and not on the present one, so that the servers do not move from stop to stop.
 func (s *Shell) headroom(card *headline.In, width float32) window.Headroom {
-	ruler := headline.Ruler{Source: &s.headlineSource, Surface: s.surface(), Shown: card, Window: s.size, Width: width}
-	room := window.Headroom{MaySqueeze: s.headlineSource.ShowsStops()}
+	ruler := headline.Ruler{Source: &s.head.source, Surface: s.surface(), Shown: card, Window: s.size, Width: width}
+	room := window.Headroom{MaySqueeze: s.head.source.ShowsStops()}
 	if s.ruleLesson != nil {
 		room.Height = ruler.RoomFor(s.ruleLessonCard())
 	} else {
@@ -68,8 +68,7 @@ func (s *Shell) headroom(card *headline.In, width float32) window.Headroom {
 
 // drawHeadline draws the parts of a card from divideWindow. place gives a panel the input in an area, unless it is empty.
 func (s *Shell) drawHeadline(parts *window.CardParts) {
-	isCovered := s.captionCard.ID != "" // by a tip, or by the card of an entry or a message
-	if !isCovered && s.place(&s.headline, s.areas.Headline) {
+	if !s.head.isCovered() && s.place(&s.headline, s.areas.Headline) {
 		s.headline.Draw(s.surface(), s.areas.Headline, parts[0])
 	}
 	if s.place(&s.cardRest, s.areas.CardRest) {

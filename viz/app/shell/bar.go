@@ -7,14 +7,13 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time. It reads
-// headlineSource and headlineIn, so fillHeadline must have run in this layout.
+// drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time.
 func (s *Shell) drawBar(f frame) {
 	p := s.player
 	in := bar.In{
 		Commands:             &s.commands,
 		Targets:              s.choices(),
-		Stops:                &s.headlineSource,
+		Stops:                &s.head.source,
 		Recording:            p.Recording,
 		Speed:                s.settings.Speed.String(),
 		Highlighted:          s.highlightedID(),
@@ -29,7 +28,7 @@ func (s *Shell) drawBar(f frame) {
 	}
 	if s.presenting {
 		in.AwaitsPlay = in.AwaitsPlay || s.proposesPlay()
-		bar.DrawForPresentation(s.surface(), s.areas.Bar, &in, s.headlineIn.Margin(), s.areas.Scale)
+		bar.DrawForPresentation(s.surface(), s.areas.Bar, &in, s.head.in.Margin(), s.areas.Scale)
 		return
 	}
 	track := s.bar.Draw(s.surface(), s.areas.Bar, &in)

@@ -3,9 +3,7 @@ package shell
 import (
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/dialog/rulelist"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -41,8 +39,8 @@ func (m *model) openBug(name string) {
 
 func (closeBugReport) apply(m *model) { m.showsBugReport = false }
 
-// openAnswer opens the dialog in which the user enters an answer. It keeps what they have entered before.
-func (m *model) openAnswer() {
+// openBugAnswer opens the dialog in which the user enters an answer. It keeps what they have entered before.
+func (m *model) openBugAnswer() {
 	if _, ok := m.code.Bug(m.view.Bug); !ok {
 		m.sayProblem("This run has no seeded bug.")
 		return
@@ -51,21 +49,11 @@ func (m *model) openAnswer() {
 	m.bugAnswer.Begin(&m.code, m.view.Bug)
 }
 
-// bugReportCard returns the card with the bug report.
-func (s *Shell) bugReportCard() headline.Card {
-	title := "Bug report for " + s.view.Bug
-	return headline.Card{
-		ID:      "clue",
-		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.code, s.view.Bug)},
-		Buttons: []ui.Button{widget.CloseButton(s.bindPress("clue/close", closeBugReport{}))},
-	}
-}
-
 func (s *Shell) drawBugs() {
 	bugreport.DrawList(s.surface(), &s.dialogFrame, bugreport.ListIn{Bugs: s.code.Bugs, Current: s.view.Bug})
 }
 
-func (s *Shell) drawAnswer() {
+func (s *Shell) drawBugAnswer() {
 	var groups []bugreport.RuleGroup
 	for _, g := range rulelist.Groups(s.rules) {
 		groups = append(groups, bugreport.RuleGroup{Heading: g.Name, Rules: g.Rules})
@@ -73,8 +61,8 @@ func (s *Shell) drawAnswer() {
 	s.bugAnswer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
 }
 
-// answerKeys reads the digits of the event number from the keyboard.
-func (s *Shell) answerKeys(in *ui.Input) {
+// bugAnswerKeys reads the digits of the event number from the keyboard.
+func (s *Shell) bugAnswerKeys(in *ui.Input) {
 	for _, r := range in.Runes {
 		if r >= '0' && r <= '9' {
 			s.applyUnlessNil(func() { s.bugAnswer.TypeDigit(r) })

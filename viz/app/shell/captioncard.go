@@ -6,9 +6,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
-	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/caption/pointing"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/explanationjob"
 	"raftarium/viz/internal/player/guide"
@@ -43,10 +43,9 @@ func (i pressCell) apply(m *model) {
 
 // openEntryCard opens the card of an entry. Details, if it is open, shows the explanation of the entry.
 func (m *model) openEntryCard(entry entrytext.Subject, node string) {
-	m.openCaptionCard(scene.ThingCell(entry.Server, entry.Index), node)
-	m.card.entry = entry
+	m.openCaptionCard(scene.ThingCell(entry.Server, entry.Index), &thingCard{node: node, entry: entry})
 	m.logs.KeepSelected()
-	if !m.selectedByCard { // Details is open
+	if m.selectionOpensDetails() {
 		m.explainEntry(entry)
 	}
 }
@@ -54,21 +53,17 @@ func (m *model) openEntryCard(entry entrytext.Subject, node string) {
 // openMessageCard pauses the run, and opens the card of a message.
 func (m *model) openMessageCard(message scene.Thing) {
 	m.player.Halt()
-	m.pause.byUser = true
-	m.openCaptionCard(message, "")
+	m.pause.userStopped()
+	m.openCaptionCard(message, &thingCard{})
 	m.explanation.Close()
 }
 
-// openCaptionCard selects a thing, and opens its card in the place of the caption. It neither opens nor closes
-// Details, because both would move the picture. node is the ID of the clicked node, or "".
-func (m *model) openCaptionCard(of scene.Thing, node string) {
-	// showsDetails depends on the selection, so it is read before openCard selects the thing. selectedByCard makes
-	// the selection end with the card.
-	detailsOpen := m.showsDetails(m.isPhone) && !m.presenting
+// openCaptionCard selects a thing, and opens its card in the place of the caption.
+func (m *model) openCaptionCard(of scene.Thing, card *thingCard) {
+	detailsOpen := m.showsDetails(m.isPhone) && !m.presenting // before closeCard, which may end the selection
 	m.closeCard()
-	openCard{Of: of, Node: node}.apply(m)
-	m.selectedByCard = !detailsOpen
-	m.card.coveredNews = m.captionNews()
+	m.showCard(of, card, detailsOpen)
+	card.cover(m.captionNews())
 }
 
 // pressValuePart is the intent of a click in the view Service, on a part of a value or on a session. It opens the card
@@ -93,13 +88,6 @@ func (i pressValuePart) apply(m *model) {
 	followOperation{i.operation}.apply(m)
 }
 
-// currentEntry identifies the entry that a server's log has at an index now, and not one that was overwritten
-// there.
-func (m *model) currentEntry(server raft.ID, index raft.Index) entrytext.Subject {
-	const overwritten = false
-	return entrytext.At(m.view, server, index, overwritten)
-}
-
 // explainEntry opens the explanation of an entry in Details, if the entry still exists.
 func (m *model) explainEntry(entry entrytext.Subject) {
 	if e, _ := entry.Find(m.view); e != nil {
@@ -110,7 +98,7 @@ func (m *model) explainEntry(entry entrytext.Subject) {
 
 // hasCaptionCard reports whether the card of an entry or a message is open.
 func (m *model) hasCaptionCard() bool {
-	return m.hasMessageCard() || m.hasEntryCard()
+	return m.hasMessageCard() || m.hasEntryCard(m.view)
 }
 
 // hasMessageCard reports whether the card of a message is open, and that message was sent before the playhead.
@@ -118,41 +106,14 @@ func (m *model) hasMessageCard() bool {
 	if m.card == nil || m.selected.Kind != scene.Message {
 		return false
 	}
-	seen := m.card.seenAt
-	hasArrived := seen.Future == m.travel.Current() && m.view.Events > seen.At.Events
+	hasArrived := m.card.sawMessageBefore(m.travel.Current(), m.view.Events)
 	return hasArrived || m.choices().Exists(m.selected)
-}
-
-// hasEntryCard reports whether the card of an entry is open, and the row still has that entry.
-func (m *model) hasEntryCard() bool {
-	if m.card == nil || m.selected.Kind != scene.Cell {
-		return false
-	}
-	e, _ := m.card.entry.Find(m.view)
-	return e != nil
-}
-
-// openedOverwrite returns the cell whose overwritten entry has the open card, or the zero Thing.
-func (m *model) openedOverwrite() scene.Thing {
-	if m.hasEntryCard() {
-		if _, overwritten := m.card.entry.Find(m.view); overwritten {
-			return m.selected
-		}
-	}
-	return scene.Thing{}
 }
 
 // openOverwritten is the intent of the link from the card of a cell to the entry that was overwritten there.
 type openOverwritten struct{ entry entrytext.Subject }
 
 func (i openOverwritten) apply(m *model) { m.openEntryCard(i.entry, "") }
-
-// captionNews identifies the texts in the place of the caption that the user must not miss.
-type captionNews struct {
-	stop  int    // the lesson's current stop, or guide.NoStop
-	alarm bool   // a violation has stopped the run
-	toast string // the visible text of the toast, or ""
-}
 
 // captionNews returns the present news.
 func (m *model) captionNews() captionNews {
@@ -166,17 +127,9 @@ func (m *model) captionNews() captionNews {
 	return news
 }
 
-// closeCardForNews closes the card if it would hide a new note, question, violation or toast. Each layout calls
-// it, and it compares the news with those of the call before.
+// closeCardForNews closes the card if it would hide a new note, question, violation or toast. Each layout calls it.
 func (m *model) closeCardForNews() {
-	if !m.hasCaptionCard() {
-		return
-	}
-	before, now := m.card.coveredNews, m.captionNews()
-	m.card.coveredNews = now
-	newAlarm := now.alarm && !before.alarm
-	newToast := now.toast != "" && now.toast != before.toast
-	if now.stop != before.stop || newAlarm || newToast {
+	if m.hasCaptionCard() && m.card.cover(m.captionNews()) {
 		m.closeCard()
 	}
 }
@@ -201,12 +154,21 @@ func (m *model) pastNotes() []cluster.Note {
 	return past
 }
 
-// captionCardNow returns the card that covers the caption: that of the selected entry or message, or else that of
-// a tip. It returns the zero value if there is none.
-func (s *Shell) captionCardNow() cards.Card {
-	if !s.hasCaptionCard() {
-		return s.tipCard()
+// coverOf returns the card that covers a headline: that of the selected entry or message, or else that of a tip. It
+// returns the zero value if there is none.
+func (s *Shell) coverOf(in *headline.In) cards.Card {
+	if s.hasCaptionCard() {
+		return s.selectionCard()
 	}
+	tip := s.tipNow()
+	if s.player.SeekIsLong() { // the headline shows the progress of the jump
+		return cards.Card{}
+	}
+	return tipCard(s.surface(), tip, in)
+}
+
+// selectionCard returns the card of the selected entry or message.
+func (s *Shell) selectionCard() cards.Card {
 	in := s.cardTextIn(s.view)
 	card := cards.Card{ID: cards.ID, Close: cards.Close{}}
 	add := func(id string, i intent, b ui.Button) {
@@ -216,11 +178,7 @@ func (s *Shell) captionCardNow() cards.Card {
 
 	if s.selected.Kind == scene.Cell {
 		in.Notes = s.pastNotes()
-		in.CountedBy = s.card.countedBy
-		card.Text = entrytext.Describe(in, s.card.entry)
-		if count := card.Comparison; count != nil {
-			s.card.countedBy = count.Groups[0].Leader
-		}
+		card.Text = s.card.describeEntry(in)
 		if !s.presenting && !s.hidesTools() {
 			add(cards.ExplanationID, cards.OpenDetails{}, ui.Button{Label: "Explanation", Kind: ui.Link})
 		}
@@ -228,11 +186,7 @@ func (s *Shell) captionCardNow() cards.Card {
 	}
 
 	present := s.view.Message(s.selected.Message)
-	if present != nil {
-		s.card.message = *present
-		s.card.seenAt = s.player.Playhead()
-	}
-	message := &s.card.message
+	message := s.card.followMessage(present, s.player.Playhead())
 	card.Text = entrytext.DescribeMessage(in, message)
 	if !message.Lost && s.player.Recording == nil {
 		add(cards.DropID, cards.Perform{Intent: script.Drop{Message: message.ID}}, ui.Button{Label: "Drop", Strong: true, Disabled: present == nil})
@@ -249,7 +203,7 @@ func (s *Shell) drawCaptionCard() {
 		area.Y -= a.Top.H
 		area.H += a.Top.H
 	}
-	card := s.captionCard
+	card := s.head.cover
 	card.Buttons = append(s.linkToOverwritten(), card.Buttons...)
 	s.place(&s.cards, card.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
 }
@@ -258,7 +212,7 @@ func (s *Shell) drawCaptionCard() {
 // no row below the logs. Its node is then the cell's corner, so the logs must be drawn first.
 func (s *Shell) linkToOverwritten() []ui.Button {
 	cell := s.tree.Find(s.selected.ID())
-	if cell == nil || !s.hasEntryCard() || s.openedOverwrite() == s.selected {
+	if cell == nil || !s.hasEntryCard(s.view) || s.openedOverwrite(s.view) == s.selected {
 		return nil
 	}
 	isCorner := func(n ui.Node) bool { return scene.IsOverwrittenID(n.ID) && cell.Rect.Contains(n.Rect.Center()) }

@@ -57,7 +57,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 		r := open(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3]).lead()
 		check := func() {
 			r.Layout()
-			if c := r.captionCard.Comparison; c != nil {
+			if c := r.head.cover.Comparison; c != nil {
 				r.checkCardTextFits(cards.ID)
 				if got := r.textsIn(r.node("card/comparison").Rect); !slices.Contains(got, cmp.Or(c.Answer, "in flight")) {
 					t.Errorf("%v: got %q, want %q", r.size, got, c)
@@ -70,7 +70,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 			if n := len(r.view.InFlight); n > 0 {
 				r.openMessageCard(scene.ThingMessage(r.view.InFlight[random.IntN(n)].ID))
 				check()
-				card := r.captionCard
+				card := r.head.cover
 				statesCase := card.Comparison != nil && card.Comparison.Answer != ""
 				if statesCase && !slices.Contains(r.textsIn(r.areas.Whole), card.Reason) {
 					t.Errorf("%v: %q needs more than one line", r.size, card.Reason)

@@ -33,7 +33,7 @@ func (s *Shell) drawMore(r draw.Rect) {
 		Recorded:        s.player.Recording != nil,
 		ModifiedRules:   s.ruleSwitches().Modified(),
 		OffersLoseReply: bar.IsShort(s.areas.Bar),
-		Proposed:        s.proposedID,
+		Proposed:        s.head.proposedID,
 		Highlighted:     s.highlightedID(),
 		Armed:           toolCommands[s.stage.Tool()],
 		AddLabel:        s.choices().AddLabel(),

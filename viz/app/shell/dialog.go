@@ -33,7 +33,7 @@ func init() {
 		onscreen.DialogCommand:  {form: &actionForm},
 		onscreen.DialogMessage:  {draw: (*Shell).drawMessage},
 		onscreen.DialogBugs:     {draw: (*Shell).drawBugs},
-		onscreen.DialogAnswer:   {draw: (*Shell).drawAnswer},
+		onscreen.DialogAnswer:   {draw: (*Shell).drawBugAnswer},
 		onscreen.DialogOpen:     {draw: (*Shell).drawOpen},
 		onscreen.DialogTime:     {form: &timeForm},
 		onscreen.DialogFutures:  {draw: (*Shell).drawFutures},
@@ -50,17 +50,15 @@ func init() {
 
 // dialogs has the contents of the dialogs.
 type dialogs struct {
-	dialogFrame widget.Dialog
-	// hostSeesLibrary is the state of the library that the host's history was last told: open or closed.
-	hostSeesLibrary bool
-	ruleToShow      string // the next layout of onscreen.DialogRules scrolls there
-	field           widget.Field
-	message         widget.Message   // of onscreen.DialogMessage
-	renamed         *travel.Future   // of onscreen.DialogRename
-	bugAnswer       bugreport.Answer // kept while other dialogs are open
-	practiceQuiz    exam.Practice    // of onscreen.DialogPractice; kept
-	files           dialog.FileList  // of onscreen.DialogOpen
-	editor          logeditor.Editor
+	dialogFrame  widget.Dialog
+	ruleToShow   string // the next layout of onscreen.DialogRules scrolls there
+	field        widget.Field
+	message      widget.Message   // of onscreen.DialogMessage
+	renamed      *travel.Future   // of onscreen.DialogRename
+	bugAnswer    bugreport.Answer // kept while other dialogs are open
+	practiceQuiz exam.Practice    // of onscreen.DialogPractice; kept
+	files        dialog.FileList  // of onscreen.DialogOpen
+	editor       logeditor.Editor
 }
 
 // drawDialog draws the open dialog, which receives all input.

@@ -29,8 +29,8 @@ type clickTarget struct {
 	selected, hasCard bool
 }
 
-// targetOf describes a node, which may be nil.
-func (s *Shell) targetOf(n *ui.Node) clickTarget {
+// targetOf describes a node, which may be nil. card is the open card, or nil.
+func targetOf(n *ui.Node, card *thingCard) clickTarget {
 	if n == nil {
 		return clickTarget{}
 	}
@@ -38,19 +38,31 @@ func (s *Shell) targetOf(n *ui.Node) clickTarget {
 	case command("fire").node, command("play").node, "stops/next": // users repeat them, although their labels change
 		return clickTarget{id: n.ID}
 	}
-	return clickTarget{id: n.ID, label: n.Label, selected: n.Selected, hasCard: s.card != nil && s.card.node == n.ID}
+	return clickTarget{id: n.ID, label: n.Label, selected: n.Selected, hasCard: card != nil && card.node == n.ID}
 }
 
 // clickOnce handles a click, unless it is the second of a double click and finds a changed control.
 func (s *Shell) clickOnce(in *ui.Input) {
-	last := s.lastClick
-	target := s.targetOf(s.nodeAt(in.Start))
-	distance := math.Hypot(float64(in.Start.X-last.at.X), float64(in.Start.Y-last.at.Y))
-	isDouble := s.tick < last.until && distance <= doubleClickPoints
-	if isDouble && target != last.target {
-		s.lastClick.until = s.tick + doubleClickTicks // a series of clicks may go on
+	target := targetOf(s.nodeAt(in.Start), s.card)
+	if s.lastClick.swallows(in.Start, target, s.ticks) {
 		return
 	}
 	s.click(in)
-	s.lastClick = pastClick{at: in.Start, until: s.tick + doubleClickTicks, target: target}
+	s.lastClick = newClick(in.Start, target, s.ticks)
+}
+
+// newClick returns the record of a click in the given tick.
+func newClick(at draw.Point, target clickTarget, tick uint64) pastClick {
+	return pastClick{at: at, until: tick + doubleClickTicks, target: target}
+}
+
+// swallows reports whether a new click must be ignored, because it continues c and finds a changed control.
+func (c *pastClick) swallows(at draw.Point, target clickTarget, tick uint64) bool {
+	distance := math.Hypot(float64(at.X-c.at.X), float64(at.Y-c.at.Y))
+	isDouble := tick < c.until && distance <= doubleClickPoints
+	if !isDouble || target == c.target {
+		return false
+	}
+	c.until = tick + doubleClickTicks // a series of clicks may go on
+	return true
 }

@@ -4,8 +4,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/entrytext"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/exam"
@@ -20,30 +18,18 @@ import (
 // demonstration: a future of the run in which the thing happens. The dialog Practice poses generated questions of
 // the same kinds.
 
-// questions returns the exam questions about a server or a log entry. There are none while they would
-// reveal the answer to an open question or task of a lesson.
-func (m *model) questions(t scene.Thing) []widget.Item {
-	if m.guide.Questions.HasOpen() || m.guide.TaskOpen() || m.player.Recording != nil {
-		return nil
-	}
-	return exam.Questions(m.view, t)
-}
-
-// firstQuestion returns the first question about the selected thing, or the zero value.
-func (m *model) firstQuestion() widget.Item {
-	if all := m.questions(m.selected); len(all) > 0 {
+// firstExamQuestion returns the first question about the selected thing, or the zero value.
+func (m *model) firstExamQuestion() widget.Item {
+	if all := m.examQuestions(m.selected); len(all) > 0 {
 		return all[0]
 	}
 	return widget.Item{}
 }
 
-// questionAbout returns the first question about an entry, or the zero value. An overwritten entry has none.
-func (m *model) questionAbout(entry entrytext.Subject) widget.Item {
-	all := m.questions(scene.ThingCell(entry.Server, entry.Index))
-	if e, overwritten := entry.Find(m.view); e == nil || overwritten || len(all) == 0 {
-		return widget.Item{}
-	}
-	return all[0]
+// examAnswer is the open answer to an exam question. It holds only while the playhead is at askedAt.
+type examAnswer struct {
+	exam.AnswerPanel
+	askedAt playback.Playhead
 }
 
 // askExamQuestion pauses the run and answers a question.
@@ -68,17 +54,19 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	m.stage.Cancel()
 	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
-	m.examAnswer = &exam.AnswerPanel{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
-	m.askedAt = p.Playhead()
+	m.examAnswer = &examAnswer{
+		AnswerPanel: exam.AnswerPanel{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())},
+		askedAt:     p.Playhead(),
+	}
 }
 
 // showsExamAnswer reports whether an answer stands in the place of the cluster. It holds only for the
 // instant of its question, and gives way to anything else that needs the stage.
 func (m *model) showsExamAnswer() bool {
-	if m.examAnswer == nil || m.player.Playing || m.player.Playhead() != m.askedAt {
+	if m.examAnswer == nil || m.player.Playing || m.player.Playhead() != m.examAnswer.askedAt {
 		return false
 	}
-	hasSelection := m.selected.Kind != scene.Nothing && !m.selectedByMenu // a menu selects only while it is open
+	hasSelection := m.selected.Kind != scene.Nothing && m.selectedFor != forMenu // a menu selects only while it is open
 	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
 	return hasRoom && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
 }
@@ -91,7 +79,7 @@ func (i askNext) apply(m *model) { m.perform(m.examAnswer.AskAbout(m.view, i.abo
 // drawExamAnswer draws the answer, and the logs beside it.
 func (s *Shell) drawExamAnswer(f frame) {
 	a := &s.areas
-	if s.place(s.examAnswer, a.Answer) {
+	if s.place(&s.examAnswer.AnswerPanel, a.Answer) {
 		s.examAnswer.Draw(s.surface(), a.Answer, s.examIn())
 	}
 	marked := *f // a copy, so that the answer's marks appear only in the logs
@@ -111,11 +99,6 @@ func (m *model) invitesExamQuestions() bool {
 	return untouched && m.hasInitialLogs() && !m.guide.Active()
 }
 
-// plainCard returns a card that has a text in the place of the caption.
-func plainCard(title, text string) headline.Card {
-	return headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: title, Text: text}}
-}
-
 // showDemo starts the future that shows the answer. Its notes replace the stops of the scenario.
 func (m *model) showDemo() {
 	if !m.showsExamAnswer() {
@@ -123,6 +106,7 @@ func (m *model) showDemo() {
 		return
 	}
 	demo := m.examAnswer.Answer.Demo
+	end := endDemo{m.examAnswer.askedAt}
 	if err := m.travel.Show(demo); err != nil {
 		m.sayProblem(err.Error())
 		return
@@ -133,7 +117,7 @@ func (m *model) showDemo() {
 	m.tips.Close()
 	m.screen.DismissToast()
 	m.guide.ReplaceStops(demo.Stops)
-	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: endDemo{m.askedAt}}})
+	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: end}})
 }
 
 // endDemo returns to the instant of the question. The future of the demonstration stays.
@@ -144,9 +128,8 @@ func (i endDemo) apply(m *model) {
 	m.player.JumpTo(i.askedAt, playback.Arrival{})
 }
 
-// nextQuestion opens the first practice question that the user has not answered. It has nothing to do with the
-// questions of a lesson.
-func (m *model) nextQuestion() {
+// nextPracticeQuestion opens the first practice question that the user has not answered.
+func (m *model) nextPracticeQuestion() {
 	if err := m.practiceQuiz.Next(m.code); err != nil {
 		m.showError("Practice needs a complete Raft", err.Error())
 		return
@@ -159,8 +142,8 @@ func (s *Shell) drawPractice() {
 	s.practiceQuiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size))
 }
 
-// openQuestionRun opens the run of the practice question.
-func (m *model) openQuestionRun() {
+// openPracticeRun opens the run of the practice question.
+func (m *model) openPracticeRun() {
 	title := m.practiceQuiz.Title()
 	if !m.openInNewEntry(Open{Name: title, Text: m.practiceQuiz.Logs.Scenario}, onscreen.FromFile) {
 		return

@@ -128,7 +128,7 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 		for _, hint := range sc.Hints() {
 			r.pressNodes("stops/hint")
 			r.tick(1)
-			r.find("caption/more/1", r.headlineSource.ForDevice(hint))
+			r.find("caption/more/1", r.head.source.ForDevice(hint))
 			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
 				r.headline.ScrollTo(0)
 				r.Layout()
@@ -149,7 +149,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 	for _, hint := range slices.Concat(hints, hints) {
 		r.click("stops/hint")
 		r.tick(1)
-		r.find("caption/more/1", r.headlineSource.ForDevice(hint))
+		r.find("caption/more/1", r.head.source.ForDevice(hint))
 	}
 }
 

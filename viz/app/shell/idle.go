@@ -7,7 +7,7 @@ const idleAfter = TicksPerSecond
 // Idle reports whether further ticks would change nothing. The caller may then leave them out, until
 // the next input, call of a method, or change of the host's preferences.
 func (s *Shell) Idle() bool {
-	settled := !s.dirty && s.tick >= s.laidOutAt+idleAfter
+	settled := !s.dirty && s.ticks >= s.laidOutAt+idleAfter
 	// A long press counts only ticks with input, of which a slow device has few in that time.
 	return settled && !s.fingerDown && !s.tooltip.Waiting() && !s.busy()
 }

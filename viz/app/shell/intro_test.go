@@ -342,8 +342,8 @@ func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
 		}
 		r.pressNodes("button/tour")
 		r.tick(1)
-		if !r.guide.Active() || r.ruleLesson != nil || r.headlineIn.ID != "caption" {
-			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.headlineIn.ID)
+		if !r.guide.Active() || r.ruleLesson != nil || r.head.in.ID != "caption" {
+			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.head.in.ID)
 		}
 	}
 }

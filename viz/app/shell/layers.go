@@ -4,7 +4,6 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
-	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -51,7 +50,7 @@ func (s *Shell) drawWindow(f frame, card *window.CardParts) {
 	}
 	s.drawBars(f)
 
-	if showsTip := s.captionCard.ID == tips.ID; showsTip {
+	if s.head.showsTip() {
 		s.drawCaptionCard()
 	}
 	s.drawCard() // of the selected server, client, entry or message
@@ -84,7 +83,7 @@ func (s *Shell) drawBars(f frame) {
 
 	s.drawDrawer(f)
 	s.drawBar(f)
-	if cardCoversTop := s.areas.Narrow && s.captionCard.ID != ""; !cardCoversTop {
+	if cardCoversTop := s.areas.Narrow && s.head.isCovered(); !cardCoversTop {
 		s.drawTop(f)
 	}
 	s.areas.DrawLines(s.surface())

@@ -159,10 +159,10 @@ func (s *Shell) ShowLibrary(open bool) {
 
 // reportLibraryToHost tells a host with a history when the library opens or closes, so that the browser's Back
 // closes the library. An embed adds no entry to the history of its page.
-func (m *model) reportLibraryToHost() {
-	history, hasHistory := m.host.(interface{ CoverRun(covered bool) })
-	if covered := m.screen.ShowsLibrary() && !m.embedded; hasHistory && covered != m.hostSeesLibrary {
-		m.hostSeesLibrary = covered
+func (s *Shell) reportLibraryToHost() {
+	history, hasHistory := s.host.(interface{ CoverRun(covered bool) })
+	if covered := s.screen.ShowsLibrary() && !s.embedded; hasHistory && covered != s.hostSeesLibrary {
+		s.hostSeesLibrary = covered
 		history.CoverRun(covered)
 	}
 }

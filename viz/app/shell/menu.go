@@ -19,7 +19,7 @@ type menuList func(*Shell) []widget.Item
 
 // menuOfThing lists the possible actions on a thing.
 func (m *model) menuOfThing(t scene.Thing) []popup.Entry {
-	return m.menuItems(m.choices().Menu(t, m.questions(t)))
+	return m.menuItems(m.choices().Menu(t, m.examQuestions(t)))
 }
 
 // menuItems completes the entries of a panel with the labels, keys and intents of their commands.
@@ -80,17 +80,12 @@ type showMenu struct {
 }
 
 func (i showMenu) apply(m *model) {
-	menu := i.menu
 	if m.card != nil {
 		m.closeCard()
 	}
-	m.screen.OpenMenu(menu)
+	m.screen.OpenMenu(i.menu)
 	m.menuList = i.list
-	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
-		detailsOpen := m.hasDetailsSubject() // a menu neither opens nor closes Details
-		m.setSelected(menu.Of)
-		m.selectedByMenu = !detailsOpen // the selection then ends when the menu closes
-	}
+	m.selectForMenu(i.menu.Of, m.hasDetailsSubject())
 }
 
 // drawMenu draws the open menu. It closes a menu that has no entry left.
@@ -110,7 +105,7 @@ func (s *Shell) drawMenu() {
 		return
 	}
 	if menu.Centered && hasFloatingCard(menu.Of) {
-		in.Card = s.cardRoom(menu.Of.ID())
+		in.Card = s.cardRoom(s.selected, menu.Of.ID(), s.size, s.guide.TaskOpen())
 	}
 	menu.Draw(s.surface(), in)
 }

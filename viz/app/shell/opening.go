@@ -94,12 +94,6 @@ func (m *model) load(o opening) (run, error) {
 	return r, nil
 }
 
-// isWorthKeeping reports whether Undo should offer to bring the run back: time has passed in it, the user has changed
-// it, or it starts with prepared logs.
-func (r *run) isWorthKeeping() bool {
-	return r.travel.End().At > 0 || r.userChanges > 0 || !r.played.Base.Config.Given.IsZero()
-}
-
 // restoreRun brings back a run that another one has replaced.
 type restoreRun struct{ old *run }
 
@@ -107,6 +101,6 @@ func (i restoreRun) apply(m *model) {
 	m.player.Halt()
 	m.replaceRun(*i.old)
 	// As after a jump, the next operation of a client starts time again: see resumeAfterRewind.
-	m.pause.rewoundRun = m.played
+	m.pause.restored(m.played)
 	m.say("The run from before is back.")
 }

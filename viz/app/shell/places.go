@@ -48,7 +48,7 @@ func (m *model) linkIntoRun() link.Start {
 	l := m.addressRun().Position()
 	l.Select = m.inspectedThing().ID()
 	l.View = m.viewLink()
-	l.Present = m.presenting && !m.embedded
+	l.Present = m.inLecture()
 	if m.explanation.IsOpen() {
 		l.About = m.explanation.About().String()
 	}
@@ -101,7 +101,7 @@ func (m *model) returnTo(l link.Start) bool {
 	m.history.Keep(old)
 	m.history.Resume(left)
 
-	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
+	m.presentation = presentationOf(l)
 	m.screen.Uncover()
 	m.restoreView(l)
 	m.player.Playing = l.Play

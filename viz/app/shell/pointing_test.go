@@ -28,8 +28,8 @@ func lessonAt(t *testing.T, lesson, step int) *rig {
 // chipNames returns the texts of the headline's chips.
 func (r *rig) chipNames() string {
 	var list []string
-	for _, chip := range r.headlineIn.Chips {
-		list = append(list, r.headlineIn.Text[chip.From:chip.To])
+	for _, chip := range r.head.in.Chips {
+		list = append(list, r.head.in.Text[chip.From:chip.To])
 	}
 	return strings.Join(list, " ")
 }
@@ -68,7 +68,7 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 	} {
 		r.goTo(netsim.Time(at.after))
 		r.settle()
-		if c := r.headlineIn.Card; c.Text != at.text || !c.Stale || c.Subject != (scene.Subject{}) {
+		if c := r.head.in.Card; c.Text != at.text || !c.Stale || c.Subject != (scene.Subject{}) {
 			t.Errorf("at %v, the headline is %+v, want %q", at.after, c, at.text)
 		}
 	}
@@ -76,11 +76,11 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 
 func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
 	r := openTask(t, laptop, "open=timed-4")
-	task := r.headlineIn.Text
+	task := r.head.in.Text
 	r.must(r.Do("timeout s2"))
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
-	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.markedSubject().Index != 12 {
+	if c := r.guide.Caption(); c.Kind != guide.Task || r.head.in.Text != task || r.markedSubject().Index != 12 {
 		t.Errorf("the caption is %+v, with the subject %+v", c, r.markedSubject())
 	}
 }
@@ -100,7 +100,7 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 	} {
 		r := lessonAt(t, c.lesson, c.step)
 		if r.chipNames() != c.chips || r.markedSubject() != c.subject {
-			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.markedSubject())
+			t.Errorf("%q has the chips %q and the subject %+v", r.head.in.Text, r.chipNames(), r.markedSubject())
 		}
 	}
 }

@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"slices"
-
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -11,7 +9,6 @@ import (
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // In free play, the caption proposes a next step, such as "Crash leader". This file gives the caption the labels
@@ -26,9 +23,6 @@ func (m *model) proposesPlay() bool {
 	}
 	return m.awaitsPlay()
 }
-
-// mayLackKeyboard reports whether the user may have no keyboard.
-func (m *model) mayLackKeyboard() bool { return m.isPhone || m.usesTouch }
 
 // proposedControls returns the words with which the caption names the controls.
 func (m *model) proposedControls() voice.Controls {
@@ -49,8 +43,7 @@ func (m *model) proposedControls() voice.Controls {
 
 // mayOfferTimeout reports whether the user sees both the caption and the cluster, and may act there.
 func (m *model) mayOfferTimeout() bool {
-	_, task := m.guide.Task()
-	cardHidesSentence := m.captionIsCovered() || task || m.showsExamAnswer() || m.invitesExamQuestions() || m.player.Alarm
+	cardHidesSentence := m.captionIsCovered() || m.inTask() || m.showsExamAnswer() || m.invitesExamQuestions() || m.player.Alarm
 	return m.screen.Tab() == onscreen.TabCluster && !cardHidesSentence
 }
 
@@ -72,7 +65,7 @@ func (s *Shell) timeoutCue() scene.Cue {
 }
 
 // proposedNode returns the ID of the control for the step that the caption proposes, or "". Play highlights itself,
-// and the card of a server has its own buttons. fillHeadline stores the result in proposedID.
+// and the card of a server has its own buttons.
 func (m *model) proposedNode(caption voice.Sentence) string {
 	switch caption.Next {
 	case voice.Fire:
@@ -117,14 +110,12 @@ func (m *model) proposedNode(caption voice.Sentence) string {
 }
 
 // highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a card has its
-// own step. It reads the results of fillHeadline, so it is valid only after that call in a layout.
+// own step.
 func (s *Shell) highlightedID() string {
-	_, task := s.guide.Task()
-	isPrimary := func(b ui.Button) bool { return b.Kind == ui.Primary }
-	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, isPrimary) || slices.ContainsFunc(s.captionCard.Buttons, isPrimary)
+	cardHasStep := s.showsCue() || s.head.hasPrimaryButton()
 	examHidesSentence := s.showsExamAnswer() || s.invitesExamQuestions()
-	if task || cardHasStep || examHidesSentence || s.showsFailure() {
+	if s.inTask() || cardHasStep || examHidesSentence || s.showsFailure() {
 		return ""
 	}
-	return s.proposedID
+	return s.head.proposedID
 }

@@ -23,7 +23,7 @@ var namedControl = regexp.MustCompile(`(?:[Pp]ress|, or|Under) ([A-Z]\w+|/)|(Pag
 func (r *rig) checkProposal(when string) {
 	r.t.Helper()
 	r.Layout()
-	card := r.headlineIn.Card
+	card := r.head.in.Card
 	text := strings.Join(append([]string{card.Lead, card.Text}, card.More...), " ")
 	for _, m := range namedControl.FindAllStringSubmatch(text, -1) {
 		name := m[1] + m[2]
@@ -37,8 +37,8 @@ func (r *rig) checkProposal(when string) {
 			r.t.Errorf("%s: the screen has no %s for %q", when, name, text)
 		}
 	}
-	if r.proposedID != "" && !r.presenting && r.tree.Find(r.proposedID) == nil {
-		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.proposedID, text)
+	if r.head.proposedID != "" && !r.presenting && r.tree.Find(r.head.proposedID) == nil {
+		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.head.proposedID, text)
 	}
 }
 

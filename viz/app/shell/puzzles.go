@@ -30,8 +30,8 @@ func (m *model) puzzleNumber() int {
 	return m.library.PuzzleNumber(m.origin.file.Name)
 }
 
-// title returns the name of the run for the top bar.
-func (m *model) title() string {
+// runTitle returns the name of the run for the top bar.
+func (m *model) runTitle() string {
 	if n := m.puzzleNumber(); n > 0 {
 		return "Puzzle " + strconv.Itoa(n) + ": " + m.name
 	}

@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/caption/disruption"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/tips"
@@ -33,20 +34,20 @@ func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 			m.tips.FollowLostReply(i.Since)
 			m.player.Playing = true
 			m.screen.DismissToast()
-			m.nameFutures()
+			m.charts.CompareWith(m.travel.Current().Parent())
+			nameFutures(m.travel)
 		}
 		m.addHistoryEntry()
 	}})
 }
 
-// nameFutures names the current future, which lacks the session table, and selects its parent for the comparison. It
-// also names the parent, if that is the only other future and has no name.
-func (m *model) nameFutures() {
-	f := m.travel.Current()
-	m.charts.CompareWith(f.Parent())
-	_ = m.travel.Rename(f, "without the session table") // both names are valid
-	if sc := m.travel.Scenario(); len(m.travel.Futures()) == 2 && sc.Futures[0].Name == "" {
-		_ = m.travel.Rename(f.Parent(), "with the session table")
+// nameFutures names the current future, which lacks the session table. It also names the parent, if that is the only
+// other future and has no name.
+func nameFutures(r *travel.Run) {
+	f := r.Current()
+	_ = r.Rename(f, "without the session table") // both names are valid
+	if sc := r.Scenario(); len(r.Futures()) == 2 && sc.Futures[0].Name == "" {
+		_ = r.Rename(f.Parent(), "with the session table")
 	}
 }
 

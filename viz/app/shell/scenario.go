@@ -77,8 +77,8 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 // It recognizes a file of the library by its text. Any other lesson gets its title and its hints from its comments, and
 // a file that teaches nothing keeps the zero origin.
 func (m *model) adoptFile(name, text string) {
-	if m.hasInitialLogs() && len(m.player.Base.Steps) == 0 {
-		m.player.Playing = false // the first election would overwrite the given logs
+	if m.hasOnlyLogs() {
+		m.player.Playing = false
 	}
 	m.warnOfLogs()
 

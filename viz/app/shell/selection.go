@@ -1,6 +1,11 @@
 package shell
 
 import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/scene"
 )
@@ -10,10 +15,19 @@ import (
 // it.
 //
 // A thing is also selected while its menu or its card is open. That must not open Details, which would move the
-// picture under the pointer. Two flags mark such a selection, and setSelected clears both.
+// picture under the pointer. So each selection has a purpose.
 //
 // So three things can differ: selected is the thing that the user has picked, target() is the one on which commands
 // act, and inspectedThing() is the one that Details shows.
+
+// purpose is the reason why a thing is selected. It determines when the selection ends.
+type purpose int
+
+const (
+	forDetails purpose = iota // Details shows the thing, until the user deselects it
+	forMenu                   // the selection ends with the menu: see menuClosed
+	forCard                   // the selection ends with the card: see closeCard
+)
 
 // selection has the things that the user points at. All panels share it.
 type selection struct {
@@ -21,12 +35,7 @@ type selection struct {
 	hover    scene.Thing // the thing under the mouse
 	card     *thingCard  // the open card of the selected thing, or nil
 
-	// selectedByMenu means that the thing is selected only for its menu. showMenu sets it, and Shell.stepDevices ends the
-	// selection once the menu has closed.
-	selectedByMenu bool
-	// selectedByCard means that the thing is selected only for its card. Opening a card sets it, unless Details is open
-	// already, and closeCard then ends the selection.
-	selectedByCard bool
+	selectedFor purpose
 	// targetBeforeCell is the target of the commands while a cell is selected: see target.
 	targetBeforeCell scene.Thing
 }
@@ -45,14 +54,13 @@ func (s *selection) setSelected(t scene.Thing) {
 	// This line comes first, because target reads the old selection.
 	s.targetBeforeCell = s.target()
 	s.selected = t
-	s.selectedByMenu = false
-	s.selectedByCard = false
+	s.selectedFor = forDetails
 	s.card = nil
 }
 
 // selectionOpensDetails reports whether Details is to show the selected thing.
 func (s *selection) selectionOpensDetails() bool {
-	return s.selected.Kind != scene.Nothing && !s.selectedByMenu && !s.selectedByCard
+	return s.selected.Kind != scene.Nothing && s.selectedFor == forDetails
 }
 
 // inspectedThing returns the thing that Details is to show, or the zero value.
@@ -89,10 +97,95 @@ func (m *model) dropStaleSelection() {
 	if !m.choices().Exists(m.selected) && !m.hasCaptionCard() { // a card outlasts an overwrite and an arrival
 		m.setSelected(scene.Thing{})
 	}
-	if !m.choices().Exists(m.targetBeforeCell) {
-		m.targetBeforeCell = scene.Thing{}
-	}
+	m.dropStaleTarget(m.choices())
 	if m.screen.Menu() != nil && !m.choices().Exists(m.screen.Menu().Of) {
 		m.screen.CloseMenu()
 	}
+}
+
+// dropStaleTarget forgets the target from before a cell was selected, unless it exists at the playhead.
+func (s *selection) dropStaleTarget(now choices.In) {
+	if !now.Exists(s.targetBeforeCell) {
+		s.targetBeforeCell = scene.Thing{}
+	}
+}
+
+// selectForMenu selects the thing of a menu, if it has one. A menu neither opens nor closes Details.
+func (s *selection) selectForMenu(t scene.Thing, detailsOpen bool) {
+	if t.Kind == scene.Nothing || t == s.selected {
+		return
+	}
+	s.setSelected(t)
+	if !detailsOpen {
+		s.selectedFor = forMenu
+	}
+}
+
+// menuClosed ends a selection that was made only for a menu, and reports whether there was one.
+func (s *selection) menuClosed() bool {
+	if s.selectedFor != forMenu {
+		return false
+	}
+	s.selected = scene.Thing{}
+	s.selectedFor = forDetails
+	return true
+}
+
+// selectWithCard selects a thing and gives it a card. A card neither opens nor closes Details, because both would
+// move the picture.
+func (s *selection) selectWithCard(t scene.Thing, card *thingCard, detailsOpen bool) {
+	s.setSelected(t)
+	s.card = card
+	card.node = cmp.Or(card.node, t.ID())
+	if !detailsOpen {
+		s.selectedFor = forCard
+	}
+}
+
+// markCardOpenedByPointer records that the pointer has opened a card, if one is open.
+func (s *selection) markCardOpenedByPointer() {
+	if s.card != nil {
+		s.card.byPointer = true
+	}
+}
+
+// closeCard closes the card. The selection ends with it, unless Details shows it, so that no button keeps a
+// target that the user has forgotten.
+func (s *selection) closeCard() {
+	s.card = nil
+	if s.selectedFor == forCard {
+		s.setSelected(scene.Thing{})
+	}
+}
+
+// closeCardFor closes the card before an action. If that is aimed at the selected thing, the selection stays
+// until the next click, so that a second key acts on the same thing.
+func (s *selection) closeCardFor(a script.Action) {
+	do, isOperation := a.(script.Do)
+	byClient := isOperation && scene.ThingClient(do.Client) == s.selected
+	onServer := s.selected.Kind == scene.Server && slices.Contains(script.ServersOf(a).IDs, s.selected.Server)
+	if byClient || onServer {
+		s.card = nil
+	} else {
+		s.closeCard()
+	}
+}
+
+// hasEntryCard reports whether the card of an entry is open, and the row still has that entry.
+func (s *selection) hasEntryCard(v *cluster.View) bool {
+	if s.card == nil || s.selected.Kind != scene.Cell {
+		return false
+	}
+	e, _ := s.card.entry.Find(v)
+	return e != nil
+}
+
+// openedOverwrite returns the cell whose overwritten entry has the open card, or the zero Thing.
+func (s *selection) openedOverwrite(v *cluster.View) scene.Thing {
+	if s.hasEntryCard(v) {
+		if _, overwritten := s.card.entry.Find(v); overwritten {
+			return s.selected
+		}
+	}
+	return scene.Thing{}
 }

@@ -1,11 +1,9 @@
 package shell
 
 import (
-	"iter"
 	"slices"
 	"time"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -44,35 +42,6 @@ func addsClients(sc *script.Scenario) bool {
 		clients, ok := script.Final(st.Action).(script.Clients)
 		return ok && clients.N > 0
 	})
-}
-
-// lastActionTime returns the time of the last action that is no note or question, or 0. The picture needs it only
-// to mark an operation that was applied twice, so it is 0 in a run without one.
-func (m *model) lastActionTime() netsim.Time {
-	if m.view.Service.Duplicate.Of == nil {
-		return 0
-	}
-	return lastAction(m.player.World.Performed()).At
-}
-
-// overwritesSince returns the event from which the logs keep showing overwritten entries. That is the user's last
-// action, so that they see its damage. It returns 0 if notes, a task or a recording lead through the run.
-func (m *model) overwritesSince() netsim.EventID {
-	if m.guide.PausesAtStops() || m.inTurnBasedTask() || m.player.Recording != nil {
-		return 0
-	}
-	return max(lastAction(m.player.World.Performed()).Event, 1) // without an action, from the first event on
-}
-
-// lastAction returns the newest step that is no commentary, such as a note or a question, or the zero Step. steps
-// must begin with the newest.
-func lastAction(steps iter.Seq2[int, script.Step]) script.Step {
-	for _, st := range steps {
-		if !script.Commentary(script.Final(st.Action)) {
-			return st
-		}
-	}
-	return script.Step{}
 }
 
 // showsMessageLabels reports whether message labels are readable at the present speed.

@@ -56,7 +56,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 // checkChips checks the chips of the sentence, and notes their shapes.
 func (r *rig) checkChips(shapes map[headline.Shape]bool) {
 	r.t.Helper()
-	card := &r.headlineIn.Card
+	card := &r.head.in.Card
 	for _, chip := range card.Chips {
 		shapes[chip.Shape] = true
 		name := card.Text[chip.From:chip.To]
@@ -87,7 +87,7 @@ func (r *rig) checkBadge() string {
 	}
 	column := r.node(fmt.Sprintf("index/%d", subject.Index)).Rect
 	if badge.Value != fmt.Sprintf("on %d of 5", copies) || !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
-		r.t.Errorf("%q: the badge %q is at %v, for %d copies at %v", r.headlineIn.Text, badge.Value, badge.Rect, copies, column)
+		r.t.Errorf("%q: the badge %q is at %v, for %d copies at %v", r.head.in.Text, badge.Value, badge.Rect, copies, column)
 	}
 	return badge.Value
 }

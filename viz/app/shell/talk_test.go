@@ -356,7 +356,7 @@ func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 func TestAPresentationCountsItsStopsWhateverCardIsOpen(t *testing.T) {
 	r := open(t, wide).quizAt(2)
 	r.Apply(present{true})
-	r.Apply(openHistory{text: staleRead})
+	r.Apply(openWrittenHistory{text: staleRead})
 	r.tick(1)
 	if got := r.node("clock").Label; !strings.HasSuffix(got, "3 of 4") {
 		t.Errorf("the bar says %q at the third stop", got)

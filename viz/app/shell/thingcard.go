@@ -2,17 +2,15 @@ package shell
 
 import (
 	"cmp"
-	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
-	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/player/playback"
@@ -36,7 +34,7 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool // a layout has drawn the card; the first one moves the focus
 
-	entry       entrytext.Subject // of the card of an entry; captioncard.go sets this field and the later ones
+	entry       entrytext.Subject // of the card of an entry
 	coveredNews captionNews       // the news that a card in the place of the caption covered in the last layout
 	countedBy   raft.ID           // see entrytext.In
 
@@ -56,23 +54,23 @@ type openCard struct {
 }
 
 func (i openCard) apply(m *model) {
+	m.showCard(i.Of, &thingCard{node: i.Node}, m.selectionOpensDetails())
+}
+
+// showCard opens a card of either kind, in place of a menu or an armed tool.
+func (m *model) showCard(of scene.Thing, card *thingCard, detailsOpen bool) {
 	m.stage.Cancel()
 	m.screen.CloseMenu()
-	// If Details is open, it stays open, because closing it would move the layout. Ask before setSelected, which clears
-	// the flags that the answer depends on, and also m.card.
-	inDetails := m.selectionOpensDetails()
-	m.setSelected(i.Of)
-	m.selectedByCard = !inDetails
-	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
+	m.selectWithCard(of, card, detailsOpen)
 	// Propose a key, and a value that no other action writes. Only the card of a client shows these fields.
-	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), choices.FreeTokens(m.player.World, 1))
+	m.cards.Fill(of.Client, m.proposedKey(of.Client), choices.FreeTokens(m.player.World, 1))
 }
 
 // proposedKey returns the key for the card of a client. The key that the user has just sent from this client's card
 // comes first. The next choices are the key of the client's outstanding or last operation, the key sent from another
 // card, the key that the logs show, and the key of new operations.
 func (m *model) proposedKey(id kv.ClientID) string {
-	own, last := m.keySentFromCard(), ""
+	own, last := keySentFromCard(&m.cards, m.player.World), ""
 	if own != "" && m.cards.Sent().Client == id {
 		return own
 	}
@@ -80,28 +78,6 @@ func (m *model) proposedKey(id kv.ClientID) string {
 		last = client.Op.Key
 	}
 	return cmp.Or(last, own, m.logs.Grid().Key, m.operations.Key())
-}
-
-// closeCard closes the card. The selection ends with it, unless Details shows it, so that no button keeps a
-// target that the user has forgotten.
-func (m *model) closeCard() {
-	m.card = nil
-	if m.selectedByCard {
-		m.setSelected(scene.Thing{})
-	}
-}
-
-// closeCardFor closes the card before an action. If that is aimed at the selected thing, the selection stays
-// until the next click, so that a second key acts on the same thing.
-func (m *model) closeCardFor(a script.Action) {
-	do, isOperation := a.(script.Do)
-	byClient := isOperation && scene.ThingClient(do.Client) == m.selected
-	onServer := m.selected.Kind == scene.Server && slices.Contains(script.ServersOf(a).IDs, m.selected.Server)
-	if byClient || onServer {
-		m.card = nil
-	} else {
-		m.closeCard()
-	}
 }
 
 // performFromCard closes the card, and applies the intent of its button.
@@ -119,7 +95,7 @@ func (m *model) sendFromCard(kind kv.Kind) {
 
 // openCardDetails replaces the card with Details.
 func (m *model) openCardDetails() {
-	if m.hasEntryCard() {
+	if m.hasEntryCard(m.view) {
 		entry := m.card.entry // Select sets m.card to nil
 		Select{m.selected}.apply(m)
 		m.explainEntry(entry)
@@ -141,7 +117,7 @@ func (m *model) otherActions(t scene.Thing) []widget.Item {
 	if m.player.Recording != nil {
 		return nil
 	}
-	return m.choices().OtherActions(t, m.questions(t))
+	return m.choices().OtherActions(t, m.examQuestions(t))
 }
 
 // cardHasFields reports whether the card of a client is open, with its key and its value.
@@ -151,12 +127,12 @@ func (m *model) cardHasFields() bool {
 
 // keySentFromCard returns the key that the user has last sent from a client's card, so that the logs can show its
 // value. It returns "" if there is none, or if a later action has used another key or started a workload.
-func (m *model) keySentFromCard() string {
-	key := m.cards.Sent().Op.Key
+func keySentFromCard(panel *cards.Panel, world *cluster.Session) string {
+	key := panel.Sent().Op.Key
 	if key == "" {
 		return ""
 	}
-	for _, step := range m.player.World.Performed() { // the newest first
+	for _, step := range world.Performed() { // the newest first
 		switch a := step.Action.(type) {
 		case script.Do:
 			if a.Op.Key == key {
@@ -189,8 +165,7 @@ func (s *Shell) drawCard() {
 		return
 	}
 
-	opens := !s.card.drawn
-	s.card.drawn = true
+	opens := s.card.markDrawn()
 	if opens && !cards.HasNode(s.focus) {
 		s.focusBeforeCard = s.focus
 	}
@@ -242,60 +217,16 @@ func (s *Shell) cardIn() cards.In {
 		Of:      s.selected,
 		Details: !s.presenting && !s.hidesTools(),
 		Compact: s.areas.Narrow,
-		Room:    s.cardRoom(s.card.node),
+		Room:    s.cardRoom(s.selected, s.card.node, s.size, s.guide.TaskOpen()),
 	}
 	in.OtherActions = len(s.otherActions(s.selected)) > 0
 	if s.player.Recording == nil {
 		in.Actions = s.choices().CardActions(s.selected.Server)
 	}
 	if s.hasInitialLogs() { // such logs usually come from an exam
-		in.Question = s.firstQuestion()
+		in.Question = s.firstExamQuestion()
 	}
 	return in
-}
-
-// cardRoom returns the rectangles in which the card of the selection may stand, beside the node with the given ID.
-// The card leaves the logs visible. On a phone with a task's hint, it covers the logs and leaves the hint visible
-// instead, because the hint names the button to press on the card.
-//
-// It looks up the logs, the hint and the node in s.tree, so the layout must have drawn them before the card.
-func (s *Shell) cardRoom(node string) cards.Room {
-	const margin = 6 // in points, not scaled
-	a := &s.areas
-	widest := a.Whole
-	// The card leaves the bottom bar visible, except on a phone in landscape orientation, which is too low for that.
-	if !window.Landscape(s.size) {
-		widest.H -= a.Bar.H
-	}
-	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
-		hint := s.tree.Find(headline.HintID)
-		// Logs below the cluster begin near the left edge of the stage. The quarter only tells the two layouts apart.
-		logsAreBeside := logs.Rect.X > a.Stage.X+a.Stage.W/4
-		switch {
-		case logsAreBeside:
-			widest.W = logs.Rect.X
-		case hint != nil && a.Narrow && s.guide.TaskOpen():
-			widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
-		default:
-			widest.H = logs.Rect.Y
-		}
-	}
-
-	centre := a.Stage.Center()
-	room := cards.Room{
-		Subject: draw.Rect{X: centre.X, Y: centre.Y}, // unless the thing has a node: see below
-		Stage:   a.Stage.Intersect(widest).Inset(margin),
-		Widest:  widest.Inset(margin),
-	}
-	if a.Narrow { // the stage is low, and the caption matters more than margins
-		room.Stage.Y -= margin
-		room.Stage.H += 2 * margin
-		room.Rim = 10 // the card may cover this many points of its subject's edge
-	}
-	if n := cmp.Or(s.tree.Find(node), s.tree.Find(s.selected.ID())); n != nil {
-		room.Subject = n.Rect
-	}
-	return room
 }
 
 // clickWithCard presses a node, which may be nil, while a card is open. A click beside the card closes
@@ -317,4 +248,52 @@ func (s *Shell) clickWithCard(n *ui.Node) {
 	if !inside && !steps && s.card == card { // the click may have opened another card, which stays
 		s.Apply(cards.Close{})
 	}
+}
+
+// captionNews identifies the texts in the place of the caption that the user must not miss.
+type captionNews struct {
+	stop  int    // the lesson's current stop, or guide.NoStop
+	alarm bool   // a violation has stopped the run
+	toast string // the visible text of the toast, or ""
+}
+
+// cover records the news below the card, and reports whether any of them have appeared since the last call.
+func (c *thingCard) cover(now captionNews) (hidesNews bool) {
+	before := c.coveredNews
+	c.coveredNews = now
+
+	newAlarm := now.alarm && !before.alarm
+	newToast := now.toast != "" && now.toast != before.toast
+	return now.stop != before.stop || newAlarm || newToast
+}
+
+// markDrawn records that a layout draws the card, and reports whether it is the first one.
+func (c *thingCard) markDrawn() (first bool) {
+	first = !c.drawn
+	c.drawn = true
+	return first
+}
+
+// describeEntry returns the text of an entry's card, and remembers the leader that has counted its copies.
+func (c *thingCard) describeEntry(in entrytext.In) entrytext.Text {
+	in.CountedBy = c.countedBy
+	text := entrytext.Describe(in, c.entry)
+	if count := text.Comparison; count != nil {
+		c.countedBy = count.Groups[0].Leader
+	}
+	return text
+}
+
+// followMessage returns the card's message as it was last seen. present is the message at the playhead, or nil.
+func (c *thingCard) followMessage(present *cluster.MessageView, now playback.Playhead) *cluster.MessageView {
+	if present != nil {
+		c.message = *present
+		c.seenAt = now
+	}
+	return &c.message
+}
+
+// sawMessageBefore reports whether the card last saw its message in the future f, before the given event.
+func (c *thingCard) sawMessageBefore(f *travel.Future, event netsim.EventID) bool {
+	return c.seenAt.Future == f && event > c.seenAt.At.Events
 }

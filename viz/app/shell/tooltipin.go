@@ -27,7 +27,7 @@ func (s *Shell) aimIn() aimIn {
 		usesTouch:    s.usesTouch,
 		menuOpen:     s.screen.Menu() != nil,
 		listsKeys:    s.screen.Dialog() == onscreen.DialogKeys,
-		inLecture:    s.presenting && !s.embedded,
+		inLecture:    s.inLecture(),
 		inTurns:      s.inTurnBasedTask(),
 	}
 }

@@ -16,7 +16,6 @@ import (
 const programName = topbar.Program
 
 // Title returns the title of the window. If the user runs their own Raft, server or client, it includes their names.
-// The unexported title is another text, which the top bar shows.
 func (s *Shell) Title() string {
 	if !s.codeNames.IsCustom() {
 		return programName
@@ -29,7 +28,7 @@ func (s *Shell) drawTop(f frame) {
 	in := topbar.In{
 		Commands:    &s.commands,
 		Code:        s.codeNames,
-		Title:       s.title(),
+		Title:       s.runTitle(),
 		Highlighted: s.highlightedID(),
 		Narrow:      s.areas.Narrow,
 		HasTurns:    s.guide.HasTurns(),
@@ -79,7 +78,7 @@ func (s *Shell) programItems() (items []widget.Item) {
 	return append(items,
 		widget.Item{Command: "present"},
 		submenu("Appearance", (*Shell).appearanceItems),
-		submenu("Save", (*Shell).saveItems),
+		submenu("Save", saveItems),
 		widget.Item{Command: "keys", Label: "All actions and keys"},
 		widget.Item{Label: "About", Intent: dialog.About},
 	)
@@ -98,6 +97,6 @@ func (s *Shell) appearanceItems() []widget.Item {
 	}
 }
 
-func (s *Shell) saveItems() []widget.Item {
+func saveItems(*Shell) []widget.Item {
 	return []widget.Item{{Command: "save", Label: "Save this run"}, savePNG, saveSVG, {Command: "frame"}}
 }

@@ -21,9 +21,6 @@ import (
 // moves on real Raft. The "moment" is the instant at which the rule makes the two runs differ. A "follow-up" has
 // further moves that the screen offers after the win or the replay.
 
-// inTurnBasedTask reports whether the playhead is in a task in turns, where only its moves change the run.
-func (m *model) inTurnBasedTask() bool { return m.guide.Turns.Attempt() != nil }
-
 var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
 
 // turnsIn returns the input of the panel. Call it only in a task in turns. The result embeds the user's attempt, from

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
@@ -103,62 +104,61 @@ type showTab struct{ Tab onscreen.Tab }
 
 func (i showTab) apply(m *model) { m.screen.ShowTab(i.Tab) }
 
-// firstTab returns the view in which the open scenario starts.
-func (m *model) firstTab() onscreen.Tab {
-	// Contradiction has the client operations that prove a wrong result, and the view Histories shows those.
-	if m.player.Recording != nil && m.player.Recording.Code.Playback.Contradiction != nil {
-		return onscreen.TabHistories
-	}
-	if m.origin.view == "service" {
-		return onscreen.TabKeys
-	}
-	return onscreen.TabCluster
-}
-
 // logsFirst reports whether the logs are the subject of the run, and get most of the room.
 func (m *model) logsFirst() bool {
 	aboutLogs := m.origin.view == "logs" || m.hasInitialLogs() || m.guide.Demo() != nil
 	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
 }
 
-// viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
-// future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
-// not chosen.
+// viewLink returns the view for a link, or "" for the view in which the run starts.
 func (m *model) viewLink() string {
-	chosen, parts := m.charts.Choices(), []string{views[m.screen.Tab()].name}
-	other := slices.Index(m.travel.Futures(), chosen.Other)
-	switch {
-	case m.screen.Tab() == m.firstTab():
+	if m.screen.Tab() == m.firstTab() {
 		return ""
-	case m.screen.Tab() == onscreen.TabFutures && other >= 0:
+	}
+	return formatView(m.screen.Tab(), &m.charts, m.travel.Futures())
+}
+
+// formatView writes a view for a link: "futures:3" with the number of the other future, or "histories:1.5s:2s:x" with
+// the window and the key. It omits the parts that the user has not chosen.
+func formatView(tab onscreen.Tab, panel *charts.Panel, futures []*travel.Future) string {
+	chosen, parts := panel.Choices(), []string{views[tab].name}
+	other := slices.Index(futures, chosen.Other)
+	switch {
+	case tab == onscreen.TabFutures && other >= 0:
 		parts = append(parts, strconv.Itoa(other+1))
-	case m.hasTimeAxis() && chosen.Window != nil:
+	case panel.HasTimeAxis(views[tab].chart) && chosen.Window != nil:
 		for _, at := range [...]netsim.Time{chosen.Window.From, chosen.Window.To} {
 			parts = append(parts, strings.Replace(at.Duration().Round(time.Microsecond).String(), "µ", "u", 1))
 		}
 	}
-	if m.screen.Tab() == onscreen.TabHistories && chosen.Key != "" {
+	if tab == onscreen.TabHistories && chosen.Key != "" {
 		parts = append(append(parts, "", "")[:3], chosen.Key) // the key is always the fourth part
 	}
 	return strings.Join(parts, ":")
 }
 
-// openView shows the result of viewLink. It ignores parts that it cannot read.
+// openView shows the result of viewLink.
 func (m *model) openView(text string) {
+	tab, chosen := parseView(text, m.firstTab(), m.travel.Futures())
+	m.screen.RestoreTab(tab)
+	m.charts.Restore(chosen, m.view.Now)
+}
+
+// parseView reads the result of formatView. It ignores parts that it cannot read, and first is the default tab.
+func parseView(text string, first onscreen.Tab, futures []*travel.Future) (onscreen.Tab, charts.Choices) {
 	parts := append(strings.SplitN(text, ":", 4), "", "", "") // missing parts are empty
-	tab := m.firstTab()
+	tab := first
 	for i := range views {
 		if views[i].name == parts[0] {
 			tab = onscreen.Tab(i)
 		}
 	}
-	m.screen.RestoreTab(tab)
 
 	// parts[1] is either the number of a future, counted from 1, or the start of a window. A duration has a unit unless
 	// it is 0, so at most one of the two readings applies.
 	chosen := charts.Choices{Key: parts[3]}
-	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(m.travel.Futures()) {
-		chosen.Other = m.travel.Futures()[n-1]
+	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(futures) {
+		chosen.Other = futures[n-1]
 	}
 	from, errFrom := time.ParseDuration(parts[1])
 	to, errTo := time.ParseDuration(parts[2])
@@ -166,5 +166,5 @@ func (m *model) openView(text string) {
 	if errFrom == nil && errTo == nil && isRange {
 		chosen.Window = &scene.Window{From: netsim.Time(from), To: netsim.Time(to)}
 	}
-	m.charts.Restore(chosen, m.view.Now)
+	return tab, chosen
 }

@@ -2,9 +2,7 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/history"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/widget"
 )
 
 // A written history is a list of client operations as text, such as one from a lecture or an exam. The user pastes
@@ -16,13 +14,13 @@ import (
 // showsWrittenHistory reports whether the stage shows a written history.
 func (m *model) showsWrittenHistory() bool { return m.charts.ShowsWritten(m.chart()) }
 
-// openHistory checks the history in a text, and shows the result.
-type openHistory struct {
+// openWrittenHistory checks the history in a text, and shows the result.
+type openWrittenHistory struct {
 	text   string
 	linked bool // the history comes from the address, so the browser already has an entry for it
 }
 
-func (i openHistory) apply(m *model) {
+func (i openWrittenHistory) apply(m *model) {
 	h, err := history.Read(i.text)
 	if err != nil {
 		m.showError("The history was not opened", err.Error())
@@ -43,9 +41,4 @@ func (m *model) showWritten(a *history.Answer) {
 	m.charts.ShowWritten(a)
 	m.screen.ShowTab(onscreen.TabHistories)
 	m.screen.Uncover()
-}
-
-// writtenCard has the verdict, in place of the caption about the run.
-func (s *Shell) writtenCard() headline.Card {
-	return headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "History", Text: s.charts.Written().Verdict()}}
 }
