@@ -25,8 +25,8 @@ func (h *browsingHost) Browse(address string) error {
 func TestMainMenuLeadsToThePaper(t *testing.T) {
 	for _, size := range []draw.Point{{X: 1366, Y: 657}, {X: 390, Y: 664}} {
 		r := open(t, size)
-		host := &browsingHost{Host: r.Shell.host}
-		r.Shell.host = host
+		host := &browsingHost{Host: r.model.host}
+		r.model.host = host
 		r.chooseInMenu("About")
 		if !strings.Contains(r.node("dialog/text").Label, "consensus algorithm") {
 			t.Errorf("%v: About says %q", size, r.message.Text)
@@ -73,8 +73,8 @@ func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {
 		r.key("Escape")
 
 		host := &manualHost{}
-		host.Host = r.Shell.host
-		r.Shell.host = host
+		host.Host = r.model.host
+		r.model.host = host
 		r.checkText("with the book")
 		checkLayout(t, r)
 		r.node("welcome/text")

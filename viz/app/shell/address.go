@@ -32,8 +32,9 @@ import (
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.
 func (s *Shell) OpenAddress(fragment string, first bool) {
+	m := &s.model
 	s.dirty = true
-	s.history.SetPending(false) // the browser has already made an entry for this address
+	m.history.SetPending(false) // the browser has already made an entry for this address
 
 	// After an error, l may still have a scenario. So err is carried along, and reported only further down.
 	l, err := link.Parse(fragment)
@@ -43,41 +44,41 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 
 	// The address has a history of client operations, and no run.
 	if err == nil && l.History != "" {
-		s.history.Enter(l, s.travel)
-		openWrittenHistory{text: l.History, linked: true}.apply(&s.model)
+		m.history.Enter(l, m.travel)
+		openWrittenHistory{text: l.History, linked: true}.apply(m)
 		return
 	}
 
 	// The address leads to the open run, or to one that the user has left earlier.
 	if err == nil {
-		s.charts.CloseWritten()
-		if f := s.history.Enter(l, s.travel); f != nil {
-			s.restoreMoment(l, f, nil)
+		m.charts.CloseWritten()
+		if f := m.history.Enter(l, m.travel); f != nil {
+			m.restoreMoment(l, f, nil)
 			return
 		}
 	}
 	// The run that the user leaves is paused, whether an earlier one returns from memory or a new one opens.
 	if !first {
-		s.player.Halt()
+		m.player.Halt()
 	}
-	if err == nil && s.returnTo(l) {
+	if err == nil && m.returnTo(l) {
 		return
 	}
 
-	// The run is not in memory. Opening it replaces s.run and the entries of the history, so both are saved first.
-	old := s.run
-	left := s.history.Snapshot(old, old.travel)
+	// The run is not in memory. Opening it replaces m.run and the entries of the history, so both are saved first.
+	old := m.run
+	left := m.history.Snapshot(old, old.travel)
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
 	hasRun := l.Scenario != "" || l.Open != ""
 	opened := false
 	if hasRun && (err == nil || first) {
-		openErr := s.openLink(l)
+		openErr := m.openLink(l)
 		opened = openErr == nil
 		err = errors.Join(err, openErr)
 	}
 	hasOnlySettings := first && !hasRun && err == nil // such as a seed, which then applies to free play
-	if hasOnlySettings && reflect.DeepEqual(s.player.Base, setup.FreePlay(s.rules)) {
-		err = s.open(opening{scenario: address.Bare(l, s.rules), name: freePlay})
+	if hasOnlySettings && reflect.DeepEqual(m.player.Base, setup.FreePlay(m.rules)) {
+		err = m.open(opening{scenario: address.Bare(l, m.rules), name: freePlay})
 	}
 	if err != nil {
 		title := "The run was not opened"
@@ -91,22 +92,22 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	}
 
 	// The old run is kept for Back, unless it had this very address.
-	back := func() { s.replaceRun(old) }
+	back := func() { m.replaceRun(old) }
 	if first || !opened {
 		back = nil
 	} else if !left.IsAt(l) {
-		s.history.Keep(left)
+		m.history.Keep(left)
 	}
-	if opened && s.failed != nil { // the scenario was saved by a failed test
-		s.openAtFailure(l, back)
+	if opened && m.failed != nil { // the scenario was saved by a failed test
+		m.openAtFailure(l, back)
 		return
 	}
-	f := s.travel.Current()
+	f := m.travel.Current()
 	// A stop of a scenario from the library may lie in another future than the current one.
-	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
-		f = s.guide.Future(l.Step - 1)
+	if l.Scenario == "" && l.Step > 0 && l.Step <= len(m.guide.Stops()) {
+		f = m.guide.Future(l.Step - 1)
 	}
-	s.restoreMoment(l, f, back)
+	m.restoreMoment(l, f, back)
 }
 
 // openLink opens the scenario that an address contains or names.

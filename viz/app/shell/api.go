@@ -26,15 +26,16 @@ import (
 // such as a puzzle, accepts only its own moves. So Do first leaves such a task, and returns to it if the action
 // fails.
 func (s *Shell) Do(line string) error {
+	m := &s.model
 	s.dirty = true
-	defer s.speaker.Resume(s.player) // Auto waits for a user, not for a program
-	if !s.inTurnBasedTask() {
-		return s.actLine(line)
+	defer m.speaker.Resume(m.player) // Auto waits for a user, not for a program
+	if !m.inTurnBasedTask() {
+		return m.actLine(line)
 	}
-	s.guide.Leave()
-	err := s.actLine(line)
+	m.guide.Leave()
+	err := m.actLine(line)
 	if err != nil {
-		s.guide.Resume()
+		m.guide.Resume()
 	}
 	return err
 }
@@ -50,19 +51,20 @@ func (s *Shell) Pass(d time.Duration) error { return s.pass(d, playback.MaxEvent
 
 // pass is Pass with a limit on the number of events.
 func (s *Shell) pass(d time.Duration, events int) error {
+	m := &s.model
 	if d > longestPass {
 		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
 	}
 	s.dirty = true
-	if s.player.Jumping() {
-		s.player.Halt()
+	if m.player.Jumping() {
+		m.player.Halt()
 	}
 
-	to := s.player.World.Now().Add(d)
-	if !s.player.PassTo(to, events) {
-		return errors.New(playback.Unreached(to, s.player.World.Now()))
+	to := m.player.World.Now().Add(d)
+	if !m.player.PassTo(to, events) {
+		return errors.New(playback.Unreached(to, m.player.World.Now()))
 	}
-	if s.player.AtQuestion() && s.view.Now < to {
+	if m.player.AtQuestion() && m.view.Now < to {
 		return errQuestion
 	}
 	return nil
@@ -89,7 +91,7 @@ func (s *Shell) AdvanceBy(ns float64) error {
 }
 
 // Arriving reports whether the playhead is still on its way to the destination of a jump.
-func (s *Shell) Arriving() bool { return s.player.Seeking() }
+func (s *Shell) Arriving() bool { return s.model.player.Seeking() }
 
 // Seek pauses the run and moves the playhead to an instant, such as "2.1s", in one call.
 func (s *Shell) Seek(text string) error {
@@ -115,20 +117,21 @@ func (s *Shell) SeekEvent(n float64) error {
 // seekNow moves the playhead to an event or a time within this call. It returns an error if the playhead stops
 // earlier.
 func (s *Shell) seekNow(to widget.Visit) error {
+	m := &s.model
 	s.dirty = true
-	s.player.Jump(func() {
-		startSeek(s.travel, to)
-		s.travel.Work(playback.MaxEvents)
+	m.player.Jump(func() {
+		startSeek(m.travel, to)
+		m.travel.Work(playback.MaxEvents)
 	}, playback.Arrival{})
 
 	// Either the seek needs more than MaxEvents events, or it has ended before its destination, as at an open
 	// question.
-	if s.player.Seeking() || s.view.Events < to.Event || s.view.Now < to.At {
-		s.player.Halt()
-		if s.player.AtQuestion() {
+	if m.player.Seeking() || m.view.Events < to.Event || m.view.Now < to.At {
+		m.player.Halt()
+		if m.player.AtQuestion() {
 			return errQuestion
 		}
-		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", s.view.Now.Duration(), s.view.Events)
+		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", m.view.Now.Duration(), m.view.Events)
 	}
 	return nil
 }
@@ -151,15 +154,15 @@ type momentState struct {
 
 // Futures returns the names, parents and branching points of all futures as JSON.
 func (s *Shell) Futures() string {
-	all := s.travel.Futures()
+	all := s.model.travel.Futures()
 	moment := func(m travel.Moment) momentState { return momentState{Time: float64(m.At) / 1e9, Events: m.Events} }
 	list := make([]futureState, len(all))
 	for i, f := range all {
 		list[i] = futureState{
 			ID:      i + 1,
-			Name:    s.travel.Name(f),
+			Name:    s.model.travel.Name(f),
 			Parent:  slices.Index(all, f.Parent()) + 1,
-			Current: f == s.travel.Current(),
+			Current: f == s.model.travel.Current(),
 			Fork:    moment(f.Fork()),
 			End:     moment(f.End()),
 		}
@@ -170,15 +173,16 @@ func (s *Shell) Futures() string {
 // Compare returns the differences of two futures at the time of the playhead as JSON. a and b are
 // numbers or names from [Shell.Futures]. An error is an object with the field "error".
 func (s *Shell) Compare(a, b string) string {
-	x, errA := s.future(a)
-	y, errB := s.future(b)
+	m := &s.model
+	x, errA := m.future(a)
+	y, errB := m.future(b)
 	if err := cmp.Or(errA, errB); err != nil {
 		return jsonText(nil, err)
 	}
-	if s.guide.Questions.HasOpen() {
+	if m.guide.Questions.HasOpen() {
 		return jsonText(nil, errQuestion)
 	}
-	return jsonText(s.travel.Compare(x, y))
+	return jsonText(m.travel.Compare(x, y))
 }
 
 // jsonText returns v as JSON. If problem is not nil, it returns {"error": "..."} instead.

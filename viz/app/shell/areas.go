@@ -19,23 +19,24 @@ import (
 
 // divideWindow returns the areas around a card, and the parts of that card for the areas Headline and CardRest.
 func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas, window.CardParts) {
+	m := &s.model
 	c, drawer := s.surface(), s.shownDrawer()
 	n := &window.Needs{
 		Size:                s.size,
-		Servers:             len(s.view.Servers),
-		Cluster:             s.screen.Tab() == onscreen.TabCluster,
+		Servers:             len(m.view.Servers),
+		Cluster:             m.screen.Tab() == onscreen.TabCluster,
 		More:                drawer == onscreen.DrawerMore,
 		Details:             drawer == onscreen.DrawerDetails,
-		Presenting:          s.presenting,
+		Presenting:          m.presenting,
 		Offer:               s.offerShare(card.ID),
-		HasInspectorSubject: s.hasDetailsSubject() || s.player.Recording != nil,
-		ShowsExplanation:    s.explanation.IsOpen(),
+		HasInspectorSubject: m.hasDetailsSubject() || m.player.Recording != nil,
+		ShowsExplanation:    m.explanation.IsOpen(),
 		LogsFirst:           o.LogsFirst,
-		Hidden:              o.Hidden | s.unmentionedParts(),
-		Timeline:            s.timeline.Height(o),
+		Hidden:              o.Hidden | m.unmentionedParts(),
+		Timeline:            m.timeline.Height(o),
 		Card:                card,
 	}
-	if panel := s.examAnswer; panel != nil {
+	if panel := m.examAnswer; panel != nil {
 		in := s.examIn()
 		n.Answer = func(r draw.Rect) (answer, logs draw.Rect) { return panel.Split(c, r, in) }
 	}
@@ -43,7 +44,7 @@ func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas,
 	parts := window.CardParts{*card}
 	areas := window.Divide(c, n) // with a headline as tall as the card
 
-	viewHasServers := !areas.Logs.Empty() || s.screen.Tab() == onscreen.TabKeys || n.Hidden.Has(script.PartLogs)
+	viewHasServers := !areas.Logs.Empty() || m.screen.Tab() == onscreen.TabKeys || n.Hidden.Has(script.PartLogs)
 	viewIsCovered := (areas.Stage.Empty() && areas.Inspector.Empty()) || n.Answer != nil
 	// A phone in landscape orientation is too low to reserve the height of a lesson's tallest card.
 	tooLow := window.Landscape(s.size) && s.head.source.ShowsStops()
@@ -58,7 +59,7 @@ func (s *Shell) divideWindow(card *headline.In, o *scene.Options) (window.Areas,
 func (s *Shell) headroom(card *headline.In, width float32) window.Headroom {
 	ruler := headline.Ruler{Source: &s.head.source, Surface: s.surface(), Shown: card, Window: s.size, Width: width}
 	room := window.Headroom{MaySqueeze: s.head.source.ShowsStops()}
-	if s.ruleLesson != nil {
+	if s.model.ruleLesson != nil {
 		room.Height = ruler.RoomFor(s.ruleLessonCard())
 	} else {
 		room.Height = s.stopsRoom.Height(&ruler)
@@ -68,10 +69,11 @@ func (s *Shell) headroom(card *headline.In, width float32) window.Headroom {
 
 // drawHeadline draws the parts of a card from divideWindow. place gives a panel the input in an area, unless it is empty.
 func (s *Shell) drawHeadline(parts *window.CardParts) {
-	if !s.head.isCovered() && s.place(&s.headline, s.areas.Headline) {
-		s.headline.Draw(s.surface(), s.areas.Headline, parts[0])
+	m := &s.model
+	if !s.head.isCovered() && s.place(&m.headline, s.areas.Headline) {
+		m.headline.Draw(s.surface(), s.areas.Headline, parts[0])
 	}
-	if s.place(&s.cardRest, s.areas.CardRest) {
-		s.cardRest.Draw(s.surface(), s.areas.CardRest, parts[1])
+	if s.place(&m.cardRest, s.areas.CardRest) {
+		m.cardRest.Draw(s.surface(), s.areas.CardRest, parts[1])
 	}
 }

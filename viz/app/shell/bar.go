@@ -9,31 +9,32 @@ import (
 
 // drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time.
 func (s *Shell) drawBar(f frame) {
-	p := s.player
+	m := &s.model
+	p := m.player
 	in := bar.In{
 		Commands:             &s.commands,
-		Targets:              s.choices(),
+		Targets:              m.choices(),
 		Stops:                &s.head.source,
 		Recording:            p.Recording,
-		Speed:                s.settings.Speed.String(),
+		Speed:                m.settings.Speed.String(),
 		Highlighted:          s.highlightedID(),
 		Playing:              p.Playing,
 		Computing:            p.SeekIsLong(), // a jump takes long enough to show its progress
 		Full:                 p.Full(),       // the run has reached its limit of memory
 		Alarm:                p.Alarm,        // a violation has stopped time
-		AwaitsPlay:           s.awaitsPlay(),
-		CardHasPrimaryButton: s.cardHasFields(),
-		MoreOpen:             s.screen.Drawer() == onscreen.DrawerMore,
+		AwaitsPlay:           m.awaitsPlay(),
+		CardHasPrimaryButton: m.cardHasFields(),
+		MoreOpen:             m.screen.Drawer() == onscreen.DrawerMore,
 		DetailsOpen:          s.shownDrawer() == onscreen.DrawerDetails,
 	}
-	if s.presenting {
-		in.AwaitsPlay = in.AwaitsPlay || s.proposesPlay()
+	if m.presenting {
+		in.AwaitsPlay = in.AwaitsPlay || m.proposesPlay()
 		bar.DrawForPresentation(s.surface(), s.areas.Bar, &in, s.head.in.Margin(), s.areas.Scale)
 		return
 	}
-	track := s.bar.Draw(s.surface(), s.areas.Bar, &in)
-	if s.place(&s.timeline, track) { // the bar leaves room for the timeline, whose panel also handles drags there
-		s.timeline.DrawTrack(f, track)
+	track := m.bar.Draw(s.surface(), s.areas.Bar, &in)
+	if s.place(&m.timeline, track) { // the bar leaves room for the timeline, whose panel also handles drags there
+		m.timeline.DrawTrack(f, track)
 	}
 }
 
@@ -46,7 +47,7 @@ func speedMenu() intent {
 	return buttonMenu(bar.SpeedID, "Speed", func(s *Shell) []widget.Item {
 		items := []widget.Item{{Command: "slower"}, {Command: "faster"}}
 		for _, v := range menuSpeeds {
-			items = append(items, widget.Item{Label: v.String(), Intent: setSpeed{v}, Chosen: v == s.settings.Speed})
+			items = append(items, widget.Item{Label: v.String(), Intent: setSpeed{v}, Chosen: v == s.model.settings.Speed})
 		}
 		return items
 	})

@@ -50,27 +50,27 @@ func (m *model) openBugAnswer() {
 }
 
 func (s *Shell) drawBugs() {
-	bugreport.DrawList(s.surface(), &s.dialogFrame, bugreport.ListIn{Bugs: s.code.Bugs, Current: s.view.Bug})
+	bugreport.DrawList(s.surface(), &s.model.dialogFrame, bugreport.ListIn{Bugs: s.model.code.Bugs, Current: s.model.view.Bug})
 }
 
 func (s *Shell) drawBugAnswer() {
 	var groups []bugreport.RuleGroup
-	for _, g := range rulelist.Groups(s.rules) {
+	for _, g := range rulelist.Groups(s.model.rules) {
 		groups = append(groups, bugreport.RuleGroup{Heading: g.Name, Rules: g.Rules})
 	}
-	s.bugAnswer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
+	s.model.bugAnswer.Draw(s.surface(), &s.model.dialogFrame, bugreport.AnswerIn{Rules: groups})
 }
 
 // bugAnswerKeys reads the digits of the event number from the keyboard.
 func (s *Shell) bugAnswerKeys(in *ui.Input) {
 	for _, r := range in.Runes {
 		if r >= '0' && r <= '9' {
-			s.applyUnlessNil(func() { s.bugAnswer.TypeDigit(r) })
+			s.applyUnlessNil(func() { s.model.bugAnswer.TypeDigit(r) })
 		}
 	}
 	for _, k := range in.Keys {
 		if k.Name == "Backspace" {
-			s.applyUnlessNil(s.bugAnswer.EraseDigit)
+			s.applyUnlessNil(s.model.bugAnswer.EraseDigit)
 		}
 	}
 }

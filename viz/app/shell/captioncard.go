@@ -157,11 +157,11 @@ func (m *model) pastNotes() []cluster.Note {
 // coverOf returns the card that covers a headline: that of the selected entry or message, or else that of a tip. It
 // returns the zero value if there is none.
 func (s *Shell) coverOf(in *headline.In) cards.Card {
-	if s.hasCaptionCard() {
+	if s.model.hasCaptionCard() {
 		return s.selectionCard()
 	}
-	tip := s.tipNow()
-	if s.player.SeekIsLong() { // the headline shows the progress of the jump
+	tip := s.model.tipNow()
+	if s.model.player.SeekIsLong() { // the headline shows the progress of the jump
 		return cards.Card{}
 	}
 	return tipCard(s.surface(), tip, in)
@@ -169,26 +169,27 @@ func (s *Shell) coverOf(in *headline.In) cards.Card {
 
 // selectionCard returns the card of the selected entry or message.
 func (s *Shell) selectionCard() cards.Card {
-	in := s.cardTextIn(s.view)
+	m := &s.model
+	in := m.cardTextIn(m.view)
 	card := cards.Card{ID: cards.ID, Close: cards.Close{}}
 	add := func(id string, i intent, b ui.Button) {
 		b.ID = s.bindPress(id, i)
 		card.Buttons = append(card.Buttons, b)
 	}
 
-	if s.selected.Kind == scene.Cell {
-		in.Notes = s.pastNotes()
-		card.Text = s.card.describeEntry(in)
-		if !s.presenting && !s.hidesTools() {
+	if m.selected.Kind == scene.Cell {
+		in.Notes = m.pastNotes()
+		card.Text = m.card.describeEntry(in)
+		if !m.presenting && !m.hidesTools() {
 			add(cards.ExplanationID, cards.OpenDetails{}, ui.Button{Label: "Explanation", Kind: ui.Link})
 		}
 		return card
 	}
 
-	present := s.view.Message(s.selected.Message)
-	message := s.card.followMessage(present, s.player.Playhead())
+	present := m.view.Message(m.selected.Message)
+	message := m.card.followMessage(present, m.player.Playhead())
 	card.Text = entrytext.DescribeMessage(in, message)
-	if !message.Lost && s.player.Recording == nil {
+	if !message.Lost && m.player.Recording == nil {
 		add(cards.DropID, cards.Perform{Intent: script.Drop{Message: message.ID}}, ui.Button{Label: "Drop", Strong: true, Disabled: present == nil})
 		add(cards.OtherID, cards.OpenOtherActions{}, ui.Button{Label: "Other actions", Kind: ui.Link, Disabled: present == nil})
 	}
@@ -205,14 +206,15 @@ func (s *Shell) drawCaptionCard() {
 	}
 	card := s.head.cover
 	card.Buttons = append(s.linkToOverwritten(), card.Buttons...)
-	s.place(&s.cards, card.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
+	s.place(&s.model.cards, card.Draw(s.surface(), cards.Place{Area: area, Narrow: a.Narrow, Scale: a.Scale}))
 }
 
 // linkToOverwritten returns the link from the card of a cell to the entry that was overwritten there, if that entry has
 // no row below the logs. Its node is then the cell's corner, so the logs must be drawn first.
 func (s *Shell) linkToOverwritten() []ui.Button {
-	cell := s.tree.Find(s.selected.ID())
-	if cell == nil || !s.hasEntryCard(s.view) || s.openedOverwrite(s.view) == s.selected {
+	m := &s.model
+	cell := s.tree.Find(m.selected.ID())
+	if cell == nil || !m.hasEntryCard(m.view) || m.openedOverwrite(m.view) == m.selected {
 		return nil
 	}
 	isCorner := func(n ui.Node) bool { return scene.IsOverwrittenID(n.ID) && cell.Rect.Contains(n.Rect.Center()) }
@@ -221,6 +223,6 @@ func (s *Shell) linkToOverwritten() []ui.Button {
 	}
 
 	const overwritten = true
-	old := entrytext.At(s.view, s.selected.Server, s.selected.Index, overwritten)
+	old := entrytext.At(m.view, m.selected.Server, m.selected.Index, overwritten)
 	return []ui.Button{{ID: s.bindPress(cards.OverwrittenID, openOverwritten{old}), Label: "Overwritten entry", Kind: ui.Link}}
 }

@@ -22,33 +22,34 @@ func (m *model) hasTimeAxis() bool { return m.charts.HasTimeAxis(m.chart()) }
 
 // drawChart draws a view of the whole run. If the chart is still incomplete, it requests another layout.
 func (s *Shell) drawChart(f frame, r draw.Rect) {
-	if s.place(s.charts.Receiver(s.chart()), r) && s.charts.Draw(s.surface(), f, r, s.chartsIn()) {
+	if s.place(s.model.charts.Receiver(s.model.chart()), r) && s.model.charts.Draw(s.surface(), f, r, s.chartsIn()) {
 		s.dirty = true
 	}
 }
 
 // chartsIn returns the input of the charts for this layout.
 func (s *Shell) chartsIn() charts.In {
-	p, filter := s.player, s.eventLog.Filter()
+	m := &s.model
+	p, filter := m.player, m.eventLog.Filter()
 	whole := ui.Button{ID: command("whole").node, Label: "Whole run", Kind: ui.Quiet}
 	in := charts.In{
-		View:         s.chart(),
-		Run:          s.travel,
+		View:         m.chart(),
+		Run:          m.travel,
 		Playing:      p.Playing,
 		Seeking:      p.Seeking(),
 		InTransit:    p.InTransit(),
 		Dragging:     p.Dragging,
 		Holding:      s.gesture.Holds,
-		Explained:    s.explanation.About(),
+		Explained:    m.explanation.About(),
 		CausesBudget: p.Budget,
 		Filter:       charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
 		Zoom:         [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
-		Fade:         s.settings.Speed.Lasting(lostMessageTime),
+		Fade:         m.settings.Speed.Lasting(lostMessageTime),
 	}
 
 	if in.View == charts.SpaceTime {
-		in.Outline = p.Timeline(s.travel.Current())
-		if h, ok := s.travel.Horizon(); ok { // an open question hides the events after it
+		in.Outline = p.Timeline(m.travel.Current())
+		if h, ok := m.travel.Horizon(); ok { // an open question hides the events after it
 			in.Outline = in.Outline.Until(h.Events, h.At)
 		}
 		in.Sides = chart.SidesOf(p.World.World)
@@ -56,10 +57,10 @@ func (s *Shell) chartsIn() charts.In {
 	if p.Alarm {
 		in.Alarm = p.AlarmIndex + 1 // violations are numbered from 1
 	}
-	if s.guide.Questions.HasOpen() {
+	if m.guide.Questions.HasOpen() {
 		in.FuturesHiddenReason = futuresHidden
 	}
-	if s.presenting {
+	if m.presenting {
 		const slideWidth, slideHeight = 1280, 720 // the size at which the scale of the text is scene.HallType
 		in.PresentationScale = max(scene.HallType*min(s.size.X/slideWidth, s.size.Y/slideHeight), 1)
 	}
@@ -68,23 +69,24 @@ func (s *Shell) chartsIn() charts.In {
 
 // updateCharts tells the charts about a new tab, and about the pointer over a plot.
 func (s *Shell) updateCharts() {
-	if s.enteredTab != s.screen.Tab() {
-		s.enteredTab = s.screen.Tab()
-		s.charts.Enter(len(s.view.Verdict.Violations) > 0)
+	m := &s.model
+	if m.enteredTab != m.screen.Tab() {
+		m.enteredTab = m.screen.Tab()
+		m.charts.Enter(len(m.view.Verdict.Violations) > 0)
 		s.dirty = true
 	}
-	if s.charts.Hover(s.hoveredNode == charts.PlotID && s.gesture.Move == nil) {
+	if m.charts.Hover(s.hoveredNode == charts.PlotID && s.gesture.Move == nil) {
 		s.dirty = true
 	}
 }
 
 // pinch passes the fingers on a plot to the charts. No node receives a pinch.
 func (s *Shell) pinch(fingers []ui.Finger) {
-	onStage := len(fingers) > 0 && s.screen.Dialog() == onscreen.NoDialog && s.areas.Stage.Contains(fingers[0].At)
-	if !onStage || !s.hasTimeAxis() {
+	onStage := len(fingers) > 0 && s.model.screen.Dialog() == onscreen.NoDialog && s.areas.Stage.Contains(fingers[0].At)
+	if !onStage || !s.model.hasTimeAxis() {
 		fingers = nil
 	}
-	s.applyUnlessNil(s.charts.Pinch(fingers))
+	s.applyUnlessNil(s.model.charts.Pinch(fingers))
 }
 
 // onWindow returns a function that makes the intent for a change of the window.

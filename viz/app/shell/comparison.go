@@ -11,6 +11,6 @@ import (
 // keepsRoomForComparison reports whether the logs in r leave a lesson room for its comparisons. Their rows come first.
 func (s *Shell) keepsRoomForComparison(r draw.Rect) bool {
 	const headingAndLegend, leastRow = 45, 22
-	needed := cards.StopHeight + headingAndLegend + leastRow*float32(len(s.view.Servers))
-	return s.guide.Picture.TeachesDecisions() && !s.areas.Narrow && !s.inTurnBasedTask() && r.H >= needed*s.areas.Scale
+	needed := cards.StopHeight + headingAndLegend + leastRow*float32(len(s.model.view.Servers))
+	return s.model.guide.Picture.TeachesDecisions() && !s.areas.Narrow && !s.model.inTurnBasedTask() && r.H >= needed*s.areas.Scale
 }

@@ -23,23 +23,24 @@ var toolCommands = map[stage.Tool]string{stage.Slice: "slice", stage.OneWay: "on
 // drawMore draws the drawer in r, unless r is empty. It requests another layout if the height of the contents or the
 // scroll position has changed.
 func (s *Shell) drawMore(r draw.Rect) {
-	if !s.place(&s.morePanel, r) {
+	m := &s.model
+	if !s.place(&m.morePanel, r) {
 		return
 	}
 	in := more.In{
-		Run:             s.sliderRun(),
+		Run:             m.sliderRun(),
 		Commands:        &s.commands,
-		Folds:           &s.settings,
-		Recorded:        s.player.Recording != nil,
-		ModifiedRules:   s.ruleSwitches().Modified(),
+		Folds:           &m.settings,
+		Recorded:        m.player.Recording != nil,
+		ModifiedRules:   m.ruleSwitches().Modified(),
 		OffersLoseReply: bar.IsShort(s.areas.Bar),
 		Proposed:        s.head.proposedID,
 		Highlighted:     s.highlightedID(),
-		Armed:           toolCommands[s.stage.Tool()],
-		AddLabel:        s.choices().AddLabel(),
-		Key:             s.operations.Key(),
+		Armed:           toolCommands[m.stage.Tool()],
+		AddLabel:        m.choices().AddLabel(),
+		Key:             m.operations.Key(),
 	}
-	if s.morePanel.Draw(s.surface(), r, &in) {
+	if m.morePanel.Draw(s.surface(), r, &in) {
 		s.dirty = true
 	}
 }

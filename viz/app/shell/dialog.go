@@ -63,21 +63,22 @@ type dialogs struct {
 
 // drawDialog draws the open dialog, which receives all input.
 func (s *Shell) drawDialog() {
-	if s.screen.Dialog() == onscreen.NoDialog || !s.place(&s.dialogFrame, s.areas.Whole) {
+	m := &s.model
+	if m.screen.Dialog() == onscreen.NoDialog || !s.place(&m.dialogFrame, s.areas.Whole) {
 		return
 	}
-	s.dialogFrame.Window = s.areas.Whole
+	m.dialogFrame.Window = s.areas.Whole
 	s.bindPress("dialog/close", showDialog{onscreen.NoDialog})
 	s.bindPress("dialog/backdrop", showDialog{onscreen.NoDialog})
 
-	k := &dialogKinds[s.screen.Dialog()]
+	k := &dialogKinds[m.screen.Dialog()]
 	// ctx.Type is the scale of all text. It returns to 0, the normal size, after the dialog is drawn.
-	if k.grows && s.presenting && !s.areas.Narrow {
+	if k.grows && m.presenting && !s.areas.Narrow {
 		s.ctx.Type = s.areas.Scale
 	}
 	if k.draw == nil {
-		fieldHasFocus := s.focus == "" // in a form, the field has the focus by default
-		k.form.prompt.Draw(s.surface(), &s.dialogFrame, &s.field, fieldHasFocus)
+		fieldHasFocus := m.focus == "" // in a form, the field has the focus by default
+		k.form.prompt.Draw(s.surface(), &m.dialogFrame, &m.field, fieldHasFocus)
 	} else {
 		k.draw(s)
 	}
@@ -110,8 +111,8 @@ func (m *model) showError(title, text string) {
 	m.showMessage(widget.Message{Title: title, Text: text})
 }
 
-func (s *Shell) drawMessage() { s.message.Draw(s.surface(), &s.dialogFrame) }
+func (s *Shell) drawMessage() { s.model.message.Draw(s.surface(), &s.model.dialogFrame) }
 
 func (s *Shell) drawKeys() {
-	dialog.DrawKeys(s.surface(), &s.dialogFrame, s.commands.All, s.areas.Narrow)
+	dialog.DrawKeys(s.surface(), &s.model.dialogFrame, s.commands.All, s.areas.Narrow)
 }

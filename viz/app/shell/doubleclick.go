@@ -43,7 +43,7 @@ func targetOf(n *ui.Node, card *thingCard) clickTarget {
 
 // clickOnce handles a click, unless it is the second of a double click and finds a changed control.
 func (s *Shell) clickOnce(in *ui.Input) {
-	target := targetOf(s.nodeAt(in.Start), s.card)
+	target := targetOf(s.nodeAt(in.Start), s.model.card)
 	if s.lastClick.swallows(in.Start, target, s.ticks) {
 		return
 	}

@@ -78,18 +78,19 @@ func (i askNext) apply(m *model) { m.perform(m.examAnswer.AskAbout(m.view, i.abo
 
 // drawExamAnswer draws the answer, and the logs beside it.
 func (s *Shell) drawExamAnswer(f frame) {
+	m := &s.model
 	a := &s.areas
-	if s.place(&s.examAnswer.AnswerPanel, a.Answer) {
-		s.examAnswer.Draw(s.surface(), a.Answer, s.examIn())
+	if s.place(&m.examAnswer.AnswerPanel, a.Answer) {
+		m.examAnswer.Draw(s.surface(), a.Answer, s.examIn())
 	}
 	marked := *f // a copy, so that the answer's marks appear only in the logs
-	s.examAnswer.Mark(&marked.Options)
+	m.examAnswer.Mark(&marked.Options)
 	s.drawLogs(&marked, a.Logs)
-	s.examAnswer.OfferServers(s.surface(), s.view)
+	m.examAnswer.OfferServers(s.surface(), m.view)
 }
 
 func (s *Shell) examIn() exam.In {
-	return exam.In{View: s.view, Window: s.size, Narrow: window.Narrow(s.size), Scale: window.Scale(s.size, s.presenting)}
+	return exam.In{View: s.model.view, Window: s.size, Narrow: window.Narrow(s.size), Scale: window.Scale(s.size, s.model.presenting)}
 }
 
 // invitesExamQuestions reports whether the caption invites the user to ask exam questions. It does so in a run that
@@ -139,7 +140,7 @@ func (m *model) nextPracticeQuestion() {
 }
 
 func (s *Shell) drawPractice() {
-	s.practiceQuiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size))
+	s.model.practiceQuiz.Draw(s.surface(), &s.model.dialogFrame, window.Narrow(s.size))
 }
 
 // openPracticeRun opens the run of the practice question.

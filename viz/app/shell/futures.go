@@ -84,7 +84,7 @@ func (i deleteFuture) apply(m *model) {
 	m.say("The future is deleted.")
 }
 
-func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, s.travel) }
+func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.model.dialogFrame, s.model.travel) }
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {

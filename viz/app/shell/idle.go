@@ -9,7 +9,7 @@ const idleAfter = TicksPerSecond
 func (s *Shell) Idle() bool {
 	settled := !s.dirty && s.ticks >= s.laidOutAt+idleAfter
 	// A long press counts only ticks with input, of which a slow device has few in that time.
-	return settled && !s.fingerDown && !s.tooltip.Waiting() && !s.busy()
+	return settled && !s.fingerDown && !s.tooltip.Waiting() && !s.model.busy()
 }
 
 // busy reports whether [model.tick] has work that may go on for long without a change of the picture.

@@ -145,7 +145,7 @@ func TestTheHostKeepsARunThatWasNotOpenedUntilSomethingIsDone(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.KeepRun()
-		r := &rig{Shell: s, t: t, host: h, size: wide}
+		r := &rig{Shell: s, model: &s.model, t: t, host: h, size: wide}
 		r.tick(120) // time passes
 		if h.run != "" {
 			t.Fatalf("the host was told\n%s", h.run)

@@ -11,32 +11,33 @@ import (
 // drawLayers draws from the bottom to the top: the background, the run, the menu, the dialog and the tooltip.
 // card has the contents of the headline, which is the area above the cluster.
 func (s *Shell) drawLayers(f frame, card *window.CardParts) {
+	m := &s.model
 	s.list.Rect(s.areas.Whole, 0, s.ctx.Theme.Background)
 	switch {
-	case s.screen.ShowsLibrary(): // this dialog covers the whole window
-	case s.screenBlanked: // by the lecturer, and a click anywhere brings it back
+	case m.screen.ShowsLibrary(): // this dialog covers the whole window
+	case m.screenBlanked: // by the lecturer, and a click anywhere brings it back
 		s.list.Rect(s.areas.Whole, 0, draw.RGB(0))
 		id := s.bindPress("present/blank", present{on: true})
 		s.ctx.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: "Show the presentation", Rect: s.areas.Whole, Focusable: true})
-	case s.inTurnBasedTask():
+	case m.inTurnBasedTask():
 		s.drawTurns(f)
 	default:
 		s.drawWindow(f, card)
 	}
 
-	if s.wordsRequested { // after the run, because it explains the words that were drawn
+	if m.wordsRequested { // after the run, because it explains the words that were drawn
 		s.showWords()
 		s.dirty = true // the dialog closes a card that this layout has drawn
 	}
 	s.drawMenu()
 	s.drawDialog()
-	s.tooltip.draw(s.screen.Menu() != nil, s.helpIn)
+	s.tooltip.draw(m.screen.Menu() != nil, s.helpIn)
 }
 
 // drawWindow draws the caption, the view and the bars, in the order in which Tab visits them. Free play, lessons,
 // presentations and embeds differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame, card *window.CardParts) {
-	if s.presenting {
+	if s.model.presenting {
 		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	}
 
@@ -59,12 +60,12 @@ func (s *Shell) drawWindow(f frame, card *window.CardParts) {
 
 // drawStageAndLogs draws the only areas whose text is scaled.
 func (s *Shell) drawStageAndLogs(f frame) {
-	if showsOneInstant := s.screen.Tab() < onscreen.TabSpace; showsOneInstant { // the charts have their own scale
+	if showsOneInstant := s.model.screen.Tab() < onscreen.TabSpace; showsOneInstant { // the charts have their own scale
 		f.Options.Type = s.areas.Scale
 	}
 	defer func() { f.Options.Type = 0 }() // the normal size of text
 
-	if s.examAnswer != nil {
+	if s.model.examAnswer != nil {
 		s.drawExamAnswer(f)
 		return
 	}
@@ -76,7 +77,7 @@ func (s *Shell) drawStageAndLogs(f frame) {
 
 // drawBars draws the controls around the stage. A presentation has only the bottom bar.
 func (s *Shell) drawBars(f frame) {
-	if s.presenting {
+	if s.model.presenting {
 		s.drawBar(f)
 		return
 	}

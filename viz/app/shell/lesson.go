@@ -67,6 +67,7 @@ func (m *model) endRuleLesson() {
 }
 
 func (s *Shell) ruleLessonCard() headline.Card {
-	in := rulelesson.In{View: s.view, Violation: s.player.Violation(), Ended: s.player.LessonVerdict() != nil}
-	return s.ruleLesson.Card(s.surface(), in)
+	m := &s.model
+	in := rulelesson.In{View: m.view, Violation: m.player.Violation(), Ended: m.player.LessonVerdict() != nil}
+	return m.ruleLesson.Card(s.surface(), in)
 }

@@ -151,17 +151,17 @@ func (s *Shell) ShowLibrary(open bool) {
 	switch {
 	case open:
 		s.Apply(showDialog{onscreen.DialogLibrary})
-	case s.screen.ShowsLibrary():
+	case s.model.screen.ShowsLibrary():
 		s.Apply(showDialog{onscreen.NoDialog})
 	}
-	s.hostSeesLibrary = s.screen.ShowsLibrary()
+	s.hostSeesLibrary = s.model.screen.ShowsLibrary()
 }
 
 // reportLibraryToHost tells a host with a history when the library opens or closes, so that the browser's Back
 // closes the library. An embed adds no entry to the history of its page.
 func (s *Shell) reportLibraryToHost() {
-	history, hasHistory := s.host.(interface{ CoverRun(covered bool) })
-	if covered := s.screen.ShowsLibrary() && !s.embedded; hasHistory && covered != s.hostSeesLibrary {
+	history, hasHistory := s.model.host.(interface{ CoverRun(covered bool) })
+	if covered := s.model.screen.ShowsLibrary() && !s.model.embedded; hasHistory && covered != s.hostSeesLibrary {
 		s.hostSeesLibrary = covered
 		history.CoverRun(covered)
 	}
@@ -180,19 +180,20 @@ func (i SetTour) apply(m *model) {
 }
 
 func (s *Shell) drawLibrary() {
-	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.Narrow}
-	in.HasBugs = len(s.code.Bugs) > 0
-	in.HasOther = s.otherLibrary != nil
-	if s.origin.inLibrary && s.library.Has(&s.origin.file) {
-		in.Open = s.origin.file.Name
+	m := &s.model
+	in := library.In{Progress: &m.course, RunName: m.name, Field: ui.TextField{Text: m.field.Text}, Narrow: s.areas.Narrow}
+	in.HasBugs = len(m.code.Bugs) > 0
+	in.HasOther = m.otherLibrary != nil
+	if m.origin.inLibrary && m.library.Has(&m.origin.file) {
+		in.Open = m.origin.file.Name
 	}
-	if s.screen.Dialog() == onscreen.DialogSearch {
-		in.Field = s.field.View(fieldID)
+	if m.screen.Dialog() == onscreen.DialogSearch {
+		in.Field = m.field.View(fieldID)
 	}
 
-	for _, run := range s.shelf { // the runs that the user has changed and left
+	for _, run := range m.shelf { // the runs that the user has changed and left
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
 		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: widget.Closing{Intent: shelved(run)}}, About: run.Summary})
 	}
-	s.library.Draw(s.surface(), &s.dialogFrame, in)
+	m.library.Draw(s.surface(), &m.dialogFrame, in)
 }

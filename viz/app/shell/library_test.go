@@ -175,7 +175,7 @@ func TestAnEmptySearchInACourseOfLessonsOpensNothing(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-1")
 	for _, query := range []string{"", "  "} {
 		r := openWith(t, laptop, Options{Library: []scenarios.Scenario{scenarios.New("mine", lesson.Text)}})
-		if problem := searchForm.submit(&r.model, query); problem == "" {
+		if problem := searchForm.submit(r.model, query); problem == "" {
 			t.Errorf("the query %q was accepted, want a hint", query)
 		}
 	}

@@ -44,7 +44,7 @@ func (m *model) menuItems(entries []widget.Item) (items []popup.Entry) {
 
 // actionLinesMenu returns the intent that opens the menu with the rarest actions on a server.
 func actionLinesMenu(id raft.ID) intent {
-	list := func(s *Shell) []widget.Item { return s.choices().ActionLines(id) }
+	list := func(s *Shell) []widget.Item { return s.model.choices().ActionLines(id) }
 	return showMenu{menu: popup.Menu{Of: scene.ThingServer(id), Centered: true}, list: list}
 }
 
@@ -90,22 +90,23 @@ func (i showMenu) apply(m *model) {
 
 // drawMenu draws the open menu. It closes a menu that has no entry left.
 func (s *Shell) drawMenu() {
-	menu := s.screen.Menu()
+	m := &s.model
+	menu := m.screen.Menu()
 	if menu == nil {
 		return
 	}
 	in := popup.MenuIn{Areas: &s.areas}
-	if s.menuList == nil {
-		in.Entries = s.menuOfThing(menu.Of)
+	if m.menuList == nil {
+		in.Entries = m.menuOfThing(menu.Of)
 	} else {
-		in.Entries = s.menuItems(s.menuList(s))
+		in.Entries = m.menuItems(m.menuList(s))
 	}
 	if len(in.Entries) == 0 {
-		s.screen.CloseMenu()
+		m.screen.CloseMenu()
 		return
 	}
 	if menu.Centered && hasFloatingCard(menu.Of) {
-		in.Card = s.cardRoom(s.selected, menu.Of.ID(), s.size, s.guide.TaskOpen())
+		in.Card = s.cardRoom(m.selected, menu.Of.ID(), s.size, m.guide.TaskOpen())
 	}
 	menu.Draw(s.surface(), in)
 }

@@ -41,7 +41,7 @@ func (h *page) Chosen() (f File, ok bool) {
 func on(t *testing.T, size draw.Point, h Host) *rig {
 	t.Helper()
 	r := open(t, size).lead()
-	r.Shell.host = h
+	r.model.host = h
 	if r.areas.Narrow {
 		r.Apply(showDrawer{onscreen.DrawerMore})
 	}

@@ -27,13 +27,13 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			r := clusterOf(t, 5, seed).lead()
 			letters := "ABCDE"
 			if firesFirst {
-				r.Apply(fire(&r.model))
+				r.Apply(fire(r.model))
 				r.Pass(time.Second)
 				letters += "FGHIJ"
 			}
 			old := r.leader()
-			r.Apply(partition(&r.model))
-			r.Apply(fire(&r.model))
+			r.Apply(partition(r.model))
+			r.Apply(fire(r.model))
 			two := false
 			for range 100 {
 				r.Pass(10 * time.Millisecond)
@@ -67,7 +67,7 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 			if elected {
 				r.lead()
 			}
-			a := partition(&r.model).(script.Partition)
+			a := partition(r.model).(script.Partition)
 			servers := max((n-1)/2, 1)
 			if small := a.Groups[0]; len(small) != servers+1 || small[servers].Client == 0 || len(a.Groups[1]) != n-servers+r.view.Active-1 ||
 				elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
@@ -77,7 +77,7 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 			r.did(a.String())
 		}
 	}
-	if _, ok := partition(&clusterOf(t, 1, 42).model).(widget.Say); !ok {
+	if _, ok := partition(clusterOf(t, 1, 42).model).(widget.Say); !ok {
 		t.Error("a single server is partitioned")
 	}
 }
@@ -86,7 +86,7 @@ func TestPartitionLeavesTheRunningServersToTheMajority(t *testing.T) {
 	r := clusterOf(t, 5, 42).lead()
 	old := r.leader()
 	r.Apply(script.Crash{Servers: choices.Only(old%5 + 1)})
-	r.Apply(partition(&r.model))
+	r.Apply(partition(r.model))
 	if r.Pass(2 * time.Second); r.leader() == old || r.leader() == raft.None {
 		t.Errorf("the majority elects no leader after %q", r.lines())
 	}

@@ -53,14 +53,14 @@ const timeoutID = "sentence/timeout"
 // timeoutCue returns the button for the timeout that the caption proposes, or the zero Cue. The button stands amid
 // the servers, because an embed has no bar of actions.
 func (s *Shell) timeoutCue() scene.Cue {
-	caption := s.currentCaption()
+	caption := s.model.currentCaption()
 	if caption.Next != voice.TimeOut {
 		return scene.Cue{}
 	}
 	return scene.Cue{
 		ID:      s.surface().OnFor(timeoutID, script.Timeout{Servers: choices.Only(caption.Target)}, "timeout"),
 		Label:   "Time out " + words.Name(caption.Target),
-		Focused: s.focusVisible && s.focus == timeoutID,
+		Focused: s.focusVisible && s.model.focus == timeoutID,
 	}
 }
 
@@ -112,9 +112,10 @@ func (m *model) proposedNode(caption voice.Sentence) string {
 // highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a card has its
 // own step.
 func (s *Shell) highlightedID() string {
-	cardHasStep := s.showsCue() || s.head.hasPrimaryButton()
-	examHidesSentence := s.showsExamAnswer() || s.invitesExamQuestions()
-	if s.inTask() || cardHasStep || examHidesSentence || s.showsFailure() {
+	m := &s.model
+	cardHasStep := m.showsCue() || s.head.hasPrimaryButton()
+	examHidesSentence := m.showsExamAnswer() || m.invitesExamQuestions()
+	if m.inTask() || cardHasStep || examHidesSentence || m.showsFailure() {
 		return ""
 	}
 	return s.head.proposedID

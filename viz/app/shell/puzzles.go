@@ -80,4 +80,6 @@ func (i sharePuzzle) apply(m *model) {
 	m.perform(address.CopyAddress(i.host.Address(l), "Copied the link to this puzzle, without your moves."))
 }
 
-func (s *Shell) drawPuzzleRules() { s.library.DrawPuzzleRules(s.surface(), &s.dialogFrame, &s.course) }
+func (s *Shell) drawPuzzleRules() {
+	s.model.library.DrawPuzzleRules(s.surface(), &s.model.dialogFrame, &s.model.course)
+}

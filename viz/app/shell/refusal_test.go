@@ -74,7 +74,7 @@ func TestARefusedKeyOrMenuEntryAnswersInTheWordsOfTheScreen(t *testing.T) {
 func (r *rig) offeredActions() (intents []intent) {
 	for _, c := range commands {
 		if c.Group == groupFaults || c.Group == groupClients {
-			intents = append(intents, c.intent(&r.model))
+			intents = append(intents, c.intent(r.model))
 		}
 	}
 	for _, item := range append(r.choices().Menu(r.selected, nil), r.choices().ActionLines(r.selected.Server)...) {

@@ -30,23 +30,24 @@ var (
 
 // savePicture gives the user the requested picture.
 func (s *Shell) savePicture() {
+	m := &s.model
 	const pixelsPerPoint = 2
 	var file strings.Builder
 	var err error
 	p := s.viewPicture()
-	name := "raftarium-" + views[s.screen.Tab()].name + s.requestedPicture
+	name := "raftarium-" + views[m.screen.Tab()].name + m.requestedPicture
 	switch {
 	case p == nil: // only the view Two futures can be empty
 		err = errors.New("there are no two futures to show")
-	case s.requestedPicture == ".png":
+	case m.requestedPicture == ".png":
 		err = p.WritePNG(&file, pixelsPerPoint)
 	default:
 		err = p.WriteSVG(&file)
 	}
-	s.requestedPicture = ""
+	m.requestedPicture = ""
 
 	if err == nil {
-		name, err = s.host.Save(name, file.String())
+		name, err = m.host.Save(name, file.String())
 	}
 	if err != nil {
 		s.Say("The picture was not saved: "+err.Error(), true)
@@ -58,16 +59,17 @@ func (s *Shell) savePicture() {
 // viewPicture draws the contents of the view without its controls, in a size that does not depend on
 // the window. It returns nil if the view is empty.
 func (s *Shell) viewPicture() *picture.Picture {
-	o := scene.Options{Theme: s.settings.Palette(s.host), Asking: s.player.AtQuestion(), LogsFirst: s.logsFirst()}
-	switch s.screen.Tab() {
+	m := &s.model
+	o := scene.Options{Theme: m.settings.Palette(m.host), Asking: m.player.AtQuestion(), LogsFirst: m.logsFirst()}
+	switch m.screen.Tab() {
 	case onscreen.TabCluster:
 		const noCaption, smallestFont = "", 16
-		return picture.Slide(s.view, o, noCaption, picture.Width, picture.Height, smallestFont)
+		return picture.Slide(m.view, o, noCaption, picture.Width, picture.Height, smallestFont)
 	case onscreen.TabKeys: // the view Service
-		return picture.Chart(s.view, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) {
+		return picture.Chart(m.view, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) {
 			f.Options.Labels = true
-			f.Service(r, s.values.top)
+			f.Service(r, m.values.top)
 		})
 	}
-	return s.charts.Picture(s.chart(), s.view, o, views[s.screen.Tab()].label)
+	return m.charts.Picture(m.chart(), m.view, o, views[m.screen.Tab()].label)
 }

@@ -22,17 +22,18 @@ const lostMessageTime = 1200 * time.Millisecond
 
 // drawStage draws the view of the cluster.
 func (s *Shell) drawStage(f frame, r draw.Rect) {
+	m := &s.model
 	// place sends the input in r to the panel. It returns false if r is empty.
-	if !s.place(&s.stage, r) {
+	if !s.place(&m.stage, r) {
 		return
 	}
-	in := stage.In{ShowsMessageLabels: s.showsMessageLabels(), Fade: s.settings.Speed.Lasting(lostMessageTime), Recorded: s.player.Recording != nil}
+	in := stage.In{ShowsMessageLabels: m.showsMessageLabels(), Fade: m.settings.Speed.Lasting(lostMessageTime), Recorded: m.player.Recording != nil}
 	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
-	in.KeepsClientRoom = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
-	if s.guide.PausesAtStops() && !s.player.Playing { // at a stop, older losses would hide the subject
+	in.KeepsClientRoom = m.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(m.player.Base))
+	if m.guide.PausesAtStops() && !m.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond) // virtual time, unlike lostMessageTime
 	}
-	s.stage.Draw(s.surface(), f, r, in)
+	m.stage.Draw(s.surface(), f, r, in)
 }
 
 // addsClients reports whether a step of a scenario adds clients. script.Final removes the conditions of a step ("when
@@ -49,21 +50,22 @@ func (m *model) showsMessageLabels() bool { return !m.player.Playing || m.speed(
 
 // drawLogs draws the logs below the cluster, and a lesson's comparison below them.
 func (s *Shell) drawLogs(f frame, r draw.Rect) {
+	m := &s.model
 	var below draw.Rect
 	if s.keepsRoomForComparison(r) {
 		below = widget.CutBottom(&r, cards.StopHeight*s.areas.Scale)
 	}
-	if s.place(&s.logs, r) {
-		s.logs.Draw(f, r, logs.In{
-			Whole:    s.view.Now == 0 && s.hasInitialLogs(),
-			Lesson:   s.guide.PausesAtStops(),
-			Progress: s.guide.PausesAtStops() && s.aboutProgress,
-			Sessions: s.aboutSessions,
+	if s.place(&m.logs, r) {
+		m.logs.Draw(f, r, logs.In{
+			Whole:    m.view.Now == 0 && m.hasInitialLogs(),
+			Lesson:   m.guide.PausesAtStops(),
+			Progress: m.guide.PausesAtStops() && m.aboutProgress,
+			Sessions: m.aboutSessions,
 		})
 	}
 
 	// An open card has the frames in the logs, so a second comparison would seem to be about those.
-	if comparison := s.lessonComparison(); comparison != nil && !below.Empty() && !s.hasCaptionCard() {
+	if comparison := m.lessonComparison(); comparison != nil && !below.Empty() && !m.hasCaptionCard() {
 		cards.DrawAtStop(s.surface(), below, s.areas.Scale, comparison)
 	}
 }

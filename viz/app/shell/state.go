@@ -6,12 +6,13 @@ import "raftarium/web/state"
 type State = state.State
 
 // State returns the present state of the run.
-func (m *model) State() State {
+func (s *Shell) State() State {
+	m := &s.model
 	// The view of a seeded bug hides the properties that were violated. The state names them, so change a copy.
 	view := *m.view
 	view.Verdict.Violations = m.player.NamedViolations
-	s := state.Of(&view)
-	s.Playing = m.player.Playing || m.player.Seeking()
-	s.Speed = m.settings.Speed.String()
-	return s
+	result := state.Of(&view)
+	result.Playing = m.player.Playing || m.player.Seeking()
+	result.Speed = m.settings.Speed.String()
+	return result
 }

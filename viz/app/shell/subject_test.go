@@ -37,13 +37,13 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 			}
 		}
 		watch(10)
-		r.Apply(fire(&r.model))
+		r.Apply(fire(r.model))
 		watch(16)
-		r.Apply(partition(&r.model))
+		r.Apply(partition(r.model))
 		watch(12)
-		r.Apply(fire(&r.model))
+		r.Apply(fire(r.model))
 		watch(16)
-		r.Apply(fire(&r.model)) // the clients of the majority now know its leader, so no request times out
+		r.Apply(fire(r.model)) // the clients of the majority now know its leader, so no request times out
 		watch(8)
 		r.Apply(script.Heal{})
 		watch(10)

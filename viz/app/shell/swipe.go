@@ -14,8 +14,9 @@ func (s *Shell) LeavesSwipe() bool { return s.pageMaySwipe }
 // offerSwipe sets pageMaySwipe for a press that has just begun. The page may take a touch in an embed, unless a dialog
 // is open or the press has something to drag up or down. It reads s.gesture, so beginPress must run first.
 func (s *Shell) offerSwipe(in *ui.Input) {
+	m := &s.model
 	s.pageMaySwipe = false
-	if !in.Touch || !s.embedded || s.screen.Modal() || s.gesture.Holds {
+	if !in.Touch || !m.embedded || m.screen.Modal() || s.gesture.Holds {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
@@ -25,10 +26,10 @@ func (s *Shell) offerSwipe(in *ui.Input) {
 	case widget.Scroller:
 		s.pageMaySwipe = false // the panel scrolls its own contents
 	default:
-		s.pageMaySwipe = !s.stage.Carries() && !s.toolArmed() // Carries: the press can drag a server or a client
+		s.pageMaySwipe = !m.stage.Carries() && !m.toolArmed() // Carries: the press can drag a server or a client
 	}
 
-	if s.pageMaySwipe && s.panelAt(in.Start) == any(&s.stage) {
-		s.stage.DropStroke() // a slanted swipe must not cut links
+	if s.pageMaySwipe && s.panelAt(in.Start) == any(&m.stage) {
+		m.stage.DropStroke() // a slanted swipe must not cut links
 	}
 }

@@ -108,7 +108,7 @@ func (m *model) openCardDetails() {
 // openCardMenu replaces the card with the menu of the other actions.
 func (m *model) openCardMenu() {
 	t := m.selected // closing the card may end the selection
-	list := func(s *Shell) []widget.Item { return s.otherActions(t) }
+	list := func(s *Shell) []widget.Item { return s.model.otherActions(t) }
 	m.performFromCard(showMenu{popup.Menu{Of: t, Centered: true}, list})
 }
 
@@ -152,37 +152,38 @@ const largestCard = 1.8
 
 // drawCard draws the card of the selection, and moves the focus into it and back.
 func (s *Shell) drawCard() {
+	m := &s.model
 	// On the way of a jump, the selection may be a server that does not exist yet.
-	hasSubject := s.hasCaptionCard() || (hasFloatingCard(s.selected) && s.choices().Exists(s.selected))
-	if s.card != nil && (s.screen.Modal() || s.toolArmed() || !hasSubject) {
-		s.closeCard()
+	hasSubject := m.hasCaptionCard() || (hasFloatingCard(m.selected) && m.choices().Exists(m.selected))
+	if m.card != nil && (m.screen.Modal() || m.toolArmed() || !hasSubject) {
+		m.closeCard()
 		s.dirty = true // this layout has already drawn the selection, which may have just ended
 	}
-	if s.card == nil {
-		if cards.HasNode(s.focus) { // the focus is still in the card that has closed
-			s.focus = s.focusBeforeCard
+	if m.card == nil {
+		if cards.HasNode(m.focus) { // the focus is still in the card that has closed
+			m.focus = s.focusBeforeCard
 		}
 		return
 	}
 
-	opens := s.card.markDrawn()
-	if opens && !cards.HasNode(s.focus) {
-		s.focusBeforeCard = s.focus
+	opens := m.card.markDrawn()
+	if opens && !cards.HasNode(m.focus) {
+		s.focusBeforeCard = m.focus
 	}
 	// Without the focus in a field, the letters of a value would be the keys of faults.
-	if s.cardHasFields() && !s.usesTouch && (opens || s.focus == "") {
-		s.focus = s.cards.NextField()
+	if m.cardHasFields() && !m.usesTouch && (opens || m.focus == "") {
+		m.focus = m.cards.NextField()
 	}
 
 	// Layout has copied the focus into ctx before the lines above changed it.
-	s.ctx.Focus = s.focus
-	if s.hasCaptionCard() {
+	s.ctx.Focus = m.focus
+	if m.hasCaptionCard() {
 		s.drawCaptionCard()
 	} else {
 		s.drawFloatingCard()
 	}
 	// A card that a key has opened takes the focus, unless its field has it already.
-	if opens && !s.card.byPointer && s.focus != s.cards.NextField() {
+	if opens && !m.card.byPointer && m.focus != m.cards.NextField() {
 		s.focusCard()
 	}
 }
@@ -193,38 +194,40 @@ func (s *Shell) drawFloatingCard() {
 	if !s.areas.Narrow {
 		s.ctx.Type = min(widget.BarType*s.areas.Scale, largestCard)
 	}
-	s.place(&s.cards, s.cards.Draw(s.surface(), s.view, s.cardIn()))
+	s.place(&s.model.cards, s.model.cards.Draw(s.surface(), s.model.view, s.cardIn()))
 	s.ctx.Type = 0
 }
 
 // focusCard moves the focus into the card: to its field, to its first control if the focus has a ring that shows this
 // choice, or else to its close button.
 func (s *Shell) focusCard() {
+	m := &s.model
 	switch {
-	case s.cardHasFields():
-		s.focus = s.cards.NextField()
-	case s.focusVisible && !s.hasCaptionCard():
-		s.focus = s.cards.FirstControl()
+	case m.cardHasFields():
+		m.focus = m.cards.NextField()
+	case s.focusVisible && !m.hasCaptionCard():
+		m.focus = m.cards.FirstControl()
 	default: // Space must not press a fault that the user has not chosen
-		s.focus = cards.CloseID
+		m.focus = cards.CloseID
 	}
 	s.dirty = true
 }
 
 // cardIn returns the contents of the open card of a server or a client.
 func (s *Shell) cardIn() cards.In {
+	m := &s.model
 	in := cards.In{
-		Of:      s.selected,
-		Details: !s.presenting && !s.hidesTools(),
+		Of:      m.selected,
+		Details: !m.presenting && !m.hidesTools(),
 		Compact: s.areas.Narrow,
-		Room:    s.cardRoom(s.selected, s.card.node, s.size, s.guide.TaskOpen()),
+		Room:    s.cardRoom(m.selected, m.card.node, s.size, m.guide.TaskOpen()),
 	}
-	in.OtherActions = len(s.otherActions(s.selected)) > 0
-	if s.player.Recording == nil {
-		in.Actions = s.choices().CardActions(s.selected.Server)
+	in.OtherActions = len(m.otherActions(m.selected)) > 0
+	if m.player.Recording == nil {
+		in.Actions = m.choices().CardActions(m.selected.Server)
 	}
-	if s.hasInitialLogs() { // such logs usually come from an exam
-		in.Question = s.firstExamQuestion()
+	if m.hasInitialLogs() { // such logs usually come from an exam
+		in.Question = m.firstExamQuestion()
 	}
 	return in
 }
@@ -232,12 +235,13 @@ func (s *Shell) cardIn() cards.In {
 // clickWithCard presses a node, which may be nil, while a card is open. A click beside the card closes
 // it, and has its usual effect too. Only a step keeps the card of a message or an entry, which then shows the answer.
 func (s *Shell) clickWithCard(n *ui.Node) {
-	card := s.card
+	m := &s.model
+	card := m.card
 	// cards.ID is the card's background, and HasNode is true of the controls on it.
 	inside := n != nil && (n.ID == cards.ID || cards.HasNode(n.ID))
-	steps := n != nil && s.hasCaptionCard() && (n.ID == "button/step" || n.ID == "button/stepback")
+	steps := n != nil && m.hasCaptionCard() && (n.ID == "button/step" || n.ID == "button/stepback")
 	if n == nil || n.ID == card.node { // a second click on the card's own thing only closes the card
-		s.focus = ""
+		m.focus = ""
 	} else if !n.Disabled && n.ID != cards.ID {
 		if n.Role == ui.RoleTextBox {
 			s.setFocus(n.ID)
@@ -245,7 +249,7 @@ func (s *Shell) clickWithCard(n *ui.Node) {
 			s.clickNode(n)
 		}
 	}
-	if !inside && !steps && s.card == card { // the click may have opened another card, which stays
+	if !inside && !steps && m.card == card { // the click may have opened another card, which stays
 		s.Apply(cards.Close{})
 	}
 }

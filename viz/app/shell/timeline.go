@@ -7,13 +7,14 @@ import "raftarium/viz/internal/panel/timeline"
 
 // timelineIn returns the contents of the lanes and of the track.
 func (s *Shell) timelineIn() timeline.In {
+	m := &s.model
 	return timeline.In{
-		Run:               s.travel,
-		View:              s.view,
-		Outlines:          s.played,
+		Run:               m.travel,
+		View:              m.view,
+		Outlines:          m.played,
 		Commands:          &s.commands,
-		InLesson:          s.guide.InLesson(),
-		HidesOtherFutures: s.guide.Questions.HasOpen(),
+		InLesson:          m.guide.InLesson(),
+		HidesOtherFutures: m.guide.Questions.HasOpen(),
 	}
 }
 

@@ -20,27 +20,29 @@ func (s *Shell) aimTooltip(input *ui.Input) {
 }
 
 func (s *Shell) aimIn() aimIn {
+	m := &s.model
 	return aimIn{
-		view:         s.view,
-		focus:        s.focus,
+		view:         m.view,
+		focus:        m.focus,
 		focusVisible: s.focusVisible,
-		usesTouch:    s.usesTouch,
-		menuOpen:     s.screen.Menu() != nil,
-		listsKeys:    s.screen.Dialog() == onscreen.DialogKeys,
-		inLecture:    s.inLecture(),
-		inTurns:      s.inTurnBasedTask(),
+		usesTouch:    m.usesTouch,
+		menuOpen:     m.screen.Menu() != nil,
+		listsKeys:    m.screen.Dialog() == onscreen.DialogKeys,
+		inLecture:    m.inLecture(),
+		inTurns:      m.inTurnBasedTask(),
 	}
 }
 
 func (s *Shell) helpIn() *helpIn {
+	m := &s.model
 	return &helpIn{
 		aimIn:        s.aimIn(),
-		logs:         s.cardTextIn(s.viewOfLogs()),
-		rules:        s.ruleSwitches(),
-		showsLibrary: s.screen.ShowsLibrary(),
-		cellHasCard:  s.inspectable(scene.Thing{Kind: scene.Cell}) && !s.presenting,
-		appends:      s.choices().AppendsPerClick(),
-		key:          s.operations.Key(),
+		logs:         m.cardTextIn(s.viewOfLogs()),
+		rules:        m.ruleSwitches(),
+		showsLibrary: m.screen.ShowsLibrary(),
+		cellHasCard:  m.inspectable(scene.Thing{Kind: scene.Cell}) && !m.presenting,
+		appends:      m.choices().AppendsPerClick(),
+		key:          m.operations.Key(),
 	}
 }
 
@@ -50,7 +52,7 @@ func (s *Shell) asksByTouch(in *ui.Input) bool {
 	n := s.nodeAt(in.Pointer)
 	// in.Menu is a long press. On a server or a client it opens the card instead, unless a lesson has locked that.
 	if in.Menu {
-		return n == nil || !hasFloatingCard(s.scratch.Thing(n.ID)) || s.actionsLocked()
+		return n == nil || !hasFloatingCard(s.scratch.Thing(n.ID)) || s.model.actionsLocked()
 	}
 	return in.Click && (n == nil || s.intentOf(n.ID) == nil)
 }
@@ -58,10 +60,10 @@ func (s *Shell) asksByTouch(in *ui.Input) bool {
 // viewOfLogs returns the view whose logs are on the screen. A solved puzzle can show another run than that of the
 // playhead.
 func (s *Shell) viewOfLogs() *cluster.View {
-	if s.inTurnBasedTask() {
+	if s.model.inTurnBasedTask() {
 		return s.turnsIn().View
 	}
-	return s.view
+	return s.model.view
 }
 
 // explainWords requests the dialog that defines all words on the screen, for the keyboard and for screen readers. It
@@ -73,6 +75,6 @@ func (m *model) explainWords() {
 
 // showWords opens that dialog for the picture that the layout has drawn so far.
 func (s *Shell) showWords() {
-	s.wordsRequested = false
-	s.showMessage(widget.Message{Title: "The words on this screen", Text: s.tooltip.allWords(s.helpIn()), Prose: true})
+	s.model.wordsRequested = false
+	s.model.showMessage(widget.Message{Title: "The words on this screen", Text: s.tooltip.allWords(s.helpIn()), Prose: true})
 }

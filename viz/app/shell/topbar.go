@@ -25,26 +25,27 @@ func (s *Shell) Title() string {
 
 // drawTop draws the bar at the top.
 func (s *Shell) drawTop(f frame) {
+	m := &s.model
 	in := topbar.In{
 		Commands:    &s.commands,
 		Code:        s.codeNames,
-		Title:       s.runTitle(),
+		Title:       m.runTitle(),
 		Highlighted: s.highlightedID(),
 		Narrow:      s.areas.Narrow,
-		HasTurns:    s.guide.HasTurns(),
-		LargeType:   s.settings.Large,
-		HideVerdict: s.showsWrittenHistory(), // the verdict of the run would seem to be about the history
-		TestFailed:  s.onlyTestFails(),
+		HasTurns:    m.guide.HasTurns(),
+		LargeType:   m.settings.Large,
+		HideVerdict: m.showsWrittenHistory(), // the verdict of the run would seem to be about the history
+		TestFailed:  m.onlyTestFails(),
 		Views:       viewTabs,
-		Offered:     s.offeredViews(),
-		Current:     int(s.screen.Tab()),
-		HidesTools:  s.hidesTools(),
+		Offered:     m.offeredViews(),
+		Current:     int(m.screen.Tab()),
+		HidesTools:  m.hidesTools(),
 	}
 	if in.HidesTools { // the link to free play says whether it skips stops
-		in.SkipsStops = !in.HasTurns && s.guide.Following() != guide.NoStop
+		in.SkipsStops = !in.HasTurns && m.guide.Following() != guide.NoStop
 	}
-	if s.puzzleNumber() > 0 {
-		in.Dots = puzzleDots{library: &s.library, progress: &s.course, open: s.origin.file.Name}
+	if m.puzzleNumber() > 0 {
+		in.Dots = puzzleDots{library: &m.library, progress: &m.course, open: m.origin.file.Name}
 	}
 	topbar.Draw(s.surface(), f, s.areas.Top, &in)
 }
@@ -63,16 +64,16 @@ func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, 
 // programItems lists the commands that do not change the run. It adds the buttons that have no room on a phone, and
 // searches s.tree to see which ones are missing. An item with a Command gets its intent from the command with that ID.
 func (s *Shell) programItems() (items []widget.Item) {
-	if dialog.HasManual(s.host) {
+	if dialog.HasManual(s.model.host) {
 		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
 	}
-	if s.inTurnBasedTask() {
+	if s.model.inTurnBasedTask() {
 		items = append(items, s.turnsIn().ItemsWithoutButton(&s.tree)...)
 	}
 	if s.areas.Narrow {
 		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
 	}
-	if s.tree.Find(bar.SpeedID) == nil && !s.inTurnBasedTask() {
+	if s.tree.Find(bar.SpeedID) == nil && !s.model.inTurnBasedTask() {
 		items = append(items, widget.Item{Label: "Speed", Intent: speedMenu()})
 	}
 	return append(items,
@@ -91,9 +92,9 @@ func submenu(title string, list menuList) widget.Item {
 
 func (s *Shell) appearanceItems() []widget.Item {
 	return []widget.Item{
-		{Command: "theme", Label: "Theme: " + string(s.settings.Theme)},
-		{Command: "large", Label: "Large type", Chosen: s.settings.Large},
-		{Command: "motion", Label: "Motion: " + string(s.settings.Motion)},
+		{Command: "theme", Label: "Theme: " + string(s.model.settings.Theme)},
+		{Command: "large", Label: "Large type", Chosen: s.model.settings.Large},
+		{Command: "motion", Label: "Motion: " + string(s.model.settings.Motion)},
 	}
 }
 

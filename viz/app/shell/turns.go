@@ -26,58 +26,59 @@ var errOnlyMoves = errors.New("this task has its own moves: press one of their b
 // turnsIn returns the input of the panel. Call it only in a task in turns. The result embeds the user's attempt, from
 // which in.Task, in.Over and in.Running come.
 func (s *Shell) turnsIn() *turns.In {
-	stop := s.guide.Current()
+	m := &s.model
+	stop := m.guide.Current()
 	in := &turns.In{
-		Attempt:             s.guide.Turns.Attempt(),
-		Text:                s.guide.Stops()[stop].Text,
-		View:                s.view,
-		Moment:              s.guide.Turns.Moment(),
-		AtMoment:            s.guide.Turns.AtMoment(),
-		ShowsRunWithoutRule: s.guide.Turns.ShowsRunWithoutRule(),
-		HasMoreHints:        s.guide.HasMoreHints(),
-		SolutionIsShortest:  s.isBuiltIn(),
-		Onward:              s.onwardButton(),
+		Attempt:             m.guide.Turns.Attempt(),
+		Text:                m.guide.Stops()[stop].Text,
+		View:                m.view,
+		Moment:              m.guide.Turns.Moment(),
+		AtMoment:            m.guide.Turns.AtMoment(),
+		ShowsRunWithoutRule: m.guide.Turns.ShowsRunWithoutRule(),
+		HasMoreHints:        m.guide.HasMoreHints(),
+		SolutionIsShortest:  m.isBuiltIn(),
+		Onward:              m.onwardButton(),
 		IsFirstStop:         stop == 0,
 		Narrow:              window.Narrow(s.size),
-		LogsFirst:           s.logsFirst(),
+		LogsFirst:           m.logsFirst(),
 		Scale:               window.Scale(s.size, false),
 	}
-	in.HidesSolutionLength = s.origin.file.HidesFewestMoves()
-	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Staging.Hidden().Has(script.PartTools)
-	effects := s.guide.Turns.Effects()
+	in.HidesSolutionLength = m.origin.file.HidesFewestMoves()
+	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !m.guide.Staging.Hidden().Has(script.PartTools)
+	effects := m.guide.Turns.Effects()
 	in.FirstMoves = effects.FirstMoves
 	in.Effects = effects.Texts
 	in.TurnViews = effects.Views
 	in.SkipReasons = effects.SkipReasons
-	in.Notes, _ = s.player.Notes()
+	in.Notes, _ = m.player.Notes()
 
 	// After the win, the screen can show another run than that of the playhead. A follow-up takes precedence.
 	if in.ShowsRunWithoutRule {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
 	}
-	in.FollowUp, in.ShowsFollowUp = s.guide.Turns.FollowUp()
+	in.FollowUp, in.ShowsFollowUp = m.guide.Turns.FollowUp()
 	if in.ShowsFollowUp {
 		in.View = &in.FollowUp.View
 		in.Notes = nil
 	}
 
-	in.Hints, in.FreshHint = s.guide.Hints()
-	if s.screen.ShowsToastText() {
-		in.Toast = s.screen.Toast().Text
+	in.Hints, in.FreshHint = m.guide.Hints()
+	if m.screen.ShowsToastText() {
+		in.Toast = m.screen.Toast().Text
 	}
 	if in.Over() {
-		in.Chapter = s.chapter()
+		in.Chapter = m.chapter()
 	}
 	if in.Task.IsPuzzle() && in.Over() {
-		s.addPuzzleLinks(in)
+		m.addPuzzleLinks(in)
 	}
 
-	if s.embedded { // an embed has no way out of the task
+	if m.embedded { // an embed has no way out of the task
 		return in
 	}
 	switch {
-	case s.presenting:
+	case m.presenting:
 		in.Scale = s.areas.Scale
 		in.Presenting = true
 		in.Exit = widget.Item{Label: "End the presentation", Intent: present{on: false}}
@@ -90,16 +91,17 @@ func (s *Shell) turnsIn() *turns.In {
 // drawPuzzleState draws the table of a puzzle beside the notes before it, so that they show the votes or the disks that
 // they speak of. It reports whether there is such a table. A puzzle that shows the logs has none.
 func (s *Shell) drawPuzzleState(r draw.Rect) bool {
-	task := s.guide.Turns.ComingPuzzle()
+	m := &s.model
+	task := m.guide.Turns.ComingPuzzle()
 	if task == nil || r.Empty() {
 		return false
 	}
 	// The puzzle has not begun, so an attempt without moves stands in for the user's.
-	in := &turns.In{Attempt: &lecture.Attempt{Task: task}, View: s.view, Narrow: s.areas.Narrow, Presenting: s.presenting, Scale: s.areas.Scale}
+	in := &turns.In{Attempt: &lecture.Attempt{Task: task}, View: m.view, Narrow: s.areas.Narrow, Presenting: m.presenting, Scale: s.areas.Scale}
 	if in.ShowsLogs() {
 		return false
 	}
-	in.Notes, _ = s.player.Notes()
+	in.Notes, _ = m.player.Notes()
 	in.DrawState(s.surface(), r)
 	return true
 }
@@ -107,13 +109,14 @@ func (s *Shell) drawPuzzleState(r draw.Rect) bool {
 // drawTurns draws the window for a task in turns. This screen divides the window itself, and writes the result into
 // s.areas. f points to the frame of the whole layout, so changes to it outlast this call.
 func (s *Shell) drawTurns(f frame) {
+	m := &s.model
 	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
 	f.View = in.View
 	f.Options.InTurns = true
 	in.Grid = f.ButtonGrid()
 	in.OverwriteRows = scene.OverwriteRows(f)
-	if !s.presenting {
+	if !m.presenting {
 		a.Top = widget.CutTop(&r, window.TopHeight)
 	}
 	parts := in.Divide(s.surface(), r)
@@ -130,7 +133,7 @@ func (s *Shell) drawTurns(f frame) {
 	// DrawCluster gets a copy of the frame, so its changes do not reach the logs.
 	in.DrawCluster(s.surface(), *f, func(f frame) *scene.Geometry {
 		s.drawStage(f, a.Stage)
-		return s.stage.Geometry()
+		return m.stage.Geometry()
 	})
 	if in.ShowsLogs() {
 		f.Options.Subject.Index = in.LostIndex()
@@ -139,11 +142,11 @@ func (s *Shell) drawTurns(f frame) {
 
 	// The rest of the window shows the run at the playhead again, in the normal size. The moves come after the stage,
 	// because they need the places of its servers.
-	f.View = s.view
+	f.View = m.view
 	f.Options.Type = 0
-	s.place(&s.turns, parts.List)
-	s.turns.Draw(s.surface(), &parts, s.stage.Geometry(), in)
-	if !s.presenting {
+	s.place(&m.turns, parts.List)
+	m.turns.Draw(s.surface(), &parts, m.stage.Geometry(), in)
+	if !m.presenting {
 		s.drawTop(f)
 	}
 	a.DrawLines(s.surface())
@@ -155,16 +158,17 @@ func (s *Shell) drawTurns(f frame) {
 // keepFocusInTurns moves the focus to the next control if a move has removed or disabled the focused one. It waits
 // until the turn has been played, because the next moves are known only then.
 func (s *Shell) keepFocusInTurns(in *turns.In) {
-	if s.screen.Modal() {
+	m := &s.model
+	if m.screen.Modal() {
 		return
 	}
-	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
+	if n := s.tree.Find(m.focus); m.focus != "" && (n == nil || n.Disabled) {
 		s.lostFocus = true
 	}
 	// A replay that waits at its moment is in the middle of a turn, but needs the user's input too.
 	if s.lostFocus && (in.AtMoment || !in.Running()) {
 		s.lostFocus = false
-		s.focus = in.NextFocus()
+		m.focus = in.NextFocus()
 		s.dirty = true
 	}
 }
@@ -172,7 +176,7 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 // finishesTurn reports whether a click at a point skips the rest of the turn that is playing. A click on a bar or in a
 // dialog does not, and neither does one while the replay waits at its moment.
 func (s *Shell) finishesTurn(at draw.Point) bool {
-	attempt := s.guide.Turns.Attempt()
+	attempt := s.model.guide.Turns.Attempt()
 	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)
-	return attempt != nil && attempt.Running() && !s.guide.Turns.AtMoment() && !s.screen.Modal() && !inBars
+	return attempt != nil && attempt.Running() && !s.model.guide.Turns.AtMoment() && !s.model.screen.Modal() && !inBars
 }

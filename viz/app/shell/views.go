@@ -41,12 +41,13 @@ var views = [...]struct {
 
 // drawView draws the view of the open tab.
 func (s *Shell) drawView(f frame, r draw.Rect) {
-	switch s.screen.Tab() {
+	m := &s.model
+	switch m.screen.Tab() {
 	case onscreen.TabCluster:
 		s.drawStage(f, r)
 	case onscreen.TabKeys:
-		if s.place(&s.values, r) {
-			s.values.draw(f, r, s.showsMessageLabels())
+		if s.place(&m.values, r) {
+			m.values.draw(f, r, m.showsMessageLabels())
 		}
 	default:
 		s.drawChart(f, r)
@@ -88,8 +89,8 @@ func (m *model) offeredViews() int {
 // viewsMenu returns the intent that opens the menu of views and pictures.
 func viewsMenu() intent {
 	return buttonMenu(topbar.ViewsID, "Views", func(s *Shell) (items []widget.Item) {
-		for t := range onscreen.Tab(s.offeredViews()) {
-			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.screen.Tab() == t}
+		for t := range onscreen.Tab(s.model.offeredViews()) {
+			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.model.screen.Tab() == t}
 			if t >= onscreen.TabSpace { // the first two share a key
 				item.Command = views[t].command
 			}

@@ -23,7 +23,7 @@ func TestBarFitsTheImplementationName(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r := &rig{Shell: s, t: t, host: new(memory), size: c.size}
+		r := &rig{Shell: s, model: &s.model, t: t, host: new(memory), size: c.size}
 		r.tick(1)
 		n := r.node("whose")
 		if n.Label != c.want || n.Role != ui.RoleStatus || n.Value != "Raft: sams raft · server + client: reference" {
