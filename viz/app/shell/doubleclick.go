@@ -41,16 +41,6 @@ func targetOf(n *ui.Node, card *thingCard) clickTarget {
 	return clickTarget{id: n.ID, label: n.Label, selected: n.Selected, hasCard: card != nil && card.node == n.ID}
 }
 
-// clickOnce handles a click, unless it is the second of a double click and finds a changed control.
-func (s *Shell) clickOnce(in *ui.Input) {
-	target := targetOf(s.nodeAt(in.Start), s.model.card)
-	if s.lastClick.swallows(in.Start, target, s.ticks) {
-		return
-	}
-	s.click(in)
-	s.lastClick = newClick(in.Start, target, s.ticks)
-}
-
 // newClick returns the record of a click in the given tick.
 func newClick(at draw.Point, target clickTarget, tick uint64) pastClick {
 	return pastClick{at: at, until: tick + doubleClickTicks, target: target}

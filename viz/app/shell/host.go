@@ -21,3 +21,25 @@ type Linker = address.Linker
 
 // PositionKeeper is a [Linker] whose address must not change as time passes.
 type PositionKeeper = address.PositionKeeper
+
+// Chooser is a [Host] with its own file dialog, such as a browser.
+type Chooser interface {
+	// Choose opens the dialog and returns at once.
+	Choose()
+	// Chosen returns the chosen file, once.
+	Chosen() (f File, ok bool)
+}
+
+// Folder is a [Host] that can list the scenario files of a folder. The interface shows them in a
+// dialog.
+type Folder interface {
+	// Scenarios returns the folder and the names of its scenario files, the newest first.
+	Scenarios() (folder string, names []string, err error)
+	// ReadScenario reads the file of that name.
+	ReadScenario(name string) File
+}
+
+// Screen is a [Host] that can fill the whole screen.
+type Screen interface {
+	Fullscreen(on bool)
+}

@@ -71,38 +71,6 @@ func (s *selection) inspectedThing() scene.Thing {
 	return scene.Thing{}
 }
 
-// choices returns the input for the targets of commands and the entries of menus.
-func (m *model) choices() choices.In {
-	return choices.In{
-		View:         m.view,
-		Selected:     m.target(),
-		Hover:        m.hover,
-		FirstServers: m.player.Base.Config.Servers,
-		Appends:      m.operations.Appends,
-	}
-}
-
-// Select selects a thing for the inspector. The zero value clears the selection.
-type Select struct{ Thing scene.Thing }
-
-func (i Select) apply(m *model) {
-	m.setSelected(i.Thing)
-	m.screen.CloseMenu()
-	m.explanation.Close()
-}
-
-// dropStaleSelection ends a selection, and closes a menu, whose thing does not exist at the playhead. For example,
-// a selected message may have arrived.
-func (m *model) dropStaleSelection() {
-	if !m.choices().Exists(m.selected) && !m.hasCaptionCard() { // a card outlasts an overwrite and an arrival
-		m.setSelected(scene.Thing{})
-	}
-	m.dropStaleTarget(m.choices())
-	if m.screen.Menu() != nil && !m.choices().Exists(m.screen.Menu().Of) {
-		m.screen.CloseMenu()
-	}
-}
-
 // dropStaleTarget forgets the target from before a cell was selected, unless it exists at the playhead.
 func (s *selection) dropStaleTarget(now choices.In) {
 	if !now.Exists(s.targetBeforeCell) {

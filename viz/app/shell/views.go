@@ -9,11 +9,9 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/panel/charts"
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -39,34 +37,6 @@ var views = [...]struct {
 	onscreen.TabFutures:   {name: "futures", label: "Two futures", command: "compare", chart: charts.Futures},
 }
 
-// drawView draws the view of the open tab.
-func (s *Shell) drawView(f frame, r draw.Rect) {
-	m := &s.model
-	switch m.screen.Tab() {
-	case onscreen.TabCluster:
-		s.drawStage(f, r)
-	case onscreen.TabKeys:
-		if s.place(&m.values, r) {
-			m.values.draw(f, r, m.showsMessageLabels())
-		}
-	default:
-		s.drawChart(f, r)
-	}
-}
-
-// nextTab returns the intent that shows the next view, in rotation.
-func nextTab(m *model) intent { return showTab{(m.screen.Tab() + 1) % onscreen.Tab(len(views))} }
-
-// toggleTab returns a function that makes the intent for a view or, if it is open, for the cluster.
-func toggleTab(t onscreen.Tab) func(*model) intent {
-	return func(m *model) intent {
-		if m.screen.Tab() == t {
-			return showTab{onscreen.TabCluster}
-		}
-		return showTab{t}
-	}
-}
-
 // viewTabs has the tab of each view.
 var viewTabs = func() (tabs []topbar.View) {
 	for _, v := range views {
@@ -74,50 +44,6 @@ var viewTabs = func() (tabs []topbar.View) {
 	}
 	return tabs
 }()
-
-// offeredViews returns the number of views that have a tab. The last one, Two futures, appears with the
-// second future.
-func (m *model) offeredViews() int {
-	// Another future could give away the answer to an open question. A tab that is already open stays in any case.
-	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.Questions.HasOpen()
-	if showsOthers || m.screen.Tab() == onscreen.TabFutures {
-		return len(views)
-	}
-	return len(views) - 1
-}
-
-// viewsMenu returns the intent that opens the menu of views and pictures.
-func viewsMenu() intent {
-	return buttonMenu(topbar.ViewsID, "Views", func(s *Shell) (items []widget.Item) {
-		for t := range onscreen.Tab(s.model.offeredViews()) {
-			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.model.screen.Tab() == t}
-			if t >= onscreen.TabSpace { // the first two share a key
-				item.Command = views[t].command
-			}
-			items = append(items, item)
-		}
-		return append(items, savePNG, saveSVG)
-	})
-}
-
-// showTab selects the contents of the stage.
-type showTab struct{ Tab onscreen.Tab }
-
-func (i showTab) apply(m *model) { m.screen.ShowTab(i.Tab) }
-
-// logsFirst reports whether the logs are the subject of the run, and get most of the room.
-func (m *model) logsFirst() bool {
-	aboutLogs := m.origin.view == "logs" || m.hasInitialLogs() || m.guide.Demo() != nil
-	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
-}
-
-// viewLink returns the view for a link, or "" for the view in which the run starts.
-func (m *model) viewLink() string {
-	if m.screen.Tab() == m.firstTab() {
-		return ""
-	}
-	return formatView(m.screen.Tab(), &m.charts, m.travel.Futures())
-}
 
 // formatView writes a view for a link: "futures:3" with the number of the other future, or "histories:1.5s:2s:x" with
 // the window and the key. It omits the parts that the user has not chosen.
@@ -136,13 +62,6 @@ func formatView(tab onscreen.Tab, panel *charts.Panel, futures []*travel.Future)
 		parts = append(append(parts, "", "")[:3], chosen.Key) // the key is always the fourth part
 	}
 	return strings.Join(parts, ":")
-}
-
-// openView shows the result of viewLink.
-func (m *model) openView(text string) {
-	tab, chosen := parseView(text, m.firstTab(), m.travel.Futures())
-	m.screen.RestoreTab(tab)
-	m.charts.Restore(chosen, m.view.Now)
 }
 
 // parseView reads the result of formatView. It ignores parts that it cannot read, and first is the default tab.

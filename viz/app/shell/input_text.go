@@ -1,0 +1,282 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"raftarium/kv"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// This file passes typed and pasted text to the open field, the log editor or the answer to "Find the bug".
+
+// A phone shows its keyboard only for a field of the page, and dead keys and input methods work only there. The page
+// therefore places its own input element over the field of the canvas, and the user types into that.
+
+// Typing describes the open text field.
+type Typing struct {
+	Label string
+	// Mode is the suitable keyboard, as a value of HTML's inputmode.
+	Mode string
+	// Before and After are the text before and after the caret.
+	Before, After string
+	Rect          draw.Rect
+	// Selected reports that the whole text is selected.
+	Selected bool
+	// Extent is the size of a selected part in bytes: at the start of After, or at the end of Before if
+	// it is negative.
+	Extent int
+	// OnButton reports that Tab has moved the focus from the field to a button of its dialog.
+	OnButton bool
+	// KeysOnly reports that there is no text to edit: the grid of the log editor takes each character as
+	// a key.
+	KeysOnly bool
+}
+
+// inputModeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
+func inputModeOf(d onscreen.Dialog) string {
+	if f := dialogKinds[d].form; f != nil {
+		return f.mode
+	}
+	return ""
+}
+
+// setFocus moves the focus to a node. In a field of a card it also selects the text, which is usually
+// replaced as a whole.
+func (s *Shell) setFocus(node string) {
+	f := s.model.cards.Field(node)
+	if f != nil && s.model.focus != node {
+		f.SelectAll()
+	}
+	s.model.focus = node
+	s.dirty = true
+}
+
+// Typing returns the text field of the last layout. ok is false if there is none.
+func (s *Shell) Typing() (t Typing, ok bool) {
+	m := &s.model
+	if m.screen.Dialog() == onscreen.DialogLogs {
+		return s.typingInGrid()
+	}
+	f, n := m.openField(), s.tree.Find(m.focus)
+	if m.dialogHasField() {
+		n = s.tree.Find(fieldID)
+	}
+	if f == nil || n == nil {
+		return t, false
+	}
+
+	at := f.Caret()
+	t = Typing{Label: n.Label, Mode: m.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}
+	t.Extent = f.View(n.ID).Extent
+	t.OnButton = s.onDialogButton()
+	return t, true
+}
+
+// typingInGrid describes the cursor of the log editor as a field. ok is false on a touch screen, where the editor
+// draws its own keys.
+func (s *Shell) typingInGrid() (t Typing, ok bool) {
+	n := s.tree.Find(logeditor.CursorID)
+	if n == nil || s.model.usesTouch || !s.inGrid() {
+		return t, false
+	}
+	return Typing{Label: n.Label + ", " + n.Value, Mode: "numeric", Rect: n.Rect, KeysOnly: true}, true
+}
+
+// onDialogButton reports whether the focus is on a button of a dialog that has a field.
+func (s *Shell) onDialogButton() bool {
+	return s.model.dialogHasField() && dialog.IsButton(&s.tree, s.model.focus)
+}
+
+// TextAt returns the keyboard, as a value of HTML's inputmode, for the field that is at p or that a tap at p opens.
+// It returns "" if there is none. It only predicts the effect of the tap, and changes nothing.
+func (s *Shell) TextAt(p draw.Point) string {
+	n := s.tree.At(p)
+	if n == nil || n.Disabled {
+		return ""
+	}
+	if s.model.screen.Menu() != nil && n.Role != ui.RoleMenuItem { // the tap only closes the menu
+		return ""
+	}
+	if n.Role == ui.RoleTextBox {
+		return s.model.fieldMode()
+	}
+
+	// Unwrap the intent of the node, to see whether it opens a dialog with a field. The order is that of the nesting:
+	// a menu entry may wrap a Closing, and that a command. A new intent that opens a field needs a case below.
+	i := s.intentOf(n.ID)
+	if entry, ok := i.(popup.Choose); ok {
+		i = entry.Intent
+	}
+	if closing, ok := i.(widget.Closing); ok {
+		i = closing.Intent
+	}
+	if id, ok := i.(widget.Command); ok {
+		i = command(string(id)).intent(&s.model)
+	}
+
+	switch i.(type) {
+	case dialog.RenameFuture:
+		return renameForm.mode
+	case library.Search:
+		return searchForm.mode
+	}
+	if d, ok := i.(showDialog); ok {
+		return inputModeOf(d.Dialog)
+	}
+	return ""
+}
+
+// Type replaces the text of the open field. before and after are the parts before and after the
+// caret.
+func (s *Shell) Type(before, after string) {
+	if f := s.model.openField(); f != nil {
+		f.Set(before, after)
+		s.dirty = true
+	}
+}
+
+// Enter submits the text of the open field. On the card of a client, it moves the focus from the field for the key to
+// that for the value. From there, it sends an Append.
+func (s *Shell) Enter() {
+	m := &s.model
+	if m.openField() == nil {
+		return
+	}
+	switch {
+	case m.dialogHasField():
+		s.Apply(widget.Submit{})
+	case m.focus == cards.KeyID:
+		s.setFocus(cards.ValueID)
+	default:
+		s.Apply(cards.Send{Kind: kv.Append}) // closes the card if it succeeds
+		if m.card != nil {                   // a field has an error
+			m.focus = m.cards.NextField()
+		}
+	}
+}
+
+// Leave closes the open field without submitting it.
+func (s *Shell) Leave() {
+	if s.model.openField() == nil {
+		return
+	}
+	if s.model.dialogHasField() {
+		s.model.focus = ""
+	}
+	s.Apply((*model).back)
+}
+
+// typeInField handles the keyboard while a text field is open.
+func (s *Shell) typeInField(f *widget.Field, in *ui.Input) {
+	onButton := s.onDialogButton()
+	if onButton && in.KeyPressed("Space") {
+		s.pressNode(s.model.focus)
+		return
+	}
+	if len(in.Runes) > 0 {
+		f.Insert(string(in.Runes))
+		if onButton { // Enter must submit the typed text
+			s.model.focus = fieldID
+			onButton = false
+		}
+	}
+
+	for _, k := range in.Keys {
+		switch k.Name {
+		case "Enter":
+			if k.Repeat { // a held Enter has opened the field, and must not submit it
+				return
+			}
+			pressedButton := onButton && s.pressNode(s.model.focus)
+			if !pressedButton {
+				s.Enter()
+			}
+			return
+		case "Escape":
+			s.Leave()
+			return
+		case "Tab":
+			s.focusVisible = true
+			s.moveFocus(k.Shift)
+			return
+		default:
+			if k.Shift {
+				f.ShiftKey(k.Name)
+			} else {
+				f.Key(k.Name)
+			}
+		}
+	}
+}
+
+// pasteKey handles Ctrl+V for a host that can read the clipboard. A page sends [Paste] instead.
+func (s *Shell) pasteKey(in *ui.Input) {
+	host, ok := s.model.host.(interface{ Clipboard() (string, error) })
+	if !ok || !slices.Contains(in.Keys, ui.Key{Name: "V", Ctrl: true}) {
+		return
+	}
+	text, err := host.Clipboard()
+	if err != nil {
+		s.model.refusePaste(err)
+		return
+	}
+	s.Apply(Paste{text})
+}
+
+// editorKeys handles the keyboard while the editor is open. After Tab, a button has the keys, until
+// the user types a digit.
+func (s *Shell) editorKeys(in *ui.Input) {
+	m := &s.model
+	if m.focus == "button/logs" { // the button that opened the editor
+		m.focus = ""
+	}
+	// A Japanese input method types full-width digits and its own comma.
+	for _, r := range strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",") {
+		if r >= '0' && r <= '9' {
+			m.focus = ""
+		}
+		if s.inGrid() {
+			s.Apply(logeditor.Key(r))
+		}
+	}
+	for _, k := range in.Keys {
+		editorClosed := m.screen.Dialog() != onscreen.DialogLogs // by an earlier key of this tick
+		if k.Ctrl || k.Alt || editorClosed {
+			continue
+		}
+		switch {
+		case k.Name == "Tab" || k.Name == "Escape" || !s.inGrid():
+			s.handleKey(k)
+		case logeditor.Edits(k.Name):
+			s.Apply(logeditor.Key(k.Name))
+		}
+	}
+}
+
+// inGrid reports whether the keys go to the editor's grid of terms, and not to one of its buttons.
+func (s *Shell) inGrid() bool { return s.model.focus == "" || s.model.focus == logeditor.CursorID }
+
+// bugAnswerKeys reads the digits of the event number from the keyboard.
+func (s *Shell) bugAnswerKeys(in *ui.Input) {
+	for _, r := range in.Runes {
+		if r >= '0' && r <= '9' {
+			s.applyUnlessNil(func() { s.model.bugAnswer.TypeDigit(r) })
+		}
+	}
+	for _, k := range in.Keys {
+		if k.Name == "Backspace" {
+			s.applyUnlessNil(s.model.bugAnswer.EraseDigit)
+		}
+	}
+}

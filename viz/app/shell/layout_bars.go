@@ -1,0 +1,235 @@
+package shell
+
+import (
+	"cmp"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/eventlog"
+	"raftarium/viz/internal/panel/explanation"
+	"raftarium/viz/internal/panel/inspector"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/panel/timeline"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// This file draws the controls around the view: the top bar, the bottom bar with the timeline, and the drawer.
+
+// programName is the name of the program, which is also the name of its own Raft, server and client.
+const programName = topbar.Program
+
+// drawTop draws the bar at the top.
+func (s *Shell) drawTop(f frame) {
+	m := &s.model
+	in := topbar.In{
+		Commands:    &s.commands,
+		Code:        s.codeNames,
+		Title:       m.runTitle(),
+		Highlighted: s.highlightedID(),
+		Narrow:      s.areas.Narrow,
+		HasTurns:    m.guide.HasTurns(),
+		LargeType:   m.settings.Large,
+		HideVerdict: m.showsWrittenHistory(), // the verdict of the run would seem to be about the history
+		TestFailed:  m.onlyTestFails(),
+		Views:       viewTabs,
+		Offered:     m.offeredViews(),
+		Current:     int(m.screen.Tab()),
+		HidesTools:  m.hidesTools(),
+	}
+	if in.HidesTools { // the link to free play says whether it skips stops
+		in.SkipsStops = !in.HasTurns && m.guide.Following() != guide.NoStop
+	}
+	if m.puzzleNumber() > 0 {
+		in.Dots = puzzleDots{library: &m.library, progress: &m.course, open: m.origin.file.Name}
+	}
+	topbar.Draw(s.surface(), f, s.areas.Top, &in)
+}
+
+// puzzleDots lets the library draw the progress in the puzzles, in the top bar.
+type puzzleDots struct {
+	library  *library.Library
+	progress *library.Progress
+	open     string // the name of the open puzzle
+}
+
+func (d puzzleDots) Width() float32 { return d.library.DotsWidth() }
+
+func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, r, d.progress, d.open) }
+
+// drawBar draws the bar at the bottom: that of a presentation, or the actions with the controls of time.
+func (s *Shell) drawBar(f frame) {
+	m := &s.model
+	p := m.player
+	in := bar.In{
+		Commands:             &s.commands,
+		Targets:              m.choices(),
+		Stops:                &s.head.source,
+		Recording:            p.Recording,
+		Speed:                m.settings.Speed.String(),
+		Highlighted:          s.highlightedID(),
+		Playing:              p.Playing,
+		Computing:            p.SeekIsLong(), // a jump takes long enough to show its progress
+		Full:                 p.Full(),       // the run has reached its limit of memory
+		Alarm:                p.Alarm,        // a violation has stopped time
+		AwaitsPlay:           m.awaitsPlay(),
+		CardHasPrimaryButton: m.cardHasFields(),
+		MoreOpen:             m.screen.Drawer() == onscreen.DrawerMore,
+		DetailsOpen:          s.shownDrawer() == onscreen.DrawerDetails,
+	}
+	if m.presenting {
+		in.AwaitsPlay = in.AwaitsPlay || m.proposesPlay()
+		bar.DrawForPresentation(s.surface(), s.areas.Bar, &in, s.head.in.Margin(), s.areas.Scale)
+		return
+	}
+	track := m.bar.Draw(s.surface(), s.areas.Bar, &in)
+	if s.place(&m.timeline, track) { // the bar leaves room for the timeline, whose panel also handles drags there
+		m.timeline.DrawTrack(f, track)
+	}
+}
+
+// The timeline has two parts, which one panel draws: the track with the playhead's knob in the bottom bar, and a lane
+// for each server while Details is open. A drag on either moves the playhead.
+
+// timelineIn returns the contents of the lanes and of the track.
+func (s *Shell) timelineIn() timeline.In {
+	m := &s.model
+	return timeline.In{
+		Run:               m.travel,
+		View:              m.view,
+		Outlines:          m.played,
+		Commands:          &s.commands,
+		InLesson:          m.guide.InLesson(),
+		HidesOtherFutures: m.guide.Questions.HasOpen(),
+	}
+}
+
+// shownDrawer returns the drawer of this layout.
+func (s *Shell) shownDrawer() onscreen.Drawer {
+	m := &s.model
+	switch {
+	case m.presenting || m.hidesTools():
+		return onscreen.NoDrawer
+	case m.screen.Drawer() == onscreen.DrawerMore:
+		return onscreen.DrawerMore
+	case m.showsDetails(window.Narrow(s.size)):
+		return onscreen.DrawerDetails
+	}
+	return onscreen.NoDrawer
+}
+
+// drawDrawer draws the panels of the open drawer. The panels of a closed drawer have empty areas, so place skips
+// them.
+func (s *Shell) drawDrawer(f frame) {
+	m := &s.model
+	a := &s.areas
+	if s.place(&m.timeline, a.Timeline) {
+		m.timeline.DrawLanes(s.surface(), f, a.Timeline)
+		if plot := m.charts.Plot(); m.hasTimeAxis() && !plot.Area.Empty() {
+			m.timeline.MarkWindow(s.surface(), plot.From, plot.To)
+		}
+	}
+
+	s.drawMore(a.More)
+	switch {
+	case m.explanation.IsOpen():
+		s.drawExplanation(f, a.Inspector)
+	case m.player.Recording != nil && !m.hasDetailsSubject():
+		s.drawRecording(a.Inspector)
+	default:
+		s.drawInspector(f, a.Inspector)
+	}
+	s.drawEventLog(f, a.EventLog)
+}
+
+// drawExplanation draws the open explanation. That of an entry offers an exam question, and that of a violation
+// offers the charts with its causes.
+func (s *Shell) drawExplanation(f frame, r draw.Rect) {
+	m := &s.model
+	if !s.place(&m.explanation, r) {
+		return
+	}
+	var in explanation.In
+	about := m.explanation.About()
+	if cell := m.selected; cell.Kind == scene.Cell && cell.Index == about.Index {
+		term := cmp.Or(about.Term, m.currentEntry(cell.Server, cell.Index).Term) // an address may name only the index
+		in.Question = m.questionAbout(entrytext.Subject{Server: cell.Server, Index: cell.Index, Term: term})
+	}
+	if violation := about.Violation; violation != 0 {
+		in.Causes = []ui.Button{causesButton(s.surface(), "steps/", violation, onscreen.TabSpace), causesButton(s.surface(), "steps/", violation, onscreen.TabHistories)}
+		if m.player.ViolationIsNext(violation) {
+			in.PlayViolation = (*model).stepEvent
+		}
+	}
+	m.explanation.Draw(s.surface(), f, r, in)
+}
+
+func (s *Shell) drawRecording(r draw.Rect) {
+	if s.place(&s.model.recorded, r) && s.model.recorded.Draw(s.surface(), r, s.model.player.Recording) {
+		s.dirty = true
+	}
+}
+
+func (s *Shell) drawInspector(f frame, r draw.Rect) {
+	m := &s.model
+	if s.place(&m.inspector, r) {
+		m.inspector.Draw(s.surface(), f, r, inspector.In{Trace: m.player.World, Question: m.firstExamQuestion()})
+	}
+}
+
+func (s *Shell) drawEventLog(f frame, r draw.Rect) {
+	m := &s.model
+	if !s.place(&m.eventLog, r) {
+		return
+	}
+	past, ahead := m.player.Notes()
+	if m.guide.Questions.HasOpen() { // later events would answer the lesson's question
+		ahead = nil
+	}
+	m.eventLog.Draw(s.surface(), f, r, eventlog.In{Past: past, Ahead: ahead})
+}
+
+// The drawer More has the rarer faults, and the sliders for the settings of the run.
+
+// Slider is a slider of the drawer More.
+//
+// Deprecated: No function of this package takes or returns a Slider. Use [Shell.Tree] to find the node of a
+// slider.
+type Slider = more.Slider
+
+// toolCommands has the ID of the command that arms each tool. An armed tool determines the effect of the next drag
+// on the cluster, and the drawer marks its button.
+var toolCommands = map[stage.Tool]string{stage.Slice: "slice", stage.OneWay: "oneway", stage.Lasso: "lasso"}
+
+// drawMore draws the drawer in r, unless r is empty. It requests another layout if the height of the contents or the
+// scroll position has changed.
+func (s *Shell) drawMore(r draw.Rect) {
+	m := &s.model
+	if !s.place(&m.morePanel, r) {
+		return
+	}
+	in := more.In{
+		Run:             m.sliderRun(),
+		Commands:        &s.commands,
+		Folds:           &m.settings,
+		Recorded:        m.player.Recording != nil,
+		ModifiedRules:   m.ruleSwitches().Modified(),
+		OffersLoseReply: bar.IsShort(s.areas.Bar),
+		Proposed:        s.head.proposedID,
+		Highlighted:     s.highlightedID(),
+		Armed:           toolCommands[m.stage.Tool()],
+		AddLabel:        m.choices().AddLabel(),
+		Key:             m.operations.Key(),
+	}
+	if m.morePanel.Draw(s.surface(), r, &in) {
+		s.dirty = true
+	}
+}

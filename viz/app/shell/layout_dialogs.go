@@ -1,0 +1,274 @@
+package shell
+
+import (
+	"cmp"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// This file draws the layers above the window: dialogs, menus and tooltips.
+
+// At most one dialog is open, and package onscreen knows which. The table below says how each dialog is drawn, and
+// the type dialogs has their state. To add a dialog, add a constant to onscreen.Dialog and a row to dialogKinds.
+
+// dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
+type dialogKind struct {
+	draw func(*Shell)
+	form *form
+	// grows reports that the dialog follows the scale of a presentation.
+	grows bool
+}
+
+// dialogKinds is the table of dialogs, by Dialog. init fills it, because its functions refer to it.
+var dialogKinds []dialogKind
+
+func init() {
+	dialogKinds = []dialogKind{
+		onscreen.DialogKeys:     {draw: (*Shell).drawKeys},
+		onscreen.DialogRules:    {draw: (*Shell).drawRules, grows: true},
+		onscreen.DialogSeed:     {form: &seedForm},
+		onscreen.DialogCommand:  {form: &actionForm},
+		onscreen.DialogMessage:  {draw: (*Shell).drawMessage},
+		onscreen.DialogBugs:     {draw: (*Shell).drawBugs},
+		onscreen.DialogAnswer:   {draw: (*Shell).drawBugAnswer},
+		onscreen.DialogOpen:     {draw: (*Shell).drawOpen},
+		onscreen.DialogTime:     {form: &timeForm},
+		onscreen.DialogFutures:  {draw: (*Shell).drawFutures},
+		onscreen.DialogPractice: {draw: (*Shell).drawPractice},
+		onscreen.DialogRename:   {form: &renameForm},
+		onscreen.DialogFilter:   {draw: (*Shell).drawFilter},
+		onscreen.DialogLibrary:  {draw: (*Shell).drawLibrary},
+		onscreen.DialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
+		onscreen.DialogLogs:     {draw: (*Shell).drawEditor, grows: true},
+
+		onscreen.DialogPuzzleRules: {draw: (*Shell).drawPuzzleRules},
+	}
+}
+
+// drawDialog draws the open dialog, which receives all input.
+func (s *Shell) drawDialog() {
+	m := &s.model
+	if m.screen.Dialog() == onscreen.NoDialog || !s.place(&m.dialogFrame, s.areas.Whole) {
+		return
+	}
+	m.dialogFrame.Window = s.areas.Whole
+	s.bindPress("dialog/close", showDialog{onscreen.NoDialog})
+	s.bindPress("dialog/backdrop", showDialog{onscreen.NoDialog})
+
+	k := &dialogKinds[m.screen.Dialog()]
+	// ctx.Type is the scale of all text. It returns to 0, the normal size, after the dialog is drawn.
+	if k.grows && m.presenting && !s.areas.Narrow {
+		s.ctx.Type = s.areas.Scale
+	}
+	if k.draw == nil {
+		fieldHasFocus := m.focus == "" // in a form, the field has the focus by default
+		k.form.prompt.Draw(s.surface(), &m.dialogFrame, &m.field, fieldHasFocus)
+	} else {
+		k.draw(s)
+	}
+	s.ctx.Type = 0
+}
+
+func (s *Shell) drawMessage() { s.model.message.Draw(s.surface(), &s.model.dialogFrame) }
+
+func (s *Shell) drawKeys() {
+	dialog.DrawKeys(s.surface(), &s.model.dialogFrame, s.commands.All, s.areas.Narrow)
+}
+
+func (s *Shell) drawRules() {
+	m := &s.model
+	in := rulelist.In{Switches: m.ruleSwitches(), Library: &m.library, Lesson: m.lessonOf, Narrow: s.areas.Narrow}
+	in.ScrollTo = m.ruleToShow
+	m.ruleToShow = ""
+	rulelist.Draw(s.surface(), &m.dialogFrame, &in)
+}
+
+func (s *Shell) drawBugs() {
+	bugreport.DrawList(s.surface(), &s.model.dialogFrame, bugreport.ListIn{Bugs: s.model.code.Bugs, Current: s.model.view.Bug})
+}
+
+func (s *Shell) drawBugAnswer() {
+	var groups []bugreport.RuleGroup
+	for _, g := range rulelist.Groups(s.model.rules) {
+		groups = append(groups, bugreport.RuleGroup{Heading: g.Name, Rules: g.Rules})
+	}
+	s.model.bugAnswer.Draw(s.surface(), &s.model.dialogFrame, bugreport.AnswerIn{Rules: groups})
+}
+
+func (s *Shell) drawOpen() { s.model.files.Draw(s.surface(), &s.model.dialogFrame) }
+
+func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.model.dialogFrame, s.model.travel) }
+
+func (s *Shell) drawPractice() {
+	s.model.practiceQuiz.Draw(s.surface(), &s.model.dialogFrame, window.Narrow(s.size))
+}
+
+func (s *Shell) drawFilter() {
+	s.model.eventLog.DrawFilter(s.surface(), &s.model.dialogFrame, s.model.view)
+}
+
+func (s *Shell) drawLibrary() {
+	m := &s.model
+	in := library.In{Progress: &m.course, RunName: m.name, Field: ui.TextField{Text: m.field.Text}, Narrow: s.areas.Narrow}
+	in.HasBugs = len(m.code.Bugs) > 0
+	in.HasOther = m.otherLibrary != nil
+	if m.origin.inLibrary && m.library.Has(&m.origin.file) {
+		in.Open = m.origin.file.Name
+	}
+	if m.screen.Dialog() == onscreen.DialogSearch {
+		in.Field = m.field.View(fieldID)
+	}
+
+	for _, run := range m.shelf { // the runs that the user has changed and left
+		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
+		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: widget.Closing{Intent: shelved(run)}}, About: run.Summary})
+	}
+	m.library.Draw(s.surface(), &m.dialogFrame, in)
+}
+
+func (s *Shell) drawEditor() { s.model.editor.Draw(s.surface(), &s.model.dialogFrame) }
+
+func (s *Shell) drawPuzzleRules() {
+	s.model.library.DrawPuzzleRules(s.surface(), &s.model.dialogFrame, &s.model.course)
+}
+
+// drawMenu draws the open menu. It closes a menu that has no entry left.
+func (s *Shell) drawMenu() {
+	m := &s.model
+	menu := m.screen.Menu()
+	if menu == nil {
+		return
+	}
+	in := popup.MenuIn{Areas: &s.areas}
+	if m.menuList == nil {
+		in.Entries = m.menuOfThing(menu.Of)
+	} else {
+		in.Entries = m.menuItems(m.menuList(s))
+	}
+	if len(in.Entries) == 0 {
+		m.screen.CloseMenu()
+		return
+	}
+	if menu.Centered && hasFloatingCard(menu.Of) {
+		in.Card = s.cardRoom(m.selected, menu.Of.ID(), s.size, m.guide.TaskOpen())
+	}
+	menu.Draw(s.surface(), in)
+}
+
+// programItems lists the commands that do not change the run. It adds the buttons that have no room on a phone, and
+// searches s.tree to see which ones are missing. An item with a Command gets its intent from the command with that ID.
+func (s *Shell) programItems() (items []widget.Item) {
+	if dialog.HasManual(s.model.host) {
+		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
+	}
+	if s.model.inTurnBasedTask() {
+		items = append(items, s.turnsIn().ItemsWithoutButton(&s.tree)...)
+	}
+	if s.areas.Narrow {
+		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
+	}
+	if s.tree.Find(bar.SpeedID) == nil && !s.model.inTurnBasedTask() {
+		items = append(items, widget.Item{Label: "Speed", Intent: speedMenu()})
+	}
+	return append(items,
+		widget.Item{Command: "present"},
+		submenu("Appearance", (*Shell).appearanceItems),
+		submenu("Save", saveItems),
+		widget.Item{Command: "keys", Label: "All actions and keys"},
+		widget.Item{Label: "About", Intent: dialog.About},
+	)
+}
+
+// submenu returns an entry that opens another list in the place of the program's menu.
+func submenu(title string, list menuList) widget.Item {
+	return widget.Item{Label: title, Intent: buttonMenu(topbar.MenuID, title, list)}
+}
+
+func (s *Shell) appearanceItems() []widget.Item {
+	return []widget.Item{
+		{Command: "theme", Label: "Theme: " + string(s.model.settings.Theme)},
+		{Command: "large", Label: "Large type", Chosen: s.model.settings.Large},
+		{Command: "motion", Label: "Motion: " + string(s.model.settings.Motion)},
+	}
+}
+
+func saveItems(*Shell) []widget.Item {
+	return []widget.Item{{Command: "save", Label: "Save this run"}, savePNG, saveSVG, {Command: "frame"}}
+}
+
+// menuSpeeds are the speeds in the menu. A number is a step on the scale from Slowest to Fastest. The keys for
+// slower and faster also reach the steps in between.
+var menuSpeeds = [...]playback.Speed{playback.Auto, playback.Slowest, 3, 5, 7, 9, 12, playback.Fastest}
+
+// speedMenu returns the intent that opens the menu of speeds.
+func speedMenu() intent {
+	return buttonMenu(bar.SpeedID, "Speed", func(s *Shell) []widget.Item {
+		items := []widget.Item{{Command: "slower"}, {Command: "faster"}}
+		for _, v := range menuSpeeds {
+			items = append(items, widget.Item{Label: v.String(), Intent: setSpeed{v}, Chosen: v == s.model.settings.Speed})
+		}
+		return items
+	})
+}
+
+// viewsMenu returns the intent that opens the menu of views and pictures.
+func viewsMenu() intent {
+	return buttonMenu(topbar.ViewsID, "Views", func(s *Shell) (items []widget.Item) {
+		for t := range onscreen.Tab(s.model.offeredViews()) {
+			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.model.screen.Tab() == t}
+			if t >= onscreen.TabSpace { // the first two share a key
+				item.Command = views[t].command
+			}
+			items = append(items, item)
+		}
+		return append(items, savePNG, saveSVG)
+	})
+}
+
+// The menu entries that save the view.
+var (
+	savePNG = widget.Item{Label: "Save this view as PNG", Intent: saveView(".png")}
+	saveSVG = widget.Item{Label: "Save this view as SVG", Intent: saveView(".svg")}
+)
+
+func (s *Shell) helpIn() *helpIn {
+	m := &s.model
+	return &helpIn{
+		aimIn:        s.aimIn(),
+		logs:         m.cardTextIn(s.viewOfLogs()),
+		rules:        m.ruleSwitches(),
+		showsLibrary: m.screen.ShowsLibrary(),
+		cellHasCard:  m.inspectable(scene.Thing{Kind: scene.Cell}) && !m.presenting,
+		appends:      m.choices().AppendsPerClick(),
+		key:          m.operations.Key(),
+	}
+}
+
+// viewOfLogs returns the view whose logs are on the screen. A solved puzzle can show another run than that of the
+// playhead.
+func (s *Shell) viewOfLogs() *cluster.View {
+	if s.model.inTurnBasedTask() {
+		return s.turnsIn().View
+	}
+	return s.model.view
+}
+
+// showWords opens that dialog for the picture that the layout has drawn so far.
+func (s *Shell) showWords() {
+	s.model.wordsRequested = false
+	s.model.showMessage(widget.Message{Title: "The words on this screen", Text: s.tooltip.allWords(s.helpIn()), Prose: true})
+}
