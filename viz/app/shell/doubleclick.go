@@ -41,11 +41,6 @@ func targetOf(n *ui.Node, card *thingCard) clickTarget {
 	return clickTarget{id: n.ID, label: n.Label, selected: n.Selected, hasCard: card != nil && card.node == n.ID}
 }
 
-// newClick returns the record of a click in the given tick.
-func newClick(at draw.Point, target clickTarget, tick uint64) pastClick {
-	return pastClick{at: at, until: tick + doubleClickTicks, target: target}
-}
-
 // swallows reports whether a new click must be ignored, because it continues c and finds a changed control.
 func (c *pastClick) swallows(at draw.Point, target clickTarget, tick uint64) bool {
 	distance := math.Hypot(float64(at.X-c.at.X), float64(at.Y-c.at.Y))

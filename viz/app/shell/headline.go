@@ -2,16 +2,10 @@ package shell
 
 import (
 	"slices"
-	"strconv"
 
-	"raftarium/netsim/cluster"
-	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/tips"
-	"raftarium/viz/internal/player/guide"
-	"raftarium/viz/internal/player/playback"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -65,42 +59,4 @@ func tipCard(c widget.Surface, tip tips.Tip, in *headline.In) cards.Card {
 		card.Buttons = append(card.Buttons, in.Links[undo])
 	}
 	return card
-}
-
-// bugReportCard returns the card with the bug report.
-func bugReportCard(c widget.Surface, code *cluster.Code, bug string) headline.Card {
-	title := "Bug report for " + bug
-	return headline.Card{
-		ID:      "clue",
-		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(code, bug)},
-		Buttons: []ui.Button{widget.CloseButton(c.On("clue/close", closeBugReport{}))},
-	}
-}
-
-// rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
-// the first screen has enough controls.
-func rulesNote(rules rule.Switches, presenting bool) ui.Node {
-	name, preset := rules.Name()
-	if name == "" || !preset || presenting {
-		return ui.Node{}
-	}
-	return ui.Node{ID: rulesID, Label: "Rules: " + name}
-}
-
-// notice returns the text at the left of the foot line, or the zero Node. It shows the progress of a long jump, or
-// warns that an action in the past starts a new future. The Value of the node is a shorter text, for a line that has
-// no room for the Label.
-func notice(p *playback.Player, g *guide.Guide, hidesWarning bool) ui.Node {
-	_, task := g.Task()
-	// The user follows the stops until they act outside a task, which starts a future that no stop describes.
-	followsStops := g.PausesAtStops() && (!g.InUnscriptedFuture() || task)
-	switch {
-	case p.SeekIsLong():
-		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(p.Progress(), 1)*100)) + " %"}
-	case hidesWarning || !p.Travel.Past() || p.Recording != nil || followsStops:
-		return ui.Node{}
-	case len(p.Travel.Futures()) > 1:
-		return ui.Node{ID: "past", Label: "You are in the past. An action here starts another future.", Value: "An action here starts another future."}
-	}
-	return ui.Node{ID: "past", Label: "You are in the past. An action here starts a second future.", Value: "An action here starts a second future."}
 }

@@ -24,9 +24,6 @@ import (
 
 // This file draws the controls around the view: the top bar, the bottom bar with the timeline, and the drawer.
 
-// programName is the name of the program, which is also the name of its own Raft, server and client.
-const programName = topbar.Program
-
 // drawTop draws the bar at the top.
 func (s *Shell) drawTop(f frame) {
 	m := &s.model

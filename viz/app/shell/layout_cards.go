@@ -1,11 +1,14 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -73,7 +76,7 @@ func (s *Shell) cardIn() cards.In {
 		Of:      m.selected,
 		Details: !m.presenting && !m.hidesTools(),
 		Compact: s.areas.Narrow,
-		Room:    s.cardRoom(m.selected, m.card.node, s.size, m.guide.TaskOpen()),
+		Room:    s.cardRoom(m.card.node),
 	}
 	in.OtherActions = len(m.otherActions(m.selected)) > 0
 	if m.player.Recording == nil {
@@ -83,6 +86,50 @@ func (s *Shell) cardIn() cards.In {
 		in.Question = m.firstExamQuestion()
 	}
 	return in
+}
+
+// cardRoom returns the rectangles in which the card of the selection may stand, beside the node with the given ID.
+// The card leaves the logs visible. On a phone with a task's hint, it covers the logs and leaves the hint visible
+// instead, because the hint names the button to press on the card.
+//
+// It looks up the logs, the hint and the node in s.tree, so the layout must have drawn them before the card.
+func (s *Shell) cardRoom(node string) cards.Room {
+	const margin = 6 // in points, not scaled
+	a := &s.areas
+	widest := a.Whole
+	// The card leaves the bottom bar visible, except on a phone in landscape orientation, which is too low for that.
+	if !window.Landscape(s.size) {
+		widest.H -= a.Bar.H
+	}
+	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
+		hint := s.tree.Find(headline.HintID)
+		// Logs below the cluster begin near the left edge of the stage. The quarter only tells the two layouts apart.
+		logsAreBeside := logs.Rect.X > a.Stage.X+a.Stage.W/4
+		switch {
+		case logsAreBeside:
+			widest.W = logs.Rect.X
+		case hint != nil && a.Narrow && s.model.guide.TaskOpen():
+			widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
+		default:
+			widest.H = logs.Rect.Y
+		}
+	}
+
+	centre := a.Stage.Center()
+	room := cards.Room{
+		Subject: draw.Rect{X: centre.X, Y: centre.Y}, // unless the thing has a node: see below
+		Stage:   a.Stage.Intersect(widest).Inset(margin),
+		Widest:  widest.Inset(margin),
+	}
+	if a.Narrow { // the stage is low, and the caption matters more than margins
+		room.Stage.Y -= margin
+		room.Stage.H += 2 * margin
+		room.Rim = 10 // the card may cover this many points of its subject's edge
+	}
+	if n := cmp.Or(s.tree.Find(node), s.tree.Find(s.model.selected.ID())); n != nil {
+		room.Subject = n.Rect
+	}
+	return room
 }
 
 // coverOf returns the card that covers a headline: that of the selected entry or message, or else that of a tip. It

@@ -164,7 +164,7 @@ func (s *Shell) drawMenu() {
 		return
 	}
 	if menu.Centered && hasFloatingCard(menu.Of) {
-		in.Card = s.cardRoom(m.selected, menu.Of.ID(), s.size, m.guide.TaskOpen())
+		in.Card = s.cardRoom(menu.Of.ID())
 	}
 	menu.Draw(s.surface(), in)
 }
@@ -267,7 +267,7 @@ func (s *Shell) viewOfLogs() *cluster.View {
 	return s.model.view
 }
 
-// showWords opens that dialog for the picture that the layout has drawn so far.
+// showWords opens the dialog that explainWords has requested, for the picture that the layout has drawn so far.
 func (s *Shell) showWords() {
 	s.model.wordsRequested = false
 	s.model.showMessage(widget.Message{Title: "The words on this screen", Text: s.tooltip.allWords(s.helpIn()), Prose: true})

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"strconv"
 	"strings"
 
 	"raftarium/netsim/cluster/check"
@@ -25,7 +26,8 @@ import (
 //
 // The code also calls the plain caption the "sentence". A tip is a card that explains a surprise in free play.
 
-// fillHeadline returns the contents of the headline for this layout, and marks their subjects in f.
+// fillHeadline returns the contents of the headline for this layout, and marks their subjects in f. It sets the
+// fields of s.head in their order, because the later ones depend on the earlier.
 func (s *Shell) fillHeadline(f frame) *headline.In {
 	m := &s.model
 	h := &s.head
@@ -39,8 +41,8 @@ func (s *Shell) fillHeadline(f frame) *headline.In {
 	h.in = headline.In{
 		Card:       card,
 		Links:      s.links(h.in.Links[:0], card.ID, &h.source),
-		Notice:     notice(m.player, m.guide, m.showsFailure() || m.presenting),
-		Note:       rulesNote(m.ruleSwitches(), m.presenting),
+		Notice:     s.notice(),
+		Note:       s.rulesNote(),
 		Narrow:     window.Narrow(s.size),
 		Landscape:  window.Landscape(s.size),
 		Presenting: m.presenting,
@@ -68,14 +70,13 @@ func (s *Shell) headlineCard(source *headline.Source) headline.Card {
 	case m.showsWrittenHistory(): // a history of client operations that the user has supplied
 		return plainCard("History", m.charts.Written().Verdict())
 	case m.showsFailure(): // the message of a failed test
-		in := failureCardIn{close: (*model).hideFailure, inPage: !s.desktop, explained: m.explanation.IsOpen()}
-		return m.failed.card(s.surface(), in)
+		return s.failureCard()
 	case m.player.Alarm && !m.explainsAlarm(): // a violation, unless a tip already describes it
 		return s.alarmCard()
 	case m.ruleLesson != nil:
 		return s.ruleLessonCard()
 	case m.showsBugReport:
-		return bugReportCard(s.surface(), &m.code, m.view.Bug)
+		return s.bugReportCard()
 	case m.tipNow().Exists(): // tipCard shows a tip only above the plain caption
 		return source.SentenceCard(s.surface(), m.userChanges > 0)
 	case source.ShowsStops():
@@ -139,6 +140,34 @@ func (s *Shell) appendRulesLink(list []ui.Button, card string, source *headline.
 	return append(list, ui.Button{ID: s.bindPress(rulesID, (*model).showRulesOff), Label: name, Value: without, Kind: ui.Link})
 }
 
+// rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
+// the first screen has enough controls.
+func (s *Shell) rulesNote() ui.Node {
+	name, preset := s.model.ruleSwitches().Name()
+	if name == "" || !preset || s.model.presenting {
+		return ui.Node{}
+	}
+	return ui.Node{ID: rulesID, Label: "Rules: " + name}
+}
+
+// notice returns the text at the left of the foot line, or the zero Node. It shows the progress of a long jump, or
+// warns that an action in the past starts a new future. The Value of the node is a shorter text, for a line that has
+// no room for the Label.
+func (s *Shell) notice() ui.Node {
+	m := &s.model
+	// The user follows the stops until they act outside a task, which starts a future that no stop describes.
+	followsStops := m.guide.PausesAtStops() && (!m.guide.InUnscriptedFuture() || m.inTask())
+	switch {
+	case m.player.SeekIsLong():
+		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(m.player.Progress(), 1)*100)) + " %"}
+	case m.showsFailure() || m.presenting || !m.travel.Past() || m.player.Recording != nil || followsStops:
+		return ui.Node{}
+	case len(m.travel.Futures()) > 1:
+		return ui.Node{ID: "past", Label: "You are in the past. An action here starts another future.", Value: "An action here starts another future."}
+	}
+	return ui.Node{ID: "past", Label: "You are in the past. An action here starts a second future.", Value: "An action here starts a second future."}
+}
+
 // markedSubject returns the servers and entries that the picture marks, because the headline speaks of them. The view
 // Service marks them only in a lesson. A toast or a tip hides the caption, and so also its marks.
 func (s *Shell) markedSubject() scene.Subject {
@@ -195,8 +224,51 @@ func (s *Shell) ruleLessonCard() headline.Card {
 	return m.ruleLesson.Card(s.surface(), in)
 }
 
+// failureCard returns the card with the message of the test, or with the news that it no longer applies.
+func (s *Shell) failureCard() headline.Card {
+	t := s.model.failed
+	c := headline.Card{ID: failureID}
+	c.Buttons = []ui.Button{widget.CloseButton(s.bindPress("failure/close", (*model).hideFailure))}
+	if t.differs {
+		c.Lead = "This is not the run in which the test " + t.Test + " failed"
+		c.Title = c.Lead
+		c.Tone = widget.Wrong
+		c.Text = "With the present code, the same actions give another run. Run the test again to see whether it passes."
+		c.More = []string{"If you have changed nothing, your code may not be deterministic."}
+		if !s.desktop {
+			c.More[0] += " If this page is older than your last change, reload it."
+		}
+		return c
+	}
+
+	c.Lead = "The test " + t.Test + " fails here"
+	c.Title = c.Lead
+	c.Tone = widget.Violated
+	c.Text = asSentence(t.Message)
+	if t.Advice != "" {
+		c.More = []string{asSentence(t.Advice)}
+	}
+	c.Subject = scene.Subject{Server: t.Server, Index: t.Index, Failed: true}
+	if t.Violation > 0 && !s.model.explanation.IsOpen() {
+		causes := widget.ShowExplanation{About: story.Subject{Violation: t.Violation}}
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.bindPress("failure/why", causes), Label: "Show the causes", Kind: ui.Primary})
+	}
+	return c
+}
+
+// bugReportCard returns the card with the bug report.
+func (s *Shell) bugReportCard() headline.Card {
+	bug := s.model.view.Bug
+	title := "Bug report for " + bug
+	return headline.Card{
+		ID:      "clue",
+		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.model.code, bug)},
+		Buttons: []ui.Button{widget.CloseButton(s.bindPress("clue/close", closeBugReport{}))},
+	}
+}
+
 // highlightedID returns the ID of the button that the caption proposes. It returns "" while a task or a card has its
-// own step.
+// own step. It reads s.head, so a layout must call fillHeadline first.
 func (s *Shell) highlightedID() string {
 	m := &s.model
 	cardHasStep := m.showsCue() || s.head.hasPrimaryButton()

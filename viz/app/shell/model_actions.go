@@ -18,7 +18,6 @@ import (
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // This file performs the user's actions, such as "crash s2", and takes them back. The action of a button, a key or a
@@ -243,14 +242,6 @@ func (m *model) awaitsPlay() bool {
 	}
 	praise, _ := m.guide.Task() // after a solved task, the next step is the next stop
 	return !timeIsBlocked(m.player) && !m.speaker.Waits(p) && praise == ""
-}
-
-// demotePrimary makes a primary button an ordinary one while Play or the card of a client is highlighted. The
-// screen has only one primary button at a time.
-func (m *model) demotePrimary(b *ui.Button) {
-	if b.Kind == ui.Primary && (m.awaitsPlay() || m.cardHasFields()) {
-		b.Kind = ui.Button{}.Kind // the default kind
-	}
 }
 
 // The stage is the area with the servers, the clients and their messages. A tool, such as the lasso, is "armed" from

@@ -19,11 +19,8 @@ import (
 	"raftarium/web/link"
 )
 
-// This file turns an address into a run, and the open run into an address, a link or a file.
-
-// Shell.OpenAddress opens the address of the page. An address names or contains a scenario, and can add a moment, a
-// view and a selection. Back and Forward of the browser also arrive here as addresses. So the shell first looks for
-// the run in memory, where it still has the user's futures, and only then opens it anew.
+// This file turns an address into a run, and the open run into an address, a link or a file. An address
+// arrives at [Shell.OpenAddress]. It names or contains a scenario, and can add a moment, a view and a selection.
 //
 // A link counts stops from 1 (Step), and the guide from 0. A link either contains the text of a scenario (Scenario)
 // or names one of the library (Open). It gives its moment as a time (At), and may add the number of events up to

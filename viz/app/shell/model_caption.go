@@ -20,6 +20,7 @@ import (
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // This file decides what the caption says and proposes, and when a tip takes its place.
@@ -160,6 +161,14 @@ func (m *model) proposedNode(caption voice.Sentence) string {
 		return command("more").node
 	}
 	return ""
+}
+
+// demotePrimary makes a primary button an ordinary one while Play or the card of a client is highlighted. The
+// screen has only one primary button at a time.
+func (m *model) demotePrimary(b *ui.Button) {
+	if b.Kind == ui.Primary && (m.awaitsPlay() || m.cardHasFields()) {
+		b.Kind = ui.Button{}.Kind // the default kind
+	}
 }
 
 // A tip is a card in the place of the caption that follows an experiment in free play. For example, after "Lose the

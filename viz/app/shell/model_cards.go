@@ -201,7 +201,7 @@ func (m *model) openCaptionCard(of scene.Thing, card *thingCard) {
 	detailsOpen := m.showsDetails(m.isPhone) && !m.presenting // before closeCard, which may end the selection
 	m.closeCard()
 	m.showCard(of, card, detailsOpen)
-	card.cover(m.captionNews())
+	card.recordNews(m.captionNews())
 }
 
 // pressValuePart is the intent of a click in the view Service, on a part of a value or on a session. It opens the card
@@ -267,7 +267,7 @@ func (m *model) captionNews() captionNews {
 
 // closeCardForNews closes the card if it would hide a new note, question, violation or toast. Each layout calls it.
 func (m *model) closeCardForNews() {
-	if m.hasCaptionCard() && m.card.cover(m.captionNews()) {
+	if m.hasCaptionCard() && m.card.recordNews(m.captionNews()) {
 		m.closeCard()
 	}
 }

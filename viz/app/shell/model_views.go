@@ -1,21 +1,50 @@
 package shell
 
 import (
-	"raftarium/netsim/cluster"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
-	"raftarium/netsim/cluster/travel"
-	"raftarium/raft"
 	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/panel/charts"
-	"raftarium/viz/internal/panel/more"
-	"raftarium/viz/internal/player/playback"
-	"raftarium/viz/internal/player/settings"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-	"raftarium/web/link"
 )
 
-// This file chooses what the window shows: the view, the drawer, an explanation, and the mode of display.
+// The tabs of the top bar choose the view. Cluster and Service show the instant of the playhead, and the others
+// are charts of the whole run. This file also writes the view into a link and reads it back. The form of that text
+// must stay, because old links use it.
+//
+// In this file, a view is the content of a tab, whereas m.view is the state of the cluster at the playhead. The view
+// that the user knows as Service is TabKeys in the code, "keys" in links, and "service" in a scenario file.
+
+// views is the table of the views of the stage. Tabs and links are made from it. The order of the tabs matters: Two
+// futures must be the last one (see offeredViews), and the charts must follow the first two (see viewsMenu).
+var views = [...]struct {
+	name    string // in links, and in the ID of its tab
+	label   string
+	command string // the command with its key
+	chart   charts.View
+}{
+	onscreen.TabCluster:   {name: "cluster", label: "Cluster", command: "tab", chart: charts.None},
+	onscreen.TabKeys:      {name: "keys", label: "Service", command: "tab", chart: charts.None},
+	onscreen.TabSpace:     {name: "space-time", label: "Space-time", command: "spacetime", chart: charts.SpaceTime},
+	onscreen.TabHistories: {name: "histories", label: "Histories", command: "histories", chart: charts.Histories},
+	onscreen.TabFutures:   {name: "futures", label: "Two futures", command: "compare", chart: charts.Futures},
+}
+
+// viewTabs has the tab of each view.
+var viewTabs = func() (tabs []topbar.View) {
+	for _, v := range views {
+		tabs = append(tabs, topbar.View{Node: "tab/" + v.name, Label: v.label, Command: v.command})
+	}
+	return tabs
+}()
 
 // offeredViews returns the number of views that have a tab. The last one, Two futures, appears with the
 // second future.
@@ -39,18 +68,51 @@ func (m *model) logsFirst() bool {
 	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
 }
 
-// viewLink returns the view for a link, or "" for the view in which the run starts.
+// viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
+// future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
+// not chosen.
 func (m *model) viewLink() string {
-	if m.screen.Tab() == m.firstTab() {
+	chosen, parts := m.charts.Choices(), []string{views[m.screen.Tab()].name}
+	other := slices.Index(m.travel.Futures(), chosen.Other)
+	switch {
+	case m.screen.Tab() == m.firstTab():
 		return ""
+	case m.screen.Tab() == onscreen.TabFutures && other >= 0:
+		parts = append(parts, strconv.Itoa(other+1))
+	case m.hasTimeAxis() && chosen.Window != nil:
+		for _, at := range [...]netsim.Time{chosen.Window.From, chosen.Window.To} {
+			parts = append(parts, strings.Replace(at.Duration().Round(time.Microsecond).String(), "µ", "u", 1))
+		}
 	}
-	return formatView(m.screen.Tab(), &m.charts, m.travel.Futures())
+	if m.screen.Tab() == onscreen.TabHistories && chosen.Key != "" {
+		parts = append(append(parts, "", "")[:3], chosen.Key) // the key is always the fourth part
+	}
+	return strings.Join(parts, ":")
 }
 
-// openView shows the result of viewLink.
+// openView shows the result of viewLink. It ignores parts that it cannot read.
 func (m *model) openView(text string) {
-	tab, chosen := parseView(text, m.firstTab(), m.travel.Futures())
+	parts := append(strings.SplitN(text, ":", 4), "", "", "") // missing parts are empty
+	tab := m.firstTab()
+	for i := range views {
+		if views[i].name == parts[0] {
+			tab = onscreen.Tab(i)
+		}
+	}
 	m.screen.RestoreTab(tab)
+
+	// parts[1] is either the number of a future, counted from 1, or the start of a window. A duration has a unit unless
+	// it is 0, so at most one of the two readings applies.
+	chosen := charts.Choices{Key: parts[3]}
+	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(m.travel.Futures()) {
+		chosen.Other = m.travel.Futures()[n-1]
+	}
+	from, errFrom := time.ParseDuration(parts[1])
+	to, errTo := time.ParseDuration(parts[2])
+	isRange := from >= 0 && from < to && to <= script.MaxDuration
+	if errFrom == nil && errTo == nil && isRange {
+		chosen.Window = &scene.Window{From: netsim.Time(from), To: netsim.Time(to)}
+	}
 	m.charts.Restore(chosen, m.view.Now)
 }
 
@@ -141,182 +203,4 @@ type saveView string
 func (i saveView) apply(m *model) {
 	m.requestedPicture = string(i)
 	m.screen.CloseMenu()
-}
-
-// The drawer is the column beside the cluster. It shows either More, with further faults and settings, or Details,
-// with the inspector or an explanation, the event log and the timeline. Details opens on request, and also by itself
-// when the user selects a thing or asks for an explanation.
-
-// hasDetailsSubject reports whether the user has chosen a subject for Details: an explanation, or a thing to inspect.
-func (m *model) hasDetailsSubject() bool {
-	return m.explanation.IsOpen() || m.selectionOpensDetails()
-}
-
-// showsDetails reports whether Details is open, on request or because it has a subject. More has priority over it.
-//
-// screen.Drawer is only the request, and showsDetails adds the subject. shownDrawer says what is really drawn: it
-// also knows that a presentation, and a lesson that hides the tools, have no drawer.
-func (m *model) showsDetails(phone bool) bool {
-	drawer := m.screen.Drawer()
-	requested := drawer == onscreen.DrawerDetails || (drawer == onscreen.DrawerIfWide && !phone)
-	return drawer != onscreen.DrawerMore && (requested || m.hasDetailsSubject())
-}
-
-// showDrawer opens a drawer, or closes it if it is open.
-type showDrawer struct{ Drawer onscreen.Drawer }
-
-func (i showDrawer) apply(m *model) {
-	switch {
-	case i.Drawer == onscreen.DrawerDetails && m.showsDetails(m.isPhone):
-		m.screen.CloseDrawer()
-		Select{}.apply(m) // deselects, or the selection would keep Details open
-	case m.screen.Drawer() == i.Drawer:
-		m.screen.CloseDrawer()
-	default:
-		m.screen.OpenDrawer(i.Drawer)
-	}
-}
-
-// sliderRun returns the state that the sliders show and change.
-func (m *model) sliderRun() more.Run {
-	return more.Run{Run: m.setup(), World: m.player.World.World, Appends: m.operations.Appends}
-}
-
-// fold folds a section of the controls away, or unfolds it.
-func (m *model) fold(section string) {
-	m.settings.ToggleFold(section)
-	m.settings.Save(m.host)
-	if !m.settings.Folded(section) {
-		m.morePanel.Reveal(section)
-	}
-}
-
-// An explanation lists the events that have led to an entry, a client's operation, an election or a violation. It
-// appears in the drawer Details. A story.Subject says which of these it is about.
-
-// showExplanation opens an explanation. The zero value closes it.
-func (m *model) showExplanation(about story.Subject) {
-	// The entries with which a run starts belong to a client that never sends a request. Its sequence numbers are log
-	// indexes, so the entry is explained in place of the operation.
-	if about.Client == cluster.GivenClient {
-		index := raft.Index(about.Seq)
-		about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
-	}
-	if about == (story.Subject{}) {
-		m.closeExplanation()
-		return
-	}
-	m.explanation.Show(about)
-	m.player.Alarm = false
-	m.screen.CloseMore()
-}
-
-// closeExplanation closes the explanation. It also deselects an entry or an operation, because Details would
-// otherwise stay open and show it in the inspector.
-func (m *model) closeExplanation() {
-	m.explanation.Close()
-	if kind := m.selected.Kind; kind == scene.Cell || kind == scene.Operation {
-		m.setSelected(scene.Thing{})
-	}
-}
-
-// uncoverCluster closes the explanation on a phone, where it has the place of the cluster.
-func (m *model) uncoverCluster() {
-	if m.isPhone && m.screen.Tab() == onscreen.TabCluster && m.explanation.IsOpen() {
-		m.closeExplanation()
-	}
-}
-
-// visitNote goes to the instant of a note, and opens the explanation of its operation or election.
-func (m *model) visitNote(n cluster.Note) {
-	m.pauseAndSaveAddress()
-	switch {
-	case n.Client != 0 && n.Seq != 0:
-		m.showExplanation(story.Subject{Client: n.Client, Seq: n.Seq})
-	case n.Kind == cluster.NoteLeader:
-		m.showExplanation(story.Subject{Elected: n.Term})
-	case n.Kind == cluster.NoteViolation:
-		m.explanation.Close() // the card of the violation opens on arrival
-	}
-	m.player.JumpToEvent(n.ID, playback.Arrival{Arrived: m.addHistoryEntry})
-}
-
-// explainIn makes a future the current one, and opens an explanation in it.
-func (m *model) explainIn(future *travel.Future, about story.Subject) {
-	other := future != m.travel.Current()
-	m.switchFuture(future)
-	m.showExplanation(about)
-	if other && about != (story.Subject{}) {
-		m.say("This explanation belongs to the other future, which is now the current one.")
-	}
-}
-
-// followOperation selects an operation and opens its explanation.
-type followOperation struct{ scene.Thing }
-
-func (i followOperation) apply(m *model) {
-	Select{i.Thing}.apply(m)
-	m.showExplanation(story.Subject{Client: i.Client, Seq: i.Seq})
-}
-
-// A presentation shows the run in a lecture hall: with large text, few controls, and the keys of a remote control. An
-// embed, which is the visualizer inside another page, is a presentation that the user cannot end.
-
-// presentation is the state of the mode for a lecture hall.
-type presentation struct {
-	presenting    bool
-	embedded      bool // the presentation is a part of another page
-	screenBlanked bool // the lecturer has blanked the screen
-}
-
-// presentationOf returns the mode that a link asks for.
-func presentationOf(l link.Start) presentation {
-	return presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
-}
-
-// inLecture reports whether a lecturer presents. Unlike presenting, it is false in an embed.
-func (p *presentation) inLecture() bool { return p.presenting && !p.embedded }
-
-// present starts or ends the presentation mode. The run and the playhead stay.
-type present struct{ on bool }
-
-// apply also ends a blank screen, so present{on: true} is useful during a presentation too.
-func (i present) apply(m *model) {
-	if m.embedded {
-		return
-	}
-	if h, ok := m.host.(Screen); ok {
-		h.Fullscreen(i.on)
-	}
-	starts := i.on && !m.presenting
-	m.presenting = i.on
-	m.screenBlanked = false
-	if starts {
-		m.screen.Uncover()
-		m.selection = selection{}
-		m.resumeStops()
-	}
-	m.updateAddress() // the page learns from the address that F5 must no longer reload it
-}
-
-// Settings are saved from one start of the program to the next.
-type Settings = settings.Settings
-
-// changeSettings changes the settings, and saves them.
-type changeSettings func(*Settings)
-
-func (change changeSettings) apply(m *model) {
-	change(&m.settings)
-	m.settings.Save(m.host)
-}
-
-// setLarge switches between large type, for a projector, and normal type.
-type setLarge struct{ On bool }
-
-func (i setLarge) apply(m *model) {
-	m.settings.Large = i.On
-	m.settings.Save(m.host)
-	if i.On && m.tooSmallToZoom && !m.presenting {
-		m.say("The window is too small for larger type. Enlarge it, or start the presentation.")
-	}
 }

@@ -25,7 +25,7 @@ type purpose int
 
 const (
 	forDetails purpose = iota // Details shows the thing, until the user deselects it
-	forMenu                   // the selection ends with the menu: see menuClosed
+	forMenu                   // the selection ends with the menu: see endMenuSelection
 	forCard                   // the selection ends with the card: see closeCard
 )
 
@@ -89,8 +89,8 @@ func (s *selection) selectForMenu(t scene.Thing, detailsOpen bool) {
 	}
 }
 
-// menuClosed ends a selection that was made only for a menu, and reports whether there was one.
-func (s *selection) menuClosed() bool {
+// endMenuSelection ends a selection that was made only for a menu, and reports whether there was one.
+func (s *selection) endMenuSelection() bool {
 	if s.selectedFor != forMenu {
 		return false
 	}

@@ -56,6 +56,9 @@ func (s *Shell) reportLibraryToHost() {
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.
+//
+// Back and Forward of the browser also arrive here as addresses. So the shell first looks for the run in memory, where
+// it still has the user's futures, and only then opens it anew.
 func (s *Shell) OpenAddress(fragment string, first bool) {
 	m := &s.model
 	s.dirty = true

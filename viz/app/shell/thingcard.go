@@ -38,8 +38,8 @@ type captionNews struct {
 	toast string // the visible text of the toast, or ""
 }
 
-// cover records the news below the card, and reports whether any of them have appeared since the last call.
-func (c *thingCard) cover(now captionNews) (hidesNews bool) {
+// recordNews records the news below the card, and reports whether any of them have appeared since the last call.
+func (c *thingCard) recordNews(now captionNews) (hidesNews bool) {
 	before := c.coveredNews
 	c.coveredNews = now
 
