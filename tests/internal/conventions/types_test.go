@@ -53,7 +53,6 @@ const (
 	followsThePaper = "students read it beside the paper, with a file for each topic"
 	followsTheSteps = "it solves the exercises, with a file for each topic of their steps"
 	connectsAll     = "it connects all parts, which call each other in the course of one event"
-	tooLargeForFile = "it is too large for one file, and only a redesign of its package can split it"
 )
 
 // spreadTypes lists the exceptions to maxFilesOfType. Split a new type instead of adding it here.
@@ -72,19 +71,7 @@ var spreadTypes = map[string]string{
 	"viz/app/shell.Shell":  connectsAll,
 	"viz/app/shell.model":  connectsAll,
 
-	"netsim/cluster/internal/narration.Narrator": "its topics share little state, so a type for each would only add wiring",
 	"viz/app.game": "the browser and the desktop need files of their own",
-
-	"cmd/raftarium/internal/cli.runner":      tooLargeForFile,
-	"kv/live/internal/driver.loop":           tooLargeForFile,
-	"netsim.Sim":                             tooLargeForFile,
-	"netsim/cluster.observer":                tooLargeForFile,
-	"netsim/cluster/hunt.schedule":           tooLargeForFile,
-	"tests/exercises/lab.Run":                tooLargeForFile,
-	"viz/internal/panel/turns.In":            tooLargeForFile,
-	"viz/paint.builder":                      tooLargeForFile,
-	"viz/scene/internal/inspector.inspector": tooLargeForFile,
-	"viz/ui.Context":                         tooLargeForFile,
 }
 
 func TestATypeKeepsItsMethodsTogether(t *testing.T) {
