@@ -10,17 +10,6 @@ import (
 	"raftarium/raft"
 )
 
-// LeadAgain makes one of five servers leader a second time. Another server had its entries and has
-// replaced them in the meantime. The leader must therefore not use its former match index for that
-// server. With late set, the replies of that server arrive only in the second term. All clients are
-// idle before and after.
-func (r *Run) LeadAgain(late bool) error {
-	return Steps(func(t *T) {
-		test := leadAgainTest{T: t, lateReplies: late, key: fmt.Sprintf("again%t", late)}
-		test.play()
-	})(r)
-}
-
 // lateReplyDelay is the latency of replies that must arrive in a later term.
 const lateReplyDelay = 5 * time.Second
 
@@ -165,59 +154,5 @@ func (t *leadAgainTest) expectNoCommitOfTwoCopies() {
 			"a leader resets matchIndex in each term, and answers of older terms tell nothing",
 			t.leader, now.Term, now.Commit, reachable, t.follower, t.firstTerm)
 		return AtEntry(t.leader, now.Commit, err)
-	})
-}
-
-// setLinks performs the action "cut" or "mend" on the links between a server and others.
-func (t *T) setLinks(verb string, id raft.ID, others []raft.ID) {
-	for _, other := range others {
-		t.Do("%s %v %v", verb, id, other)
-	}
-}
-
-// awaitEntry waits until the log of a leader reaches an index. requests names the cause, for the error.
-func (t *T) awaitEntry(leader raft.ID, index raft.Index, requests string) {
-	expectation := fmt.Sprintf("%v, the leader until now, should accept %s", leader, requests)
-	t.Until(soon, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
-}
-
-// awaitCommittedLogs waits until servers have the whole log of a leader, and have committed all of it.
-func (t *T) awaitCommittedLogs(servers []raft.ID) {
-	expectation := fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(servers...))
-	t.Explain(t.explainUncommitted).Until(CatchUp, expectation, func() bool {
-		leader := t.followed()
-		if leader == raft.None {
-			return false
-		}
-		lastIndex := t.Server(leader).Raft.Last()
-		differs := func(id raft.ID) bool {
-			state := &t.Server(id).Raft
-			return state.Commit != lastIndex || state.Last() != lastIndex
-		}
-		return !slices.ContainsFunc(servers, differs)
-	})
-}
-
-// elect makes a server leader, and waits until it has committed its whole log. The server must have all
-// committed entries.
-func (t *T) elect(id raft.ID) {
-	const maxElections = 8 // another server may be a candidate at the same time
-	for range maxElections {
-		if t.followed() == id {
-			break
-		}
-		if t.Leader() != id {
-			t.Timeout(id)
-		}
-		t.Wait(Millis(60))
-	}
-	if t.Leader() != id {
-		t.Campaign(id) // unlike Timeout, it explains a server that starts no election
-	}
-
-	expectation := fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id)
-	t.Explain(t.explainUncommitted).Until(soon, expectation, func() bool {
-		state := &t.Server(id).Raft
-		return t.followed() == id && state.Commit == state.Last()
 	})
 }

@@ -42,9 +42,7 @@ func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluste
 
 	failed := &courseFailure{Failure: f}
 	if len(f.Violations) > 0 && f.Violations[0].Property == check.Progress {
-		var view cluster.View
-		session.View(&view)
-		failed.cause = driver.NoEntryOfItsTerm(&view)
+		failed.cause = driver.NoEntryOfItsTerm(viewOf(session))
 	}
 	return failed
 }

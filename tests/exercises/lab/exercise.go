@@ -7,11 +7,24 @@
 //
 // A student's code runs in a separate process ([Supervise]). If the code hangs, exits, prints
 // without end or uses too much memory, only the present test fails.
+//
+// # The parts
+//
+// Tests are written with [Run], or with [T], which ends a test at its first error. Run uses these parts, and none of
+// them knows about it:
+//
+//   - The rules (rules.go) say which violations count, and whether progress extends a wait.
+//   - A monitor (monitor.go) follows one session, and decides by the rules whether it has failed.
+//   - A waiter (wait.go) advances a session under its monitor, and computes the time limits.
+//   - A goal (goals.go) is a condition that can be tested in any session.
+//   - A diagnosis (stall.go) and the functions of hints.go put a view of the cluster into words.
+//
+// A run ends with an outcome (outcome.go). If that has an error (errors.go), a failedTest (failed.go) turns it into a
+// [Result]. It searches for a smaller scenario (smaller.go), and plays each candidate in a new replay (replay.go).
 package lab
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -156,21 +169,21 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 
 // play runs a test on a seed. It returns nil if the test passed.
 func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed bool, o *Options, effort *hunt.Effort) *Result {
-	r, err := t.perform(e, code, seed, func(r *Run) { r.isFurtherSeed = isFurtherSeed })
-	if err == nil {
+	end := t.perform(e, code, seed, func(r *Run) { r.isFurtherSeed = isFurtherSeed })
+	if end.err == nil {
 		return nil
 	}
-	res := t.failed(seed, err.Error())
-	if r.Session == nil { // the run could not begin
+	res := t.failed(seed, end.err.Error())
+	if end.session == nil { // the run could not begin
 		return &res
 	}
 
 	if e.Partly { // the link must count violations as the program of the exercise does
 		code.Judged = e.Judged
 	}
-	f := newFailedTest(r, err)
+	f := newFailedTest(e, end)
 	res.Property = f.property()
-	res.Directed = f.probe != nil || errors.Is(err, r.fault)
+	res.Directed = f.probe != nil || end.isDirected()
 	f.diagnose(o.Sources)
 	res.Reason = f.reason()
 
@@ -182,11 +195,12 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed b
 		if res.report != nil {
 			res.report.Passages = passagesOf(t.recordTurns(e, code, seed, f.probe))
 		}
-	case r.standIn != "": // the student's program cannot open this run
+	case end.standIn != "": // the student's program cannot open this run
 		res.report = f.runReport(&res, f.describe())
 	default:
 		if !o.Whole {
-			res.Small = f.reduce(effort)
+			f.reduce(effort)
+			res.Small = f.reducedViolation()
 		}
 		f.addRun(&res, code)
 	}
@@ -200,26 +214,32 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 		return fmt.Errorf("exercise %d has no test %q", e.Number, o.Test)
 	}
 	code = e.Taught(code)
-	r := new(Run)
+
+	session := new(*cluster.Session) // points to the variable with the present session, which a test may replace
 	if o.Marks != nil {
-		spy.OnStep = func(machine string, probe bool) func() { return prints.Mark(o.Marks, r.label(machine, probe)) }
+		spy.OnStep = func(machine string, probe bool) func() {
+			return prints.Mark(o.Marks, stepLabel(*session, machine, probe))
+		}
 		defer func() { spy.OnStep = nil }()
 	}
 
+	var tap spy.Tap // it has no listeners, but its machines call spy.OnStep
 	if o.Scenario != nil {
-		r.Code = r.Tap.Around(code, nil)
-		r.judged = e.Judged
-		r.waitsForProgress = e.waitsForProgress
-		return r.repeat(o.Scenario, o.Until)
+		r, err := openReplay(tap.Around(code, nil), rules{judged: e.Judged, waitsForProgress: e.waitsForProgress}, o.Scenario)
+		if err != nil {
+			return err
+		}
+		session = &r.session
+		return r.play(o.Until)
 	}
 	if e.Tests[i].course {
-		return playCourse(o.Test, r.Tap.Around(code, nil), o.Seed, r.continueIn)
+		return playCourse(o.Test, tap.Around(code, nil), o.Seed, func(s *cluster.Session) { session = &s })
 	}
-	_, err := e.Tests[i].perform(e, code, o.Seed, func(opened *Run) {
-		r = opened
-		r.marked = o.Marks != nil
+	end := e.Tests[i].perform(e, code, o.Seed, func(r *Run) {
+		session = &r.Session
+		r.collectsPrints = o.Marks != nil
 	})
-	return err
+	return end.err
 }
 
 // CommandVariable is the environment variable with the command that started the program of an

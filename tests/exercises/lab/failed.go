@@ -16,18 +16,20 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/internal/driver"
 	"raftarium/web/link"
 )
 
 // failedTest is the failure of a test on one seed.
 type failedTest struct {
-	run *Run
-	err error
+	*outcome
+	exercise    *Exercise
+	replayRules rules
 
 	// The kinds of errors that err contains. Each may be nil.
 	violation *violation
+	late      *late
 	timed     *timedError
 	unsound   *Unsound
 	finding   *Finding
@@ -37,6 +39,9 @@ type failedTest struct {
 	scenario *script.Scenario
 	at       time.Duration
 	reduced  bool // scenario is smaller than the run of the test
+	// wholeRun has the servers' state for the report if the scenario is not reduced. It is the test's session, or the
+	// latest replay of all steps. A test of Course needs that replay, because its own session never begins.
+	wholeRun *cluster.Session
 
 	// cause is a mistake that the test does not look for, but that makes it fail, or "". If sufficient is set,
 	// the error of the test would only mislead.
@@ -47,16 +52,20 @@ type failedTest struct {
 }
 
 // newFailedTest returns the failure of a run that has ended with an error.
-func newFailedTest(r *Run, err error) *failedTest {
-	f := &failedTest{run: r, err: err, violation: violationOf(err)}
+func newFailedTest(e *Exercise, end *outcome) *failedTest {
+	err := end.err
+	f := &failedTest{outcome: end, exercise: e, replayRules: end.monitor.rules, wholeRun: end.session}
+	f.violation = violationOf(err)
+	f.late, _ = errors.AsType[*late](err)
 	f.timed, _ = errors.AsType[*timedError](err)
 	f.unsound, _ = errors.AsType[*Unsound](err)
 	f.finding, _ = errors.AsType[*Finding](err)
 	f.probe, _ = errors.AsType[*spy.Failure](err)
 
-	f.scenario = r.driver().Recorded()
-	f.at = r.Now().Duration()
-	if course, ok := errors.AsType[*courseFailure](err); ok { // it has its own run
+	f.scenario = driver.Run{Session: end.session}.Recorded()
+	f.at = end.session.Now().Duration()
+	if course, ok := errors.AsType[*courseFailure](err); ok { // it has its own run, in which all properties count
+		f.replayRules.judged = check.Properties()
 		f.scenario = course.Scenario
 		f.at = course.Scenario.Config.For
 	}
@@ -83,7 +92,7 @@ func (f *failedTest) diagnose(sources []string) {
 	} else {
 		f.advice = Forbidden(sources)
 	}
-	f.advice = joinSentences(f.advice, f.run.standInNote())
+	f.advice = joinSentences(f.advice, f.standInNote())
 	if f.finding != nil { // it judges no machine
 		return
 	}
@@ -92,7 +101,7 @@ func (f *failedTest) diagnose(sources []string) {
 		f.cause = slip
 		f.sufficient = true
 	} else if f.mayDependOnInspect() {
-		f.cause, f.sufficient = inspectFault(f.run.Code, f.scenario)
+		f.cause, f.sufficient = inspectFault(f.code, f.scenario)
 	}
 }
 
@@ -101,11 +110,11 @@ func (f *failedTest) slip(sources []string) string {
 	if found := valueReceivers(sources); found != "" {
 		return found
 	}
-	if found := missingIndex(f.run.Code, f.scenario); found != "" {
+	if found := missingIndex(f.code, f.scenario); found != "" {
 		return found
 	}
 	if f.probe != nil { // its events are not in the scenario
-		return missingIndex(f.run.Code, firstEntries(f.run.exercise))
+		return missingIndex(f.code, firstEntries(f.exercise))
 	}
 	return ""
 }
@@ -131,16 +140,69 @@ func (f *failedTest) reason() string {
 	return f.cause + ". Without that, this test finds: " + found
 }
 
-// reduce replaces the run with a smaller one that fails alike, if it finds one. It returns the violation of
-// that run if this has another time or other servers, and otherwise "".
-func (f *failedTest) reduce(effort *hunt.Effort) string {
-	whole := f.scenario
-	f.scenario, f.at = f.run.smaller(f.err, whole, f.at, effort)
-	f.reduced = f.scenario != whole
-	if !f.reduced {
+// criterion returns the test for smaller runs. There is one for a violation, and for a missed [goal]. Only the test
+// itself can detect other failures, so the result is then nil.
+func (f *failedTest) criterion() criterion {
+	if f.violation != nil {
+		return sameViolation(f.violation.Property)
+	}
+	if f.late != nil && f.late.goal != nil {
+		return sameMissedGoal(f.late, f.scenario, viewOf(f.session))
+	}
+	return nil
+}
+
+// reduce replaces the scenario with a smaller one that fails alike, if it finds one.
+func (f *failedTest) reduce(effort *hunt.Effort) {
+	failsAlike := f.criterion()
+	if failsAlike == nil {
+		return
+	}
+
+	latest := f.session
+	judge := func(sc *script.Scenario) (netsim.Time, uint64, bool) {
+		r, err := openReplay(f.code, f.replayRules, sc)
+		if err != nil {
+			return 0, 0, false
+		}
+		latest = r.session
+		at, ok := failsAlike(r)
+		return at, uint64(r.session.Events()), ok
+	}
+	small, at := smaller(f.scenario, judge, effort)
+	if small == nil { // the search has replayed only the whole scenario, if any
+		f.wholeRun = latest
+		return
+	}
+
+	f.scenario = small
+	f.at = at
+	f.reduced = true
+}
+
+// reducedViolation returns the text for [Result.Small]: the violation of the reduced run if it has another time or
+// other servers than the original one, and otherwise "".
+func (f *failedTest) reducedViolation() string {
+	whole, ok := errors.AsType[*violation](f.err) // unlike f.violation, it excludes the tests of Course
+	if !ok || !f.reduced {
 		return ""
 	}
-	return f.run.instead(f.err, f.scenario)
+	if small, _ := f.scenarioViolation(); small != nil && small.Error() != whole.Error() {
+		return small.Error()
+	}
+	return ""
+}
+
+// scenarioViolation returns the violation in f.scenario with its session, or nil if it does not repeat.
+func (f *failedTest) scenarioViolation() (*violation, *cluster.Session) {
+	if !f.reduced {
+		return f.violation, f.wholeRun
+	}
+	r, err := openReplay(f.code, f.replayRules, f.scenario)
+	if err != nil {
+		return nil, nil
+	}
+	return r.firstViolation(), r.session
 }
 
 // describe returns the message for the scenario of the failure.
@@ -158,8 +220,8 @@ func (f *failedTest) describe() description {
 
 	if f.violation != nil {
 		f.describeViolation(&d)
-	} else if whole, ok := errors.AsType[*late](f.err); ok {
-		f.describeLate(&d, whole)
+	} else if f.late != nil {
+		f.describeLate(&d)
 	}
 
 	if f.cause != "" {
@@ -173,10 +235,7 @@ func (f *failedTest) describe() description {
 
 // describeViolation puts the violation of the scenario into the description.
 func (f *failedTest) describeViolation(d *description) {
-	found := f.violation
-	if f.reduced {
-		found = violationOf(f.run.repeat(f.scenario, f.scenario.Config.For))
-	}
+	found, session := f.scenarioViolation()
 	if found == nil {
 		d.repeats = false
 		return
@@ -187,7 +246,7 @@ func (f *failedTest) describeViolation(d *description) {
 	if found.Property == check.Progress {
 		sentence += found.stall.text
 		found.stall.mark(&d.place)
-		f.run.markUnapplied(&d.place)
+		markUnapplied(&d.place, session)
 	} else {
 		d.hint = joinSentences(strings.TrimPrefix(found.more, ". "), d.hint)
 		d.hint = cmp.Or(d.hint, meanings[found.Property])
@@ -196,19 +255,30 @@ func (f *failedTest) describeViolation(d *description) {
 }
 
 // describeLate puts the state at the end of the scenario into the description of a wait.
-func (f *failedTest) describeLate(d *description, whole *late) {
-	short := *whole
-	if f.reduced {
-		r := f.run
-		_ = r.repeat(f.scenario, f.at) // the reduction has found no violation up to there
-		short.but = short.again()
-		short.pauses = r.pauseAllowance(short.within)
-		if short.stall.text != "" {
-			short.stall = r.diagnose()
-		}
+func (f *failedTest) describeLate(d *description) {
+	found := f.scenarioLate()
+	found.stall.mark(&d.place)
+	d.text = strings.Replace(d.text, f.late.Error(), found.brief(), 1)
+}
+
+// scenarioLate returns the failed wait as it ends in f.scenario.
+func (f *failedTest) scenarioLate() *late {
+	if !f.reduced {
+		return f.late
 	}
-	short.stall.mark(&d.place)
-	d.text = strings.Replace(d.text, whole.Error(), short.brief(), 1)
+	r, err := openReplay(f.code, f.replayRules, f.scenario)
+	if err != nil {
+		return f.late
+	}
+	_ = r.play(f.at) // the reduction has found no violation up to there
+
+	short := *f.late
+	short.but = short.goal.instead(r.session, r.see)
+	short.pauses = f.replayRules.pauseAllowance(r.session, short.within)
+	if short.stall.text != "" {
+		short.stall = r.monitor.diagnosis(r.session, r.see()).stall()
+	}
+	return &short
 }
 
 // runReport returns the report of a failure in a run, without its commands.
@@ -223,8 +293,8 @@ func (f *failedTest) runReport(res *Result, d description) *details {
 		report.Remark = remarked.Remark
 	}
 	// A student's machines may report a state that cannot be drawn. The report then lacks the logs.
-	_ = guarded(f.run, func(r *Run) error {
-		report.Examine(r.Code, f.scenario, d.place)
+	_ = guarded(func() error {
+		report.Examine(f.code, f.scenario, d.place)
 		return nil
 	})
 	return &report
@@ -261,7 +331,7 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	res.report = f.runReport(res, d)
 
 	shown := failedtest.Failure{Test: res.Name, Message: d.text, Advice: d.hint, Server: d.place.Server, Index: d.place.Index}
-	session, violation, err := f.replay(code)
+	session, violation, err := f.openAtFailure(code)
 	if err != nil {
 		return
 	}
@@ -269,10 +339,8 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	shown.Events = session.Events()
 	shown.Violation = violation
 	shown.State = "unknown"
-	_ = guarded(f.run, func(*Run) error { // a student's machines may report an impossible state
-		var view cluster.View
-		session.View(&view)
-		shown.State = failedtest.StateOf(&view)
+	_ = guarded(func() error { // a student's machines may report an impossible state
+		shown.State = failedtest.StateOf(viewOf(session))
 		return nil
 	})
 
@@ -286,9 +354,9 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	}
 }
 
-// replay repeats the scenario as the student's program does, and stops at the failure. It also returns the number
-// of the violation, or 0 if that program finds none.
-func (f *failedTest) replay(code cluster.Code) (s *cluster.Session, violation int, err error) {
+// openAtFailure repeats the scenario as the student's program does, and stops at the failure. It also returns
+// the number of the violation, or 0 if that program finds none.
+func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, violation int, err error) {
 	options := cluster.Options{Trace: -1, Memory: -1}
 	until := netsim.Time(f.at)
 	if f.violation != nil {
@@ -319,37 +387,4 @@ func (f *failedTest) replay(code cluster.Code) (s *cluster.Session, violation in
 // numberIn returns the position of the failure's violation in a list, from 1, or 0.
 func (f *failedTest) numberIn(list []check.Violation) int {
 	return slices.IndexFunc(list, func(v check.Violation) bool { return v.Property == f.violation.Property }) + 1
-}
-
-// joinSentences returns two texts as one. Each may be "".
-func joinSentences(first, second string) string {
-	if first == "" {
-		return second
-	}
-	return first + next(first, second)
-}
-
-// AtEntry marks an error as one about an index in the log of a server. The report and the visualizer then show
-// the logs at this index.
-func AtEntry(server raft.ID, index raft.Index, err error) error {
-	return &entryError{error: err, server: server, index: index}
-}
-
-type entryError struct {
-	error
-	server raft.ID
-	index  raft.Index
-}
-
-func (e *entryError) Unwrap() error { return e.error }
-
-// entryOf returns the entry that an error is about, or zeros.
-func entryOf(err error) (raft.ID, raft.Index) {
-	if e, ok := errors.AsType[*entryError](err); ok {
-		return e.server, e.index
-	}
-	if tail, ok := errors.AsType[*spy.OldTail](err); ok {
-		return tail.Server, tail.Entry.Index
-	}
-	return raft.None, 0
 }

@@ -1,10 +1,7 @@
 package lab
 
 import (
-	"slices"
-
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/syllabus"
@@ -39,39 +36,35 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
 		What: "the code stays safe in about 200 random runs with all kinds of faults",
 		Play: func(r *Run) error {
-			r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
-			if err := Steps(works)(r); err != nil || r.marked {
+			r.monitor.ignoreStalls()
+			if err := Steps(works)(r); err != nil || r.collectsPrints {
 				return Hint(err, "The random runs have not begun: code that does nothing is safe, so it must first work without faults")
 			}
-			return r.hunt()
+
+			code := r.Code
+			code.Judged = r.monitor.rules.judged
+			trial, err := hunt.Try(code, huntOptions(r.exercise, code), r.Config().Seed)
+			if err != nil {
+				return unsound(RunsPart, "%v", err)
+			}
+			if !trial.Failed() {
+				return nil
+			}
+			// Fail in the same way, so that the failure is reduced and explained like that of any other test.
+			return r.playScenario(code, trial.Scenario)
 		},
 	}
 }
 
-// hunt makes the runs of the seed. If one fails, r becomes a replay of it, so that the failure is
-// reduced and explained like that of any other test.
-func (r *Run) hunt() error {
-	code := r.Code
-	code.Judged = r.judged
+// huntOptions returns the options for the random runs of an exercise.
+func huntOptions(e *Exercise, code cluster.Code) hunt.Options {
 	o := hunt.Default(code)
 	o.Kinds = huntKinds
 	o.Subjects = huntSubjects
 	// A student's table of rules must not add features.
 	o.Features, o.Spared, o.Leaseless = code.Features, nil, true
-	o.Upright, o.MaxEvents = r.exercise.Partly, huntEvents
+	o.Upright, o.MaxEvents = e.Partly, huntEvents
 	// The exercises do not say what a service does with a write that its client has given up.
-	o.RetriedWrites = syllabus.Numbered(r.exercise.Number).Kind == syllabus.Service
-	trial, err := hunt.Try(code, o, r.Config().Seed)
-	if err != nil {
-		return unsound(RunsPart, "%v", err)
-	}
-	if !trial.Failed() {
-		return nil
-	}
-	replay, err := cluster.Open(code, trial.Scenario, cluster.Options{Trace: -1, Observe: r.observe})
-	if err != nil {
-		return err
-	}
-	r.continueIn(replay)
-	return r.Wait(trial.Scenario.Config.For)
+	o.RetriedWrites = syllabus.Numbered(e.Number).Kind == syllabus.Service
+	return o
 }

@@ -31,11 +31,10 @@ type proposal struct {
 	other bool
 }
 
-// Owed returns an error if a node has not answered a proposal that it should have answered by now.
-// The test must have a [Test.Ledger].
-func (r *Run) Owed() error {
-	for i := range r.ledger.open {
-		switch p := &r.ledger.open[i]; {
+// overdue returns an error if a node has not answered a proposal that it should have answered by now.
+func (l *ledger) overdue() error {
+	for i := range l.open {
+		switch p := &l.open[i]; {
 		case !p.accepted:
 			return fmt.Errorf("%v has not answered a command that it was handed: each proposal gets an Answer at once, Accepted or NotLeader", p.server)
 		case p.other:

@@ -7,21 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/internal/driver"
 )
-
-// OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
-// case only the leader has the entry, in the second its followers have it too. The leader must not
-// commit the entry by counting replicas (§5.4.2). It must commit it soon without a new request,
-// however. The client is idle before and after.
-func (r *Run) OlderTerm(client kv.ClientID) error {
-	return Steps(func(t *T) {
-		for _, replicated := range []bool{false, true} {
-			test := olderTermTest{T: t, client: client, replicated: replicated}
-			test.play()
-		}
-	})(r)
-}
 
 // olderTermRoundTrip is ten times the interval at which a wait checks its condition. So the test sees the
 // commit index of a new leader between any two replies.
@@ -107,15 +93,4 @@ func (t *olderTermTest) newLeaderHasCommitted() bool {
 			leader, state.Term, entry.Index, entry.Term)
 	}
 	return state.Commit == state.Last()
-}
-
-// explainUncommitted adds the state of the log and a likely cause to the error of a missing commit.
-func (r *Run) explainUncommitted(err error) error {
-	return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
-}
-
-// NoEntryOfItsOwn returns an explanation if the leader has no entry of its own term. Otherwise, or
-// without a leader, it returns "".
-func (r *Run) NoEntryOfItsOwn() string {
-	return driver.NoEntryOfItsTerm(r.See())
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -21,11 +22,11 @@ type Once struct {
 	Marks io.Writer
 }
 
-// label returns the virtual time and the name of a machine. The star marks a probe.
-func (r *Run) label(machine string, probe bool) string {
+// stepLabel returns the virtual time and the name of a machine. The star marks a probe.
+func stepLabel(s *cluster.Session, machine string, probe bool) string {
 	var ms int64
-	if r.Session != nil { // the machines start while the session is created
-		ms = r.Now().Duration().Milliseconds()
+	if s != nil { // the machines start while the session is created
+		ms = s.Now().Duration().Milliseconds()
 	}
 	if probe {
 		machine += "*"

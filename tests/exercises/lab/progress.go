@@ -102,35 +102,3 @@ func (p *progress) sample(s *cluster.Session) {
 	p.old = p.newest
 	p.newest = longest
 }
-
-// limit returns the present length of a wait of length d. In the exercises of the course, it grows with each
-// step of progress, up to [CatchUp].
-func (r *Run) limit(start netsim.Time, d time.Duration) time.Duration {
-	if !r.waitsForProgress {
-		return d
-	}
-	// Whole intervals keep the times in reports round.
-	extension := max(r.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
-	return min(d+extension, max(d, CatchUp))
-}
-
-// deadline returns the present end of a wait of length d: its limit, and the time for pauses of the clients.
-func (r *Run) deadline(start netsim.Time, d time.Duration) netsim.Time {
-	if !r.waitsForProgress {
-		return start.Add(d)
-	}
-	return r.driver().Postpone(start.Add(r.limit(start, d) + r.pauseAllowance(d)))
-}
-
-// pauseAllowance returns the time by which long pauses of the clients extend a wait of length d.
-func (r *Run) pauseAllowance(d time.Duration) time.Duration {
-	if !r.waitsForProgress {
-		return 0
-	}
-	return r.driver().PauseAllowance(d).Truncate(pollInterval)
-}
-
-// makesProgress reports whether the cluster has made progress so recently that a wait would go on.
-func (r *Run) makesProgress() bool {
-	return r.waitsForProgress && r.Now().Sub(r.progress.at) < soon
-}

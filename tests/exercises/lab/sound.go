@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/internal/driver"
 )
 
 // Unsound reports that a machine is not deterministic, or that its Clone is wrong.
@@ -86,7 +87,7 @@ func sound(r *Run, trouble []string) error {
 	}
 
 	steps := stepsPerAction * (len(trouble) + 2)
-	for i := 0; i < steps || awaitsAnswer(r, steps); i++ {
+	for i := 0; i < steps || t.awaitsAnswer(steps); i++ {
 		if err := t.performStep(i, trouble); err != nil {
 			return err
 		}
@@ -95,8 +96,8 @@ func sound(r *Run, trouble []string) error {
 	if r.Stats().Elections == 0 {
 		return fmt.Errorf("the runs cannot be compared: in %v no server started an election", r.Now())
 	}
-	if lacksAnswer(r) {
-		return fmt.Errorf("the runs cannot be compared: in %v no client got an answer%s", r.Now(), r.driver().ExcessivePause())
+	if lacksAnswer(r.Session) {
+		return fmt.Errorf("the runs cannot be compared: in %v no client got an answer%s", r.Now(), driver.Run{Session: r.Session}.ExcessivePause())
 	}
 	return nil
 }
@@ -120,7 +121,7 @@ func (t *twinRuns) performStep(number int, trouble []string) error {
 		return err
 	}
 
-	if phase == 1 && !t.run.marked { // a server that restarts in a clone would print twice
+	if phase == 1 && !t.run.collectsPrints { // a server that restarts in a clone would print twice
 		return t.renewClone()
 	}
 	return nil
@@ -134,10 +135,10 @@ func (t *twinRuns) do(action string) error {
 	}
 	succeeded := succeeds(t.run.Session)
 	if succeeds(t.again) != succeeded {
-		return runsDiffer(t.run, t.again)
+		return t.runsDiffer()
 	}
 	if t.clone != nil && succeeds(t.clone) != succeeded {
-		return cloneDiffers(t.run)
+		return t.cloneDiffers()
 	}
 	return nil
 }
@@ -150,7 +151,7 @@ func (t *twinRuns) advanceSecondRun() error {
 		return fmt.Errorf("by %v, %w", r.Now(), t.found.err)
 	}
 	if r.Digest() != t.again.Digest() || !bytes.Equal(r.AppendState(nil), t.again.AppendState(nil)) {
-		return runsDiffer(r, t.again)
+		return t.runsDiffer()
 	}
 	return nil
 }
@@ -167,7 +168,7 @@ func (t *twinRuns) advanceClone() error {
 		return unsound(ClonesPart, "what a clone did changed its original, by %v", r.Now())
 	}
 	if t.clone.Digest() != r.Digest() || !bytes.Equal(t.clone.AppendState(nil), before) {
-		return cloneDiffers(r)
+		return t.cloneDiffers()
 	}
 	return nil
 }
@@ -194,25 +195,27 @@ func catchUp(s *cluster.Session, end netsim.Time) {
 
 // awaitsAnswer reports whether the test goes on beyond its planned number of steps. Clients with long pauses get
 // more time for their first answer.
-func awaitsAnswer(r *Run, steps int) bool {
-	end := netsim.Time(max(time.Duration(steps)*step, r.pauseAllowance(2*soon)))
-	return r.waitsForProgress && lacksAnswer(r) && r.Now() < r.driver().Postpone(end)
+func (t *twinRuns) awaitsAnswer(steps int) bool {
+	r := t.run
+	rules := r.monitor.rules
+	end := netsim.Time(max(time.Duration(steps)*step, rules.pauseAllowance(r.Session, 2*soon)))
+	return rules.waitsForProgress && lacksAnswer(r.Session) && r.Now() < driver.Run{Session: r.Session}.Postpone(end)
 }
 
 // lacksAnswer reports whether the run has clients, of which none has completed an operation.
-func lacksAnswer(r *Run) bool {
-	st := r.Stats()
-	return r.Config().Clients > 0 && st.Puts+st.Appends+st.Gets == 0
+func lacksAnswer(s *cluster.Session) bool {
+	st := s.Stats()
+	return s.Config().Clients > 0 && st.Puts+st.Appends+st.Gets == 0
 }
 
-func runsDiffer(r *Run, again *cluster.Session) error {
+func (t *twinRuns) runsDiffer() error {
 	what := "do not do the same"
-	if r.Digest() == again.Digest() {
+	if t.run.Digest() == t.again.Digest() {
 		what = "say different things of their state (AppendState)"
 	}
-	return unsound(RunsPart, "two runs of the same seed %s by %v", what, r.Now())
+	return unsound(RunsPart, "two runs of the same seed %s by %v", what, t.run.Now())
 }
 
-func cloneDiffers(r *Run) error {
-	return unsound(ClonesPart, "a clone and its original, given the same input, had done different things by %v", r.Now())
+func (t *twinRuns) cloneDiffers() error {
+	return unsound(ClonesPart, "a clone and its original, given the same input, had done different things by %v", t.run.Now())
 }

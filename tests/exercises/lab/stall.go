@@ -7,6 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -16,7 +17,7 @@ import (
 // recently is the time before a stall whose messages the diagnosis describes.
 const recently = time.Second
 
-// stall is the diagnosis of a cluster that has not reached an expected state.
+// stall explains why a cluster has not reached an expected state.
 type stall struct {
 	text string // continues a sentence
 	// server and index are the place in the logs at which the work has stopped, or zero.
@@ -33,95 +34,111 @@ func (s stall) mark(v *check.Violation) {
 	}
 }
 
+// markUnapplied gives the stall of one server a place, unless it has one: the first committed entry that this
+// server has not applied.
+func markUnapplied(v *check.Violation, s *cluster.Session) {
+	if v.Index != 0 || v.Server == raft.None {
+		return
+	}
+	view := viewOf(s)
+	next := serverIn(view, v.Server).KV.Applied + 1
+	if next <= serverIn(view, leaderIn(view)).Raft.Commit {
+		v.Index = next
+	}
+}
+
 // requests has the last time at which each client has sent a request to each server.
-type requests map[kv.ClientID]*[script.MaxServers + 1]netsim.Time
+type requests struct {
+	sent map[kv.ClientID]*[script.MaxServers + 1]netsim.Time
+}
 
 // record notes a request that arrives or is lost, and ignores other events.
-func (all requests) record(rec *netsim.Record) {
+func (all *requests) record(rec *netsim.Record) {
 	request, ok := rec.Payload.(*kv.Request)
 	if !ok || rec.Node > script.MaxServers {
 		return
 	}
-	if all[request.Client] == nil {
-		all[request.Client] = new([script.MaxServers + 1]netsim.Time)
+	if all.sent == nil {
+		all.sent = map[kv.ClientID]*[script.MaxServers + 1]netsim.Time{}
 	}
-	sent := &all[request.Client][rec.Node]
+	if all.sent[request.Client] == nil {
+		all.sent[request.Client] = new([script.MaxServers + 1]netsim.Time)
+	}
+	sent := &all.sent[request.Client][rec.Node]
 	*sent = max(*sent, rec.Sent)
 }
 
-// Stands adds the present state of the log to the error of a condition that did not become true in
-// time.
-func (r *Run) Stands(err error) error {
-	if l, ok := err.(*late); ok {
-		l.stall = r.diagnose()
-		l.more = l.stall.text
-	}
-	return err
+// diagnosis has the facts that explain a stall. Its methods only read them. It is valid until the session continues.
+type diagnosis struct {
+	view     *cluster.View
+	leader   raft.ID // or raft.None
+	progress *progress
+
+	waiting        []kv.ClientID // the clients that wait for a reply
+	requests       requests
+	requestWindow  time.Duration // a waiting client should have asked the leader within this time
+	excessivePause string        // a sentence about a client's timer that is too long, or ""
 }
 
-// Standing describes the present state of the leader's log, as a part of a sentence.
-func (r *Run) Standing() string { return r.diagnose().text }
-
-// diagnose describes the leader's log, and a waiting client that does not ask the leader.
-func (r *Run) diagnose() stall {
-	leader := r.Leader()
-	if leader == raft.None {
+// stall describes the leader's log, and a waiting client that does not ask the leader.
+func (d *diagnosis) stall() stall {
+	if d.leader == raft.None {
 		return stall{text: ", and nobody leads"}
 	}
-	s := r.Server(leader)
-	found := r.unfinished(leader)
-	found.text = fmt.Sprintf(". %v leads term %d, and its log ends at index %d%s%s", leader, s.Raft.Term, s.Raft.Last(), found.text, r.misdirected(leader))
-	found.text += r.driver().ExcessivePause()
+	state := &serverIn(d.view, d.leader).Raft
+	log := fmt.Sprintf(". %v leads term %d, and its log ends at index %d", d.leader, state.Term, state.Last())
+	found := d.unfinished()
+	found.text = log + found.text + d.misdirected() + d.excessivePause
 	return found
 }
 
-// unfinished describes the first work that remains for the log of a leader: to commit it, to apply
+// unfinished describes the first work that remains for the log of the leader: to commit it, to apply
 // it, or to replicate it.
-func (r *Run) unfinished(leader raft.ID) stall {
-	s := r.Server(leader)
+func (d *diagnosis) unfinished() stall {
+	s := serverIn(d.view, d.leader)
 	last := s.Raft.Last()
 	commit := s.Raft.Commit
 	applied := s.KV.Applied
-	behind := r.behind(leader)
-	tail := r.oldTail(leader)
+	behind := d.behind()
+	tail := d.oldTail()
 
 	switch {
 	case tail != nil:
-		index := firstDifference(&s.Raft, &r.Server(tail.Server).Raft)
+		index := firstDifference(&s.Raft, &serverIn(d.view, tail.Server).Raft)
 		text := fmt.Sprintf("; the log of %v differs from index %d on. %v", tail.Server, index, tail)
 		return stall{text: text, server: tail.Server, index: index}
 	case commit < last:
-		found := stall{server: leader, index: commit + 1}
-		if len(behind) > 0 && r.isRecent(r.progress.followers[behind[0]].reachedAt) {
-			found = r.stuckAt(behind[0], leader)
+		found := stall{server: d.leader, index: commit + 1}
+		if len(behind) > 0 && d.isRecent(d.progress.followers[behind[0]].reachedAt) {
+			found = d.stuckAt(behind[0])
 		}
 		found.text = fmt.Sprintf(", but it has committed no more than index %d", commit)
 		for _, id := range behind {
-			found.text += r.attempts(leader, id)
+			found.text += d.attempts(id)
 		}
 		return found
 	case applied < commit:
 		text := fmt.Sprintf(", all committed, but the service was handed no more than index %d (Applies)", applied)
-		return stall{text: text, server: leader, index: applied + 1}
+		return stall{text: text, server: d.leader, index: applied + 1}
 	case len(behind) > 0:
 		id := behind[0]
-		found := r.stuckAt(id, leader)
-		if end := r.Server(id).Raft.Last(); end < last {
+		found := d.stuckAt(id)
+		if end := serverIn(d.view, id).Raft.Last(); end < last {
 			found.text = fmt.Sprintf(", but that of %v ends at index %d", id, end)
 		}
-		found.text += r.attempts(leader, id)
+		found.text += d.attempts(id)
 		return found
 	}
 	return stall{}
 }
 
 // oldTail returns the old entries that a running follower has kept after the leader's, or nil.
-func (r *Run) oldTail(leader raft.ID) *spy.OldTail {
-	leaderState := r.Server(leader).Raft
-	for _, id := range r.Others(leader) {
-		s := r.Server(id)
+func (d *diagnosis) oldTail() *spy.OldTail {
+	leaderState := &serverIn(d.view, d.leader).Raft
+	for _, id := range serversExcept(d.view, d.leader) {
+		s := serverIn(d.view, id)
 		tail := spy.FindOldTail(id, &s.Raft)
-		if tail != nil && s.Up && firstDifference(&leaderState, &s.Raft) <= tail.Entry.Index {
+		if tail != nil && s.Up && firstDifference(leaderState, &s.Raft) <= tail.Entry.Index {
 			return tail
 		}
 	}
@@ -141,16 +158,16 @@ func firstDifference(a, b *raft.Status) raft.Index {
 	}
 }
 
-// behind returns the running servers that have not acknowledged the old entries of a leader. Those that
+// behind returns the running servers that have not acknowledged the old entries of the leader. Those that
 // the leader reaches come first, because the test may have cut off the others.
-func (r *Run) behind(leader raft.ID) []raft.ID {
-	old := min(r.progress.old, r.Server(leader).Raft.Last())
+func (d *diagnosis) behind() []raft.ID {
+	old := min(d.progress.old, serverIn(d.view, d.leader).Raft.Last())
 	var reached, others []raft.ID
-	for _, id := range r.Others(leader) {
-		f := &r.progress.followers[id]
+	for _, id := range serversExcept(d.view, d.leader) {
+		f := &d.progress.followers[id]
 		switch {
-		case !r.Server(id).Up || f.steps.Acknowledged() >= old:
-		case r.isRecent(f.reachedAt):
+		case !serverIn(d.view, id).Up || f.steps.Acknowledged() >= old:
+		case d.isRecent(f.reachedAt):
 			reached = append(reached, id)
 		default:
 			others = append(others, id)
@@ -159,29 +176,29 @@ func (r *Run) behind(leader raft.ID) []raft.ID {
 	return append(reached, others...)
 }
 
-func (r *Run) isRecent(t netsim.Time) bool { return t != 0 && r.Now().Sub(t) <= recently }
+func (d *diagnosis) isRecent(t netsim.Time) bool { return t != 0 && d.view.Now.Sub(t) <= recently }
 
 // stuckAt returns the place at which a follower refuses, or else the first index at which its log differs
 // from the leader's.
-func (r *Run) stuckAt(id, leader raft.ID) stall {
-	leaderState := r.Server(leader).Raft
-	index := firstDifference(&leaderState, &r.Server(id).Raft)
-	if f := &r.progress.followers[id]; f.refuses {
+func (d *diagnosis) stuckAt(id raft.ID) stall {
+	leaderState := &serverIn(d.view, d.leader).Raft
+	index := firstDifference(leaderState, &serverIn(d.view, id).Raft)
+	if f := &d.progress.followers[id]; f.refuses {
 		index = f.prevIndex
 	}
 	return stall{server: id, index: min(max(index, 1), leaderState.Last())}
 }
 
-// attempts describes how far a leader is with a follower: by st.Peers, or else by their messages.
-func (r *Run) attempts(leader, id raft.ID) string {
-	for _, p := range r.Server(leader).Raft.Peers {
+// attempts describes how far the leader is with a follower: by st.Peers, or else by their messages.
+func (d *diagnosis) attempts(id raft.ID) string {
+	for _, p := range serverIn(d.view, d.leader).Raft.Peers {
 		if p.ID == id {
 			return fmt.Sprintf("; it knows %v to have index %d, and tries from %d on", id, p.Match, p.Next)
 		}
 	}
-	f := &r.progress.followers[id]
+	f := &d.progress.followers[id]
 	switch {
-	case !r.isRecent(f.reachedAt):
+	case !d.isRecent(f.reachedAt):
 		return fmt.Sprintf("; no AppendEntries has reached %v in the last %v", id, recently)
 	case f.refuses:
 		return fmt.Sprintf("; %v refuses, and the leader tries from %d on", id, f.prevIndex+1)
@@ -190,18 +207,18 @@ func (r *Run) attempts(leader, id raft.ID) string {
 }
 
 // misdirected returns a sentence about a waiting client that has not asked the leader recently, or "".
-func (r *Run) misdirected(leader raft.ID) string {
-	window := recently + r.pauseAllowance(recently)
-	for _, client := range r.Busy() {
-		sent := r.requests[client]
+func (d *diagnosis) misdirected() string {
+	window := d.requestWindow
+	for _, client := range d.waiting {
+		sent := d.requests.sent[client]
 		if sent == nil {
 			continue // its first request may be on its way
 		}
-		asked := slices.DeleteFunc(r.Others(), func(id raft.ID) bool { return sent[id] == 0 || r.Now().Sub(sent[id]) > window })
+		asked := slices.DeleteFunc(serversExcept(d.view), func(id raft.ID) bool { return sent[id] == 0 || d.view.Now.Sub(sent[id]) > window })
 		if len(asked) == 0 {
 			return fmt.Sprintf(". In the last %v, no request of %v has arrived or been lost", window, client)
 		}
-		if !slices.Contains(asked, leader) {
+		if !slices.Contains(asked, d.leader) {
 			return fmt.Sprintf(". In the last %v, %v has asked only %s, and not the leader", window, client, Names(asked...))
 		}
 	}

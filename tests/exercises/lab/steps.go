@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftarium/kv"
-	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/internal/driver"
@@ -92,7 +91,7 @@ func (t *T) Until(d time.Duration, what string, ok func() bool) { t.must(t.Run.U
 
 // Within is Until for a test of speed, or of a rule that says "at once". No progress extends its limit.
 func (t *T) Within(d time.Duration, what string, ok func() bool) {
-	t.must(t.roles(t.within(d, what, described(ok))))
+	t.must(t.withRoles(t.waiter().within(d, what, described(ok))))
 }
 
 // Wants waits for a condition that describes the actual state. See [Run.Wants].
@@ -160,12 +159,7 @@ func (t *T) Scripted(settings ...string) {
 	Settings("latency 5ms", "election 2s..3s")(&cfg)
 	Settings(settings...)(&cfg)
 	t.Tap = spy.Tap{Journal: t.Tap.Journal}
-	t.judged = slices.DeleteFunc(t.judged, func(p check.Property) bool { return p == check.Progress })
-
-	t.Session = nil // prints at the start of the new machines get the time 0
-	session, err := t.openTapped(cfg)
-	t.must(err)
-	t.continueIn(session)
+	t.must(t.startCluster(cfg, t.monitor.rules.safetyOnly()))
 }
 
 // scriptedPause suffices for an election, or for two heartbeats with their replies.
@@ -178,4 +172,63 @@ func (t *T) Try(lines ...string) {
 		_, _ = t.Session.Do(line)
 	}
 	t.Wait(scriptedPause)
+}
+
+// setLinks performs the action "cut" or "mend" on the links between a server and others.
+func (t *T) setLinks(verb string, id raft.ID, others []raft.ID) {
+	for _, other := range others {
+		t.Do("%s %v %v", verb, id, other)
+	}
+}
+
+// awaitEntry waits until the log of a leader reaches an index. requests names the cause, for the error.
+func (t *T) awaitEntry(leader raft.ID, index raft.Index, requests string) {
+	expectation := fmt.Sprintf("%v, the leader until now, should accept %s", leader, requests)
+	t.Until(soon, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
+}
+
+// awaitCommittedLogs waits until servers have the whole log of a leader, and have committed all of it.
+func (t *T) awaitCommittedLogs(servers []raft.ID) {
+	expectation := fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(servers...))
+	t.Explain(t.explainUncommitted).Until(CatchUp, expectation, func() bool {
+		leader := followedLeader(t.See())
+		if leader == raft.None {
+			return false
+		}
+		lastIndex := t.Server(leader).Raft.Last()
+		differs := func(id raft.ID) bool {
+			state := &t.Server(id).Raft
+			return state.Commit != lastIndex || state.Last() != lastIndex
+		}
+		return !slices.ContainsFunc(servers, differs)
+	})
+}
+
+// elect makes a server leader, and waits until it has committed its whole log. The server must have all
+// committed entries.
+func (t *T) elect(id raft.ID) {
+	const maxElections = 8 // another server may be a candidate at the same time
+	for range maxElections {
+		if followedLeader(t.See()) == id {
+			break
+		}
+		if t.Leader() != id {
+			t.Timeout(id)
+		}
+		t.Wait(Millis(60))
+	}
+	if t.Leader() != id {
+		t.Campaign(id) // unlike Timeout, it explains a server that starts no election
+	}
+
+	expectation := fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id)
+	t.Explain(t.explainUncommitted).Until(soon, expectation, func() bool {
+		state := &t.Server(id).Raft
+		return followedLeader(t.See()) == id && state.Commit == state.Last()
+	})
+}
+
+// explainUncommitted adds the state of the log and a likely cause to the error of a missing commit.
+func (t *T) explainUncommitted(err error) error {
+	return Hint(t.Stands(err), "%s", t.NoEntryOfItsOwn())
 }

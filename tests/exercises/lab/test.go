@@ -52,61 +52,62 @@ func Settings(lines ...string) func(*script.Config) {
 	}
 }
 
-// perform runs a test on a seed, and returns the run that decides it. The run has no session if it
-// could not begin. begin is called with each run before its first action. standin.go explains the second attempt.
-func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*Run)) (*Run, error) {
-	attempt := func(code cluster.Code) (*Run, error) {
-		r, err := t.open(e, code, seed)
+// perform runs a test on a seed, and returns the outcome that decides it. begin is called with each run before its
+// first action. standin.go explains the second attempt.
+func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*Run)) *outcome {
+	attempt := func(code cluster.Code) *outcome {
+		r, err := newRun(e, t, code, seed)
 		if err != nil {
-			return new(Run), err
+			return &outcome{err: err}
 		}
 		begin(r)
-		if err := guarded(r, t.Play); err != nil {
-			return r, err
+		err = guarded(func() error { return t.Play(r) })
+		if err == nil {
+			err = r.End()
 		}
-		return r, r.End()
+		return &outcome{err: err, session: r.Session, monitor: &r.monitor, code: r.Code}
 	}
 	if t.Machine == "" {
 		return attempt(code)
 	}
 
 	mixed, replaced := withStandIn(code, t.Machine)
-	r, err := attempt(mixed)
-	if _, probed := errors.AsType[*spy.Failure](err); err == nil || probed || r.Session == nil {
-		return r, err
+	first := attempt(mixed)
+	if _, probed := errors.AsType[*spy.Failure](first.err); first.err == nil || probed || first.session == nil {
+		return first
 	}
-	r.standIn = replaced
-	own, ownErr := attempt(code)
-	if ownErr == nil {
-		return own, nil
+	own := attempt(code)
+	if own.err == nil {
+		return own
 	}
-	sameSymptom := own.Session != nil && own.symptom(ownErr) == r.symptom(err)
-	if sameSymptom {
-		return own, ownErr
+	failsAlike := own.session != nil && own.failureKind() == first.failureKind()
+	if failsAlike {
+		return own
 	}
-	return r, err
+	first.standIn = replaced
+	return first
 }
 
 // guarded runs play and converts a panic to an error, because a student's machine may report
 // nonsense that the test does not expect.
-func guarded(r *Run, play func(*Run) error) (err error) {
+func guarded(play func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the test could not go on, because the machines report an impossible state: %v", p)
 		}
 	}()
-	return play(r)
+	return play()
 }
 
 // recordTurns runs a test again that has failed outside a run, and returns the turns of the failing machine. It
 // returns nil if the test does not fail in the same way.
 func (t *Test) recordTurns(e *Exercise, code cluster.Code, seed uint64, first *spy.Failure) []spy.Turn {
 	journal := new(spy.Journal)
-	_, err := t.perform(e, code, seed, func(r *Run) {
+	end := t.perform(e, code, seed, func(r *Run) {
 		r.Code = journal.Around(r.Code)
 		r.Tap.Journal = journal
 	})
-	again, ok := errors.AsType[*spy.Failure](err)
+	again, ok := errors.AsType[*spy.Failure](end.err)
 	if !ok || again.Mismatch() == nil || again.Mismatch().Mistake != first.Mismatch().Mistake {
 		return nil
 	}

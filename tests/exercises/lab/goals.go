@@ -1,0 +1,89 @@
+package lab
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/raft"
+)
+
+// goal is a state that every undisturbed run with the same state of the network must reach. Unlike the conditions
+// that tests write, it refers to no particular run. So a run that misses it can be reduced.
+type goal struct {
+	what string // the expected state, as a sentence
+	key  string // a key whose value determines the goal, or ""
+	// instead describes the actual state of a session, or returns "" if it has reached the goal. see returns a view
+	// of that session. Views are expensive, so a goal asks for one only if it needs it.
+	instead func(s *cluster.Session, see func() *cluster.View) string
+}
+
+// leaderElected is the goal of [Run.Elected].
+func leaderElected() *goal {
+	instead := func(_ *cluster.Session, see func() *cluster.View) string {
+		if followedLeader(see()) == raft.None {
+			return stillNotSo
+		}
+		return ""
+	}
+	return &goal{what: "a leader should be elected and followed by a majority", instead: instead}
+}
+
+// clientsAnswered is the goal of [Run.Answered]. An empty list means all clients.
+func clientsAnswered(clients []kv.ClientID) *goal {
+	instead := func(s *cluster.Session, see func() *cluster.View) string {
+		expected := clients
+		if len(expected) == 0 {
+			expected = clientsIn(see())
+		}
+		if busy := busyAmong(s, expected); len(busy) > 0 {
+			return fmt.Sprintf("%v still waits", busy[0])
+		}
+		return ""
+	}
+	return &goal{what: "every client should have its answer", instead: instead}
+}
+
+// valueStored is the goal of [Run.Everywhere].
+func valueStored(key, value string, servers []raft.ID) *goal {
+	who := "every server"
+	if len(servers) == 1 {
+		who = servers[0].String()
+	}
+	instead := func(_ *cluster.Session, see func() *cluster.View) string {
+		for _, id := range servers {
+			if got := valueOn(serverIn(see(), id), key); got != value {
+				return fmt.Sprintf("%v has %q", id, got)
+			}
+		}
+		return ""
+	}
+	return &goal{what: fmt.Sprintf("%s should have %q at %s", who, value, key), key: key, instead: instead}
+}
+
+// statesEqual is the goal of [Run.Alike].
+func statesEqual() *goal {
+	instead := func(_ *cluster.Session, see func() *cluster.View) string { return stateDifference(see()) }
+	return &goal{what: "all servers should have the same state", instead: instead}
+}
+
+// stateDifference describes the first difference between two servers, or returns "".
+func stateDifference(v *cluster.View) string {
+	a := &v.Servers[0]
+	for i := range v.Servers[1:] {
+		b := &v.Servers[i+1]
+		if a.KV.Applied != b.KV.Applied {
+			return fmt.Sprintf("%v has applied the log up to index %d, %v up to %d", a.ID, a.KV.Applied, b.ID, b.KV.Applied)
+		}
+		if len(a.KV.Keys) != len(b.KV.Keys) {
+			return fmt.Sprintf("%v has %s, %v has %d", a.ID, plain.Plural(len(a.KV.Keys), "key", "keys"), b.ID, len(b.KV.Keys))
+		}
+		for k := range a.KV.Keys {
+			if x, y := a.KV.Keys[k], b.KV.Keys[k]; x.Key != y.Key || string(x.Value) != string(y.Value) {
+				return fmt.Sprintf("%v has %q at %s, %v has %q at %s", a.ID, x.Value, x.Key, b.ID, y.Value, y.Key)
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,90 @@
+package lab
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// viewOf returns a view that shares no memory with other views.
+func viewOf(s *cluster.Session) *cluster.View {
+	v := new(cluster.View)
+	s.View(v)
+	return v
+}
+
+// serverIn returns the state of a server. A server that does not exist is returned as a crashed one.
+func serverIn(v *cluster.View, id raft.ID) *cluster.ServerView {
+	if s := v.Server(id); s != nil {
+		return s
+	}
+	return &cluster.ServerView{ID: id}
+}
+
+// leaderIn returns the leader with the highest term, or raft.None.
+func leaderIn(v *cluster.View) raft.ID {
+	if l := v.Leader(); l != nil {
+		return l.ID
+	}
+	return raft.None
+}
+
+// followedLeader returns the leader with the highest term if a majority of the servers are in that term
+// and are not candidates.
+func followedLeader(v *cluster.View) raft.ID {
+	l := v.Leader()
+	if l == nil {
+		return raft.None
+	}
+	n := 0
+	for i := range v.Servers {
+		if s := &v.Servers[i]; s.Up && s.Raft.Term == l.Raft.Term && (s.ID == l.ID || s.Raft.Role == raft.Follower) {
+			n++
+		}
+	}
+	if n < raft.Quorum(len(v.Servers)) {
+		return raft.None
+	}
+	return l.ID
+}
+
+// serversExcept returns all servers except the given ones, in order.
+func serversExcept(v *cluster.View, but ...raft.ID) []raft.ID {
+	var others []raft.ID
+	for i := range v.Servers {
+		if id := v.Servers[i].ID; !slices.Contains(but, id) {
+			others = append(others, id)
+		}
+	}
+	return others
+}
+
+// clientsIn returns one ID for each client of a view, from C1 on.
+func clientsIn(v *cluster.View) (clients []kv.ClientID) {
+	for i := range v.Clients {
+		clients = append(clients, kv.ClientID(i+1))
+	}
+	return clients
+}
+
+// busyAmong returns those of the clients that wait for a reply.
+func busyAmong(s *cluster.Session, clients []kv.ClientID) (busy []kv.ClientID) {
+	for _, c := range clients {
+		if s.Busy(c) {
+			busy = append(busy, c)
+		}
+	}
+	return busy
+}
+
+// valueOn returns the value of a key on a server.
+func valueOn(s *cluster.ServerView, key string) string {
+	for _, pair := range s.KV.Keys {
+		if pair.Key == key {
+			return string(pair.Value)
+		}
+	}
+	return ""
+}
