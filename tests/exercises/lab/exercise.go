@@ -225,7 +225,7 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 
 	var tap spy.Tap // it has no listeners, but its machines call spy.OnStep
 	if o.Scenario != nil {
-		r, err := openReplay(tap.Around(code, nil), rules{judged: e.Judged, waitsForProgress: e.waitsForProgress}, o.Scenario)
+		r, err := openReplay(tap.Around(code, nil), rulesOf(e), o.Scenario)
 		if err != nil {
 			return err
 		}
