@@ -40,7 +40,7 @@ func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluste
 		return err
 	}
 
-	failed := &courseFailure{Failure: f}
+	failed := &courseFailure{Failure: f, session: session}
 	if len(f.Violations) > 0 && f.Violations[0].Property == check.Progress {
 		failed.cause = driver.NoEntryOfItsTerm(viewOf(session))
 	}
@@ -50,7 +50,8 @@ func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluste
 // courseFailure is a failure that has its own run.
 type courseFailure struct {
 	*suite.Failure
-	cause string // the likely cause of the first violation, or ""
+	session *cluster.Session
+	cause   string // the likely cause of the first violation, or ""
 }
 
 // Error describes the failure, or the first violation if there is one.

@@ -23,9 +23,12 @@ import (
 
 // failedTest is the failure of a test on one seed.
 type failedTest struct {
-	*outcome
-	exercise    *Exercise
-	replayRules rules
+	err      error
+	exercise *Exercise
+	code     cluster.Code
+	standIn  string           // see outcome
+	session  *cluster.Session // the run that has failed; replays never change it
+	rules    rules            // of session and of its replays
 
 	// The kinds of errors that err contains. Each may be nil.
 	violation *violation
@@ -39,9 +42,6 @@ type failedTest struct {
 	scenario *script.Scenario
 	at       time.Duration
 	reduced  bool // scenario is smaller than the run of the test
-	// wholeRun has the servers' state for the report if the scenario is not reduced. It is the test's session, or the
-	// latest replay of all steps. A test of Course needs that replay, because its own session never begins.
-	wholeRun *cluster.Session
 
 	// cause is a mistake that the test does not look for, but that makes it fail, or "". If sufficient is set,
 	// the error of the test would only mislead.
@@ -54,7 +54,7 @@ type failedTest struct {
 // newFailedTest returns the failure of a run that has ended with an error.
 func newFailedTest(e *Exercise, end *outcome) *failedTest {
 	err := end.err
-	f := &failedTest{outcome: end, exercise: e, replayRules: end.monitor.rules, wholeRun: end.session}
+	f := &failedTest{err: err, exercise: e, code: end.code, standIn: end.standIn, session: end.session, rules: end.monitor.rules}
 	f.violation = violationOf(err)
 	f.late, _ = errors.AsType[*late](err)
 	f.timed, _ = errors.AsType[*timedError](err)
@@ -65,7 +65,8 @@ func newFailedTest(e *Exercise, end *outcome) *failedTest {
 	f.scenario = driver.Run{Session: end.session}.Recorded()
 	f.at = end.session.Now().Duration()
 	if course, ok := errors.AsType[*courseFailure](err); ok { // it has its own run, in which all properties count
-		f.replayRules.judged = check.Properties()
+		f.session = course.session
+		f.rules.judged = check.Properties()
 		f.scenario = course.Scenario
 		f.at = course.Scenario.Config.For
 	}
@@ -92,7 +93,10 @@ func (f *failedTest) diagnose(sources []string) {
 	} else {
 		f.advice = Forbidden(sources)
 	}
-	f.advice = joinSentences(f.advice, f.standInNote())
+	if f.standIn != "" {
+		note := fmt.Sprintf("In this run, a simple %s of the course replaces yours, so your program cannot open it", f.standIn)
+		f.advice = joinSentences(f.advice, note)
+	}
 	if f.finding != nil { // it judges no machine
 		return
 	}
@@ -159,19 +163,16 @@ func (f *failedTest) reduce(effort *hunt.Effort) {
 		return
 	}
 
-	latest := f.session
 	judge := func(sc *script.Scenario) (netsim.Time, uint64, bool) {
-		r, err := openReplay(f.code, f.replayRules, sc)
+		r, err := openReplay(f.code, f.rules, sc)
 		if err != nil {
 			return 0, 0, false
 		}
-		latest = r.session
 		at, ok := failsAlike(r)
 		return at, uint64(r.session.Events()), ok
 	}
 	small, at := smaller(f.scenario, judge, effort)
-	if small == nil { // the search has replayed only the whole scenario, if any
-		f.wholeRun = latest
+	if small == nil {
 		return
 	}
 
@@ -196,9 +197,9 @@ func (f *failedTest) reducedViolation() string {
 // scenarioViolation returns the violation in f.scenario with its session, or nil if it does not repeat.
 func (f *failedTest) scenarioViolation() (*violation, *cluster.Session) {
 	if !f.reduced {
-		return f.violation, f.wholeRun
+		return f.violation, f.session
 	}
-	r, err := openReplay(f.code, f.replayRules, f.scenario)
+	r, err := openReplay(f.code, f.rules, f.scenario)
 	if err != nil {
 		return nil, nil
 	}
@@ -266,7 +267,7 @@ func (f *failedTest) scenarioLate() *late {
 	if !f.reduced {
 		return f.late
 	}
-	r, err := openReplay(f.code, f.replayRules, f.scenario)
+	r, err := openReplay(f.code, f.rules, f.scenario)
 	if err != nil {
 		return f.late
 	}
@@ -274,7 +275,7 @@ func (f *failedTest) scenarioLate() *late {
 
 	short := *f.late
 	short.but = short.goal.instead(r.session, r.see)
-	short.pauses = f.replayRules.pauseAllowance(r.session, short.within)
+	short.pauses = f.rules.pauseAllowance(r.session, short.within)
 	if short.stall.text != "" {
 		short.stall = r.monitor.diagnosis(r.session, r.see()).stall()
 	}

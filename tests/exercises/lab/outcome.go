@@ -2,7 +2,6 @@ package lab
 
 import (
 	"errors"
-	"fmt"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -20,14 +19,6 @@ type outcome struct {
 
 // isDirected reports whether a listener of [Run.Tap] has found the failure.
 func (o *outcome) isDirected() bool { return errors.Is(o.err, o.monitor.fault) }
-
-// standInNote returns a sentence for the failure of a run with a stand-in, and otherwise "".
-func (o *outcome) standInNote() string {
-	if o.standIn == "" {
-		return ""
-	}
-	return fmt.Sprintf("In this run, a simple %s of the course replaces yours, so your program cannot open it", o.standIn)
-}
 
 // failureKind is the kind of a failure, without its time and its place.
 type failureKind struct {
