@@ -215,10 +215,10 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 	}
 	code = e.Taught(code)
 
-	session := new(*cluster.Session) // points to the variable with the present session, which a test may replace
+	session := func() *cluster.Session { return nil } // a function, because a test may replace its session
 	if o.Marks != nil {
 		spy.OnStep = func(machine string, probe bool) func() {
-			return prints.Mark(o.Marks, stepLabel(*session, machine, probe))
+			return prints.Mark(o.Marks, stepLabel(session(), machine, probe))
 		}
 		defer func() { spy.OnStep = nil }()
 	}
@@ -229,14 +229,16 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 		if err != nil {
 			return err
 		}
-		session = &r.session
+		session = func() *cluster.Session { return r.session }
 		return r.play(o.Until)
 	}
 	if e.Tests[i].course {
-		return playCourse(o.Test, tap.Around(code, nil), o.Seed, func(s *cluster.Session) { session = &s })
+		return playCourse(o.Test, tap.Around(code, nil), o.Seed, func(s *cluster.Session) {
+			session = func() *cluster.Session { return s }
+		})
 	}
 	end := e.Tests[i].perform(e, code, o.Seed, func(r *Run) {
-		session = &r.Session
+		session = func() *cluster.Session { return r.Session }
 		r.collectsPrints = o.Marks != nil
 	})
 	return end.err

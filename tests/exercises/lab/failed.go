@@ -206,6 +206,16 @@ func (f *failedTest) scenarioViolation() (*violation, *cluster.Session) {
 	return r.firstViolation(), r.session
 }
 
+// description is the message of a failure for the run that the student gets to see. Unlike Result.Reason, it
+// describes the reduced run, because the servers of its sentence must be those of the logs.
+type description struct {
+	text, hint string
+	// place has the time of the failure, and the entry that the text names. For a violation, it is that violation.
+	place check.Violation
+	// repeats means that a replay gives the run that the text describes.
+	repeats bool
+}
+
 // describe returns the message for the scenario of the failure.
 func (f *failedTest) describe() description {
 	d := description{text: f.err.Error(), place: check.Violation{At: netsim.Time(f.at)}, repeats: f.unsound == nil}

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -61,6 +62,20 @@ type Result struct {
 	report  *details // nil if Reason says all
 	notRun  bool     // the supervisor has abandoned the exercise before this test
 	starved bool     // it has got too little processor time; for a check, NotGraded cannot say that
+}
+
+// details is the report of a failure without its commands. A worker sends it to its supervisor.
+type details struct {
+	failure.Report
+	// Passages has the last turns of the machine that the facts are about.
+	Passages []passage
+}
+
+// with returns the report with some of the passages below its facts.
+func (d *details) with(passages []passage) failure.Report {
+	report := d.Report
+	report.Facts = slices.Concat(report.Facts, slices.Concat(passages...))
+	return report
 }
 
 // addFinding gives a result the points of a finding, and its run if it has one.
