@@ -94,7 +94,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 			p.example("without", "raftarium run election-restriction --explain") + `
   raftarium run figure-8 --explain --about entry:2
   raftarium run figure-8 --at 1.6s --picture c.svg` +
-			p.example("without", "raftarium run figure-7 --at 0s --about electable:s3") +
+			p.example("without", "raftarium run figure-7 --at 350ms --about electable:s3") +
 			p.example("without", "raftarium run lesson-6 --sheet worksheet.html") +
 			p.example("without", "raftarium run puzzle-2 --solve"),
 		Args:              scenarioArg,
