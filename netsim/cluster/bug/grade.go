@@ -13,26 +13,26 @@ import (
 	"raftarium/raft"
 )
 
-// Answer is a student's diagnosis of a bug. A zero field is an omitted part.
+// Answer is a student's diagnosis of a bug. Unanswered parts are zero.
 type Answer struct {
 	Property check.Property
 	Event    netsim.EventID
 	Rule     string
 }
 
-// Standard returns the answer with the names of the property and the rule in their standard
-// form: without capitals, quotes and blanks around, and with hyphens in the rule.
+// Standard normalizes the property and rule names. It lowercases them, trims quotes and spaces, and hyphenates the
+// rule.
 func (a Answer) Standard() Answer {
-	plain := func(s string) string {
+	normalize := func(s string) string {
 		return strings.Join(strings.Fields(strings.ToLower(strings.Trim(s, " \t\"'`“”„‟«»‘’‚"))), " ")
 	}
-	a.Property = check.Property(plain(string(a.Property)))
-	a.Rule = strings.NewReplacer(" ", "-", "_", "-").Replace(plain(a.Rule))
+	a.Property = check.Property(normalize(string(a.Property)))
+	a.Rule = strings.NewReplacer(" ", "-", "_", "-").Replace(normalize(a.Rule))
 	return a
 }
 
-// The points for the parts of an answer. A later faulty event earns half the points, and so does
-// an event that follows a faulty one in a chain of causes.
+// Points for each part of an answer. Naming a later faulty event earns half credit, as does an event that follows a
+// faulty one in a causal chain.
 const (
 	PointsProperty = 1
 	PointsEvent    = 2
@@ -44,19 +44,19 @@ const (
 type Part struct {
 	Right  bool `json:"right"`
 	Points int  `json:"points"`
-	Of     int  `json:"of"` // the possible points
+	Of     int  `json:"of"` // maximum points
 	// Hint explains a wrong answer without revealing the solution.
 	Hint string `json:"hint,omitempty"`
 }
 
-// Marks has the grades for all parts of an answer.
+// Marks holds the grades for all parts of an answer.
 type Marks struct {
 	Property Part `json:"property"`
 	Event    Part `json:"event"`
 	Rule     Part `json:"rule"`
 }
 
-// Points is the sum of the parts.
+// Points returns the total score.
 func (m *Marks) Points() int { return m.Property.Points + m.Event.Points + m.Rule.Points }
 
 // Why describes the wrong parts of the answer. It returns "" if there are none.
@@ -77,7 +77,7 @@ func (m *Marks) Why() string {
 	return strings.Join(wrong, "; ")
 }
 
-// Full reports whether the answer earns all points.
+// Full reports whether the answer earns full credit.
 func (m *Marks) Full() bool { return m.Points() == Points }
 
 // Check returns an error if the answer names an unknown property or rule. Omitted parts are
@@ -87,11 +87,11 @@ func (a *Answer) Check(rules []raft.Rule) error {
 	for _, r := range rules {
 		names = append(names, r.Name)
 	}
-	return errors.Join(inPart("property", checkProperty(a.Property)), inPart("rule", checkRule(a.Rule, names)))
+	return errors.Join(prefixError("property", checkProperty(a.Property)), prefixError("rule", checkRule(a.Rule, names)))
 }
 
-// inPart adds the part of an answer to an error, which may be nil.
-func inPart(part string, err error) error {
+// prefixError prefixes a non-nil err with the name of an answer part.
+func prefixError(part string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -132,7 +132,6 @@ func (s *Solution) Grade(code cluster.Code, a Answer) (Marks, error) {
 	return m, s.gradeRule(&m.Rule, code, a.Rule)
 }
 
-// markRight gives the part all its points.
 func (p *Part) markRight() {
 	p.Right = true
 	p.Points = p.Of
@@ -153,9 +152,9 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 	}
 }
 
-// gradeEvent grades the event of an answer. Its hint says in which direction to search.
+// gradeEvent grades the event that the student named, and hints at which direction to search in.
 func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
-	inChain, afterWrong := s.placeInChains(given)
+	inChain, afterFaulty := s.findInChains(given)
 	isFaulty := slices.Contains(s.Wrong, given)
 	late := given > s.fullCredit[0]
 	switch {
@@ -165,7 +164,7 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
 	case given > s.Violation.Event:
 		p.Hint = fmt.Sprintf("that is after the violation, which shows in event %d", s.Violation.Event)
-	case afterWrong || (late && isFaulty):
+	case afterFaulty || (late && isFaulty):
 		p.Points = p.Of / 2
 		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
@@ -185,21 +184,21 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 	}
 }
 
-// placeInChains reports whether an event is in a chain of causes, and whether a faulty event precedes
-// it there.
-func (s *Solution) placeInChains(id netsim.EventID) (inChain, afterWrong bool) {
+// findInChains reports whether event id is in a causal chain, and whether a faulty event precedes it there.
+func (s *Solution) findInChains(id netsim.EventID) (inChain, afterFaulty bool) {
 	for _, chain := range s.chains {
 		at := slices.IndexFunc(chain, func(r netsim.Record) bool { return r.ID == id })
 		if at >= 0 {
 			inChain = true
-			afterWrong = afterWrong || s.firstWrong(chain[:at]) != 0
+			afterFaulty = afterFaulty || s.firstFaulty(chain[:at]) != 0
 		}
 	}
-	return inChain, afterWrong
+	return inChain, afterFaulty
 }
 
-// gradeRule grades the rule of an answer. For another rule than the missing one, it runs the scenario without
-// that rule in place of the bug. An equal run counts as right, because the student cannot tell the two apart.
+// gradeRule grades the rule that the student named. If it isn't the missing rule, gradeRule reruns the scenario with
+// the named rule switched off instead. An identical run counts as correct, because the student can't tell the two
+// apart.
 func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	switch given {
 	case s.Rule.Name:
@@ -227,16 +226,16 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		return err
 	}
 
-	list := runToViolation(other, netsim.Time(sc.Config.For))
+	violations := runToViolation(other, netsim.Time(sc.Config.For))
 	switch {
-	case len(list) == 0:
+	case len(violations) == 0:
 		p.Hint = fmt.Sprintf("without %s this scenario runs differently, and nothing is violated", given)
-	case other.Digest() == s.digest && list[0] == s.Violation:
+	case other.Digest() == s.digest && violations[0] == s.Violation:
 		p.markRight() // both rules give the same run
-	case list[0].Property == s.Violation.Property:
-		p.Hint = fmt.Sprintf("without %s the same property is violated, but differently: in event %d", given, list[0].Event)
+	case violations[0].Property == s.Violation.Property:
+		p.Hint = fmt.Sprintf("without %s the same property is violated, but differently: in event %d", given, violations[0].Event)
 	default:
-		p.Hint = fmt.Sprintf("without %s this scenario violates %s", given, list[0].Property)
+		p.Hint = fmt.Sprintf("without %s this scenario violates %s", given, violations[0].Property)
 	}
 	return nil
 }

@@ -20,17 +20,17 @@ type Report struct {
 	answer Answer
 }
 
-// Explanation is the solution of a bug, as a report shows it.
+// Explanation is a bug's solution as shown in a report.
 type Explanation struct {
 	Property  check.Property `json:"property"`
-	Violation string         `json:"violation"`       // its text
-	In        netsim.EventID `json:"violation_event"` // the event in which the violation shows
+	Violation string         `json:"violation"`       // the violation's message
+	In        netsim.EventID `json:"violation_event"` // the event that exposes the violation
 	Event     netsim.EventID `json:"event"`           // see Solution.First
 	Happened  string         `json:"happened"`        // describes Event
 	Caused    bool           `json:"in_chain"`        // see Solution.Caused
 	Rule      string         `json:"rule"`
-	Section   string         `json:"section"`             // the source of the rule
-	Summary   string         `json:"summary"`             // of the rule
+	Section   string         `json:"section"`             // where the rule comes from
+	Summary   string         `json:"summary"`             // what the rule says
 	Holds     bool           `json:"holds_with_the_rule"` // see Solution.Holds
 }
 
@@ -63,15 +63,13 @@ func Mark(code cluster.Code, b *cluster.Bug, a Answer, explain bool) (*Report, e
 	return r, nil
 }
 
-// Told is a paragraph of a report, with its indentation in characters. An empty text is an empty
-// line.
+// Told is one paragraph of a report. Indent is in characters, and an empty Text means a blank line.
 type Told struct {
 	Text   string
 	Indent int
 }
 
-// Words returns the report as text: each part with its points and hint, the total, and the
-// solution if there is one.
+// Words formats the report as text: each part with its points and hint, the total, and the solution if there is one.
 func (r *Report) Words() []Told {
 	var out []Told
 	addLine := func(indent int, format string, args ...any) {

@@ -1,8 +1,8 @@
-// Package bug solves seeded bugs (cluster.Bug) and grades answers. A solution names the violated
-// property, the first faulty event, and the missing rule.
+// Package bug solves seeded bugs (cluster.Bug) and grades students' answers. A solution names the violated property,
+// the first faulty event and the missing rule.
 //
-// Solutions are computed. Each machine runs beside a copy that has the same state and follows
-// the rule. An event is faulty if the two behave differently.
+// [Solve] computes it by running each machine alongside a twin that has the same state but follows the rule. An event
+// is faulty if the two behave differently. [Mark] grades an [Answer] and returns a [Report].
 package bug
 
 import (
@@ -20,35 +20,34 @@ import (
 
 // Solution is the diagnosis of a seeded bug.
 type Solution struct {
-	// Violation is the first violation of the run.
+	// Violation is the run's first violation.
 	Violation check.Violation
 	Rule      raft.Rule // the missing rule
-	// First is the event that the student must find. It is the earliest faulty event in Chain and in the
-	// chain of causes of the event that the violation contradicts. If neither chain has one, or the
-	// violation is a stall, it is the first faulty event of the run.
+	// First is the event that the student must find: the earliest faulty event in either Chain or the causal chain of
+	// the event that the violation contradicts. If neither contains one, or the violation is a stall, it's the run's
+	// first faulty event.
 	First netsim.Record
-	// Caused reports that First is in one of these chains.
+	// Caused is true if First is in one of those chains.
 	Caused bool
-	// Chain is the chain of causes of the violation, the first cause first, up to the
-	// event during which it showed.
+	// Chain is the violation's causal chain, from the earliest cause to the event that exposed it.
 	Chain []netsim.Record
 	// Wrong lists all faulty events up to the violation.
 	Wrong []netsim.EventID
 
-	// chains has Chain and the chain of the contradicted event, which may be empty. A stall has no chains.
+	// chains holds Chain and the contradicted event's chain, which may be empty. It's nil for a stall.
 	chains [][]netsim.Record
-	// fullCredit lists the events that earn all points, in order. First is one of them.
+	// fullCredit lists the events that earn full credit, in order. It includes First.
 	fullCredit []netsim.EventID
 
 	bug     *cluster.Bug
-	digest  uint64           // of the run up to the violation
-	session *cluster.Session // at the violation, with a trace of all events
+	digest  uint64           // the run's digest at the violation
+	session *cluster.Session // stopped at the violation, with a full trace
 }
 
-// traceLength is the length of the trace. It exceeds the number of events in any bug's run.
+// traceLength is enough to hold every event in any bug's run.
 const traceLength = 1 << 20
 
-// Scenario reads the scenario of a bug.
+// Scenario parses and validates b's scenario.
 func Scenario(code cluster.Code, b *cluster.Bug) (*script.Scenario, error) {
 	sc, err := script.Parse(strings.NewReader(b.Scenario), b.Name)
 	if err == nil {
@@ -63,7 +62,7 @@ func Scenario(code cluster.Code, b *cluster.Bug) (*script.Scenario, error) {
 	return sc, nil
 }
 
-// Solve runs the scenario of a bug and returns the diagnosis.
+// Solve runs b's scenario and diagnoses the bug.
 func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	sc, err := Scenario(code, b)
 	if err != nil {
@@ -75,17 +74,17 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 		s.Rule = rules[at]
 	}
 
-	// With Twins, each machine runs beside a copy that follows the rule. Departures lists their differences.
+	// Twins runs each machine alongside a copy that follows the rule, and Departures lists where they differ.
 	s.session, err = cluster.Open(code, sc, cluster.Options{Trace: traceLength, Twins: true})
 	if err != nil {
 		return nil, fmt.Errorf("the bug %s: %w", b.Name, err)
 	}
-	list := runToViolation(s.session, netsim.Time(sc.Config.For))
-	if len(list) == 0 {
+	violations := runToViolation(s.session, netsim.Time(sc.Config.For))
+	if len(violations) == 0 {
 		return nil, fmt.Errorf("the scenario of the bug %s violates nothing", b.Name)
 	}
 
-	s.Violation = list[0]
+	s.Violation = violations[0]
 	s.digest = s.session.Digest()
 	s.Chain = s.session.Causes(s.Violation.Event, traceLength)
 	for _, id := range s.session.Departures() {
@@ -100,7 +99,7 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	return &s, nil
 }
 
-// runToViolation runs a session up to its first violation, or to its end.
+// runToViolation runs s until its first violation, or until time end.
 func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	if !s.AdvanceTo(end) {
 		return s.Judge().Violations()
@@ -108,17 +107,17 @@ func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	return s.Final().Violations
 }
 
-// chooseFirst picks the first wrong event, and the other events that earn all points.
+// chooseFirst picks the first faulty event, and any others that earn full credit.
 //
-// A violation often consists of two events, such as the elections of two leaders, and a student may
-// follow the causes of either. So the first wrong event of each chain is right. If the violation's own
-// chain has none, the first one of the run is right too.
+// A violation often involves two events, such as two leaders being elected, and a student may trace back from either.
+// We therefore accept the first faulty event in each chain. If the violation's own chain has none, we also accept the
+// first in the run.
 func (s *Solution) chooseFirst() {
 	if !isStall(s.Violation.Property) {
 		s.chains = [][]netsim.Record{s.Chain, s.session.Causes(s.Violation.Against.Event, traceLength)}
 	}
 	for _, chain := range s.chains {
-		if id := s.firstWrong(chain); id != 0 {
+		if id := s.firstFaulty(chain); id != 0 {
 			s.fullCredit = append(s.fullCredit, id)
 		}
 	}
@@ -130,14 +129,14 @@ func (s *Solution) chooseFirst() {
 	}
 	s.First = s.event(first)
 
-	if !s.Caused || s.firstWrong(s.Chain) == 0 {
+	if !s.Caused || s.firstFaulty(s.Chain) == 0 {
 		s.fullCredit = append(s.fullCredit, s.Wrong[0])
 	}
 	slices.Sort(s.fullCredit)
 }
 
-// firstWrong returns the first faulty event of a chain, or 0.
-func (s *Solution) firstWrong(chain []netsim.Record) netsim.EventID {
+// firstFaulty returns the first faulty event in chain, or 0.
+func (s *Solution) firstFaulty(chain []netsim.Record) netsim.EventID {
 	for i := range chain {
 		if slices.Contains(s.Wrong, chain[i].ID) {
 			return chain[i].ID
@@ -149,7 +148,7 @@ func (s *Solution) firstWrong(chain []netsim.Record) netsim.EventID {
 // isStall reports whether p is a liveness property.
 func isStall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
 
-// event is the record of an event of the run.
+// event looks up id in the trace.
 func (s *Solution) event(id netsim.EventID) netsim.Record {
 	if r, ok := s.session.Trace(id); ok {
 		return *r
@@ -157,7 +156,7 @@ func (s *Solution) event(id netsim.EventID) netsim.Record {
 	return netsim.Record{ID: id} // unreachable: the trace holds the whole run
 }
 
-// Holds reports whether the same scenario violates nothing without the bug.
+// Holds reports whether the same scenario passes without the bug.
 func (s *Solution) Holds(code cluster.Code) (bool, error) {
 	sc, err := Scenario(code, s.bug)
 	if err != nil {

@@ -15,10 +15,10 @@ import (
 	"raftarium/raft"
 )
 
-// random is a source of numbers that is the same on every platform.
+// random generates the same pseudorandom numbers on every platform.
 type random struct{ seed, count uint64 }
 
-// below draws a number from 0 to n-1. The two constants are arbitrary, but a change alters all questions.
+// below returns a number in [0, n). The two constants are arbitrary, but changing them changes every question.
 func (r *random) below(n int) int {
 	r.count++
 	return int(netsim.Below(netsim.Mix(netsim.Mix(r.seed, 0x9e3779b97f4a7c15)^r.count, 0x8ebc6af09c88c6e3), uint64(n)))
@@ -34,19 +34,19 @@ func (r *random) shuffledServers(n int) []raft.ID {
 	return ids
 }
 
-// latency is that of each message.
+// latency is the fixed message latency.
 const latency = 8 * time.Millisecond
 
-// The waits of a history. A change of them can alter the questions.
+// How long a history waits at each step. Changing these can change the questions.
 const (
 	roundTrip    = 2 * latency
-	electionWait = roundTrip + latency/2  // the votes have arrived, but no message of the new leader
-	repairWait   = 6 * roundTrip          // the leader goes back in the logs of its followers, and sends its entries
-	putWait      = repairWait + roundTrip // the same, with the client's request and reply
-	maxReplyWait = 50 * roundTrip         // in addition, for a client that gets no reply
+	electionWait = roundTrip + latency/2  // the votes have arrived, but the new leader's messages haven't
+	repairWait   = 6 * roundTrip          // the leader backs up through its followers' logs and sends its entries
+	putWait      = repairWait + roundTrip // the same, plus the client's request and reply
+	maxReplyWait = 50 * roundTrip         // extra time for a client that hasn't had a reply
 )
 
-// config returns the settings of all runs: a perfect network, and one client without a workload.
+// config returns the settings for every run: a perfect network, and one client without a workload.
 func config(servers int) script.Config {
 	c := script.DefaultConfig()
 	c.Servers = servers
@@ -56,17 +56,17 @@ func config(servers int) script.Config {
 	return c
 }
 
-// history is a random run from empty logs. It proves that its last logs are possible.
+// history is a random run that starts from empty logs, and so proves that its final logs are possible.
 type history struct {
 	session *cluster.Session
 	*random
-	story []string // the events of each term, for the answer
-	err   error    // the first one
+	summaries []string // a description of each term, for the answer
+	err       error    // the first error
 }
 
 // newHistory plays three to five terms.
 func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
-	// As in Figure 2 of the paper, and only the steps start elections.
+	// Use plain Figure 2 Raft, with timeouts so long that only our actions start elections.
 	c := config(servers)
 	rules := code.RuleNames()
 	isUnknown := func(name string) bool { return !slices.Contains(rules, name) }
@@ -86,13 +86,13 @@ func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
 	return h, h.err
 }
 
-// do performs a line of a scenario.
+// do performs one scenario action.
 func (h *history) do(format string, args ...any) {
 	_, err := h.session.Do(fmt.Sprintf(format, args...))
 	h.err = cmp.Or(h.err, err)
 }
 
-// group is a leader with the followers that it still reaches.
+// group is a leader and the followers that it can still reach.
 type group struct {
 	leader    raft.ID
 	followers []raft.ID // in random order
@@ -105,7 +105,7 @@ func (g group) followerNames() string {
 	return cmp.Or(words.Names(slices.Sorted(slices.Values(g.followers))), "no follower")
 }
 
-// connect leaves the servers of a group connected to each other, and to no other server.
+// connect partitions g's servers off from the rest.
 func (h *history) connect(g group) {
 	ids := append([]raft.ID{g.leader}, g.followers...)
 	if len(ids) == h.session.Config().Servers {
@@ -115,13 +115,12 @@ func (h *history) connect(g group) {
 	}
 }
 
-// playTerm elects a leader, which reaches fewer and fewer servers and then crashes. So its entries
-// reach different servers, and the logs diverge as in Figure 7 of the paper. For example, S3 sends its first
-// entry to S1 and S5, and its second one only to S5.
+// playTerm elects a leader that can reach fewer and fewer servers and then crashes, so that the logs diverge as in
+// Figure 7 of the paper. For example, S3 sends its first entry to S1 and S5, but its second only to S5.
 func (h *history) playTerm(servers int) {
 	g := h.elect(servers)
 	term := h.session.Glance(g.leader).Term
-	text := "" // the events after the election
+	text := "" // describes what follows the election
 
 	// After the first term, a leader reaches at most a bare majority. It may first repair the logs of these
 	// followers, and then lose them too.
@@ -140,14 +139,14 @@ func (h *history) playTerm(servers int) {
 		g = g.keep(h.below(len(g.followers) + 1))
 	}
 
-	h.story = append(h.story, fmt.Sprintf("S%d wins term %d.%s", g.leader, term, text))
+	h.summaries = append(h.summaries, fmt.Sprintf("S%d wins term %d.%s", g.leader, term, text))
 	h.do("note S%d has won term %d.%s Then it crashes and restarts.", g.leader, term, text)
 	h.connect(g.keep(0))
 	h.do("crash %v", g.leader)
 	h.do("restart %v", g.leader)
 }
 
-// elect heals the network, and elects a random one of the servers that can win.
+// elect heals the network and elects a random electable server.
 func (h *history) elect(servers int) group {
 	ids := h.shuffledServers(servers)
 	canWin := func(id raft.ID) bool {
@@ -168,7 +167,7 @@ func (h *history) elect(servers int) group {
 	return g
 }
 
-// repairLogs lets a leader send its older entries. It returns a sentence, or "" if no log changes.
+// repairLogs lets the leader replicate its older entries. It returns a description, or "" if no log changed.
 func (h *history) repairLogs(g group) string {
 	before := logsOf(h.session)
 	h.session.Advance(repairWait)
@@ -178,7 +177,7 @@ func (h *history) repairLogs(g group) string {
 	return " Its older entries reach " + g.followerNames() + "."
 }
 
-// appendEntry lets a leader append an entry and send it to its group. It returns a sentence.
+// appendEntry has the leader append an entry and send it to its group, and returns a description.
 func (h *history) appendEntry(g group, term raft.Term) string {
 	h.connect(g)
 	h.do("put c1 x %d via %v", term, g.leader)
@@ -189,7 +188,7 @@ func (h *history) appendEntry(g group, term raft.Term) string {
 	return fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(g.leader).Stored, g.followerNames())
 }
 
-// logsOf returns the terms on all disks.
+// logsOf returns each server's log on disk, as a list of terms.
 func logsOf(s *cluster.Session) [][]raft.Term {
 	logs := make([][]raft.Term, s.Config().Servers)
 	for k, id := range script.FirstServers(len(logs)) {

@@ -12,11 +12,11 @@ import (
 	"raftarium/raft"
 )
 
-// builder turns events into the steps of players and the actions of a scenario. It reads the tape in
-// order, checks each event, and passes it to the part that handles it.
+// builder converts a tape into player steps and scenario actions. It validates each event in turn, and dispatches it to
+// the component that handles it.
 type builder struct {
 	timeline          // the steps and actions so far
-	servers  []server // by their number on the tape, which is ID-1; nil before the first Boot or Founders
+	servers  []server // indexed by tape number (ID-1); nil until the first Boot or Founders
 	clients  *clients
 	commands *commands
 	budget   *budget
@@ -24,10 +24,10 @@ type builder struct {
 
 	description description
 
-	// These parts are zero until there are servers.
+	// These components are set up by bootAll.
 	links    links
 	messages messages
-	lab      lab
+	lab      labRun
 	real     realRun
 }
 
@@ -40,21 +40,20 @@ func newBuilder() *builder {
 	b.clients = newClients(&b.timeline, b.playback, b.budget)
 	b.commands = newCommands(b.playback, b.budget)
 	b.description = description{timeline: &b.timeline, budget: b.budget, playback: b.playback, judged: []check.Property{}}
-	b.track.batches.add() // row 0 stands for no entries
+	b.track.batches.add() // reserve row 0 for the empty batch
 	return b
 }
 
-// add handles the next event of the tape.
 func (b *builder) add(e *tape.Event) error {
 	if b.servers != nil {
-		b.links.relinkBefore(e)
+		b.links.flushBefore(e)
 	}
 	b.timeline.advanceTo(e.At)
 	if b.servers == nil {
 		if e.Kind == tape.Boot && e.N >= 1 && e.N <= tape.MaxServers {
 			b.bootAll(e.N)
 		} else if e.Kind == tape.Founders {
-			b.addFounders(e.Server+1, e.N) // Server is the highest number of the run
+			b.addFounders(e.Server+1, e.N) // e.Server is the run's highest server number
 		}
 	}
 
@@ -81,12 +80,12 @@ func (b *builder) add(e *tape.Event) error {
 	return nil
 }
 
-// eventGroup selects the handler of an event. Events of the first two groups always have a Server.
+// eventGroup determines which handler gets an event. Server and process events always name a Server.
 type eventGroup uint8
 
 const (
 	serverEvent  eventGroup = iota
-	processEvent            // only real processes have it
+	processEvent            // real runs only
 	clientEvent
 	annotation
 )
@@ -104,8 +103,8 @@ func groupOf(e *tape.Event) eventGroup {
 	return annotation
 }
 
-// isPossible reports whether the run can have this event now. The file may come from anywhere, so it
-// may claim, for example, a step of a server that is down.
+// isPossible reports whether e can occur at this point in the run. The file is untrusted, and might claim, for example,
+// that a crashed server took a step.
 func (b *builder) isPossible(e *tape.Event, group eventGroup) bool {
 	if e.Server >= len(b.servers) {
 		return false
@@ -113,7 +112,7 @@ func (b *builder) isPossible(e *tape.Event, group eventGroup) bool {
 	running := e.Server != tape.None && !b.servers[e.Server].down
 	switch group {
 	case serverEvent:
-		if e.Kind == tape.Send { // the network makes a copy even if the sender is down
+		if e.Kind == tape.Send { // the network can duplicate a crashed sender's message
 			return !b.playback.Real() && (running || e.Site == tape.Copy)
 		}
 		return running || e.Kind == tape.Boot
@@ -125,14 +124,14 @@ func (b *builder) isPossible(e *tape.Event, group eventGroup) bool {
 	return true
 }
 
-// addServerEvent handles an event of the group serverEvent. The meaning of e.N depends on the kind:
+// addServerEvent handles a serverEvent. The meaning of e.N depends on the kind:
 //
-//	Boot             the size of the cluster
-//	Crash            the reason
-//	Pause            1 for a pause, and 0 for its end
-//	Links            a bit for each unreachable server
-//	Deliver          the number of the message
-//	Apply, Restore   the last index
+//	Boot             cluster size
+//	Crash            reason
+//	Pause            1 to pause, 0 to resume
+//	Links            bitmask of unreachable servers
+//	Deliver          message number
+//	Apply, Restore   last index
 func (b *builder) addServerEvent(e *tape.Event) {
 	switch s := &b.servers[e.Server]; e.Kind {
 	case tape.Boot:
@@ -141,9 +140,9 @@ func (b *builder) addServerEvent(e *tape.Event) {
 		b.crash(s, e.N)
 	case tape.Pause:
 		if e.N == 1 {
-			b.timeline.act(script.Pause{Servers: s.target()})
+			b.timeline.addAction(script.Pause{Servers: s.target()})
 		} else {
-			b.timeline.act(script.Resume{Servers: s.target()})
+			b.timeline.addAction(script.Resume{Servers: s.target()})
 		}
 	case tape.Links:
 		b.links.setCuts(e.Server, serverSet(e.N))
@@ -168,7 +167,7 @@ func (b *builder) addServerEvent(e *tape.Event) {
 	}
 }
 
-// bootAll creates the servers, each with its first step, and the parts that handle their events.
+// bootAll creates the servers, each with its first step, and the components that handle their events.
 func (b *builder) bootAll(servers int) {
 	b.servers = make([]server, servers)
 	for i := range b.servers {
@@ -176,18 +175,19 @@ func (b *builder) bootAll(servers int) {
 		b.timeline.start(&b.servers[i], &state{snapshot: new(raft.Snapshot)})
 	}
 
-	changes := &changes{track: b.track, commands: b.commands, budget: b.budget, snapshotTerms: map[raft.Index]raft.Term{}}
+	differ := &stateDiffer{track: b.track, commands: b.commands, budget: b.budget, snapshotTerms: map[raft.Index]raft.Term{}}
 	b.description.servers = b.servers
 	b.links = links{timeline: &b.timeline, servers: b.servers}
 	b.messages = messages{timeline: &b.timeline, budget: b.budget, servers: servers}
-	b.lab = lab{timeline: &b.timeline, changes: changes, commands: b.commands, budget: b.budget, servers: servers}
+	b.lab = labRun{timeline: &b.timeline, differ: differ, commands: b.commands, budget: b.budget, servers: servers}
 	b.real = realRun{
-		timeline: &b.timeline, changes: changes, messages: &b.messages, budget: b.budget, servers: servers,
-		executions: map[executed][]*tape.Operation{},
+		timeline: &b.timeline, differ: differ, messages: &b.messages, budget: b.budget, servers: servers,
+		executions: map[executionKey][]*tape.Operation{},
 	}
 }
 
-// addFounders begins a run whose servers are down until their first Boot. Founders make the playback Real.
+// addFounders starts a real run, in which each server is down until its first Boot. Setting Founders is what makes
+// playback.Real true.
 func (b *builder) addFounders(servers, founderSet int) {
 	b.bootAll(servers)
 	b.playback.Founders = serverSet(founderSet).ids(servers)
@@ -197,7 +197,8 @@ func (b *builder) addFounders(servers, founderSet int) {
 	}
 }
 
-// boot restarts a server. A first Boot in a lab needs no action, because bootAll has started all servers.
+// boot restarts s if it's down. In a lab run the first Boot does nothing, because bootAll has already started every
+// server.
 func (b *builder) boot(s *server) {
 	if s.down {
 		b.timeline.restart(s)
@@ -206,15 +207,14 @@ func (b *builder) boot(s *server) {
 	}
 }
 
-// crash ends the process of a server. Only a real run shows the reason.
+// crash ends a server's process. The reason is only displayed for real runs.
 func (b *builder) crash(s *server, reason int) {
-	b.timeline.act(script.Crash{Servers: s.target()})
+	b.timeline.addAction(script.Crash{Servers: s.target()})
 	s.down = true
 	s.process.absences = append(s.process.absences, absence{b.timeline.stepTime, reason})
 	s.process.savesUpTo, s.process.saves = nil, 0
 }
 
-// config returns the settings of the scenario.
 func (b *builder) config() script.Config {
 	cfg := script.DefaultConfig()
 	cfg.Servers = len(b.servers)
@@ -223,7 +223,8 @@ func (b *builder) config() script.Config {
 	cfg.Sessions = min(b.description.sessionLimit, script.MaxSessions)
 	cfg.Seed = b.description.seed
 
-	// The tape decides these, so the simulation must add no operations, delay of the disk, end or random latency.
+	// The tape dictates what happens, so turn off the simulation's own workload, disk delay, time limit and random
+	// latency.
 	cfg.Workload = script.NoWorkload
 	cfg.Disk = 0
 	cfg.For = 0
@@ -231,7 +232,7 @@ func (b *builder) config() script.Config {
 	return cfg
 }
 
-// code returns the machines that repeat the run. Their functions capture parts of b, but never b itself.
+// code returns the machines that replay the run. Their closures must not capture b, or it would stay in memory.
 func (b *builder) code() cluster.Code {
 	track, servers := b.track, b.servers
 	steps, operations := b.clients.histories, b.clients.operations
@@ -251,7 +252,7 @@ func (b *builder) code() cluster.Code {
 	return cluster.Code{
 		Raft:     raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
 		Server:   kv.ServerImplementation{Name: name, New: func() kv.Server { return new(empty) }},
-		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{all: steps} }},
+		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{histories: steps} }},
 		Judged:   b.description.judged,
 		Playback: b.playback,
 	}

@@ -8,34 +8,34 @@ import (
 	"raftarium/raft"
 )
 
-// changes derives the effects of steps. The tape has only the states of a server, but the simulation also needs
-// saves for the disk, and applies for the service. The methods change a state, and derive these effects from the
-// difference. Their state must come from timeline.edit, which returns a copy that only the newest step has.
-type changes struct {
+// stateDiffer derives a step's effects. The tape records only server states, but the simulation also needs saves for
+// the disk and applies for the service, so these methods update a state and work out the effects from the difference.
+// The state must come from timeline.edit, so that no earlier step shares it.
+type stateDiffer struct {
 	track    *track
 	commands *commands
 	budget   *budget
 
-	highestApplied raft.Index               // of all servers so far
-	snapshotTerms  map[raft.Index]raft.Term // the term of the last entry of each snapshot
+	highestApplied raft.Index               // across all servers so far
+	snapshotTerms  map[raft.Index]raft.Term // maps a snapshot's last index to its term
 }
 
-// changeLog updates the snapshot and the log of st, and returns the save that does the same to a disk.
+// changeLog updates st's snapshot and log, and returns a save that makes the same change on disk.
 //
-// For example, the log has a, b, c, d at the indexes 1 to 4, and the tape has Base 1, Keep 1 and the
-// Entries c, x. The snapshot takes a, Keep covers b, and c is already there. So the log becomes b, c, x,
-// and the save has the snapshot, From 4, and the entry x.
-func (c *changes) changeLog(st *state, to *tape.State) (save raft.Save) {
+// For example, suppose the log holds a, b, c, d at indexes 1 to 4, and the tape says Base 1, Keep 1, Entries c, x. The
+// snapshot absorbs a, Keep covers b, and c is already there. The log becomes b, c, x, and the save contains the
+// snapshot and entry x, with From set to 4.
+func (d *stateDiffer) changeLog(st *state, to *tape.State) (save raft.Save) {
 	base, oldBase := toIndex(to.Base), st.snapshot.Index
 	if base != oldBase {
-		st.moveSnapshot(base, c.snapshotTerms)
+		st.moveSnapshot(base, d.snapshotTerms)
 		save.Snapshot = st.snapshot
 	}
 
-	// After a restart, the tape repeats the whole log. Entries that the log already has are no change.
+	// After a restart the tape repeats the whole log, so skip entries that we already have.
 	keep := min(to.Keep, len(st.log))
 	added := to.Entries
-	for len(added) > 0 && keep < len(st.log) && c.isSameEntry(&st.log[keep], added[0]) {
+	for len(added) > 0 && keep < len(st.log) && d.isSameEntry(&st.log[keep], added[0]) {
 		keep++
 		added = added[1:]
 	}
@@ -43,10 +43,10 @@ func (c *changes) changeLog(st *state, to *tape.State) (save raft.Save) {
 	truncates := keep < len(st.log)
 	if truncates {
 		st.log = slices.Clip(st.log[:keep]) // earlier states share the array, so the next append must copy it
-		c.budget.spend(keep)                // the cost of that copy
+		d.budget.spend(keep)                // the cost of that copy
 	}
 	for _, e := range added {
-		st.log = append(st.log, c.commands.entry(e, st.last()+1))
+		st.log = append(st.log, d.commands.entry(e, st.last()+1))
 	}
 
 	if truncates || len(added) > 0 || base < oldBase {
@@ -56,12 +56,12 @@ func (c *changes) changeLog(st *state, to *tape.State) (save raft.Save) {
 	return save
 }
 
-func (c *changes) isSameEntry(have *raft.Entry, e tape.Entry) bool {
-	return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, c.commands.entry(e, have.Index).Data)
+func (d *stateDiffer) isSameEntry(have *raft.Entry, e tape.Entry) bool {
+	return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, d.commands.entry(e, have.Index).Data)
 }
 
-// changeIndexes follows changeLog. It keeps commit and applied within the new log.
-func (c *changes) changeIndexes(st *state, to *tape.State) {
+// changeIndexes updates st's indexes, clamping commit and applied to the log. Call it after changeLog.
+func (d *stateDiffer) changeIndexes(st *state, to *tape.State) {
 	if known := to.Commit >= 0; known {
 		st.commit = toIndex(to.Commit)
 	}
@@ -69,15 +69,15 @@ func (c *changes) changeIndexes(st *state, to *tape.State) {
 	st.applied = min(st.applied, st.last())
 	st.next, st.match = to.Next, to.Match
 
-	if st.applied < st.snapshot.Index { // the service takes over the snapshot
+	if st.applied < st.snapshot.Index { // the service restores the snapshot
 		st.applied = st.snapshot.Index
-		c.highestApplied = max(c.highestApplied, st.applied)
-		c.track.applies.add().Snapshot = st.snapshot
+		d.highestApplied = max(d.highestApplied, st.applied)
+		d.track.applies.add().Snapshot = st.snapshot
 	}
 }
 
-// addApply adds the effect that applies the next entries of a log, up to last. It does not change st.
-func (c *changes) addApply(st *state, last raft.Index) {
-	c.track.applies.add().Entries = slices.Clip(st.entriesBetween(st.lastAppliedOrCompacted(), last))
-	c.highestApplied = max(c.highestApplied, last)
+// addApply adds an effect that applies st's unapplied entries up to index last. It doesn't modify st.
+func (d *stateDiffer) addApply(st *state, last raft.Index) {
+	d.track.applies.add().Entries = slices.Clip(st.entriesBetween(st.lastAppliedOrCompacted(), last))
+	d.highestApplied = max(d.highestApplied, last)
 }

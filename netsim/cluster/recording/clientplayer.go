@@ -10,16 +10,16 @@ import (
 	"raftarium/raft"
 )
 
-// clientPlayer repeats the steps of a client.
+// clientPlayer replays a client's recorded steps.
 type clientPlayer struct {
-	all   []clientHistory // by ID-1
-	id    kv.ClientID
-	steps []*clientStep // from the current one on
+	histories []clientHistory // indexed by ID-1
+	id        kv.ClientID
+	steps     []*clientStep // the current and remaining steps
 }
 
 func (p *clientPlayer) Step(ev kv.ClientEvent, _ *kv.ClientEffects) {
 	if start, ok := ev.(*kv.ClientStart); ok {
-		p.id, p.steps = start.ID, p.all[start.ID-1]
+		p.id, p.steps = start.ID, p.histories[start.ID-1]
 		return
 	}
 	p.steps = p.steps[1:]
@@ -58,16 +58,16 @@ func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
 	}
 }
 
-// clientStep is a step of a client, with the state after it.
+// clientStep holds one client step and the resulting state.
 type clientStep struct {
 	cluster.ClientStep
 	at        netsim.Time
-	delivered bool             // a reply causes it
-	open      []kv.Outstanding // the outstanding operations; steps share the array, so each change makes a copy
-	latest    *operation       // the last one that the client has begun, or nil
+	delivered bool             // triggered by a reply
+	open      []kv.Outstanding // outstanding operations; shared between steps, so copy on write
+	latest    *operation       // most recently started, or nil
 }
 
-// find returns the position of an operation in open, or -1 if it has ended.
+// find returns op's index in s.open, or -1 if it has finished.
 func (s *clientStep) find(op *operation) int {
 	return slices.IndexFunc(s.open, func(o kv.Outstanding) bool { return o.Seq == op.Seq })
 }
@@ -80,14 +80,14 @@ func (s *clientStep) begin(op *operation) {
 	s.latest = op
 }
 
-func (s *clientStep) noteTry(op *operation, try uint32, to raft.ID) {
+func (s *clientStep) noteAttempt(op *operation, try uint32, to raft.ID) {
 	if i := s.find(op); i >= 0 {
 		s.open = slices.Clone(s.open)
 		s.open[i] = kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session, Try: try, Server: to}
 	}
 }
 
-// noteReply ends the client's wait, if the reply belongs to its newest try.
+// noteReply stops the client waiting, provided the reply is to its latest attempt.
 func (s *clientStep) noteReply(op *operation, try int) {
 	if i := s.find(op); i >= 0 && int(s.open[i].Try) == try {
 		s.open = slices.Clone(s.open)
@@ -99,12 +99,12 @@ func (s *clientStep) end(position int) {
 	s.open = slices.Concat(s.open[:position], s.open[position+1:])
 }
 
-// clientHistory has the steps of one client. The first one is empty, and stands for its start.
+// clientHistory lists one client's steps. The first is an empty step that represents startup.
 type clientHistory []*clientStep
 
 func (h *clientHistory) last() *clientStep { return (*h)[len(*h)-1] }
 
-// addReplyStep and addTimerStep add a step with the state of the previous one.
+// addReplyStep and addTimerStep append a step that inherits the previous step's state.
 func (h *clientHistory) addReplyStep(at netsim.Time) *clientStep {
 	*h = append(*h, &clientStep{at: at, delivered: true, open: h.last().open, latest: h.last().latest})
 	return h.last()

@@ -11,36 +11,36 @@ import (
 	"raftarium/raft"
 )
 
-// This file turns the events of operations into steps of clients. A step has one cause, which is a timer or
-// a reply, and at most one reaction, which is a request or a result. A redirected Put has three steps:
+// This file converts operation events into client steps. A step has one trigger (a timer or a reply) and at most one
+// reaction (a request or a result). For example, a redirected Put takes three steps:
 //
-//	1 ms   Call, Request           a timer causes it, and it sends try 1
-//	3 ms   ReplyArrives, Request   the refusal causes it, and it sends try 2
-//	6 ms   ReplyArrives, Return    the reply causes it, and it has the result
+//	1 ms   Call, Request           triggered by a timer; sends attempt 1
+//	3 ms   ReplyArrives, Request   triggered by the redirect; sends attempt 2
+//	6 ms   ReplyArrives, Return    triggered by the reply; returns the result
 //
-// A reaction in a later instant than its cause gets a step of its own, with a timer.
+// A reaction that happens later than its trigger gets a separate step, triggered by a timer.
 
-// operation is a call of a client.
+// operation is one client call.
 type operation struct {
 	kv.Command
 	call    *tape.Operation
 	outcome string // see cluster.Playback.Outcome
 }
 
-// operationID has the numbers that the simulation uses: client is a kv.ClientID.
+// operationID identifies an operation using the simulation's numbering, so client is a kv.ClientID.
 type operationID struct{ client, seq int }
 
-// idOf converts the numbers of the tape, where clients count from 0.
+// idOf converts from the tape's numbering, where clients start at 0.
 func idOf(o *tape.Operation) operationID { return operationID{o.Client + 1, o.Seq} }
 
-// messageID identifies the request or the reply of a try.
+// messageID identifies one attempt's request or reply.
 type messageID struct {
 	operationID
-	try   int
-	reply bool
+	attempt int
+	reply   bool
 }
 
-// network has the requests and replies that are sent, and have not arrived so far.
+// network holds the requests and replies that have been sent but haven't arrived.
 type network map[messageID]inTransit
 
 type inTransit struct {
@@ -48,7 +48,7 @@ type inTransit struct {
 	sent netsim.Time
 }
 
-// depart returns a message to or from a server. It counts as lost until arrive gives it its real latency.
+// depart records a message sent to or from server. It counts as lost until arrive sets its real latency.
 func (n network) depart(m messageID, at netsim.Time, server raft.ID, payload any) *cluster.Transit {
 	t := &cluster.Transit{Payload: payload, Server: server, Latency: lostLatency, LostAfter: lostLatency / 2}
 	n[m] = inTransit{t, at}
@@ -62,16 +62,16 @@ func (n network) arrive(m messageID, at netsim.Time) {
 	delete(n, m)
 }
 
-// clients builds the steps of all clients.
+// clients builds every client's steps.
 type clients struct {
-	timeline *timeline // gives each step a time of its own
+	timeline *timeline // assigns each step a unique time
 	playback *cluster.Playback
 	budget   *budget
 
-	histories  []clientHistory            // by ID-1
-	operations map[operationID]*operation // all that have begun
+	histories  []clientHistory            // indexed by ID-1
+	operations map[operationID]*operation // every operation started so far
 	network    network
-	window     int // the most outstanding operations of one client
+	window     int // peak number of outstanding operations per client
 }
 
 func newClients(t *timeline, p *cluster.Playback, b *budget) *clients {
@@ -80,13 +80,13 @@ func newClients(t *timeline, p *cluster.Playback, b *budget) *clients {
 
 func (c *clients) history(op *operation) *clientHistory { return &c.histories[op.Client-1] }
 
-// awaitsReaction reports whether the current event can become the reaction of a step.
+// awaitsReaction reports whether the current event can become the reaction in step s.
 func (c *clients) awaitsReaction(s *clientStep) bool {
-	isCurrent := s.at == c.timeline.stepTime && s.at >= netsim.Time(c.timeline.eventTime) // the newest, and of this instant
+	isCurrent := s.at == c.timeline.stepTime && s.at >= netsim.Time(c.timeline.eventTime) // the newest step, at the current tape time
 	return isCurrent && s.Request == nil && s.Result == nil
 }
 
-// add handles an event of an operation. It ignores one whose earlier events are missing.
+// add handles an operation event, or ignores it if the events leading up to it are missing.
 func (c *clients) add(e *tape.Event, servers []server) {
 	c.budget.spend(operationWork + textWork(len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old)))
 	id := idOf(e.Op)
@@ -98,8 +98,8 @@ func (c *clients) add(e *tape.Event, servers []server) {
 		return
 	}
 
-	requestID := messageID{operationID: id, try: e.Op.Try}
-	replyID := messageID{operationID: id, try: e.Op.Try, reply: true}
+	requestID := messageID{operationID: id, attempt: e.Op.Try}
+	replyID := messageID{operationID: id, attempt: e.Op.Try, reply: true}
 	switch e.Kind {
 	case tape.Request:
 		c.request(op, requestID, e)
@@ -116,7 +116,7 @@ func (c *clients) add(e *tape.Event, servers []server) {
 	}
 }
 
-// call begins an operation, unless it exceeds the limits of the simulation.
+// call starts an operation, unless that would exceed the simulation's limits.
 func (c *clients) call(id operationID, o *tape.Operation) {
 	op := &operation{Command: commandOf(o), call: o}
 	for len(c.histories) < min(int(op.Client), script.MaxClients) {
@@ -136,20 +136,21 @@ func (c *clients) call(id operationID, o *tape.Operation) {
 	c.window = max(c.window, len(s.open))
 }
 
-// request lets a client send the next try of an operation.
+// request records a client sending its next attempt at op.
 func (c *clients) request(op *operation, m messageID, e *tape.Event) {
 	s := c.history(op).last()
 	if !c.awaitsReaction(s) {
 		s = c.history(op).addTimerStep(c.timeline.nextTime())
 	}
 
-	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
+	r := &kv.Request{Command: op.Command, Try: uint32(m.attempt)}
 	s.Request = c.network.depart(m, s.at, serverID(e.Server), r)
-	c.playback.Texts[r] = c.budget.visible(e.Text)
-	s.noteTry(op, r.Try, s.Request.Server)
+	c.playback.Texts[r] = c.budget.escape(e.Text)
+	s.noteAttempt(op, r.Try, s.Request.Server)
 }
 
-// reply lets a server answer a try. raft.Effects has no replies, so it becomes a remark of the server's step.
+// reply records a server's reply to an attempt. raft.Effects can't carry client replies, so it's attached to the
+// server's step as a remark.
 func (c *clients) reply(s *server, op *operation, m messageID, e *tape.Event) {
 	if s.down {
 		return
@@ -161,7 +162,7 @@ func (c *clients) reply(s *server, op *operation, m messageID, e *tape.Event) {
 	r.Swapped = swapped(op.Op.Kind, o.Status)
 	if !known {
 		r.Status = cluster.Uninterpreted
-		r.Value = []byte(c.budget.visible(e.Text))
+		r.Value = []byte(c.budget.escape(e.Text))
 	} else if o.ReadIndex {
 		r.By = kv.ReadsByIndex
 	}
@@ -180,12 +181,12 @@ func (c *clients) receiveRequest(s *server, m messageID) {
 func (c *clients) receiveReply(op *operation, m messageID) {
 	if _, sent := c.network[m]; sent {
 		arrival := c.history(op).addReplyStep(c.timeline.nextTime())
-		arrival.noteReply(op, m.try)
+		arrival.noteReply(op, m.attempt)
 		c.network.arrive(m, arrival.at)
 	}
 }
 
-// result ends an operation, in the step that has received its reply if that is still possible.
+// result completes op, if possible in the same step that received its reply.
 func (c *clients) result(op *operation, e *tape.Event) {
 	s := c.history(op).last()
 	i := s.find(op)
@@ -196,7 +197,7 @@ func (c *clients) result(op *operation, e *tape.Event) {
 		s = c.history(op).addTimerStep(c.timeline.nextTime())
 	}
 
-	op.outcome = describeOutcome(op.call, e.Op, c.budget.visible(e.Text))
+	op.outcome = describeOutcome(op.call, e.Op, c.budget.escape(e.Text))
 	if op.Op.Kind != kv.Register {
 		wasExecuted := e.Op.Status == tape.OK || e.Op.Status == tape.Mismatch
 		s.Result = &kv.Result{
@@ -208,8 +209,8 @@ func (c *clients) result(op *operation, e *tape.Event) {
 	s.end(i)
 }
 
-// describeOutcome returns a text such as "if version 3: ErrVersion" or "version 4". status is the
-// service's own name for the result. A service without versions has none, and gets no text.
+// describeOutcome returns a label such as "if version 3: ErrVersion" or "version 4". status is the service's own name
+// for the result. For a service without versions, both status and the label are empty.
 func describeOutcome(call, result *tape.Operation, status string) string {
 	switch {
 	case call.Method == tape.PutIf:

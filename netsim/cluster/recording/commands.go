@@ -9,32 +9,31 @@ import (
 	"raftarium/raft"
 )
 
-// commands makes log entries from those of the tape, which have only a text for their command.
+// commands converts tape entries, whose commands are just strings, into Raft log entries:
 //
-//	the entry                                     its Data
-//	of a real process                             the text without its first byte, which is the Kind
-//	of a lab                                      a label, which only displays the text
-//	of a lab, with the Propose of an operation    the encoded kv.Command, so that explanations find the operation
+//	source of the entry            resulting Data
+//	real run                       the string minus its first byte, which gives the Kind
+//	lab run                        a label that just displays the string
+//	lab run, matching a Propose    the encoded kv.Command, so that explanations can find the operation
 //
-// All logs share these slices, and nobody changes them.
+// The Data slices are shared by all logs, and must not be modified.
 type commands struct {
 	playback *cluster.Playback
 	budget   *budget
 
-	labels    map[string][]byte // by the text on the tape
+	labels    map[string][]byte // keyed by the string on the tape
 	proposals proposals
 	replaced  map[commandID][]byte // the label that each encoded command replaces
 }
 
-// commandID is the address of the first byte of an encoded command. Each Propose gets a slice of its own, because
-// two with equal bytes may have different texts. playback.Texts uses the same key.
+// commandID identifies an encoded command by the address of its first byte. Each Propose gets its own slice, because
+// commands with identical bytes may be displayed differently. playback.Texts uses the same key.
 type commandID = *byte
 
 func newCommands(p *cluster.Playback, b *budget) *commands {
 	return &commands{playback: p, budget: b, labels: map[string][]byte{}, proposals: proposals{}, replaced: map[commandID][]byte{}}
 }
 
-// entry returns the entry of a log at an index.
 func (c *commands) entry(e tape.Entry, index raft.Index) raft.Entry {
 	made := raft.Entry{Term: toTerm(e.Term), Index: index, Data: c.label(e.Command)}
 	if c.playback.Real() && len(made.Data) > 0 {
@@ -47,11 +46,11 @@ func (c *commands) entry(e tape.Entry, index raft.Index) raft.Entry {
 	return made
 }
 
-// label returns the shared bytes for a text of the tape. The text of a real process needs no conversion.
+// label interns a command string from the tape. In a real run the bytes are used unchanged.
 func (c *commands) label(text string) []byte {
 	c.budget.spend(1 + textWork(len(text)))
 	if c.budget.exhausted() {
-		return nil // the file will be refused
+		return nil // the file will be rejected
 	}
 	data, known := c.labels[text]
 	if !known {
@@ -65,7 +64,7 @@ func (c *commands) label(text string) []byte {
 	return data
 }
 
-// labelOf returns the label of a lab's entry, even if its Data is an encoded command.
+// labelOf returns the label for a lab entry, even if its Data is an encoded command.
 func (c *commands) labelOf(e *raft.Entry) []byte {
 	if label, isEncoded := c.replaced[&e.Data[0]]; isEncoded {
 		return label
@@ -73,7 +72,7 @@ func (c *commands) labelOf(e *raft.Entry) []byte {
 	return e.Data
 }
 
-// findProposals reads a whole tape before any entry is made, because a Propose follows its entry.
+// findProposals makes a first pass over the tape before any entries are built, because a Propose comes after its entry.
 func (c *commands) findProposals(data []byte) error {
 	calls := map[operationID]*tape.Operation{}
 	return tape.Scan(data, func(e *tape.Event) error {
@@ -89,23 +88,23 @@ func (c *commands) findProposals(data []byte) error {
 	})
 }
 
-// addProposal handles a Propose. call is nil if the tape lacks its operation.
+// addProposal handles a Propose event. call is nil if the operation is missing from the tape.
 func (c *commands) addProposal(e *tape.Event, call *tape.Operation) {
 	var command []byte
 	if call != nil {
 		command = new(commandOf(call)).AppendTo(nil)
-		c.playback.Texts[&command[0]] = c.budget.visible(e.Text)
+		c.playback.Texts[&command[0]] = c.budget.escape(e.Text)
 		c.replaced[&command[0]] = c.label(e.Text)
 	}
 	c.budget.spend(1 + textWork(len(command)+len(e.Text)))
 	c.proposals.add(tape.Entry{Term: e.Op.Term, Command: e.Text}, e.Op.Index, command)
 }
 
-// proposals has the encoded commands of entries. A nil command means that the entry keeps its label.
+// proposals maps entries to their encoded commands. A nil command means that the entry keeps its label.
 //
-// A Raft that hides its no-ops has other indexes than its service, so each command is also stored under anyIndex.
-// If "x" is proposed at index 1, an entry "x" of that term gets this command at any index. If another operation
-// proposes "x" at index 2 in the same term, only the indexes 1 and 2 get a command.
+// If a Raft hides its no-ops, its indexes differ from its service's, so each command is also stored under anyIndex. If
+// "x" is proposed at index 1, an entry "x" from that term matches at any index. But if another operation proposes "x"
+// at index 2 in the same term, only indexes 1 and 2 match.
 type proposals map[proposal][]byte
 
 type proposal struct {

@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// description collects the events that describe the run.
+// description collects the run's metadata from annotation events.
 type description struct {
 	timeline *timeline
 	budget   *budget
@@ -23,7 +23,7 @@ type description struct {
 	sessionLimit int
 }
 
-// annotate handles an event that describes the run, and may belong to no server.
+// annotate handles an annotation event, whose Server may be tape.None.
 func (d *description) annotate(e *tape.Event) {
 	if e.Kind == tape.Print { // prints are frequent, so the player escapes them on demand
 		d.remark(e, nil)
@@ -31,12 +31,12 @@ func (d *description) annotate(e *tape.Event) {
 	}
 
 	d.budget.annotations++
-	text := d.budget.visible(e.Text)
+	text := d.budget.escape(e.Text)
 	switch e.Kind {
 	case tape.Judged:
 		d.judged = append(d.judged, check.Property(text))
 	case tape.Seed:
-		d.seed, _ = strconv.ParseUint(text, 10, 64) // it is only displayed
+		d.seed, _ = strconv.ParseUint(text, 10, 64) // for display only
 	case tape.Unread:
 		d.playback.Unread = append(d.playback.Unread, text)
 	case tape.Unordered:
@@ -56,14 +56,14 @@ func (d *description) annotate(e *tape.Event) {
 	}
 }
 
-// addFailure stores the finding of e. If it violates a property, a step shows it too.
+// addFailure stores e's finding. If a property was violated, it also attaches the violation to a step.
 func (d *description) addFailure(e *tape.Event, violated check.Property) {
 	f := e.Finding
-	f.Rule = d.budget.visible(f.Rule)
-	f.Section = d.budget.visible(f.Section)
-	f.Text = d.budget.visible(f.Text)
+	f.Rule = d.budget.escape(f.Rule)
+	f.Section = d.budget.escape(f.Section)
+	f.Text = d.budget.escape(f.Text)
 	for i := range f.Lines {
-		f.Lines[i] = d.budget.visible(f.Lines[i])
+		f.Lines[i] = d.budget.escape(f.Lines[i])
 	}
 	d.result.Failure = f
 
@@ -72,7 +72,7 @@ func (d *description) addFailure(e *tape.Event, violated check.Property) {
 	}
 }
 
-// remark adds an event to a step of its server, or else of any running server.
+// remark attaches e to a step of its server, falling back to any running server.
 func (d *description) remark(e *tape.Event, failure *check.Violation) {
 	owner := e.Server
 	if owner == tape.None || d.servers[owner].down {

@@ -1,19 +1,17 @@
-// Package recording reads, writes and plays back the recordings of `raftarium lab` and
-// `raftarium replay`.
+// Package recording reads, writes and plays back the recordings made by `raftarium lab` and `raftarium replay`.
 //
-// A recording is a text file, so that it passes through mail, links and the page like a scenario.
-// Its first line is "raftarium recording" and the version of the format. The other lines are
-// base64 of a zlib stream, which contains events in the encoding of package tape. Version 2 adds
-// the kinds of events from tape.Call on. Version 3 adds compare-and-swap. A run has the
-// oldest version that can hold it.
+// A recording is a text file, so like a scenario it can be emailed, put in a link or opened in the browser. Its first
+// line is "raftarium recording" followed by the format version. The rest is a tape (see package tape), compressed with
+// zlib and encoded as base64. Version 2 added the event kinds from tape.Call onwards, and version 3 added
+// compare-and-swap. [Encode] uses the oldest version that can represent the run.
 //
-// A recording plays in the ordinary simulation, so all views work on it. [Read] converts its events into
-// a scenario and into machines that decide nothing: each player repeats the recorded steps of one server
-// or client, and tells the world the recorded latency of each message. Crashes and changes of links
-// become actions of the scenario.
+// Recordings are played in the ordinary simulation, so every view works on them. [Read] converts the events into a
+// scenario and a set of players: machines that simply repeat the recorded steps of one server or client, and tell the
+// world each message's latency. Crashes and network changes become scenario actions. Start reading at builder.go, which
+// does the conversion, and then player.go.
 //
-// A run of real processes has exact messages and states. A run of a lab has only the fields that could be
-// read from the student's code, so the builder infers some of the others from the messages.
+// A "real run" comes from real server processes, and records exact messages and states. A "lab run" records only the
+// fields that could be read from a student's code, so the builder infers some of the others from the messages.
 package recording
 
 import (
@@ -33,20 +31,20 @@ import (
 
 const (
 	magic = "raftarium recording "
-	// maxTape is the size limit of the uncompressed events, in bytes.
+	// maxTape is the maximum size of an uncompressed tape, in bytes.
 	maxTape = 64 << 20
-	// usualRatio is a little above the usual compression ratio of a tape.
-	usualRatio = 8
+	// typicalRatio slightly overestimates a tape's compression ratio, for sizing the buffer.
+	typicalRatio = 8
 )
 
-// headSize is the number of bytes in which the first line of a recording must begin.
+// headSize is how many bytes Is searches for a recording's first line.
 const headSize = 4096
 
-// Is reports whether a text is a recording. It may be in any encoding of package plain, and be
-// quoted in a mail or a chat message.
+// Is reports whether text is a recording. It may use any encoding that package plain supports, and may be quoted in an
+// email or chat message.
 func Is(text string) bool { return unwrap(text[:min(len(text), headSize)]) != "" }
 
-// unwrap decodes a text and returns it from the first line of its recording on, or "".
+// unwrap decodes text and strips everything before the recording's first line. It returns "" if there is no such line.
 func unwrap(text string) string {
 	if head, _, _ := strings.Cut(text, "\n"); strings.HasPrefix(head, magic) && !strings.Contains(head, "\r") {
 		return text
@@ -61,12 +59,12 @@ func unwrap(text string) string {
 	return ""
 }
 
-// isDecoration reports whether mail and chat programs put a character around lines.
+// isDecoration reports whether r is a character that email and chat programs add around lines.
 func isDecoration(r rune) bool {
 	return r == '>' || r == '`' || unicode.IsSpace(r) || unicode.Is(unicode.Cf, r)
 }
 
-// Encode returns the file for a list of events. The first Remark is its title.
+// Encode returns a recording file containing events. The first Remark becomes its title.
 func Encode(events []tape.Event) []byte {
 	var e tape.Encoder
 	var data []byte
@@ -83,10 +81,10 @@ func Encode(events []tape.Event) []byte {
 
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
-	z.Write(data) // writes to a buffer do not fail
+	z.Write(data) // writing to a buffer can't fail
 	z.Close()
 
-	const bytesPerLine = 57 // 76 characters of base64, as in a mail
+	const bytesPerLine = 57 // 76 base64 characters, as in email
 	file := []byte(magic + strconv.Itoa(version) + "\n")
 	for line := range slices.Chunk(packed.Bytes(), bytesPerLine) {
 		file = append(base64.StdEncoding.AppendEncode(file, line), '\n')
@@ -94,14 +92,14 @@ func Encode(events []tape.Event) []byte {
 	return file
 }
 
-// versionOf returns the version in the first line of an unwrapped text.
+// versionOf returns the format version of an unwrapped recording.
 func versionOf(text string) string {
 	head, _, _ := strings.Cut(text, "\n")
 	_, version, _ := strings.Cut(strings.TrimFunc(head, isDecoration), magic)
 	return version
 }
 
-// unpack returns the tape in a file.
+// unpack decodes and decompresses an unwrapped recording, and returns its tape.
 func unpack(text string) ([]byte, error) {
 	_, body, _ := strings.Cut(text, "\n")
 	if v := versionOf(text); v != "1" && v != "2" && v != "3" {
@@ -110,7 +108,7 @@ func unpack(text string) ([]byte, error) {
 
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
 	if err != nil {
-		// Other text may follow the data. The zlib stream has its own end and checksum.
+		// Ignore errors, because unrelated text may follow. The zlib stream has its own terminator and checksum.
 		packed, _ = base64.StdEncoding.DecodeString(strings.Join(strings.FieldsFunc(body, isDecoration), ""))
 	}
 
@@ -118,7 +116,7 @@ func unpack(text string) ([]byte, error) {
 	if err != nil {
 		return nil, tape.ErrDamaged
 	}
-	data := bytes.NewBuffer(make([]byte, 0, min(usualRatio*len(packed), maxTape)))
+	data := bytes.NewBuffer(make([]byte, 0, min(typicalRatio*len(packed), maxTape)))
 	if _, err := data.ReadFrom(io.LimitReader(z, maxTape+1)); err != nil {
 		return nil, tape.ErrDamaged
 	}

@@ -7,20 +7,20 @@ import (
 	"raftarium/raft"
 )
 
-// A lab is a student's Raft. Its tape may lack fields of the state, and its service may not see the no-ops of its
-// log. This file infers the missing facts from messages and applies.
+// A lab run comes from a student's Raft. Some state fields may be missing from its tape, and its service may never see
+// the log's no-ops. This file infers the missing information from messages and applies.
 
-// lab handles the changes and the applies of a lab's servers.
-type lab struct {
+// labRun handles Change and Apply events in a lab run.
+type labRun struct {
 	timeline *timeline
-	changes  *changes
+	differ   *stateDiffer
 	commands *commands
 	budget   *budget
-	servers  int // their number
+	servers  int // cluster size
 }
 
-// change gives a lab's server a new state from the tape.
-func (l *lab) change(s *server, to *tape.State) {
+// change updates s to a state from the tape.
+func (l *labRun) change(s *server, to *tape.State) {
 	s.readable = readableFields{term: to.Term >= 0, role: to.Role >= 0, commit: to.Commit >= 0}
 
 	st := l.timeline.edit(s)
@@ -30,37 +30,37 @@ func (l *lab) change(s *server, to *tape.State) {
 	}
 	st.setRoleAndVote(to, s.id, l.servers)
 
-	// The tape can have a compaction before the applies of the same instant. The first snapshot of
-	// an entry comes from the server's own service, so this server has applied the entry.
+	// A compaction can appear on the tape before applies with the same timestamp. The first snapshot to include an
+	// entry comes from the server's own service, so this server must have applied it.
 	base := toIndex(to.Base)
-	appliedNowhere := base > max(l.changes.highestApplied, st.lastAppliedOrCompacted())
+	appliedNowhere := base > max(l.differ.highestApplied, st.lastAppliedOrCompacted())
 	if appliedNowhere && base <= st.last() {
-		l.changes.addApply(st, base)
+		l.differ.addApply(st, base)
 	}
 
-	l.timeline.addSave(l.changes.changeLog(st, to), before, st.hardState())
-	l.changes.changeIndexes(st, to)
+	l.timeline.addSave(l.differ.changeLog(st, to), before, st.hardState())
+	l.differ.changeIndexes(st, to)
 }
 
-// apply applies and commits a lab's log up to the next entry with a label, if there is one. If the Raft hides
-// no-ops from its service, that entry comes after the reported index: in the log no-op, x, y, the service
-// reports x at index 1, and the search finds it at index 2.
-func (l *lab) apply(s *server, reported raft.Index, label []byte) {
+// apply commits and applies s's log up to the next entry with the given label, if there is one. If the Raft hides
+// no-ops from its service, that entry may lie beyond the reported index. For example, with the log no-op, x, y, the
+// service reports x at index 1, but we find it at index 2.
+func (l *labRun) apply(s *server, reported raft.Index, label []byte) {
 	const maxNoOps = 1000
-	const comparisonsPerCopy, bytesPerCopy = 16, 1024 // the budget counts copies of entries, and a comparison costs less
+	const comparisonsPerCopy, bytesPerCopy = 16, 1024 // the budget counts entry copies, and comparisons are cheaper
 
 	st := s.state
 	done := st.lastAppliedOrCompacted()
 	first := max(reported, done+1)
 	last := min(st.last(), done+maxNoOps)
 	if reported <= done && s.readable.commit {
-		last = min(last, st.commit) // a repeated apply must not commit a later entry with an equal command
+		last = min(last, st.commit) // a repeated apply must not commit a later entry with the same command
 	}
 
 	for i := first; i <= last; i++ {
 		if bytes.Equal(l.commands.labelOf(st.entryAt(i)), label) {
 			st = l.timeline.edit(s)
-			l.changes.addApply(st, i)
+			l.differ.addApply(st, i)
 			st.applied = i
 			st.commit = max(st.commit, i)
 			return
@@ -71,9 +71,9 @@ func (l *lab) apply(s *server, reported raft.Index, label []byte) {
 	}
 }
 
-// infer takes the leader from a message that a server sends, and also its term and its role if the lab's
-// code does not show them. request is nil unless m is a reply.
-func infer(t *timeline, s *server, m *tape.Message, request *flight) {
+// inferFromMessage deduces who s thinks the leader is from a message that s sends. It also deduces the term and role if
+// they couldn't be read from the student's code. request is nil unless m is a reply.
+func inferFromMessage(t *timeline, s *server, m *tape.Message, request *flight) {
 	if term := toTerm(m.Term); !s.readable.term && term > s.state.term {
 		t.edit(s).enterTerm(term)
 		t.saves.add().State.Term = term // the visualizer shows the disk while the server is down

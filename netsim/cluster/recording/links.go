@@ -8,17 +8,17 @@ import (
 	"raftarium/raft"
 )
 
-// The tape says, for each server, which others it cannot reach. The scenario needs actions instead, and
-// one "partition" is easier to read than a dozen cuts.
+// The tape lists the peers that each server can't reach, but a scenario needs actions. We prefer a single "partition",
+// which is easier to read than a dozen cuts.
 
-// serverSet has bit i for the server with the number i on the tape, which is builder.servers[i].
+// serverSet is a bitmask in which bit i represents the tape's server i, that is, builder.servers[i].
 type serverSet uint32
 
-func only(i int) serverSet                            { return 1 << i }
-func (s serverSet) has(i int) bool                    { return s&only(i) != 0 }
+func singleton(i int) serverSet                       { return 1 << i }
+func (s serverSet) has(i int) bool                    { return s&singleton(i) != 0 }
 func (s serverSet) without(other serverSet) serverSet { return s &^ other }
 
-// ids returns the IDs of those among the first servers that are in the set.
+// ids returns the members' IDs, ignoring bits beyond the given cluster size.
 func (s serverSet) ids(servers int) (ids []raft.ID) {
 	for i := range servers {
 		if s.has(i) {
@@ -28,14 +28,14 @@ func (s serverSet) ids(servers int) (ids []raft.ID) {
 	return ids
 }
 
-// links turns the changes of the network into actions.
+// links converts network changes into actions.
 type links struct {
 	timeline *timeline
-	servers  []server // it changes only their cuts and scenarioCuts
+	servers  []server // only cuts and scenarioCuts are modified
 
-	// These are the reasons why the links of the scenario may differ from those of the tape.
-	pending   bool // a Links event has no action yet
-	restarted bool // a server has restarted in this instant, and the last action may have ignored its links
+	// Reasons why the scenario's links may be out of sync with the tape.
+	pending   bool // a Links event hasn't been converted yet
+	restarted bool // a server just restarted, and the last action may have ignored its links
 }
 
 func (l *links) allServers() serverSet { return 1<<len(l.servers) - 1 }
@@ -43,32 +43,32 @@ func (l *links) allServers() serverSet { return 1<<len(l.servers) - 1 }
 func (l *links) noteRestart() { l.restarted = true }
 
 func (l *links) setCuts(server int, unreachable serverSet) {
-	l.servers[server].cuts = unreachable & l.allServers().without(only(server))
+	l.servers[server].cuts = unreachable & l.allServers().without(singleton(server))
 	l.pending = true
 }
 
-// relinkBefore adds the actions that precede the next event. The Links events that follow each other in one instant
-// describe one change of the network, so its actions wait for the first other event.
-func (l *links) relinkBefore(next *tape.Event) {
-	if instantEnds := next.At != l.timeline.eventTime; instantEnds {
+// flushBefore emits any actions that must precede the next event. Consecutive Links events with the same timestamp
+// describe a single network change, so they are batched.
+func (l *links) flushBefore(next *tape.Event) {
+	if timeAdvances := next.At != l.timeline.eventTime; timeAdvances {
 		l.pending = l.pending || l.restarted
 		l.restarted = false
-		l.relink()
+		l.flush()
 	} else if next.Kind != tape.Links {
-		l.relink()
+		l.flush()
 	}
 }
 
-// relink adds the actions for the changed links. If the links between running servers form
-// groups, that is one action.
-func (l *links) relink() {
+// flush emits actions for the pending link changes. If the running servers fall into separate groups, one action is
+// enough.
+func (l *links) flush() {
 	if !l.pending {
 		return
 	}
 	l.pending = false
 	sets, ok := l.connectedGroups()
 	if !ok {
-		l.relinkEach()
+		l.flushEachLink()
 		return
 	}
 
@@ -88,22 +88,22 @@ func (l *links) relink() {
 	switch {
 	case !changed:
 	case len(groups) == 1:
-		l.timeline.act(script.Heal{})
+		l.timeline.addAction(script.Heal{})
 	default:
-		l.timeline.act(script.Partition{Groups: groups})
+		l.timeline.addAction(script.Partition{Groups: groups})
 	}
 }
 
-// connectedGroups divides the servers into the sets that the running servers reach, and one set for the
-// rest. ok is false if two of these sets overlap in a running server, as with a bridge.
+// connectedGroups partitions the servers into the sets that the running servers can reach, plus one set for the
+// remainder. ok is false if two sets would share a running server, such as a bridge.
 //
-// For example, if S1 and S2 reach each other, and S3 reaches nobody, the sets are {S1, S2} and {S3}.
-// If S2 and S3 reach each other too, S2 is a bridge. A server that is down joins the first set that reaches it.
+// For example, if S1 and S2 can reach each other and S3 is isolated, the sets are {S1, S2} and {S3}. If S2 and S3 can
+// also reach each other, S2 is a bridge. A crashed server joins the first set that can reach it.
 func (l *links) connectedGroups() (sets []serverSet, ok bool) {
 	var down serverSet
 	for i := range l.servers {
 		if l.servers[i].down {
-			down |= only(i)
+			down |= singleton(i)
 		}
 	}
 
@@ -128,8 +128,8 @@ func (l *links) connectedGroups() (sets []serverSet, ok bool) {
 	return sets, true
 }
 
-// relinkEach adds one action for each direction of a link that has changed.
-func (l *links) relinkEach() {
+// flushEachLink emits a separate action for every one-way link that changed.
+func (l *links) flushEachLink() {
 	for i := range l.servers {
 		s := &l.servers[i]
 		for k := range l.servers {
@@ -137,9 +137,9 @@ func (l *links) relinkEach() {
 			switch {
 			case s.cuts.has(k) == s.scenarioCuts.has(k):
 			case s.cuts.has(k):
-				l.timeline.act(script.Cut{From: from, To: to, OneWay: true})
+				l.timeline.addAction(script.Cut{From: from, To: to, OneWay: true})
 			default:
-				l.timeline.act(script.Mend{From: from, To: to, OneWay: true})
+				l.timeline.addAction(script.Mend{From: from, To: to, OneWay: true})
 			}
 		}
 		s.scenarioCuts = s.cuts

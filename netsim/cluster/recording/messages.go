@@ -8,15 +8,15 @@ import (
 	"raftarium/raft"
 )
 
-// messages adds the messages of the tape to the timeline. Each gets one row of track.flights, so its number is its
-// row. A message that the visualizer cannot show gets an empty row. A flight counts as lost until its Deliver follows.
+// messages adds the tape's messages to the timeline. A message's number is its row in track.flights, so even one that
+// the visualizer can't show gets an empty row. A message counts as lost until we see its Deliver.
 type messages struct {
 	timeline *timeline
 	budget   *budget
-	servers  int // their number
+	servers  int // cluster size
 }
 
-// send adds a message of a lab.
+// send adds a message from a lab run.
 func (ms *messages) send(s *server, e *tape.Event) {
 	m := e.Message
 	var request *flight // nil unless m is a reply
@@ -32,15 +32,15 @@ func (ms *messages) send(s *server, e *tape.Event) {
 	f := ms.addFlight(s, m)
 	f.term = toTerm(m.Term)
 	f.latency = time.Duration(m.Latency) * time.Microsecond
-	f.copy = e.Site == tape.Copy
+	f.duplicate = e.Site == tape.Copy
 	if request == nil {
 		ms.fillRequest(f, m, s.state)
 	} else {
 		ms.fillReply(f, m, request)
 	}
 
-	if !f.copy { // a copy says nothing about the present state of its sender
-		infer(ms.timeline, s, m, request)
+	if !f.duplicate { // a duplicate says nothing about its sender's current state
+		inferFromMessage(ms.timeline, s, m, request)
 	}
 }
 
@@ -48,7 +48,7 @@ func (ms *messages) hasValidReceiver(sender *server, m *tape.Message) bool {
 	return serverID(m.To) != sender.id && m.To < ms.servers
 }
 
-// addFlight adds a message to the open step of its sender, or to a new step.
+// addFlight adds a message to its sender's open step, starting one if necessary.
 func (ms *messages) addFlight(from *server, m *tape.Message) *flight {
 	ms.timeline.ensureStep(from)
 	f := ms.timeline.flights.add()
@@ -68,8 +68,8 @@ func (ms *messages) fillRequest(f *flight, m *tape.Message, sender *state) {
 	}
 }
 
-// fillReply derives the index that a reply of Figure 2 lacks. If the request has 3 entries after
-// index 7, a success gets the index 10, and a refusal 7.
+// fillReply fills in a reply, deriving the index that replies in Figure 2 don't carry. For a request with 3 entries
+// after index 7, that's 10 on success and 7 on rejection.
 func (ms *messages) fillReply(f *flight, m *tape.Message, request *flight) {
 	f.rpc = request.rpc
 	f.index = request.index
@@ -80,13 +80,14 @@ func (ms *messages) fillReply(f *flight, m *tape.Message, request *flight) {
 	}
 }
 
-// entries returns the entries of an AppendEntries, from the log of its sender if that has them.
+// entries returns the entries in an AppendEntries request, taking them from the sender's log if possible.
 //
-// m.Index is the index before them, and m.Terms has at least one pair of a term and a count. So Index 7 with the
-// Terms 2, 1, 3, 2 means entry 8 of term 2, and 9 and 10 of term 3. After a snapshot up to 5, they are st.log[2:5].
+// m.Index is the preceding index, and m.Terms must hold at least one (term, count) pair. For example, Index 7 and Terms
+// 2, 1, 3, 2 mean entry 8 from term 2, and entries 9 and 10 from term 3. With a snapshot up to index 5, that's
+// st.log[2:5].
 func (ms *messages) entries(st *state, m *tape.Message) []raft.Entry {
 	n := m.Count()
-	from := m.Index - int(st.snapshot.Index) // position of the first entry in st.log
+	from := m.Index - int(st.snapshot.Index) // the first entry's offset in st.log
 	withinLog := from >= 0 && from <= len(st.log)-n
 	lastTerm := toTerm(m.Terms[len(m.Terms)-2])
 	if withinLog && st.log[from+n-1].Term == lastTerm {
@@ -95,7 +96,7 @@ func (ms *messages) entries(st *state, m *tape.Message) []raft.Entry {
 	return ms.entriesWithoutData(m, n)
 }
 
-// entriesWithoutData makes the n entries of an AppendEntries from their terms. It returns nil if they exceed the budget.
+// entriesWithoutData builds n placeholder entries from m.Terms. It returns nil if they exceed the budget.
 func (ms *messages) entriesWithoutData(m *tape.Message, n int) []raft.Entry {
 	ms.budget.spend(n)
 	if ms.budget.exhausted() {
@@ -111,9 +112,9 @@ func (ms *messages) entriesWithoutData(m *tape.Message, n int) []raft.Entry {
 	return list
 }
 
-// deliver adds the step in which a server receives a message. Only now is the latency of the message known.
+// deliver adds the step in which s receives a message, which also fixes the message's latency.
 func (ms *messages) deliver(s *server, f *flight) {
-	ms.timeline.closeStep() // even a hidden message separates the events before it from those after it
+	ms.timeline.closeStep() // even a hidden message ends the step
 	if raft.ID(f.to) != s.id || f.arrives {
 		return
 	}
@@ -121,14 +122,15 @@ func (ms *messages) deliver(s *server, f *flight) {
 	f.arrives = true
 	f.latency = ms.timeline.stepTime.Sub(ms.timeline.steps.at(f.step).at)
 	if f.is(tape.RequestVote) && f.ok && f.term == s.state.term {
-		ms.timeline.edit(s).votes |= only(int(f.from) - 1) // a serverSet counts from 0
+		ms.timeline.edit(s).votes |= singleton(int(f.from) - 1) // serverSet is zero-based
 	}
 }
 
-// transmit adds a message of a real process. Its entries come from the sender's log.
+// transmit adds a message from a real run, filling in its entries from the sender's log.
 func (ms *messages) transmit(s *server, envelope *tape.Message, encoded string) error {
 	if encoded == "" {
-		ms.timeline.flights.add() // its fate is unknown; an empty row hides it, and keeps the numbers of later messages
+		// Its fate is unknown. An empty row hides it without renumbering later messages.
+		ms.timeline.flights.add()
 		return nil
 	}
 

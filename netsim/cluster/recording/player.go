@@ -12,15 +12,15 @@ import (
 	"raftarium/raft"
 )
 
-// player repeats the steps of a server from a start to its crash.
+// player replays a server's steps from one start until the next crash.
 type player struct {
-	track     *track // nil in the placeholder that a server has before its start; that one takes no steps
+	track     *track // nil in the placeholder used before the server starts, which is never stepped
 	id        raft.ID
-	servers   int           // size of the cluster
-	current   row           // in track.steps: the step that it has taken last
-	saved     raft.SaveSeq  // number of its last save
-	sent      []sentMessage // in the current step
-	lastFound int           // position in sent of the last message that Flight found
+	servers   int           // cluster size
+	current   row           // the latest step taken, in track.steps
+	saved     raft.SaveSeq  // sequence number of the latest save
+	sent      []sentMessage // messages sent in the current step
+	lastFound int           // index in sent of Flight's last match
 }
 
 type sentMessage struct {
@@ -28,8 +28,8 @@ type sentMessage struct {
 	*flight
 }
 
-// Step repeats the effects of the next step. It need not look at the event, because the world gives the
-// player exactly the recorded messages and timers, in their order.
+// Step replays the next step's effects. It can ignore the event's contents, because the world delivers exactly the
+// recorded messages and timers, in order.
 func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	if _, starts := ev.(*raft.Start); !starts {
 		p.current = p.track.steps.at(p.current).next
@@ -60,7 +60,7 @@ func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	p.scheduleNext(out)
 }
 
-// scheduleNext sets a timer for the server's next step, unless a message causes that step.
+// scheduleNext sets a timer for the server's next step, unless a message triggers that step.
 func (p *player) scheduleNext(out *raft.Effects) {
 	s := p.track.steps.at(p.current)
 	if s.next == noStep {
@@ -72,7 +72,7 @@ func (p *player) scheduleNext(out *raft.Effects) {
 	}
 }
 
-// message makes the Raft message of a flight. cluster.Recorded marks a field that a lab's reply does not have.
+// message builds the Raft message for f. cluster.Recorded marks fields that lab replies don't have.
 func (p *player) message(f *flight) raft.Message {
 	switch i := raft.Index(f.index); {
 	case f.rpc == exactRPC:
@@ -87,29 +87,29 @@ func (p *player) message(f *flight) raft.Message {
 		return &raft.RequestVote{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
 	case f.is(tape.InstallSnapshot) && f.reply:
 		return &raft.InstallSnapshotReply{Term: f.term, LastIndex: i, Offset: cluster.Recorded}
-	default: // the request of an InstallSnapshot; Step has skipped tape.Other
+	default: // an InstallSnapshot request, since Step skips tape.Other
 		return &raft.InstallSnapshot{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
 	}
 }
 
-// lostLatency is the latency of a lost message for which the tape has none. It vanishes halfway.
+// lostLatency is the default latency for a lost message, which vanishes halfway.
 const lostLatency = time.Millisecond
 
-// Flight returns the recorded latency of a message of the current step. lostAfter is 0 if it arrives.
+// Flight returns the recorded latency of a message sent in the current step. lostAfter is 0 if it arrives.
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	p.lastFound = p.findSent(m, p.lastFound)
 	switch f := p.sent[p.lastFound]; {
 	case f.arrives:
 		return f.latency, 0
-	case f.latency > 0: // it travels its planned time, but is never delivered
+	case f.latency > 0: // travels for the planned time, but is never delivered
 		return f.latency, f.latency
-	default: // the network has dropped it at once
+	default: // the network dropped it immediately
 		return lostLatency, lostLatency / 2
 	}
 }
 
-// findSent returns the position of m in p.sent. It searches from a position on, and wraps around. The world
-// asks in the order of sending, so the search is short even in a flood of messages.
+// findSent returns m's index in p.sent, starting the search at from and wrapping around. The world asks about messages
+// in the order they were sent, so this is fast even in a flood.
 func (p *player) findSent(m raft.Message, from int) int {
 	for distance := range p.sent {
 		if i := (from + distance) % len(p.sent); p.sent[i].message == m {
@@ -141,7 +141,7 @@ func (p *player) Remarks() (all cluster.Remarks) {
 		}
 	}
 	for i := range p.sent {
-		if p.sent[i].copy {
+		if p.sent[i].duplicate {
 			all.Copies = append(all.Copies, i)
 		}
 	}
@@ -193,7 +193,7 @@ func (p *player) Inspect(st *raft.Status) {
 			st.Votes = append(st.Votes, id)
 		}
 		listed := i < min(len(s.next), len(s.match))     // a lab's lists may be unreadable
-		isMember := listed && (!isReal || s.next[i] > 0) // a real leader lists 0 for a server that is no member
+		isMember := listed && (!isReal || s.next[i] > 0) // a real leader reports 0 for non-members
 		if s.role == raft.Leader && id != p.id && isMember {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: toIndex(s.next[i]), Match: toIndex(s.match[i]), Active: true, State: raft.PeerReplicate})
 		}

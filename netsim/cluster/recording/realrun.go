@@ -8,19 +8,18 @@ import (
 	"raftarium/raft"
 )
 
-// realRun handles the events of real processes. Their tape is exact, so they need no inference.
+// realRun handles events from real processes. Their tape is exact, so nothing has to be inferred.
 type realRun struct {
 	timeline *timeline
-	changes  *changes
+	differ   *stateDiffer
 	messages *messages
 	budget   *budget
-	servers  int // their number
+	servers  int // cluster size
 
-	executions map[executed][]*tape.Operation // for the service
+	executions map[executionKey][]*tape.Operation // replayed by service
 }
 
-// add handles an event of a kind that only real processes have. Each one that needs memory counts toward the
-// budget, which limits the size of a file.
+// add handles a processEvent. Events that use memory are charged to the budget.
 func (r *realRun) add(s *server, e *tape.Event) error {
 	switch e.Kind {
 	case tape.Transmit:
@@ -32,7 +31,7 @@ func (r *realRun) add(s *server, e *tape.Event) error {
 	case tape.Details:
 		r.setDetail(r.timeline.edit(s), e.Detail)
 	case tape.Execute:
-		entry := executed{server: s.id, index: toIndex(e.Op.Index)}
+		entry := executionKey{server: s.id, index: toIndex(e.Op.Index)}
 		r.executions[entry] = []*tape.Operation{e.Op}
 		r.budget.spend(operationWork + textWork(len(e.Op.Value)+len(e.Op.Old)))
 	case tape.Holds:
@@ -42,32 +41,33 @@ func (r *realRun) add(s *server, e *tape.Event) error {
 	return nil
 }
 
-// restore begins the list of a snapshot's values and sessions. The following Holds fill it.
+// restore starts an empty list of a snapshot's values and sessions, for the subsequent Holds events to fill.
 func (r *realRun) restore(s *server, last raft.Index) {
-	s.process.restored = executed{server: s.id, index: last, snapshot: true}
+	s.process.restored = executionKey{server: s.id, index: last, snapshot: true}
 	delete(r.executions, s.process.restored)
 }
 
-// recordedTimer returns the player's key for a timer of the real node. Real keys are below
-// TimerPlayback, and the remainder forces those of a damaged file into that range.
+// recordedTimer maps a real node's timer key to the player's. Real keys are below TimerPlayback, and the modulo keeps
+// keys from a corrupt file in that range too.
 func recordedTimer(key int) raft.TimerKey {
 	return cluster.TimerRecorded + raft.TimerKey(uint(key)%uint(cluster.TimerPlayback))
 }
 
-// change gives a server a new state from the tape.
+// change updates s to a state from the tape.
 func (r *realRun) change(s *server, to *tape.State) {
 	st := r.timeline.edit(s)
 	before := st.hardState()
 	if to.Term >= 0 {
-		st.term = toTerm(to.Term) // its leader and its votes are recorded, so they need no reset
+		st.term = toTerm(to.Term) // the leader and votes are recorded, so don't reset them
 	}
 	st.setRoleAndVote(to, s.id, r.servers)
-	save := r.changes.changeLog(st, to)
-	r.changes.changeIndexes(st, to)
+	save := r.differ.changeLog(st, to)
+	r.differ.changeIndexes(st, to)
 
 	p := &s.process
 	if firstSinceBoot := len(p.savesUpTo) == 0; firstSinceBoot {
-		// The real disk may have writes whose end is not recorded, so replace the whole simulated disk at once.
+		// The real disk may hold writes whose completion wasn't recorded, so overwrite the whole simulated disk
+		// immediately.
 		save = raft.Save{Snapshot: st.snapshot, From: st.snapshot.Index + 1, Entries: slices.Clip(st.log)}
 		*r.timeline.remarks.add() = remark{kind: tape.Synced, synced: 1}
 	}
@@ -77,7 +77,7 @@ func (r *realRun) change(s *server, to *tape.State) {
 	p.savesUpTo = append(p.savesUpTo, p.saves)
 }
 
-// synced adds the step in which a server learns that its first Changes are durable.
+// synced adds the step in which s learns how many of its Changes since booting are durable.
 func (r *realRun) synced(s *server, changes int) {
 	r.timeline.beginStep(s).timer = cluster.TimerSynced
 	if changes >= 1 && changes <= len(s.process.savesUpTo) {
@@ -85,10 +85,10 @@ func (r *realRun) synced(s *server, changes int) {
 	}
 }
 
-// apply handles an Apply of a real process. It ignores one that matches no unapplied entry of the log.
+// apply handles an Apply event, ignoring it unless index refers to an unapplied log entry.
 func (r *realRun) apply(s *server, index raft.Index) {
 	if st := r.timeline.edit(s); index > st.lastAppliedOrCompacted() && index <= st.last() {
-		r.changes.addApply(st, index)
+		r.differ.addApply(st, index)
 		st.applied = index
 	}
 }
@@ -102,6 +102,6 @@ func (r *realRun) setDetail(st *state, d *tape.Detail) {
 		configIndex: toIndex(d.ConfigIndex),
 		preVotes:    members(d.PreVotes),
 	}
-	r.changes.snapshotTerms[toIndex(d.Base)] = toTerm(d.BaseTerm)
-	r.budget.spend(r.servers) // for the lists of members
+	r.differ.snapshotTerms[toIndex(d.Base)] = toTerm(d.BaseTerm)
+	r.budget.spend(r.servers) // for the member lists
 }

@@ -12,17 +12,17 @@ import (
 
 // Recording is a run that can be played back, but not changed.
 type Recording struct {
-	// Code and Scenario open the run. The scenario's source is the text of the file.
+	// Code and Scenario are used to open the run. The scenario's source is the recording's text.
 	Code     cluster.Code
 	Scenario *script.Scenario
 	End      travel.Moment // for travel.Options.Recording
 	Title    string
 	Remarks  []string
-	// Failure is the reason why the run ends, or nil.
+	// Failure is the failure that ended the run, or nil.
 	Failure *tape.Finding
 }
 
-// Read reads the text of a file for which Is reports true.
+// Read parses a recording. Call [Is] first to check that text is one.
 func Read(text, name string) (*Recording, error) {
 	var rec *Recording
 	text = unwrap(text)
@@ -36,10 +36,10 @@ func Read(text, name string) (*Recording, error) {
 	return rec, nil
 }
 
-// build reads a tape.
+// build converts a tape into a Recording.
 func build(data []byte, source script.Source) (*Recording, error) {
 	b := newBuilder()
-	if versionOf(source.Text) != "1" { // version 1 has no operations of clients
+	if versionOf(source.Text) != "1" { // version 1 has no client operations
 		if err := b.commands.findProposals(data); err != nil {
 			return nil, err
 		}
@@ -50,24 +50,24 @@ func build(data []byte, source script.Source) (*Recording, error) {
 	if b.servers == nil {
 		return nil, tape.ErrDamaged
 	}
-	b.links.relink() // the tape may end with a change of links, which has no action yet
+	b.links.flush() // the tape may end with a pending link change
 	end := b.timeline.stepTime
-	b.track.addStep(end) // the effects of a step end where the next one begins, so the last needs a successor
+	b.track.addStep(end) // a sentinel that marks where the last step's effects end
 
-	rec := b.description.result // a copy, because neither it nor its machines may keep the builder in memory
+	rec := b.description.result // copied so that the result doesn't keep the builder alive
 	rec.Scenario = &script.Scenario{Config: b.config(), Steps: b.timeline.actions, Set: map[string]bool{}, Source: source}
 	rec.Code = b.code()
-	rec.End = travel.Moment{Events: 1 << 40, At: end} // more events than any recording has, so the time decides
+	rec.End = travel.Moment{Events: 1 << 40, At: end} // more events than any recording has, so only At matters
 	return &rec, nil
 }
 
-// Limits of a file. A few bytes of tape can repeat a long text, or cause a copy of a long log.
+// Limits on the cost of reading a file. A few bytes of tape can repeat a long string or force a long log to be copied.
 const (
-	// maxWork limits the entries that the reader copies, invents or compares. A text counts as one
-	// entry for each textPerEntry bytes.
+	// maxWork limits how many entries the builder copies, synthesizes or compares. Every textPerEntry bytes of text
+	// count as one entry.
 	maxWork      = 8 << 20
 	textPerEntry = 32
-	// operationWork is the work for an event of an operation, without its texts.
+	// operationWork is the cost of an operation event, excluding its strings.
 	operationWork = 4
 	// maxAnnotations limits the events that describe the run and its failure.
 	maxAnnotations = 4096
@@ -75,7 +75,7 @@ const (
 
 var errTooLarge = errors.New("it is too large")
 
-// budget counts the cost of reading a file.
+// budget tracks the cost of reading a file.
 type budget struct {
 	work        int64 // see maxWork
 	annotations int   // see maxAnnotations
@@ -85,11 +85,12 @@ func (b *budget) spend(work int) { b.work += int64(work) }
 
 func textWork(bytes int) int { return bytes / textPerEntry }
 
-// exhausted reports whether the file is too large. It is then refused, so the rest of the current event may be skipped.
+// exhausted reports whether a limit has been exceeded. The file will then be rejected, so callers may skip the rest of
+// the current event.
 func (b *budget) exhausted() bool { return b.work > maxWork || b.annotations > maxAnnotations }
 
-// visible escapes a text, and counts the work. Above the limit, it returns "".
-func (b *budget) visible(text string) string {
+// escape escapes text for display and charges for the work. It returns "" once the budget is exhausted.
+func (b *budget) escape(text string) string {
 	b.spend(1 + textWork(len(text)))
 	if b.exhausted() {
 		return ""

@@ -10,22 +10,22 @@ import (
 	"raftarium/raft"
 )
 
-// executed identifies an entry that a server has applied, or a snapshot that it has restored.
-type executed struct {
+// executionKey identifies an entry that a server has applied, or a snapshot that it has restored.
+type executionKey struct {
 	server   raft.ID
 	index    raft.Index
 	snapshot bool
 }
 
-// service shows the values and sessions that result from the recorded executions of a server. It
-// decides nothing itself. A lab has no executions, and its service stays empty.
+// service rebuilds a server's values and sessions from its recorded executions, without making any decisions of its
+// own. Lab runs record no executions, so their service stays empty.
 type service struct {
-	executions map[executed][]*tape.Operation
+	executions map[executionKey][]*tape.Operation
 	id         raft.ID
 	applied    raft.Index
-	keys       []kv.KeyValue // by increasing key
-	sessions   []kv.Session  // by increasing ID
-	limit      int           // of the sessions; it is only displayed
+	keys       []kv.KeyValue // sorted by key
+	sessions   []kv.Session  // sorted by ID
+	limit      int           // session limit, for display only
 }
 
 func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
@@ -36,25 +36,25 @@ func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 		s.applied = ev.Index
 		s.keys = nil
 		s.sessions = nil
-		for _, o := range s.executions[executed{server: s.id, index: ev.Index, snapshot: true}] {
+		for _, o := range s.executions[executionKey{server: s.id, index: ev.Index, snapshot: true}] {
 			s.execute(o)
 		}
 	case *kv.Applied:
 		for i := range ev.Entries {
 			s.applied = ev.Entries[i].Index
-			for _, o := range s.executions[executed{server: s.id, index: s.applied}] {
+			for _, o := range s.executions[executionKey{server: s.id, index: s.applied}] {
 				out.Performed = append(out.Performed, s.execute(o))
 			}
 		}
 	}
 }
 
-// findSession returns the position of a session, or the one at which it belongs, and whether it exists.
+// findSession returns a session's index or insertion point, and whether it exists.
 func (s *service) findSession(id raft.Index) (int, bool) {
 	return slices.BinarySearchFunc(s.sessions, id, func(s kv.Session, id raft.Index) int { return cmp.Compare(s.ID, id) })
 }
 
-// execute applies the recorded outcome of an operation to the values and the sessions.
+// execute updates the values and sessions with an operation's recorded outcome.
 func (s *service) execute(o *tape.Operation) kv.Performed {
 	c := commandOf(o)
 	p := kv.Performed{Index: toIndex(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
@@ -79,7 +79,7 @@ func (s *service) execute(o *tape.Operation) kv.Performed {
 	}
 
 	switch {
-	case c.Client == 0: // the tape lacks the request, so the table of sessions could not name its client
+	case c.Client == 0: // the request is missing from the tape, so the client is unknown
 	case p.Kind == kv.Register && !exists:
 		s.sessions = slices.Insert(s.sessions, i, kv.Session{Client: c.Client, Seq: c.Seq, ID: c.Session, Used: p.Index})
 	case p.Kind.Writes() && exists: // a session shows its last write
@@ -103,7 +103,7 @@ func (s *service) Clone() kv.Server {
 	c := *s
 	c.keys, c.sessions = slices.Clone(s.keys), slices.Clone(s.sessions)
 	for i := range c.keys {
-		// An Append in the clone must not write into the spare capacity of the original.
+		// An Append in the clone must not write into the original's spare capacity.
 		c.keys[i].Value = slices.Clip(c.keys[i].Value)
 	}
 	return &c
@@ -119,7 +119,7 @@ func (s *service) Inspect(st *kv.ServerStatus) {
 	st.Sessions = append(st.Sessions, s.sessions...)
 }
 
-// kinds and statuses convert the constants of the tape.
+// kinds and statuses map tape constants to their kv equivalents.
 var (
 	kinds = [...]kv.Kind{
 		tape.Get: kv.Get, tape.Put: kv.Put, tape.Append: kv.Append, tape.PutIf: kv.Put, tape.Register: kv.Register, tape.Expire: kv.Expire,
@@ -136,5 +136,5 @@ func commandOf(o *tape.Operation) kv.Command {
 	return kv.Command{Client: kv.ClientID(idOf(o).client), Seq: uint64(o.Seq), Op: op, Session: toIndex(o.Session)}
 }
 
-// swapped reports whether a result is that of a successful CompareAndSwap.
+// swapped reports whether an operation was a successful CompareAndSwap.
 func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwap && s == tape.OK }

@@ -5,35 +5,34 @@ import (
 	"raftarium/raft"
 )
 
-// state is the part of a raft.Status that a recording has.
+// state is the recorded subset of raft.Status.
 type state struct {
 	role            raft.Role
 	vote, leader    raft.ID
-	votes           serverSet // those that a candidate has received
+	votes           serverSet // votes received as a candidate
 	term            raft.Term
 	commit, applied raft.Index
 	snapshot        *raft.Snapshot // never nil
-	log             []raft.Entry   // the entries after the snapshot; states share its array
-	next, match     []int          // nextIndex and matchIndex of a leader, by ID-1
-	detail          *detail        // nil in a lab
+	log             []raft.Entry   // entries after the snapshot; the array is shared between states
+	next, match     []int          // a leader's nextIndex and matchIndex, indexed by ID-1
+	detail          *detail        // nil in lab runs
 }
 
 func (st *state) last() raft.Index { return st.snapshot.Index + raft.Index(len(st.log)) }
 
 func (st *state) hardState() raft.HardState { return raft.HardState{Term: st.term, Vote: st.vote} }
 
-// entryAt needs an index after the snapshot, and up to last.
+// entryAt returns entry i, which must be in st.log.
 func (st *state) entryAt(i raft.Index) *raft.Entry { return &st.log[i-st.snapshot.Index-1] }
 
-// entriesBetween returns the entries with after < Index <= upTo, without a copy.
+// entriesBetween returns the entries with after < Index <= upTo, without copying.
 func (st *state) entriesBetween(after, upTo raft.Index) []raft.Entry {
 	return st.log[after-st.snapshot.Index : upTo-st.snapshot.Index]
 }
 
-// lastAppliedOrCompacted returns the last index that is applied or compacted.
 func (st *state) lastAppliedOrCompacted() raft.Index { return max(st.applied, st.snapshot.Index) }
 
-// enterTerm makes a server a follower without a vote or a leader, if the term is another one.
+// enterTerm moves to term t as a follower with no vote or leader, unless t is already the current term.
 func (st *state) enterTerm(t raft.Term) {
 	if t != st.term {
 		st.term = t
@@ -44,7 +43,7 @@ func (st *state) enterTerm(t raft.Term) {
 	}
 }
 
-// setRoleAndVote updates the state of the server self. An unknown role, which is negative, keeps the old one.
+// setRoleAndVote copies server self's role and vote from the tape. An unknown (negative) role is ignored.
 func (st *state) setRoleAndVote(to *tape.State, self raft.ID, servers int) {
 	if to.Role >= 0 {
 		st.role = raft.Role(to.Role)
@@ -61,9 +60,9 @@ func (st *state) setRoleAndVote(to *tape.State, self raft.ID, servers int) {
 	}
 }
 
-// moveSnapshot makes the snapshot end at another index. If the log has that index, it keeps the later
-// entries. Otherwise it becomes empty. terms has the term of each snapshot so far: a server that compacts its
-// log adds it, and one that receives the snapshot finds it there.
+// moveSnapshot makes the snapshot end at index base. If the log contains base, later entries are kept; otherwise the
+// log is cleared. terms remembers each snapshot's term, so that a server that receives a snapshot can look up what the
+// compacting server stored.
 func (st *state) moveSnapshot(base raft.Index, terms map[raft.Index]raft.Term) {
 	var kept []raft.Entry
 	if base > st.snapshot.Index && base <= st.last() {
@@ -76,7 +75,7 @@ func (st *state) moveSnapshot(base raft.Index, terms map[raft.Index]raft.Term) {
 	st.log = kept
 }
 
-// detail is the part of a state that only a real run has.
+// detail is the extra state recorded in real runs.
 type detail struct {
 	config      raft.Config
 	configIndex raft.Index

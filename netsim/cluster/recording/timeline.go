@@ -8,35 +8,35 @@ import (
 	"raftarium/raft"
 )
 
-// timeline divides the events of the tape into steps of servers and actions of the scenario.
+// timeline groups the tape's events into server steps and scenario actions.
 //
-// Events of one server that follow each other in one instant share a step. Each step and action gets a time
-// of its own, which fixes their order in the simulation. If the tape has these events at 5 ms:
+// Consecutive events with the same server and timestamp share a step. Each step and action gets a unique time, which
+// fixes their order in the simulation. For example, if all these events happen at 5 ms:
 //
-//	S2 receives a request   a new step of S2 at 5.000 ms
-//	S2 changes its vote     the same step
-//	S2 sends the reply      the same step
-//	S1 crashes              an action at 5.001 ms
-//	S2 prints a line        a new step of S2 at 5.002 ms
+//	S2 receives a request   new S2 step at 5.000 ms
+//	S2 changes its vote     same step
+//	S2 sends the reply      same step
+//	S1 crashes              action at 5.001 ms
+//	S2 prints a line        new S2 step at 5.002 ms
 //
-// A new row of effects, such as saves.add(), belongs to the newest step. So call ensureStep or edit first.
+// A new effect, such as a row from saves.add(), belongs to the newest step, so call ensureStep or edit first.
 type timeline struct {
 	*track
 	actions []script.Step
 
-	eventTime time.Duration // of the current event on the tape
-	stepTime  netsim.Time   // of the newest step or action; ahead of eventTime if an instant has several
-	// openStep is the server of the newest step while further events can join that step, and otherwise None.
+	eventTime time.Duration // the current event's timestamp
+	stepTime  netsim.Time   // time of the newest step or action; runs ahead when several share a timestamp
+	// openStep is the server that took the newest step, or None once no more events can join that step.
 	openStep raft.ID
 }
 
-// newest is the part of a server that only the timeline sets: its newest step, and its state after that step.
+// newest holds a server's newest step and the resulting state. Only the timeline sets these fields.
 type newest struct {
 	step  *step
 	state *state // earlier steps may share it, so change it only through edit
 }
 
-// advanceTo moves on to the time of the next event. A step does not outlast its instant.
+// advanceTo moves to the next event's timestamp, closing the open step if the time has changed.
 func (t *timeline) advanceTo(at time.Duration) {
 	if at != t.eventTime {
 		t.eventTime = at
@@ -44,7 +44,7 @@ func (t *timeline) advanceTo(at time.Duration) {
 	}
 }
 
-// closeStep keeps further events out of the newest step.
+// closeStep stops further events from joining the newest step.
 func (t *timeline) closeStep() { t.openStep = raft.None }
 
 // nextTime closes the newest step, and returns the time for a new step or action.
@@ -54,11 +54,11 @@ func (t *timeline) nextTime() netsim.Time {
 	return t.stepTime
 }
 
-func (t *timeline) act(a script.Action) {
+func (t *timeline) addAction(a script.Action) {
 	t.actions = append(t.actions, script.Step{At: t.nextTime(), Action: a})
 }
 
-// beginStep adds an open step of a server. It shares the state of the server's previous step.
+// beginStep opens a new step for s, which initially shares the previous step's state.
 func (t *timeline) beginStep(s *server) *step {
 	previous := s.step
 	previous.next = t.addStep(t.nextTime())
@@ -68,14 +68,14 @@ func (t *timeline) beginStep(s *server) *step {
 	return s.step
 }
 
-// ensureStep begins a step of a server, unless it has an open one.
+// ensureStep opens a step for s, unless one is already open.
 func (t *timeline) ensureStep(s *server) {
 	if t.openStep != s.id {
 		t.beginStep(s)
 	}
 }
 
-// edit ensures a step of a server, and returns its state for changes. They do not affect earlier steps.
+// edit opens a step for s if necessary, and returns a state that can be modified without affecting earlier steps.
 func (t *timeline) edit(s *server) *state {
 	t.ensureStep(s)
 	if !s.step.edited {
@@ -84,7 +84,7 @@ func (t *timeline) edit(s *server) *state {
 	return s.state
 }
 
-// setState gives the newest step of a server its own copy of a state.
+// setState gives s's newest step its own copy of st.
 func (t *timeline) setState(s *server, st *state) {
 	s.state = t.states.add()
 	*s.state = *st
@@ -92,7 +92,7 @@ func (t *timeline) setState(s *server, st *state) {
 	s.step.edited = true
 }
 
-// start adds the first step of a server's process. It shares the time of the action that has started it.
+// start adds a server process's first step, at the same time as the action that started it.
 func (t *timeline) start(s *server, st *state) {
 	first := t.addStep(t.stepTime)
 	t.starts[start{s.id, t.stepTime}] = first
@@ -100,9 +100,9 @@ func (t *timeline) start(s *server, st *state) {
 	t.setState(s, st)
 }
 
-// restart adds the restart of a server, and an open first step. Only the persistent state survives.
+// restart adds a restart action and opens the server's first step. Only persistent state survives.
 func (t *timeline) restart(s *server) {
-	t.act(script.Restart{Servers: s.target()})
+	t.addAction(script.Restart{Servers: s.target()})
 	old := s.state
 	t.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
 	t.openStep = s.id

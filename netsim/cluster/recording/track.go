@@ -10,21 +10,21 @@ import (
 	"raftarium/raft"
 )
 
-// track has the steps of all servers and their effects, in the order of time. Players only read it.
+// track stores every server's steps and their effects in chronological order. Players treat it as read-only.
 //
-// Ten minutes have about 100,000 steps and as many flights. In the page, an object for each would
-// take a second to allocate. So they are rows without pointers, and players make messages and
-// sentences on demand.
+// A ten-minute run has about 100,000 steps and as many messages, and allocating an object for each would take a second
+// in the browser. They're therefore stored as pointer-free table rows, from which players build messages and text on
+// demand.
 type track struct {
-	steps    table[step] // the last row only ends the effects of the step before it
+	steps    table[step] // ends with a sentinel; see effectsOf
 	states   table[state]
-	flights  table[flight] // by the numbers of messages on the tape
+	flights  table[flight] // indexed by the tape's message numbers
 	batches  table[[]raft.Entry]
-	messages table[raft.Message] // of exact flights
+	messages table[raft.Message] // payloads for exactRPC flights
 	saves    table[raft.Save]
 	applies  table[raft.Apply]
 	remarks  table[remark]
-	starts   map[start]row // of steps
+	starts   map[start]row // the first step after each start
 }
 
 // start identifies a start or restart of a server.
@@ -33,49 +33,49 @@ type start struct {
 	at netsim.Time
 }
 
-// step is the reaction of a server to one event. No two steps of a recording have the same time,
-// except for the first starts.
+// step is a server's reaction to one event. Apart from the initial starts, every step in a recording has a unique time.
 type step struct {
 	at       netsim.Time
-	stateRow row        // in states: the server's state after the step
-	next     row        // in steps: the next step of this server, or noStep
+	stateRow row        // the resulting state, in track.states
+	next     row        // this server's next step in track.steps, or noStep
 	first    effectRows // see track.effectsOf
 
-	timer     raft.TimerKey // its cause, unless it is delivered
-	delivered bool          // a message causes it, and not a timer
-	edited    bool          // it does not share its state with the step before
+	timer     raft.TimerKey // the timer that triggers the step, unless delivered is set
+	delivered bool          // triggered by a message rather than a timer
+	edited    bool          // the step has its own copy of the state
 }
 
-// noStep follows a server's last step before a crash or the end. Row 0 is a start, so it follows no step.
+// noStep marks the end of a process's steps. Row 0 is safe to use because it's a start, and so never follows another
+// step.
 const noStep row = 0
 
-// effectRows has a row in each table of effects.
+// effectRows holds an index into each effect table.
 type effectRows struct{ flights, saves, applies, remarks row }
 
-// effectsOf returns the rows of a step's effects, from first to before end. They end where those of the
-// step in the next row begin, whichever server takes it. If the steps 7, 8 and 9 have the first saves
-// 3, 5 and 5, then step 7 has the saves 3 and 4, and step 8 has none.
+// effectsOf returns the half-open ranges of rows that hold a step's effects. They end where the following step's
+// effects begin, whichever server takes that step. For example, if the saves for steps 7, 8 and 9 begin at rows 3, 5
+// and 5, then step 7 owns saves 3 and 4, and step 8 has none.
 func (t *track) effectsOf(step row) (first, end effectRows) {
 	return t.steps.at(step).first, t.steps.at(step + 1).first
 }
 
-// flight is a recorded message, with its latency and whether it arrives. Its fields are those of tape.Message.
+// flight is a recorded message and its fate. Most fields mirror tape.Message.
 type flight struct {
 	term, indexTerm raft.Term
-	// latency is the planned one if the message does not arrive, and 0 if it is dropped at once.
+	// If the message never arrives, latency is the planned latency, or 0 if it was dropped immediately.
 	latency       time.Duration
 	index, commit uint32
-	payload       row   // in batches or messages: see exactRPC
-	step          row   // in steps: the one that sends it
-	rpc           uint8 // a tape.RPC; Other if the stage cannot show the message
-	from, to      uint8 // each a raft.ID
+	payload       row   // row in batches or messages; see exactRPC
+	step          row   // the sending step
+	rpc           uint8 // a tape.RPC; Other if the visualizer cannot show the message
+	from, to      uint8 // raft.IDs
 	reply, ok     bool
 	arrives       bool
-	copy          bool // the network has duplicated an earlier message: see tape.Copy
+	duplicate     bool // a duplicate made by the network; see tape.Copy
 }
 
-// exactRPC is the rpc of a message of a real process (tape.Transmit). The payload of such a flight is the
-// whole message. That of a lab's flight is its entries, and row 0 of batches stands for none.
+// exactRPC is the flight.rpc value for messages from real processes (tape.Transmit), whose payload is the complete
+// message. In a lab run the payload is just a batch of entries, with row 0 meaning none.
 const exactRPC = 0xff
 
 func (t *track) entriesOf(f *flight) []raft.Entry { return *t.batches.at(f.payload) }
@@ -83,18 +83,17 @@ func (t *track) messageOf(f *flight) raft.Message { return *t.messages.at(f.payl
 
 func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 
-// remark is an effect of a step that raft.Effects cannot express. Its kind is tape.Print, Evidence, Found,
-// Gap, Reply or Synced.
+// remark is an effect that raft.Effects cannot express. Its kind is tape.Print, Evidence, Found, Gap, Reply or Synced.
 type remark struct {
 	kind    tape.Kind
-	server  raft.ID          // None for the test
+	server  raft.ID          // None for the test itself
 	text    string           // not yet escaped
-	failure *check.Violation // only in a Found
-	reply   *cluster.Transit // only in a Reply
-	synced  raft.SaveSeq     // only in a Synced: the last durable save
+	failure *check.Violation // Found only
+	reply   *cluster.Transit // Reply only
+	synced  raft.SaveSeq     // Synced only: the last durable save
 }
 
-// row is a position in a table.
+// row is an index into a table.
 type row = uint32
 
 const chunkRows = 512
@@ -116,7 +115,7 @@ func (t *table[T]) add() *T {
 	return t.at(t.rows - 1)
 }
 
-// addStep appends a step, and returns its row. It owns the effects that are added before the next step.
+// addStep appends a step and returns its row. Effects belong to this step until the next one is added.
 func (t *track) addStep(at netsim.Time) row {
 	s := t.steps.add()
 	s.timer = cluster.TimerPlayback
@@ -125,7 +124,8 @@ func (t *track) addStep(at netsim.Time) row {
 	return t.steps.rows - 1
 }
 
-// addSave adds the result of changes.changeLog to the newest step, with the new term and vote, unless nothing has changed.
+// addSave adds a save from stateDiffer.changeLog to the newest step, along with the new term and vote. It skips the
+// save if nothing changed.
 func (t *track) addSave(save raft.Save, before, after raft.HardState) (added bool) {
 	logChanged := save.Snapshot != nil || save.From != 0
 	if !logChanged && after == before {
@@ -136,6 +136,6 @@ func (t *track) addSave(save raft.Save, before, after raft.HardState) (added boo
 	return true
 }
 
-// toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
+// toIndex and toTerm clamp a number from the tape, which may be tape.Unknown or out of range.
 func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
 func toTerm(n int) raft.Term   { return raft.Term(max(n, 0)) }

@@ -6,15 +6,15 @@ import (
 	"raftarium/raft"
 )
 
-// majorityChoice is the choice of the followers that make a majority with a leader, for a vote or a commit.
-// Both slices have the logs that each server can have afterwards. ifChosen[i] is a subset of ifFree[i]. It is
-// empty for the leader, and for a follower that cannot be chosen.
+// majorityChoice describes the options for picking the followers that form a majority with the leader, for an election
+// or a commit. The slices hold each server's possible logs afterwards, depending on whether it's chosen. ifChosen[i] is
+// a subset of ifFree[i], and is empty for the leader and for ineligible followers.
 //
-// If a leader with an empty log wins term 2 and appends an entry, a follower that had {empty, "1"} has ifFree
-// {empty, "1", "2"}. It could not have voted with "1", so its ifChosen is {empty, "2"}.
+// For example, suppose a leader with an empty log wins term 2 and appends an entry. For a follower that had {empty,
+// "1"}, ifFree is {empty, "1", "2"}. It couldn't have voted while holding "1", so ifChosen is {empty, "2"}.
 type majorityChoice struct{ ifChosen, ifFree []logSet }
 
-// logs returns the logs that each server can have if some followers are chosen.
+// logs returns each server's possible logs, given the chosen followers.
 func (c majorityChoice) logs(chosen serverSet) []logSet {
 	logs := slices.Clone(c.ifFree)
 	for i := range chosen.all() {
@@ -23,13 +23,13 @@ func (c majorityChoice) logs(chosen serverSet) []logSet {
 	return logs
 }
 
-// tryMajorities calls try for each set of followers that makes a majority with the leader, until it succeeds.
-// It subtracts its work from budget.
+// tryMajorities calls try with each set of followers that forms a majority with the leader, until a call succeeds. It
+// charges its work to budget.
 func (c majorityChoice) tryMajorities(currentTerms []raft.Term, budget *int, try func(chosen serverSet) bool) bool {
 	servers := len(c.ifFree)
 	needed := raft.Quorum(servers) - 1
 
-	// A follower that loses no log by being chosen is the best choice, so it needs no branch.
+	// If choosing a follower rules out none of its logs, that choice is optimal and we needn't branch.
 	var certain serverSet
 	for i := range servers {
 		if certain.size() < needed && c.ifChosen[i] == c.ifFree[i] {
@@ -37,16 +37,16 @@ func (c majorityChoice) tryMajorities(currentTerms []raft.Term, budget *int, try
 		}
 	}
 
-	// complete adds the missing followers to chosen in all ways. It takes none below from.
+	// complete tries every way of extending chosen to a majority, using followers numbered from and above.
 	var complete func(chosen serverSet, from int) bool
 	complete = func(chosen serverSet, from int) bool {
-		*budget -= 4 * servers // an estimate of the work, which only decides when the search gives up
+		*budget -= 4 * servers // a rough cost, which only affects when the search gives up
 		missing := needed - chosen.size()
 		if missing == 0 {
 			return try(chosen)
 		}
 		for i := from; i <= servers-missing && *budget > 0; i++ {
-			eligible := c.ifChosen[i] != 0 && !chosen.has(i) && !c.repeats(from, i, currentTerms)
+			eligible := c.ifChosen[i] != 0 && !chosen.has(i) && !c.isRedundant(from, i, currentTerms)
 			if eligible && complete(chosen|singleton(i), i+1) {
 				return true
 			}
@@ -56,10 +56,9 @@ func (c majorityChoice) tryMajorities(currentTerms []raft.Term, budget *int, try
 	return complete(certain, 0)
 }
 
-// repeats reports whether follower i is interchangeable with an earlier one, starting at from.
-// Choosing it would only repeat a branch with other names. Their current terms must be equal too, because a
-// server takes no part in later terms.
-func (c majorityChoice) repeats(from, i int, currentTerms []raft.Term) bool {
+// isRedundant reports whether follower i is interchangeable with one in [from, i), so that choosing it would repeat a
+// branch with the servers renamed. Their current terms must match too, because a server sits out any later terms.
+func (c majorityChoice) isRedundant(from, i int, currentTerms []raft.Term) bool {
 	for k := from; k < i; k++ {
 		if c.ifFree[k] == c.ifFree[i] && c.ifChosen[k] == c.ifChosen[i] && currentTerms[k] == currentTerms[i] {
 			return true

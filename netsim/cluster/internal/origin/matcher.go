@@ -2,28 +2,28 @@ package origin
 
 import "raftarium/raft"
 
-// Servers with equal current terms are interchangeable: if a run ends with the logs of S1 and S2
-// swapped, then swapping their names gives the run that we want. So the search works with nameless
-// servers, called slots, and a bipartite matching assigns a server of the picture to each slot at the
-// end. For five servers, this saves a factor of up to 120. Slots and servers both count from 0, so server 0 is S1.
+// Servers with equal current terms are interchangeable: if a run ends with S1's and S2's logs swapped, swapping their
+// names gives the run we want. The search therefore uses anonymous servers, called slots, and assigns the target's
+// servers to them at the end by bipartite matching. With five servers, this saves a factor of up to 120. Slots and
+// servers are both zero-based, so server 0 is S1.
 
 // noServer marks a free slot.
 const noServer = -1
 
 // matcher assigns servers to slots.
 type matcher struct {
-	currentTerms []raft.Term // by server, and also by slot
-	budget       *int        // of the search
+	currentTerms []raft.Term // indexed by either server or slot
+	budget       *int        // shared with the search
 	serverOfSlot []int       // the result of the last match
 }
 
-// matchesPicture reports whether each server can get a slot that can have its final log.
-func (m *matcher) matchesPicture(logs []logSet, finalLogs []logID) bool {
+// matchesTarget reports whether every server can be assigned a slot whose possible logs include its final log.
+func (m *matcher) matchesTarget(logs []logSet, finalLogs []logID) bool {
 	return m.match(func(server, slot int) bool { return logs[slot].has(finalLogs[server]) })
 }
 
-// match reports whether each server can get a slot of its own that fits it and has the same current term.
-// It leaves the assignment in m.serverOfSlot.
+// match reports whether every server can be assigned its own slot that satisfies fits and has the same current term. It
+// leaves the assignment in m.serverOfSlot.
 func (m *matcher) match(fits func(server, slot int) bool) bool {
 	for slot := range m.serverOfSlot {
 		m.serverOfSlot[slot] = noServer

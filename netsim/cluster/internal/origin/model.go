@@ -6,31 +6,30 @@ import (
 	"raftarium/raft"
 )
 
-// mode selects the runs that a search considers. A log or an entry survives if the picture has it, and is
-// overwritten otherwise.
+// mode selects which runs a search considers.
 //
-// The first two modes can only answer "yes". They may miss any run, but must never invent one.
-// The mode superset can only answer "no". It may invent runs, but must never miss one.
+// The first two modes can only answer "yes": they may miss runs, but must never invent one. Superset mode can only
+// answer "no": it may invent runs, but must never miss one.
 type mode uint8
 
 const (
 	noOverwrites     mode = iota // real runs in which each entry survives in some log
 	singleOverwrites             // also real runs in which a leader appends one entry that does not survive
-	superset                     // all real runs and some more
+	superset                     // all real runs, plus some impossible ones
 )
 
-// model is the finite part of Raft that a search explores: the logs that a server can have, and the terms
-// in which a leader can be elected. It does not change during the search.
+// model is the finite abstraction of Raft that a search explores: the possible logs, and the terms in which a leader
+// can be elected. It doesn't change during the search.
 type model struct {
 	Picture
 	mode      mode
 	tree      tree
-	spans     []termSpan // in the order of their terms
-	finalLogs []logID    // the log of each server in the picture
-	leaves    logSet     // the final logs that are no prefix of another one
+	spans     []termSpan // sorted by term
+	finalLogs []logID    // each server's target log
+	leaves    logSet     // final logs that aren't a prefix of another
 }
 
-// newModel returns false if the tree has more logs than fit into a set.
+// newModel builds the model for p. fits is false if there are too many logs for a logSet.
 func newModel(p Picture, mode mode) (m model, fits bool) {
 	m = model{Picture: p, mode: mode}
 	m.tree.addSurviving(nil)
@@ -54,23 +53,23 @@ func newModel(p Picture, mode mode) (m model, fits bool) {
 		return m, false
 	}
 
-	m.tree.relate()
+	m.tree.computeRelations()
 	m.leaves = m.tree.leavesOf(m.finalLogs)
 	return m, true
 }
 
-// needsPrefix reports whether the tree must have log[:length]. So that long logs fit, the mode noOverwrites omits
-// those that end in the middle of a term, such as "1 1" of "1 1 1 2". No server can then stop at such a log, which
-// only removes runs. The spans refer to the committed prefix, and to the first and last entry of each term.
+// needsPrefix reports whether the tree must include log[:length]. To make long logs fit, noOverwrites mode omits
+// prefixes that end mid-term, such as "1 1" in "1 1 1 2". That's safe, because it only removes runs. The committed
+// prefix and each term's first and last entries are kept, because spans refer to them.
 func (m *model) needsPrefix(log []raft.Term, length int) bool {
 	last := length - 1
 	midTerm := last > 0 && length < len(log) && log[last-1] == log[last+1]
 	return m.mode != noOverwrites || !midTerm || length == len(m.Committed)
 }
 
-// addOverwrittenLogs adds the logs that the leader of each span can create and lose again. One entry stands for
-// any number of them. If the picture is "1" and the current term 2, the leader of term 1 can create "1 1". That of
-// term 2 can have won with any older log, so it can create "2" and "1 2".
+// addOverwrittenLogs adds the logs that each span's leader can create and later lose, using one entry to represent any
+// number. If the target is "1" and the current term is 2, term 1's leader can create "1 1". Term 2's leader could have
+// won with any older log, so it can create "2" and "1 2".
 func (m *model) addOverwrittenLogs() {
 	surviving := len(m.tree)
 	for _, span := range m.spans {
@@ -86,11 +85,10 @@ func (m *model) addOverwrittenLogs() {
 	}
 }
 
-// The next methods give the effect of one term on the logs. A logSet has a bit for each log of m.tree: | is the
-// union, & the intersection, and &^ the difference.
+// The following methods compute one term's effect on the logs. A logSet is a bitmask over m.tree.
 
-// candidacies returns an election for each server that can lead a span, with each log that it can have. The leader
-// appends only the entries that the picture has. The field before is not yet set, because it depends on the voters.
+// candidacies returns an election for each server that could lead span and each log that it could hold. The leader
+// appends only surviving entries. election.before is left unset, because it depends on the voters.
 func (m *model) candidacies(span *termSpan, st state) (list []election) {
 	for leader, logs := range st.logs {
 		if m.Terms[leader] < span.term || m.hasEquivalentServer(st.logs, leader) {
@@ -107,8 +105,8 @@ func (m *model) candidacies(span *termSpan, st state) (list []election) {
 	return list
 }
 
-// hasEquivalentServer reports whether a server with a lower number has the same possible logs and the
-// same current term as server. Electing server would then only repeat the search with other names.
+// hasEquivalentServer reports whether a lower-numbered server has the same possible logs and current term. If so,
+// electing server would just repeat the search with the servers renamed.
 func (m *model) hasEquivalentServer(logs []logSet, server int) bool {
 	for i := range server {
 		if logs[i] == logs[server] && m.Terms[i] == m.Terms[server] {
@@ -118,8 +116,8 @@ func (m *model) hasEquivalentServer(logs []logSet, server int) bool {
 	return false
 }
 
-// logsAfter returns the logs that each server can have at the end of an election's term. A voter must have
-// had a log that is not more up-to-date than the leader's, which leaves it fewer choices.
+// logsAfter returns each server's possible logs at the end of el's term. Voters have fewer possibilities, because their
+// logs can't have been more up-to-date than the leader's.
 func (m *model) logsAfter(el election, st state) majorityChoice {
 	sent := m.leaderPrefixes(el.appendedTo, st.created)
 	voterLogs := m.tree[el.electedWith].voterLogs
@@ -137,24 +135,24 @@ func (m *model) logsAfter(el election, st state) majorityChoice {
 	return choice
 }
 
-// logBefore chooses the log of a server at an election, given its log at the end of that term.
+// logBefore picks the log that a slot held at election el, given its log at the end of that term.
 func (m *model) logBefore(el election, slot int, after logID) logID {
 	switch {
 	case slot == el.leader:
 		return el.electedWith
-	case el.before[slot].has(after): // let it receive its entries as early as possible
+	case el.before[slot].has(after): // assume that entries arrive as early as possible
 		return after
 	}
-	// It has received the log in this term. Any possible log will do that does not extend it: a follower
-	// with "1 1" that receives "1" would keep both entries.
+	// The log arrived during this term. Any earlier log will do unless it's an extension: a follower holding "1 1" that
+	// receives "1" would keep both entries.
 	return (el.before[slot] &^ m.tree[after].extensions).first()
 }
 
-// rounds turns the elections of a successful search into a run with named servers. The search knows only the logs
-// that a slot can have at each election. So rounds starts with the picture, and undoes one term after the other.
-// It leaves out the terms that change no log.
+// rounds converts a successful search's elections into a run with named servers. The search only knows each slot's
+// possible logs at each election, so rounds works backwards from the target, undoing one term at a time. It omits terms
+// that don't change any log.
 func (m *model) rounds(elections []election, serverOfSlot []int) (run []Round) {
-	logs := slices.Clone(m.finalLogs) // by server, at the end of el's term
+	logs := slices.Clone(m.finalLogs) // each server's log at the end of el's term
 	for _, el := range slices.Backward(elections) {
 		round := Round{Term: el.term, Leader: raft.ID(serverOfSlot[el.leader] + 1), Logs: make([][]raft.Term, len(logs))}
 		after := slices.Clone(logs)
@@ -170,13 +168,12 @@ func (m *model) rounds(elections []election, serverOfSlot []int) (run []Round) {
 	return run
 }
 
-// The mode superset must cover infinitely many runs with finitely many states. The two methods below
-// therefore allow more than Raft does, and so does search.tryUnboundedEnd. A change may add runs, but must never
-// remove a real one.
+// Superset mode must cover infinitely many runs with finitely many states, so the two methods below and
+// search.tryUnboundedEnd allow more than Raft does. If you change them, you may add runs, but never remove a real one.
 
-// leaderPrefixes returns the logs that a leader can send. The tree does not know the entries between an
-// overwritten log's surviving prefix and its last one. So the mode superset assumes that each older
-// overwritten log of this branch is a prefix too.
+// leaderPrefixes returns the logs that a leader can send. The tree doesn't record which entries lie between an
+// overwritten log's surviving prefix and its last entry, so superset mode treats every older overwritten log on that
+// branch as a prefix too.
 func (m *model) leaderPrefixes(leaderLog logID, created logSet) logSet {
 	l := &m.tree[leaderLog]
 	prefixes := l.prefixes
@@ -191,9 +188,9 @@ func (m *model) leaderPrefixes(leaderLog logID, created logSet) logSet {
 	return prefixes
 }
 
-// isUnboundedEnd reports whether a level stands for all terms after the picture's entries. To keep its
-// states few, the search allows more runs there: any overwritten log may have been created, and each
-// leader sends an overwritten entry, whether it keeps it or not.
+// isUnboundedEnd reports whether level represents all the terms after the target's last entry. To limit the number of
+// states, the search is more permissive there: any overwritten log may have been created, and every leader sends an
+// overwritten entry, whether or not it keeps it.
 func (m *model) isUnboundedEnd(level int) bool {
 	return level == len(m.spans)-1 && m.spans[level].unbounded
 }

@@ -1,19 +1,18 @@
-// Package origin decides whether Raft, as in Figure 2 of the paper, can produce a picture of logs.
-// A picture is the logs of all servers at one instant, as in Figure 7.
+// Package origin decides whether Raft, as defined in Figure 2 of the paper, can produce a given set of logs. That set
+// is called the target, and shows every server's log at one point in time, as in Figure 7. Start reading at [Decide].
 //
-// A server's term never falls, and a message has an effect on a log only in its own term. So every
-// run can be reordered term by term. In each term, at most one leader wins with a majority of logs
-// that are not more up-to-date. It appends any number of entries, and each follower receives any
-// prefix of its log. A server takes part in the terms up to its current term, which it can reach by
-// timeouts.
+// A server's term never decreases, and a message can only affect a log during its own term, so any run can be reordered
+// to proceed term by term. In each term at most one leader is elected, by a majority whose logs are no more up-to-date
+// than its own. It appends any number of entries, and each follower receives some prefix of its log. A server takes
+// part in every term up to its current term, which it can reach by timing out.
 //
-// A "yes" is such a run. A "no" is a complete search of a finite model that contains all such runs.
-// The work is limited by a number of steps, so the answer is the same on every machine.
+// A "yes" is backed by such a run, and a "no" by an exhaustive search of a finite model that covers all such runs. The
+// search is limited by a step count, so the answer is the same on every computer.
 //
-// An entry survives if some log of the picture has it. The others were overwritten, but they still
-// matter: with one of them, a server can win an election that it would otherwise lose. There are
-// infinitely many logs with such entries, so tree.go merges them into a few classes. search.go tries
-// the elections term by term, and prune.go and seen.go end the branches that cannot succeed.
+// An entry "survives" if it appears in a target log. All other entries were overwritten, but they still matter, because
+// they can let a server win an election that it would otherwise lose. Infinitely many logs contain such entries, so
+// tree.go merges them into a few classes. search.go tries elections term by term, while prune.go and seen.go cut off
+// branches that can't succeed.
 package origin
 
 import (
@@ -22,47 +21,47 @@ import (
 	"raftarium/raft"
 )
 
-// Picture describes the disks of a cluster. Its logs must have rising terms and satisfy Log
-// Matching, and each term must begin at one index.
+// Target describes what is on a cluster's disks. The logs must have non-decreasing terms and satisfy Log Matching, and
+// each term must start at the same index in every log that contains it.
 type Picture struct {
-	Logs      [][]raft.Term // by server ID-1, for all servers
-	Terms     []raft.Term   // the current terms, by server ID-1; nil stands for any
-	Committed []raft.Term   // a prefix of a log
+	Logs      [][]raft.Term // every server's log, indexed by ID-1
+	Terms     []raft.Term   // current terms, indexed by ID-1; nil allows any
+	Committed []raft.Term   // the committed prefix of one of the logs
 }
 
 // Round is a term with a leader.
 type Round struct {
 	Term   raft.Term
 	Leader raft.ID
-	Logs   [][]raft.Term // after the term, by server ID-1
+	Logs   [][]raft.Term // logs at the end of the term, indexed by ID-1
 }
 
-// Result is an answer. If neither Possible nor Impossible is set, the question is not decided.
+// Result is Decide's answer. If neither Possible nor Impossible is set, the search was inconclusive.
 type Result struct {
 	Possible, Impossible bool
 	Reason               string      // whole sentences; "" if the logs are possible
-	Run                  []Round     // from empty logs to the picture
+	Run                  []Round     // leads from empty logs to the target
 	Terms                []raft.Term // the current terms after Run
 	Unelected            raft.Term   // the term whose leader cannot have been elected, or 0
 }
 
-// Limits of one search, in steps.
+// Step limits for a single search.
 const (
 	quickSteps = 300_000
 	fullSteps  = 8_000_000 // enough for five servers with terms up to 4 and three entries
 )
 
-// Decide answers whether Raft can produce a picture. Without current terms, it prefers low ones.
+// Decide determines whether Raft can produce the target. If no current terms are given, it prefers low ones.
 func Decide(p Picture) Result {
 	candidates := withCurrentTerms(p)
 
-	// Most pictures have a run in which no entry is lost, and a short search finds it.
+	// Most targets can be reached without losing an entry, and a short search finds such a run.
 	if r := runSearch(candidates[0], noOverwrites, quickSteps); r.Possible {
 		return r
 	}
 
-	// Try to prove a "no", with a search of all real runs and some more. Higher current terms only add
-	// runs, so one search with high terms refutes all candidates.
+	// Try to prove a "no" by searching a superset of the real runs. Raising the current terms only adds runs, so one
+	// search with high terms can refute all the candidates.
 	withHighTerms := p
 	if p.Terms == nil {
 		withHighTerms.Terms = slices.Repeat([]raft.Term{highestTerm(p) + longestGap + 1}, len(p.Logs))
@@ -71,7 +70,7 @@ func Decide(p Picture) Result {
 		return r
 	}
 
-	// Look longer for a real run, also among those in which leaders lose single entries.
+	// Search harder for a real run, this time also letting leaders lose single entries.
 	modes := []mode{noOverwrites, singleOverwrites}
 	steps := fullSteps / len(modes) / len(candidates)
 	for _, candidate := range candidates {
@@ -84,8 +83,8 @@ func Decide(p Picture) Result {
 	return Result{Reason: "No rule of Raft was found that excludes these logs, and the limited search found no run that produces them."}
 }
 
-// withCurrentTerms returns p if it has current terms. Otherwise it returns copies in which all servers
-// have the same one, from the lowest possible term upwards.
+// withCurrentTerms returns just p if it specifies current terms. Otherwise it returns several copies, each giving all
+// servers the same term, starting with the lowest possible.
 func withCurrentTerms(p Picture) (candidates []Picture) {
 	if p.Terms != nil {
 		return []Picture{p}
@@ -97,7 +96,7 @@ func withCurrentTerms(p Picture) (candidates []Picture) {
 	return candidates
 }
 
-// highestTerm returns the highest term of an entry.
+// highestTerm returns the highest term of any entry.
 func highestTerm(p Picture) (highest raft.Term) {
 	for _, log := range p.Logs {
 		highest = max(highest, lastTerm(log))

@@ -9,9 +9,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file words the run behind a "yes".
+// This file describes the run behind a "yes" in prose.
 
-// Describe names a log in a sentence: "the log 1 1 2" or "an empty log".
+// Describe formats a log for use in a sentence: "the log 1 1 2" or "an empty log".
 func Describe(log []raft.Term) string {
 	if len(log) == 0 {
 		return "an empty log"
@@ -19,7 +19,7 @@ func Describe(log []raft.Term) string {
 	return "the log " + strings.Trim(fmt.Sprint(log), "[]")
 }
 
-// Story returns two texts for each round: its election, and its changes of the logs.
+// Story returns two sentences per round, describing the election and the log changes.
 func (r *Result) Story() (story [][2]string) {
 	before := make([][]raft.Term, len(r.Terms))
 	for _, round := range r.Run {
@@ -29,8 +29,8 @@ func (r *Result) Story() (story [][2]string) {
 	return story
 }
 
-// electionText returns a sentence like "S1 wins term 2 with the votes of S1 and S3." before has the logs at
-// the start of the round. A server whose final term is lower than the round's cannot have voted.
+// electionText returns a sentence like "S1 wins term 2 with the votes of S1 and S3." before holds the logs at the start
+// of the round. A server whose final term is lower than the round's cannot have voted.
 func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string {
 	var voters []raft.ID
 	for i, log := range before {
@@ -42,7 +42,7 @@ func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string
 	return fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(r.Leader), r.Term, votes, words.Names(voters))
 }
 
-// replicationText returns a sentence on the entries that the leader appends and sends.
+// replicationText describes the entries that the leader appends and sends.
 func (r Round) replicationText(before [][]raft.Term) string {
 	var actions []string
 	oldLength, newLength := len(before[r.Leader-1]), len(r.Logs[r.Leader-1])
@@ -50,7 +50,7 @@ func (r Round) replicationText(before [][]raft.Term) string {
 		actions = append(actions, "appends "+words.Span(raft.Index(oldLength+1), raft.Index(newLength)))
 	}
 
-	receivers := make([][]raft.ID, newLength+1) // by last index
+	receivers := make([][]raft.ID, newLength+1) // grouped by last index
 	for i, log := range r.Logs {
 		if id := raft.ID(i + 1); id != r.Leader && !slices.Equal(log, before[i]) {
 			receivers[len(log)] = append(receivers[len(log)], id)

@@ -7,31 +7,31 @@ import (
 	"raftarium/raft"
 )
 
-// This file searches for a run that ends with the picture, which is the set of logs in the question. A level of the
-// search is a position in s.spans. It is one term, or if it is unbounded, any number of terms whose entries are all lost.
+// This file searches for a run that ends with the target logs. Each level of the search is an index into s.spans. A
+// level covers one term or, if it's unbounded, any number of terms whose entries are all lost.
 //
-// A state has the set of logs that each server can have. After the first of three servers has won term 1 and appended
-// an entry, these are {"1"}, {empty, "1"} and {empty, "1"}. Only the last level matches these servers with those of
-// the picture, so until then they are called slots. s.tree has all logs, and a set has one bit for each.
+// A state holds each server's set of possible logs. After the first of three servers wins term 1 and appends an entry,
+// the sets are {"1"}, {empty, "1"} and {empty, "1"}. The servers are anonymous "slots" until the last level matches
+// them to the target's servers.
 //
 // Each function makes one choice:
 //
-//	visit        which server leads the term, if any, and with which log?
-//	tryAppends   does it append an entry that is overwritten later?
-//	tryVoters    which majority elects it?
-//	tryCommit    which majority stores the committed entries, if any? Then visit the next level.
+//	visit        Which server leads the term, if any, and with which log?
+//	tryAppends   Does it append an entry that is later overwritten?
+//	tryVoters    Which majority elects it?
+//	tryCommit    Which majority stores the committed entries, if any? Then visit the next level.
 //
-// All four return true if they have found a run, which is then in s.run. Otherwise they leave s.run as it was.
-// None changes the state of its caller.
+// All four return true if they find a run, which they leave in s.run. Otherwise they restore s.run. They never modify
+// their caller's state.
 //
-// A change must keep the rule of each mode:
+// Each mode has an invariant to preserve:
 //
-//	mode               overwritten entries in a log   rule
-//	noOverwrites       none                           find only real runs, or a "yes" would be wrong
-//	singleOverwrites   at most one                    the same
-//	superset           any number                     miss no real run, or a "no" would be wrong
+//	mode               overwritten entries per log   invariant
+//	noOverwrites       none                          find only real runs, or a "yes" would be wrong
+//	singleOverwrites   at most one                   likewise
+//	superset           any number                    find every real run, or a "no" would be wrong
 
-// search is a depth-first search over the elections of a run. Its levels are the spans.
+// search is a depth-first search over a run's elections, with one level per span.
 type search struct {
 	model
 
@@ -42,12 +42,12 @@ type search struct {
 	budget int        // steps left; each function subtracts an estimate of its work
 	run    []election // the current branch
 
-	// These explain a failure.
-	furthest    int  // the number of spans that some run has passed
-	matchedLogs bool // some run ends with the picture's logs, so only its commit is missing
+	// Used to explain a failure.
+	furthest    int  // the most spans that any run got through
+	matchedLogs bool // some run produced the target logs, so only the commit is missing
 }
 
-// runSearch looks for a run in a mode, within budget steps. The result has a reason only if it is Impossible.
+// runSearch searches in the given mode for up to budget steps. Only an Impossible result has a Reason.
 func runSearch(p Picture, mode mode, budget int) Result {
 	m, fits := newModel(p, mode)
 	if !fits {
@@ -71,7 +71,7 @@ func runSearch(p Picture, mode mode, budget int) Result {
 	return Result{}
 }
 
-// visit reports whether a run can lead from the state st, at the start of a level, to the picture.
+// visit reports whether the target is reachable from state st at the start of level.
 func (s *search) visit(level int, st state) bool {
 	holders := countHolders(st.logs)
 	s.budget -= len(st.logs) + level
@@ -81,7 +81,7 @@ func (s *search) visit(level int, st state) bool {
 
 	s.furthest = max(s.furthest, level)
 	if level == len(s.spans) {
-		matches := s.matcher.matchesPicture(st.logs, s.finalLogs)
+		matches := s.matcher.matchesTarget(st.logs, s.finalLogs)
 		s.matchedLogs = s.matchedLogs || matches
 		return matches && st.committed
 	}
@@ -98,13 +98,13 @@ func (s *search) visit(level int, st state) bool {
 		return false
 	}
 
-	// A term without entries in the picture may have had no leader.
+	// A term with no surviving entries may have had no leader.
 	span := &s.spans[level]
 	if !span.survives && s.visit(level+1, st) {
 		return true
 	}
 	for _, el := range s.candidacies(span, st) {
-		// An unbounded level repeats. A deeper visit may have replaced this state with one that has all its choices.
+		// An unbounded level repeats, so a deeper visit may have replaced this state with one that dominates it.
 		if span.unbounded && !slices.Contains(s.seen.byLevel[level], seen) {
 			return false
 		}
@@ -115,8 +115,8 @@ func (s *search) visit(level int, st state) bool {
 	return false
 }
 
-// tryAppends tries an election whose leader appends only the entries that survive, and then one whose
-// leader also appends an entry that does not.
+// tryAppends tries el with the leader appending only surviving entries, and then with an extra entry that is later
+// overwritten.
 func (s *search) tryAppends(level int, st state, el election) bool {
 	if s.isUnboundedEnd(level) {
 		return s.tryUnboundedEnd(level, st, el)
@@ -134,12 +134,12 @@ func (s *search) tryAppends(level int, st state, el election) bool {
 	return s.tryVoters(level, st, el, s.logsAfter(el, st))
 }
 
-// tryVoters tries an election with each majority of voters, and the levels after it.
-// choice has the logs that each server can have afterwards, as a voter and otherwise.
+// tryVoters tries el with each majority of voters, and searches on from there. choice holds each server's possible logs
+// afterwards, depending on whether it votes.
 func (s *search) tryVoters(level int, st state, el election, choice majorityChoice) bool {
 	next := level + 1
 	if s.spans[level].unbounded {
-		next = level // there are finitely many states, and visit refuses one that it has seen
+		next = level // terminates because states are finite and visit skips repeats
 	}
 	return choice.tryMajorities(s.Terms, &s.budget, func(voters serverSet) bool {
 		el.before = slices.Clone(st.logs)
@@ -157,8 +157,8 @@ func (s *search) tryVoters(level int, st state, el election, choice majorityChoi
 	})
 }
 
-// tryCommit tries each majority that can store the commit point of a level, and the levels after it. It
-// returns false if this leader has nothing to commit.
+// tryCommit tries each majority that can store level's commit point, and searches on from there. It returns false if
+// this leader has nothing to commit.
 func (s *search) tryCommit(level int, st state, leader int) bool {
 	commitPoint := s.spans[level].commitPoint
 	if st.committed || commitPoint == emptyLog {
@@ -176,8 +176,8 @@ func (s *search) tryCommit(level int, st state, leader int) bool {
 	})
 }
 
-// tryUnboundedEnd replaces tryAppends at the unbounded end, where st.created has all logs. This level repeats,
-// so it tries only an election that gives some server a new log.
+// tryUnboundedEnd replaces tryAppends at the unbounded end, where st.created contains every log. That level repeats, so
+// it only tries elections that give some server a new log.
 func (s *search) tryUnboundedEnd(level int, st state, el election) bool {
 	el.appendedTo = s.tree.findOverwritten(s.tree[el.appendedTo].survivingPrefix, el.term)
 	choice := s.logsAfter(el, st)
@@ -187,7 +187,7 @@ func (s *search) tryUnboundedEnd(level int, st state, el election) bool {
 	return addsLog && s.tryVoters(level, st, el, choice)
 }
 
-// impossible explains a complete search without a run, by the furthest point that it has reached.
+// impossible explains why an exhaustive search failed, based on how far it got.
 func (s *search) impossible() Result {
 	r := Result{Impossible: true}
 	switch {

@@ -2,30 +2,29 @@ package origin
 
 import "slices"
 
-// The search skips a state if an earlier one of the same level had all its choices, and so "dominates" it. The rest
-// of a search depends only on its level and on the three fields of its state:
+// The search skips a state if it's dominated, meaning that an earlier state at the same level offered all the same
+// choices. The remaining search depends only on the level and the state's three fields:
 //
-//	logs        for each server, the set of logs that it can have
-//	created     the logs with overwritten entries that leaders have created, and so may send again
-//	committed   whether the commit that the picture demands has happened
+//	logs        each server's possible logs
+//	created     the overwritten logs that leaders have created, and so may send again
+//	committed   whether the commit that the target requires has happened
 //
-// A larger set, or a commit that has happened, never takes a choice away. A new field needs a test in dominates.
+// A larger set or a completed commit never removes a choice. If you add a field, compare it in dominates.
 
 // seenState is a state that the search has visited.
 type seenState struct {
 	state
-	holders holderCounts // a summary of logs
+	holders holderCounts // summarizes logs
 }
 
-// seenStates has the states that the search has visited.
+// seenStates is the set of visited states.
 type seenStates struct {
-	byLevel [][]*seenState // no state of a level dominates another one there
+	byLevel [][]*seenState // within a level, no state dominates another
 	matcher *matcher
-	budget  *int // of the search
+	budget  *int // shared with the search
 }
 
-// remember adds st to the seen states of a level, unless one of them dominates it. It drops the
-// states that st dominates.
+// remember records st at level unless an existing state dominates it, and evicts any states that st dominates.
 func (s *seenStates) remember(level int, st *seenState) (isNew bool) {
 	seen := s.byLevel[level]
 	for i, old := range slices.Backward(seen) {
@@ -41,29 +40,29 @@ func (s *seenStates) remember(level int, st *seenState) (isNew bool) {
 	return true
 }
 
-// dominates reports whether a has all the choices of b, possibly after renaming servers. With equal
-// current terms, two servers with the logs {x, y} and {z} dominate two with {z} and {x}.
+// dominates reports whether a offers all of b's choices, up to renaming servers. For example, given equal current
+// terms, two servers with logs {x, y} and {z} dominate two with {z} and {x}.
 func (s *seenStates) dominates(a, b *seenState) bool {
 	*s.budget--
 	lacksCommit := b.committed && !a.committed
 	if lacksCommit || !b.created.subsetOf(a.created) {
 		return false
 	}
-	// The counts refute most pairs, and cost much less than a matching.
+	// The counts rule out most pairs, and are much cheaper than matching.
 	if !b.holders.atMost(&a.holders) {
 		return false
 	}
-	// Pair each server of b with one of a that has the same current term, and at least its logs.
+	// Pair each server in b with one in a that has the same current term and a superset of its logs.
 	return s.matcher.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
 }
 
-// holderCounts has at index k the logs that more than k servers can have. If three servers can have
-// {a, b}, {a} and {a, c}, it begins with {a, b, c}, {a}, {a}, {}. Its length affects only the speed.
+// holderCounts summarizes a state: element k is the set of logs that more than k servers can hold. For three servers
+// with {a, b}, {a} and {a, c}, it starts {a, b, c}, {a}, {a}, {}. The array's length only affects speed.
 type holderCounts [5]logSet
 
 func countHolders(logsByServer []logSet) (counts holderCounts) {
 	for _, logs := range logsByServer {
-		// A log that more than k-1 earlier servers can have, and this one too, now has more than k.
+		// Each of this server's logs gains a holder, so it moves up one element.
 		for k := len(counts) - 1; k > 0; k-- {
 			counts[k] |= counts[k-1] & logs
 		}

@@ -5,14 +5,13 @@ import (
 	"math/bits"
 )
 
-// set is a set of numbers below 64, with one bit for each. So | is the union, & the intersection, and
-// &^ the difference.
+// set is a bitmask of numbers below 64, so | is union, & is intersection and &^ is difference.
 type set uint64
 
-// logSet has positions in the tree of logs.
+// logSet is a set of logIDs.
 type logSet = set
 
-// serverSet has servers, from 0.
+// serverSet is a set of zero-based server numbers.
 type serverSet = set
 
 // setCapacity limits the size of the tree.
@@ -20,7 +19,6 @@ const setCapacity = 64
 
 const everything = ^set(0)
 
-// singleton returns the set that contains only i.
 func singleton(i int) set { return 1 << i }
 
 func (s set) has(i int) bool            { return s&singleton(i) != 0 }

@@ -6,33 +6,33 @@ import (
 	"raftarium/raft"
 )
 
-// termSpan is one level of the search. It is a single term, unless it is unbounded.
+// termSpan is one level of the search. It covers a single term unless it's unbounded.
 //
-// If the picture has the log "1 3 3", and "1" is committed, then the span of term 3 has electedWith "1",
-// appendedTo "1 3 3" and commitPoint "1 3". The span of term 2 has only its term.
+// For example, if the target contains "1 3 3" and "1" is committed, term 3's span has electedWith "1", appendedTo "1 3
+// 3" and commitPoint "1 3". In term 2's span, only term is set.
 type termSpan struct {
 	term      raft.Term
-	unbounded bool // it stands for any number of terms without surviving entries, from term on
+	unbounded bool // covers any number of terms without surviving entries, starting at term
 
-	// survives means that the picture has entries of this term. Otherwise the logs below are emptyLog.
+	// survives is true if the target contains entries from this term. Otherwise the logs below are emptyLog.
 	survives    bool
-	electedWith logID // the log with which its leader won
-	appendedTo  logID // its leader has appended at least up to here
-	// commitPoint is the shortest log that ends in this term and contains Picture.Committed, or emptyLog.
-	// The leader commits that prefix once a majority has this log (§5.4.2).
+	electedWith logID // the leader's log when it won
+	appendedTo  logID // the leader appended at least this far
+	// commitPoint is the shortest log that ends in this term and contains Target.Committed, or emptyLog. The leader
+	// commits that prefix once a majority has this log (§5.4.2).
 	commitPoint logID
 }
 
-// longestGap limits the spans of a gap, which is a sequence of terms without entries in the picture. Any
-// value is sound. A higher one makes the model more exact, and the search longer.
+// longestGap limits the number of spans in a gap, which is a stretch of terms with no surviving entries. Any value is
+// sound, but higher values make the model more precise and the search slower.
 const longestGap = 3
 
-// spansOf divides the terms up to the highest current term into spans. t has only the surviving logs.
-// A gap also ends at each current term, because that server takes no part in later terms.
+// spansOf divides the terms up to the highest current term into spans. t must contain only surviving logs. A gap also
+// ends at each server's current term, because that server sits out later terms.
 //
-// For the log "1 7" and the current term 8, the spans begin at these terms:
+// For log "1 7" and current term 8, the spans start at these terms:
 //
-//	mode superset   1  2 (unbounded)  7  8
+//	superset mode   1  2 (unbounded)  7  8
 //	other modes     1  2  3  4        7  8
 func spansOf(p Picture, t tree, mode mode) (spans []termSpan) {
 	boundaries := slices.Clone(p.Terms)
@@ -54,9 +54,8 @@ func spansOf(p Picture, t tree, mode mode) (spans []termSpan) {
 	return spans
 }
 
-// gapSpans returns the spans of the gap from first to before end. The mode superset must miss no run, so it
-// allows any number of elections in a long gap. The other modes must invent none, so they leave its later terms
-// without a leader.
+// gapSpans returns the spans for the gap [first, end). Superset mode mustn't miss a run, so it allows any number of
+// elections in a long gap. The other modes mustn't invent one, so they leave the gap's later terms leaderless.
 func gapSpans(first, end raft.Term, mode mode) (spans []termSpan) {
 	if mode == superset && end-first > longestGap {
 		return []termSpan{{term: first, unbounded: true}}
@@ -67,7 +66,7 @@ func gapSpans(first, end raft.Term, mode mode) (spans []termSpan) {
 	return spans
 }
 
-// survivingSpan returns the span of a term, given the longest surviving log that ends in it.
+// survivingSpan returns a term's span, given the longest surviving log that ends in it.
 func survivingSpan(t tree, longest logID, committed []raft.Term) termSpan {
 	log := t[longest].log
 	span := termSpan{term: lastTerm(log), survives: true, appendedTo: longest}

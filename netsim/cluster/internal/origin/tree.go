@@ -6,14 +6,14 @@ import (
 	"raftarium/raft"
 )
 
-// tree has all logs that a server can have during a run. By Log Matching they form a tree, in which the
-// parent of a log is its prefix. The surviving logs come first, and then the overwritten ones.
+// tree lists every log that a server can hold during a run. By Log Matching the logs form a tree, in which each log's
+// parent is its prefix. Surviving logs come first, followed by overwritten logs.
 //
-// A surviving log is a prefix of a log in the picture. An overwritten log ends with entries that the
-// picture does not have. It stands for all logs with the same surviving prefix and the same last term.
-// If the picture has only the log "1", and the current term is 2, the tree is:
+// A surviving log is a prefix of a target log. An overwritten log ends with entries that aren't in the target, and
+// represents all logs with the same surviving prefix and last term. If the only target log is "1" and the current term
+// is 2, the tree is:
 //
-//	logID  log    overwritten  survivingPrefix  also stands for
+//	logID  log    overwritten  survivingPrefix  also represents
 //	0      empty  no           0
 //	1      1      no           1
 //	2      1 1    yes          1                1 1 1
@@ -21,7 +21,7 @@ import (
 //	4      1 2    yes          1                1 2 2, 1 1 2
 type tree []treeLog
 
-// logID is a position in a tree. A set of logs has one bit for each logID.
+// logID is an index into a tree.
 type logID = int
 
 const (
@@ -29,15 +29,15 @@ const (
 	noLog    logID = -1
 )
 
-// treeLog is a node of a tree. tree.relate computes its sets, once the tree is complete.
+// treeLog is a tree node. computeRelations fills in its sets once the tree is complete.
 type treeLog struct {
 	log             []raft.Term
 	overwritten     bool
-	survivingPrefix logID // the longest one; a surviving log has its own ID here
+	survivingPrefix logID // longest surviving prefix, which may be the log itself
 
 	prefixes   logSet // including itself
 	extensions logSet // the logs that have it as a prefix, including itself
-	voterLogs  logSet // the logs that are not more up-to-date, so that their servers can vote for it
+	voterLogs  logSet // logs that are no more up-to-date, whose holders can vote for it
 }
 
 func (l *treeLog) lastTerm() raft.Term { return lastTerm(l.log) }
@@ -67,27 +67,27 @@ func (t tree) findSurviving(log []raft.Term) logID {
 	return slices.IndexFunc(t, func(l treeLog) bool { return !l.overwritten && slices.Equal(l.log, log) })
 }
 
-// findOverwritten returns the ID of the overwritten log with a surviving prefix and a last term, or noLog.
+// findOverwritten returns the ID of the overwritten log with the given surviving prefix and last term, or noLog.
 func (t tree) findOverwritten(prefix logID, term raft.Term) logID {
 	return slices.IndexFunc(t, func(l treeLog) bool {
 		return l.overwritten && l.survivingPrefix == prefix && l.lastTerm() == term
 	})
 }
 
-// addSurviving adds a log, unless the tree has it already.
+// addSurviving adds log if it isn't already in the tree.
 func (t *tree) addSurviving(log []raft.Term) {
 	if t.findSurviving(log) == noLog {
 		*t = append(*t, treeLog{log: log, survivingPrefix: len(*t)})
 	}
 }
 
-// addOverwritten adds the log that consists of a surviving prefix and one entry of a term.
+// addOverwritten adds the log formed by appending one entry from term to a surviving prefix.
 func (t *tree) addOverwritten(prefix logID, term raft.Term) {
 	log := append(slices.Clone((*t)[prefix].log), term)
 	*t = append(*t, treeLog{log: log, overwritten: true, survivingPrefix: prefix})
 }
 
-// longestEndingIn returns the longest log with a last term, or emptyLog if there is none.
+// longestEndingIn returns the longest log that ends in term, or emptyLog if there is none.
 func (t tree) longestEndingIn(term raft.Term) logID {
 	longest := emptyLog
 	for id, l := range t {
@@ -98,7 +98,7 @@ func (t tree) longestEndingIn(term raft.Term) logID {
 	return longest
 }
 
-// leavesOf returns those of some logs that are no prefix of another one of them.
+// leavesOf returns the members of logs that aren't a prefix of another member.
 func (t tree) leavesOf(logs []logID) (leaves logSet) {
 	for _, id := range logs {
 		extendsIt := func(other logID) bool { return other != id && t[id].extensions.has(other) }
@@ -109,9 +109,9 @@ func (t tree) leavesOf(logs []logID) (leaves logSet) {
 	return leaves
 }
 
-// receive returns the logs that a follower can have after AppendEntries. Before, it has one of logs, and
-// the leader can send each log in sent. It may receive nothing, so it keeps its choices. It never gets a
-// prefix of its own log, because it truncates only at a conflict (Figure 2, receiver rule 3).
+// receive returns a follower's possible logs after AppendEntries, if it starts with one of logs and the leader can send
+// any log in sent. It may receive nothing, so its old logs remain possible. It never shrinks to a prefix of its own
+// log, because it only truncates on a conflict (Figure 2, receiver rule 3).
 //
 // If logs is {"1 1"} and sent is {empty, "1", "1 2"}, the result is {"1 1", "1 2"}.
 func (t tree) receive(logs, sent logSet) logSet {
@@ -125,8 +125,8 @@ func (t tree) receive(logs, sent logSet) logSet {
 	return logs | (sent &^ prefixOfAll)
 }
 
-// relate computes the sets of each log. The tree must have at most setCapacity logs.
-func (t tree) relate() {
+// computeRelations fills in each node's sets. The tree must have at most setCapacity logs.
+func (t tree) computeRelations() {
 	for i := range t {
 		a := &t[i]
 		for k := range t {
@@ -135,7 +135,7 @@ func (t tree) relate() {
 				a.prefixes |= singleton(k)
 				b.extensions |= singleton(i)
 			}
-			// An overwritten log has any length, so it can be as long as each log of its last term.
+			// An overwritten log's length is arbitrary, so it can match any log with the same last term.
 			mayBeLonger := a.overwritten && a.lastTerm() == b.lastTerm()
 			if mayVote(b.log, a.log) || mayBeLonger {
 				a.voterLogs |= singleton(k)

@@ -7,16 +7,16 @@ import (
 	"raftarium/raft"
 )
 
-// anchorCandidate is an entry that meets condition 1 of an anchor: see Cluster.Safe.
+// anchorCandidate is an entry that meets the first anchor condition; see Cluster.Safe.
 type anchorCandidate struct {
 	entry   Position
 	voters  []raft.ID
-	keepers []raft.ID // the voters on which it is durable: at least half of them
+	keepers []raft.ID // voters that hold it durably; at least half
 }
 
 func (a anchorCandidate) onlyHalf() bool { return len(a.keepers) < raft.Quorum(len(a.voters)) }
 
-// proofFor words the proof that the anchor makes the entry e safe.
+// proofFor explains why this anchor makes e safe.
 func (a anchorCandidate) proofFor(e Position) string {
 	subject := e.String()
 	if a.entry != e {

@@ -10,22 +10,22 @@ import (
 	"raftarium/raft"
 )
 
-// Ballot is the result of an election in a new term, with the present logs, in which every voter
-// is up and replies.
+// Ballot is the result of a hypothetical election in a new term, given the current logs, in which every voter is up and
+// replies.
 type Ballot struct {
 	Votes   []Vote    // one for each voter; nil if the candidate cannot start an election
 	Granted []raft.ID // the voters that vote yes
 	Wins    bool
-	// Open matters if Wins is false. It means that the server may win in another way: with votes that it
-	// got earlier, or as a former voter that does not know of its removal.
+	// Open only matters if Wins is false. It means that the server might still win, either with votes that it received
+	// earlier or as a former voter that doesn't know it was removed.
 	Open bool
 	Text string // such as "S2 gets 2 of 5 votes and needs 3"
 }
 
-// Ballot returns the ballot of a candidate.
+// Ballot works out how the servers would vote for candidate.
 func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, nil) }
 
-// BallotWithout is the ballot of a candidate if some servers stay down.
+// BallotWithout is like Ballot, but assumes that the given servers stay down.
 func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 	if slices.Contains(down, candidate) {
 		return Ballot{Text: "the candidate is down"}
@@ -33,7 +33,6 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 	return c.ballot(candidate, down)
 }
 
-// ballot returns the ballot of a candidate that gets no vote from the servers in down.
 func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) Ballot {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
@@ -63,7 +62,7 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) Ballot {
 	return b
 }
 
-// votesFor returns the reply of each voter of a configuration.
+// votesFor returns how each voter in config would vote.
 func (c *Cluster) votesFor(candidate *Server, config raft.Config, down []raft.ID) (votes []Vote) {
 	candidateEnd := c.Log(candidate.ID).End()
 	for _, id := range filter(config.Members(), config.IsVoter) {
@@ -82,8 +81,8 @@ func (c *Cluster) votesFor(candidate *Server, config raft.Config, down []raft.ID
 	return votes
 }
 
-// electorates returns the groups in each of which a candidate needs a majority. In joint consensus, these
-// are the new voters and the old ones (§6).
+// electorates returns the groups that must each give a candidate a majority. In joint consensus, these are the new and
+// old voters (§6).
 func (c *Cluster) electorates(config raft.Config) [][]raft.ID {
 	switch {
 	case len(config.Voters) == 0:
@@ -96,12 +95,12 @@ func (c *Cluster) electorates(config raft.Config) [][]raft.ID {
 
 // tally counts the votes in one group of voters.
 //
-// Example: S1 is a candidate among three servers, and both other logs are now more up-to-date. But S2 has voted
-// for S1 in this term. Then needed is 2, granted is 1 and earlier is 1. So the ballot fails, but stays Open.
+// For example, S1 is a candidate in a three-server cluster. Both other logs are now more up-to-date, but S2 has already
+// voted for S1 in this term. needed is 2, granted is 1 and earlier is 1, so the ballot fails but remains Open.
 type tally struct {
 	voters, needed int
 	granted        int // the voters that would vote yes in a new term
-	earlier        int // the other voters that may have voted yes in the candidate's present term
+	earlier        int // the other voters that may have voted yes in the candidate's current term
 }
 
 func (t tally) fallsShort() bool { return t.granted < t.needed }
@@ -130,15 +129,15 @@ func describeTallies(candidate raft.ID, tallies []tally) string {
 	return words.Name(candidate) + " gets" + strings.Join(counts, "; in the old configuration, it gets")
 }
 
-// BallotDoubt returns the reason why a server may win although its ballot fails, or "".
+// BallotDoubt explains why a server might win even though its ballot fails, or returns "".
 func (c *Cluster) BallotDoubt(id raft.ID) string {
 	if c.configsApplyLate() {
 		return "this Raft can change its configuration without a new entry"
 	}
 
-	// A fault outside Raft's model, such as a wiped disk, voids most proofs. But voters still compare logs,
-	// so it does not void a ballot. The exception is an election in progress: a server that has lost its term
-	// may repeat it, and count the votes for its first candidacy.
+	// A fault outside Raft's model, such as a wiped disk, invalidates most proofs, but not a ballot, because voters
+	// still compare logs. The exception is an election in progress: a server that has forgotten its term may repeat it,
+	// and count votes from its first candidacy.
 	isCandidate := c.server(id).Status.Role == raft.Candidate
 	if c.Judge.BrokenAssumptions() != "" && !isCandidate && !c.mayHaveVotesInFlight() {
 		return c.CodeDoubt // only faulty code could let it win
@@ -151,7 +150,7 @@ func (c *Cluster) mayHaveVotesInFlight() bool {
 		switch payload.(type) {
 		case *raft.AppendEntries, *raft.AppendEntriesReply, *raft.InstallSnapshot, *raft.InstallSnapshotReply,
 			*raft.PreVote, *raft.PreVoteReply, *raft.TimeoutNow:
-		case raft.Message: // a vote, a request for one, or a type of another Raft
+		case raft.Message: // a vote, a vote request, or another Raft's message type
 			return true
 		}
 	}

@@ -1,10 +1,9 @@
-// Package proof decides from the logs of a cluster whether a server can win an election (ballot.go),
-// whether an entry can still be lost, and whether it can still be committed (entry.go). It
-// only reads a description of the cluster.
+// Package proof uses a cluster's logs to decide whether a server can win an election (ballot.go), and whether an entry
+// can still be lost or committed (entry.go). It works from [Cluster], a read-only description of the cluster.
 //
-// A proof covers all futures in which servers crash, restart and time out, and links fail and heal. Disks
-// keep their contents. The proofs are incomplete: if one fails, its claim may still be true. Package cluster
-// then searches for a run that shows the opposite.
+// A proof covers every future in which servers crash, restart and time out, and links fail and heal, but disks keep
+// their contents. The proofs are incomplete, so a claim may be true even if its proof fails. In that case, package
+// cluster searches for a counterexample.
 package proof
 
 import (
@@ -21,23 +20,23 @@ import (
 	"raftarium/raft"
 )
 
-// Cluster describes a cluster at one instant. It is valid until the next event.
+// Cluster describes a cluster at one point in a run. It is valid until the next event.
 type Cluster struct {
 	Now      netsim.Time
-	Servers  []Server // by ID-1
-	Founders int      // the number of servers in the first configuration
-	Without  []string // the rules that are openly off
-	// CodeDoubt is the reason why the machines may not follow the paper, or "".
+	Servers  []Server // indexed by ID-1
+	Founders int      // size of the initial configuration
+	Without  []string // rules known to be switched off
+	// CodeDoubt explains why the machines might not follow the paper, or is "".
 	CodeDoubt string
 	Judge     Judge
 	// Log returns a server's log in memory or, if it is down, on disk. DurableLog returns the log
 	// that a crash would leave.
 	Log, DurableLog func(raft.ID) Log
-	// Undelivered yields the messages that are in flight, or that wait for a disk or a paused server.
+	// Undelivered yields the messages that are in flight or waiting for a disk or a paused server.
 	Undelivered iter.Seq[any]
 }
 
-// Judge has the findings about the run so far. [check.Judge] implements it.
+// Judge provides the checkers' findings about the run so far. [check.Judge] implements it.
 type Judge interface {
 	CommittedTerm(raft.Index) raft.Term
 	Reconfigured() int
@@ -45,7 +44,7 @@ type Judge interface {
 	Violations() []check.Violation
 }
 
-// server returns a server. One that never joined is down and has no log.
+// server looks up id. A server that never joined is treated as down, with no log.
 func (c *Cluster) server(id raft.ID) *Server {
 	if id < 1 || int(id) > len(c.Servers) {
 		return &Server{ID: id, Away: true, Status: new(raft.Status)}
@@ -53,8 +52,8 @@ func (c *Cluster) server(id raft.ID) *Server {
 	return &c.Servers[id-1]
 }
 
-// everJoined returns all servers, including those that have left the network. Such a server keeps its disk,
-// and a restart brings it back. So a proof must use this list to exclude what any server may do later.
+// everJoined returns all servers, including those that have left the network. They keep their disks and can be
+// restarted, so proofs about what any server might do later must use this list.
 func (c *Cluster) everJoined() (ids []raft.ID) {
 	for i := range c.Servers {
 		if s := &c.Servers[i]; s.Joined {
@@ -64,8 +63,8 @@ func (c *Cluster) everJoined() (ids []raft.ID) {
 	return ids
 }
 
-// onNetwork returns the servers that have not left the network, whether they are up or down. The user sees
-// only these, so a question is about their entries, and an answer names them as the holders.
+// onNetwork returns the servers that haven't left the network, whether up or down. These are the only ones the user
+// sees, so questions and answers refer to their entries.
 func (c *Cluster) onNetwork() []raft.ID {
 	return filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
 }
@@ -75,17 +74,17 @@ func (c *Cluster) Down() []raft.ID {
 	return filter(c.onNetwork(), func(id raft.ID) bool { return !c.server(id).Up })
 }
 
-// anyLeadsOrCampaigns reports whether one of some servers is a leader, or a candidate that is up.
+// anyLeadsOrCampaigns reports whether ids includes a running leader or candidate.
 func (c *Cluster) anyLeadsOrCampaigns(ids []raft.ID) bool {
 	return slices.ContainsFunc(ids, func(id raft.ID) bool { return c.server(id).leadsOrCampaigns() })
 }
 
-// isWriting reports whether a server has an unfinished write, or a log in memory that its disk lacks.
+// isWriting reports whether a server has a pending write, or its log ends differently in memory and on disk.
 func (c *Cluster) isWriting(id raft.ID) bool {
 	return len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()
 }
 
-// mostUpToDateEnd returns the last entry of the most up-to-date log among some servers.
+// mostUpToDateEnd returns the last entry of the most up-to-date log among servers.
 func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
 	for _, id := range servers {
 		if end := c.Log(id).End(); end.isMoreUpToDate(newest) {
@@ -95,7 +94,7 @@ func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
 	return newest
 }
 
-// pendingTerms returns the terms of the leaders whose entries are on their way to a server or a disk.
+// pendingTerms returns the terms of leaders whose entries are in flight or being written to disk.
 func (c *Cluster) pendingTerms() (terms []raft.Term) {
 	for payload := range c.Undelivered {
 		switch m := payload.(type) {
@@ -107,7 +106,7 @@ func (c *Cluster) pendingTerms() (terms []raft.Term) {
 			terms = append(terms, m.Term)
 		case *raft.RequestVote, *raft.RequestVoteReply, *raft.PreVote, *raft.PreVoteReply,
 			*raft.AppendEntriesReply, *raft.InstallSnapshotReply, *raft.TimeoutNow, *kv.Request, *kv.Reply:
-		case raft.Message: // a type of another Raft can carry entries of any term
+		case raft.Message: // another Raft's message type might carry entries from any term
 			terms = append(terms, ^raft.Term(0))
 		}
 	}
@@ -121,34 +120,35 @@ func (c *Cluster) pendingTerms() (terms []raft.Term) {
 	return terms
 }
 
-// filter returns the servers of a list that meet a condition.
-func filter(ids []raft.ID, meets func(raft.ID) bool) []raft.ID {
-	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !meets(id) })
+// filter returns a new slice of the IDs that satisfy keep.
+func filter(ids []raft.ID, keep func(raft.ID) bool) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !keep(id) })
 }
 
-// Doubt returns the reason why the proofs of the paper do not apply to this run, or "".
+// Doubt explains why the paper's proofs don't apply to this run, or returns "" if they do.
 func (c *Cluster) Doubt() string {
 	if text := cmp.Or(c.CodeDoubt, c.Judge.BrokenAssumptions()); text != "" {
 		return text
 	}
 	for _, v := range c.Judge.Violations() {
-		// A stall or a wrong result for a client does not show that the logs break a rule.
-		sparesLogs := v.Property == check.Progress || v.Property == check.ExactlyOnce || v.Property == check.Linearizability
-		if !sparesLogs {
+		// A stall or a wrong client result doesn't imply that the logs break a rule.
+		unrelatedToLogs := v.Property == check.Progress || v.Property == check.ExactlyOnce || v.Property == check.Linearizability
+		if !unrelatedToLogs {
 			return "the run violates " + string(v.Property)
 		}
 	}
 	return ""
 }
 
-// Holders returns the servers that have an entry, in memory or on disk.
+// Holders returns the servers on the network that hold e in memory or on disk.
 func (c *Cluster) Holders(e Position) []raft.ID {
 	return filter(c.onNetwork(), func(id raft.ID) bool {
 		return c.Log(id).Has(e) || c.DurableLog(id).Has(e)
 	})
 }
 
-// Keepers returns the voters that have an entry now, and after a crash at any point of their writes.
+// Keepers returns the voters that hold e now, and would still hold it after crashing at any point in their pending
+// writes.
 func (c *Cluster) Keepers(e Position, voters []raft.ID) []raft.ID {
 	return filter(voters, func(id raft.ID) bool {
 		s := c.server(id)
@@ -157,8 +157,8 @@ func (c *Cluster) Keepers(e Position, voters []raft.ID) []raft.ID {
 	})
 }
 
-// FindEntry returns the entry of some log at an index. A term of 0 selects the only one there.
-// question is the word for the example in an error.
+// FindEntry finds the entry with the given index and term in any log. term may be 0 if the index is unambiguous.
+// question is the keyword to use in the error message's example.
 func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (Position, error) {
 	var terms []raft.Term
 	for _, id := range c.onNetwork() {
@@ -185,22 +185,22 @@ func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (
 		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, question, terms[0])
 }
 
-// The methods below find out which configurations the servers use, or may come to use (§6). The proofs of this
-// package count majorities of fixed voters, and these predicates tell them when that is not sound. So in doubt, a
-// predicate must return true: that only costs a proof, while a wrong false could prove something untrue.
+// The methods below work out which configurations the servers are using or might use (§6). Our proofs count majorities
+// of a fixed set of voters, and these predicates detect when that's unsound. When in doubt they must return true: a
+// false positive only costs a proof, but a false negative could prove something untrue.
 
 // hasReconfigured reports whether the membership may have changed in this run.
 func (c *Cluster) hasReconfigured() bool { return c.Judge.Reconfigured() > 0 }
 
-// configOf returns the configuration of a server, and whether it is committed. A server uses the newest one that
-// it has, committed or not (§6). If it is down or reports none, its disk shows the one that a restart would find.
+// configOf returns s's configuration and whether it's committed. A server uses its newest configuration, committed or
+// not (§6). If s is down or doesn't report one, we use the one that it would find on disk after a restart.
 func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	if s.Up && len(s.Status.Config.Voters) > 0 {
 		i := s.Status.ConfigIndex // 0 for the initial configuration
 		return s.Status.Config, i == 0 || c.Log(s.ID).TermAt(i) == c.Judge.CommittedTerm(i)
 	}
 
-	if c.hasReconfigured() { // otherwise the log has no configuration, and needs no search
+	if c.hasReconfigured() { // otherwise the log has no configuration entries
 		for i := s.Stored; i > s.snapshotIndex(); i-- {
 			e := s.Disk.Entry(i)
 			if config, ok := configIn(e); ok {
@@ -214,10 +214,10 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
 }
 
-// mayReconfigureWithout reports whether a log that lacks an entry may get an uncommitted configuration.
+// mayReconfigureWithout reports whether a log that lacks entry might acquire an uncommitted configuration.
 //
-// This matters for an entry on exactly half of the voters. If S1 and S2 of four servers have it, each majority
-// includes one of them. But with a configuration that removes S1, the servers S3 and S4 are a majority.
+// This matters when exactly half the voters hold the entry. If S1 and S2 hold it in a four-server cluster, every
+// majority includes one of them. But under a configuration that removes S1, S3 and S4 form a majority.
 func (c *Cluster) mayReconfigureWithout(entry Position) bool {
 	leadsEarlierTerm := func(id raft.ID) bool {
 		s := c.server(id)
@@ -227,8 +227,8 @@ func (c *Cluster) mayReconfigureWithout(entry Position) bool {
 	return c.hasReconfigured() || slices.ContainsFunc(c.onNetwork(), leadsEarlierTerm)
 }
 
-// configsApplyLate reports whether a configuration can change while all logs stay as they are. It can if a
-// server adopts a configuration only when it applies the entry, and not when it appends it.
+// configsApplyLate reports whether a configuration can change without any log changing. That happens if a server adopts
+// configurations when it applies them rather than when it appends them.
 func (c *Cluster) configsApplyLate() bool {
 	adoptsOnApply := func(id raft.ID) bool { return c.server(id).ConfigOnApply }
 	return c.hasReconfigured() && slices.ContainsFunc(c.everJoined(), adoptsOnApply)

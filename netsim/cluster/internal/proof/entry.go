@@ -8,23 +8,23 @@ import (
 	"raftarium/raft"
 )
 
-// This file proves that the fate of an entry is settled: it is safe if no future loses it, and doomed if none commits it.
+// This file proves that an entry's fate is settled: it is safe if no future loses it, and doomed if none commits it.
 
-// Safe tries to prove that no future loses an entry. It returns the proof, or the obstacle.
+// Safe tries to prove that e can never be lost. It returns the proof, or the reason it failed.
 //
-// An uncommitted entry is safe if it, or an entry after it in a log, is an anchor:
+// An uncommitted entry is safe if it, or a later entry in the same log, is an anchor, meaning that:
 //
-//  1. The anchor is durable on a majority, or on half of the voters, which every majority of the
-//     same configuration overlaps.
-//  2. Each leader of a later term that has left a trace had the anchor.
-//  3. No candidate without the anchor can win with votes from the past.
+//  1. The anchor is durable on a majority, or on half the voters (which overlaps every majority in the
+//     same configuration).
+//  2. Every leader of a later term that has left a trace had the anchor.
+//  3. No candidate without the anchor can win using votes already cast.
 //
-// By induction, as in §5.4.3: the majority rejects leaders of earlier terms, and by 2 and 3 no
-// other leader removes the anchor. A new leader needs a vote from the majority, so its log is at
-// least as up-to-date as the anchor. By 2 and Log Matching, such a log contains the anchor.
+// The proof is by induction, as in §5.4.3. The majority rejects leaders from earlier terms, and by 2 and 3 no other
+// leader removes the anchor. A new leader needs a vote from the majority, so its log is at least as up-to-date as the
+// anchor. By 2 and Log Matching, such a log contains the anchor.
 //
-// Example: in Figure 8 (c) of the paper, entry 2 of term 2 is on a majority. It is no anchor, because the
-// log of S5 lacks it and ends in term 3. In (e), entry 3 of term 4 is an anchor, and makes entry 2 safe.
+// For example, in Figure 8 (c) of the paper, entry 2 of term 2 is on a majority. It isn't an anchor, because S5's log
+// lacks it and ends in term 3. In (e), entry 3 of term 4 is an anchor, which makes entry 2 safe.
 func (c *Cluster) Safe(e Position) (proved bool, text string) {
 	if doubt := c.Doubt(); doubt != "" {
 		return false, doubt
@@ -40,21 +40,22 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 		return false, "a change of membership is not complete"
 	}
 
-	// Any anchor suffices. If all candidates fail, report the obstacle of the last one.
-	obstacle := fmt.Sprintf("%v is not on the disks of a majority", e)
+	// Any anchor will do. If every candidate fails, report why the last one did.
+	reason := fmt.Sprintf("%v is not on the disks of a majority", e)
 	for _, holder := range c.Holders(e) {
 		for _, a := range c.anchorCandidates(e, holder) {
-			obstacle = c.obstacleTo(a)
-			if obstacle == "" {
+			reason = c.whyNotAnchor(a)
+			if reason == "" {
 				return true, a.proofFor(e)
 			}
 		}
 	}
-	return false, obstacle
+	return false, reason
 }
 
-// anchorCandidates returns the candidates in the log of a server, from e on. Within a term, an earlier entry is
-// on at least as many disks. So if e is entry 2 of the log 1 1 1 3 3, only the entries 2 and 4 can be candidates.
+// anchorCandidates returns the potential anchors in holder's log, starting at e. It considers only the first in each
+// term, which is on at least as many disks as the rest. If e is entry 2 of the log 1 1 1 3 3, that means entries 2 and
+// 4.
 func (c *Cluster) anchorCandidates(e Position, holder raft.ID) (candidates []anchorCandidate) {
 	log := c.Log(holder)
 	if !log.Has(e) {
@@ -77,8 +78,8 @@ func (c *Cluster) anchorCandidates(e Position, holder raft.ID) (candidates []anc
 	return candidates
 }
 
-// obstacleTo returns the reason why a candidate is no anchor, or "" if it is one.
-func (c *Cluster) obstacleTo(a anchorCandidate) string {
+// whyNotAnchor explains why a isn't an anchor, or returns "" if it is.
+func (c *Cluster) whyNotAnchor(a anchorCandidate) string {
 	for _, id := range c.everJoined() {
 		if threat := c.threatFrom(c.server(id), a); threat != "" {
 			return threat
@@ -98,7 +99,7 @@ func (c *Cluster) obstacleTo(a anchorCandidate) string {
 	return ""
 }
 
-// threatFrom describes how a server breaks condition 2 or 3 of an anchor, or returns "".
+// threatFrom describes how s breaks anchor condition 2 or 3, or returns "".
 func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 	log := c.Log(s.ID)
 	for _, l := range []Log{log, c.DurableLog(s.ID)} {
@@ -107,7 +108,7 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 		}
 	}
 
-	needsNewElection := s.Status.Term <= a.entry.Term // in which the keepers refuse it
+	needsNewElection := s.Status.Term <= a.entry.Term // the keepers would reject it in that election
 	if log.Has(a.entry) || needsNewElection {
 		return ""
 	}
@@ -119,8 +120,8 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 	return ""
 }
 
-// termsOfLeadersWith returns the terms whose leaders are known to have had an entry. By Log Matching, a log is
-// a prefix of the log of the leader of its last term.
+// termsOfLeadersWith returns the terms whose leaders are known to have held e. By Log Matching, a log that ends in term
+// T is a prefix of the log that T's leader held.
 func (c *Cluster) termsOfLeadersWith(e Position) (terms []raft.Term) {
 	for _, id := range c.everJoined() {
 		log := c.Log(id)
@@ -136,11 +137,11 @@ func (c *Cluster) termsOfLeadersWith(e Position) (terms []raft.Term) {
 	return terms
 }
 
-// Doomed tries to prove that no future commits an entry. It returns the proof, or the reason why it has
-// found none. At least one server must have the entry.
+// Doomed tries to prove that e can never be committed. It returns the proof, or the reason it failed. At least one
+// server must hold e.
 //
-// There are two proofs: the entry conflicts with one that cannot be lost, or no server that has it can
-// ever win an election.
+// It tries two arguments: that e conflicts with an entry that can't be lost, and that no server holding e can ever win
+// an election.
 func (c *Cluster) Doomed(e Position) (proved bool, text string) {
 	if doubt := c.Doubt(); doubt != "" {
 		return false, doubt
@@ -152,11 +153,11 @@ func (c *Cluster) Doomed(e Position) (proved bool, text string) {
 	return c.holdersCannotWin(e, holders)
 }
 
-// conflictsWithSafeEntry tries to prove that another log has a safe entry that excludes e. holder is a
-// server that has e, in memory or on its disk.
+// conflictsWithSafeEntry tries to prove that another log has a safe entry that excludes e. holder is a server that has
+// e, in memory or on its disk.
 //
-// All logs with e agree up to its index (Log Matching, §5.3). So if another log differs from the
-// holder's at or before that index, no log can have both e and the differing entry.
+// All logs with e agree up to its index (Log Matching, §5.3), so if another log differs from the holder's at or before
+// that index, no log can have both e and the differing entry.
 func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved bool, text string) {
 	own := c.Log(holder)
 	if !own.Has(e) {
@@ -183,16 +184,16 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 	return false, ""
 }
 
-// holdersCannotWin tries to prove that no server with an entry can ever lead.
+// holdersCannotWin tries to prove that no server holding e can ever become leader.
 //
-// Call a log "ahead" if it is more up-to-date than every log with the entry. A server whose log is ahead
-// refuses to vote for a holder (§5.4.1). So if the other servers are no majority, no holder can win now.
+// Call a log "ahead" if it's more up-to-date than every log containing e. A server that is ahead won't vote for a
+// holder (§5.4.1), so unless the remaining servers form a majority, no holder can win now.
 //
-// The proof must also cover later elections. The next leader needs a vote from a server that is ahead, so it is
-// ahead itself. But it may send only a prefix of its log before it crashes. For example, the holders' logs end in
-// term 3, the entries of S1 have the terms 1 4, and those of S2 the terms 1 2 5. If S2 leads and sends only its
-// second entry, S1 has the terms 1 2, and votes for a holder. This cannot happen if all logs that are ahead share
-// the entries before the first one that puts them ahead: a leader can then only overwrite such an entry with another.
+// The proof must also cover later elections. The next leader needs a vote from a server that is ahead, so it's ahead
+// itself, but it might replicate only a prefix of its log before crashing. For example, suppose the holders' logs end
+// in term 3, S1's log is 1 4, and S2's is 1 2 5. If S2 is elected and sends only its second entry, S1 ends up with 1 2
+// and will vote for a holder. This can't happen if all the logs that are ahead agree before the first entry that puts
+// them ahead, because a leader can then only replace one such entry with another.
 func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, text string) {
 	if c.hasReconfigured() {
 		return false, "the membership has changed"
@@ -205,7 +206,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 		return false, "a server with the entry may get a majority of votes"
 	}
 
-	// The logs show the future only if nothing is changing them, and no earlier election can still succeed.
+	// We can only reason from the logs if nothing is changing them and no earlier election can still succeed.
 	entriesInFlight := len(c.pendingTerms()) > 0
 	for _, id := range servers {
 		if entriesInFlight || c.isWriting(id) {
@@ -226,17 +227,17 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 		e, words.Names(ahead), words.ByCount(len(ahead), "has", "have"))
 }
 
-// The proofs below assume that the servers that are down stay down.
+// The proofs below assume that crashed servers stay down.
 
-// upServers returns the servers that are up. provable is false if the proofs below do not apply:
-// there is a doubt, or the membership has changed.
+// upServers returns the running servers. provable is false if the proofs below don't apply, because Doubt reports a
+// problem or the membership has changed.
 func (c *Cluster) upServers() (ids []raft.ID, provable bool) {
 	ids = filter(c.everJoined(), func(id raft.ID) bool { return c.server(id).Up })
 	return ids, c.Doubt() == "" && !c.hasReconfigured()
 }
 
-// SafeWhileDown reports whether the servers that are up cannot lose an entry. No server without the
-// entry may lead or campaign, and none may get a majority in a new election.
+// SafeWhileDown tries to prove that the running servers can't lose e. That requires that no server without e is a
+// leader or candidate, or could win a new election.
 func (c *Cluster) SafeWhileDown(e Position) bool {
 	up, provable := c.upServers()
 	keepers := c.Keepers(e, up)
@@ -252,14 +253,14 @@ func (c *Cluster) SafeWhileDown(e Position) bool {
 	if len(up) < quorum {
 		return true
 	}
-	// The others can elect one of them if they are a majority. A log that ends in a later term may also
-	// get the votes of the keepers.
+	// The others can elect one of their own if they are a majority. A log that ends in a later term may also get the
+	// votes of the keepers.
 	endsInLaterTerm := func(id raft.ID) bool { return max(c.Log(id).End().Term, c.DurableLog(id).End().Term) > e.Term }
 	return len(others) < quorum && !slices.ContainsFunc(others, endsInLaterTerm)
 }
 
-// TooFewUp reports whether the servers that are up cannot commit an entry: none of them has it, or
-// they are no majority and none leads.
+// TooFewUp tries to prove that the running servers can't commit e, either because none of them holds it, or because
+// they lack both a majority and a leader.
 func (c *Cluster) TooFewUp(e Position) bool {
 	up, provable := c.upServers()
 	isUp := func(id raft.ID) bool { return c.server(id).Up }

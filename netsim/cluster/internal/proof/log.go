@@ -12,7 +12,7 @@ type Position struct {
 	Term  raft.Term
 }
 
-// String returns "entry 3 of term 2".
+// String formats p like "entry 3 of term 2".
 func (p Position) String() string { return fmt.Sprintf("entry %d of term %d", p.Index, p.Term) }
 
 // isMoreUpToDate reports whether a log that ends with p is more up-to-date than one that ends with q (§5.4.1).
@@ -23,7 +23,7 @@ func (p Position) isMoreUpToDate(q Position) bool {
 	return p.Index > q.Index
 }
 
-// Log has the terms of a log. It is valid until the next event.
+// Log gives access to a log's terms. It is valid until the next event.
 type Log struct {
 	Last   raft.Index
 	TermAt func(raft.Index) raft.Term
@@ -32,11 +32,10 @@ type Log struct {
 // End returns the last entry.
 func (l Log) End() Position { return Position{l.Last, l.TermAt(l.Last)} }
 
-// Has reports whether the log contains an entry.
+// Has reports whether the log contains p.
 func (l Log) Has(p Position) bool { return p.Index <= l.Last && l.TermAt(p.Index) == p.Term }
 
-// lastEntryNotAhead returns the end of the longest prefix of the log that is not more up-to-date
-// than a log that ends with the given entry.
+// lastEntryNotAhead returns the last entry of l's longest prefix that is no more up-to-date than a log ending at end.
 func (l Log) lastEntryNotAhead(end Position) Position {
 	for i := l.Last; ; i-- {
 		p := Position{i, l.TermAt(i)}

@@ -9,12 +9,12 @@ import (
 	"raftarium/raft"
 )
 
-// Vote is the reply that a server's log gives to a candidate.
+// Vote is how a server would vote, based on its log.
 type Vote struct {
 	Server  raft.ID
 	Granted bool
 	Reason  string // such as "its log ends in a later term (4 > 2)"
-	Brief   string // the reason for a narrow column, such as "last term 4 > 2"
+	Brief   string // a shorter reason for narrow columns, such as "last term 4 > 2"
 }
 
 // String returns the vote with its reason.
@@ -29,10 +29,10 @@ func grant(reason, brief string) Vote { return Vote{Granted: true, Reason: reaso
 
 func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brief} }
 
-// VoteOn applies the election restriction (§5.4.1) to the ends of two logs, and returns a vote without its server.
-// off lists the rules that are off.
+// VoteOn applies the election restriction (§5.4.1) to the last entries of two logs. off lists the disabled rules. The
+// result's Server is left unset.
 func VoteOn(voter, candidate Position, off []string) Vote {
-	// tie and briefTie begin the reason if the lengths decide.
+	// Prefixes for the reason, used if log length breaks the tie.
 	tie, briefTie := "its last entry has the same term", "same term, "
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):

@@ -1,12 +1,12 @@
 package tape
 
-// A tape can also show the clients of a key-value service. This file has the data of their events, from
-// the call of an operation over each try (one request to one server) to its return, and codes that data.
+// A tape can also record the clients of a key-value service. This file defines and encodes their events: an operation's
+// call, each attempt (one request to one server), and its return.
 
 // Method is the type of a client's operation.
 type Method int
 
-// The methods of a key-value service. Files store their numbers, so add a new one just before methodCount.
+// Key-value methods. Their values are stored in files, so add new ones just before methodCount.
 const (
 	Get Method = iota
 	Put
@@ -18,11 +18,11 @@ const (
 	methodCount
 )
 
-// Status is the meaning of a result or of a reply.
+// Status is the outcome reported by a result or reply.
 type Status int
 
-// The statuses. With Uninterpreted, only the Text of the event is known. Files store their numbers,
-// so add a new one just before statusCount.
+// Statuses. Uninterpreted means that only the event's Text is known. The values are stored in files, so add new ones
+// just before statusCount.
 const (
 	Uninterpreted Status = iota
 	OK
@@ -36,37 +36,37 @@ const (
 	statusCount
 )
 
-// Operation has the data of an event about a client's operation. Each such event names its
-// operation and its try, so a tape with gaps can lack any of the others.
+// Operation is the payload of a client event. Each event identifies its operation and attempt, so it stands alone on a
+// tape with gaps.
 type Operation struct {
-	// Client counts from 0. It is None in a Propose, Execute or Holds that belongs to no known operation.
+	// Client is zero-based. It's None in a Propose, Execute or Holds whose operation is unknown.
 	Client int
-	Seq    int // of the client's operations, from 1
-	Try    int // of the operation's requests, from 1; 0 in Call and Return
+	Seq    int // the client's operation number, from 1
+	Try    int // attempt number, from 1; 0 in Call and Return
 
 	Method     Method
 	Key, Value string
-	Old        string // of a CompareAndSwap
-	Version    int    // of the key; 0 in a service without versions
+	Old        string // expected value for CompareAndSwap
+	Version    int    // the key's version; 0 if the service has no versions
 	Status     Status
 
-	Index, Term int // of a log entry; 0 if unknown
+	Index, Term int // identify the log entry; 0 if unknown
 
-	// Only real processes have these fields.
-	Session   int  // the index of its registration
+	// Only real processes set these fields.
+	Session   int  // log index of the session's registration
 	Ended     int  // the session that an Execute ends, or 0
-	Leader    int  // the hint of a Reply, from 1; 0 for none
-	Duplicate bool // it had taken effect before
-	ReadIndex bool // the Get has no entry
+	Leader    int  // a Reply's leader hint, from 1; 0 for none
+	Duplicate bool // the operation had already taken effect
+	ReadIndex bool // the Get bypassed the log
 }
 
-// The methods of codec serve both directions: c.text(&o.Key) writes the key when encoding, and sets it
-// when decoding. The order of these calls is the format of the file.
+// codec's methods work in both directions: c.text(&o.Key) writes the key when encoding, and sets it when decoding. The
+// order of the calls defines the file format.
 
 func (c *codec) method(m *Method) { *m = Method(c.within(int(*m), 0, int(methodCount)-1)) }
 func (c *codec) status(s *Status) { *s = Status(c.within(int(*s), 0, int(statusCount)-1)) }
 
-// arguments codes the key and the values of an operation.
+// arguments codes an operation's key and values.
 func (c *codec) arguments(o *Operation) {
 	c.text(&o.Key)
 	c.text(&o.Value)
@@ -75,8 +75,7 @@ func (c *codec) arguments(o *Operation) {
 	}
 }
 
-// operation codes an event about a client's operation. Each kind of event has only the fields that it
-// uses.
+// operation codes a client event, including only the fields that its kind uses.
 func (c *codec) operation(e *Event) {
 	if e.Op == nil {
 		e.Op = new(Operation)

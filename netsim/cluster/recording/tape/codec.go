@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// This file has the binary format of a tape. Each type has one method of codec that serves both
-// directions: c.number(&m.Term) appends the term when encoding, and sets it when decoding. So the encoder
-// and the decoder cannot disagree about the layout. "To code" a value means either of the two.
+// This file defines a tape's binary format. Each type has a single codec method that works in both directions, so the
+// encoder and decoder can't disagree about the layout. For example, c.number(&m.Term) appends the term when encoding,
+// and sets it when decoding. Below, "to code" means to encode or decode.
 
-// Limits of a tape.
+// Limits on a tape's length.
 const (
 	MaxEvents = 4 << 20
 	maxTime   = 24 * time.Hour
@@ -18,14 +18,14 @@ const (
 
 const maxInt = int(^uint(0) >> 1)
 
-// ErrDamaged is the error of bytes that no Encoder wrote, or that end within an event.
+// ErrDamaged is returned for corrupt data, or data that ends partway through an event.
 var ErrDamaged = errors.New("its data is damaged or incomplete")
 
 // Encoder encodes a sequence of events. The zero value is ready for use.
 type Encoder struct{ c codec }
 
-// Append appends the next event to b. It changes ev as decoding would: At is rounded down to
-// microseconds and raised to the time of the previous event, and a missing part that its kind needs is added.
+// Append appends ev's encoding to b. It also normalizes ev to match what decoding would return: At is truncated to
+// microseconds and made no earlier than the previous event, and a nil payload is filled in if the kind needs it.
 func (e *Encoder) Append(b []byte, ev *Event) []byte {
 	if e.c.textNumbers == nil {
 		e.c.textNumbers = map[string]int{"": 0}
@@ -35,8 +35,8 @@ func (e *Encoder) Append(b []byte, ev *Event) []byte {
 	return e.c.b
 }
 
-// Decode returns the events of a tape. With an error, it returns those before the damage. All
-// servers and message numbers in the result are in range.
+// Decode returns a tape's events. On error, it returns those before the corruption. All server and message numbers in
+// the result are in range.
 func Decode(b []byte) (events []Event, err error) {
 	err = Scan(b, func(e *Event) error {
 		if e.Message != nil {
@@ -51,8 +51,8 @@ func Decode(b []byte) (events []Event, err error) {
 	return events, err
 }
 
-// Scan is like Decode, but calls visit for each event until it returns an error. It reuses the
-// Event, Message and State, but not their slices: in the page, new memory costs more than decoding.
+// Scan is like Decode, but calls visit for each event, stopping at the first error. It reuses the Event, Message and
+// State (though not their slices), because in the browser allocation costs more than decoding.
 func Scan(b []byte, visit func(*Event) error) error {
 	c := codec{b: b, decoding: true, texts: []string{""}}
 	var e Event
@@ -69,18 +69,18 @@ func Scan(b []byte, visit func(*Event) error) error {
 	return nil
 }
 
-// codec is the state of an encoder or a decoder. Numbers are varints. A text is written once, and later
-// referred to by its number.
+// codec holds the state of an encoder or decoder. Numbers are stored as varints. Each string is written once, and
+// referred to by number after that.
 type codec struct {
 	b           []byte
-	read        int // the number of bytes of b that are decoded
+	read        int // read offset in b
 	decoding    bool
 	damaged     bool           // the decoded data is invalid
-	textNumbers map[string]int // of the texts so far, when encoding
-	texts       []string       // by their numbers, when decoding
+	textNumbers map[string]int // string table, when encoding
+	texts       []string       // string table, when decoding
 
 	// Times, messages and log indexes are coded relative to these values, which keeps the numbers small.
-	at       time.Duration // of the last event
+	at       time.Duration // the last event's time
 	messages int           // the number of messages so far
 	index    int           // the last log index
 
@@ -91,15 +91,14 @@ type codec struct {
 
 func (c *codec) left() int { return len(c.b) - c.read }
 
-// require marks the data as damaged unless a condition holds. Coding goes on to the end of the event.
+// require marks the data as damaged unless valid is true. Coding still continues to the end of the event.
 func (c *codec) require(valid bool) {
 	if !valid {
 		c.damaged = true
 	}
 }
 
-// varint codes a number without limits. When decoding, it ignores v and returns the number that it has
-// read.
+// varint codes an unrestricted number. When decoding, it ignores v and returns the number read.
 func (c *codec) varint(v int64) int64 {
 	if !c.decoding {
 		c.b = binary.AppendVarint(c.b, v)
@@ -114,12 +113,13 @@ func (c *codec) varint(v int64) int64 {
 	return v
 }
 
-// within is varint for a number that must be from low to high. Only decoding checks the range, and returns low for damage.
+// within codes a number in the range [low, high]. Only the decoder checks the range, returning low if the value is
+// outside it.
 func (c *codec) within(v, low, high int) int {
 	if !c.decoding {
 		return int(c.varint(int64(v)))
 	}
-	// Most numbers have one byte, and calls are slow in WebAssembly.
+	// Fast path: most numbers fit in one byte, and calls are slow in WebAssembly.
 	if i := c.read; uint(i) < uint(len(c.b)) && c.b[i] < 0x80 {
 		v = int(c.b[i]>>1) ^ -int(c.b[i]&1) // the lowest bit is the sign, as in binary.Varint
 		c.read = i + 1
@@ -135,8 +135,8 @@ func (c *codec) within(v, low, high int) int {
 
 func (c *codec) number(v *int) { *v = c.within(*v, -maxInt-1, maxInt) }
 
-// logIndex codes a log index as its difference from the previous one, in whichever field or event that was.
-// The first indexes 500, 501, 499 of a tape become 500, 1, -2.
+// logIndex codes a log index as a delta from the previous index in any field or event. A tape that starts with indexes
+// 500, 501, 499 stores 500, 1, -2.
 func (c *codec) logIndex(v *int) {
 	c.index += c.within(*v-c.index, -maxInt-1, maxInt)
 	*v = c.index
@@ -150,8 +150,8 @@ func (c *codec) flag(v *bool) {
 	*v = c.within(n, 0, 1) == 1
 }
 
-// text codes a known text as its number, and a new one as its negative length, followed by its bytes.
-// The first texts "ab", "", "ab" of a tape become -2 a b, 0, 1, because the empty text has the number 0.
+// text codes a known string as its number, and a new string as its negated length followed by its bytes. The empty
+// string is number 0, so a tape that starts with "ab", "", "ab" stores -2 a b, 0, 1.
 func (c *codec) text(s *string) {
 	if !c.decoding {
 		n, known := c.textNumbers[*s]
@@ -177,7 +177,7 @@ func (c *codec) text(s *string) {
 	}
 }
 
-// list codes the length of a list, and then its elements with each.
+// list codes a list's length, then calls each to code the elements.
 func list[T any](c *codec, l *[]T, each func(*codec, *T)) {
 	if n := c.within(len(*l), 0, min(c.left(), MaxEvents)); c.decoding && n > 0 {
 		*l = make([]T, n)
@@ -187,7 +187,7 @@ func list[T any](c *codec, l *[]T, each func(*codec, *T)) {
 	}
 }
 
-// orSpare returns *p. If that is nil, it first sets it to the cleared spare.
+// orSpare returns *p, first pointing it at a zeroed spare if it's nil.
 func orSpare[T any](p **T, spare *T) *T {
 	if *p == nil {
 		var zero T
@@ -205,7 +205,7 @@ func (c *codec) timestamp(at *time.Duration) {
 	*at = c.at
 }
 
-// event codes the kind, the server and the time, and then the fields of that kind.
+// event codes the kind, server and time, followed by the kind's own fields.
 func (c *codec) event(e *Event) {
 	e.Kind = Kind(c.within(int(e.Kind), 0, int(kinds)-1))
 	lowestServer := None
@@ -263,7 +263,7 @@ func (c *codec) message(m *Message) {
 	m.RPC = RPC(c.within(int(m.RPC), 0, int(InstallSnapshot)))
 	m.To = c.within(m.To, 0, MaxServers-1)
 
-	// A reply says how many messages ago its request was sent. A request has 0 here.
+	// A reply stores how many messages ago its request was sent. A request stores 0.
 	sinceRequest := 0
 	if m.Request != None {
 		sinceRequest = c.messages - m.Request
@@ -285,7 +285,7 @@ func (c *codec) message(m *Message) {
 	c.logIndex(&m.Index)
 	c.logIndex(&m.Commit)
 	list(c, &m.Terms, (*codec).number)
-	c.require(len(m.Terms)%2 == 0) // pairs of a term and a number of entries
+	c.require(len(m.Terms)%2 == 0) // (term, count) pairs
 	for i := 1; i < len(m.Terms); i += 2 {
 		c.require(m.Terms[i] >= 1 && m.Terms[i] <= MaxEvents)
 	}
