@@ -8,8 +8,8 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// largestWindow is the binary logarithm of the largest window that all browsers decode, 16 MB. The program
-// is twice as large, so the default of 4 MB would miss repetitions in it.
+// largestWindow is log2 of the largest window that all browsers support, 16 MB. The program is twice that size, so the
+// default 4 MB window would miss repeated data.
 const largestWindow = 24
 
 func newBrotliWriter(w io.Writer, level int) io.WriteCloser {

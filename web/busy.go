@@ -8,9 +8,9 @@ import (
 	"github.com/rogpeppe/go-internal/robustio"
 )
 
-// retryWhileBusy repeats an operation on a file for about five seconds, as long as another program is in its
-// way. Windows refuses to replace or remove a file that a web host, a virus scanner or another writer has open.
-// On other systems, the first result counts.
+// retryWhileBusy retries a file operation for about five seconds while another program is using the file. Windows
+// refuses to replace or remove a file that a web server, virus scanner or other writer has open. On other systems it
+// doesn't retry.
 func retryWhileBusy(operation func() error) error {
 	const retries, pause = 250, 20 * time.Millisecond
 	err := operation()

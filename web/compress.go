@@ -14,36 +14,36 @@ import (
 	"time"
 )
 
-// Each file of a site is compressed in advance, with Brotli and with gzip. That takes seconds for the
-// WebAssembly, so the user chooses an Effort, and the results for large files are cached on disk.
+// A site's files are precompressed with Brotli and gzip. That takes seconds for the WebAssembly, so the caller chooses
+// an Effort, and the results for large files are cached on disk.
 
-// form is a content coding of HTTP.
-type form string
+// contentCoding is an HTTP Content-Encoding value.
+type contentCoding string
 
 const (
-	brotliForm form = "br"
-	gzipForm   form = "gzip"
+	brotliCoding contentCoding = "br"
+	gzipCoding   contentCoding = "gzip"
 )
 
 // A compressor returns compressed data, or nil if compression saves too little. It must be safe
 // for concurrent use.
-type compressor func(data []byte, to form) ([]byte, error)
+type compressor func(data []byte, to contentCoding) ([]byte, error)
 
 // Effort is the trade-off between compression time and size.
 type Effort int
 
 const (
-	// Quick is for a server that builds the site at its start, and may serve a class. It takes a few seconds.
+	// Quick is for a server that builds the site at startup and may serve a class. It takes a few seconds.
 	Quick Effort = iota
-	// Thorough is for a site that is built once and downloaded often. It takes some seconds.
+	// Thorough is for a site that is built once and downloaded often. It takes several seconds.
 	Thorough
 	// Fastest is for one user on loopback, where the size hardly matters. It takes about half a second,
 	// and the files are up to a fifth larger than with Quick.
 	Fastest
 )
 
-// level returns the compression level for a form. gzip has the levels 1 to 9, and Brotli 0 to 11.
-func (e Effort) level(to form) int {
+// level returns the compression level to use. gzip levels range from 1 to 9, and Brotli levels from 0 to 11.
+func (e Effort) level(to contentCoding) int {
 	gzipLevel, brotliLevel := 6, 7 // Quick
 	switch e {
 	case Fastest:
@@ -52,26 +52,26 @@ func (e Effort) level(to form) int {
 		// Brotli's level 11 saves another tenth, but takes ten times as long.
 		gzipLevel, brotliLevel = gzip.BestCompression, 9
 	}
-	if to == gzipForm {
+	if to == gzipCoding {
 		return gzipLevel
 	}
 	return brotliLevel
 }
 
-// minGain is the minimum that compression must save: one part in minGain of the data.
+// minGain sets the threshold for keeping compressed data, which must save at least 1/minGain of the size.
 const minGain = 16
 
-// compress compresses without a cache.
-func (e Effort) compress(data []byte, to form) ([]byte, error) {
+// compress is an uncached compressor.
+func (e Effort) compress(data []byte, to contentCoding) ([]byte, error) {
 	var b bytes.Buffer
 	var w io.WriteCloser
 	switch to {
-	case brotliForm:
+	case brotliCoding:
 		w = newBrotliWriter(&b, e.level(to))
 		if w == nil { // this program was built without Brotli
 			return nil, nil
 		}
-	case gzipForm:
+	case gzipCoding:
 		z, err := gzip.NewWriterLevel(&b, e.level(to))
 		if err != nil {
 			return nil, err
@@ -96,10 +96,10 @@ func (e Effort) compress(data []byte, to form) ([]byte, error) {
 // minCachedSize is the size, in bytes, below which compressing is too fast to need a cache.
 const minCachedSize = 64 << 10
 
-// cached returns a compressor that caches the results for large data in a directory, by content. If
-// the cache is unusable, compression is only slower.
+// cached returns a compressor that caches the results for large inputs in dir, keyed by content hash. It still works if
+// the cache is unusable.
 func (e Effort) cached(dir string) compressor {
-	return func(data []byte, to form) ([]byte, error) {
+	return func(data []byte, to contentCoding) ([]byte, error) {
 		if len(data) < minCachedSize {
 			return e.compress(data, to)
 		}
@@ -113,21 +113,20 @@ func (e Effort) cached(dir string) compressor {
 		}
 
 		out, err := e.compress(data, to)
-		if err == nil && out != nil && writeFile(name, out) == nil {
+		if err == nil && out != nil && writeFileAtomically(name, out) == nil {
 			pruneCompressed(dir, maxCachedFiles)
 		}
 		return out, err
 	}
 }
 
-// maxCachedFiles is the number of compressed files in the cache. They are those of the newest builds,
-// about 4 MB each.
+// maxCachedFiles is how many compressed files the cache keeps, at about 4 MB each.
 const maxCachedFiles = 8
 
-// pruneCompressed removes all but the newest compressed files from a cache.
+// pruneCompressed evicts the least recently used compressed files from dir.
 func pruneCompressed(dir string, keep int) {
 	var files []cacheEntry
-	for _, to := range []form{brotliForm, gzipForm} {
+	for _, to := range []contentCoding{brotliCoding, gzipCoding} {
 		names, _ := filepath.Glob(filepath.Join(dir, "*."+string(to)+"[0-9]*")) // the pattern is valid
 		for _, name := range names {
 			if info, err := os.Stat(name); err == nil {
@@ -138,7 +137,7 @@ func pruneCompressed(dir string, keep int) {
 	keepNewest(files, keep, os.Remove)
 }
 
-// cacheEntry is a file or a folder of the cache.
+// cacheEntry is a cached file or directory.
 type cacheEntry struct {
 	name string
 	used time.Time
@@ -148,12 +147,12 @@ type cacheEntry struct {
 func keepNewest(entries []cacheEntry, keep int, remove func(name string) error) {
 	slices.SortFunc(entries, func(a, b cacheEntry) int { return b.used.Compare(a.used) })
 	for _, e := range entries[min(keep, len(entries)):] {
-		_ = remove(e.name) // an entry that cannot be removed does no harm
+		_ = remove(e.name) // failure is harmless
 	}
 }
 
-// writeFile writes a file atomically, so that no reader sees a part of it.
-func writeFile(name string, data []byte) error {
+// writeFileAtomically writes a file so that readers never see partial contents.
+func writeFileAtomically(name string, data []byte) error {
 	f, err := os.CreateTemp(filepath.Dir(name), ".tmp-*")
 	if err != nil {
 		return err

@@ -4,5 +4,5 @@ package web
 
 import "syscall"
 
-// detached returns nil: this system starts no processes.
+// detached returns nil, because this system can't start processes.
 func detached() *syscall.SysProcAttr { return nil }

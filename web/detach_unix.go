@@ -4,6 +4,6 @@ package web
 
 import "syscall"
 
-// detached starts a process in its own session. The terminal sends Ctrl+C to the process group of
-// this program, and a hangup to its session.
+// detached returns attributes that start a process in its own session, shielding it from the terminal's Ctrl+C and
+// hangup signals.
 func detached() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }

@@ -2,10 +2,10 @@ package web
 
 import "syscall"
 
-// detachedProcess is DETACHED_PROCESS of the Windows API: the process has no console.
+// detachedProcess is Windows's DETACHED_PROCESS flag, which starts a process without a console.
 const detachedProcess = 0x8
 
-// detached keeps the Ctrl+C of this program's console from a process.
+// detached returns attributes that shield a process from Ctrl+C in our console.
 func detached() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP | detachedProcess}
 }

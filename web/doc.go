@@ -1,8 +1,7 @@
-// Package web is the page that runs raftarium in a browser. It builds the WebAssembly with the
-// local Go toolchain and adds a page and a loader. It serves the result on loopback, or writes it
-// as a site for any web host.
+// Package web builds and serves the page that runs raftarium in a browser. [Build] compiles the WebAssembly with the
+// local Go toolchain, and bundles it with an HTML page and a loader into a [Site]. [Serve] serves the site, and
+// [Site.Write] exports it for any static web host.
 //
-// The package knows the program only as a package to build, and through the functions in
-// page/loader.js that the page and the program call. It does not import the interface. The page
-// loads files only from its own directory.
+// The package doesn't import the visualizer. It treats the program as just a package to build, which talks to the page
+// through the functions in page/loader.js. The page only loads files from its own directory.
 package web

@@ -13,9 +13,8 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// dist is a site as [Site.Write] leaves it, without the plain WebAssembly, which is the
-// largest of its files. The script .ci/release writes the site and builds with this tag. The
-// folder's name begins with "_", so that the source that the program carries omits it.
+// dist is the output of [Site.Write], minus its largest file, the uncompressed WebAssembly. .ci/release writes the site
+// and then builds with this tag. The directory's name starts with "_" to keep it out of the embedded source.
 //
 //go:embed _dist/*.json _dist/*.html _dist/*.js _dist/*.png _dist/*.br _dist/*.gz
 var dist embed.FS
@@ -26,24 +25,23 @@ func Embedded() (*Site, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}
-	s, err := loadSite(expanded{sub}, false) // the program makes the manual from its source
+	s, err := loadSite(brotliFS{sub}, false) // the manual is generated from the source instead
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}
 	return s, nil
 }
 
-// expanded is a file system that may contain only the Brotli form of a file.
-type expanded struct{ fs.FS }
+// brotliFS is a file system in which some files are only stored Brotli-compressed.
+type brotliFS struct{ fs.FS }
 
-// ReadFile returns the contents of a file. It decompresses the Brotli form if the plain file is
-// missing.
-func (e expanded) ReadFile(name string) ([]byte, error) {
-	text, err := fs.ReadFile(e.FS, name)
+// ReadFile reads the named file, falling back to decompressing its Brotli copy.
+func (b brotliFS) ReadFile(name string) ([]byte, error) {
+	text, err := fs.ReadFile(b.FS, name)
 	if !errors.Is(err, fs.ErrNotExist) {
 		return text, err
 	}
-	packed, missing := fs.ReadFile(e.FS, name+brotliSuffix)
+	packed, missing := fs.ReadFile(b.FS, name+brotliSuffix)
 	if missing != nil {
 		return nil, err
 	}

@@ -11,26 +11,25 @@ import (
 
 // File is one file of a [Site].
 type File struct {
-	Name string // relative, with slashes
+	Name string // slash-separated relative path
 	Type string // MIME type
-	// Fixed reports that the name contains the hash of the content, so that caches may keep the
-	// file for ever.
+	// Fixed marks an immutable file. Its name includes a content hash, so it can be cached forever.
 	Fixed bool
 	Data  []byte
 	// Brotli and Gzip are the compressed forms of Data, or nil if compression saves too little.
 	Brotli, Gzip []byte
 
-	etag string // a hash of Data, for the header ETag
-	// produce, if not nil, returns the content in place of Data: see [Site.WithManualOnDemand].
+	etag string // hash of Data, for the ETag header
+	// produce, if not nil, generates the content on demand; see [Site.WithManualOnDemand].
 	produce func() ([]byte, error)
 }
 
-// compress sets the compressed forms. It makes both at once, because each takes seconds for the program.
+// compress sets Brotli and Gzip. It computes them in parallel, because each takes seconds for the WebAssembly.
 func (f *File) compress(by compressor) error {
 	var brotliErr, gzipErr error
 	var both sync.WaitGroup
-	both.Go(func() { f.Brotli, brotliErr = by(f.Data, brotliForm) })
-	both.Go(func() { f.Gzip, gzipErr = by(f.Data, gzipForm) })
+	both.Go(func() { f.Brotli, brotliErr = by(f.Data, brotliCoding) })
+	both.Go(func() { f.Gzip, gzipErr = by(f.Data, gzipCoding) })
 	both.Wait()
 
 	if err := cmp.Or(brotliErr, gzipErr); err != nil {
@@ -39,9 +38,8 @@ func (f *File) compress(by compressor) error {
 	return nil
 }
 
-// complete returns the file with its content. For a file that is made on demand, that is a new File each
-// time.
-func (f *File) complete() (*File, error) {
+// materialize returns f with its content filled in. An on-demand file yields a new File every time.
+func (f *File) materialize() (*File, error) {
 	if f.produce == nil {
 		return f, nil
 	}
@@ -57,17 +55,17 @@ func hashedFile(stem, ext string, data []byte) *File {
 	return &File{Name: stem + "." + digest(data) + ext, Data: data, Fixed: true}
 }
 
-// manualFile returns a file of the manual. It has only the gzip form, and a PNG image has none, because it
-// is compressed already.
+// manualFile returns a File for part of the manual. These files are only gzipped, except for PNG images, which are
+// already compressed.
 func manualFile(name string, data []byte) (f *File, err error) {
 	f = &File{Name: name, Type: mimeType(name), Data: data, etag: digest(data)}
 	if path.Ext(name) != ".png" {
-		f.Gzip, err = Quick.compress(data, gzipForm)
+		f.Gzip, err = Quick.compress(data, gzipCoding)
 	}
 	return f, err
 }
 
-// digest returns the beginning of a hash, which is long enough to distinguish builds.
+// digest returns a truncated hash that is long enough to tell builds apart.
 func digest(parts ...[]byte) string {
 	h := sha256.New()
 	for _, p := range parts {
@@ -76,8 +74,8 @@ func digest(parts ...[]byte) string {
 	return hex.EncodeToString(h.Sum(nil)[:8])
 }
 
-// mimeType returns the MIME type of a file by its suffix. It does not use the system's table, which
-// differs between machines and often lacks WebAssembly.
+// mimeType returns the MIME type for a file's extension. It does not use the system's table, which differs between
+// machines and often lacks WebAssembly.
 func mimeType(name string) string {
 	return cmp.Or(mimeTypes[path.Ext(name)], "application/octet-stream")
 }

@@ -12,18 +12,18 @@ import (
 	"raftarium/internal/webstart"
 )
 
-// hosts has the names under which this server answers. It refuses all others, to prevent DNS rebinding: a
-// hostile site can let its own name point to this machine, and the browser then lets that site read our
-// answers. Such a request has the name of that site in its Host field.
-type hosts struct {
-	names []string   // names in lower case
-	addr  netip.Addr // the address of the listener
+// allowedHosts lists the host names that this server responds to. It rejects all others to prevent DNS rebinding, in
+// which a hostile site points its own name at this machine so that the browser lets it read our responses. Those
+// requests carry the hostile site's name in their Host header.
+type allowedHosts struct {
+	names []string   // lower case
+	addr  netip.Addr // the listener's address
 }
 
-// hostsOf returns the names for a listener: localhost, the name that the user gave it, and the names of
-// this machine if others can reach it.
-func hostsOf(ln net.Listener) hosts {
-	h := hosts{names: []string{"localhost"}}
+// allowedHostsFor returns the valid names for ln: localhost, the name that the user gave, and this machine's names if
+// others can reach it.
+func allowedHostsFor(ln net.Listener) allowedHosts {
+	h := allowedHosts{names: []string{"localhost"}}
 	if n, ok := ln.(*webstart.Listener); ok {
 		h.names = append(h.names, strings.ToLower(n.Host))
 	}
@@ -44,9 +44,9 @@ func machineNames(own string) []string {
 	return []string{own, short, short + ".local"}
 }
 
-// accepts reports whether a request for a host, with or without a port, is meant for this
-// server. An IP address cannot be rebound, so a listener on all interfaces accepts each.
-func (h *hosts) accepts(host string) bool {
+// accepts reports whether host, which may include a port, refers to this server. IP addresses can't be rebound, so a
+// listener on all interfaces accepts any of them.
+func (h *allowedHosts) accepts(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
 	}
@@ -59,8 +59,8 @@ func (h *hosts) accepts(host string) bool {
 	return slices.Contains(h.names, host) || strings.HasSuffix(host, ".localhost")
 }
 
-// guard refuses requests for other hosts.
-func (h *hosts) guard(next http.Handler) http.Handler {
+// guard is middleware that rejects requests for other hosts.
+func (h *allowedHosts) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !h.accepts(r.Host) {
 			http.Error(w, fmt.Sprintf("%q is not the name of what is served here: open http://localhost with the port that raftarium web printed, or start it with --addr NAME:PORT", r.Host), http.StatusMisdirectedRequest)

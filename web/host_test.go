@@ -60,7 +60,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 }
 
 func TestWildcardListenerHasEachAddress(t *testing.T) {
-	h := hosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
+	h := allowedHosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
 	for host, want := range map[string]bool{"192.0.2.7:8777": true, "[2001:db8::1]:8777": true, "lectern:8777": true, "evil.example:8777": false, "": false} {
 		if h.accepts(host) != want {
 			t.Errorf("takes(%q) is %v", host, !want)
@@ -74,7 +74,7 @@ func TestAMachineIsKnownWithAndWithoutItsDomain(t *testing.T) {
 			t.Errorf("%s: %s, want %s", own, got, want)
 		}
 	}
-	h := hosts{addr: netip.MustParseAddr("fe80::1")}
+	h := allowedHosts{addr: netip.MustParseAddr("fe80::1")}
 	if !h.accepts("[fe80::1%eth0]:8777") || !h.accepts("[fe80::1]:8777") || h.accepts("[fe80::2]:8777") {
 		t.Error("a link-local address depends on its zone")
 	}

@@ -7,15 +7,14 @@ import (
 	"raftarium/web/gotool"
 )
 
-// moduleName is the path of the module that holds this program.
+// moduleName is raftarium's module path.
 var moduleName = gotool.Module()
 
-// ErrNoSource reports that the source of this program was not found, so that its
-// WebAssembly cannot be built.
+// ErrNoSource reports that the WebAssembly can't be built because this program's source wasn't found.
 var ErrNoSource = webstart.ErrNoSource
 
-// FindModule returns the directory of a module. It looks above the working directory, above the
-// executable, and at the place where this program was compiled.
+// FindModule returns the named module's directory. It searches upwards from the working directory, the executable, and
+// the directory where this program was compiled.
 func FindModule(name string) (string, error) {
 	if dir := webstart.ModuleDir(name); dir != "" {
 		return dir, nil

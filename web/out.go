@@ -11,23 +11,21 @@ import (
 	"strings"
 )
 
-// This file writes a site into a directory, and reads it back. Two rules shape it:
+// This file exports a site to a directory and loads it back. It follows two rules:
 //
-//   - A write never destroys files of the user. A manifest lists the files of a site, and only those are
-//     removed later. A directory that has files but no manifest is refused.
-//   - A web host may serve the directory during a write, and a write may be interrupted. So each file is
-//     replaced in one step, and the page is written after the files that it loads.
+//   - Never destroy the user's files. A manifest lists the site's files, and only those are removed later. A non-empty
+//     directory without a manifest is refused.
+//   - Keep the site usable, because a write may be interrupted or overlap with serving. Each file is replaced
+//     atomically, and the page is written after the files that it loads.
 
-// manifestName is the file that marks a directory as a site of raftarium and lists the site's
-// files.
+// manifestName is the file that marks a directory as a raftarium site and lists its files.
 const manifestName = "raftarium-site.json"
 
-// unfinishedManifestName is the manifest of a site while it is written. It exists from before the first file
-// until after the final manifest. If it remains, a write was interrupted, and it lists the files of
-// that write.
+// unfinishedManifestName is the manifest for a write in progress. It's created before the first file and removed after
+// the final manifest, so a leftover one lists the files from an interrupted write.
 const unfinishedManifestName = "raftarium-site-begun.json"
 
-// manifest is the content of these files.
+// manifest is the format of both manifest files.
 type manifest struct {
 	Build string         `json:"build"`
 	Files []manifestFile `json:"files"`
@@ -38,15 +36,14 @@ type manifestFile struct {
 	Fixed bool   `json:"fixed,omitempty"`
 }
 
-// The suffixes of compressed files that web hosts expect.
+// The suffixes that web hosts expect for precompressed files.
 const (
 	brotliSuffix = ".br"
 	gzipSuffix   = ".gz"
 )
 
-// CheckOut reports why [Site.Write] would refuse the directory: it is a file, it cannot be read, or
-// it contains other files. Call it before building a site, which takes a while. CheckOut creates a
-// missing directory.
+// CheckOut validates an output directory, creating it if necessary. It returns an error if [Site.Write] would refuse
+// dir because it's a file, is unreadable or contains unrelated files. Call it before the slow step of building a site.
 func CheckOut(dir string) (err error) {
 	info, err := os.Stat(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -66,30 +63,28 @@ func CheckOut(dir string) (err error) {
 		return cannotWrite(err)
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
-	_, err = formerSiteIn(root, dir)
+	_, err = existingSiteIn(root, dir)
 	return err
 }
 
-// formerSiteIn returns the manifest of the former site in root. dir is the name of the directory for
-// errors.
-func formerSiteIn(root *os.Root, dir string) (manifest, error) {
-	old, err := readFormerSite(root.FS())
+// existingSiteIn returns the manifest of any site already in root. dir is only used in error messages.
+func existingSiteIn(root *os.Root, dir string) (manifest, error) {
+	old, err := readExistingSite(root.FS())
 	if err != nil {
 		return old, fmt.Errorf("%s is not overwritten: %w", dir, err)
 	}
 	return old, nil
 }
 
-// replaceSite writes the files of a build over the former site old.
+// replaceSite overwrites the site described by old with a new build.
 func replaceSite(root *os.Root, old manifest, build string, files []*File) error {
 	files = fixedFirst(files)
-	list, err := manifestText(build, files)
+	list, err := encodeManifest(build, files)
 	if err != nil {
 		return cannotWrite(err)
 	}
 
-	// The order is: files with a hash in their name, the page that refers to them, and the
-	// manifest. Files that only the former site had are removed last.
+	// Write the hashed files first, then the page that refers to them, then the manifest. Remove stale files last.
 	if err := replaceFile(root, unfinishedManifestName, list); err != nil {
 		return cannotWrite(err)
 	}
@@ -100,11 +95,11 @@ func replaceSite(root *os.Root, old manifest, build string, files []*File) error
 	if err := replaceFile(root, manifestName, list); err != nil {
 		return cannotWrite(err)
 	}
-	if err := removeFormerFiles(root, old, written); err != nil {
+	if err := removeStaleFiles(root, old, written); err != nil {
 		return fmt.Errorf("cannot remove the files of the previous site: %w", err)
 	}
 
-	// Another process that writes the same site may have removed the file.
+	// A concurrent writer may already have removed it.
 	if err := removeIfPresent(root, unfinishedManifestName); err != nil {
 		return cannotWrite(err)
 	}
@@ -113,7 +108,7 @@ func replaceSite(root *os.Root, old manifest, build string, files []*File) error
 
 func cannotWrite(err error) error { return fmt.Errorf("cannot write the site: %w", err) }
 
-// fixedFirst returns a copy of files that begins with those whose contents never change.
+// fixedFirst returns a copy of files with the immutable ones first.
 func fixedFirst(files []*File) []*File {
 	var fixed, others []*File
 	for _, f := range files {
@@ -126,8 +121,7 @@ func fixedFirst(files []*File) []*File {
 	return append(fixed, others...)
 }
 
-// manifestText returns the contents of the manifest of a site.
-func manifestText(build string, files []*File) ([]byte, error) {
+func encodeManifest(build string, files []*File) ([]byte, error) {
 	m := manifest{Build: build}
 	for _, f := range files {
 		m.Files = append(m.Files, manifestFile{f.Name, f.Fixed})
@@ -136,7 +130,7 @@ func manifestText(build string, files []*File) ([]byte, error) {
 	return append(text, '\n'), err
 }
 
-// writeFiles writes files with their compressed forms, and returns the names of all that it wrote.
+// writeFiles writes files and their compressed copies, and returns the set of names written.
 func writeFiles(root *os.Root, files []*File) (written map[string]bool, err error) {
 	type form struct {
 		suffix string
@@ -144,7 +138,7 @@ func writeFiles(root *os.Root, files []*File) (written map[string]bool, err erro
 	}
 	written = map[string]bool{}
 	for _, f := range files {
-		f, err := f.complete()
+		f, err := f.materialize()
 		if err != nil {
 			return nil, err
 		}
@@ -161,8 +155,8 @@ func writeFiles(root *os.Root, files []*File) (written map[string]bool, err erro
 	return written, nil
 }
 
-// removeFormerFiles removes the files of a former site, except those that were just written.
-func removeFormerFiles(root *os.Root, old manifest, written map[string]bool) error {
+// removeStaleFiles removes the old site's files, except those just written.
+func removeStaleFiles(root *os.Root, old manifest, written map[string]bool) error {
 	for _, f := range old.Files {
 		for _, suffix := range []string{"", brotliSuffix, gzipSuffix} {
 			if written[f.Name+suffix] {
@@ -184,10 +178,9 @@ func removeIfPresent(root *os.Root, name string) error {
 	return err
 }
 
-// readFormerSite returns the manifest of the site in dir, including the files of an interrupted write. An
-// empty directory has no former site. A directory with files but without a manifest belongs to the
-// user, which is an error.
-func readFormerSite(dir fs.FS) (manifest, error) {
+// readExistingSite returns the manifest of the site in dir, including files from an interrupted write. An empty
+// directory yields an empty manifest. Files without a manifest are assumed to be the user's, and cause an error.
+func readExistingSite(dir fs.FS) (manifest, error) {
 	// Read in the order in which a concurrent write creates and removes the manifests.
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {
@@ -202,7 +195,7 @@ func readFormerSite(dir fs.FS) (manifest, error) {
 		return m, err
 	}
 
-	// Without a manifest, only the temporary file of an unfinished one may be there.
+	// Without a manifest, the only file allowed is the unfinished manifest's temporary file.
 	if !wasBegun && !written {
 		for _, e := range entries {
 			if !strings.HasPrefix(e.Name(), unfinishedManifestName) {
@@ -214,7 +207,6 @@ func readFormerSite(dir fs.FS) (manifest, error) {
 	return m, nil
 }
 
-// readManifest reads a manifest, and reports whether there is one.
 func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
 	var text []byte
 	err = retryWhileBusy(func() (err error) {
@@ -261,7 +253,7 @@ func replaceFile(root *os.Root, name string, data []byte) error {
 // Load reads a site that [Site.Write] wrote.
 func Load(dir fs.FS) (*Site, error) { return loadSite(dir, true) }
 
-// loadSite is Load. It skips the files of the manual unless withManual is set.
+// loadSite is like Load, but can skip the manual.
 func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	m, found, err := readManifest(dir, manifestName)
 	if err != nil {
@@ -289,7 +281,7 @@ func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	return s, nil
 }
 
-// loadFile reads a file of a site, with those of its compressed forms that exist.
+// loadFile reads one of a site's files, along with any compressed copies.
 func loadFile(dir fs.FS, listed manifestFile) (f *File, err error) {
 	f = &File{Name: listed.Name, Fixed: listed.Fixed}
 	f.Data, err = fs.ReadFile(dir, path.Clean(listed.Name))
@@ -304,7 +296,7 @@ func loadFile(dir fs.FS, listed manifestFile) (f *File, err error) {
 	return f, err
 }
 
-// readOptional reads a file of a site. It returns nil if there is no such file.
+// readOptional reads a file, returning nil if it doesn't exist.
 func readOptional(dir fs.FS, name string) ([]byte, error) {
 	data, err := fs.ReadFile(dir, name)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -8,9 +8,8 @@ import (
 	"strings"
 )
 
-// posters lists the variants of the picture that the page shows while the program loads.
-// A browser shows the first one whose media query
-// matches. The sizes are those of a phone's and a laptop's page, in CSS pixels.
+// posters lists the variants of the image shown while the program loads. The browser picks the first whose media query
+// matches. The sizes are phone and laptop viewports, in CSS pixels.
 var posters = []struct {
 	media         string
 	width, height int
@@ -22,7 +21,7 @@ var posters = []struct {
 	{media: "", width: 1366, height: 657},
 }
 
-// posterElements returns the content of the page's picture element, with each variant as draw writes it.
+// posterElements renders each variant with draw, and returns the HTML to put inside the <picture> element.
 func posterElements(draw func(w io.Writer, width, height int, dark bool) error) (string, error) {
 	var elements strings.Builder
 	for _, p := range posters {
@@ -33,7 +32,7 @@ func posterElements(draw func(w io.Writer, width, height int, dark bool) error) 
 		url := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())
 		if p.media != "" {
 			fmt.Fprintf(&elements, `<source media="%s" srcset="%s">`, p.media, url)
-		} else { // the last variant is the default of the picture element
+		} else { // the last variant is the fallback
 			fmt.Fprintf(&elements, `<img alt="" src="%s">`, url)
 		}
 	}

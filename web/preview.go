@@ -7,16 +7,16 @@ import (
 	"strings"
 )
 
-// previewPicture is the picture that chats show with a link to the page. The page itself never
-// loads it. tests/tools/pictures renews it.
+// previewImage appears in link previews in chat apps. The page itself never loads it. Regenerate it with
+// tests/tools/pictures.
 //
 //go:embed page/preview.png
-var previewPicture []byte
+var previewImage []byte
 
-// previewStem is the beginning of the picture's name in a site.
+// previewStem is the image's file name, without the hash and extension.
 const previewStem = "preview"
 
-// ParseURL parses the address at which a site will be published. The result ends with a slash.
+// ParseURL parses the URL at which a site will be published. The result ends with a slash.
 func ParseURL(text string) (*url.URL, error) {
 	const example = "such as https://example.org/raftarium/"
 	u, err := url.Parse(text)

@@ -10,35 +10,34 @@ import (
 	"time"
 )
 
-// This file is the web server of `raftarium web`. It answers only requests for its own host names
-// (host.go), and sends each file in the compressed form that the browser prefers (negotiate.go).
+// This file is the server behind `raftarium web`. It only responds to its own host names (host.go), and sends each file
+// in the browser's preferred encoding (negotiate.go).
 
-// RawSizeHeader is the response header with the size of a file before compression.
+// RawSizeHeader is the response header that gives a file's uncompressed size.
 const RawSizeHeader = "X-Raw-Size"
 
-// Serve serves the site to requests for the host of ln, and closes ln. It returns nil when
-// ctx ends.
+// Serve serves s on ln, rejecting requests for other host names. It returns nil once ctx is done, and always closes ln.
 func Serve(ctx context.Context, ln net.Listener, s *Site) error { return serve(ctx, ln, s) }
 
 func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
-	names := hostsOf(ln)
+	names := allowedHostsFor(ln)
 	srv := &http.Server{
 		Handler:           names.guard(s),
 		ReadHeaderTimeout: 10 * time.Second,
 		ReadTimeout:       30 * time.Second,
-		WriteTimeout:      5 * time.Minute, // 20 MB over a slow line
+		WriteTimeout:      5 * time.Minute, // enough for 20 MB on a slow connection
 		IdleTimeout:       2 * time.Minute,
 		MaxHeaderBytes:    64 << 10,
 	}
 
-	// When ctx ends, give the open requests three seconds to finish.
+	// On shutdown, give active requests three seconds to finish.
 	done := make(chan error, 1)
 	stop := context.AfterFunc(ctx, func() {
-		soon, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
+		shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 		defer cancel()
-		err := srv.Shutdown(soon)
+		err := srv.Shutdown(shutdownCtx)
 		if errors.Is(err, context.DeadlineExceeded) {
-			err = srv.Close() // a client keeps its connection open
+			err = srv.Close() // a client is holding its connection open
 		}
 		done <- err
 	})
@@ -50,13 +49,13 @@ func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 	return err
 }
 
-// serveFile sends a complete file in the form that the client prefers.
+// serveFile sends a materialized file in the client's preferred encoding.
 func serveFile(w http.ResponseWriter, r *http.Request, f *File) {
 	data, coding := f.Data, negotiate(r.Header.Values("Accept-Encoding"), f)
 	switch coding {
-	case brotliForm:
+	case brotliCoding:
 		data = f.Brotli
-	case gzipForm:
+	case gzipCoding:
 		data = f.Gzip
 	}
 	h := w.Header()
@@ -70,14 +69,14 @@ func serveFile(w http.ResponseWriter, r *http.Request, f *File) {
 	}
 	h.Set("ETag", `"`+etag+`"`)
 
-	// A browser must ask whether a file has changed, unless its name has a hash: then it may keep it for a year.
+	// Files with hashed names can be cached for a year. All others must be revalidated.
 	h.Set("Cache-Control", "no-cache")
 	if f.Fixed {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
 
-	// ServeContent omits the length of compressed data, but keeps one that is set. It also
-	// keeps it when it refuses an If-Match, in a response without that data.
+	// ServeContent doesn't set Content-Length for compressed data, so we do. We skip that for If-Match requests,
+	// because ServeContent would keep the header even on a rejection, which doesn't include the data.
 	if r.Header.Get("If-Match") == "" {
 		h.Set("Content-Length", strconv.Itoa(len(data)))
 	}

@@ -17,12 +17,12 @@ import (
 	"raftarium/internal/webstart"
 )
 
-// ServeRebuilding builds a site and serves it, as [Serve] does. If a browser requests the page after a Go file of
-// the program has changed, it builds the site again. Meanwhile the page says so, and it shows the error of a build.
-// After an error, each reload builds again, because the cure may be in any file, such as go.mod.
+// ServeRebuilding builds a site and serves it like [Serve], but rebuilds it when the page is requested after one of the
+// program's Go files has changed. The browser shows a notice during the build, and the error if it fails. After a
+// failure every reload triggers a rebuild, because the fix could be in any file, such as go.mod.
 //
-// o names the program, and build makes its site. ready is called once, when the first site is complete. An error
-// of the first build ends ServeRebuilding.
+// o identifies the program, and build produces its site. ready is called once the first build succeeds. If the first
+// build fails, ServeRebuilding returns its error.
 func ServeRebuilding(ctx context.Context, ln net.Listener, o Options, build func(context.Context) (*Site, error), ready func()) error {
 	defer ln.Close()
 	ctx, cancel := context.WithCancel(ctx)
@@ -38,20 +38,20 @@ func ServeRebuilding(ctx context.Context, ln net.Listener, o Options, build func
 	return serve(ctx, ln, b)
 }
 
-// rebuilder serves the site of the present source.
+// rebuilder is a handler that keeps its site in sync with the source.
 type rebuilder struct {
-	ctx     context.Context // ends the builds
+	ctx     context.Context // cancels builds
 	build   func(context.Context) (*Site, error)
-	folders func(context.Context) []string // lists the folders with the source
+	folders func(context.Context) []string // lists the source directories
 	builds  sync.WaitGroup
 
 	mu       sync.Mutex
-	site     *Site       // of the last build without an error
-	err      error       // of the last build
+	site     *Site       // from the last successful build
+	err      error       // from the last build
 	source   sourceState // as it was at the start of the last build
-	building bool        // a build is running
-	// errShown means that a page has shown err. The page that waits for a build reloads itself, and that request
-	// must get the error instead of starting another build.
+	building bool
+	// errShown is true once err has been displayed. The waiting page reloads itself, and that request must get the
+	// error instead of starting another build.
 	errShown bool
 }
 
@@ -86,7 +86,7 @@ func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (b *rebuilder) rebuild() {
-	source := readSourceState(b.folders(b.ctx)) // before the build, so that a change during it counts
+	source := readSourceState(b.folders(b.ctx)) // read first, so that edits during the build aren't missed
 	site, err := b.build(b.ctx)
 
 	b.mu.Lock()
@@ -105,9 +105,9 @@ var noticeText string
 
 var noticeTemplate = template.Must(template.New("notice").Parse(noticeText))
 
-// writeNotice answers with the error of a build, or with a page that waits for the build if that is "".
+// writeNotice responds with a build error or, if failure is "", a page that waits for the build.
 //
-// The answer must come at once and have the status 200. Otherwise the service worker shows its copy of the old page.
+// The response must be immediate and have status 200, or the service worker will show its cached copy of the old page.
 func writeNotice(w http.ResponseWriter, failure string) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
@@ -115,10 +115,10 @@ func writeNotice(w http.ResponseWriter, failure string) {
 	_ = noticeTemplate.Execute(w, failure) // only the connection can fail
 }
 
-// sourceState has the size and the time of each Go file in some folders.
+// sourceState records the size and modification time of each non-test Go file in folders.
 type sourceState struct {
 	folders []string
-	files   map[string]string // by path
+	files   map[string]string // keyed by path
 }
 
 func readSourceState(folders []string) sourceState {
@@ -138,8 +138,8 @@ func readSourceState(folders []string) sourceState {
 
 func (s sourceState) hasChanged() bool { return !maps.Equal(s.files, readSourceState(s.folders).files) }
 
-// sourceFolders returns the folders whose files the user may edit: those of the program's packages, unless they
-// come from the cache of modules, and those of an overlay. It omits errors, because the build reports them.
+// sourceFolders returns the directories that the user might edit: the program's packages outside the module cache, and
+// any containing overlay files. It ignores errors, because the build will report them.
 func (o Options) sourceFolders(ctx context.Context) (folders []string) {
 	dir, err := o.dir()
 	if err != nil {

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// offline contains the signs of a failed download in the output of the go command.
-var offline = []string{
+// networkErrors lists phrases in the go command's output that indicate a failed download.
+var networkErrors = []string{
 	"dial tcp", "no such host", "network is unreachable", "connection refused", "proxyconnect", "i/o timeout",
 	"TLS handshake timeout", "reading http",
 }
 
-// Advice returns an explanation if the go command failed because it could not download a module, or
-// has no folder for its caches. It returns "" for all other failures.
+// Advice suggests a fix if output shows that the go command couldn't download a module or has no cache directory. For
+// other failures it returns "".
 func Advice(output string) string {
 	if strings.Contains(output, "GOMODCACHE ()") || strings.Contains(output, "nor $HOME are defined") {
 		return "the go command has no folder for its caches: set HOME to a folder that it can write to"
@@ -31,8 +31,8 @@ func isFailedDownload(line string) bool {
 	if strings.HasSuffix(strings.TrimSpace(line), "module lookup disabled by GOPROXY=off") {
 		return true
 	}
-	// A compiler's message may quote code with a sign of a failed download. But it neither names the
-	// version of a module nor begins with "go: ".
+	// A compiler error might quote code that contains one of these phrases, but it won't mention a module version or
+	// start with "go: ".
 	isAboutModules := strings.Contains(line, "@v") || strings.HasPrefix(line, "go: ")
-	return isAboutModules && slices.ContainsFunc(offline, func(sign string) bool { return strings.Contains(line, sign) })
+	return isAboutModules && slices.ContainsFunc(networkErrors, func(sign string) bool { return strings.Contains(line, sign) })
 }

@@ -1,5 +1,5 @@
-// Package state has the JSON form of a run at one instant. The page, the state file of the window
-// and the command line share it.
+// Package state defines the JSON representation of a run's current state. It's shared by the page, the desktop window's
+// state file and the command line.
 package state
 
 import (
@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// State is the state of the run in window.raftarium.state(), in the state file and in `run --at`.
+// State is what window.raftarium.state(), the state file and `run --at` report.
 type State struct {
 	Time    float64  `json:"time"` // virtual seconds
 	Seed    uint64   `json:"seed"`
@@ -21,8 +21,8 @@ type State struct {
 	Servers []Server `json:"servers"`
 	Clients []Client `json:"clients"`
 	Cuts    []Cut    `json:"cuts"`
-	Without []string `json:"without"`       // the rules of Raft that are switched off
-	Bug     string   `json:"bug,omitempty"` // the seeded bug of the code; its rule is not in Without
+	Without []string `json:"without"`       // Raft rules that are switched off
+	Bug     string   `json:"bug,omitempty"` // the seeded bug; its rule isn't listed in Without
 	Verdict Verdict  `json:"verdict"`
 }
 
@@ -41,31 +41,31 @@ type Server struct {
 // Client is the state of one client.
 type Client struct {
 	ID        int    `json:"id"`
-	Busy      bool   `json:"busy"` // it waits for the result of Op
-	Op        string `json:"op"`   // its newest operation, or ""
-	Seq       uint64 `json:"seq"`  // the sequence number of Op
+	Busy      bool   `json:"busy"` // waiting for Op's result
+	Op        string `json:"op"`   // latest operation, or ""
+	Seq       uint64 `json:"seq"`  // Op's sequence number
 	Try       uint32 `json:"try"`
-	Completed int    `json:"completed"` // the number of its completed operations
+	Completed int    `json:"completed"` // number of completed operations
 }
 
-// Cut is a directed link that is cut.
+// Cut is one direction of a link that has been cut.
 type Cut struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
 
-// Verdict is the verdict of the checkers.
+// Verdict summarizes the checkers' findings.
 type Verdict struct {
 	Safety       bool         `json:"safety"`
 	ExactlyOnce  bool         `json:"exactly_once"`
 	Linearizable check.Answer `json:"linearizable"`
 	Progress     check.Answer `json:"progress"`
 	Violations   []Violation  `json:"violations"`
-	// Judged contains the properties that were checked. It is omitted if all were.
+	// Judged lists the properties that were checked. It is omitted if all were.
 	Judged []check.Property `json:"judged,omitempty"`
 }
 
-// Violation is a violation of a property.
+// Violation describes a violated property.
 type Violation struct {
 	Property check.Property `json:"property"`
 	Time     float64        `json:"time"`
@@ -79,8 +79,8 @@ type Against struct {
 	Text string  `json:"text"`
 }
 
-// Of returns the state in a view. A view does not know Playing and Speed, so the interface sets them. An
-// empty list is not nil, so that scripts get [] instead of null. Only Judged may be nil.
+// Of converts a view to a State. The view doesn't include Playing and Speed, so the interface sets those. Empty lists
+// other than Judged are non-nil, so that scripts see [] instead of null.
 func Of(v *cluster.View) State {
 	s := State{
 		Time: seconds(v.Now), Seed: v.Seed, Events: uint64(v.Events), Digest: fmt.Sprintf("%016x", v.Digest),

@@ -5,17 +5,17 @@ import (
 	"unicode/utf8"
 )
 
-// A file in a Windows code page does not say which one it uses, so its letters cannot be decoded. But
-// often its only bytes beyond ASCII are quotes and dashes that a word processor has put in, and these are
-// the same in all of those code pages. This file decodes them.
+// A file doesn't say which Windows code page it uses, so we can't decode its letters. Often, though, its only non-ASCII
+// bytes are quotes and dashes inserted by a word processor. Those are the same across code pages, so this file decodes
+// them.
 
-// punctuation has the bytes that mean the same in all Windows code pages of one byte.
+// punctuation decodes the bytes that are common to all single-byte Windows code pages.
 var punctuation = map[byte]string{
 	0x85: "…", 0x91: "‘", 0x92: "’", 0x93: "“", 0x94: "”", 0x96: "–", 0x97: "—", 0xa0: "\u00a0",
 }
 
-// decodeWindowsPunctuation decodes the punctuation of the Windows code pages in the lines that have no
-// other bytes beyond ASCII. Letters differ between code pages, and stay as they are.
+// decodeWindowsPunctuation decodes Windows punctuation on lines that contain no other non-ASCII bytes. Letters vary
+// between code pages, so they're left alone.
 func decodeWindowsPunctuation(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))
@@ -28,7 +28,7 @@ func decodeWindowsPunctuation(text string) string {
 	return b.String()
 }
 
-// decodeWindowsLine decodes a line if each of its bytes beyond ASCII has one possible meaning.
+// decodeWindowsLine decodes line if all its non-ASCII bytes are unambiguous, and otherwise returns it unchanged.
 func decodeWindowsLine(line string) string {
 	var b strings.Builder
 	inQuotes := false
@@ -48,11 +48,11 @@ func decodeWindowsLine(line string) string {
 		const openingQuote, closingQuote = 0x93, 0x94
 		switch s, known := punctuation[c]; {
 		case (c == 0xb5 || c == 0xe6) && isDigit(before) && (after == 's' || after == 'S'):
-			b.WriteString("µ") // 0xe6 in the code pages of DOS
+			b.WriteString("µ") // DOS code pages use 0xe6
 		case !known || before >= utf8.RuneSelf || after >= utf8.RuneSelf:
-			return line // two in a row are a letter of an Asian code page
+			return line // two in a row form a character in Asian code pages
 		case c == openingQuote && (inQuotes || !mayAdjoinQuote(before)), c == closingQuote && (!inQuotes || !mayAdjoinQuote(after)):
-			return line // both are letters in the code pages of DOS
+			return line // both are letters in DOS code pages
 		default:
 			if c == openingQuote || c == closingQuote {
 				inQuotes = c == openingQuote
@@ -68,5 +68,5 @@ func decodeWindowsLine(line string) string {
 
 func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 
-// mayAdjoinQuote reports whether a byte can stand beside a quoted word.
+// mayAdjoinQuote reports whether b can appear next to a quoted word.
 func mayAdjoinQuote(b byte) bool { return strings.IndexByte(" \t\n,;:|()#", b) >= 0 }

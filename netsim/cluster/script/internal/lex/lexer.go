@@ -8,19 +8,19 @@ import (
 	"unicode/utf8"
 )
 
-// Lexer splits a line into tokens. After a mistake, it yields only End. To look ahead, read from a copy.
+// Lexer splits a line into tokens. After an error, it only returns End. To look ahead, read from a copy.
 //
-// A # can begin a comment, but users also write it in values and notes. So the rule depends on what the line
-// needs at that place:
+// A # can start a comment, but users also type it in values and notes, so its meaning depends on what the parser
+// expects next:
 //
-//	crash s1 #2          between tokens, a # after a blank begins a comment (Next)
-//	put c1 colour #fff   a required text may begin with one #, unless a blank follows (NextText)
-//	note See #17 # why   within free text, a # after a blank begins one unless a digit follows (NextFreeText)
+//	crash s1 #2          between tokens, # after a space starts a comment (Next)
+//	put c1 colour #fff   a key or value may start with one #, unless a space follows (NextText)
+//	note See #17 # why   in free text, # after a space starts a comment unless a digit follows (NextFreeText)
 type Lexer struct {
 	line    string
 	pos     int // the byte offset of the next character
-	mistake *Mistake
-	comment string // the end of the line from its #, once the Lexer has skipped it
+	err     *Mistake
+	comment string // the comment, including its #, once it has been skipped
 }
 
 // New returns a lexer at the start of a line.
@@ -32,19 +32,19 @@ func (l *Lexer) Line() string { return l.line }
 // Offset returns the byte offset of the first unread character.
 func (l *Lexer) Offset() int { return l.pos }
 
-// Seek continues at a byte offset. An earlier mistake stays.
+// Seek moves to a byte offset. It doesn't clear an earlier error.
 func (l *Lexer) Seek(offset int) { l.pos = offset }
 
-// Mistake returns the reason for an early End, or nil.
-func (l *Lexer) Mistake() *Mistake { return l.mistake }
+// Err returns the error that caused an early End, or nil.
+func (l *Lexer) Mistake() *Mistake { return l.err }
 
 // WithoutComment returns the line up to its comment. The lexer must have read the whole line.
 func (l *Lexer) WithoutComment() string { return strings.TrimSuffix(l.line, l.comment) }
 
-// Next reads the next token. It gives the same tokens as nextAny, which has the rules.
+// Next reads the next token. It's an optimized version of nextSlow, which defines the rules.
 func (l *Lexer) Next() Token {
-	// This is a fast path for the usual word, which has only ASCII characters from '.' to 'z', between
-	// single blanks. That range excludes quotes, "#", "|" and the "-" of an arrow.
+	// Fast path for a typical word: ASCII characters from '.' to 'z', with single spaces around it. That range excludes
+	// quotes, "#", "|" and an arrow's "-".
 	line, start := l.line, l.pos
 	if start < len(line) && line[start] == ' ' {
 		start++
@@ -61,12 +61,12 @@ func (l *Lexer) Next() Token {
 		l.pos = end
 		return Token{Kind: Word, isLower: !upper, Text: line[start:end], Offset: start}
 	}
-	return l.nextAny()
+	return l.nextSlow()
 }
 
-// NextText is like Next for a key or a value, which may begin with a #.
+// NextText is like Next, but reads a key or value, which may start with #.
 func (l *Lexer) NextText() Token {
-	l.skipBlanks()
+	l.skipSpace()
 	if !l.hashStartsWord() {
 		return l.Next()
 	}
@@ -84,8 +84,8 @@ func (l *Lexer) NextText() Token {
 //	note "S1 wins"        S1 wins
 //	note "S1" wins        "S1" wins
 func (l *Lexer) NextFreeText() Token {
-	l.skipBlanks()
-	start := *l // a copy, to go back to
+	l.skipSpace()
+	start := *l // saved for backtracking
 	if StartsWithQuote(l.line[l.pos:]) {
 		first := l.Next()
 		if first.Kind == End || l.Next().Kind == End {
@@ -99,13 +99,12 @@ func (l *Lexer) NextFreeText() Token {
 	return Token{Offset: start.pos}
 }
 
-// Tail reads the rest of the line as text that needs no quotes: trimmed and without a
-// comment.
+// Tail reads the rest of the line as unquoted text, dropping surrounding whitespace and any comment.
 func (l *Lexer) Tail() string {
-	l.skipBlanks()
+	l.skipSpace()
 	start := l.pos
 	if strings.HasPrefix(l.line[start:], "#") && !l.hashStartsWord() {
-		l.skip()
+		l.skipSpaceAndComment()
 		return ""
 	}
 
@@ -125,9 +124,9 @@ func (l *Lexer) Tail() string {
 	return text
 }
 
-// nextAny implements Next for all tokens.
-func (l *Lexer) nextAny() Token {
-	l.skip()
+// nextSlow is the general case of Next.
+func (l *Lexer) nextSlow() Token {
+	l.skipSpaceAndComment()
 	start := l.pos
 	switch rest := l.line[start:]; {
 	case rest == "":
@@ -148,7 +147,7 @@ func (l *Lexer) nextAny() Token {
 	return l.bareWord()
 }
 
-// bareWord reads up to a blank, a bar or an arrow.
+// bareWord reads up to whitespace, a bar or an arrow.
 func (l *Lexer) bareWord() Token {
 	start := l.pos
 	for l.pos < len(l.line) {
@@ -169,12 +168,11 @@ func (l *Lexer) bareWord() Token {
 	return Token{Kind: Word, Text: l.line[start:l.pos], Offset: start}
 }
 
-// quotedWord reads a word that starts with a quote.
 func (l *Lexer) quotedWord() Token {
 	start := l.pos
 	raw, err := strconv.QuotedPrefix(l.line[start:])
 	if err != nil {
-		if text, n, ok := Quotation(l.line[start:]); ok { // an editor changed the second quote only
+		if text, n, ok := Quotation(l.line[start:]); ok { // an editor changed only the closing quote
 			l.pos += n
 			return Token{Kind: Quoted, Text: text, Offset: start}
 		}
@@ -212,43 +210,39 @@ func (l *Lexer) unprintable(r rune) Token {
 }
 
 func (l *Lexer) fail(off int, found, want string) Token {
-	l.mistake = &Mistake{Column: Column(l.line, off), Found: found, Want: want}
+	l.err = &Mistake{Column: Column(l.line, off), Found: found, Want: want}
 	l.pos = len(l.line)
 	return Token{Offset: off}
 }
 
-// skip skips blanks and a comment.
-func (l *Lexer) skip() {
-	l.skipBlanks()
+func (l *Lexer) skipSpaceAndComment() {
+	l.skipSpace()
 	if rest := l.line[l.pos:]; strings.HasPrefix(rest, "#") && l.commentAt(l.pos) {
 		l.comment = rest
 		l.pos = len(l.line)
 	}
 }
 
-// skipBlanks skips blanks, but not a comment.
-func (l *Lexer) skipBlanks() {
+func (l *Lexer) skipSpace() {
 	rest := l.line[l.pos:]
 	l.pos += len(rest) - len(strings.TrimLeftFunc(rest, unicode.IsSpace))
 }
 
-// commentAt says whether the # at an offset starts a comment.
+// commentAt reports whether the # at offset off starts a comment.
 func (l *Lexer) commentAt(off int) bool {
 	r, _ := utf8.DecodeLastRuneInString(l.line[:off])
 	return off == 0 || unicode.IsSpace(r)
 }
 
-// hashStartsWord reports whether a # at pos begins a word rather than a comment, in a place where
-// a word is needed.
+// hashStartsWord reports whether a # at pos starts a word rather than a comment, given that a word is expected.
 func (l *Lexer) hashStartsWord() bool {
 	rest, ok := strings.CutPrefix(l.line[l.pos:], "#")
 	r, _ := utf8.DecodeRuneInString(rest)
 	return ok && rest != "" && r != '#' && !unicode.IsSpace(r)
 }
 
-// CommentIn finds the comment after a text that needs no quotes, from an offset on: a #
-// behind a blank, unless it belongs to a number such as #17. It returns the length of the
-// line if there is none.
+// CommentIn returns the offset of the comment that follows the unquoted text starting at from, or len(line) if there is
+// none. A comment starts at a # after whitespace, unless it's part of a number such as #17.
 func CommentIn(line string, from int) int {
 	for i := from; i < len(line); i++ {
 		if line[i] != '#' {

@@ -1,5 +1,5 @@
-// Package lex splits one line of a scenario into tokens: bare words, quoted words, "|" and "->". For example,
-// `cut s1 -> s2 # one way` has four tokens and a comment. It knows no verbs.
+// Package lex splits a scenario line into tokens: bare words, quoted words, "|" and "->". For example, `cut s1 -> s2 #
+// one way` has four tokens and a comment. The [Lexer] knows nothing about verbs.
 package lex
 
 import "strings"
@@ -7,7 +7,7 @@ import "strings"
 // Kind is the kind of a token.
 type Kind uint8
 
-// The kinds of tokens.
+// Token kinds.
 const (
 	End    Kind = iota // the end of the line, or an error
 	Word               // a bare word
@@ -16,12 +16,12 @@ const (
 	Arrow              // ->
 )
 
-// Token is a word or a sign of a line.
+// Token is a word or symbol.
 type Token struct {
 	Kind    Kind
-	Text    string // without quotes and escapes
-	Offset  int    // where it starts, in bytes
-	isLower bool   // it is known to be a bare word in lower case
+	Text    string // with quotes removed and escapes decoded
+	Offset  int    // byte offset in the line
+	isLower bool   // known to be a lower-case bare word
 }
 
 // Lower returns a bare word in lower case, and "" for other tokens.
@@ -35,7 +35,7 @@ func (t Token) Lower() string {
 	return strings.ToLower(t.Text)
 }
 
-// Found describes the token for an error.
+// Found describes the token for an error message.
 func (t Token) Found() string {
 	if t.Kind == End {
 		return "the end of the line"
@@ -43,7 +43,7 @@ func (t Token) Found() string {
 	return QuoteShort(t.Text)
 }
 
-// SplitList splits a word at its commas. It ignores a comma at either end.
+// SplitList splits a bare word at commas, dropping empty parts.
 func SplitList(t Token) []Token {
 	if t.Kind != Word || !strings.Contains(t.Text, ",") {
 		return []Token{t}
@@ -59,8 +59,8 @@ func SplitList(t Token) []Token {
 	return out
 }
 
-// Locate returns the column of the nth occurrence of a word after a byte offset, or 0. The word
-// may be part of a list with commas.
+// Locate returns the column of the nth occurrence of word, searching from byte offset from, or 0 if there is none. It
+// also looks inside comma-separated lists.
 func Locate(line string, from int, word string, nth int) int {
 	if word == "" {
 		return 0
@@ -68,7 +68,7 @@ func Locate(line string, from int, word string, nth int) int {
 	l := Lexer{line: line, pos: from}
 	for t := l.Next(); t.Kind != End; t = l.Next() {
 		parts := SplitList(t)
-		if strings.EqualFold(t.Text, word) { // the word itself may have commas
+		if strings.EqualFold(t.Text, word) { // the word itself may contain commas
 			parts = []Token{t}
 		}
 		for _, part := range parts {

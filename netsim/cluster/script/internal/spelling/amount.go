@@ -8,14 +8,14 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file reads numbers and their units in the spellings that people use, such as "1,5 seconds".
+// This file parses numbers and units the way people write them, such as "1,5 seconds".
 
 // amount is a number with its unit, which may be "". For "1m 30s", text is "1m30" and unit is "s".
 type amount struct{ text, unit string }
 
 func (a amount) String() string { return a.text + a.unit }
 
-// units maps the names of units to those of the language.
+// units maps unit names to their standard spellings.
 var units = map[string]string{
 	"ns": "ns", "nanosecond": "ns", "nanoseconds": "ns",
 	"us": "us", "µs": "us", "μs": "us", "usec": "us", "usecs": "us", "microsecond": "us", "microseconds": "us",
@@ -27,8 +27,8 @@ var units = map[string]string{
 	"bit": "bit", "bps": "bit", "kbit": "kbit", "kbps": "kbit", "mbit": "Mbit", "mbps": "Mbit", "gbit": "Gbit", "gbps": "Gbit",
 }
 
-// amountAt reads the number list[i] and its unit, and returns the index of the piece after them.
-func amountAt(list []piece, i int) (a amount, next int, err *lex.Mistake) {
+// amountAt parses the number at list[i] and its unit, and returns the next token's index.
+func amountAt(list []token, i int) (a amount, next int, err *lex.Mistake) {
 	if a.text, err = standardNumber(list[i]); err != nil {
 		return a, i, err
 	}
@@ -40,7 +40,7 @@ func amountAt(list []piece, i int) (a amount, next int, err *lex.Mistake) {
 		}
 	}
 
-	// Hours and minutes can go on in a smaller unit.
+	// Hours and minutes may be followed by a smaller unit.
 	if (a.unit == "h" || a.unit == "m") && isNumberAt(list, next) {
 		more, after, err := amountAt(list, next)
 		if err == nil && more.unit != a.unit && slices.Contains([]string{"m", "s", "ms"}, more.unit) {
@@ -50,8 +50,8 @@ func amountAt(list []piece, i int) (a amount, next int, err *lex.Mistake) {
 	return a, next, nil
 }
 
-// upperBoundAt reads the rest of a range, such as "to 16ms". The language has no ranges of percentages.
-func upperBoundAt(list []piece, i int) (high amount, next int, ok bool) {
+// upperBoundAt parses the rest of a range, such as "to 16ms". The language has no percentage ranges.
+func upperBoundAt(list []token, i int) (high amount, next int, ok bool) {
 	if !isNumberAt(list, i+1) || !list[i].is("-", "..", "...", "to", "~") {
 		return amount{}, i, false
 	}
@@ -59,41 +59,40 @@ func upperBoundAt(list []piece, i int) (high amount, next int, ok bool) {
 	return high, next, err == nil && high.unit != "%"
 }
 
-// standardNumber returns a number in the form of the language. The piece has groups of digits, with one separator
-// between each two.
-func standardNumber(p piece) (string, *lex.Mistake) {
-	if whole, fraction, point := strings.Cut(p.text, "."); lex.IsDigits(whole) && (!point || lex.IsDigits(fraction)) {
-		return p.text, nil // "15" and "1.500" are in that form already
+// standardNumber normalizes a number token, which consists of digit groups joined by single separators.
+func standardNumber(t token) (string, *lex.Mistake) {
+	if whole, fraction, point := strings.Cut(t.text, "."); lex.IsDigits(whole) && (!point || lex.IsDigits(fraction)) {
+		return t.text, nil // "15" and "1.500" are already standard
 	}
 
-	groups := strings.FieldsFunc(p.text, func(r rune) bool { return !lex.IsDigit(r) })
-	firstSeparator := string(p.text[len(groups[0])])
-	hasEqualSeparators := strings.Join(groups, firstSeparator) == p.text
+	groups := strings.FieldsFunc(t.text, func(r rune) bool { return !lex.IsDigit(r) })
+	firstSeparator := string(t.text[len(groups[0])])
+	hasEqualSeparators := strings.Join(groups, firstSeparator) == t.text
 	canBeWhole := hasEqualSeparators && areThousands(groups)
 	canBeDecimal := len(groups) == 2 && firstSeparator == ","
 
 	whole, decimal := strings.Join(groups, ""), strings.Join(groups, ".")
 	switch {
 	case canBeWhole && canBeDecimal: // "1,500"
-		return "", &lex.Mistake{Found: lex.QuoteShort(p.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
+		return "", &lex.Mistake{Found: lex.QuoteShort(t.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
 	case canBeWhole: // "1_500" or "1.500.000"
 		return whole, nil
 	case canBeDecimal: // "1,5"
 		return decimal, nil
 	}
-	return p.text, nil // "1,2,3" is no single number
+	return t.text, nil // "1,2,3" isn't a single number
 }
 
-// areThousands reports whether groups of digits have the lengths of those in 12,345,678.
+// areThousands reports whether the digits are grouped in thousands, as in 12,345,678.
 func areThousands(groups []string) bool {
 	hasWrongLength := func(group string) bool { return len(group) != 3 }
 	return len(groups[0]) <= 3 && groups[0] != "0" && !slices.ContainsFunc(groups[1:], hasWrongLength)
 }
 
-// placeAmbiguous sets the column of the mistake that amountAt has found in list[i]. It points to the first
-// number in the list that is spelled like that one.
-func placeAmbiguous(err *lex.Mistake, typed string, list []piece, i int) *lex.Mistake {
-	first := slices.IndexFunc(list, func(p piece) bool { return p.kind == pieceNumber && p.text == list[i].text })
+// locateAmbiguity sets the column of an error that amountAt found in list[i]. It points at the first number in list
+// with the same spelling.
+func locateAmbiguity(err *lex.Mistake, typed string, list []token, i int) *lex.Mistake {
+	first := slices.IndexFunc(list, func(t token) bool { return t.kind == tokenNumber && t.text == list[i].text })
 	err.Column = lex.Column(typed, list[first].at)
 	return err
 }

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// char is a character of a line, with its offset and its length in bytes.
+// char is a rune with its byte offset and length in the line.
 type char struct {
 	r     rune
 	at, n int
@@ -16,7 +16,7 @@ type char struct {
 
 func (c char) end() int { return c.at + c.n }
 
-// appendCharacters splits a line.
+// appendCharacters decodes line and appends its characters to chars.
 func appendCharacters(chars []char, line string) []char {
 	chars = slices.Grow(chars, len(line))
 	for i := 0; i < len(line); {
@@ -27,9 +27,9 @@ func appendCharacters(chars []char, line string) []char {
 	return chars
 }
 
-// textOf returns characters of a line as they were typed.
+// textOf returns chars as they were typed in line.
 func textOf(line string, chars []char) string {
-	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // adjacent bytes
+	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // contiguous single-byte characters
 		return line[chars[0].at:chars[n-1].end()]
 	}
 	var b strings.Builder
@@ -61,7 +61,7 @@ func hasPrefix(chars []char, s string) bool {
 	return true
 }
 
-// startsWithAny reports whether there is a first character, and it is in a set.
+// startsWithAny reports whether chars starts with a character in set.
 func startsWithAny(chars []char, set string) bool {
 	return len(chars) > 0 && strings.ContainsRune(set, chars[0].r)
 }

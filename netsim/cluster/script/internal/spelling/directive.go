@@ -7,13 +7,13 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// Directive returns the standard form of a line that begins a future or names the format: without markup,
-// colons, unusual blanks and blanks before units. A quoted name stays as it is.
+// Directive normalizes a line that starts a future or declares the format version. It removes markup, colons, unusual
+// whitespace and spaces before units, but leaves a quoted name alone.
 //
 //	typed:     > future 2:"plan: B" from 1 at 1.5 s
 //	standard:  future 2 "plan: B" from 1 at 1.5s
 //
-// All offsets count bytes of the typed line. The form keeps them, so that an error has the typed column.
+// The form keeps byte offsets into the original line, so that errors point at the right column.
 func Directive(line string) *Form {
 	f := &Form{typed: line}
 	chars := stripMarkup(appendCharacters(nil, line))
@@ -21,7 +21,7 @@ func Directive(line string) *Form {
 		return f
 	}
 	line = line[:chars[len(chars)-1].end()]
-	nameStart, nameEnd := firstQuoted(line, chars[1:]) // a quote at the very start is that of "needs raftarium format 2"
+	nameStart, nameEnd := firstQuoted(line, chars[1:]) // a leading quote belongs to "needs raftarium format 2"
 
 	for i, c := range chars {
 		inName := nameStart <= c.at && c.at < nameEnd
@@ -38,7 +38,7 @@ func Directive(line string) *Form {
 	return f
 }
 
-// firstQuoted returns the byte offsets of the first quoted word that begins at one of chars, or 0 and 0.
+// firstQuoted returns the byte range of the first quoted word that starts within chars, or 0, 0.
 func firstQuoted(line string, chars []char) (start, end int) {
 	_, rest := cutAtOpeningQuote(chars)
 	if len(rest) == 0 {
@@ -50,7 +50,7 @@ func firstQuoted(line string, chars []char) (start, end int) {
 	return rest[0].at, l.Offset()
 }
 
-// startsWithUnit reports whether the first word of a text is a unit of time.
+// startsWithUnit reports whether text's first word is a time unit.
 func startsWithUnit(text string) bool {
 	if end := strings.IndexFunc(text, lex.IsGap); end >= 0 {
 		text = text[:end]

@@ -8,18 +8,18 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// Form is a line in the standard form, made from a line that a person typed in another form. It remembers
-// where each byte came from, so that an error in the rewritten line can point to a column of the typed one.
+// Form is a line that has been rewritten into standard form. It remembers where each byte came from, so that errors can
+// point at a column in the original line.
 type Form struct {
 	typed string
 	text  []byte
-	from  []int // the offset in typed of each byte of text
+	from  []int // for each byte of text, its offset in typed
 }
 
 // Text returns the rewritten line.
 func (f *Form) Text() string { return string(f.text) }
 
-// Changed reports whether the form differs from the typed line in more than blanks.
+// Changed reports whether the form differs from the typed line in more than whitespace.
 func (f *Form) Changed() bool {
 	rest := f.text
 	for word := range strings.FieldsSeq(f.typed) {
@@ -37,7 +37,7 @@ func (f *Form) Changed() bool {
 	return len(rest) > 0
 }
 
-// TypedColumn turns a column of the form into one of the typed line.
+// TypedColumn maps a column in the rewritten line back to the typed line.
 func (f *Form) TypedColumn(col int) int {
 	off := 0
 	for ; col > 1 && off < len(f.text); col-- {
@@ -50,11 +50,10 @@ func (f *Form) TypedColumn(col int) int {
 	return lex.Column(f.typed, len(f.typed))
 }
 
-// reset empties the form for another line, and keeps its memory.
+// reset clears f for a new line, reusing its buffers.
 func (f *Form) reset(typed string) { *f = Form{typed: typed, text: f.text[:0], from: f.from[:0]} }
 
-// writeWord adds a word with a blank in front, unless it is the first. at is its offset in the
-// typed line.
+// writeWord appends s, preceded by a space unless it's the first word. at is its offset in the typed line.
 func (f *Form) writeWord(s string, at int) {
 	if len(f.text) > 0 {
 		f.add(" ", at)
@@ -62,7 +61,7 @@ func (f *Form) writeWord(s string, at int) {
 	f.add(s, at)
 }
 
-// add adds text without a blank.
+// add appends s without a space.
 func (f *Form) add(s string, at int) {
 	f.text = append(f.text, s...)
 	for range len(s) {
@@ -70,8 +69,8 @@ func (f *Form) add(s string, at int) {
 	}
 }
 
-// writeTyped adds characters as they are, as one word.
-func (f *Form) writeTyped(chars []char) {
+// writeVerbatim appends chars exactly as typed, as one word.
+func (f *Form) writeVerbatim(chars []char) {
 	if len(chars) == 0 {
 		return
 	}
@@ -81,13 +80,13 @@ func (f *Form) writeTyped(chars []char) {
 	}
 }
 
-// writeText writes a text without the blanks and invisible characters at its ends. If it has some inside, as
-// many emoji do, it gets quotes.
+// writeText appends user text, trimming whitespace and invisible characters. If any remain inside, as they do in many
+// emoji, it adds quotes.
 func (f *Form) writeText(typed []char) {
 	typed = trimmed(typed)
 	if text := textOf(f.typed, typed); strings.ContainsFunc(text, lex.IsGap) && !lex.StartsWithQuote(text) {
 		f.writeWord(strconv.Quote(text), typed[0].at)
 	} else {
-		f.writeTyped(typed)
+		f.writeVerbatim(typed)
 	}
 }

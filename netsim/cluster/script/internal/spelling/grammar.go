@@ -1,13 +1,13 @@
 package spelling
 
-// Grammar is all that a [Rewriter] is told about the language. Its functions get words in lower case.
+// Grammar describes the language to a [Rewriter]. Its functions are called with lower-case words.
 type Grammar struct {
 	Verb   func(word string) (_ Style, known bool)
 	Header func(word string) (_ Style, known bool)
 	Fact   func(keyword string) (_ Fact, known bool)
-	IsMove func(verb string) bool // whether it may follow the label of a move
+	IsMove func(verb string) bool // whether verb may follow a move's label
 
-	// The parser refuses a line with more of these, so the rewriting can stop there.
+	// The parser rejects lines that exceed these limits, so rewriting can stop there.
 	MaxFacts, MaxSentences int
 }
 
@@ -16,13 +16,13 @@ func (g *Grammar) isVerb(word string) bool {
 	return known
 }
 
-// Style says what follows a verb or a header.
+// Style describes the arguments that follow a verb or header.
 type Style uint8
 
 // The styles, with examples in the standard form. The zero value suits most verbs.
 const (
 	Words            Style = iota // s1 s2 1ms..10ms
-	Number                        // 10000, whose thousands may be typed apart
+	Number                        // 10000, which may be typed as 10 000
 	Groups                        // s1 s2 | s3
 	Direction                     // s1 -> s2
 	ClientKey                     // c1 x
@@ -38,18 +38,18 @@ const (
 	LabelAndAction                // "Stop it" crash s1, or Words without a label
 )
 
-// Fact describes the words around the keyword of a fact.
+// Fact describes the syntax around a fact's keyword.
 type Fact struct {
-	HasSubject  bool // a server or a client stands before it
-	Texts       int  // the number of keys and values after it
-	HasArgument bool // something else ends the fact; after texts, that is one number
-	MayBeQuoted bool // the argument is a name, which may stand in quotes
+	HasSubject  bool // a server or client precedes the keyword
+	Texts       int  // how many keys and values follow it
+	HasArgument bool // another argument ends the fact; after keys or values, it's a number
+	MayBeQuoted bool // the argument is a name, optionally in quotes
 }
 
-// Place is the context of a line, which determines its valid first words.
+// Place is a line's context, which determines the words that it can start with.
 type Place uint8
 
-// The places of a line.
+// The contexts in which a line can appear.
 const (
 	InFile Place = iota // a header line or a step
 	Step

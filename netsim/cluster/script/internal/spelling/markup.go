@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file removes the signs that other programs put around a line, such as the bullet of a list.
+// This file strips the markup that other programs add around a line, such as list bullets.
 
 // stripMarkup removes all layers of markup: "> 1. `seed 3`" becomes "seed 3".
 func stripMarkup(chars []char) []char {
@@ -20,7 +20,7 @@ func stripMarkup(chars []char) []char {
 	}
 }
 
-// stripLayer removes one marker of a list or a quotation, one pair of backquotes, or the quotes of a cell.
+// stripLayer removes one list or quotation marker, pair of backticks, or level of spreadsheet quoting.
 func stripLayer(chars []char) []char {
 	n := len(chars)
 	switch {
@@ -32,7 +32,7 @@ func stripLayer(chars []char) []char {
 		return unquoteCell(chars)
 	}
 
-	// A numbered list has "12. " or "12) ".
+	// Numbered list items start with "12. " or "12) ".
 	rest := chars
 	for len(rest) > 0 && lex.IsDigit(rest[0].r) {
 		rest = rest[1:]
@@ -44,8 +44,8 @@ func stripLayer(chars []char) []char {
 	return chars
 }
 
-// unquoteCell reads a line that a spreadsheet saved as one cell, in quotes and with each quote in
-// it doubled. Empty cells may follow.
+// unquoteCell decodes a line that a spreadsheet saved as a single quoted cell, with inner quotes doubled. Empty cells
+// may follow.
 func unquoteCell(chars []char) []char {
 	var out []char
 	for i := 1; i < len(chars); i++ {
@@ -68,25 +68,24 @@ func unquoteCell(chars []char) []char {
 	return chars
 }
 
-// separator reports whether a line only separates others: a fence or a rule of Markdown, or
-// a row of empty cells.
-func separator(list []piece) bool {
+// isSeparatorLine reports whether a line is just a Markdown fence, a horizontal rule or a row of empty cells.
+func isSeparatorLine(list []token) bool {
 	if len(list) >= 3 && list[0].is("`", "~") && list[1].text == list[0].text && list[2].text == list[0].text {
 		return true
 	}
-	return !slices.ContainsFunc(list, func(p piece) bool {
+	return !slices.ContainsFunc(list, func(t token) bool {
 		if len(list) < 3 {
-			return !p.is(",", ";") // too short for a rule
+			return !t.is(",", ";") // too short for a rule
 		}
-		return !p.is("-", "=", "*", "_", ",", ";", "-->", "...", "..", ".")
+		return !t.is("-", "=", "*", "_", ",", ";", "-->", "...", "..", ".")
 	})
 }
 
-// skipLeadingSigns skips the dashes of a flag, as in "--seed 3", and the opening quote of a cell. It replaces
-// the "@" of "@1s" with "at", in place. At least one piece remains.
-func skipLeadingSigns(list []piece) []piece {
+// skipLeadingSymbols skips a flag's dashes, as in "--seed 3", and a cell's opening quote. It also changes the "@" in
+// "@1s" to "at", in place. It always leaves at least one token.
+func skipLeadingSymbols(list []token) []token {
 	for len(list) > 1 && list[0].is("-", `"`) {
-		isMinus := list[0].is("-") && list[1].kind == pieceNumber
+		isMinus := list[0].is("-") && list[1].kind == tokenNumber
 		isDoubleDash := list[0].is("-") && list[1].is("-")
 		beginsComment := isDoubleDash && len(list) > 2 && list[1].end < list[2].at // "-- " in other languages
 		if isMinus || beginsComment {
@@ -95,7 +94,7 @@ func skipLeadingSigns(list []piece) []piece {
 		list = list[1:]
 	}
 	if len(list) > 1 && list[0].is("@") {
-		list[0].kind = pieceWord
+		list[0].kind = tokenWord
 		list[0].text = "at"
 	}
 	return list

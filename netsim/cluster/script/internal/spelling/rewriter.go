@@ -6,10 +6,10 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// Rewriter rewrites one line after another, and reuses its memory for them. It splits a line into pieces,
-// consumes them from the left, and appends words to the output. For "@ 2 sec: Crash S1, S2":
+// Rewriter rewrites one line at a time, reusing its buffers. It splits the line into tokens, consumes them from left to
+// right, and appends words to the output. For "@ 2 sec: Crash S1, S2":
 //
-//	after        pieces left                output
+//	after        tokens left                output
 //	splitting    at 2 sec : crash s1 , s2
 //	the time     crash s1 , s2              at 2s
 //	the verb     s1 , s2                    at 2s crash
@@ -18,37 +18,37 @@ type Rewriter struct {
 	Grammar *Grammar
 
 	in     typedLine
-	pieces []piece // of the whole line
+	tokens []token // the whole line
 	out    Form
-	whens  int // number of "when" in the line so far
+	whens  int // "when" keywords seen on this line
 }
 
-// Rewrite returns the standard form of a line, which is valid until the next call. It reads spellings such as
-// `5 %`, `8-16ms`, `s1, s2`, `seed=42`, a comment after //, and a row of a spreadsheet. Where it knows no better
-// form, it copies the line.
+// Rewrite returns line in standard form. The result is valid until the next call. It understands spellings such as `5
+// %`, `8-16ms`, `s1, s2` and `seed=42`, as well as // comments and spreadsheet rows. Anything that it doesn't recognize
+// is copied through.
 func (r *Rewriter) Rewrite(line string, where Place) (*Form, *lex.Mistake) {
 	r.in.reset(line)
 	r.out.reset(line)
 	r.whens = 0
-	r.pieces = r.in.appendPieces(r.pieces[:0], r.in.chars)
-	if len(r.pieces) == 0 || (where == InFile && separator(r.pieces)) {
+	r.tokens = r.in.appendTokens(r.tokens[:0], r.in.chars)
+	if len(r.tokens) == 0 || (where == InFile && isSeparatorLine(r.tokens)) {
 		return &r.out, nil // the standard form is an empty line
 	}
-	return &r.out, r.line(skipLeadingSigns(r.pieces), where)
+	return &r.out, r.rewriteLine(skipLeadingSymbols(r.tokens), where)
 }
 
-// line reads a time, if there is one, and a verb or header with its arguments.
-func (r *Rewriter) line(list []piece, where Place) *lex.Mistake {
+// rewriteLine rewrites an optional time, followed by a verb or header and its arguments.
+func (r *Rewriter) rewriteLine(list []token, where Place) *lex.Mistake {
 	first := list[0]
 	mayBeStep := where == InFile || where == Step
 	switch {
 	case mayBeStep && first.is("at"):
-		return r.step(list[1:], first.at)
+		return r.rewriteStep(list[1:], first.at)
 	case mayBeStep && r.lacksOnlyAt(list):
-		return r.step(list, first.at)
+		return r.rewriteStep(list, first.at)
 	}
 
-	if len(list) == 2 && first.kind == pieceNumber && list[1].is("servers", "clients", "keys") {
+	if len(list) == 2 && first.kind == tokenNumber && list[1].is("servers", "clients", "keys") {
 		slices.Reverse(list) // "5 servers"
 	}
 	if where == Action {
@@ -58,7 +58,7 @@ func (r *Rewriter) line(list []piece, where Place) *lex.Mistake {
 }
 
 // lacksOnlyAt reports whether a line begins with a time and a verb, as "2s crash s1" does.
-func (r *Rewriter) lacksOnlyAt(list []piece) bool {
+func (r *Rewriter) lacksOnlyAt(list []token) bool {
 	if !isNumberAt(list, 0) {
 		return false
 	}
@@ -67,17 +67,17 @@ func (r *Rewriter) lacksOnlyAt(list []piece) bool {
 	return mayBeTime && next < len(list) && r.Grammar.isVerb(list[next].text)
 }
 
-// step reads the time of a step and its action. start is the offset of the step in the typed line.
-func (r *Rewriter) step(list []piece, start int) *lex.Mistake {
+// rewriteStep rewrites a step's time and action. start is the step's offset in the typed line.
+func (r *Rewriter) rewriteStep(list []token, start int) *lex.Mistake {
 	r.out.writeWord("at", start)
 	list = skipAny(list, ":", "=", ",", ";", "t") // as in "at t=2s"
 	if !isNumberAt(list, 0) {
-		r.out.writeTyped(r.in.fromFirst(list)) // for the parser to refuse
+		r.out.writeVerbatim(r.in.fromFirst(list)) // let the parser reject it
 		return nil
 	}
 	a, next, err := amountAt(list, 0)
 	if err != nil {
-		return placeAmbiguous(err, r.out.typed, list, 0)
+		return locateAmbiguity(err, r.out.typed, list, 0)
 	}
 	r.out.writeWord(a.String(), list[0].at)
 	list = skipAny(list[next:], ":", "=", ",", ";", "-", "->")
@@ -90,23 +90,23 @@ func (r *Rewriter) step(list []piece, start int) *lex.Mistake {
 	return r.rewriteStatement(list, r.Grammar.Verb)
 }
 
-// rewriteStatement rewrites a verb or a header with its arguments. styleOf knows the valid first words.
-func (r *Rewriter) rewriteStatement(list []piece, styleOf func(string) (Style, bool)) *lex.Mistake {
+// rewriteStatement rewrites a verb or a header with its arguments. styleOf looks up the first word.
+func (r *Rewriter) rewriteStatement(list []token, styleOf func(string) (Style, bool)) *lex.Mistake {
 	if len(list) == 0 {
 		return nil
 	}
 	verb := list[0]
 	style, known := styleOf(verb.text)
 	if !known {
-		r.out.writeTyped(r.in.fromFirst(list)) // for the parser to refuse
+		r.out.writeVerbatim(r.in.fromFirst(list)) // let the parser reject it
 		return nil
 	}
 	r.out.writeWord(verb.text, verb.at)
 	return r.rewriteArguments(verb, style, skipAny(list[1:], ":", "=", ",", ";"))
 }
 
-// rewriteArguments hands the pieces after a verb to the writer for its style.
-func (r *Rewriter) rewriteArguments(verb piece, style Style, list []piece) *lex.Mistake {
+// rewriteArguments dispatches a verb's arguments to the writer for its style.
+func (r *Rewriter) rewriteArguments(verb token, style Style, list []token) *lex.Mistake {
 	words := wordWriter{out: &r.out, verb: verb}
 	texts := textWriter{in: &r.in, out: &r.out, words: words}
 	facts := factWriter{in: &r.in, out: &r.out, words: words, grammar: r.Grammar}
@@ -139,7 +139,7 @@ func (r *Rewriter) rewriteArguments(verb piece, style Style, list []piece) *lex.
 		if err != nil {
 			return err
 		}
-		return words.rewriteWords(rest) // for the parser to refuse
+		return words.rewriteWords(rest) // let the parser reject any leftovers
 	case FactsAndSentence:
 		rest, err := facts.rewriteFacts(list)
 		if err != nil {
@@ -155,10 +155,10 @@ func (r *Rewriter) rewriteArguments(verb piece, style Style, list []piece) *lex.
 }
 
 // rewriteWhen rewrites "server 5 leads, then isolate S5" as "s5 leads isolate s5".
-func (r *Rewriter) rewriteWhen(facts factWriter, list []piece) *lex.Mistake {
+func (r *Rewriter) rewriteWhen(facts factWriter, list []token) *lex.Mistake {
 	r.whens++
 	if r.whens > r.Grammar.MaxFacts {
-		return nil // the parser refuses the line here
+		return nil // the parser will reject the line here
 	}
 	rest, err := facts.rewriteFact(list)
 	if err != nil {
@@ -169,12 +169,12 @@ func (r *Rewriter) rewriteWhen(facts factWriter, list []piece) *lex.Mistake {
 	return r.rewriteStatement(action, r.Grammar.Verb)
 }
 
-// rewriteMove rewrites the arguments of a move for the parser. list has their words and signs in lower case, so
-// the label is copied from the typed characters.
+// rewriteMove rewrites a move's arguments. The tokens in list are lowercased, so it copies the label from the typed
+// characters.
 //
 //	typed:     move "Stop it": Crash server 1
 //	standard:  move "Stop it" crash s1
-func (r *Rewriter) rewriteMove(words wordWriter, list []piece) *lex.Mistake {
+func (r *Rewriter) rewriteMove(words wordWriter, list []token) *lex.Mistake {
 	if len(list) == 0 {
 		return nil
 	}
@@ -186,10 +186,10 @@ func (r *Rewriter) rewriteMove(words wordWriter, list []piece) *lex.Mistake {
 	labelLength := r.in.sentenceLength(typed)
 	r.out.writeText(typed[:labelLength])
 
-	afterLabel := r.in.appendPieces(nil, typed[labelLength:])
+	afterLabel := r.in.appendTokens(nil, typed[labelLength:])
 	action := skipAny(afterLabel, ":", "=", ",", ";")
 	if len(action) > 0 && !r.Grammar.IsMove(action[0].text) {
-		r.out.writeTyped(r.in.fromFirst(action)) // for the parser to refuse
+		r.out.writeVerbatim(r.in.fromFirst(action)) // let the parser reject it
 		return nil
 	}
 	return r.rewriteStatement(action, r.Grammar.Verb)

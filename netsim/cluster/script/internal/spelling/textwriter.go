@@ -8,29 +8,30 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// textWriter rewrites arguments that include texts: keys, values, notes and sentences in quotes. A text belongs
-// to the user and keeps its spelling, so "PUT C1 Name Ann" becomes "put c1 Name Ann".
+// textWriter rewrites arguments that include user text: keys, values, notes and quoted sentences. User text is
+// preserved as typed, so "PUT C1 Name Ann" becomes "put c1 Name Ann".
 type textWriter struct {
 	in    *typedLine
 	out   *Form
-	words wordWriter // for the words and signs around the texts
+	words wordWriter // handles the surrounding words and symbols
 }
 
-// rewriteOperation rewrites a client and a number of texts: "Client 1, X, Ann" becomes "c1 X Ann".
-func (w textWriter) rewriteOperation(list []piece, texts int) *lex.Mistake {
+// rewriteOperation rewrites a client followed by the given number of keys and values: "Client 1, X, Ann" becomes "c1 X
+// Ann".
+func (w textWriter) rewriteOperation(list []token, texts int) *lex.Mistake {
 	if len(list) == 0 {
 		return nil
 	}
-	nameLength := w.words.rewriteName(list, 0) // one piece for "c1", two for "client 1"
+	nameLength := w.words.rewriteName(list, 0) // one token for "c1", two for "client 1"
 	afterName := w.in.from(list[nameLength-1].end)
 	if startsWithAny(afterName, ",;") {
-		afterName = separatorsToBlanks(afterName[1:], afterName[0].r, texts)
+		afterName = separatorsToSpaces(afterName[1:], afterName[0].r, texts)
 	}
 	return w.rewriteTexts(afterName, texts)
 }
 
-// separatorsToBlanks replaces the first n-1 separators, which stand between n texts, with blanks.
-func separatorsToBlanks(chars []char, sep rune, n int) []char {
+// separatorsToSpaces returns a copy of chars with the separators between the first n items replaced by spaces.
+func separatorsToSpaces(chars []char, sep rune, n int) []char {
 	chars = slices.Clone(chars)
 	for i := range chars {
 		if n > 1 && chars[i].r == sep {
@@ -42,7 +43,7 @@ func separatorsToBlanks(chars []char, sep rune, n int) []char {
 }
 
 // rewriteCountAndKey rewrites the number of clients, and copies the key as it was typed.
-func (w textWriter) rewriteCountAndKey(list []piece) *lex.Mistake {
+func (w textWriter) rewriteCountAndKey(list []token) *lex.Mistake {
 	if !isNumberAt(list, 0) {
 		return w.words.rewriteWords(list)
 	}
@@ -55,14 +56,14 @@ func (w textWriter) rewriteCountAndKey(list []piece) *lex.Mistake {
 	case startsWithAny(rest, ",;"): // "fire 5, y"
 		rest = rest[1:]
 	case len(rest) > 0 && !lex.IsGap(rest[0].r): // "fire 3-5" is not a number and a key
-		w.out.writeTyped(w.in.fromFirst(list))
+		w.out.writeVerbatim(w.in.fromFirst(list))
 		return nil
 	}
 	w.out.writeWord(count.text, count.at)
 	return w.rewriteTexts(rest, 1)
 }
 
-// rewriteTexts writes the first n texts of typed, and then the rest of the line.
+// rewriteTexts writes the first n keys or values in typed, then the rest of the line.
 func (w textWriter) rewriteTexts(typed []char, n int) *lex.Mistake {
 	rest := trimmed(typed)
 	for ; n > 0 && len(rest) > 0; n-- {
@@ -71,11 +72,11 @@ func (w textWriter) rewriteTexts(typed []char, n int) *lex.Mistake {
 		rest = trimmed(rest[length:])
 	}
 
-	if pieces := w.in.appendPieces(nil, rest); len(pieces) > 1 && pieces[0].is("via") {
-		return w.words.rewriteWords(pieces) // "Via server 1" becomes "via s1"
+	if tokens := w.in.appendTokens(nil, rest); len(tokens) > 1 && tokens[0].is("via") {
+		return w.words.rewriteWords(tokens) // "Via server 1" becomes "via s1"
 	}
 	if isComment := hasPrefix(rest, "//"); !isComment {
-		w.out.writeTyped(rest) // for the parser to accept or refuse
+		w.out.writeVerbatim(rest) // let the parser decide
 	}
 	return nil
 }
@@ -89,12 +90,12 @@ func (w textWriter) rewriteFreeText(afterVerb []char) {
 	if strings.ContainsFunc(text, lex.IsInvisible) && text[0] != '"' {
 		w.out.writeWord(strconv.Quote(strings.TrimFunc(text, lex.IsGap)), chars[0].at)
 	} else {
-		w.out.writeTyped(chars)
+		w.out.writeVerbatim(chars)
 	}
 }
 
-// withoutSeparator trims the characters after a verb, and drops a separator that touches the verb or stands
-// alone. So "note:Hi" and "note = Hi" have the text "Hi", but "note :)" keeps its colon.
+// withoutSeparator trims the characters after a verb, and drops a separator that touches the verb or stands alone. For
+// example, "note:Hi" and "note = Hi" have the text "Hi", but "note :)" keeps its colon.
 func withoutSeparator(afterVerb []char) []char {
 	text := trimmed(afterVerb)
 	if !startsWithAny(text, ":=,;") {
@@ -108,10 +109,10 @@ func withoutSeparator(afterVerb []char) []char {
 	return text
 }
 
-// rewriteNameList is like rewriteFreeText, but puts quotes around a whole list that begins with a quote, such as
-// `"Cut off S1", "Time out S2".` The inner quotes can stay, because they are ignored when the names of moves are
-// compared. list has the pieces of afterVerb, without a leading separator.
-func (w textWriter) rewriteNameList(afterVerb []char, list []piece) {
+// rewriteNameList is like rewriteFreeText, but quotes the whole list if it starts with a quote, as in `"Cut off S1",
+// "Time out S2".` The inner quotes are harmless, because they're ignored when move names are compared. list is
+// afterVerb tokenized, without a leading separator.
+func (w textWriter) rewriteNameList(afterVerb []char, list []token) {
 	if len(list) == 0 || !list[0].is(`"`, "'") {
 		w.rewriteFreeText(afterVerb)
 		return
@@ -126,20 +127,20 @@ func (w textWriter) rewriteNameList(afterVerb []char, list []piece) {
 //	typed:     ask: "Lost?", "No", "It is old." | RIGHT "Yes", "S5 can win.".
 //	standard:  ask "Lost?" "No" "It is old." | right "Yes" "S5 can win."
 func (w textWriter) rewriteSentences(chars []char, maxSentences int) *lex.Mistake {
-	// One sentence too many makes the parser refuse the line, so the loop need not read further.
+	// One sentence too many is enough for the parser to reject the line.
 	for range maxSentences + 1 {
 		words, rest := cutAtOpeningQuote(chars)
-		if err := w.words.rewriteWords(w.in.appendPieces(nil, words)); err != nil {
+		if err := w.words.rewriteWords(w.in.appendTokens(nil, words)); err != nil {
 			return err
 		}
 		typed := textOf(w.in.text, words)
 		hasComment := strings.Contains(typed, "#") || strings.Contains(typed, "//")
 		if len(rest) == 0 || hasComment {
-			return nil // after the start of a comment, a quote does not begin a sentence
+			return nil // a quote inside a comment doesn't start a sentence
 		}
 
 		end := w.in.sentenceLength(rest)
-		w.out.writeTyped(rest[:end])
+		w.out.writeVerbatim(rest[:end])
 		chars = rest[end:]
 	}
 	return nil

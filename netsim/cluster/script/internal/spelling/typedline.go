@@ -10,14 +10,14 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// typedLine is the input of a [Rewriter]. It splits parts of the line into pieces, and finds the ends of texts.
+// typedLine is a [Rewriter]'s input. It tokenizes parts of the line and finds where user text ends.
 type typedLine struct {
 	text  string
 	chars []char // the whole line without its markup; only reset changes it
 
-	// Reused memory.
-	all   []char // with the markup
-	plain []char // the last result of syntax
+	// Reusable buffers.
+	all        []char // the line including its markup
+	normalized []char // normalize's latest result
 }
 
 func (l *typedLine) reset(text string) {
@@ -26,7 +26,7 @@ func (l *typedLine) reset(text string) {
 	l.chars = stripMarkup(l.all)
 }
 
-// from returns the characters from a byte offset on.
+// from returns the characters starting at byte offset at.
 func (l *typedLine) from(at int) []char {
 	i := slices.IndexFunc(l.chars, func(c char) bool { return c.at >= at })
 	if i < 0 {
@@ -35,17 +35,17 @@ func (l *typedLine) from(at int) []char {
 	return l.chars[i:]
 }
 
-// fromFirst returns the characters from the first piece of a list on, or nil for an empty list.
-func (l *typedLine) fromFirst(list []piece) []char {
+// fromFirst returns the characters starting at list's first token, or nil if list is empty.
+func (l *typedLine) fromFirst(list []token) []char {
 	if len(list) == 0 {
 		return nil
 	}
 	return l.from(list[0].at)
 }
 
-// appendPieces splits a part of the typed line up to its comment.
-func (l *typedLine) appendPieces(list []piece, chars []char) []piece {
-	chars = l.syntax(chars)
+// appendTokens tokenizes chars, stopping at a comment, and appends the result to list.
+func (l *typedLine) appendTokens(list []token, chars []char) []token {
+	chars = l.normalize(chars)
 	for i := 0; i < len(chars); {
 		if chars[i].r == '#' || hasPrefix(chars[i:], "//") {
 			break
@@ -55,20 +55,19 @@ func (l *typedLine) appendPieces(list []piece, chars []char) []piece {
 			continue
 		}
 
-		kind, end := scanPiece(chars, i)
-		p := piece{kind: kind, at: chars[i].at, end: chars[end-1].end()}
-		p.text = lowered(chars[i:end], l.text[p.at:p.end])
-		if kind == pieceNumber && p.text[0] == '.' {
-			p.text = "0" + p.text
+		kind, end := scanToken(chars, i)
+		t := token{kind: kind, at: chars[i].at, end: chars[end-1].end()}
+		t.text = toLower(chars[i:end], l.text[t.at:t.end])
+		if kind == tokenNumber && t.text[0] == '.' {
+			t.text = "0" + t.text
 		}
-		list = append(list, p)
+		list = append(list, t)
 		i = end
 	}
 	return list
 }
 
-// typographic maps characters that editors, phones and input methods put in place of those
-// of the language.
+// typographic maps the characters that editors, phones and input methods substitute back to ASCII.
 var typographic = map[rune]string{
 	'‐': "-", '‑': "-", '‒': "-", '–': "-", '—': "-", '―': "-", '−': "-", '﹣': "-",
 	'…': "..", '‥': "..", '→': "->", '⟶': "->", '➔': "->", '➜': "->", '⇒': "->", '↔': "<->", '⟷': "<->",
@@ -76,19 +75,19 @@ var typographic = map[rune]string{
 	'“': `"`, '”': `"`, '„': `"`, '‟': `"`, '«': `"`, '»': `"`, '‘': "'", '’': "'", '‚': "'", '´': "'",
 }
 
-// escape begins a control sequence of a terminal.
+// escape starts a terminal control sequence.
 const escape = 0x1b
 
-// syntax replaces typographic and full-width characters, and removes invisible ones. Do not use
-// it on keys, values or notes. The result is valid until the next call.
-func (l *typedLine) syntax(chars []char) []char {
+// normalize replaces typographic and full-width characters, and removes invisible ones. Do not use it on keys, values
+// or notes. The result is valid until the next call.
+func (l *typedLine) normalize(chars []char) []char {
 	if !slices.ContainsFunc(chars, func(c char) bool { return c.r >= utf8.RuneSelf || c.r == escape }) {
 		return chars
 	}
-	out := l.plain[:0]
+	out := l.normalized[:0]
 	for i := 0; i < len(chars); i++ {
 		c := chars[i]
-		if c.r == escape && i+1 < len(chars) && chars[i+1].r == '[' { // colours of a terminal
+		if c.r == escape && i+1 < len(chars) && chars[i+1].r == '[' { // ANSI colour codes
 			for i += 2; i < len(chars) && (chars[i].r < '@' || chars[i].r > '~'); i++ {
 			}
 			continue
@@ -110,11 +109,11 @@ func (l *typedLine) syntax(chars []char) []char {
 			out = append(out, c)
 		}
 	}
-	l.plain = out
+	l.normalized = out
 	return out
 }
 
-// textLength returns the number of characters of the first text in typed, which must not be empty.
+// textLength returns the length, in characters, of the first key or value in typed, which must not be empty.
 func (l *typedLine) textLength(typed []char) int {
 	line := textOf(l.text, typed)
 	if _, size, ok := lex.Quotation(line); ok { // typographic quotes: “two words”
@@ -124,8 +123,8 @@ func (l *typedLine) textLength(typed []char) int {
 		return utf8.RuneCountInString(literal)
 	}
 
-	// A text without quotes ends at a blank. But a row from a spreadsheet has tabs between its cells, so a text
-	// after a tab ends only at the next tab: "put\tc1\tx\ttwo words" has one value.
+	// Unquoted text normally ends at whitespace. But spreadsheet rows are tab-separated, so text after a tab extends to
+	// the next tab: "put\tc1\tx\ttwo words" has one value.
 	isCell := strings.HasSuffix(l.text[:typed[0].at], "\t")
 	for i, c := range typed {
 		if c.r == '\t' || (unicode.IsSpace(c.r) && !isCell) {
@@ -135,17 +134,16 @@ func (l *typedLine) textLength(typed []char) int {
 	return len(typed)
 }
 
-// straightQuotation returns the Go string in double quotes with which a line begins, including the quotes.
+// straightQuotation returns the double-quoted Go string literal at the start of line, including its quotes.
 func straightQuotation(line string) (literal string, ok bool) {
 	literal, err := strconv.QuotedPrefix(line)
 	return literal, err == nil && literal[0] == '"'
 }
 
-// sentenceLength returns the number of characters of the sentence at the start of chars, including both
-// quotes. chars must not be empty. If it does not begin with a complete sentence, the result is the
-// length of a key or value, as textLength finds it.
+// sentenceLength returns the length, in characters, of the quoted sentence at the start of chars, including the quotes.
+// If there is no complete sentence, it falls back to textLength. chars must not be empty.
 func (l *typedLine) sentenceLength(chars []char) int {
-	// Straight quotes follow the rules of Go, so typographic quotes between them are ordinary text.
+	// Straight quotes follow Go's rules, so typographic quotes between them are ordinary text.
 	if literal, ok := straightQuotation(textOf(l.text, chars)); ok {
 		return utf8.RuneCountInString(literal)
 	}
@@ -163,7 +161,7 @@ func (l *typedLine) sentenceLength(chars []char) int {
 	return l.textLength(chars)
 }
 
-// canFollowSentence reports whether rest is empty, or begins with a blank, a bar or a punctuation mark.
+// canFollowSentence reports whether rest is empty, or begins with whitespace, a bar or a punctuation mark.
 func canFollowSentence(rest []char) bool {
 	const signs = "|,;:.，；：。、"
 	return len(rest) == 0 || lex.IsGap(rest[0].r) || strings.ContainsRune(signs, rest[0].r)
