@@ -225,11 +225,9 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 	}
 	b = b.withAchievementsOf(p.Lessons[lesson])
 
-	last := lesson
-	if l.LessonNumber(lesson) == 0 { // the introduction or a puzzle keeps the user's place in the course
-		last = p.Last
-	}
-	if p.Last == last && p.Lessons[lesson] == b {
+	inCourse := l.LessonNumber(lesson) > 0 // the introduction or a puzzle keeps the user's place in the course
+	changesLesson := inCourse && p.Last != lesson
+	if !changesLesson && p.Lessons[lesson] == b {
 		return
 	}
 
@@ -237,7 +235,9 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 	// place with the stored one.
 	p.merge(l.LoadProgress(store))
 	b = b.withAchievementsOf(p.Lessons[lesson])
-	p.Last = last
+	if inCourse {
+		p.Last = lesson
+	}
 	p.Lessons[lesson] = b
 	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
 	store.Store(l.progressKey(), string(text))

@@ -88,3 +88,18 @@ func BenchmarkLibrary(b *testing.B) {
 	b.ReportMetric(all.Seconds()*1e3, "ms/all")
 	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
 }
+
+func TestAPuzzleOrTheIntroductionKeepsAnotherTabsPlaceInTheCourse(t *testing.T) {
+	l := New(nil, "")
+	stops := make([]lecture.Stop, 3)
+	for _, name := range []string{"puzzle-1", l.intro.Name} {
+		store := widgettest.Store{}
+		first, second := l.LoadProgress(store), l.LoadProgress(store)
+		l.SaveProgress(store, &first, "lesson-1", stops, 1, false, 0)
+		l.SaveProgress(store, &second, "lesson-5", stops, 1, false, 0)
+		l.SaveProgress(store, &first, name, stops, 1, false, 0)
+		if got := l.LoadProgress(store).Last; got != "lesson-5" {
+			t.Errorf("after %s, the course continues at %q, want lesson-5", name, got)
+		}
+	}
+}

@@ -26,6 +26,9 @@ type Progress struct {
 // merge adds the bookmarks that another window or tab may have stored. The stored place replaces that of p, but the
 // better achievements of the two stay.
 func (p *Progress) merge(stored Progress) {
+	if stored.Last != "" {
+		p.Last = stored.Last
+	}
 	for name, b := range stored.Lessons {
 		p.Lessons[name] = b.withAchievementsOf(p.Lessons[name])
 	}
