@@ -227,3 +227,17 @@ func TestCheckpointsKeepTheirBudget(t *testing.T) {
 		t.Errorf("checkpoints hold %d bytes of %d", held, r.checkpoints.budget)
 	}
 }
+
+func TestShowLeavesTheRunUnchangedIfItRefusesTheTitle(t *testing.T) {
+	for _, title := range []string{"taken", " taken ", strings.Repeat("x", script.MaxName+1)} {
+		r := play(open(t, "for 0"), second)
+		must(t, r.Rename(r.Current(), "taken"))
+		before := r.Now()
+		steps := []script.Step{{At: second, Action: script.Heal{}}, {At: 2 * second, Action: script.Heal{}}}
+		if err := r.Show(&cluster.Demo{Title: title, Steps: steps}); err == nil {
+			t.Errorf("got no error for the title %q", title)
+		}
+		equal(t, "futures", len(r.Futures()), 1)
+		equal(t, "position", r.Now(), before)
+	}
+}

@@ -146,13 +146,21 @@ func (t *tree) renewPendingForks(heir *Future) {
 
 // rename sets the name of a future, which must be valid and unique, or empty.
 func (t *tree) rename(f *Future, name string) error {
+	if err := t.checkName(f, name); err != nil {
+		return err
+	}
+	f.name = name
+	return nil
+}
+
+// checkName returns an error if name is invalid or belongs to a future other than f, which may be nil.
+func (t *tree) checkName(f *Future, name string) error {
 	if err := script.CheckName(name); err != nil {
 		return err
 	}
 	if name != "" && slices.ContainsFunc(t.futures, func(o *Future) bool { return o != f && o.name == name }) {
 		return fmt.Errorf("another future has the name %q: choose a different one", name)
 	}
-	f.name = name
 	return nil
 }
 

@@ -96,7 +96,11 @@ func (m *model) showDemo() {
 	}
 	demo := m.examAnswer.Answer.Demo
 	end := endDemo{m.examAnswer.askedAt}
-	if err := m.travel.Show(demo); err != nil {
+	shown := *demo
+	if _, err := m.future(demo.Title); err == nil { // the future from an earlier viewing keeps the title
+		shown.Title = ""
+	}
+	if err := m.travel.Show(&shown); err != nil {
 		m.sayProblem(err.Error())
 		return
 	}
