@@ -46,6 +46,15 @@ func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Featu
 
 func (o *Options) hasLeases() bool { return o.supports(raft.NeedsReads) && !o.Leaseless }
 
+// checkSizes validates the numbers that [Scenario] relies on before the run can check them.
+func (o *Options) checkSizes() error {
+	cfg := script.DefaultConfig()
+	cfg.Servers = o.Servers
+	cfg.Clients = o.Clients
+	cfg.For = o.For
+	return cfg.Check(nil)
+}
+
 // restrict resets the settings that the code does not support.
 func (o *Options) restrict(cfg *script.Config) {
 	if !o.supports(raft.NeedsSnapshots) {

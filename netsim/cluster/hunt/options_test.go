@@ -18,3 +18,22 @@ func TestTryRefusesAClusterWithoutServers(t *testing.T) {
 		}
 	}
 }
+
+func TestTryRefusesSizesOutOfRange(t *testing.T) {
+	for _, c := range []struct {
+		options Options
+		want    string
+	}{
+		{Options{Servers: 1 << 30, For: time.Minute}, "1 to 25 servers"},
+		{Options{Servers: 3, Clients: -1, For: time.Minute}, "0 to 100 clients"},
+		{Options{Servers: 3, Clients: 1 << 30, For: time.Minute}, "0 to 100 clients"},
+		{Options{Servers: 3, For: -time.Minute}, "1000h"},
+		{Options{Servers: 3, For: 1001 * time.Hour}, "1000h"},
+	} {
+		for seed := range uint64(30) {
+			if _, err := Try(cluster.Code{}, c.options, seed); err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Fatalf("%+v, seed %d: got %v, want %q", c.options, seed, err, c.want)
+			}
+		}
+	}
+}

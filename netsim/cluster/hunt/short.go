@@ -33,10 +33,8 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	if err := o.checkNames(); err != nil {
 		return Trial{}, err
 	}
-	if o.Servers < 1 { // Scenario needs a server to draw from; the run itself refuses other invalid values
-		cfg := script.DefaultConfig()
-		cfg.Servers = o.Servers
-		return Trial{}, cfg.Check(nil)
+	if err := o.checkSizes(); err != nil {
+		return Trial{}, err
 	}
 
 	long := Scenario(o, seed)
