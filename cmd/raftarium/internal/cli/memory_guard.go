@@ -116,6 +116,26 @@ func (g *memoryGuard) room(bytes uint64) error {
 	return nil
 }
 
+// The approximate memory that planned faults need for each second of virtual time, in bytes.
+const (
+	runFaultBytes    = 300    // for each kind of fault in --faults, which adds about one step a second
+	serverFaultBytes = 20     // added to runFaultBytes for each server, because a fault can list every server
+	huntFaultBytes   = 13_000 // for each concurrent seed; the densest ones have 130 steps a second
+)
+
+// checkFaultPlan returns an error if the random faults for a run of the given length won't fit in memory. They are all
+// planned before the first event, in blocks so large that Go would crash before the periodic check noticed.
+func (g *memoryGuard) checkFaultPlan(length time.Duration, bytesPerSecond uint64) error {
+	bytes := uint64(length/time.Second) * bytesPerSecond
+	if bytes < largeBlocks {
+		return nil
+	}
+	if err := g.room(bytes); err != nil {
+		return fmt.Errorf("random faults are planned in advance for all %s, so %w", length, err)
+	}
+	return nil
+}
+
 // refusal returns the error for a run that needs so many bytes.
 func (g *memoryGuard) refusal(bytes uint64) error {
 	return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",

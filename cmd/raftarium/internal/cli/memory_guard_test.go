@@ -110,3 +110,21 @@ func TestLargeBlocksNeedUnusedAddresses(t *testing.T) {
 		}
 	}
 }
+
+func TestFaultsThatCannotFitInMemoryAreRefusedBeforeTheRun(t *testing.T) {
+	guard := &memoryGuard{limit: memoryLimit{100 << 20, "the test"}, used: func() uint64 { return 0 }}
+	ctx := context.WithValue(t.Context(), memoryGuardKey{}, guard)
+	for args, refused := range map[string]bool{
+		"run --faults crash,partition --for 100h --at 1s": true,
+		"run --faults crash,partition --for 1000h":        true,
+		"hunt --seeds 1 --for 1000h":                      true,
+		"run --faults crash,partition --for 1h --at 1s":   false,
+		"run --loss 1% --for 1000h --at 1s":               false,
+	} {
+		status, _, stderr := command(ctx, program(), "", false, strings.Fields(args)...)
+		got := status == StatusFailed && strings.Contains(stderr, "random faults are planned in advance")
+		if got != refused || (!refused && status != StatusOK) {
+			t.Errorf("%s: got status %d and %q, want a refusal: %v", args, status, stderr, refused)
+		}
+	}
+}
