@@ -206,3 +206,18 @@ func TestKeysAndValuesSendNoControlCodes(t *testing.T) {
 		}
 	}
 }
+
+func TestCapturedFailurePrintsItsLinkOnce(t *testing.T) {
+	useTemporaryFolder(t)
+	for _, args := range []string{
+		"run --for 1s --clients 1 --without majority-to-commit",
+		"run -",
+		"run bug:trout",
+		"hunt --for 4s --seeds 1 --without majority-to-commit",
+	} {
+		out, _ := styled(t, postmortem.Style{}, "for 1s\nwithout majority-to-commit\n", strings.Fields(args)...)
+		if got := strings.Count(out, "http://"); got != 1 {
+			t.Errorf("%s: got %d links, want 1:\n%s", args, got, out)
+		}
+	}
+}

@@ -35,7 +35,7 @@ func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (o
 		return openCommand(o.program, o.scenario, n), o.replay, nil
 	}
 	if address != "" {
-		return fmt.Sprintf(`%s "%s"`, o.program, address), o.replay, nil // double quotes work in sh, cmd and PowerShell
+		return openLinkCommand(o.program, address), o.replay, nil
 	}
 
 	var text bytes.Buffer
@@ -51,6 +51,11 @@ func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (o
 		replay = fmt.Sprintf("%s run %s", o.program, Quote(file))
 	}
 	return openCommand(o.program, file, n), replay, nil
+}
+
+// openLinkCommand returns the command that opens a link in the desktop window.
+func openLinkCommand(program, link string) string {
+	return fmt.Sprintf(`%s "%s"`, program, link) // double quotes work in sh, cmd and PowerShell
 }
 
 // canReopen reports whether an argument names a scenario that another command can read again.
