@@ -6,14 +6,13 @@ import (
 	"raftarium/raft"
 )
 
-// Client is the state machine of a client. It has one or more operations outstanding,
-// guesses the leader, and retries until a reply arrives. The rules of [raft.Machine]
-// apply to it.
+// Client is the client-side state machine. It sends each outstanding operation to the server that it believes is the
+// leader, and retries until it gets a result. It must follow the same rules as a [raft.Machine].
 type Client interface {
 	Step(ev ClientEvent, out *ClientEffects)
 	Clone() Client
 	AppendState(b []byte) []byte
-	// Inspect overwrites *st.
+	// Inspect overwrites *st with the client's state.
 	Inspect(st *ClientStatus)
 }
 
@@ -24,14 +23,14 @@ type ClientImplementation struct {
 	Rules []raft.Rule
 }
 
-// ClientEvent is an event of a client: *[ClientStart], *[Invoke], *[ClientDeliver],
-// *[ClientTimerFired], *[SetServers] or *[SetRules]. A client may ignore the last two.
+// ClientEvent is an input to a client: *[ClientStart], *[Invoke], *[ClientDeliver], *[ClientTimerFired], *[SetServers]
+// or *[SetRules]. A client may ignore the last two.
 type ClientEvent interface{ clientEvent() }
 
-// ClientStart is the first event of a client.
+// ClientStart is the first event that a client receives.
 type ClientStart struct {
-	ID      ClientID  // never used before: see the package documentation
-	Servers []raft.ID // servers that the client may ask, in increasing order
+	ID      ClientID  // must be unique; see the package documentation
+	Servers []raft.ID // servers that the client may contact, in increasing order
 	Timing  ClientTiming
 	Without []string
 	// Sessions is true if clients must register a session. The client registers before
@@ -39,27 +38,26 @@ type ClientStart struct {
 	Sessions bool
 	// Window is the maximum number of outstanding operations. 0 means 1.
 	Window int
-	// Nonce distinguishes this client from all others that had or have its ID. The client
-	// sends it as the Value of each [Register]. It may be empty: see
-	// [ServerStatus].ReusesSessions.
+	// Nonce distinguishes this client from any other, past or present, with the same ID. It's sent as the Value of each
+	// [Register], and may be empty; see [ServerStatus.ReusesSessions].
 	Nonce string
 }
 
 // ClientTiming holds the durations of a client's timers.
 type ClientTiming struct {
-	// Timeout is the time after which a client retries a request without a reply.
+	// Timeout is how long a client waits for a reply before retrying.
 	Timeout time.Duration
-	// Backoff is the delay of a retry after a refusal that names no leader.
+	// Backoff is the delay before retrying after a rejection with no leader hint.
 	Backoff time.Duration
 }
 
 // DefaultClientTiming suits latencies of up to about 10 ms.
 var DefaultClientTiming = ClientTiming{Timeout: 150 * time.Millisecond, Backoff: 10 * time.Millisecond}
 
-// Invoke starts an operation. The driver must not exceed ClientStart.Window.
+// Invoke starts an operation. The driver must keep at most [ClientStart.Window] operations outstanding.
 type Invoke struct{ Op Op }
 
-// ClientDeliver hands over a reply. Replies can be delayed and duplicated.
+// ClientDeliver carries a server's reply. Replies may be delayed or duplicated.
 type ClientDeliver struct {
 	From  raft.ID
 	Reply *Reply
@@ -68,8 +66,7 @@ type ClientDeliver struct {
 // ClientTimerFired reports that the timer with this key expired.
 type ClientTimerFired struct{ Key int }
 
-// SetServers replaces the list of servers that the client may ask, in increasing order,
-// after a membership change.
+// SetServers updates the client's server list after a membership change. Servers is in increasing order.
 type SetServers struct{ Servers []raft.ID }
 
 func (*ClientStart) clientEvent()      {}
@@ -79,39 +76,37 @@ func (*ClientDeliver) clientEvent()    {}
 func (*ClientTimerFired) clientEvent() {}
 func (*SetRules) clientEvent()         {}
 
-// ClientEffects holds the requests of one step to the driver. It can be reused.
+// ClientEffects collects the output of one client step. Call Reset to reuse it.
 type ClientEffects struct {
-	// Timers sets or cancels timers, in order. Setting a timer replaces the one that
-	// runs.
+	// Timers sets or cancels timers, in order. Setting a running timer restarts it.
 	Timers []ClientTimer
 	Sends  []ClientSend
-	// Done reports finished operations, at most one for each step.
+	// Done reports completed operations, at most one per step.
 	Done []Result
 
 	requests arena[Request]
 }
 
-// Reset empties the lists and keeps their memory. Earlier requests stay valid. The lists
-// keep references to the old elements until new ones overwrite them.
+// Reset empties the slices but keeps their capacity, so old elements stay reachable until they're overwritten. Requests
+// from earlier steps remain valid.
 func (e *ClientEffects) Reset() {
 	e.Timers = e.Timers[:0]
 	e.Sends = e.Sends[:0]
 	e.Done = e.Done[:0]
 }
 
-// NewRequest appends a ClientSend with an empty Request and returns the request, which
-// the caller fills in. Requests share allocations.
+// NewRequest adds an empty, batch-allocated Request to Sends, and returns it for the caller to fill in.
 func (e *ClientEffects) NewRequest(to raft.ID) *Request {
 	r := allocate(&e.requests)
 	e.Sends = append(e.Sends, ClientSend{To: to, Req: r})
 	return r
 }
 
-// Send appends a ClientSend of a copy of r. The copies share allocations.
+// Send sends a copy of r to the given server.
 func (e *ClientEffects) Send(to raft.ID, r Request) { *e.NewRequest(to) = r }
 
-// ClientTimer sets or cancels a timer of a client. The driver draws the duration between
-// Min and Max, both inclusive.
+// ClientTimer sets or cancels one of a client's timers. The driver picks a random duration between Min and Max,
+// inclusive.
 type ClientTimer struct {
 	Cancel   bool
 	Min, Max time.Duration
@@ -120,22 +115,22 @@ type ClientTimer struct {
 	Key int
 }
 
-// ClientSend requests the transmission of a request to a server.
+// ClientSend asks the driver to send a request to a server.
 type ClientSend struct {
 	To  raft.ID
 	Req *Request
 }
 
-// Result is the result of an operation.
+// Result describes a completed operation.
 type Result struct {
 	Seq   uint64
-	Value []byte     // of a Get; immutable
-	Index raft.Index // see [Reply]
+	Value []byte     // the value that a Get read; must not be modified
+	Index raft.Index // see [Reply.Index]
 	Tries uint32     // number of requests sent for the operation
 	// Expired is true if the session ended before a reply arrived. The operation may have
 	// taken effect, but at most once (dissertation 6.3).
 	Expired bool
-	Swapped bool // of a CompareAndSwap: see [Reply]
+	Swapped bool // see [Reply.Swapped]
 }
 
 // ClientStatus describes the state of a client.
@@ -144,31 +139,30 @@ type ClientStatus struct {
 	Busy    bool    // an operation is outstanding
 	Op      Op      // the outstanding operation, or the last one
 	Seq     uint64  // its sequence number
-	Try     uint32  // number of the current try, from 1
-	Server  raft.ID // receiver of the current try
-	Resting bool    // the client waits before it retries a refused request
-	Refused bool    // the refusal had the status Busy
-	// Session is the client's session, 0 if it has none. Registration is the outstanding
-	// request for one; its Seq is 0 if there is none.
+	Try     uint32  // current attempt number, starting at 1
+	Server  raft.ID // target of the current attempt
+	Resting bool    // the client is backing off after a rejection
+	Refused bool    // the rejection's status was Busy
+	// Session is the client's session ID, or 0 if it has none. Registration is the pending Register request; its Seq is
+	// 0 if there is none.
 	Session      raft.Index
 	Registration Outstanding
-	// Window is the maximum number of outstanding operations. Outstanding lists the
-	// current ones in increasing order of Seq; the first also fills the fields from Op to
-	// Refused. The next Inspect overwrites the list.
+	// Window is the maximum number of outstanding operations. Outstanding lists them in Seq order, and the fields from
+	// Op to Refused mirror its first element. The next Inspect overwrites the slice.
 	Window      int
 	Outstanding []Outstanding
-	// CompareAndSwap declares that the client sends Op.Old and reports Result.Swapped.
-	// Otherwise a driver must not invoke a [CompareAndSwap]. The value is constant.
+	// CompareAndSwap declares that the client sends Op.Old and reports Result.Swapped. If it's false, the driver must
+	// not invoke a [CompareAndSwap]. It never changes.
 	CompareAndSwap bool
 }
 
-// Outstanding is an operation without a result yet.
+// Outstanding describes an operation that is still awaiting its result.
 type Outstanding struct {
 	Op      Op
 	Seq     uint64
-	Try     uint32     // 0 before the first request, while there is no session
-	Server  raft.ID    // receiver of the current try
-	Session raft.Index // session of the requests
+	Try     uint32     // attempt number; 0 while waiting for a session
+	Server  raft.ID    // target of the current attempt
+	Session raft.Index // the session that its requests use
 	Resting bool
 	Refused bool
 }

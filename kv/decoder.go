@@ -7,11 +7,10 @@ import (
 	"raftarium/raft"
 )
 
-// decoder reads fields in order and keeps the first error. After an error, all fields are
-// zero.
+// decoder reads fields sequentially. The first error is sticky, and all later reads return zero values.
 type decoder struct {
-	typeName string // name of the decoded type, for errors: "command"
-	buf      []byte // the rest of the data
+	typeName string // prefix for errors, such as "command"
+	buf      []byte // unread input
 	err      error
 }
 
@@ -22,7 +21,7 @@ func (d *decoder) fail(format string, args ...any) {
 	}
 }
 
-// end records an error if bytes remain, and returns the first error.
+// end checks for trailing bytes, and returns the first error.
 func (d *decoder) end() error {
 	if len(d.buf) != 0 {
 		d.fail("unread bytes: %d", len(d.buf))
@@ -30,7 +29,7 @@ func (d *decoder) end() error {
 	return d.err
 }
 
-// uvarint reads a number of at most the given number of bits.
+// uvarint reads a varint that must fit in the given number of bits.
 func (d *decoder) uvarint(field string, bits int) uint64 {
 	v, rest, ok := varint.Number(d.buf)
 	if !ok {
@@ -45,8 +44,7 @@ func (d *decoder) uvarint(field string, bits int) uint64 {
 	return v
 }
 
-// byte reads a byte of at most the given value. names lists the valid values for the
-// error.
+// byte reads a byte that must not exceed limit. names lists the valid values for the error message.
 func (d *decoder) byte(field string, limit byte, names string) byte {
 	if len(d.buf) == 0 || d.buf[0] > limit {
 		d.fail("%s is not one of %s", field, names)
@@ -57,7 +55,7 @@ func (d *decoder) byte(field string, limit byte, names string) byte {
 	return v
 }
 
-// bytes reads a length and a byte string. The result shares the memory of the data.
+// bytes reads a length-prefixed byte string. The result aliases the input.
 func (d *decoder) bytes(field, length string) []byte {
 	n := d.uvarint(length, 64)
 	if n > uint64(len(d.buf)) {
@@ -69,7 +67,7 @@ func (d *decoder) bytes(field, length string) []byte {
 	return v
 }
 
-// command reads a command, which is valid only if d has no error.
+// command reads a Command. The result is valid only if d.err is nil.
 func (d *decoder) command() Command {
 	var c Command
 	c.Client = ClientID(d.uvarint("client", 32))

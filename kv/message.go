@@ -6,32 +6,29 @@ import (
 	"raftarium/raft"
 )
 
-// Request is a client's message to a server. Each try of an operation sends a new one. A
-// sent request is immutable.
+// Request is a client's message to a server. Each attempt at an operation uses a new Request, which must not be
+// modified once sent.
 type Request struct {
 	Command
-	Try uint32 // number of the try, from 1 for each operation
+	Try uint32 // attempt number, starting at 1 for each operation
 }
 
-// Status is the result of a try.
+// Status is the outcome of one attempt at an operation.
 type Status uint8
 
 const (
-	// OK: the operation took effect, in this try or an earlier one. This includes a
-	// CompareAndSwap whose comparison failed.
+	// OK means that the operation took effect, on this attempt or an earlier one. A CompareAndSwap is OK even if its
+	// comparison failed.
 	OK Status = iota
-	// NotLeader: this try had no effect. Leader is a hint for the next try.
+	// NotLeader means that this attempt had no effect. [Reply.Leader] suggests where to retry.
 	NotLeader
-	// Lost: this try's log entry was overwritten, or the server lost its leadership. The
-	// operation may or may not have taken effect. The client must retry with the same
-	// sequence number.
+	// Lost means that this attempt's log entry was overwritten, or the server lost its leadership. The operation may or
+	// may not have taken effect. The client must retry with the same sequence number.
 	Lost
-	// Expired: the session of the operation has ended. This try had no effect, but an
-	// earlier one may have had. A try in another session could execute the operation
-	// again.
+	// Expired means that the operation's session has ended. This attempt had no effect, but an earlier one may have, so
+	// retrying in a new session could execute the operation twice.
 	Expired
-	// Busy: this try had no effect. The server leads, but has reached its limit of
-	// uncommitted entries. A later try may succeed.
+	// Busy means that the leader has too many uncommitted entries. This attempt had no effect, but a retry may succeed.
 	Busy
 )
 
@@ -45,44 +42,40 @@ func (s Status) String() string {
 	return "unknown status"
 }
 
-// Reply answers a Request. A sent reply is immutable.
+// Reply is a server's response to a [Request]. It must not be modified once sent.
 type Reply struct {
 	Client ClientID
 	Seq    uint64
 	Status Status
-	Leader raft.ID // with NotLeader: the leader, or None if unknown
-	// Value is the result of a Get. It is immutable, and may share memory with the store.
+	Leader raft.ID // the leader hint for NotLeader, or None if unknown
+	// Value is the result of a Get. It may alias the store, and must not be modified.
 	Value []byte
-	// Index is, with OK, the index of the operation's log entry. For a Get without an
-	// entry, it is the last index applied to the state that was read. For a Register, it
-	// is the session. It is 0 if unknown.
+	// Index is the operation's log index if Status is OK, or 0 if unknown. For a Get that bypassed the log, it's the
+	// applied index of the state that was read. For a Register, it's the session ID.
 	Index raft.Index
-	// By is the read mode that answered a Get. It is ReadsByLease only if the leader held
-	// a lease.
+	// By is the read mode that served a Get. It is ReadsByLease only if the leader held a lease.
 	By Reads
-	// Duplicate is true if the operation had already taken effect. The entry at Index
-	// then changed nothing. If the server answered a repeated request without a new
-	// entry, Index is the entry that took effect.
+	// Duplicate is true if the operation had already taken effect. Index then refers to the retry's entry, which
+	// changed nothing, or to the original entry if the server replied without appending a new one.
 	Duplicate bool
-	// Swapped is the result of a CompareAndSwap: true if the value equalled Old. The reply
-	// to a duplicate has the result of the first execution (dissertation 6.3).
+	// Swapped is the result of a CompareAndSwap: true if the value equalled Old. The reply to a duplicate repeats the
+	// result of the first execution (dissertation 6.3).
 	Swapped bool
 }
 
-// The last byte of an encoded Reply has these flags, and By in the two bits between them.
+// Flags in the last byte of an encoded Reply. The two bits between them hold By.
 const (
 	duplicateFlag = 1
 	swappedFlag   = 8
 )
 
-// AppendTo appends the canonical encoding, which [DecodeRequest] decodes: the command,
-// then the try.
+// AppendTo appends the canonical encoding: the command followed by Try. See [DecodeRequest].
 func (r *Request) AppendTo(b []byte) []byte {
 	return binary.AppendUvarint(r.Command.AppendTo(b), uint64(r.Try))
 }
 
-// DecodeRequest decodes the result of [Request.AppendTo]. For all other input, it returns
-// an error that names the field. The request shares no memory with b.
+// DecodeRequest decodes the output of [Request.AppendTo]. Any other input yields an error that names the bad field. The
+// request doesn't alias b.
 func DecodeRequest(b []byte) (Request, error) {
 	d := decoder{typeName: "request", buf: b}
 	r := Request{Command: d.command(), Try: uint32(d.uvarint("try", 32))}
@@ -92,8 +85,8 @@ func DecodeRequest(b []byte) (Request, error) {
 	return r, nil
 }
 
-// AppendTo appends the canonical encoding, which [DecodeReply] decodes: the fields in
-// their order, with the last three in one byte.
+// AppendTo appends the canonical encoding: the fields in declaration order, with the last three packed into one byte.
+// See [DecodeReply].
 func (r *Reply) AppendTo(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(r.Client))
 	b = binary.AppendUvarint(b, r.Seq)
@@ -112,8 +105,8 @@ func (r *Reply) AppendTo(b []byte) []byte {
 	return append(b, flags)
 }
 
-// DecodeReply decodes the result of [Reply.AppendTo]. For all other input, it returns an
-// error that names the field. The reply shares no memory with b. An empty Value is nil.
+// DecodeReply decodes the output of [Reply.AppendTo]. Any other input yields an error that names the bad field. The
+// reply doesn't alias b. An empty Value decodes as nil.
 func DecodeReply(b []byte) (Reply, error) {
 	d := decoder{typeName: "reply", buf: b}
 	r := Reply{

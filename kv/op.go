@@ -9,9 +9,9 @@ import (
 	"raftarium/raft"
 )
 
-// ClientID identifies a client. Clients are numbered from 1; 0 is no client. Without
-// registered sessions, an ID must never be reused, not even in a later run of the
-// program: the service would treat the operations of the second client as duplicates.
+// ClientID identifies a client. IDs start at 1, and 0 means no client. Unless clients register sessions, an ID must
+// never be reused, even in a later run of the program, because the service would treat the second client's operations
+// as duplicates.
 type ClientID uint32
 
 // String returns the client's name, such as "c1" for ID 1.
@@ -25,16 +25,15 @@ const (
 	Get    Kind = iota + 1 // reads the value of Key, or "" if there is none
 	Put                    // sets the value of Key
 	Append                 // appends Value to the value of Key
-	// Register opens a session (dissertation 6.3). The client sends it on its own; users
-	// do not invoke it. Its Value is [ClientStart].Nonce.
+	// Register opens a session (dissertation 6.3). The client sends it automatically; users don't invoke it. Its Value
+	// is [ClientStart.Nonce].
 	Register
-	// Expire ends the session Command.Session of the client Command.Client. An operator
-	// lets a leader propose it. No client sends it or waits for a reply, and its sequence
-	// number is 0. It changes no value. If clients do not register, it has no effect.
+	// Expire ends the session identified by Command.Client and Command.Session, without changing the store. A leader
+	// proposes it at an operator's request, so its sequence number is 0 and no client awaits a reply. It has no effect
+	// unless clients register sessions.
 	Expire
-	// CompareAndSwap sets the value of Key to Value if it equals Old. A missing key equals
-	// "". A failed comparison is a result: see [Reply].Swapped. Servers and clients opt in:
-	// see [ServerStatus] and [ClientStatus].
+	// CompareAndSwap sets Key to Value if its current value equals Old. A missing key counts as "". A failed comparison
+	// isn't an error; see [Reply.Swapped]. Servers and clients opt in through [ServerStatus] and [ClientStatus].
 	CompareAndSwap
 )
 
@@ -51,7 +50,7 @@ func (k Kind) String() string {
 	return fmt.Sprintf("Kind(%d)", uint8(k))
 }
 
-// Op is an operation that a user of the client invokes.
+// Op is an operation on the key-value store.
 type Op struct {
 	Kind  Kind
 	Key   string
@@ -59,8 +58,8 @@ type Op struct {
 	Old   string // the value that a CompareAndSwap expects; other kinds ignore it
 }
 
-// String returns the operation in the syntax of the action language. Only the empty
-// values of a CompareAndSwap have quotes.
+// String formats the operation in the action language's syntax. Nothing is quoted except a CompareAndSwap's empty
+// values.
 func (o Op) String() string {
 	if o.Kind == Register || o.Kind == Expire {
 		return o.Kind.String()
@@ -74,42 +73,39 @@ func (o Op) String() string {
 	return o.Kind.String() + " " + o.Key + " " + o.Value
 }
 
-// Command is the content of a log entry of the service: an operation and its client.
-// Client and Seq identify the operation across all its tries. A client continues to count
-// in a new session.
+// Command is what the service stores in a log entry: an operation and its client. Client and Seq identify the operation
+// across retries. Seq doesn't reset when the client opens a new session.
 type Command struct {
 	Client ClientID
 	Seq    uint64
 	Op     Op
-	// Session is the session of the operation: the index of the entry that registered it,
-	// or 0 without registered sessions.
+	// Session identifies the operation's session by the log index of its registration. It's 0 if clients don't
+	// register.
 	Session raft.Index
-	// Lowest is the lowest sequence number that the client still waits for. It
-	// acknowledges the replies to all lower ones. 0 means Seq, for a client with one
-	// outstanding operation at a time.
+	// Lowest is the lowest sequence number that the client is still waiting for, and implicitly acknowledges all
+	// earlier replies. A client that runs one operation at a time can leave it 0, which means Seq.
 	Lowest uint64
 }
 
-// InSession is a flag in the byte of the kind. If it is set, Session and Lowest follow.
+// InSession is a flag in an encoded command's kind byte, indicating that Session and Lowest follow.
 const InSession = 0x80
 
-// AppendTo appends the canonical encoding, which [DecodeCommand] decodes: client, seq,
-// kind, session and lowest (unless both are 0), key, value, and Old (only for a
-// CompareAndSwap). Numbers are minimal unsigned varints, and strings follow their length.
+// AppendTo appends the canonical encoding, which [DecodeCommand] decodes: client, seq, kind, session and lowest (unless
+// both are 0), key, value, and Old (only for a CompareAndSwap). Numbers are minimal unsigned varints, and strings are
+// length-prefixed.
 func (c *Command) AppendTo(b []byte) []byte {
 	key, value := len(c.Op.Key), len(c.Op.Value)
 	if uint64(c.Client) < 0x80 && c.Seq-0x80 < 1<<14-0x80 && c.Session|raft.Index(c.Lowest) == 0 && key|value < 0x80 && c.Op.Kind != CompareAndSwap {
-		// Fast path for most commands: one append instead of one for each field, because
-		// each checks the capacity.
+		// Fast path for typical commands. Appending several fields at once saves capacity checks.
 		b = append(b, byte(c.Client), byte(c.Seq)|0x80, byte(c.Seq>>7), byte(c.Op.Kind), byte(key))
 		b = append(append(b, c.Op.Key...), byte(value))
 		return append(b, c.Op.Value...)
 	}
-	return c.appendAny(b)
+	return c.appendSlow(b)
 }
 
-// appendAny implements AppendTo for all commands.
-func (c *Command) appendAny(b []byte) []byte {
+// appendSlow is the general case of AppendTo.
+func (c *Command) appendSlow(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(c.Client))
 	b = binary.AppendUvarint(b, c.Seq)
 	if c.Session|raft.Index(c.Lowest) != 0 {
@@ -126,8 +122,8 @@ func (c *Command) appendAny(b []byte) []byte {
 	return b
 }
 
-// DecodeCommand decodes the result of [Command.AppendTo]. For all other input, it returns
-// an error that names the field. The command shares no memory with b.
+// DecodeCommand decodes the output of [Command.AppendTo]. Any other input yields an error that names the bad field. The
+// command doesn't alias b.
 func DecodeCommand(b []byte) (Command, error) {
 	d := decoder{typeName: "command", buf: b}
 	c := d.command()

@@ -2,20 +2,18 @@ package kv
 
 import "slices"
 
-// Reads is the read mode of a server: the way in which it answers a Get (section 8;
-// dissertation, 6.4). If the consensus node does not support [raft.Read], only ReadsByLog
-// works: in the other modes, clients retry forever.
+// Reads is a server's read mode, which determines how it serves a Get (section 8; dissertation, 6.4). If the consensus
+// node doesn't support [raft.Read], only ReadsByLog works, and the other modes leave clients retrying forever.
 type Reads uint8
 
 const (
-	// ReadsByLog: a Get is a log entry, like any other operation.
+	// ReadsByLog sends each Get through the log, like any other operation.
 	ReadsByLog Reads = iota
-	// ReadsByIndex: the leader confirms with a round of heartbeats that it still leads,
-	// and then reads its state at its commit index or later.
+	// ReadsByIndex makes the leader confirm its leadership with a round of heartbeats, then read its state as of its
+	// commit index or later.
 	ReadsByIndex
-	// ReadsByLease: while the leader holds a lease, it reads its state immediately. This
-	// is correct if the speeds of the clocks differ less than a limit. Without a lease,
-	// it reads by index.
+	// ReadsByLease lets the leader read its state immediately while it holds a lease, and falls back to ReadsByIndex
+	// otherwise. Its safety depends on bounded clock drift.
 	ReadsByLease
 )
 
@@ -29,7 +27,7 @@ func (r Reads) String() string {
 	return "unknown way to read"
 }
 
-// ParseReads parses the result of [Reads.String].
+// ParseReads parses the output of [Reads.String].
 func ParseReads(s string) (r Reads, ok bool) {
 	if i := slices.Index(readsNames[:], s); i >= 0 {
 		return Reads(i), true

@@ -5,10 +5,9 @@ import (
 	"errors"
 )
 
-// Service is the key-value service as a program uses it, simulated or real. Each method
-// retries until it has a result or must give up. A Put or an Append takes effect exactly
-// once if it returns nil, at most once if its error wraps [ErrMaybe], and never after any
-// other error.
+// Service is the application-facing API of a simulated or real key-value service. Each method retries until it has a
+// result or must give up. A Put or an Append takes effect exactly once if it returns nil, at most once if its error
+// wraps [ErrMaybe], and never after any other error.
 type Service interface {
 	// Put sets the value of key.
 	Put(ctx context.Context, key, value string) error
@@ -18,15 +17,14 @@ type Service interface {
 	Get(ctx context.Context, key string) (string, error)
 }
 
-// Swapper is a [Service] with compare-and-swap.
+// Swapper is a [Service] that also supports compare-and-swap.
 type Swapper interface {
 	Service
-	// CompareAndSwap sets the value of key to new if it equals old, in one step, and reports
-	// whether it did. A missing key equals "". A failed comparison is not an error. Errors
-	// mean the same as for a Put.
+	// CompareAndSwap atomically sets key to new if its value equals old, and reports whether it did. A missing key
+	// counts as "". A failed comparison isn't an error. Errors mean the same as for Put.
 	CompareAndSwap(ctx context.Context, key, old, new string) (swapped bool, err error)
 }
 
-// ErrMaybe marks the error of a write that may have taken effect, or may still take
-// effect. A second call would be a second operation. Test for it with [errors.Is].
+// ErrMaybe indicates that a failed write may have taken effect, or may yet do so. Repeating the call would start a
+// separate operation. Test for it with [errors.Is].
 var ErrMaybe = errors.New("the operation may have taken effect")

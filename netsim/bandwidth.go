@@ -7,16 +7,16 @@ import (
 	"time"
 )
 
-// Bandwidth is the capacity of a link in bits per second. 0 is unlimited.
+// Bandwidth is a link's capacity in bits per second. 0 means unlimited.
 type Bandwidth int64
 
-// The limits of a bandwidth other than 0.
+// The valid range for a non-zero Bandwidth.
 const (
 	MinBandwidth Bandwidth = 1000
 	MaxBandwidth Bandwidth = 1_000_000_000_000
 )
 
-// bandwidthUnits lists the units with their number of zeros, the largest first.
+// bandwidthUnits lists the units and their powers of ten, largest first.
 var bandwidthUnits = [...]struct {
 	name  string
 	zeros int
@@ -43,7 +43,7 @@ func ParseBandwidth(s string) (Bandwidth, error) {
 	return 0, fmt.Errorf("%q is not a bandwidth from %v to %v: write it like 10Mbit", s, MinBandwidth, MaxBandwidth)
 }
 
-// String returns the bandwidth in the format of ParseBandwidth.
+// String formats the bandwidth in the syntax that ParseBandwidth accepts.
 func (b Bandwidth) String() string {
 	if b == 0 {
 		return "unlimited"
@@ -57,7 +57,7 @@ func (b Bandwidth) String() string {
 	return strings.TrimSuffix(digits[:point]+"."+strings.TrimRight(digits[point:], "0"), ".") + units[0].name
 }
 
-// Time returns the time to transmit a number of bytes.
+// Time returns how long it takes to transmit the given number of bytes.
 func (b Bandwidth) Time(bytes int) time.Duration {
 	if b <= 0 {
 		return 0
@@ -65,23 +65,23 @@ func (b Bandwidth) Time(bytes int) time.Duration {
 	return scaled(time.Duration(bytes), 8*uint64(time.Second), uint64(b))
 }
 
-// transmitter sends the messages of a directed link with a limited bandwidth, one after another.
+// transmitter sends messages one at a time over a bandwidth-limited, directed link.
 type transmitter struct {
-	idleFrom    Time // end of the last transmission
-	lastArrival Time // arrival of the last message, without the delay of reordering
+	idleFrom    Time // when the last transmission ends
+	lastArrival Time // when the last message arrives, ignoring any reordering delay
 }
 
-// transmit occupies the link for one more message, and returns the time from which its latency counts.
+// transmit reserves the link for a message and returns its departure time, to which the caller adds the latency.
 func (t *transmitter) transmit(now Time, transmission, latency time.Duration) (departure Time) {
 	start := max(t.idleFrom, now)
 	t.idleFrom = min(start.Add(transmission), maxEventTime)
 
-	// A message with a short latency departs later, so that it does not overtake the one before.
+	// Hold back a low-latency message so that it doesn't overtake the previous one.
 	t.lastArrival = max(t.lastArrival, t.idleFrom.Add(latency))
 	return t.lastArrival - Time(latency)
 }
 
-// transmitters has the transmitter of each link from one node, by receiver. It grows on demand.
+// transmitters holds a node's outgoing transmitters, indexed by receiver. It grows on demand.
 type transmitters []transmitter
 
 // to returns the transmitter for a receiver. The pointer is valid until the next call.
@@ -92,7 +92,7 @@ func (ts *transmitters) to(receiver NodeID) *transmitter {
 	return &(*ts)[receiver]
 }
 
-// backlog returns the time until the link to a receiver is idle.
+// backlog returns how much longer the link to the given receiver will be busy.
 func (ts transmitters) backlog(to NodeID, now Time) time.Duration {
 	if int(to) >= len(ts) {
 		return 0
@@ -100,7 +100,7 @@ func (ts transmitters) backlog(to NodeID, now Time) time.Duration {
 	return max(ts[to].idleFrom.Sub(now), 0)
 }
 
-// reset makes the link to a receiver idle.
+// reset clears the backlog for the given receiver.
 func (ts transmitters) reset(to NodeID) {
 	if int(to) < len(ts) {
 		ts[to] = transmitter{}

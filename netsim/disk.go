@@ -2,35 +2,35 @@ package netsim
 
 import "time"
 
-// disk performs one write at a time. Requests during a write are combined in the next one.
+// disk performs one write at a time. Requests that arrive during a write are batched into the next.
 type disk struct {
 	owner NodeID
 
-	// The hardware, which survives a crash.
-	full       bool // requests wait until there is space
-	hasOwnTime bool // ownTime replaces Network.Disk
-	ownTime    time.Duration
+	// Hardware state, which survives a crash.
+	full         bool // requests wait until there is space
+	hasOverride  bool // timeOverride replaces Network.Disk
+	timeOverride time.Duration
 
-	// The work, which a crash discards.
+	// Pending work, which a crash discards.
 	requested  writeRequest // the last request
 	write      write        // the write in progress, or the last one
-	generation uint32       // number of crashes: see node.isObsolete
+	generation uint32       // incremented by each crash; see node.isStale
 }
 
-// writeRequest asks to make everything up to a sequence number durable.
+// writeRequest asks for everything up to seq to be made durable.
 type writeRequest struct {
 	seq   uint64
 	cause EventID
 }
 
-// write carries out all requests up to a sequence number.
+// write is a disk operation that covers all requests up to seq.
 type write struct {
 	running     bool
 	seq         uint64
 	began, ends Time
 }
 
-// request records a request, and reports whether a write must start.
+// request records a write request, and reports whether the caller must call startWrite.
 func (d *disk) request(seq uint64, cause EventID) (mustStart bool) {
 	d.requested = writeRequest{seq, cause}
 	return d.isReady()
@@ -39,10 +39,10 @@ func (d *disk) request(seq uint64, cause EventID) (mustStart bool) {
 // isReady reports whether a write can start.
 func (d *disk) isReady() bool { return !d.write.running && !d.full }
 
-// hasBacklog reports whether a request waits for the next write.
+// hasBacklog reports whether any request is waiting for the next write.
 func (d *disk) hasBacklog() bool { return d.requested.seq > d.write.seq }
 
-// startWrite starts one write for all requests so far, and queues the event for its end. The disk must be ready.
+// startWrite starts a write covering all pending requests, and schedules its completion. The disk must be ready.
 func (d *disk) startWrite(q *queue, now Time, defaultTime time.Duration) {
 	d.write = write{running: true, seq: d.requested.seq, began: now, ends: now.Add(d.writeTime(defaultTime))}
 
@@ -53,7 +53,7 @@ func (d *disk) startWrite(q *queue, now Time, defaultTime time.Duration) {
 	it.generation = d.generation
 	it.at = d.write.ends
 	it.cause = d.requested.cause
-	q.enter(i, it)
+	q.schedule(i, it)
 }
 
 // finishWrite ends the write in progress, and reports whether the next one must start.
@@ -62,7 +62,7 @@ func (d *disk) finishWrite() (mustStart bool) {
 	return d.hasBacklog() && d.isReady()
 }
 
-// setFull fills or frees the disk, and reports whether a write must start.
+// setFull sets whether the disk is full, and reports whether the caller must call startWrite.
 func (d *disk) setFull(full bool) (mustStart bool) {
 	d.full = full
 	return d.hasBacklog() && d.isReady()
@@ -74,17 +74,16 @@ func (d *disk) crash() {
 	d.generation++
 }
 
-// writeTime returns the duration of a write.
 func (d *disk) writeTime(defaultTime time.Duration) time.Duration {
-	if d.hasOwnTime {
-		return d.ownTime
+	if d.hasOverride {
+		return d.timeOverride
 	}
 	return defaultTime
 }
 
 func (d *disk) setWriteTime(t time.Duration) {
-	d.hasOwnTime = true
-	d.ownTime = t
+	d.hasOverride = true
+	d.timeOverride = t
 }
 
-func (d *disk) resetWriteTime() { d.hasOwnTime = false }
+func (d *disk) resetWriteTime() { d.hasOverride = false }

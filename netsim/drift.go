@@ -9,11 +9,11 @@ import (
 	"time"
 )
 
-// Drift is the error of a clock's speed, in parts per million. It is positive for a fast
-// clock, negative for a slow one, and 0 for an exact one.
+// Drift is a clock's rate error, in parts per million. It is positive for a fast clock, negative for a slow one, and 0
+// for an exact one.
 type Drift int32
 
-// The limits of a clock's drift: from a tenth of the true speed to ten times that speed.
+// The valid range for a Drift, from a tenth of true speed to ten times true speed.
 const (
 	MinDrift Drift = -900_000
 	MaxDrift Drift = 9_000_000
@@ -35,7 +35,7 @@ func ParseDrift(s string) (Drift, error) {
 		number = strings.TrimPrefix(number, "+")
 	}
 
-	// A percentage with exactly four decimals has the digits of its parts per million: 0.5% is 0.5000%, or 5000.
+	// Padding a percentage to four decimal places gives parts per million: 0.5% is 0.5000%, or 5000.
 	whole, decimals, _ := strings.Cut(number, ".")
 	if len(decimals) > 4 || whole == "" {
 		return 0, malformed
@@ -51,7 +51,7 @@ func ParseDrift(s string) (Drift, error) {
 	return Drift(perMillion), nil
 }
 
-// String returns the drift in the format of ParseDrift, with its sign: "+10%".
+// String formats the drift as a signed percentage, such as "+10%", which ParseDrift accepts.
 func (d Drift) String() string {
 	switch {
 	case d < 0:
@@ -62,17 +62,16 @@ func (d Drift) String() string {
 	return "0%"
 }
 
-// True returns the real time in which a clock of this drift counts the duration counted,
-// which must not be negative. For example, a timer of 300 ms takes 200 ms on a clock at +50%.
-// The result is rounded down, but is at least 1 ns for a positive duration.
+// True converts a non-negative duration measured on a drifting clock to true time. For example, a 300 ms timer takes
+// 200 ms on a clock at +50%. The result is rounded down, but is at least 1 ns if counted is positive.
 func (d Drift) True(counted time.Duration) time.Duration {
 	return scaled(counted, uint64(Always), d.speed())
 }
 
-// speed returns the speed of a clock in parts per million of the true speed, which is Always.
+// speed returns the clock's rate in parts per million of the true rate.
 func (d Drift) speed() uint64 { return uint64(int64(Always) + int64(d)) }
 
-// scaled returns d*num/den without overflow. Its maximum is the longest duration.
+// scaled returns d*num/den, saturating instead of overflowing. A positive d yields at least 1 ns.
 func scaled(d time.Duration, num, den uint64) time.Duration {
 	if d <= 0 || num == den {
 		return d

@@ -3,12 +3,12 @@ package netsim
 // Loss is the reason why a message did not arrive.
 type Loss uint8
 
-// The reasons for the loss of a message.
+// The reasons why a message can be lost.
 const (
 	NotLost      Loss = iota
-	LostRandomly      // by Network.Loss
+	LostRandomly      // dropped at random, according to Network.Loss
 	LostCut           // the link was cut
-	LostDropped       // by a call of Drop or DropOnTheWay
+	LostDropped       // dropped by Drop or DropOnTheWay
 	LostDown          // the receiver was down
 )
 
@@ -22,8 +22,7 @@ type Flight struct {
 	Number    EventID
 	From, To  NodeID
 	Sent, Due Time
-	// Lost is the reason for the future loss of the message at LostAt, or NotLost. The
-	// simulated nodes cannot know it.
+	// Lost says why the message will be lost at time LostAt, or is NotLost. The simulated nodes can't see this.
 	Lost    Loss
 	LostAt  Time
 	Copy    bool

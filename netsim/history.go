@@ -5,20 +5,19 @@ import "slices"
 // A network may duplicate a message, and deliver the copy much later. To simulate that, each directed link
 // keeps a history of its recent messages, and [Sim.Resend] sends them again.
 
-// ResendLimit is the number of distinct messages that [Sim.Resend] repeats at most. Saved runs depend
-// on it, so it must never change. It covers three seconds of default heartbeats, which is enough for
-// several terms, and keeps the history of the busiest cluster at a few megabytes.
+// ResendLimit is the maximum number of distinct messages that [Sim.Resend] repeats. Saved runs depend on it, so it must
+// never change. It covers three seconds of default heartbeats, enough for several terms, while keeping even the busiest
+// cluster's history to a few megabytes.
 const ResendLimit = 64
 
-// maxHistoryLength is the length at which a history drops its duplicates and its oldest messages.
-// Doing so for each message would slow down all runs, although few of them resend anything. A much
-// higher limit would slow them down too, because the histories of all links then outgrow the
-// processor's cache.
+// maxHistoryLength is the length at which a history is pruned of duplicates and old messages. Pruning on every send
+// would slow down all runs, although few ever resend. A much higher limit would also be slow, because the histories
+// would outgrow the CPU cache.
 const maxHistoryLength = 2 * ResendLimit
 
-// history has the recent messages of a directed link, oldest first. It contains at least the last
-// ResendLimit distinct ones. Clones share a history only if it is short and has no spare capacity, so
-// that the next message moves it to new memory.
+// history holds a directed link's recent messages, oldest first, including at least the last ResendLimit distinct ones.
+// It's copy-on-write: clones share a history only if it's short and has no spare capacity, so the next message forces a
+// reallocation.
 type history []sentMessage
 
 // sentMessage is a message in a history. Messages with equal digests count as equal.
@@ -27,14 +26,14 @@ type sentMessage struct {
 	payload any
 }
 
-// distinct returns the last ResendLimit distinct messages, oldest first, in the memory of buf. Of
-// equal messages, the last one counts.
+// distinct returns the last ResendLimit distinct messages, oldest first, as a slice of buf. It keeps the latest
+// occurrence of each.
 func (h history) distinct(buf *[ResendLimit]sentMessage) history {
-	// seen is a hash table with linear probing. A slot has a position in buf plus one, or 0. Its
-	// index is a uint8, so the probing wraps around by itself. At most a quarter of the slots are used.
+	// seen is a linear-probing hash table that is at most a quarter full. Each slot holds an index into buf plus one,
+	// or 0 if empty. Slot numbers are uint8s, so probing wraps around automatically.
 	var seen [256]uint8
 
-	// Go from the newest message to the oldest, and fill buf from its end.
+	// Scan from newest to oldest, filling buf backwards.
 	first := len(buf)
 	for i := len(h) - 1; i >= 0 && first > 0; i-- {
 		slot := uint8(h[i].digest)
@@ -50,10 +49,9 @@ func (h history) distinct(buf *[ResendLimit]sentMessage) history {
 	return buf[first:]
 }
 
-// histories has the history of each link from one node, by receiver. It grows on demand.
+// histories holds the histories of a node's outgoing links, indexed by receiver. It grows on demand.
 type histories []history
 
-// to returns the history of the link to a receiver.
 func (hs histories) to(receiver NodeID) history {
 	if int(receiver) >= len(hs) {
 		return nil
@@ -61,24 +59,24 @@ func (hs histories) to(receiver NodeID) history {
 	return hs[receiver]
 }
 
-// remember adds a message to the history of its link.
-func (hs *histories) remember(to NodeID, payload any, digest uint64) {
+// record adds a message to its link's history.
+func (hs *histories) record(to NodeID, payload any, digest uint64) {
 	links := *hs
 	if int(to) >= len(links) || len(links[to]) == cap(links[to]) {
-		links = links.withRoom(to)
+		links = links.reserve(to)
 		*hs = links
 	}
 
-	// There is capacity now, so this is append without its code for growth.
+	// Capacity is guaranteed here, so avoid append's growth code.
 	n := len(links[to])
 	links[to] = links[to][:n+1]
 	links[to][n] = sentMessage{digest, payload}
 }
 
-// withRoom provides capacity for one more message to a receiver. Like append, it returns the updated list.
+// reserve makes space for one more message to the given receiver. Like append, it returns the updated slice.
 //
 //go:noinline
-func (hs histories) withRoom(to NodeID) histories {
+func (hs histories) reserve(to NodeID) histories {
 	if missing := int(to) + 1 - len(hs); missing > 0 {
 		hs = append(hs, make(histories, missing)...)
 	}
@@ -94,8 +92,8 @@ func (hs histories) withRoom(to NodeID) histories {
 	return hs
 }
 
-// share returns the histories for a clone. It shortens the originals first, because a kept
-// clone holds their messages in memory.
+// share returns copy-on-write histories for a clone. It prunes the originals first, because a long-lived clone keeps
+// their messages in memory.
 func (hs histories) share() histories {
 	for to, h := range hs {
 		if len(h) > ResendLimit || len(h) < cap(h) {

@@ -1,6 +1,6 @@
 package netsim
 
-// linkLatencies lists the directed links that have a latency of their own. Most runs have none.
+// linkLatencies lists latency overrides for directed links. Most runs have none.
 type linkLatencies []linkLatency
 
 type linkLatency struct {
@@ -8,8 +8,8 @@ type linkLatency struct {
 	latency  Range
 }
 
-// of returns the latency of a link, or fallback if it isn't listed.
-func (ls linkLatencies) of(from, to NodeID, fallback Range) Range {
+// lookup returns the link's latency override, or fallback if it has none.
+func (ls linkLatencies) lookup(from, to NodeID, fallback Range) Range {
 	for i := range ls {
 		if l := &ls[i]; l.from == from && l.to == to {
 			return l.latency

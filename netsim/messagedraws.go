@@ -2,21 +2,21 @@ package netsim
 
 import "slices"
 
-// messageDraws draws the random bits that decide the latency and the faults of each message.
+// messageDraws generates the random bits that determine each message's latency and faults.
 //
-// Equal messages on one link need different bits, or a lost request would be lost at each retry. The
-// time tells them apart, and within one instant their order does. A counter for each distinct message
-// would do the same, but it would grow with the run, and clones would copy it.
+// Identical messages on a link need different bits, or a lost request would be lost again on every retry. They're
+// distinguished by send time, with ties broken by order. A counter per distinct message would also work, but the
+// counters would grow with the run, and every clone would have to copy them.
 type messageDraws struct {
 	domain domainHash
-	counts sameInstantCounts
+	counts repeatCounter
 }
 
 func newMessageDraws(seed uint64) messageDraws {
-	return messageDraws{domainMessage.hash(seed), newSameInstantCounts()}
+	return messageDraws{domainMessage.hash(seed), newRepeatCounter()}
 }
 
-// next counts a message that is sent now, and returns its bits. Call it at most once for each message.
+// next counts a message being sent now, and returns its random bits. Call it at most once per message.
 func (d *messageDraws) next(from, to NodeID, digest uint64, now Time) uint64 {
 	key := d.domain.key(linkID(from, to), digest)
 	earlier := d.counts.count(uint64(key), now)
@@ -30,56 +30,53 @@ func (d *messageDraws) clone(now Time) messageDraws {
 // linkID identifies a directed link in a random draw.
 func linkID(from, to NodeID) uint64 { return uint64(from)<<32 | uint64(to) }
 
-// occurrenceID identifies a message among equal ones, by its time and the number of earlier ones at that time.
+// occurrenceID distinguishes identical messages by their send time and by how many preceded them at that time.
 func occurrenceID(at Time, earlier uint64) uint64 { return uint64(at)<<8 + earlier }
 
-// sameInstantCounts counts equal messages over the same link at the current instant.
+// repeatCounter counts the identical messages sent over each link at the current time.
 //
-// The latency and the loss of a message are a hash of its link, its contents and the time: see rand.go. If S1
-// sends the same heartbeat to S2 twice at one instant, both would always arrive together or be lost together.
-// So the number of earlier equal messages is part of the hash too.
+// A message's fate is a hash of its link, content and send time (see rand.go). If S1 sent S2 the same heartbeat twice
+// simultaneously, the two would always arrive or be lost together, so the hash also includes this count.
 //
-// The type is a hash table with linear probing, in which all slots of earlier instants count as free. So it
-// is never cleared, and its size depends on the largest number of messages at one instant.
-type sameInstantCounts struct {
+// The counter is a linear-probing hash table in which slots from earlier times count as free. It therefore never needs
+// clearing, and its size depends on the peak number of simultaneous messages.
+type repeatCounter struct {
 	slots []messageCount // the length is a power of two
 }
 
-// messageCount is a slot of the table. It counts the messages with one key, which is a hash of their link
-// and their contents.
+// messageCount is a slot in a repeatCounter. Its key is a hash of a message's link and content.
 type messageCount struct {
 	key   uint64
-	until Time // sending time plus one, so that a zero slot is free even at time 0
+	until Time // send time plus one, so that a zero slot is free even at time 0
 	times uint64
 }
 
-// isFree reports whether the slot is unused, or was used at an earlier instant.
+// isFree reports whether the slot is unused or left over from an earlier time.
 func (m *messageCount) isFree(now Time) bool { return m.until != now+1 }
 
 const (
-	// initialSlots is enough for the usual number of messages at one instant.
+	// initialSlots is enough for the typical number of simultaneous messages.
 	initialSlots = 32
-	// maxProbes is the number of slots that a key can have, from its first slot on.
+	// maxProbes is how many slots to try for a key before growing the table.
 	maxProbes = 8
 )
 
-func newSameInstantCounts() sameInstantCounts {
-	return sameInstantCounts{make([]messageCount, initialSlots)}
+func newRepeatCounter() repeatCounter {
+	return repeatCounter{make([]messageCount, initialSlots)}
 }
 
-// count counts a message sent now, and returns the number of earlier ones with this key
-// at this instant. No key leaves its slot within an instant. So if the first slot of a
-// key is free, the key is not in the table.
-func (c *sameInstantCounts) count(key uint64, now Time) uint64 {
+// count records a message sent now, and returns how many with the same key preceded it at this time. Slots aren't freed
+// until the clock advances, so if a key's home slot is free, the key isn't in the table.
+func (c *repeatCounter) count(key uint64, now Time) uint64 {
 	if slot := &c.slots[key&uint64(len(c.slots)-1)]; slot.isFree(now) {
 		*slot = messageCount{key: key, until: now + 1, times: 1}
 		return 0
 	}
-	return c.search(key, now)
+	return c.countSlow(key, now)
 }
 
-// search implements count for a key whose first slot is in use.
-func (c *sameInstantCounts) search(key uint64, now Time) uint64 {
+// countSlow implements count when the key's home slot is occupied.
+func (c *repeatCounter) countSlow(key uint64, now Time) uint64 {
 	slot := c.slot(key, now)
 	for slot == nil {
 		c.grow(now)
@@ -92,8 +89,8 @@ func (c *sameInstantCounts) search(key uint64, now Time) uint64 {
 	return slot.times - 1
 }
 
-// slot returns the slot of a key, or a free one for it, or nil if there is none.
-func (c *sameInstantCounts) slot(key uint64, now Time) *messageCount {
+// slot returns the key's slot or a free one, or nil if probing finds neither.
+func (c *repeatCounter) slot(key uint64, now Time) *messageCount {
 	for i := range uint64(maxProbes) {
 		if s := &c.slots[(key+i)&uint64(len(c.slots)-1)]; s.isFree(now) || s.key == key {
 			return s
@@ -102,18 +99,17 @@ func (c *sameInstantCounts) slot(key uint64, now Time) *messageCount {
 	return nil
 }
 
-// grow doubles the number of slots, repeatedly if the counts of the current instant do not fit.
-func (c *sameInstantCounts) grow(now Time) {
+// grow doubles the table until the current counts fit.
+func (c *repeatCounter) grow(now Time) {
 	old := *c
 	size := 2 * len(old.slots)
-	for !c.refill(&old, now, size) {
+	for !c.rehash(&old, now, size) {
 		size *= 2
 	}
 }
 
-// refill moves the counts of the current instant to a new table of the given size. It
-// returns false if they do not fit.
-func (c *sameInstantCounts) refill(old *sameInstantCounts, now Time, size int) bool {
+// rehash copies the current counts into a new table of the given size, and reports whether they fit.
+func (c *repeatCounter) rehash(old *repeatCounter, now Time, size int) bool {
 	c.slots = make([]messageCount, size)
 	for _, s := range old.slots {
 		if s.isFree(now) {
@@ -128,11 +124,10 @@ func (c *sameInstantCounts) refill(old *sameInstantCounts, now Time, size int) b
 	return true
 }
 
-// clone returns a copy. If there are no counts of the current instant, the copy has the
-// initial size.
-func (c *sameInstantCounts) clone(now Time) sameInstantCounts {
+// clone returns a copy, shrunk to the initial size if all the counts are stale.
+func (c *repeatCounter) clone(now Time) repeatCounter {
 	if !slices.ContainsFunc(c.slots, func(s messageCount) bool { return !s.isFree(now) }) {
-		return newSameInstantCounts()
+		return newRepeatCounter()
 	}
-	return sameInstantCounts{slices.Clone(c.slots)}
+	return repeatCounter{slices.Clone(c.slots)}
 }

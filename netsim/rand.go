@@ -2,36 +2,35 @@ package netsim
 
 import "math/bits"
 
-// Random draws do not come from a stream. Each is a hash of the seed and of its purpose.
-// So an additional message or client does not change the latency or the loss of any other, and a forked
-// run differs only by the changes made to it.
+// Random draws don't come from a stream. Each is a hash of the seed and the draw's purpose, so an extra message or
+// client doesn't affect any other message's latency or loss, and a forked run differs only by the changes made to it.
 //
-// For example, the duration of a timer is a hash of the seed, domainTimer, the node with the timer's key, the
-// node's number of crashes, and the number of times that the timer was set.
+// For example, a timer's duration is a hash of the seed, domainTimer, the node and timer key, the node's crash count,
+// and how often the timer has been set.
 //
-// The large constants in this file are odd numbers with well-mixed bits, and have no other meaning. Every
-// saved run depends on them and on the order of the steps, so neither may change.
+// The large constants in this file are arbitrary odd numbers with well-mixed bits. Every saved run depends on them and
+// on the order of operations, so neither may change.
 
-// Domain separates the draws for different purposes.
+// Domain keeps random draws for different purposes independent.
 type Domain uint64
 
-// The domains of this package, and the first one for its users.
+// Domains below DomainUser are reserved for this package.
 const (
 	domainMessage Domain = iota + 1
 	domainTimer
-	// DomainUser is the first domain for users of the package.
+	// DomainUser is the first domain available to other packages.
 	DomainUser Domain = 1 << 16
 )
 
-// Draw returns 64 uniform bits. They depend only on the arguments, and are the same on
-// all platforms. a, b and c identify the draw within its domain, such as a client and the
-// number of its operation. Pass 0 for those that you do not need.
+// Draw returns 64 uniformly distributed bits that depend only on the arguments, and are the same on all platforms. a, b
+// and c identify the draw within its domain, for example by client and operation number. Pass 0 for any that you don't
+// need.
 func Draw(seed uint64, d Domain, a, b, c uint64) uint64 {
 	return d.hash(seed).draw(a, b, c)
 }
 
-// A draw has three stages, so that a caller can keep the result of the first two for further draws:
-// Domain.hash, domainHash.key and drawKey.draw.
+// A draw is computed in three stages (Domain.hash, domainHash.key and drawKey.draw), so that callers can cache the
+// first two.
 
 // domainHash is the part of a draw that depends only on the seed and the domain.
 type domainHash uint64
@@ -69,17 +68,16 @@ func Below(u, n uint64) uint64 {
 	return hi
 }
 
-// Hit returns true with probability r, for 64 uniform bits u.
+// Hit returns true with probability r, given 64 uniformly random bits u.
 func (r Ratio) Hit(u uint64) bool { return Below(u, uint64(Always)) < uint64(r) }
 
-// Fold mixes a word into a digest, at a fraction of the cost of [Mix]. For each digest,
-// different words have different results.
+// Fold mixes word into the digest h, at a fraction of the cost of [Mix]. For a fixed h, different words never collide.
 func Fold(h, word uint64) uint64 {
 	h = (h ^ word) * 0x9e3779b97f4a7c15
 	return h ^ h>>32
 }
 
-// Digest hashes bytes. The digest of a payload is that of its canonical encoding.
+// Digest hashes b. To get a payload's digest, pass its canonical encoding.
 func Digest(b []byte) uint64 {
 	h := uint64(len(b)) * 0x9e3779b97f4a7c15
 	if len(b) < 8 {
@@ -93,8 +91,8 @@ func Digest(b []byte) uint64 {
 		return h
 	}
 
-	// The bytes after the last whole word are read together with some earlier ones, which
-	// are shifted out below. This is faster than a loop over single bytes.
+	// Read any trailing bytes as part of one overlapping word, and shift out the overlap below. This is faster than a
+	// byte-by-byte loop.
 	last := littleEndian(b[len(b)-8:])
 	extraBytes := len(b) % 8
 	for len(b) >= 16 {
@@ -110,7 +108,6 @@ func Digest(b []byte) uint64 {
 	return h
 }
 
-// littleEndian reads eight bytes as a word.
 func littleEndian(b []byte) uint64 {
 	_ = b[7] // one bounds check for all eight bytes
 	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |

@@ -5,37 +5,36 @@ import (
 	"time"
 )
 
-// timers has the timers of one node, and the clock that measures them.
+// timers manages one node's timers and its clock drift.
 //
-// A follower sets its election timer again at each heartbeat, so this must be cheap. If the new deadline is
-// later than the old one, the timer keeps its item in the queue. For example, a timer is set for 300 ms, and then
-// for 350 ms. At 300 ms its item reaches the front of the queue. Sim.skip sees that the timer is postponed, and
-// replaces the item by one for 350 ms. An earlier deadline needs a new item at once.
+// Followers reset their election timer on every heartbeat, so resetting must be cheap. When a deadline moves later, the
+// old item stays in the queue. For example, if it moves from 300 ms to 350 ms, the item still reaches the front at 300
+// ms, and Sim.skip reschedules it then. Moving the deadline ahead of the queued item requires a new item immediately.
 type timers struct {
 	owner NodeID
 	byKey []timer
 	drift Drift // survives a crash
 
 	draws   domainHash
-	crashes uint32 // is part of each draw
+	crashes uint32 // mixed into each random draw
 }
 
 type timer struct {
 	armed    bool
 	deadline Time          // never, if it would be after maxEventTime
-	total    time.Duration // from its setting to its deadline
+	total    time.Duration // time from being set to the deadline
 	cause    EventID       // the event that set it
-	timesSet uint64        // makes each setting draw another duration
+	timesSet uint64        // mixed into the draw, so that each reset gets a fresh duration
 
-	// A timer can have several items in the queue. Only the one with its generation is valid.
+	// A timer can have several items in the queue. Only the one with the current generation is valid.
 	generation uint32
-	queuedAt   Time // time of the valid item, or never; not after the deadline of an armed timer
+	queuedAt   Time // when the valid item is due, or never; at most deadline while armed
 }
 
 // left returns the time until the deadline. It is 0 for a timer that is overdue because its node is paused.
 func (t *timer) left(now Time) time.Duration { return max(t.deadline.Sub(now), 0) }
 
-// running returns the timer with a key, or nil if it doesn't run.
+// running returns the timer for key, or nil if it isn't running.
 func (ts *timers) running(key int) *timer {
 	if key >= len(ts.byKey) || !ts.byKey[key].armed {
 		return nil
@@ -43,7 +42,7 @@ func (ts *timers) running(key int) *timer {
 	return &ts.byKey[key]
 }
 
-// set starts a timer with a duration from a range.
+// set starts a timer with a random duration in r.
 func (ts *timers) set(q *queue, now Time, key int, r Range, cause EventID) {
 	for len(ts.byKey) <= key {
 		ts.byKey = append(ts.byKey, timer{queuedAt: never})
@@ -55,7 +54,7 @@ func (ts *timers) set(q *queue, now Time, key int, r Range, cause EventID) {
 
 	t.total = r.Min
 	if r.Max > r.Min {
-		t.total = r.at(ts.draws.draw(timerID(ts.owner, key), uint64(ts.crashes), t.timesSet))
+		t.total = r.sample(ts.draws.draw(timerID(ts.owner, key), uint64(ts.crashes), t.timesSet))
 	}
 	if ts.drift != 0 {
 		t.total = ts.drift.True(t.total)
@@ -78,14 +77,14 @@ func deadlineAfter(now Time, d time.Duration) Time {
 	return now.Add(d)
 }
 
-// cancel stops a timer. Its item stays in the queue, where the next setting may reuse it.
+// cancel stops a timer. Its item stays in the queue, where the next call to set may reuse it.
 func (ts *timers) cancel(key int) {
 	if key < len(ts.byKey) {
 		ts.byKey[key].armed = false
 	}
 }
 
-// expire moves a timer's deadline to now. It returns false if the timer doesn't run.
+// expire moves a timer's deadline to now. It returns false if the timer isn't running.
 func (ts *timers) expire(q *queue, now Time, key int) bool {
 	t := ts.running(key)
 	if t == nil {
@@ -115,7 +114,7 @@ func (ts *timers) setDrift(q *queue, now Time, d Drift) {
 		newLeft := scaled(oldLeft, old.speed(), d.speed())
 		t.deadline = deadlineAfter(now, newLeft)
 		if t.deadline == never {
-			t.total = newLeft // a sum could overflow
+			t.total = newLeft // adding could overflow
 			continue
 		}
 
@@ -126,7 +125,7 @@ func (ts *timers) setDrift(q *queue, now Time, d Drift) {
 	}
 }
 
-// crash stops all timers, and makes their items obsolete.
+// crash stops all timers and invalidates their queued items.
 func (ts *timers) crash() {
 	ts.crashes++
 	for key, old := range ts.byKey {
@@ -134,8 +133,8 @@ func (ts *timers) crash() {
 	}
 }
 
-// enqueue adds an item for a timer's deadline, and makes its earlier items obsolete. A
-// timer that never expires has no item.
+// enqueue schedules an item for the timer's deadline, and invalidates its earlier items. A timer that never expires
+// gets no item.
 func (ts *timers) enqueue(q *queue, key int) {
 	t := &ts.byKey[key]
 	t.generation++
@@ -151,21 +150,21 @@ func (ts *timers) enqueue(q *queue, key int) {
 	it.key = int32(key)
 	it.generation = t.generation
 	it.at = t.deadline
-	q.enter(i, it)
+	q.schedule(i, it)
 }
 
 // isPostponed reports whether a timer's valid item is due before its deadline.
 func (ts *timers) isPostponed(it *item) bool { return ts.byKey[it.key].deadline > it.at }
 
-// discard records that an item leaves the queue without an event. If it was the valid item of a
-// cancelled timer, the next setting of that timer must add a new one.
+// discard records that an item left the queue without firing. If it was a cancelled timer's valid item, the next call
+// to set must enqueue a new one.
 func (ts *timers) discard(it *item) {
 	if t := &ts.byKey[it.key]; it.generation == t.generation {
 		t.queuedAt = never
 	}
 }
 
-// fire stops the timer of an item that becomes an event.
+// fire disarms the item's timer, and returns the event that set it and how long it ran.
 func (ts *timers) fire(it *item) (cause EventID, waited time.Duration) {
 	t := &ts.byKey[it.key]
 	t.armed = false

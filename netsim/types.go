@@ -11,7 +11,7 @@ import (
 // Time is a virtual time, in nanoseconds since the start of the run.
 type Time int64
 
-// Add returns the time d later.
+// Add returns t+d.
 func (t Time) Add(d time.Duration) Time { return t + Time(d) }
 
 // Sub returns the duration from u to t.
@@ -23,15 +23,13 @@ func (t Time) Duration() time.Duration { return time.Duration(t) }
 // String returns the time in the syntax of the action language, e.g. "1.5s".
 func (t Time) String() string { return time.Duration(t).String() }
 
-// NodeID identifies a node of the network, from 1. The package does not distinguish
-// servers and clients.
+// NodeID identifies a node. IDs start at 1. This package doesn't distinguish between servers and clients.
 type NodeID int32
 
-// EventID numbers the events of a run in order, from 1. 0 means no event.
+// EventID numbers a run's events consecutively, starting at 1. 0 means no event.
 type EventID uint64
 
-// Ratio is a probability in parts per million, which avoids floating point. 0 is never,
-// and [Always] is always.
+// Ratio is a probability from 0 to [Always], expressed in parts per million to avoid floating point.
 type Ratio uint32
 
 // Always is the probability 1.
@@ -52,7 +50,7 @@ func ParseRatio(s string) (Ratio, error) {
 		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
 	}
 	n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", 4-len(frac)), 10, 32)
-	if n > uint64(Always) { // also after an overflow, for which ParseUint returns its maximum
+	if n > uint64(Always) { // also catches overflow, where ParseUint returns its maximum
 		return 0, fmt.Errorf("%q is more than 100%%", s)
 	}
 	if err != nil {
@@ -61,7 +59,7 @@ func ParseRatio(s string) (Ratio, error) {
 	return Ratio(n), nil
 }
 
-// String returns the ratio as a percentage, in the format of ParseRatio.
+// String formats the ratio as a percentage that ParseRatio accepts.
 func (r Ratio) String() string {
 	s := strconv.FormatUint(uint64(r/10_000), 10)
 	if rest := r % 10_000; rest != 0 {
@@ -70,7 +68,7 @@ func (r Ratio) String() string {
 	return s + "%"
 }
 
-// Range is a range of durations, including both ends.
+// Range is an inclusive range of durations.
 type Range struct{ Min, Max time.Duration }
 
 // Exactly returns the range that contains only d.
@@ -97,8 +95,8 @@ func (r Range) String() string {
 	return r.Min.String() + ".." + r.Max.String()
 }
 
-// at maps 64 uniform bits to a duration in the range.
-func (r Range) at(u uint64) time.Duration {
+// sample maps 64 uniformly random bits to a duration in the range.
+func (r Range) sample(u uint64) time.Duration {
 	if r.Max <= r.Min {
 		return r.Min
 	}

@@ -5,10 +5,9 @@ import (
 	"fmt"
 )
 
-// The encoding is canonical. A message starts with one byte for its kind. Then follow
-// the fields in the order of the type: numbers as minimal unsigned varints, booleans as
-// 0 or 1, byte strings and lists after their length. Each value has one encoding, so
-// equal digests mean equal messages.
+// An encoded message is a kind byte followed by the fields in declaration order. Numbers are minimal unsigned varints,
+// booleans are 0 or 1, and byte strings and lists are length-prefixed. The encoding is canonical: each value has
+// exactly one, so messages can be compared by their digests.
 
 // AppendTo appends the canonical encoding.
 func (m *RequestVote) AppendTo(b []byte) []byte {
@@ -102,12 +101,11 @@ func appendBool(b []byte, v bool) []byte {
 	return append(b, 0)
 }
 
-// DecodeMessage decodes the result of [Message.AppendTo]. It returns an error for all
-// other input, including trailing bytes and numbers that are longer than necessary. The
-// error names the field and its offset. The message shares no memory with b, and takes
-// less than 32 times the memory of b.
+// DecodeMessage decodes the output of [Message.AppendTo]. Any other input, including trailing bytes and overlong
+// varints, yields an error that names the bad field and its offset. The message doesn't alias b, and occupies less than
+// 32 times as much memory.
 func DecodeMessage(b []byte) (Message, error) {
-	d := decoder{of: "message", buf: b}
+	d := decoder{typeName: "message", buf: b}
 	var m Message
 	switch kind := MessageKind(d.byte("kind")); kind {
 	case KindRequestVote:
@@ -128,8 +126,8 @@ func DecodeMessage(b []byte) (Message, error) {
 			Round:     d.uvarint("round"),
 		}
 		n := d.uvarint("number of entries")
-		// An entry takes at least four bytes. An impossible length must not cost memory.
-		if d.err == nil && n > uint64(len(d.buf)-d.at)/4 {
+		// Reject an impossible count before allocating. Each entry takes at least four bytes.
+		if d.err == nil && n > uint64(len(d.buf)-d.offset)/4 {
 			d.tooLong("number of entries", "is")
 		}
 		if d.err == nil && n > 0 {

@@ -9,42 +9,41 @@ import (
 
 var errTruncated = errors.New("the data ends early")
 
-// decoder reads fields in order and keeps the first error. After an error, all fields
-// are zero.
+// decoder reads fields sequentially. The first error is sticky, and all later reads return zero values.
 type decoder struct {
-	of    string // name of the decoded type, for errors: "message"
-	buf   []byte
-	at    int // offset of the next field
-	field int // offset of the last field
-	err   error
+	typeName    string // prefix for errors, such as "message"
+	buf         []byte
+	offset      int // start of the next field
+	fieldOffset int // start of the most recently read field
+	err         error
 }
 
-// fail records an error in the field that was read last.
+// fail records an error for the most recently read field.
 func (d *decoder) fail(field, why string) {
 	if d.err == nil {
-		d.err = fmt.Errorf("%s: %s at byte %d: %s", d.of, d.short(field), d.field, why)
+		d.err = fmt.Errorf("%s: %s at byte %d: %s", d.typeName, d.shortName(field), d.fieldOffset, why)
 	}
 }
 
-// truncated records that the data ends within a field.
+// truncated records that the input ended before the field was complete.
 func (d *decoder) truncated(field string) {
-	d.err = fmt.Errorf("%s: %s at byte %d: %w", d.of, d.short(field), d.field, errTruncated)
+	d.err = fmt.Errorf("%s: %s at byte %d: %w", d.typeName, d.shortName(field), d.fieldOffset, errTruncated)
 }
 
 // tooLong records that a length exceeds the remaining data. verb is "is" or "are".
 func (d *decoder) tooLong(field, verb string) {
-	d.fail(field, fmt.Sprintf("%s more than the %d remaining bytes can hold", verb, len(d.buf)-d.at))
+	d.fail(field, fmt.Sprintf("%s more than the %d remaining bytes can hold", verb, len(d.buf)-d.offset))
 }
 
-// short returns the name of a field without the type that the error already names: "kind"
-// for the "entry's kind" of an entry.
-func (d *decoder) short(field string) string { return strings.TrimPrefix(field, d.of+"'s ") }
+// shortName strips the type name from field, because the error already includes it. For example, "entry's kind" becomes
+// "kind" when decoding an entry.
+func (d *decoder) shortName(field string) string { return strings.TrimPrefix(field, d.typeName+"'s ") }
 
-// end records an error if bytes remain.
+// end records an error if there are trailing bytes.
 func (d *decoder) end() {
-	if d.err == nil && d.at != len(d.buf) {
-		d.field = d.at
-		d.fail("end", fmt.Sprintf("unread bytes: %d", len(d.buf)-d.at))
+	if d.err == nil && d.offset != len(d.buf) {
+		d.fieldOffset = d.offset
+		d.fail("end", fmt.Sprintf("unread bytes: %d", len(d.buf)-d.offset))
 	}
 }
 
@@ -52,13 +51,13 @@ func (d *decoder) byte(field string) byte {
 	if d.err != nil {
 		return 0
 	}
-	d.field = d.at
-	if d.at >= len(d.buf) {
+	d.fieldOffset = d.offset
+	if d.offset >= len(d.buf) {
 		d.truncated(field)
 		return 0
 	}
-	d.at++
-	return d.buf[d.at-1]
+	d.offset++
+	return d.buf[d.offset-1]
 }
 
 func (d *decoder) bool(field string) bool {
@@ -73,8 +72,8 @@ func (d *decoder) uvarint(field string) uint64 {
 	if d.err != nil {
 		return 0
 	}
-	d.field = d.at
-	v, n := binary.Uvarint(d.buf[d.at:])
+	d.fieldOffset = d.offset
+	v, n := binary.Uvarint(d.buf[d.offset:])
 	switch {
 	case n == 0:
 		d.truncated(field)
@@ -82,15 +81,14 @@ func (d *decoder) uvarint(field string) uint64 {
 	case n < 0:
 		d.fail(field, "does not fit into 64 bits")
 		return 0
-	case n > 1 && d.buf[d.at+n-1] == 0:
+	case n > 1 && d.buf[d.offset+n-1] == 0:
 		d.fail(field, "is not in its shortest encoding")
 		return 0
 	}
-	d.at += n
+	d.offset += n
 	return v
 }
 
-// id reads a server ID.
 func (d *decoder) id(field string) ID {
 	v := d.uvarint(field)
 	if v > 1<<16-1 {
@@ -100,15 +98,15 @@ func (d *decoder) id(field string) ID {
 	return ID(v)
 }
 
-// bytes reads a length and a byte string. It returns nil for an empty string.
+// bytes reads a length-prefixed byte string and returns a copy, or nil if it's empty.
 func (d *decoder) bytes(field string) []byte {
 	n := d.uvarint(field)
-	if d.err == nil && n > uint64(len(d.buf)-d.at) {
+	if d.err == nil && n > uint64(len(d.buf)-d.offset) {
 		d.tooLong(field, "is")
 	}
 	if d.err != nil || n == 0 {
 		return nil
 	}
-	d.at += int(n)
-	return append([]byte(nil), d.buf[d.at-int(n):d.at]...)
+	d.offset += int(n)
+	return append([]byte(nil), d.buf[d.offset-int(n):d.offset]...)
 }

@@ -5,21 +5,19 @@ import (
 	"time"
 )
 
-// SaveSeq numbers the Saves of a machine since its Start: 1, 2, 3 and so on. In an After
-// field, 0 means that there is no Save to wait for.
+// SaveSeq is the sequence number of a [Save], counting from 1 after each [Start]. In an After field, 0 means that there
+// is nothing to wait for.
 type SaveSeq uint64
 
-// Effects holds the requests of one step to the driver. The driver carries them out in
-// the order of the fields, and in the order of each list. Saves become durable in the
-// order of their Seq. An Apply, Answer or Send takes effect when all Saves up to its
-// After are durable, and immediately if After is 0. A crash before that drops it together
-// with the Save.
+// Effects collects everything that a machine asks its driver to do in one step. The driver processes the fields in
+// declaration order, and each slice from front to back. Saves become durable in Seq order. An Apply, Answer or Send
+// takes effect once all Saves up to its After are durable, or immediately if After is 0. If the server crashes first,
+// the effect is dropped.
 //
-// A machine sends messages and sets timers with the methods below. It appends the other
-// effects to their lists. Each kind has its own list, because one list of an interface
-// type would allocate for each effect.
+// Use the methods to send messages and set timers, and append other effects directly. Each kind has its own slice,
+// because a single slice of interface values would cost an allocation per effect.
 //
-// An Effects can be reused: call Reset, pass it to Step, then read it.
+// To reuse an Effects, call Reset before each Step.
 type Effects struct {
 	Saves   []Save
 	Timers  []Timer
@@ -28,31 +26,31 @@ type Effects struct {
 	Sends   []Send
 
 	// Only the methods in fasteffects.go use these fields.
-	votes     arena[RequestVote]
-	voted     arena[RequestVoteReply]
-	appends   arena[AppendEntries]
-	appendeds arena[AppendEntriesReply]
+	voteRequests   arena[RequestVote]
+	voteReplies    arena[RequestVoteReply]
+	appendRequests arena[AppendEntries]
+	appendReplies  arena[AppendEntriesReply]
 }
 
-// Send sends a message to another server, once the Saves up to after are durable. With after 0,
-// the message leaves at once. Send does not copy m, so the machine must not change it afterwards.
+// Send sends m to another server once all Saves up to and including after are durable, or immediately if after is 0. It
+// doesn't copy m, so the machine must not modify m afterwards.
 func (e *Effects) Send(to ID, after SaveSeq, m Message) {
 	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: m})
 }
 
-// SetTimer starts a timer, and replaces a running timer with the same key. The machine gets
-// [TimerFired] after a random duration from shortest to longest. For a fixed duration, give it twice.
+// SetTimer starts a timer, replacing any running timer with the same key. The machine receives [TimerFired] after a
+// random duration between shortest and longest. For a fixed duration, pass the same value twice.
 func (e *Effects) SetTimer(key TimerKey, shortest, longest time.Duration) {
 	e.Timers = append(e.Timers, Timer{Key: key, Min: shortest, Max: longest})
 }
 
-// CancelTimer stops a timer. It has no effect if the timer does not run.
+// CancelTimer stops the timer with the given key, if it's running.
 func (e *Effects) CancelTimer(key TimerKey) {
 	e.Timers = append(e.Timers, Timer{Key: key, Cancel: true})
 }
 
-// Reset empties the lists and keeps their memory. Earlier messages stay valid. The lists
-// keep references to the old elements until new ones overwrite them.
+// Reset empties the slices but keeps their capacity, so old elements stay reachable until they're overwritten. Messages
+// from earlier steps remain valid.
 func (e *Effects) Reset() {
 	e.Saves = e.Saves[:0]
 	e.Timers = e.Timers[:0]
@@ -61,49 +59,44 @@ func (e *Effects) Reset() {
 	e.Sends = e.Sends[:0]
 }
 
-// Save asks for a durable write of the hard state together with a snapshot and a change of
-// the log. The write is atomic: a crash leaves all of it or nothing. If it fails, the driver
-// stops the server and does not retry.
+// Save asks the driver to persist the hard state, along with an optional snapshot and log update. The write is atomic:
+// either all of it survives a crash or none does. If it fails, the driver stops the server without retrying.
 type Save struct {
 	Seq   SaveSeq
 	State HardState // always written, even if unchanged
-	// Snapshot, if not nil, replaces the snapshot on disk, whatever its index, and
-	// removes all entries up to its Index. If the log on disk ends before Index, the log
-	// is then empty and continues at Index plus 1.
+	// Snapshot, if not nil, unconditionally replaces the snapshot on disk and discards all entries up to and including
+	// its Index. If the stored log ends before Index, it becomes empty and resumes at Index+1.
 	Snapshot *Snapshot
-	// From, if not 0, truncates the log: the driver removes all entries at From and
-	// above, and then appends Entries, whose first index is From. If From is 0, the log
-	// does not change and Entries is empty.
+	// From, if not 0, truncates the log: the driver deletes the entries at index From and above, then appends Entries,
+	// which must start at From. If From is 0, the log is unchanged and Entries must be empty.
 	From    Index
 	Entries []Entry
-	// Extra is further state of the machine, which [Start] returns and nothing else reads. Like
-	// State, it is always written, and the machine must not modify it afterwards. Raft needs none,
-	// but a wrapped library may: etcd stores its commit index. Real servers (kv/live) do not store it.
+	// Extra is opaque machine state that the driver returns in [Start]. Like State, it's always written. The machine
+	// must not modify it afterwards. Raft itself doesn't need it, but a wrapped library may: etcd stores its commit
+	// index here. Real servers (kv/live) don't persist it.
 	Extra []byte
-	// Quiet means that the machine needs no [Saved] for this Save alone. The report of a
-	// later Save covers it.
+	// Quiet means that this Save doesn't need its own [Saved] event. The event for a later Save covers it.
 	Quiet bool
 }
 
-// TimerKey identifies a timer of a machine. A machine has at most one timer for each key.
+// TimerKey identifies one of a machine's timers. At most one timer runs per key.
 type TimerKey uint8
 
-// The timers of a Raft server. The first two are those of section 5.2; the others belong
-// to extensions of the dissertation. A machine sets only the timers that it needs, and
-// the driver treats all of them alike.
+// The timers of a Raft server. The first two come from section 5.2, and the rest from the dissertation's extensions. A
+// machine sets only those that it needs, and the driver treats them all alike.
 const (
 	TimerElection   TimerKey = iota // a follower or candidate starts an election
 	TimerHeartbeat                  // a leader sends heartbeats
-	TimerQuorum                     // a leader checks that a quorum still replies (6.2)
-	TimerStickiness                 // the minimum election timeout since the last contact with a leader is over (4.2.3)
+	TimerQuorum                     // a leader checks that a quorum is still responding (6.2)
+	TimerStickiness                 // no leader has been heard from for the minimum election timeout (4.2.3)
 	TimerTransfer                   // a leadership transfer times out (3.10)
-	TimerLeaseA                     // a leader's lease expires (6.4.1); two timers alternate:
-	TimerLeaseB                     // one runs while the other measures the next lease
+	TimerLeaseA                     // a leader's lease expires (6.4.1)
+	TimerLeaseB                     // alternates with TimerLeaseA: one times the current lease, the other the next
 )
 
 var timerNames = [...]string{"election", "heartbeat", "quorum", "stickiness", "transfer", "lease A", "lease B"}
 
-// String returns the name of the timer: "election", "heartbeat" and so on.
+// String returns the timer's name, such as "election" or "heartbeat".
 func (k TimerKey) String() string {
 	if int(k) < len(timerNames) {
 		return timerNames[k]
@@ -111,56 +104,55 @@ func (k TimerKey) String() string {
 	return fmt.Sprintf("timer %d", uint8(k))
 }
 
-// Timer sets or cancels the timer of a key. Setting a timer replaces the one that runs.
-// The driver draws its duration between Min and Max, both inclusive.
+// Timer sets or cancels the timer identified by Key. Setting a running timer restarts it. The driver picks a random
+// duration between Min and Max, inclusive.
 type Timer struct {
 	Key      TimerKey
 	Cancel   bool
 	Min, Max time.Duration
 }
 
-// Apply hands committed entries to the service (rule "If commitIndex > lastApplied" of
-// Figure 2). After a Start, a machine applies each index once, from 1 and without a gap,
-// unless a snapshot replaces a prefix.
+// Apply passes committed entries to the service (Figure 2, "If commitIndex > lastApplied"). After each Start, a machine
+// applies every index exactly once, in order from 1, except where a snapshot replaces a prefix of the log.
 type Apply struct {
 	After SaveSeq
-	// Snapshot, if not nil, replaces the whole state of the service before Entries are
-	// applied. Entries then continue after the snapshot.
+	// Snapshot, if not nil, replaces the service's entire state before Entries are applied. Entries must directly
+	// follow the snapshot.
 	Snapshot *Snapshot
 	Entries  []Entry
 }
 
-// Outcome is the result of a proposal, or of another request with a [Handle]. A proposal
-// has one of the first four.
+// Outcome is the result of a proposal or any other request with a [Handle]. Proposals use only Accepted, NotLeader,
+// Lost and Busy.
 type Outcome uint8
 
 const (
-	// Accepted: the command is in this leader's log at Index in Term. It is not committed
-	// yet, and may still be overwritten.
+	// Accepted means that the leader appended the command at Index in Term. The entry isn't committed yet, and may
+	// still be overwritten.
 	Accepted Outcome = iota
-	// NotLeader: the request had no effect. Leader is the current leader, if known.
+	// NotLeader means that the request had no effect because this server isn't the leader. [Answer.Leader] names the
+	// leader, if known.
 	NotLeader
-	// Lost: the server cannot report the result of an accepted command or request,
-	// because its entry was overwritten or the server no longer leads. A later leader may
-	// or may not apply it.
+	// Lost means that the result of an accepted request is unknown, because its entry was overwritten or the server
+	// lost leadership. A later leader may or may not apply it.
 	Lost
-	// Busy: the request had no effect, because the leader cannot accept it now. A retry
-	// may succeed. During a leadership transfer, Leader is the target.
+	// Busy means that the leader can't accept the request right now. It had no effect, and a retry may succeed. During
+	// a leadership transfer, [Answer.Leader] is the target.
 	Busy
-	// Done: the request was carried out.
+	// Done means that the request was carried out.
 	Done
-	// Aborted: the leader gave up the request and continues to lead.
+	// Aborted means that the server abandoned the request but is still the leader.
 	Aborted
-	// Invalid: the request had no effect, because it is impossible.
+	// Invalid means that the request is impossible and had no effect.
 	Invalid
-	// NoQuorum: the request had no effect, because too few of the new voters reply. The
-	// cluster could commit nothing until other servers restart.
+	// NoQuorum means that a membership change was rejected because too few of the new voters are responding. The
+	// cluster would be unable to commit until more came back.
 	NoQuorum
 )
 
 var outcomeNames = [...]string{"accepted", "not leader", "lost", "busy", "done", "aborted", "invalid", "no quorum"}
 
-// String returns the name of the outcome: "accepted", "not leader" and so on.
+// String returns the outcome's name, such as "accepted" or "not leader".
 func (o Outcome) String() string {
 	if int(o) < len(outcomeNames) {
 		return outcomeNames[o]
@@ -168,19 +160,19 @@ func (o Outcome) String() string {
 	return fmt.Sprintf("Outcome(%d)", uint8(o))
 }
 
-// Answer reports the outcome of a request to the client that chose its Handle.
+// Answer reports the outcome of the request identified by Handle.
 type Answer struct {
 	After   SaveSeq
 	Handle  Handle
 	Outcome Outcome
-	Index   Index // with Accepted, and with Done for a Read
-	Term    Term  // with Accepted
-	Leader  ID    // with NotLeader, Lost, Busy and Done; None if unknown
-	Lease   bool  // with Done for a Read: a lease justifies the result
+	Index   Index // set for Accepted, and for a Read that is Done
+	Term    Term  // set for Accepted
+	Leader  ID    // set for NotLeader, Lost, Busy and Done; None if unknown
+	Lease   bool  // whether a Read that is Done relied on a lease
 }
 
-// Send requests the transmission of a message to another server. To must not be the
-// sender itself: a machine counts its own vote and its own log without messages.
+// Send asks the driver to send a message to another server. A machine must not send to itself: it counts its own vote
+// and its own log directly.
 type Send struct {
 	After SaveSeq
 	To    ID

@@ -1,38 +1,33 @@
 package raft
 
-// Event is an event of a machine. A machine must handle *[Start], *[Deliver],
-// *[TimerFired], *[Saved] and *[Propose]. It may ignore
-// *[TransferLeadership], *[ChangeMembership], *[Read] and *[Compact], and then gives no
-// answer. Only a machine with rules that can be switched off needs *[SetRules].
+// Event is an input to a machine. Every machine must handle *[Start], *[Deliver], *[TimerFired], *[Saved] and
+// *[Propose]. It may ignore *[TransferLeadership], *[ChangeMembership], *[Read] and *[Compact] without answering.
+// *[SetRules] matters only to machines whose rules can be switched off.
 type Event interface{ event() }
 
-// Start is the first event of a machine, at its first start and after each crash. No
-// timer runs yet, and all earlier effects are gone. A machine that does not set its
-// election timer here never becomes a candidate.
+// Start is the first event that a machine receives, both initially and after each crash. No timers are running, and no
+// earlier effects are pending. The machine must set its election timer here, or it will never become a candidate.
 type Start struct {
-	ID ID // ID of the machine
-	// Servers are the voters of the cluster's initial configuration, in increasing order.
-	// A server that is not among them waits until it is added. A machine without
-	// membership changes may refuse to run there.
+	ID ID // this server's ID
+	// Servers lists the voters in the cluster's initial configuration, in increasing order. An unlisted server waits to
+	// be added; if its machine doesn't support membership changes, it may refuse to run.
 	Servers []ID
-	Timing  Timing // durations of the timers
-	Limits  Limits // limits of messages and of the backlog
-	// State and Log are the contents of the disk: all Saves that were reported as
-	// [Saved], and possibly later ones that were not reported yet. The machine may keep
-	// Log but must never write to its elements.
+	Timing  Timing // timer durations
+	Limits  Limits // size limits for messages and uncommitted entries
+	// State and Log are loaded from disk. They reflect every Save that was reported as [Saved], and possibly some later
+	// ones. The machine may retain Log, but must never modify its elements.
 	State HardState
 	Log   []Entry
-	// Snapshot is the last saved snapshot, or nil. Log then begins right after it, and
-	// the machine must Apply it first. A machine that never saves a snapshot never
-	// receives one.
+	// Snapshot is the most recently saved snapshot, or nil. If there is one, Log starts right after it, and the machine
+	// must Apply it first. A machine that never saves a snapshot never receives one.
 	Snapshot *Snapshot
-	// Extra is that of the last [Save] on the disk, or nil. It is read-only.
+	// Extra is the [Save.Extra] most recently written to disk, or nil. It is read-only.
 	Extra []byte
 	// Without names the rules that are switched off, as in [SetRules].
 	Without []string
 }
 
-// Deliver hands over a message. Messages can be delayed, duplicated and reordered.
+// Deliver carries a message from another server. Messages may be delayed, duplicated or reordered.
 type Deliver struct {
 	From     ID
 	Msg      Message
@@ -46,107 +41,98 @@ type Deliver struct {
 // cancelled does not fire.
 type TimerFired struct {
 	Key TimerKey
-	// DiskFull is true while the disk refuses writes and the driver keeps the Saves for later.
-	// It is false for a disk that is only slow. A machine may ignore it.
+	// DiskFull is true while the disk is rejecting writes and the driver is queueing Saves. It's false if the disk is
+	// merely slow. A machine may ignore it.
 	DiskFull bool
 }
 
-// Saved reports that all Saves up to and including Seq are durable. There is no report if
-// all of them are Quiet (see [Save]).
+// Saved reports that all Saves up to and including Seq are durable. The driver skips it if all the newly durable Saves
+// are [Save.Quiet].
 type Saved struct{ Seq SaveSeq }
 
-// Propose requests that a leader append commands to the log, in this order.
+// Propose asks a leader to append commands to its log, in order.
 type Propose struct {
-	Proposals []Proposal // the caller keeps the slice, and gives away each Data
+	Proposals []Proposal // the caller keeps the slice, but gives up ownership of each Data
 }
 
-// Proposal is one command. Each proposal gets an immediate [Answer] with its Handle. An
-// accepted proposal gets [Lost] as a second one if its entry may be overwritten. There is
-// no answer when it commits.
+// Proposal is a command to replicate. The machine immediately responds with an [Answer] for its Handle. An accepted
+// proposal gets a second answer, [Lost], if its entry might be overwritten. There is no answer when it commits.
 type Proposal struct {
-	Handle Handle // chosen by the proposer, unique among its open proposals
-	Data   []byte // the command, immutable
+	Handle Handle // chosen by the proposer, unique among its pending proposals
+	Data   []byte // the command; must not be modified
 }
 
-// Handle connects an [Answer] with its request.
+// Handle matches an [Answer] to its request.
 type Handle uint64
 
-// TransferLeadership requests that a leader hand over to another server (dissertation,
-// 3.10). The leader brings that server's log up to date, accepts no proposals meanwhile,
-// and then tells it to start an election immediately.
+// TransferLeadership asks a leader to hand over to another server (dissertation, 3.10). The leader stops accepting
+// proposals, brings the target's log up to date, and tells it to start an election immediately.
 //
-// There is one [Answer]:
+// The machine responds with one [Answer]:
 //
-//   - Done: Leader, the target server, starts an election with the consent of this server,
-//     which is a follower from now on.
-//   - Aborted: the transfer did not finish within an election timeout. This server still
-//     leads.
-//   - Lost: another election came first.
-//   - NotLeader: this server does not lead.
+//   - Done: the target, given in Leader, has started an election with this server's consent. This server is now a
+//     follower.
+//   - Aborted: the transfer didn't finish within an election timeout. This server is still the leader.
+//   - Lost: another election intervened.
+//   - NotLeader: this server isn't the leader.
 //   - Busy: another transfer is in progress.
-//   - Invalid: To cannot become leader.
+//   - Invalid: To can't become leader.
 type TransferLeadership struct {
 	Handle Handle
 	To     ID // None lets the leader choose
 }
 
-// Read requests the index from which on the service's state may answer a query that
-// arrives now. Reads are then linearizable without a log entry (section 8; dissertation,
-// 6.4).
+// Read asks for a read index: the index that the service must have applied before it answers a query arriving now. This
+// makes reads linearizable without a log entry (section 8; dissertation, 6.4).
 //
-// There is one [Answer]:
+// The machine responds with one [Answer]:
 //
-//   - Done: the query may read the state once this server has applied all entries up to
-//     Index, even if it loses its leadership in the meantime.
+//   - Done: the query may proceed once this server has applied all entries up to Index, even if it loses leadership in
+//     the meantime.
 //   - NotLeader: the request had no effect.
-//   - Lost: this server lost its leadership before it could confirm that it still led when
-//     the query arrived.
+//   - Lost: this server stepped down before it could confirm that it was still the leader when the query arrived.
 type Read struct {
 	Handle Handle
-	// Lease allows a leader to answer immediately while it holds a lease (dissertation,
-	// 6.4.1). This is correct if the speeds of the clocks differ less than [Timing.Lease]
-	// allows, and if expired timers fire before the read. Without a lease, the leader
-	// asks a majority, as for other reads.
+	// Lease lets a leader answer immediately while it holds a lease (dissertation, 6.4.1). This is safe as long as
+	// clock drift stays within what [Timing.Lease] allows, and expired timers fire before the read. A leader without a
+	// lease falls back to checking with a majority.
 	Lease bool
 }
 
-// Compact hands over the service's state after the entry at Index, which this machine has
-// applied. The machine may replace the log up to there by a [Snapshot] (section 7). It
-// ignores an Index that it has not applied yet, or that a snapshot already covers. There
-// is no answer.
+// Compact gives the machine the service's state as of Index, so that it can replace the log up to that entry with a
+// [Snapshot] (section 7). The machine ignores an Index that it hasn't applied yet, or that a snapshot already covers.
+// There is no answer.
 type Compact struct {
 	Index Index
-	State []byte // encoded state, immutable
+	State []byte // the encoded state; must not be modified
 }
 
-// ChangeMembership requests a change of the cluster's membership from a leader. If the
-// voters differ by more than one server, the leader uses joint consensus (section 6),
-// otherwise a single entry (dissertation, chapter 4). A new voter must be a learner
-// first, and must have caught up.
+// ChangeMembership asks a leader to change the cluster's membership. The leader uses joint consensus (section 6) if the
+// voters differ by more than one server, and a single entry otherwise (dissertation, chapter 4). A new voter must first
+// join as a learner and catch up.
 //
-// There is one [Answer], or Accepted and then a second one:
+// The machine responds with one final [Answer], which may be preceded by Accepted:
 //
-//   - Accepted: the change is in the log at Index and in force (except in a
-//     [ConfigOnApply]), but not committed yet.
+//   - Accepted: the change is in the log at Index but isn't committed yet. It's already in effect, unless the machine
+//     implements [ConfigOnApply].
 //   - Done: the new configuration is committed, or there was nothing to change.
-//   - Lost: the leader cannot report whether an accepted change committed.
-//   - Busy: another change or a transfer is in progress, a new voter has not caught up,
-//     or this leader has not committed an entry of its term yet.
-//   - NotLeader: this server does not lead.
-//   - Invalid: the lists are no valid configuration, or a new voter is no learner.
-//   - NoQuorum: fewer than a majority of the new voters reply.
+//   - Lost: the server can't tell whether an accepted change committed.
+//   - Busy: another change or a transfer is in progress, a new voter hasn't caught up, or the leader hasn't yet
+//     committed an entry from its own term.
+//   - NotLeader: this server isn't the leader.
+//   - Invalid: the configuration is invalid, or a new voter isn't a learner.
+//   - NoQuorum: fewer than a majority of the new voters are responding.
 type ChangeMembership struct {
 	Handle   Handle
-	Voters   []ID // the new voters, in increasing order; given away
+	Voters   []ID // the new voters, in increasing order; the machine takes ownership
 	Learners []ID
-	Joint    bool // use joint consensus in any case
-	// Force allows a change although a new voter has not caught up, or although the
-	// cluster loses its quorum.
+	Joint    bool // use joint consensus even for a single-server change
+	// Force allows the change even if a new voter hasn't caught up or the cluster would lose its quorum.
 	Force bool
 }
 
-// SetRules switches rules off while the machine runs: the rules named in Without are off,
-// and all others are on. A machine ignores names that it does not know.
+// SetRules switches off the rules named in Without, and switches on all others, in a running machine. Unknown names are
+// ignored.
 type SetRules struct{ Without []string }
 
 func (*Start) event()              {}

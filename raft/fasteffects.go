@@ -1,17 +1,15 @@
 package raft
 
-// The methods in this file add effects with fewer copies and allocations. Our own Raft uses them for
-// speed. Any other machine can ignore them, because the plain methods in effect.go do the same.
+// The methods in this file add effects with less copying and allocation. Our own Raft uses them for speed. Other
+// machines can use the simpler equivalents in effect.go.
 
-// Each New method appends an empty element and returns a pointer to it. The caller fills
-// it in place, because copying elements would dominate the cost of a step. The pointer is
-// valid until the next element is appended to the same list; a pointer to a message stays
-// valid.
+// Each New method appends a zeroed element and returns a pointer for the caller to fill in, because copying elements
+// would dominate the cost of a step.
 //
-// NewSave and NewApply clear an old element field by field, because WebAssembly calls its
-// runtime to clear a large struct. TestReusedEffectsKeepNoOldData fails if they miss a field.
+// NewSave and NewApply clear a reused element field by field, because zeroing a large struct takes a runtime call in
+// WebAssembly. TestReusedEffectsKeepNoOldData fails if they miss a field.
 
-// NewSave appends a Save.
+// NewSave appends an empty Save. The returned pointer is valid until the next append to Saves.
 func (e *Effects) NewSave() *Save {
 	n := len(e.Saves)
 	if n == cap(e.Saves) {
@@ -30,7 +28,7 @@ func (e *Effects) NewSave() *Save {
 	return s
 }
 
-// NewApply appends an Apply.
+// NewApply appends an empty Apply. The returned pointer is valid until the next append to Applies.
 func (e *Effects) NewApply() *Apply {
 	n := len(e.Applies)
 	if n == cap(e.Applies) {
@@ -45,44 +43,43 @@ func (e *Effects) NewApply() *Apply {
 	return a
 }
 
-// NewAppendEntries appends a Send with an empty AppendEntries and returns the message.
-// The messages share allocations. The caller must not write to the elements of Entries
-// afterwards.
+// NewAppendEntries sends an empty, batch-allocated AppendEntries, and returns it for the caller to fill in. The pointer
+// stays valid. The elements of Entries must not be modified afterwards.
 func (e *Effects) NewAppendEntries(to ID, after SaveSeq) *AppendEntries {
-	m := allocate(&e.appends)
+	m := allocate(&e.appendRequests)
 	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: m})
 	return m
 }
 
-// SendRequestVote appends a Send of a copy of m. The copies share allocations.
+// SendRequestVote is like [Effects.Send], but sends a batch-allocated copy of m.
 func (e *Effects) SendRequestVote(to ID, after SaveSeq, m RequestVote) {
-	p := allocate(&e.votes)
+	p := allocate(&e.voteRequests)
 	*p = m
 	e.Send(to, after, p)
 }
 
-// SendRequestVoteReply appends a Send of a copy of m. The copies share allocations.
+// SendRequestVoteReply is like [Effects.Send], but sends a batch-allocated copy of m.
 func (e *Effects) SendRequestVoteReply(to ID, after SaveSeq, m RequestVoteReply) {
-	p := allocate(&e.voted)
+	p := allocate(&e.voteReplies)
 	*p = m
 	e.Send(to, after, p)
 }
 
-// SendAppendEntries appends a Send of a copy of m. The copies share allocations. The
-// caller must not write to the elements of m.Entries afterwards.
+// SendAppendEntries is like [Effects.Send], but sends a batch-allocated copy of m. The elements of m.Entries must not
+// be modified afterwards.
 func (e *Effects) SendAppendEntries(to ID, after SaveSeq, m AppendEntries) {
 	*e.NewAppendEntries(to, after) = m
 }
 
-// SendAppendEntriesReply appends a Send of a copy of m. If m equals the previous reply,
-// both Sends share one copy: the followers of a leader often send equal replies.
+// SendAppendEntriesReply is like [Effects.Send], but sends a batch-allocated copy of m. Followers often send identical
+// replies, so it reuses the previous copy if that equals m.
 func (e *Effects) SendAppendEntriesReply(to ID, after SaveSeq, m AppendEntriesReply) {
-	k := len(e.appendeds.chunk) - 1
-	if k < 0 || !e.appendeds.chunk[k].equals(&m) {
-		*allocate(&e.appendeds) = m
-		k = len(e.appendeds.chunk) - 1
+	k := len(e.appendReplies.chunk) - 1
+	if k < 0 || !e.appendReplies.chunk[k].equals(&m) {
+		*allocate(&e.appendReplies) = m
+		k = len(e.appendReplies.chunk) - 1
 	}
-	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: &e.appendeds.chunk[k]})
+	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: &e.appendReplies.chunk[k]})
 }
 
 // equals is like ==, but the compiler can inline it.
@@ -95,20 +92,19 @@ func (m *AppendEntriesReply) equals(o *AppendEntriesReply) bool {
 // stays in memory as long as any message in it is referenced.
 type arena[T any] struct{ chunk []T }
 
-// The first chunk has 63 messages, which fill a page of 4 KiB except for the word that
-// the allocator adds. Each further chunk is twice as large as the previous one, up to
-// 1008 messages.
+// Chunks double in length from minChunkLen up to maxChunkLen. The first chunk's 63 messages fit in a 4 KiB page, with
+// space left for the allocator's header.
 const (
-	firstChunk   = 63
-	largestChunk = 16 * firstChunk
+	minChunkLen = 63
+	maxChunkLen = 16 * minChunkLen
 )
 
-// allocate returns a pointer to a new zero value. As a method, it would be compiled again in every
-// package that imports this one.
+// allocate returns a pointer to a new zero value. It isn't a method, because a method would be recompiled in every
+// importing package.
 func allocate[T any](a *arena[T]) *T {
 	n := len(a.chunk)
 	if n == cap(a.chunk) {
-		a.chunk = make([]T, min(max(2*n, firstChunk), largestChunk))[:0]
+		a.chunk = make([]T, min(max(2*n, minChunkLen), maxChunkLen))[:0]
 		n = 0
 	}
 	a.chunk = a.chunk[:n+1]

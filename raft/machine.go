@@ -1,61 +1,53 @@
 package raft
 
-// Machine is a consensus node: a deterministic state machine. Step must not block, read a
-// clock, draw random numbers or start a goroutine. It writes all requests to its driver
-// into out. A machine holds no function values, channels, locks or shared sources,
-// because Clone could not copy them.
+// Machine is a consensus node, written as a deterministic state machine. Step must not block, read a clock, generate
+// random numbers or start goroutines; it asks the driver for what it needs through [Effects]. A machine must not hold
+// function values, channels, locks or shared resources, because Clone couldn't copy them.
 //
-// Only one goroutine at a time may use a machine.
+// A Machine isn't safe for concurrent use.
 type Machine interface {
-	// Step handles one event. The caller owns the event and everything in it, and the
-	// machine must not keep it. The exceptions are entries, their Data and messages: they
-	// are immutable, and the machine may keep them. out is empty at the call, and the
-	// caller reads it afterwards. The machine keeps no reference to out.
+	// Step handles one event and adds its effects to out, which starts empty. The machine must not retain out, ev or
+	// anything that ev refers to. The exceptions are entries, their Data and messages, which are immutable and may be
+	// retained.
 	Step(ev Event, out *Effects)
 
-	// Clone returns a machine with the same behavior. The two share only memory that
-	// neither writes.
+	// Clone returns an independent copy that behaves identically. The two may share memory only if neither modifies it.
 	Clone() Machine
 
-	// AppendState appends a canonical encoding of all state that affects later steps. Two
-	// machines with equal encodings behave alike.
+	// AppendState appends a canonical encoding of all state that affects later steps. Two machines with equal encodings
+	// must behave identically.
 	AppendState(b []byte) []byte
 
-	// Inspect overwrites *st and reuses the slices that [Status.Reset] keeps. It assigns
-	// Log and the lists of Config and never appends to them, because their memory may
-	// belong to a machine. Users, checkers and the visualizer read the result, which is
-	// valid until the next Step.
+	// Inspect overwrites *st with the machine's state, for users, the checkers and the visualizer. The result is valid
+	// until the next Step. Inspect reuses the slices that [Status.Reset] keeps, but must assign Log and Config's slices
+	// rather than append to them, because they may alias a machine's memory.
 	Inspect(st *Status)
 }
 
-// ConfigOnApply is a machine that uses a configuration once it has applied the entry, as
-// etcd does. Other machines use it as soon as it is in their log (§6). The checkers count
-// majorities accordingly.
+// ConfigOnApply marks a machine that adopts a configuration when it applies the entry, as etcd does, rather than as
+// soon as the entry is in its log (§6). The checkers count majorities accordingly.
 //
-// A candidate or leader must have applied all configurations in its log except the last,
-// also after a restart.
+// A candidate or leader must have applied all but the last configuration in its log, even after a restart.
 type ConfigOnApply interface {
 	Machine
-	// ConfigOnApply only marks the machine. Drivers do not call it.
+	// ConfigOnApply is a marker method. Drivers don't call it.
 	ConfigOnApply()
 }
 
-// Implementation creates the machines of one Raft: that of package raft/core, or a
-// student's.
+// Implementation describes a Raft implementation, such as raft/core or a student's, and creates its machines.
 type Implementation struct {
 	// Name identifies the implementation to users.
 	Name string
-	// New returns a machine before its first event, which is *Start. It must already
-	// support Clone and Inspect.
+	// New returns a fresh machine. Clone and Inspect must work on it even before it receives *Start.
 	New func() Machine
 	// Rules lists the rules that this implementation can switch off. It may be empty.
 	Rules []Rule
 }
 
-// Feature is an optional service of a machine, beyond the log and elections.
+// Feature is an optional capability beyond log replication and elections.
 type Feature string
 
-// The features, each with the event or the field of [Start] that requests it.
+// The features, and the events or settings that exercise them.
 const (
 	NeedsLimits     Feature = "limits"     // Start.Limits
 	NeedsSlowDisks  Feature = "slow disks" // Deliver.DiskSlow

@@ -1,9 +1,8 @@
 package raft
 
-// Message is a message between servers. Figure 2 defines *[RequestVote] and
-// *[AppendEntries], each with its reply. A node may ignore the others: *[PreVote],
-// *[InstallSnapshot], their replies, and *[TimeoutNow]. A sent message is immutable,
-// because sender, network, receiver and trace share it. [Deliver] names its sender.
+// Message is a message between servers. Figure 2 defines *[RequestVote] and *[AppendEntries], each with its reply. A
+// node may ignore the others: *[PreVote], *[InstallSnapshot], their replies, and *[TimeoutNow]. A message must not be
+// modified once sent, because the sender, network, receiver and trace all share it. The sender's ID is in [Deliver].
 type Message interface {
 	// Kind returns the type of the message.
 	Kind() MessageKind
@@ -15,7 +14,7 @@ type Message interface {
 	message()
 }
 
-// MessageKind is a type of message. Its values are part of the encoding.
+// MessageKind identifies a message's type. Its values are part of the wire format.
 type MessageKind uint8
 
 // The kinds of messages.
@@ -31,7 +30,7 @@ const (
 	KindInstallSnapshotReply
 )
 
-// String returns the paper's name of the RPC, with "Reply" for its results.
+// String returns the RPC's name as in the paper, with the suffix "Reply" for a reply.
 func (k MessageKind) String() string {
 	switch k {
 	case KindRequestVote:
@@ -67,29 +66,28 @@ type RequestVote struct {
 	Transfer bool
 }
 
-// RequestVoteReply answers a RequestVote.
+// RequestVoteReply is the reply to a [RequestVote].
 type RequestVoteReply struct {
-	Term    Term // the voter's term, at least that of the request
-	Granted bool // whether the sender votes for the candidate in Term
+	Term    Term // the voter's term, which is at least the request's
+	Granted bool // whether the candidate received the vote in Term
 }
 
-// PreVote asks whether the receiver would vote for the sender in the term after Term
-// (dissertation, 9.6). It changes no state of the receiver, not even its term.
+// PreVote asks whether the receiver would vote for the sender in Term+1 (dissertation, 9.6). It doesn't change the
+// receiver's state, not even its term.
 type PreVote struct {
 	Term      Term
 	LastIndex Index // index of the sender's last log entry
 	LastTerm  Term  // term of that entry
 }
 
-// PreVoteReply answers a PreVote.
+// PreVoteReply is the reply to a [PreVote].
 type PreVoteReply struct {
 	Term    Term // the sender's term, which may be lower or higher than Asked
-	Asked   Term // Term of the PreVote that this reply belongs to
+	Asked   Term // echoes the request's Term
 	Granted bool
 }
 
-// TimeoutNow is a leader's request that the receiver start an election immediately and
-// take over (dissertation, 3.10).
+// TimeoutNow tells the target of a leadership transfer to start an election immediately (dissertation, 3.10).
 type TimeoutNow struct{ Term Term }
 
 // InstallSnapshot carries a chunk of a snapshot to a follower that needs entries which
@@ -100,20 +98,20 @@ type InstallSnapshot struct {
 	LastIndex Index  // last index that the snapshot covers
 	LastTerm  Term   // term of the entry at LastIndex
 	Config    Config // configuration at LastIndex
-	Size      uint64 // size of the snapshot's data, in bytes
-	Offset    uint64 // position of Data in the snapshot's data
+	Size      uint64 // total size of the snapshot's data, in bytes
+	Offset    uint64 // byte offset of this chunk within the snapshot
 	Data      []byte
 }
 
-// InstallSnapshotReply answers an InstallSnapshot while the snapshot is incomplete. A follower
-// that has the complete snapshot, or does not need it, sends an [AppendEntriesReply] with the
-// snapshot's LastIndex, once that state is durable. Either reply can refuse a request of an old
-// term, and then has only Term. So a machine that sends no chunks does not need this type.
+// InstallSnapshotReply is the reply to an [InstallSnapshot] while the snapshot is still incomplete. A follower that has
+// the whole snapshot, or doesn't need it, instead sends an [AppendEntriesReply] for the snapshot's LastIndex, once that
+// state is durable. Either type can reject a request from a stale term, by setting only Term. A machine that sends
+// snapshots whole therefore doesn't need this type.
 type InstallSnapshotReply struct {
 	Term      Term
-	LastIndex Index  // as in the request
-	Offset    uint64 // as in the request
-	Have      uint64 // bytes of the snapshot that the sender holds
+	LastIndex Index  // echoes the request
+	Offset    uint64 // echoes the request
+	Have      uint64 // number of snapshot bytes that the follower holds
 }
 
 // AppendEntries replicates entries. Without entries it is a heartbeat (Figure 2).
@@ -122,45 +120,42 @@ type AppendEntries struct {
 	PrevIndex Index // index of the entry just before Entries
 	PrevTerm  Term  // term of that entry
 	Commit    Index // the leader's commit index
-	// Round counts the rounds of heartbeats in which the leader of this term asks for
-	// confirmation. The reply echoes it. So the leader knows for each reply the earliest
-	// time at which the follower still followed it. A leader without log-free reads may
-	// leave it 0.
+	// Round numbers the heartbeat rounds that the leader uses to confirm its leadership in this term. The reply echoes
+	// it, proving that the follower still recognised the leader after that round began. A leader that sends all reads
+	// through the log may leave it 0.
 	Round uint64
 	// Entries may have spare capacity, which belongs to the sender: copy the slice before
 	// you append to it.
 	Entries []Entry
 }
 
-// AppendEntriesReply answers an AppendEntries.
+// AppendEntriesReply is the reply to an [AppendEntries].
 //
-// The refusal of a request of an old term has only Term. Its receiver may lead that term by
-// now, and would apply the Index or Round of the old request to its new ones.
+// When rejecting a request from a stale term, set only Term. The receiver may have become leader of the newer term by
+// now, and would mistake an old Index or Round for a current one.
 type AppendEntriesReply struct {
 	Term    Term
 	Success bool
-	// Index is, on success, the last index at which the follower's durable log is known
-	// to match the leader's: PrevIndex plus the number of entries. After a failed consistency
-	// check it echoes PrevIndex, so that the leader can tell which probe failed.
+	// On success, Index is the last index at which the follower's durable log is known to match the leader's: PrevIndex
+	// plus the number of entries. After a failed consistency check it echoes PrevIndex, so that the leader can tell
+	// which probe failed.
 	Index Index
-	// ConflictTerm is, on failure, the term of the follower's entry at PrevIndex, or 0 if
-	// its log is shorter. ConflictIndex is the first index of that term in the follower's
-	// log, or the follower's last index plus 1. The leader uses them to skip a whole term
-	// at a time (end of section 5.3).
+	// On failure, ConflictTerm is the term of the follower's entry at PrevIndex, and ConflictIndex is the follower's
+	// first index with that term. If its log is too short, they are 0 and its last index plus 1. They let the leader
+	// skip a whole term at a time (end of section 5.3).
 	//
-	// On success both are 0, except in an early reply, which a follower sends during a slow
-	// write. It has the follower's last index plus 1 in ConflictIndex, and its Index may be
-	// less than the request asked for.
+	// On success both are 0, unless the follower is replying early during a slow write. In that case ConflictIndex is
+	// its last index plus 1, and Index may not cover the whole request.
 	ConflictTerm  Term
 	ConflictIndex Index
-	Round         uint64 // Round of the AppendEntries that this reply belongs to
+	Round         uint64 // echoes the request's Round
 }
 
-// RefusesTerm reports whether the reply refuses a request because of its old term. No other
-// refusal has the Index 0, because all logs match there.
+// RefusesTerm reports whether the request was rejected for its stale term. No other rejection has an Index of 0,
+// because all logs match there.
 func (m *AppendEntriesReply) RefusesTerm() bool { return !m.Success && m.Index == 0 }
 
-// RefusesTerm reports whether the reply refuses a request because of its old term.
+// RefusesTerm reports whether the request was rejected for its stale term.
 func (m *InstallSnapshotReply) RefusesTerm() bool { return m.LastIndex == 0 }
 
 // Kind returns KindRequestVote.

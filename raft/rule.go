@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// RuleKind is the worst consequence of switching a rule off.
+// RuleKind classifies a rule by the worst consequence of switching it off.
 type RuleKind string
 
 // The kinds of rules.
@@ -16,32 +16,30 @@ const (
 	Cost     RuleKind = "cost"     // the same work takes more time or messages
 )
 
-// Rule describes one rule of the algorithm that can be switched off, to show the fault
-// that it prevents. Package netsim/cluster/lesson has a scenario of this fault under the
-// name of each rule of safety or liveness.
+// Rule describes a rule of the algorithm that can be switched off to demonstrate the failure it prevents. For each
+// safety or liveness rule, package netsim/cluster/lesson has a scenario of the same name that shows the failure.
 type Rule struct {
-	Name    string   // argument of --without: lower case, words joined by "-"
+	Name    string   // lower-case, hyphenated name, as passed to --without
 	Kind    RuleKind // worst consequence of switching it off
 	Layer   string   // "raft", "kv server" or "kv client"
 	Defends string   // the property that the rule protects; a run without it may violate a dependent property first
-	Section string   // section of the paper or the dissertation that states it, e.g. "§5.4.1"
+	Section string   // where the paper or dissertation states it, such as "§5.4.1"
 	Summary string   // the rule in one sentence
-	// Needs is the feature that a driver must use for the rule to matter, or empty. A
-	// driver offers only the rules whose feature it uses.
+	// Needs is the feature that the rule depends on, if any. A driver offers the rule only if it uses that feature.
 	Needs Feature
-	// Site is the place at which the code checks the rule, as a file of its module and a
-	// function: "raft/core/commit.go:advanceCommit". It may be empty.
+	// Site optionally says where the code consults the rule, as a module-relative path and a function name:
+	// "raft/core/commit.go:advanceCommit".
 	Site string
 }
 
-// RuleTable lists the rules of one kind of machine. Fill it in the declarations of
-// package variables. After that, any number of goroutines may read it.
+// RuleTable lists the rules for one kind of machine. Populate it in package-level variable declarations. After that,
+// it's safe for concurrent reads.
 type RuleTable struct {
-	Layer string // the Layer of all its rules
+	Layer string // copied into each rule by Add
 	rules []Rule
 }
 
-// RuleID is the position of a rule in its [RuleTable].
+// RuleID is a rule's index in its [RuleTable].
 type RuleID uint
 
 // Add appends a rule to the table, and returns its ID for [RuleSet.On].
@@ -51,11 +49,11 @@ func (t *RuleTable) Add(r Rule) RuleID {
 	return RuleID(len(t.rules) - 1)
 }
 
-// Rules returns the rules in the order of their addition. The caller owns the slice.
+// Rules returns the rules in the order they were added. The caller owns the slice.
 func (t *RuleTable) Rules() []Rule { return slices.Clone(t.rules) }
 
-// Without returns the set in which the named rules are off. It ignores unknown names,
-// which belong to other layers.
+// Without returns a RuleSet with the named rules switched off. It ignores unknown names, since they may belong to other
+// layers.
 func (t *RuleTable) Without(names []string) RuleSet {
 	var off []byte
 	for i := range t.rules {
@@ -67,8 +65,7 @@ func (t *RuleTable) Without(names []string) RuleSet {
 	return RuleSet{string(off)}
 }
 
-// AppendOff appends the names of the rules that are off in s, in the order of the table.
-// The set must come from this table.
+// AppendOff appends the names of the rules that are off in s, in table order. The set must come from this table.
 func (t *RuleTable) AppendOff(names []string, s RuleSet) []string {
 	for i := 0; i < len(s.off); i++ {
 		i += strings.IndexByte(s.off[i:], 1)
@@ -77,20 +74,19 @@ func (t *RuleTable) AppendOff(names []string, s RuleSet) []string {
 	return names
 }
 
-// RuleSet states which rules of a [RuleTable] are in force: in the zero value, all are. It
-// holds any number of rules. It is immutable, so that clones can share it, and comparable
-// with ==.
+// RuleSet records which rules in a [RuleTable] are switched on, for a table of any size. The zero value has every rule
+// on. A RuleSet is immutable, so clones can share it, and is comparable with ==.
 type RuleSet struct {
-	off string // a byte for each rule, 1 if it is off; ends with the last such rule
+	off string // one byte per rule, 1 if it's off; no trailing zeros
 }
 
-// On reports whether a rule is in force.
+// On reports whether rule r is switched on.
 func (s RuleSet) On(r RuleID) bool { return r >= RuleID(len(s.off)) || s.off[r] == 0 }
 
-// AllOn reports whether all rules are in force.
+// AllOn reports whether every rule is switched on.
 func (s RuleSet) AllOn() bool { return s.off == "" }
 
-// AppendState appends the set for [Machine.AppendState].
+// AppendState appends the set's encoding, for use in [Machine.AppendState].
 func (s RuleSet) AppendState(b []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s.off))), s.off...)
 }

@@ -1,6 +1,6 @@
 package raft
 
-// Role is the state of a server in its term (section 5.1).
+// Role says whether a server is a follower, candidate or leader (section 5.1).
 type Role uint8
 
 // The roles.
@@ -23,8 +23,8 @@ func (r Role) String() string {
 	return "unknown role"
 }
 
-// Status describes the state of a machine. Checkers judge the effects first and use the
-// status for diagnosis. The interface shows all of it.
+// Status describes a machine's state, all of which the visualizer shows. The checkers rely mainly on effects, and use
+// the status for diagnosis.
 type Status struct {
 	ID      ID
 	Role    Role
@@ -33,73 +33,67 @@ type Status struct {
 	Leader  ID    // leader of Term, if known
 	Commit  Index // commit index
 	Applied Index // last index handed to the service
-	// Log is the log in memory. Log[0] has index First, or 1 if First is 0. It is
-	// read-only and valid until the machine's next Step, because its memory may belong to
-	// the machine. So Inspect assigns it, and never appends to the old value (Log[:0]).
+	// Log is the in-memory log. Log[0] has index First, or 1 if First is 0. It may alias the machine's memory, so it's
+	// read-only and valid only until the next Step. For the same reason, Inspect must assign it rather than append to
+	// Log[:0].
 	Log   []Entry
 	First Index
-	// NoLog is set by callers that do not need Log. A machine that would have to build
-	// Log may then leave it nil, and Last and Entry find no entries.
+	// NoLog is set by callers that don't need Log. A machine that would have to build Log may leave it nil instead, in
+	// which case Last and Entry see no entries.
 	NoLog bool
-	// Snapshot covers the log before First; its Index is 0 if there is none. Incoming is
-	// a snapshot in transfer to this server, and Have the number of bytes received.
+	// Snapshot covers the log before First; its Index is 0 if there is none. Incoming is the snapshot being received,
+	// and Have counts the bytes received so far.
 	Snapshot, Incoming SnapshotStatus
 	Have               int
-	// Votes lists the servers that granted a candidate their vote, including itself.
+	// Votes lists the servers that voted for this candidate, including itself.
 	Votes []ID
 	// PreVotes lists the servers that granted a pre-vote, including this server. It is
 	// set during a pre-vote (dissertation, 9.6), by a follower or by a candidate whose
 	// election timed out.
 	PreVotes []ID
-	// Sticky means that the server ignores vote requests, because it leads, heard from a
-	// leader within the minimum election timeout, or has just restarted (dissertation,
-	// 4.2.3).
+	// Sticky means that the server is ignoring vote requests, because it's the leader, has heard from one within the
+	// minimum election timeout, or has just restarted (dissertation, 4.2.3).
 	Sticky bool
-	// Peers is a leader's view of the other servers, by increasing ID. It is empty for
-	// other roles.
+	// Peers is a leader's view of the other servers, sorted by ID. It is empty for other roles.
 	Peers []PeerStatus
-	// Uncommitted is the size of a leader's uncommitted commands, in bytes. The leader
-	// accepts no more at UncommittedLimit.
+	// Uncommitted is the total size of a leader's uncommitted commands, in bytes. The leader rejects proposals once it
+	// reaches UncommittedLimit.
 	Uncommitted, UncommittedLimit int
-	// Window is the maximum number of appends with entries that are in flight to a
-	// follower, or 0 for no limit.
+	// Window is the maximum number of non-empty AppendEntries in flight per follower, or 0 for no limit.
 	Window int
-	// Reads is the number of reads that wait until the leader confirms its leadership.
-	// Lease means that it holds a lease and answers lease reads immediately. The lease
-	// ends when the timer LeaseEnds fires, unless the leader extends it before.
+	// Reads counts the reads waiting for the leader to confirm its leadership. Lease means that it holds a lease and
+	// can answer lease reads immediately. Unless extended, the lease expires when the timer LeaseEnds fires.
 	Reads     int
 	Lease     bool
 	LeaseEnds TimerKey
 	// Transferee is the target of a leadership transfer, or None.
 	Transferee ID
-	// Yielding is true while a leader sends nothing because disks hang, so that another
-	// server can take over.
+	// Yielding is true while a leader stays silent because disk writes are hanging, so that another server can take
+	// over.
 	Yielding bool
-	// Config is the configuration in force, and ConfigIndex the index of its entry, or 0
-	// for the initial one. It is committed if ConfigIndex is at most Commit. Config has
-	// no voters if a machine does not support membership changes.
+	// Config is the configuration in effect. ConfigIndex is its log index, or 0 for the initial configuration; it's
+	// committed if ConfigIndex <= Commit. Config has no voters if the machine doesn't support membership changes.
 	Config      Config
 	ConfigIndex Index
-	// Quorum is the size of a majority; in joint consensus, of a majority of
-	// Config.Voters.
+	// Quorum is the size of a majority. During joint consensus, it refers to Config.Voters only.
 	Quorum int
 	// LastSave is the last Save that the machine requested, and DurableSave the last one
 	// that it knows to be durable.
 	LastSave, DurableSave SaveSeq
-	// Without lists the rules that are switched off, in the order of the table of rules.
+	// Without lists the rules that are switched off, in [RuleTable] order.
 	Without []string
 }
 
-// FirstIndex returns the index of the first entry in memory. If there is none, it returns
-// the index of the next entry to come.
+// FirstIndex returns the index of the first entry in memory or, if there is none, the index that the next entry will
+// get.
 func (st *Status) FirstIndex() Index { return max(st.First, 1) }
 
-// Last returns the index of the last entry, or of the snapshot if that covers the whole
-// log. With NoLog it may return FirstIndex less one.
+// Last returns the index of the last entry, or of the snapshot if that covers the whole log. If NoLog is set, it may
+// return FirstIndex()-1.
 func (st *Status) Last() Index { return st.FirstIndex() + Index(len(st.Log)) - 1 }
 
-// Entry returns the entry at an index, or nil if it is not in memory: before FirstIndex
-// or after Last. With NoLog it may return nil for all.
+// Entry returns the entry at index i, or nil if i is before FirstIndex or after Last. If NoLog is set, it may always
+// return nil.
 func (st *Status) Entry(i Index) *Entry {
 	if i < st.FirstIndex() || i > st.Last() {
 		return nil
@@ -107,7 +101,7 @@ func (st *Status) Entry(i Index) *Entry {
 	return &st.Log[i-st.FirstIndex()]
 }
 
-// Reset clears all fields except NoLog, and keeps the memory of the slices for Inspect.
+// Reset clears all fields except NoLog. Votes, PreVotes, Peers and Without keep their capacity for Inspect to reuse.
 func (st *Status) Reset() {
 	*st = Status{NoLog: st.NoLog, Votes: st.Votes[:0], PreVotes: st.PreVotes[:0], Peers: st.Peers[:0], Without: st.Without[:0]}
 }
@@ -116,17 +110,17 @@ func (st *Status) Reset() {
 type SnapshotStatus struct {
 	Index Index
 	Term  Term
-	Size  int // bytes of data
+	Size  int // length of the data, in bytes
 }
 
-// PeerState is a leader's mode of replication to one follower.
+// PeerState says how a leader is replicating to a follower.
 type PeerState uint8
 
-// The states of a follower as its leader sees it.
+// The replication states.
 const (
-	PeerProbe     PeerState = iota // the last matching index is unknown; one message at a time
-	PeerReplicate                  // entries are sent before earlier ones are acknowledged
-	PeerSnapshot                   // the follower needs entries that only a snapshot contains
+	PeerProbe     PeerState = iota // the match index is unknown, so the leader sends one message at a time
+	PeerReplicate                  // entries are pipelined without waiting for acknowledgements
+	PeerSnapshot                   // the follower needs entries that have been compacted
 )
 
 // String returns "probe", "replicate" or "snapshot".
@@ -148,14 +142,14 @@ type PeerStatus struct {
 	ID       ID
 	Match    Index // highest index known to be replicated
 	Next     Index // next index to send
-	InFlight int   // appends with entries that are sent and not acknowledged
-	// Active means that the follower replied since the leader's last check of its quorum.
+	InFlight int   // number of unacknowledged, non-empty AppendEntries
+	// Active means that the follower has replied since the leader's last quorum check.
 	Active bool
-	// Silent means that the follower has not replied for an election timeout or longer.
-	// CaughtUp means that it may become a voter. A machine may leave both out.
+	// Silent means that the follower hasn't replied for at least an election timeout. CaughtUp means that it's ready to
+	// become a voter. Both are optional.
 	Silent, CaughtUp bool
 	State            PeerState
-	// With PeerSnapshot: the snapshot in transfer, and the number of bytes acknowledged.
+	// In state PeerSnapshot, Snapshot is the snapshot being sent, and Sent counts the bytes acknowledged.
 	Snapshot SnapshotStatus
 	Sent     int
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// The parts of a [Save] have the same encoding rules as messages.
+// The parts of a [Save] follow the same encoding rules as messages; see codec.go.
 
 // AppendTo appends the canonical encoding, which [DecodeEntry] decodes.
 func (e *Entry) AppendTo(b []byte) []byte {
@@ -16,10 +16,10 @@ func (e *Entry) AppendTo(b []byte) []byte {
 	return append(b, e.Data...)
 }
 
-// DecodeEntry decodes the result of [Entry.AppendTo]. For all other input, it returns an
-// error that names the field and its offset. The entry shares no memory with b.
+// DecodeEntry decodes the output of [Entry.AppendTo]. Any other input yields an error that names the bad field and its
+// offset. The entry doesn't alias b.
 func DecodeEntry(b []byte) (Entry, error) {
-	d := decoder{of: "entry", buf: b}
+	d := decoder{typeName: "entry", buf: b}
 	e := d.entry()
 	d.end()
 	if d.err != nil {
@@ -47,10 +47,9 @@ func (s *Snapshot) AppendTo(b []byte) []byte {
 	return append(b, s.Data...)
 }
 
-// DecodeSnapshot decodes the result of [Snapshot.AppendTo], with errors as in
-// [DecodeEntry].
+// DecodeSnapshot decodes the output of [Snapshot.AppendTo]. It reports errors like [DecodeEntry].
 func DecodeSnapshot(b []byte) (Snapshot, error) {
-	d := decoder{of: "snapshot", buf: b}
+	d := decoder{typeName: "snapshot", buf: b}
 	s := Snapshot{
 		Index:  Index(d.uvarint("index")),
 		Term:   Term(d.uvarint("term")),
@@ -70,10 +69,9 @@ func (s *HardState) AppendTo(b []byte) []byte {
 	return binary.AppendUvarint(b, uint64(s.Vote))
 }
 
-// DecodeHardState decodes the result of [HardState.AppendTo], with errors as in
-// [DecodeEntry].
+// DecodeHardState decodes the output of [HardState.AppendTo]. It reports errors like [DecodeEntry].
 func DecodeHardState(b []byte) (HardState, error) {
-	d := decoder{of: "hard state", buf: b}
+	d := decoder{typeName: "hard state", buf: b}
 	s := HardState{Term: Term(d.uvarint("term")), Vote: d.id("vote")}
 	d.end()
 	if d.err != nil {

@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// ID identifies a server. Servers are numbered from 1; [None] is no server.
+// ID identifies a server. Servers are numbered from 1; [None] means no server.
 type ID uint16
 
 // None is the zero ID. It means "no vote" or "leader unknown".
 const None ID = 0
 
-// MaxServers is the largest number of servers in a [Config].
+// MaxServers is the maximum number of servers in a [Config].
 const MaxServers = 25
 
 // String returns the server's name, such as "s1" for ID 1, and "nobody" for [None].
@@ -36,13 +36,13 @@ type Index uint64
 type EntryKind uint8
 
 const (
-	// EntryCommand carries a command of the service in Data.
+	// EntryCommand carries a service command in Data.
 	EntryCommand EntryKind = iota
-	// EntryNoOp is the empty entry that a new leader appends, so that entries of earlier
-	// terms can commit (section 8).
+	// EntryNoOp is the empty entry that a new leader appends, so that entries from earlier terms can commit (section
+	// 8).
 	EntryNoOp
-	// EntryConfig changes the membership of the cluster. Data is a [Config], encoded by
-	// its AppendTo. The service ignores the entry.
+	// EntryConfig changes the cluster's membership. Its Data is encoded by [Config.AppendTo]. The service ignores these
+	// entries.
 	EntryConfig
 )
 
@@ -59,8 +59,7 @@ func (k EntryKind) String() string {
 	return fmt.Sprintf("EntryKind(%d)", uint8(k))
 }
 
-// Entry is an entry of the log (section 5.3). Entries are shared: Data is immutable once
-// the entry exists.
+// Entry is a log entry (section 5.3). Entries are shared, so Data must never be modified.
 type Entry struct {
 	Term  Term
 	Index Index
@@ -77,14 +76,13 @@ func (e *Entry) Size() int {
 // varintSize returns the length of a varint, in bytes. Each byte holds seven bits.
 func varintSize(v uint64) int { return (bits.Len64(v|1) + 6) / 7 }
 
-// Snapshot is the service's state after the entry at Index. It replaces the log up to and
-// including that entry (section 7). Snapshots are shared: a Snapshot and its Data are
-// immutable.
+// Snapshot is the service's state after the entry at Index. It replaces the log up to and including that entry (section
+// 7). Snapshots are shared, so neither the struct nor its Data may be modified.
 type Snapshot struct {
 	Index  Index
 	Term   Term   // term of the entry at Index
-	Config Config // configuration at Index; without voters, the servers of [Start]
-	Data   []byte // encoded state of the service, opaque to the node
+	Config Config // configuration at Index; if it has no voters, [Start.Servers] applies
+	Data   []byte // the service's encoded state, opaque to the node
 }
 
 // HardState is the persistent state of Figure 2, except the log.
@@ -95,35 +93,33 @@ type HardState struct {
 
 // Timing holds the durations of a machine's timers.
 type Timing struct {
-	// Heartbeat is the interval between the heartbeats of an idle leader.
+	// Heartbeat is the interval between an idle leader's heartbeats.
 	Heartbeat time.Duration
-	// ElectionMin and ElectionMax are the inclusive limits of the election timeout. The
-	// driver draws each timeout between them (section 5.2). ElectionMax must exceed the
-	// duration of an election: two durable writes and a round trip.
+	// ElectionMin and ElectionMax are the inclusive bounds of the randomised election timeout (section 5.2).
+	// ElectionMax must exceed the time that an election takes: two durable writes and a round trip.
 	ElectionMin, ElectionMax time.Duration
-	// Lease is the length of a leader's lease. It begins when the leader sends the
-	// heartbeats that confirm it (dissertation, 6.4.1). 0 selects nine tenths of
-	// ElectionMin, which is safe if no clock runs more than a tenth faster than another.
+	// Lease is how long a leader's lease lasts, measured from when it sends the heartbeats that confirm it
+	// (dissertation, 6.4.1). If 0, it defaults to 90% of ElectionMin, which is safe as long as no clock runs more than
+	// 10% faster than another.
 	Lease time.Duration
 }
 
-// DefaultTiming suits links with a latency of up to about 10 ms. It has the paper's
-// election timeout of 150-300 ms, and heartbeats every 50 ms.
+// DefaultTiming suits links with a latency of up to about 10 ms. It uses the paper's election timeout of 150-300 ms,
+// and heartbeats every 50 ms.
 var DefaultTiming = Timing{
 	Heartbeat:   50 * time.Millisecond,
 	ElectionMin: 150 * time.Millisecond,
 	ElectionMax: 300 * time.Millisecond,
 }
 
-// Limits bounds the messages and the backlog of a machine, in bytes of [Entry.Data] and
-// of snapshots. A field that is 0 has the value of [DefaultLimits]. A machine may have
-// limits of its own instead.
+// Limits bounds a machine's message sizes and its backlog of uncommitted entries. Sizes are in bytes of [Entry.Data] or
+// snapshot data. Zero fields fall back to [DefaultLimits]. A machine may use its own limits instead.
 type Limits struct {
-	// Batch limits the entries of one AppendEntries. A single entry may be larger.
+	// Batch limits the total size of the entries in one AppendEntries. A single entry may exceed it.
 	Batch int
-	// Uncommitted limits the uncommitted entries of a leader. At this limit, the leader
-	// answers proposals with [Busy]. The proposal that reaches the limit may have any
-	// size, so that small commands do not keep out a large one.
+	// Uncommitted limits the total size of a leader's uncommitted entries. Once it's reached, the leader answers
+	// proposals with [Busy]. The proposal that crosses the limit may be any size, so that small commands can't starve a
+	// large one.
 	Uncommitted int
 	// Chunk is the amount of snapshot data in one message. For a very large snapshot, a
 	// machine may send larger chunks.
@@ -133,7 +129,7 @@ type Limits struct {
 // DefaultLimits suits commands of up to a few KiB.
 var DefaultLimits = Limits{Batch: 256 << 10, Uncommitted: 16 << 20, Chunk: 64 << 10}
 
-// OrDefault returns the limits, with [DefaultLimits] for fields that are 0 or less.
+// OrDefault returns l with any zero or negative fields taken from [DefaultLimits].
 func (l Limits) OrDefault() Limits {
 	if l.Batch <= 0 {
 		l.Batch = DefaultLimits.Batch

@@ -1,4 +1,4 @@
-// Package varint decodes the numbers and strings of the service.
+// Package varint decodes the service's varints and length-prefixed strings.
 package varint
 
 import (
@@ -21,7 +21,7 @@ func Number(b []byte) (v uint64, rest []byte, ok bool) {
 	return v, b[n:], true
 }
 
-// Bytes reads a length and as many bytes. The result shares the memory of b.
+// Bytes reads a length-prefixed byte string. The result aliases b.
 func Bytes(b []byte) (s, rest []byte, ok bool) {
 	if len(b) > 0 && int(b[0]) < min(0x80, len(b)) { // most lengths take one byte
 		end := 1 + int(b[0])
@@ -34,8 +34,8 @@ func Bytes(b []byte) (s, rest []byte, ok bool) {
 	return b[:n:n], b[n:], true
 }
 
-// Count reads the number of elements that follow. Each takes at least minSize bytes. An
-// error calls them by their name, such as "keys".
+// Count reads an element count, and checks that the remaining input can hold that many elements of minSize bytes. name
+// describes them in errors, such as "keys".
 func Count(b []byte, name string, minSize int) (n uint64, rest []byte, err error) {
 	n, rest, ok := Number(b)
 	if !ok {
