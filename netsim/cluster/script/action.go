@@ -7,34 +7,34 @@ import (
 	"raftarium/raft"
 )
 
-// Action is one change to a run, by a user, a scenario or a schedule. An action is an immutable
-// value. String returns its canonical line, which [ParseAction] reads back to an equal action.
+// Action is one change to a run, made by a user, a scenario or a schedule. Actions are immutable values. String returns
+// the canonical line, which round-trips through [ParseAction].
 type Action interface {
 	Verb() string
 	String() string
 }
 
-// action is implemented by the actions of this package. Each subject has a file, such as
-// actions_servers.go, with the types of its actions, their methods, the functions that read them, and their
-// entries in the table of verbs. An action gains further abilities through the optional interfaces in this file:
+// action is implemented by every Action in this package. Each topic has a file, such as actions_servers.go, containing
+// its action types, their parsers and their verb table entries. An action can also implement the optional interfaces in
+// this file:
 //
-//	format               the oldest version of the file format that has the line; firstFormat by default
-//	clause               its words in "what if C1 had lost its session"
+//	format               the oldest file format that supports it (firstFormat by default)
+//	clause               its wording in "what if C1 had lost its session"
 //	target, withTarget   the servers that it acts on
 //	endpoints            the servers and clients that it needs
-//	only                 the part of it that remains in a run with fewer of them
+//	only                 what remains of it in a run with fewer endpoints
 //	smaller              its weaker variants
 //	resize               its effect on the limits for later steps
 type action interface {
 	Action
-	// check returns the reason why the action does not fit a run, or nil.
+	// check returns an error if the action isn't valid for the run.
 	check(run limits) *Error
 }
 
 var ownPackage = reflect.TypeFor[limits]().PkgPath()
 
-// ownAction returns a as an action of this package, if it is one. A pointer to an action, or a foreign
-// type that embeds one, has the same methods. But no run can carry it out, so it does not count.
+// ownAction converts a to an action if its concrete type belongs to this package. Pointers to actions and foreign types
+// that embed one have the right methods too, but are rejected because a run can't execute them.
 func ownAction(a Action) (action, bool) {
 	t := reflect.TypeOf(a)
 	if t == nil || t.PkgPath() != ownPackage {
@@ -44,9 +44,8 @@ func ownAction(a Action) (action, bool) {
 	return own, ok
 }
 
-// Check returns an error if an action does not fit a run with these servers, in increasing order,
-// and this number of clients. rules has the names of all rules; with nil, rules are not checked.
-// The error is an *[Error] without a position.
+// Check validates a for a run with the given servers, which must be sorted, and number of clients. rules lists the
+// valid rule names, or is nil to allow any. The error is an *[Error] without a position.
 func Check(a Action, servers []raft.ID, clients int, rules []string) error {
 	if err := check(a, limits{servers: servers, clients: clients, rules: rules}); err != nil {
 		return err
@@ -61,29 +60,29 @@ func check(a Action, run limits) *Error {
 	return &Error{Want: fmt.Sprintf("%T is no action that this language knows", a)}
 }
 
-// limits says which servers, clients and rules an action may name at some point of a run.
+// limits specifies which servers, clients and rules an action may name at a given point in a run.
 type limits struct {
-	servers     []raft.ID // in increasing order
+	servers     []raft.ID // sorted
 	clients     int
-	rules       []string // nil: any name is valid
-	open        bool     // the limits of all runs, not of a certain one
-	noErrorText bool     // only the number of further errors matters, not their texts
+	rules       []string // nil allows any name
+	global      bool     // these are the global limits rather than a particular run's
+	noErrorText bool     // errors are only being counted, so skip their messages
 }
 
-// anyRun has the widest limits. The parser uses them, because it does not know the run yet.
-var anyRun = limits{servers: FirstServers(MaxServers), clients: MaxClients, open: true}
+// anyRun holds the widest limits. The parser uses them, because it does not know the run yet.
+var anyRun = limits{servers: FirstServers(MaxServers), clients: MaxClients, global: true}
 
-// targeted is implemented by actions that have servers as their target.
+// targeted is implemented by actions that take a Target.
 type targeted interface {
 	action
-	worded
+	describable
 	target() Target
-	// withTarget returns the same action on other servers.
+	// withTarget returns a copy of the action with a different target.
 	withTarget(at Target) action
 }
 
-// hasEndpoints is implemented by actions that need certain servers and clients. The list is
-// empty for an action on all links.
+// hasEndpoints is implemented by actions that need specific servers and clients. The list is empty for an action on all
+// links.
 type hasEndpoints interface {
 	action
 	endpoints() []Endpoint
@@ -96,9 +95,8 @@ type resizing interface {
 	resize(run *limits)
 }
 
-// divisible is implemented by actions that have their own way to leave out servers and clients for
-// [Only], such as a partition.
-type divisible interface {
+// filterable is implemented by actions, such as Partition, that need custom logic for [Only].
+type filterable interface {
 	action
 	only(takesPart func(Endpoint) bool) Action
 }
@@ -109,14 +107,14 @@ type reducible interface {
 	smaller() []Action
 }
 
-// worded is implemented by actions that have a wording of their own.
-type worded interface {
+// describable is implemented by actions that can describe themselves in prose.
+type describable interface {
 	// clause implements [Clause].
 	clause() (subject, participle string)
 }
 
-// versioned is implemented by actions that format 1 does not have, or not in all their forms.
+// versioned is implemented by actions that may need a format newer than 1.
 type versioned interface {
-	// format returns the oldest file format that has the action's line.
+	// format returns the oldest file format that supports the action.
 	format() int
 }

@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the faults that Raft does not promise to survive: a disk that loses its contents, and a
-// leader whose memory is overwritten. They let a user see what depends on Raft's assumptions.
+// This file defines faults that Raft doesn't promise to survive: losing a disk's contents, and overwriting a leader's
+// memory. They show users what depends on Raft's assumptions.
 
 // assumptionVerbs are the faults outside Raft's model.
 var assumptionVerbs = []VerbInfo{
@@ -17,7 +17,7 @@ var assumptionVerbs = []VerbInfo{
 		Help:     "Stop servers and empty their disks; Raft does not tolerate this.",
 		Examples: []string{"wipe s2", "wipe leader"},
 		synonyms: []string{"erase", "amnesia"},
-		read:     onServers(Wipe{}),
+		read:     targetReader(Wipe{}),
 		traits:   Traits{Crashes: true},
 	},
 	{
@@ -37,8 +37,8 @@ var assumptionVerbs = []VerbInfo{
 	},
 }
 
-// Wipe deletes the term, the vote, the log and the snapshot of servers: "wipe s2". Running servers
-// crash. They keep their identities, and stay down until a Restart.
+// Wipe erases servers' terms, votes, logs and snapshots: "wipe s2". Running servers crash. They keep their IDs, and
+// stay down until a Restart.
 type Wipe struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -72,11 +72,11 @@ func (a Forget) String() string { return fmt.Sprintf("forget %v %d", a.Server, a
 
 func (Forget) format() int { return formatWithLogs }
 
-const forgetForm = "`forget` takes a server and the number of lost entries, at least 1, like `forget s2 1`"
+const forgetUsage = "`forget` takes a server and the number of lost entries, at least 1, like `forget s2 1`"
 
 func (a Forget) check(run limits) *Error {
 	if a.Entries < 1 || a.Entries > maxIndex {
-		return errorAt(strconv.Itoa(a.Entries), forgetForm)
+		return errorAt(strconv.Itoa(a.Entries), forgetUsage)
 	}
 	return checkEndpoint(Endpoint{Server: a.Server}, run)
 }
@@ -85,8 +85,8 @@ func (a Forget) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
 
 // readForget reads "s2 1".
 func readForget(args arguments) action {
-	id := readFaultyServer(args, forgetForm)
-	return Forget{id, args.numberUpTo(maxIndex, forgetForm)}
+	id := readFaultyServer(args, forgetUsage)
+	return Forget{id, args.numberUpTo(maxIndex, forgetUsage)}
 }
 
 // Corrupt overwrites an index that the leader keeps for a follower: "corrupt s2 nextIndex 1".
@@ -109,12 +109,12 @@ func (a Corrupt) String() string {
 
 func (Corrupt) format() int { return formatWithLogs }
 
-const corruptForm = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
+const corruptUsage = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
 
 func (a Corrupt) check(run limits) *Error {
 	nextIndexZero := a.Index == 0 && !a.Match
 	if nextIndexZero || a.Index > maxIndex {
-		return errorAt(fmt.Sprint(a.Index), corruptForm)
+		return errorAt(fmt.Sprint(a.Index), corruptUsage)
 	}
 	return checkEndpoint(Endpoint{Server: a.Follower}, run)
 }
@@ -123,16 +123,16 @@ func (a Corrupt) endpoints() []Endpoint { return []Endpoint{{Server: a.Follower}
 
 // readCorrupt reads "s2 nextIndex 1" or "s2 matchIndex 1".
 func readCorrupt(args arguments) action {
-	id := readFaultyServer(args, corruptForm)
+	id := readFaultyServer(args, corruptUsage)
 	field := args.next()
 	match := field.Lower() == "matchindex"
 	if !match && field.Lower() != "nextindex" {
-		args.fail(field, corruptForm)
+		args.fail(field, corruptUsage)
 	}
-	return Corrupt{id, match, raft.Index(args.numberUpTo(maxIndex, corruptForm))}
+	return Corrupt{id, match, raft.Index(args.numberUpTo(maxIndex, corruptUsage))}
 }
 
-// readFaultyServer reads the name of one server. want is the text of the error for a client.
+// readFaultyServer reads one server name. want is the error message if it finds a client instead.
 func readFaultyServer(args arguments, want string) raft.ID {
 	t := args.next()
 	e := args.endpoint(t, "a server")

@@ -12,10 +12,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the actions of clients, such as "put c1 x 1" and "fire 5", and those that change the
-// clients and their workload.
+// This file defines client operations, such as "put c1 x 1" and "fire 5", and the actions that manage clients and their
+// workload.
 
-// clientVerbs are the operations of clients and the actions on clients.
 var clientVerbs = []VerbInfo{
 	{
 		Name: "append", Usage: "append CLIENT KEY VALUE [via SERVER]",
@@ -77,13 +76,12 @@ var clientVerbs = []VerbInfo{
 	},
 }
 
-// Do starts an operation of a client: "append c1 x hello", "put c1 x 1", "get c1 x",
-// "cas c1 x 1 2". A busy client queues it.
+// Do starts a client operation: "append c1 x hello", "put c1 x 1", "get c1 x", "cas c1 x 1 2". A busy client queues it.
 type Do struct {
 	Client kv.ClientID
 	Op     kv.Op
-	// Via, unless it is None, receives the only request: "append c1 x a via s7". After a timeout
-	// or a refusal the client gives up, and the outcome stays open.
+	// Via, if not None, makes the client send a single request to that server: "append c1 x a via s7". If it times out
+	// or is refused, the client gives up and the outcome remains unknown.
 	Via raft.ID
 }
 
@@ -92,12 +90,12 @@ func (a Do) Verb() string { return a.Op.Kind.String() }
 
 // String returns the action's line, with quotes around the key and the value if necessary.
 func (a Do) String() string {
-	s := a.Op.Kind.String() + " " + a.Client.String() + " " + word(a.Op.Key)
+	s := a.Op.Kind.String() + " " + a.Client.String() + " " + quoteIfNeeded(a.Op.Key)
 	if a.Op.Kind == kv.CompareAndSwap {
-		s += " " + word(a.Op.Old)
+		s += " " + quoteIfNeeded(a.Op.Old)
 	}
 	if a.Op.Kind != kv.Get {
-		s += " " + word(a.Op.Value)
+		s += " " + quoteIfNeeded(a.Op.Value)
 	}
 	if a.Via != raft.None {
 		s += " via " + a.Via.String()
@@ -146,17 +144,16 @@ func (a Do) endpoints() []Endpoint {
 	return []Endpoint{{Client: a.Client}}
 }
 
-// Fire starts Appends of N clients to Key at the same time, with different values: "fire 5 x".
-// "fire 5" uses the key "x".
+// Fire makes N clients append distinct values to Key simultaneously: "fire 5 x". The key defaults to "x".
 type Fire struct {
 	N   int
 	Key string
-	// From is the [Token] of the first client: "fire 3 x from D" appends D, E and F. Without it,
-	// the values are numbers that the run chooses.
+	// From is the first client's [Token]: "fire 3 x from D" appends D, E and F. If it's empty, the run generates
+	// numeric values.
 	From string
 }
 
-// Token returns the value of a client, counted from 0, or "" if From is empty.
+// Token returns the value for the given zero-based client, or "" if From is empty.
 func (a Fire) Token(client int) string {
 	if a.From == "" {
 		return ""
@@ -171,7 +168,7 @@ func (Fire) Verb() string { return "fire" }
 
 // String returns the action's line.
 func (a Fire) String() string {
-	line := "fire " + strconv.Itoa(a.N) + " " + word(a.Key)
+	line := "fire " + strconv.Itoa(a.N) + " " + quoteIfNeeded(a.Key)
 	if a.From != "" {
 		line += " from " + a.From
 	}
@@ -192,7 +189,7 @@ func (a Fire) check(run limits) *Error {
 		return errorAt(fmt.Sprint(a.N), "at least 1 client has to fire")
 	}
 	if a.N > run.clients {
-		return errorAt(fmt.Sprint(a.N), "%s", clientsExist(run))
+		return errorAt(fmt.Sprint(a.N), "%s", describeClients(run))
 	}
 	if a.From != "" && tokenNumber(a.From) == 0 {
 		return errorAt(a.From, wantToken)
@@ -200,7 +197,7 @@ func (a Fire) check(run limits) *Error {
 	return nil
 }
 
-// only reduces N to the number of the clients that take part, or returns nil if none does.
+// only reduces N to the number of participating clients, or returns nil if there are none.
 func (a Fire) only(takesPart func(Endpoint) bool) Action {
 	n := 0
 	for i := range a.N {
@@ -235,8 +232,8 @@ func readFire(args arguments) action {
 	return f
 }
 
-// Load sets the workload of idle clients and its number of keys: "load mixed 16",
-// "load append 1", "load none". If Keys is 0, the number of keys does not change.
+// Load sets the workload that idle clients run, and how many keys it uses: "load mixed 16", "load append 1", "load
+// none". If Keys is 0, the number of keys does not change.
 type Load struct {
 	Workload Workload
 	Keys     int
@@ -276,7 +273,7 @@ func readWorkload(args arguments) Workload {
 	t := args.next()
 	w := Workload(t.Lower())
 	if !slices.Contains(workloads, w) {
-		args.needs(t, "`append`, `mixed` or `none`")
+		args.failExpected(t, "`append`, `mixed` or `none`")
 	}
 	return w
 }
@@ -296,7 +293,7 @@ func (a Clients) resize(run *limits) { run.clients = a.N }
 
 func readClients(args arguments) action { return Clients{args.number(0, MaxClients)} }
 
-// Expire makes the leader propose the end of a client's session: "expire c1".
+// Expire makes the leader propose ending a client's session: "expire c1".
 type Expire struct{ Client kv.ClientID }
 
 // Verb returns the first word of the action's line.
@@ -317,7 +314,7 @@ func (a Expire) endpoints() []Endpoint { return []Endpoint{{Client: a.Client}} }
 func readExpire(args arguments) action {
 	e := args.endpoint(args.next(), "the client whose session is to end")
 	if e.Server != raft.None {
-		args.refuse(errorAt(e.String(), "only a client has a session, %s", args.verb.likeExamples()))
+		args.failAtWord(errorAt(e.String(), "only a client has a session, %s", args.verb.likeExamples()))
 	}
 	return Expire{e.Client}
 }

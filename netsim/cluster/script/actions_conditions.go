@@ -7,10 +7,9 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// This file has the two actions that look at the state of a run: "expect" checks a fact now, and "when"
-// delays another action until a fact holds. facts.go defines the facts.
+// This file defines the two actions that inspect a run's state: "expect" checks a fact now, and "when" defers another
+// action until a fact holds. See facts.go for the facts.
 
-// conditionVerbs are the actions that depend on a fact.
 var conditionVerbs = []VerbInfo{
 	{
 		Name: "expect", Usage: "expect [not] FACT",
@@ -30,7 +29,7 @@ var conditionVerbs = []VerbInfo{
 	},
 }
 
-// Expect checks a fact, without an effect on the cluster: "expect s2 log 1 1 4".
+// Expect checks a fact without affecting the cluster: "expect s2 log 1 1 4".
 type Expect struct{ Fact Fact }
 
 // Verb returns the first word of the action's line.
@@ -39,12 +38,11 @@ func (Expect) Verb() string { return "expect" }
 // String returns the action's line.
 func (a Expect) String() string { return "expect " + a.Fact.String() }
 
-// format returns the oldest version of the file format that has the line.
 func (a Expect) format() int { return a.Fact.format() }
 
 func (a Expect) check(run limits) *Error { return a.Fact.check(run) }
 
-// endpoints returns the server or client of the fact. [Only] drops the line from a run that lacks it.
+// endpoints returns the fact's subject, so that [Only] drops the line from runs without it.
 func (a Expect) endpoints() []Endpoint {
 	if e, ok := a.Fact.subject(); ok {
 		return []Endpoint{e}
@@ -54,17 +52,17 @@ func (a Expect) endpoints() []Endpoint {
 
 func readExpect(args arguments) action { return Expect{readFact(args)} }
 
-// When performs an action once, at the first instant at which a fact holds: "when s5 leads
-// isolate s5". If the action is another When, the facts must hold one after the other.
+// When performs an action once, as soon as a fact holds: "when s5 leads isolate s5". If the action is another When, the
+// facts must hold in sequence.
 type When struct {
 	Fact   Fact
 	Action Action
 }
 
-// maxWhens is the limit of facts in one line.
-const maxWhens = 16
+// maxFacts is the maximum number of facts on one line.
+const maxFacts = 16
 
-var tooManyWhens = fmt.Sprintf("a line has `when` at most %d times", maxWhens)
+var tooManyWhens = fmt.Sprintf("a line has `when` at most %d times", maxFacts)
 
 // Verb returns the first word of the action's line.
 func (When) Verb() string { return "when" }
@@ -74,7 +72,7 @@ func (a When) String() string { return fmt.Sprint("when ", a.Fact, " ", a.Action
 
 func (a When) format() int { return max(a.Fact.format(), formatOf(a.Action)) }
 
-// Final returns the action at the end of a line: a itself, unless it is a [When].
+// Final unwraps any [When] conditions around a, and returns the innermost action.
 func Final(a Action) Action {
 	for {
 		when, ok := a.(When)
@@ -87,7 +85,7 @@ func Final(a Action) Action {
 
 // check follows a chain such as "when A when B crash s1" to its final action.
 func (a When) check(run limits) *Error {
-	for range maxWhens {
+	for range maxFacts {
 		if err := a.Fact.check(run); err != nil {
 			return err
 		}
@@ -148,7 +146,7 @@ func (a When) smaller() (list []Action) {
 func readWhen(args arguments) action {
 	inner := args.nesting
 	inner.whens++
-	if inner.whens > maxWhens { // which ends the recursion
+	if inner.whens > maxFacts { // this bounds the recursion
 		args.record(&Error{Column: lex.Column(args.line(), args.start), Want: tooManyWhens})
 	}
 	fact := readFact(args)

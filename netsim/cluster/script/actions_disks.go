@@ -7,10 +7,9 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file has the disk faults that Raft must survive: slow writes, a crash in the middle of a write,
-// and a full disk. actions_assumptions.go has those that it need not survive.
+// This file defines the disk faults that Raft must survive: slow writes, torn writes and full disks. See
+// actions_assumptions.go for those that it needn't survive.
 
-// diskVerbs are the actions on disks.
 var diskVerbs = []VerbInfo{
 	{
 		Name: "disk", Usage: "disk [SERVER...|leader|all] DURATION",
@@ -24,7 +23,7 @@ var diskVerbs = []VerbInfo{
 		Help:     "Stop servers during a write, of which the disk holds a part.",
 		Examples: []string{"tear s1", "tear leader"},
 		synonyms: []string{"torn", "rip"},
-		read:     onServers(Tear{}),
+		read:     targetReader(Tear{}),
 		traits:   Traits{Crashes: true},
 	},
 	{
@@ -32,18 +31,18 @@ var diskVerbs = []VerbInfo{
 		Help:     "Fill disks, so that writes wait.",
 		Examples: []string{"fill s1", "fill leader"},
 		synonyms: []string{"full"},
-		read:     onServers(Fill{}),
+		read:     targetReader(Fill{}),
 	},
 	{
 		Name: "free", Usage: "free SERVER... | leader | all",
 		Help:     "Undo fill: make room on disks.",
 		Examples: []string{"free s1", "free all"},
 		synonyms: []string{"empty", "room"},
-		read:     onServers(Free{}),
+		read:     targetReader(Free{}),
 	},
 }
 
-// Disk sets the duration of a durable write, on every disk: "disk 5ms".
+// Disk sets how long a durable write takes on every disk: "disk 5ms".
 type Disk struct{ Write time.Duration }
 
 // Verb returns the first word of the action's line.
@@ -54,8 +53,7 @@ func (a Disk) String() string { return "disk " + durationString(a.Write) }
 
 func (a Disk) check(limits) *Error { return checkDuration(a.Write, 0) }
 
-// SlowDisk sets the duration of a durable write on the disks of some servers: "disk s1 20ms".
-// A later Disk replaces it.
+// SlowDisk sets how long a durable write takes on particular servers: "disk s1 20ms". A later Disk overrides it.
 type SlowDisk struct {
 	Servers Target
 	Write   time.Duration
@@ -79,10 +77,9 @@ func (a SlowDisk) target() Target { return a.Servers }
 
 func (a SlowDisk) withTarget(at Target) action { return SlowDisk{at, a.Write} }
 
-// Tear crashes servers during a disk write: "tear s1". A random part of the write is on disk:
-// some complete records, perhaps all of them, although the server got no confirmation. At the
-// next start, the checksum of the torn record is wrong, and the server drops this record.
-// Writes that had not begun are lost, as with Crash.
+// Tear crashes servers in the middle of a disk write: "tear s1". A random number of the write's records reach the disk,
+// possibly all of them, but the server gets no confirmation. On restart, the torn record fails its checksum and is
+// discarded. Writes that hadn't started are lost, as with Crash.
 type Tear struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -99,8 +96,7 @@ func (a Tear) target() Target { return a.Servers }
 
 func (Tear) withTarget(at Target) action { return Tear{at} }
 
-// Fill fills the disks of servers: "fill s1". New writes to a full disk wait. A crash does not
-// free space.
+// Fill fills servers' disks, so that new writes block: "fill s1". Crashing doesn't free any space.
 type Fill struct{ Servers Target }
 
 // Verb returns the first word of the action's line.

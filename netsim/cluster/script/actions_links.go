@@ -10,10 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the actions that change who can reach whom. "cut" and "mend" name a single link, while
-// "partition", "isolate", "bridge" and "heal" change many links at once.
+// This file defines the actions that change who can reach whom. "cut" and "mend" name a single link, while "partition",
+// "isolate", "bridge" and "heal" change many links at once.
 
-// linkVerbs are the actions that cut and mend links.
 var linkVerbs = []VerbInfo{
 	{
 		Name: "partition", Usage: "partition ENDPOINT... | ENDPOINT...",
@@ -29,7 +28,7 @@ var linkVerbs = []VerbInfo{
 		Help:     "Cut servers, as one group, from all other servers.",
 		Examples: []string{"isolate s1 s2", "isolate leader"},
 		synonyms: []string{"disconnect"},
-		read:     onServers(Isolate{}),
+		read:     targetReader(Isolate{}),
 		traits:   Traits{Cuts: true, Divides: true},
 	},
 	{
@@ -65,9 +64,9 @@ var linkVerbs = []VerbInfo{
 	},
 }
 
-// Partition cuts all links between servers of different groups and mends the links within each
-// group: "partition s1 s2 | s3 s4 s5". All other servers form one more group. A client in a
-// group reaches only the servers of its group. Other clients keep their links.
+// Partition cuts all links between servers in different groups, and restores the links within each group: "partition s1
+// s2 | s3 s4 s5". Unlisted servers form one more group. A listed client can only reach the servers in its group, while
+// other clients are unaffected.
 type Partition struct{ Groups [][]Endpoint }
 
 // Verb returns the first word of the action's line.
@@ -127,8 +126,8 @@ func (a Partition) only(takesPart func(Endpoint) bool) Action {
 	return Partition{groups}
 }
 
-// smaller removes one client at a time. Without clients, it removes the last group, because
-// servers outside all groups form a group.
+// smaller removes one client at a time. If there are none it removes the last group, since unlisted servers form a
+// group anyway.
 func (a Partition) smaller() (list []Action) {
 	hasClients := false
 	for g := range a.Groups {
@@ -158,7 +157,7 @@ func readPartition(args arguments) action {
 		switch t := args.next(); {
 		case t.Kind == lex.Bar || t.Kind == lex.End:
 			if len(group) == 0 {
-				args.needs(t, "groups of servers with `|` between them")
+				args.failExpected(t, "groups of servers with `|` between them")
 			}
 			a.Groups = append(a.Groups, group)
 			if t.Kind == lex.End {
@@ -196,8 +195,7 @@ func (a Isolate) target() Target { return a.Servers }
 
 func (Isolate) withTarget(at Target) action { return Isolate{at} }
 
-// Bridge divides the other servers, in order, into two halves. Only this server has links to
-// both: "bridge s3".
+// Bridge splits the other servers, in order, into two halves that are connected only through this server: "bridge s3".
 type Bridge struct{ Server raft.ID }
 
 // Verb returns the first word of the action's line.
@@ -221,7 +219,7 @@ func (a Bridge) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
 func readBridge(args arguments) action {
 	e := args.endpoint(args.next(), "a server")
 	if e.Client != 0 {
-		args.refuse(errorAt(e.String(), "only a server can be a bridge, %s", args.verb.likeExamples()))
+		args.failAtWord(errorAt(e.String(), "only a server can be a bridge, %s", args.verb.likeExamples()))
 	}
 	return Bridge{e.Server}
 }
@@ -273,7 +271,7 @@ func readMend(args arguments) action {
 	return Mend{from, to, oneWay}
 }
 
-// Heal mends every link: "heal".
+// Heal restores every link: "heal".
 type Heal struct{}
 
 // Verb returns the first word of the action's line.
@@ -321,7 +319,7 @@ func linkString(from, to Endpoint, oneWay bool) string {
 	return from.String() + " " + to.String()
 }
 
-// linkSubject names a link in a sentence: "the link S1 -> S2".
+// linkSubject formats a link for a sentence: "the link S1 -> S2".
 func linkSubject(from, to Endpoint, oneWay bool) string {
 	if oneWay {
 		return "the link " + words.Upper(from) + " -> " + words.Upper(to)

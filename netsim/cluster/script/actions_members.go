@@ -6,11 +6,9 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file has the actions that change the membership. A server joins as a learner, which gets the log
-// but does not vote ("add"), and then becomes a voter ("promote"). "demote" and "remove" undo these
-// steps.
+// This file defines the membership changes. A server joins as a learner, which gets the log but does not vote ("add"),
+// and then becomes a voter ("promote"). "demote" and "remove" undo these steps.
 
-// memberVerbs are the actions that change the membership of the cluster.
 var memberVerbs = []VerbInfo{
 	{
 		Name: "add", Usage: "add SERVER... [joint]",
@@ -24,36 +22,36 @@ var memberVerbs = []VerbInfo{
 		Help:     "Make learners voters, once they have caught up; all selects every learner. With force, even if a learner has not caught up.",
 		Examples: []string{"promote s6", "promote s6 joint", "promote s6 force"},
 		synonyms: []string{"upgrade", "voter"},
-		read:     onMembers(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
+		read:     membershipReader(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
 	},
 	{
 		Name: "demote", Usage: "demote SERVER... | leader [joint] [force]",
 		Help:     "Turn voters into learners. With force, even if too few of the remaining voters reply.",
 		Examples: []string{"demote s2", "demote leader", "demote s2 force"},
 		synonyms: []string{"downgrade"},
-		read:     onMembers(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
+		read:     membershipReader(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
 	},
 	{
 		Name: "remove", Usage: "remove SERVER... | leader [joint] [force]",
 		Help:     "Take servers out of the cluster; they keep running until you crash them. With force, even if too few of the remaining voters answer.",
 		Examples: []string{"remove s2", "remove leader", "remove s2 force"},
 		synonyms: []string{"delete", "evict", "expel", "leave", "shrink"},
-		read:     onMembers(func(t Target, joint, force bool) action { return Remove{t, joint, force} }),
+		read:     membershipReader(func(t Target, joint, force bool) action { return Remove{t, joint, force} }),
 	},
 }
 
-// Add adds servers to the cluster as learners: "add s6 s7". A new server starts with an empty
-// disk, a former member with the data on its disk. Servers has only IDs.
+// Add adds servers to the cluster as learners: "add s6 s7". A new server starts with an empty disk, while a former
+// member keeps its data. Servers must list explicit IDs.
 type Add struct {
 	Servers Target
-	Joint   bool // by joint consensus, even if a single entry is sufficient
+	Joint   bool // use joint consensus even if a single entry would do
 }
 
 // Verb returns the first word of the action's line.
 func (Add) Verb() string { return "add" }
 
 // String returns the action's line.
-func (a Add) String() string { return "add " + a.Servers.String() + option("joint", a.Joint) }
+func (a Add) String() string { return "add " + a.Servers.String() + optionalWord("joint", a.Joint) }
 
 func (a Add) clause() (string, string) { return a.Servers.subject(), "been added" }
 
@@ -77,8 +75,8 @@ func (a Add) resize(run *limits) {
 	}
 }
 
-// Promote makes learners voters, if they have caught up with the log: "promote s6",
-// "promote all", "promote s6 joint". Force skips this condition: "promote s6 force".
+// Promote turns learners into voters, provided they have caught up: "promote s6", "promote all", "promote s6 joint".
+// Force skips that check: "promote s6 force".
 type Promote struct {
 	Servers Target
 	Joint   bool
@@ -90,7 +88,7 @@ func (Promote) Verb() string { return "promote" }
 
 // String returns the action's line.
 func (a Promote) String() string {
-	return "promote " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
+	return "promote " + a.Servers.String() + optionalWord("joint", a.Joint) + optionalWord("force", a.Force)
 }
 
 func (a Promote) clause() (string, string) { return a.Servers.subject(), "been promoted" }
@@ -120,7 +118,7 @@ func (Demote) Verb() string { return "demote" }
 
 // String returns the action's line.
 func (a Demote) String() string {
-	return "demote " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
+	return "demote " + a.Servers.String() + optionalWord("joint", a.Joint) + optionalWord("force", a.Force)
 }
 
 func (a Demote) clause() (string, string) { return a.Servers.subject(), "been demoted" }
@@ -150,7 +148,7 @@ func (Remove) Verb() string { return "remove" }
 
 // String returns the action's line.
 func (a Remove) String() string {
-	return "remove " + a.Servers.String() + option("joint", a.Joint) + option("force", a.Force)
+	return "remove " + a.Servers.String() + optionalWord("joint", a.Joint) + optionalWord("force", a.Force)
 }
 
 func (a Remove) clause() (string, string) { return a.Servers.subject(), "been removed" }
@@ -166,7 +164,7 @@ func (a Remove) target() Target { return a.Servers }
 
 func (a Remove) withTarget(at Target) action { return Remove{at, a.Joint, a.Force} }
 
-// readAdd reads servers, and perhaps "joint".
+// readAdd reads servers and an optional "joint".
 func readAdd(args arguments) action {
 	target, after := readServers(args)
 	if name := after.Lower(); isClientName(name) {
@@ -177,8 +175,8 @@ func readAdd(args arguments) action {
 	return Add{target, joint}
 }
 
-// onMembers returns the function that reads servers, and perhaps "joint" and "force".
-func onMembers(with func(t Target, joint, force bool) action) func(arguments) action {
+// membershipReader returns a parser for servers followed by optional "joint" and "force".
+func membershipReader(with func(t Target, joint, force bool) action) func(arguments) action {
 	return func(args arguments) action {
 		target, after := readTarget(args)
 		joint, force := readChangeOptions(args, after, true)
@@ -186,7 +184,7 @@ func onMembers(with func(t Target, joint, force bool) action) func(arguments) ac
 	}
 }
 
-// readChangeOptions reads the rest of the line, from the token t on.
+// readChangeOptions reads the rest of the line, starting with t.
 func readChangeOptions(args arguments, t lex.Token, forcible bool) (joint, force bool) {
 	for ; t.Kind != lex.End; t = args.next() {
 		switch word := t.Lower(); {
@@ -199,16 +197,16 @@ func readChangeOptions(args arguments, t lex.Token, forcible bool) (joint, force
 		case joint || force:
 			args.fail(t, nothingFitsAfter(args.typedBefore(t)))
 		case forcible:
-			refuseAsServer(args, t, "servers, and perhaps `joint` or `force`")
+			failExpectedServer(args, t, "servers, and perhaps `joint` or `force`")
 		default:
-			refuseAsServer(args, t, "servers, and perhaps `joint`")
+			failExpectedServer(args, t, "servers, and perhaps `joint`")
 		}
 	}
 	return joint, force
 }
 
-// option returns the end of a line that has an optional word, or "".
-func option(word string, wanted bool) string {
+// optionalWord returns word with a leading space if wanted, and "" otherwise.
+func optionalWord(word string, wanted bool) string {
 	if wanted {
 		return " " + word
 	}

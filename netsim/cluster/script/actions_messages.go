@@ -12,10 +12,9 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// This file has the actions that disturb messages without cutting a link. Some concern single messages,
-// as "drop 1234" does. The others set the quality of links from then on, as "loss 5%" does.
+// This file defines the actions that disrupt messages without cutting a link. Some affect individual messages, like
+// "drop 1234". Others change link quality from then on, like "loss 5%".
 
-// messageVerbs are the actions on messages and on the quality of links.
 var messageVerbs = []VerbInfo{
 	{
 		Name: "drop", Usage: "drop MESSAGE [checksum N]",
@@ -67,11 +66,11 @@ var messageVerbs = []VerbInfo{
 	},
 }
 
-// Drop drops a message in flight, given by its number: "drop 1234".
+// Drop drops a message in flight, identified by its number: "drop 1234".
 type Drop struct {
 	Message netsim.EventID
-	// Checksum, if not 0, covers the link, the time of sending and the contents of the message. A
-	// run in which the number belongs to another message refuses the action.
+	// Checksum, if not 0, covers the message's link, send time and contents. The action is rejected in a run where the
+	// number refers to a different message.
 	Checksum uint32
 }
 
@@ -116,8 +115,8 @@ func readDrop(args arguments) action {
 	return a
 }
 
-// LoseReply loses the next reply that would complete an operation: "lose reply", "lose reply c1".
-// The reply may be in flight already. Refusals and replies to a registration pass.
+// LoseReply drops the next reply that would complete an operation, even if it's already in flight: "lose reply", "lose
+// reply c1". Refusals and registration replies still get through.
 type LoseReply struct {
 	Client kv.ClientID // 0 for any client
 }
@@ -149,11 +148,11 @@ func (a LoseReply) endpoints() []Endpoint {
 	return []Endpoint{{Client: a.Client}}
 }
 
-// readLoseReply reads "reply" or "reply c1". It accepts the label of the button too.
+// readLoseReply reads "reply" or "reply c1". It also accepts the button's label.
 func readLoseReply(args arguments) action {
 	args.accept("next")
 	if t := args.next(); t.Lower() != "reply" {
-		args.fail(t, args.verb.takes("the word `reply`")+"; for other messages, use `drop 1234` or `loss 5%`")
+		args.fail(t, args.verb.usageError("the word `reply`")+"; for other messages, use `drop 1234` or `loss 5%`")
 	}
 	args.accept("to")
 
@@ -172,7 +171,7 @@ func readLoseReply(args arguments) action {
 // directions: "latency s1 s2 80ms".
 type Latency struct {
 	Range    netsim.Range
-	From, To Endpoint // both zero: every link
+	From, To Endpoint // both zero for every link
 }
 
 // Verb returns the first word of the action's line.
@@ -202,7 +201,7 @@ func (a Latency) endpoints() []Endpoint {
 	return []Endpoint{a.From, a.To}
 }
 
-// Loss sets the ratio of lost messages, on every link: "loss 5%".
+// Loss sets the message loss rate on every link: "loss 5%".
 type Loss struct{ Ratio netsim.Ratio }
 
 // Verb returns the first word of the action's line.
@@ -215,7 +214,7 @@ func (a Loss) check(limits) *Error { return checkRatio(a.Ratio) }
 
 func readLoss(args arguments) action { return Loss{args.ratio()} }
 
-// Duplicate sets the ratio of duplicated messages, on every link: "duplicate 1%".
+// Duplicate sets the message duplication rate on every link: "duplicate 1%".
 type Duplicate struct{ Ratio netsim.Ratio }
 
 // Verb returns the first word of the action's line.
@@ -228,9 +227,8 @@ func (a Duplicate) check(limits) *Error { return checkRatio(a.Ratio) }
 
 func readDuplicate(args arguments) action { return Duplicate{args.ratio()} }
 
-// Reorder sets the ratio of delayed messages, which later messages can overtake, and the range
-// of the delay, on every link: "reorder 5%", "reorder 5% 200ms..2s". The default of Detour is
-// one to four times the maximum latency.
+// Reorder delays a fraction of the messages on every link, so that later ones can overtake them: "reorder 5%", "reorder
+// 5% 200ms..2s". Detour is the delay, and defaults to between one and four times the maximum latency.
 type Reorder struct {
 	Ratio  netsim.Ratio
 	Detour netsim.Range

@@ -9,15 +9,14 @@ import (
 	"raftarium/raft"
 )
 
-// In a puzzle, the player breaks a Raft that lacks one rule. The line "moment" has two sentences about
-// the decision that this rule would have changed: one for the flawed Raft, and one for the real one.
+// In a puzzle, the player breaks a Raft that is missing one rule. The "moment" line describes the decision that the
+// rule would have changed, with one sentence for the flawed Raft and one for the real Raft.
 
-// decidingServer is the placeholder in the sentences of a [Moment].
-const decidingServer = "{server}"
+// serverPlaceholder stands for the server's name in a [Moment].
+const serverPlaceholder = "{server}"
 
 const momentExample = `moment "{server} votes again." "{server} refuses, because it has voted."`
 
-// momentVerb is the line of a puzzle that describes its moment.
 var momentVerb = VerbInfo{
 	Name: "moment", Usage: "moment TEXT TEXT",
 	Help:     "Say what a server does when the rule of a puzzle acts: without the rule, and with it. `{server}` becomes its name.",
@@ -26,11 +25,11 @@ var momentVerb = VerbInfo{
 	style:    spelling.Sentences,
 }
 
-// Moment describes the instant at which the rule of a puzzle acts. That instant depends on the player's
-// moves, so the sentences have "{server}" in place of the name of the server that decides.
+// Moment describes a puzzle's decisive moment, when the missing rule would have applied. The server involved depends on
+// the player's moves, so the sentences refer to it as "{server}".
 type Moment struct {
-	Without string // says what that server does without the rule
-	With    string // says what it does on real Raft
+	Without string // what the server does without the rule
+	With    string // what it does in real Raft
 }
 
 // Verb returns the first word of the action's line.
@@ -41,12 +40,12 @@ func (a Moment) String() string {
 	return "moment " + strconv.Quote(a.Without) + " " + strconv.Quote(a.With)
 }
 
-// About returns the sentences for a server.
+// About returns a copy of a with server id's name filled in.
 func (a Moment) About(id raft.ID) Moment {
 	name := strings.ToUpper(id.String())
 	return Moment{
-		Without: strings.ReplaceAll(a.Without, decidingServer, name),
-		With:    strings.ReplaceAll(a.With, decidingServer, name),
+		Without: strings.ReplaceAll(a.Without, serverPlaceholder, name),
+		With:    strings.ReplaceAll(a.With, serverPlaceholder, name),
 	}
 }
 
@@ -55,12 +54,12 @@ func (Moment) format() int { return formatWithMoment }
 var placeholder = regexp.MustCompile(`\{ *[A-Za-z]+ *\}`)
 
 func (a Moment) check(limits) *Error {
-	if blank(a.Without) || blank(a.With) {
+	if isBlank(a.Without) || isBlank(a.With) {
 		return &Error{Want: "a moment needs two sentences, like `" + momentExample + "`"}
 	}
 	for _, found := range placeholder.FindAllString(a.Without+"\n"+a.With, -1) {
-		if found != decidingServer {
-			return errorAt(found, "the only placeholder is %s, like `%s`", decidingServer, momentExample)
+		if found != serverPlaceholder {
+			return errorAt(found, "the only placeholder is %s, like `%s`", serverPlaceholder, momentExample)
 		}
 	}
 	return nil

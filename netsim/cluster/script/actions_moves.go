@@ -12,29 +12,29 @@ import (
 	"raftarium/raft"
 )
 
-// In a task in turns, the player chooses a move, the cluster runs for a while, and the player chooses
-// again. This file has the line "move", which offers moves, and the line "solution", which lists moves
-// that win. actions_tasks.go has the other lines of a task.
+// In a turn-based task, the player picks a move, the cluster runs for a while, and the player picks again. This file
+// defines "move", which offers moves, and "solution", which lists a winning sequence. See actions_tasks.go for a task's
+// other lines.
 
-// standardMoves has the names of the moves that need no label. All but "wait" are verbs.
+// standardMoves lists the moves that need no label. All but "wait" are verbs.
 var standardMoves = []string{"isolate", "heal", "timeout", "crash", "restart", "wipe", "promote", "transfer", "wait"}
 
-// maxMoveLabel is the length limit of a move's label, in characters. With " at S25", it fits a [Press].
+// maxMoveLabel is the longest move label, in characters. It leaves space to add " at S25" and still fit a [Press].
 const maxMoveLabel = maxLabel - len(" at S25")
 
 const moveExample = "`move \"C1 pays\" put c1 x paid via leader`"
 
-// Move offers moves in a task in turns. It names standard moves, as in "move isolate timeout", or has a
+// Move offers moves in a turn-based task. It either lists standard moves, as in "move isolate timeout", or gives a
 // label and an action:
 //
 //	move "C1 pays" put c1 x paid via leader
 //
-// Several lines with the same label form one move.
+// Lines that share a label form a single move.
 type Move struct {
-	Standard []string // nil for a move with a label
+	Standard []string // nil for a labelled move
 	Label    string
 	Action   Action
-	// ViaLeader offers the operation at each server that acts as the leader.
+	// ViaLeader offers the operation at each server that is acting as leader.
 	ViaLeader bool
 }
 
@@ -63,7 +63,7 @@ func (a Move) check(run limits) *Error {
 		return err
 	}
 	if !isMove(a.Action.Verb()) {
-		return errorAt(a.Action.Verb(), noMove)
+		return errorAt(a.Action.Verb(), wantMove)
 	}
 	do, isOperation := a.Action.(Do)
 	canGoViaLeader := isOperation && do.Via == raft.None
@@ -73,9 +73,9 @@ func (a Move) check(run limits) *Error {
 	return check(a.Action, run)
 }
 
-const noMove = "a move is a fault, a repair or an operation, like " + moveExample
+const wantMove = "a move is a fault, a repair or an operation, like " + moveExample
 
-// isMove reports whether a verb can be the action of a move.
+// isMove reports whether verb can be used in a move.
 func isMove(verb string) bool {
 	switch verb {
 	case "note", "ask", "expect", "when", "hide", "press", "with", "without", "clients", "drop":
@@ -107,7 +107,7 @@ func unknownMove(word string) string {
 
 func checkMoveLabel(label string) *Error {
 	switch n := utf8.RuneCountInString(label); {
-	case blank(label):
+	case isBlank(label):
 		return &Error{Want: "a move needs a label, like " + moveExample}
 	case n > maxMoveLabel:
 		return errorAt(label, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
@@ -122,7 +122,7 @@ func readMove(args arguments) action {
 	t := args.next()
 	switch t.Kind {
 	case lex.End:
-		args.needs(t, "standard moves, or a label and an action")
+		args.failExpected(t, "standard moves, or a label and an action")
 	case lex.Quoted:
 		return readLabelledMove(args, t.Text)
 	}
@@ -139,7 +139,7 @@ func readMove(args arguments) action {
 // readLabelledMove reads the action after a label.
 func readLabelledMove(args arguments, label string) Move {
 	if verb := args.peek(); !isMove(verb.Lower()) {
-		args.fail(verb, noMove)
+		args.fail(verb, wantMove)
 	}
 	inner := readAction(args.scanner, nesting{whens: args.nesting.whens, inMove: true})
 	if operation, ok := inner.(viaLeader); ok {
@@ -148,16 +148,16 @@ func readLabelledMove(args arguments, label string) Move {
 	return Move{Label: label, Action: inner}
 }
 
-// viaLeader is the result of readVia for an operation that ends in "via leader". It never leaves readLabelledMove.
+// viaLeader is how readVia marks an operation that ends in "via leader". readLabelledMove always unwraps it.
 type viaLeader struct{ action }
 
-// MaxMoves is the limit of moves in an attempt at a task, and in its solution.
+// MaxMoves is the maximum number of moves in a task attempt or solution.
 const MaxMoves = 99
 
-// moveSeparators are the characters between the moves of a solution.
+// moveSeparators separate the moves in a solution.
 const moveSeparators = ",;"
 
-// Solution lists moves that win a task in turns, by their names: "solution Cut off S1, Time out S2".
+// Solution names the moves that win a turn-based task: "solution Cut off S1, Time out S2".
 type Solution struct{ Moves []string }
 
 // Verb returns the first word of the action's line.
@@ -169,8 +169,8 @@ func (a Solution) String() string { return "solution " + freeTextString(strings.
 func (Solution) format() int { return formatWithTasks }
 
 func (a Solution) check(limits) *Error {
-	isNoName := func(name string) bool { return blank(name) || strings.ContainsAny(name, moveSeparators) }
-	if len(a.Moves) == 0 || len(a.Moves) > MaxMoves || slices.ContainsFunc(a.Moves, isNoName) {
+	isInvalid := func(name string) bool { return isBlank(name) || strings.ContainsAny(name, moveSeparators) }
+	if len(a.Moves) == 0 || len(a.Moves) > MaxMoves || slices.ContainsFunc(a.Moves, isInvalid) {
 		const example = "`solution Cut off S1, Time out S2`"
 		return &Error{Want: fmt.Sprintf("a solution has 1 to %d moves with commas between them, like %s", MaxMoves, example), word: "solution"}
 	}
@@ -181,7 +181,7 @@ func readSolution(args arguments) action {
 	isSeparator := func(r rune) bool { return strings.ContainsRune(moveSeparators, r) }
 	var a Solution
 	for name := range strings.FieldsFuncSeq(args.freeText("the names of moves"), isSeparator) {
-		if !blank(name) {
+		if !isBlank(name) {
 			a.Moves = append(a.Moves, strings.TrimFunc(name, lex.IsGap))
 		}
 	}

@@ -6,10 +6,9 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// A note is a sentence for the reader of a run, and changes nothing in the cluster. This file reads
-// notes, and tells other packages which actions are only such commentary.
+// A note is a message for whoever is watching a run, and doesn't affect the cluster. This file parses notes, and tells
+// other packages which actions are just commentary.
 
-// noteVerbs are the actions without an effect.
 var noteVerbs = []VerbInfo{
 	{
 		Name: "note", Usage: "note TEXT",
@@ -29,22 +28,21 @@ var noteVerbs = []VerbInfo{
 	},
 }
 
-// Note is a comment in a run, without an effect: "note S1 cannot reach anybody".
+// Note adds a comment to a run without affecting it: "note S1 cannot reach anybody".
 type Note struct{ Text string }
 
 // Verb returns the first word of the action's line.
 func (Note) Verb() string { return "note" }
 
-// String returns the action's line, with quotes around the text if it reads back differently
-// without them.
+// String returns the action's line, quoting the text if necessary.
 func (a Note) String() string { return "note " + freeTextString(a.Text) }
 
 func (Note) check(limits) *Error { return nil }
 
 func readNote(args arguments) action { return Note{args.freeText("a text")} }
 
-// Commentary reports whether an action only describes a run: a note, a question, an expectation,
-// its presentation with [Hide] and [Press], or a line of a task in turns.
+// Commentary reports whether a merely describes or presents a run. That covers notes, questions, expectations, [Hide],
+// [Press] and the lines of a turn-based task.
 func Commentary(a Action) bool {
 	switch a.(type) {
 	case Note, Ask, Expect, Hide, Press:
@@ -53,8 +51,8 @@ func Commentary(a Action) bool {
 	return TaskLine(a)
 }
 
-// Concealed returns the line of an action without the parts that give an answer away: the choices
-// of a question, the fact and action of a [When], and the ends and the solution of a task.
+// Concealed returns a's line without spoilers. It omits a question's choices, a [When]'s fact and action, and a task's
+// goals, dead ends and solution.
 func Concealed(a Action) string {
 	switch a := a.(type) {
 	case Ask:

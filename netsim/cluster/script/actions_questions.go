@@ -8,10 +8,10 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// A lesson can ask a multiple-choice question with the line "ask". Each choice has a reply, which tells
-// the learner why that choice is right or wrong.
+// A lesson can ask a multiple-choice question with "ask". Each choice has a reply, which tells the learner why that
+// choice is right or wrong.
 
-// Limits of the choices of a question.
+// Limits on the number of choices in a question.
 const (
 	MinChoices = 2
 	MaxChoices = 5
@@ -19,9 +19,9 @@ const (
 
 var choicesRule = fmt.Sprintf("a question has %d to %d choices, with `|` between them", MinChoices, MaxChoices)
 
-const oneRight = "exactly one choice has `right` in front, like `right \"Yes\" \"S5 can win.\"`"
+const wantOneRight = "exactly one choice has `right` in front, like `right \"Yes\" \"S5 can win.\"`"
 
-// Ask is a question to the user, without an effect on the cluster:
+// Ask asks the user a question, without affecting the cluster:
 //
 //	ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."
 type Ask struct {
@@ -29,7 +29,7 @@ type Ask struct {
 	Choices  []Choice // exactly one is right
 }
 
-// Choice is an answer to a question, with the reply for a user who chooses it.
+// Choice is one possible answer, with the feedback shown to a user who picks it.
 type Choice struct {
 	Text, Reply string
 	Right       bool
@@ -56,9 +56,9 @@ func (a Ask) check(limits) *Error {
 	if len(a.Choices) < MinChoices || len(a.Choices) > MaxChoices {
 		return &Error{Want: choicesRule}
 	}
-	rightChoices, hasBlankText := 0, blank(a.Question)
+	rightChoices, hasBlankText := 0, isBlank(a.Question)
 	for i, c := range a.Choices {
-		hasBlankText = hasBlankText || blank(c.Text) || blank(c.Reply)
+		hasBlankText = hasBlankText || isBlank(c.Text) || isBlank(c.Reply)
 		if c.Right {
 			rightChoices++
 		}
@@ -72,9 +72,9 @@ func (a Ask) check(limits) *Error {
 	case hasBlankText:
 		return &Error{Want: "a question, its choices and their replies each need a text"}
 	case rightChoices == 0:
-		return &Error{Found: "no right choice", Want: oneRight, word: "ask"}
+		return &Error{Found: "no right choice", Want: wantOneRight, word: "ask"}
 	case rightChoices > 1:
-		return &Error{Found: "a second right choice", Want: oneRight, word: "right", nth: 2}
+		return &Error{Found: "a second right choice", Want: wantOneRight, word: "right", nth: 2}
 	}
 	return nil
 }

@@ -2,10 +2,9 @@ package script
 
 import "raftarium/kv"
 
-// Servers can answer a Get in three ways: through an entry in the log, after the leader has confirmed
-// with a majority that it still leads (ReadIndex), or under a lease. The action "reads" selects one.
+// Servers can handle a Get in three ways: through a log entry, by confirming leadership with a majority (ReadIndex), or
+// under a lease. The "reads" action selects one.
 
-// readVerbs are the actions on the method that servers use for Gets.
 var readVerbs = []VerbInfo{
 	{
 		Name: "reads", Usage: "reads log|index|lease",
@@ -31,7 +30,7 @@ func readGetMethod(args arguments) kv.Reads {
 	t := args.next()
 	method, ok := kv.ParseReads(t.Lower())
 	if !ok {
-		args.needs(t, "`log`, `index` or `lease`")
+		args.failExpected(t, "`log`, `index` or `lease`")
 	}
 	return method
 }

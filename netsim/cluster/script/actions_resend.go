@@ -2,8 +2,8 @@ package script
 
 import "raftarium/netsim/cluster/script/internal/lex"
 
-// Resend delivers copies of the last [netsim.ResendLimit] distinct messages of a directed link, in
-// their order: "resend s2 -> s3", "resend c1 -> s1". It includes lost messages, and passes a cut.
+// Resend redelivers the last [netsim.ResendLimit] distinct messages sent in one direction of a link, in order: "resend
+// s2 -> s3", "resend c1 -> s1". It includes lost messages, and works even if the link is cut.
 type Resend struct{ From, To Endpoint }
 
 // Verb returns the first word of the action's line.
@@ -23,7 +23,7 @@ func readResend(args arguments) action {
 	const what = "a sender and a receiver"
 	from := args.endpoint(args.next(), what)
 	if t := args.next(); t.Kind != lex.Arrow {
-		args.needs(t, "one direction of a link, with an arrow")
+		args.failExpected(t, "one direction of a link, with an arrow")
 	}
 	return Resend{from, args.endpoint(args.next(), what)}
 }

@@ -9,18 +9,16 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the actions on single servers or groups of them: crashes, pauses, forced timeouts, a
-// transfer of leadership, and the drift of clocks. Most take a [Target], so that "crash leader" means the
-// server that leads at the time of the action.
+// This file defines the actions on servers: crashes, pauses, forced timeouts, leadership transfer and clock drift. Most
+// take a [Target], so "crash leader" means whichever server is leader when the action runs.
 
-// serverVerbs are the actions on servers.
 var serverVerbs = []VerbInfo{
 	{
 		Name: "crash", Usage: "crash SERVER... | leader | all",
 		Help:     "Stop servers; they keep only their durable state.",
 		Examples: []string{"crash s1", "crash leader", "crash all"},
 		synonyms: []string{"kill", "stop", "down", "fail"},
-		read:     onServers(Crash{}),
+		read:     targetReader(Crash{}),
 		traits:   Traits{Crashes: true},
 	},
 	{
@@ -28,7 +26,7 @@ var serverVerbs = []VerbInfo{
 		Help:     "Start crashed servers again from their disks.",
 		Examples: []string{"restart s1", "restart all"},
 		synonyms: []string{"start", "up", "boot", "recover", "revive"},
-		read:     onServers(Restart{}),
+		read:     targetReader(Restart{}),
 		traits:   Traits{Restarts: true},
 	},
 	{
@@ -36,21 +34,21 @@ var serverVerbs = []VerbInfo{
 		Help:     "Freeze servers; incoming messages wait.",
 		Examples: []string{"pause s1", "pause leader"},
 		synonyms: []string{"freeze", "suspend"},
-		read:     onServers(Pause{}),
+		read:     targetReader(Pause{}),
 	},
 	{
 		Name: "resume", Usage: "resume SERVER... | leader | all",
 		Help:     "Undo pause.",
 		Examples: []string{"resume s1", "resume all"},
 		synonyms: []string{"unpause", "continue", "thaw"},
-		read:     onServers(Resume{}),
+		read:     targetReader(Resume{}),
 	},
 	{
 		Name: "timeout", Usage: "timeout SERVER...",
 		Help:     "Make election timers expire now, all at once.",
 		Examples: []string{"timeout s1 s2"},
 		synonyms: []string{"elect", "campaign"},
-		read:     onServers(Timeout{}),
+		read:     targetReader(Timeout{}),
 	},
 	{
 		Name: "transfer", Usage: "transfer SERVER",
@@ -68,8 +66,7 @@ var serverVerbs = []VerbInfo{
 	},
 }
 
-// Crash stops servers. They lose all data that is not on disk: "crash s1", "crash leader",
-// "crash all".
+// Crash stops servers, which lose everything that isn't on disk: "crash s1", "crash leader", "crash all".
 type Crash struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -86,8 +83,8 @@ func (a Crash) target() Target { return a.Servers }
 
 func (Crash) withTarget(at Target) action { return Crash{at} }
 
-// Restart starts crashed servers with the data on their disks: "restart s1", "restart all".
-// "restart leader" is an error: a crashed server does not lead.
+// Restart restarts crashed servers from their disks: "restart s1", "restart all". "restart leader" is an error, because
+// a crashed server can't be leader.
 type Restart struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -109,7 +106,7 @@ func (a Restart) target() Target { return a.Servers }
 
 func (Restart) withTarget(at Target) action { return Restart{at} }
 
-// Pause freezes servers. Messages to them wait until Resume: "pause s1".
+// Pause freezes servers: "pause s1". Their incoming messages are held until Resume.
 type Pause struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -143,8 +140,7 @@ func (a Resume) target() Target { return a.Servers }
 
 func (Resume) withTarget(at Target) action { return Resume{at} }
 
-// Timeout makes the election timers of servers expire now, at the same time:
-// "timeout s1 s2".
+// Timeout makes servers' election timers all expire immediately: "timeout s1 s2".
 type Timeout struct{ Servers Target }
 
 // Verb returns the first word of the action's line.
@@ -185,13 +181,13 @@ func (a Transfer) endpoints() []Endpoint { return []Endpoint{{Server: a.To}} }
 func readTransfer(args arguments) action {
 	e := args.endpoint(args.next(), "the server that is to lead")
 	if e.Client != 0 {
-		args.refuse(errorAt(e.String(), "only a server can lead, %s", args.verb.likeExamples()))
+		args.failAtWord(errorAt(e.String(), "only a server can lead, %s", args.verb.likeExamples()))
 	}
 	return Transfer{e.Server}
 }
 
-// Clock sets the drift of the clocks of servers, and so of their timers: "clock s1 +10%".
-// "clock all 0%" removes it.
+// Clock makes servers' clocks, and hence their timers, run fast or slow: "clock s1 +10%". "clock all 0%" removes the
+// drift.
 type Clock struct {
 	Servers Target
 	Drift   netsim.Drift
@@ -225,7 +221,7 @@ func readClock(args arguments) action {
 	case err != nil && isPercentage:
 		args.fail(t, fmt.Sprintf("a drift is from %v to %v, with at most four decimals", netsim.MinDrift, netsim.MaxDrift))
 	case err != nil:
-		args.needs(t, "servers and by how much their clocks run fast or slow")
+		args.failExpected(t, "servers and by how much their clocks run fast or slow")
 	}
 	return Clock{target, drift}
 }

@@ -9,12 +9,12 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// A task in turns is a small game in a scenario: the player chooses a move, the cluster runs for one
-// turn, and the player wins once the facts of a goal hold. This file has the lines that describe such a
-// task, apart from those in actions_moves.go and actions_moment.go.
+// A turn-based task is a small game within a scenario. The player picks a move, the cluster runs for one turn, and the
+// player wins once a goal's facts hold. This file, actions_moves.go and actions_moment.go define the lines that
+// describe a task.
 
-// taskVerbs are the actions that describe a task in turns. They stand before its note, and have no effect
-// on the cluster. Package lecture plays the task.
+// taskVerbs describe a turn-based task. They come before the task's note, and don't affect the cluster. Package lecture
+// runs the task.
 var taskVerbs = []VerbInfo{
 	{
 		Name: "move", Usage: "move NAME...|LABEL ACTION",
@@ -64,7 +64,7 @@ var taskVerbs = []VerbInfo{
 	momentVerb,
 }
 
-// TaskLine reports whether an action describes a task in turns.
+// TaskLine reports whether a is part of a turn-based task's definition.
 func TaskLine(a Action) bool {
 	switch a.(type) {
 	case Move, Turn, Goal, DeadEnd, Solution, Flaw, Moment:
@@ -73,13 +73,12 @@ func TaskLine(a Action) bool {
 	return false
 }
 
-// The limits of a turn's length.
 const (
 	shortestTurn = time.Millisecond
 	longestTurn  = 10 * time.Second
 )
 
-// Turn sets the virtual time for which the cluster runs after each move of a task: "turn 500ms".
+// Turn sets how long the cluster runs after each move, in virtual time: "turn 500ms".
 type Turn struct{ Length time.Duration }
 
 // Verb returns the first word of the action's line.
@@ -99,16 +98,16 @@ func (a Turn) check(limits) *Error {
 
 func readTurn(args arguments) action { return Turn{args.duration(args.next())} }
 
-// Goal wins a task in turns if all its facts hold after a turn. The player then reads its text.
+// Goal is a turn-based task's winning condition. If all its facts hold after a turn, the player wins and sees Text.
 type Goal struct {
 	Facts []Fact
 	Text  string
 }
 
-// DeadEnd is like [Goal], for a state from which no moves win.
+// DeadEnd is like [Goal], but describes a state from which the player can't win.
 type DeadEnd Goal
 
-// outcome has the syntax that Goal and DeadEnd share.
+// outcome implements the syntax that Goal and DeadEnd share.
 type outcome Goal
 
 // Verb returns the first word of the action's line.
@@ -140,8 +139,8 @@ func (o outcome) String() string {
 }
 
 func (o outcome) check(run limits) *Error {
-	if len(o.Facts) == 0 || len(o.Facts) > maxWhens || blank(o.Text) {
-		return &Error{Want: fmt.Sprintf("1 to %d facts and a text belong here, like `goal s2 leads \"S2 has won.\"`", maxWhens)}
+	if len(o.Facts) == 0 || len(o.Facts) > maxFacts || isBlank(o.Text) {
+		return &Error{Want: fmt.Sprintf("1 to %d facts and a text belong here, like `goal s2 leads \"S2 has won.\"`", maxFacts)}
 	}
 	for _, f := range o.Facts {
 		if err := f.check(run); err != nil {
@@ -151,7 +150,7 @@ func (o outcome) check(run limits) *Error {
 	return nil
 }
 
-// readOutcome reads facts with "and" between them, and a text in quotes.
+// readOutcome reads facts joined by "and", followed by a quoted string.
 func readOutcome(args arguments) outcome {
 	o := outcome{Facts: []Fact{readFact(args)}}
 	for args.accept("and") {
@@ -161,10 +160,10 @@ func readOutcome(args arguments) outcome {
 	return o
 }
 
-// Flaw makes a task in turns a puzzle about the rules that its "without" line switches off.
+// Flaw turns a task into a puzzle about the rules that its "without" line switches off.
 type Flaw struct {
-	Text string // describes the flaw, below the goal
-	Rule string // states the real rule, after the player's moves have failed against it
+	Text string // describes the flaw; shown below the goal
+	Rule string // states the real rule; shown after it defeats the player's moves
 }
 
 // Verb returns the first word of the action's line.
@@ -176,7 +175,7 @@ func (a Flaw) String() string { return "flaw " + strconv.Quote(a.Text) + " " + s
 func (Flaw) format() int { return formatWithTasks }
 
 func (a Flaw) check(limits) *Error {
-	if blank(a.Text) || blank(a.Rule) {
+	if isBlank(a.Text) || isBlank(a.Rule) {
 		return &Error{Want: "the flaw and the real rule each need a text"}
 	}
 	return nil

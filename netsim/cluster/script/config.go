@@ -14,47 +14,46 @@ import (
 	"raftarium/raft"
 )
 
-// Config has the settings of a run. The zero value is not valid: start from [DefaultConfig].
+// Config holds a run's settings. The zero value is not valid: start from [DefaultConfig].
 type Config struct {
 	Servers   int    // 1 to 25
 	Clients   int    // 0 to MaxClients
-	Seed      uint64 // of all random numbers
+	Seed      uint64 // seeds all randomness
 	Latency   netsim.Range
-	Loss      netsim.Ratio // of each message
+	Loss      netsim.Ratio // probability of losing each message
 	Duplicate netsim.Ratio
-	Reorder   netsim.Ratio  // share of messages that are delayed, so that others overtake them
-	Disk      time.Duration // of one durable write
+	Reorder   netsim.Ratio  // fraction of messages delayed so that others overtake them
+	Disk      time.Duration // duration of one durable write
 	For       time.Duration // length of the run; 0 is unlimited
 	Without   []string      // rules that are switched off, in the order given
-	// Bug names a seeded bug: a rule that is off, and that the run does not name
-	// (cluster.Bug). "" is none.
+	// Bug names a seeded bug (cluster.Bug), which secretly switches off a rule. It's "" for none.
 	Bug      string
 	Workload Workload
-	Keys     int     // of the workload, 1 to 10,000
-	Faults   []Fault // families of random faults
+	Keys     int     // number of keys in the workload, 1 to 10,000
+	Faults   []Fault // kinds of random fault to inject
 	Timing   raft.Timing
 	// Snapshot is the log size, in bytes, at which a server takes a snapshot; 0 for never.
 	Snapshot int
 	// Sessions limits the session table (kv.ServerStart.Sessions), 1 to MaxSessions. With 0,
 	// clients do not register and sessions never expire.
 	Sessions int
-	// Window is how many operations a client has outstanding at most, 1 to MaxWindow.
+	// Window is the maximum number of outstanding operations per client, 1 to MaxWindow.
 	Window int
-	// Uncommitted limits a leader's uncommitted commands, in bytes (raft.Limits). Above it, the
-	// leader refuses clients as busy. 0 selects the node's default.
+	// Uncommitted limits a leader's uncommitted commands, in bytes (raft.Limits). Above it, the leader tells clients
+	// that it's busy. 0 selects the node's default.
 	Uncommitted int
 	Reads       kv.Reads // how servers answer Gets
-	Given       Given    // the disks at the start
+	Given       Given    // initial disk contents
 	// Bandwidth limits each link between servers, in each direction.
 	Bandwidth netsim.Bandwidth
 }
 
-// Limits of a Config.
+// Limits on Config values.
 const (
 	MaxServers = raft.MaxServers
 	MaxClients = 100
 	MaxKeys    = 10_000
-	// MinSnapshot and MaxSnapshot bound Config.Snapshot where it is not 0.
+	// MinSnapshot and MaxSnapshot bound a non-zero Config.Snapshot.
 	MinSnapshot = 100
 	MaxSnapshot = 1 << 30
 	MaxSessions = 1_000
@@ -66,9 +65,8 @@ const (
 	DefaultSessions = 16
 )
 
-// DefaultConfig returns the default settings of `raftarium run`, in which five clients work
-// without pause. For a cluster without load, pass Config{Servers: 3, Clients: 1} to cluster.Open,
-// or use package tests/sim.
+// DefaultConfig returns the defaults for `raftarium run`, in which five clients send requests continuously. For an idle
+// cluster, pass Config{Servers: 3, Clients: 1} to cluster.Open, or use package tests/sim.
 func DefaultConfig() Config {
 	return Config{
 		Servers: 5, Clients: 5, Seed: 1,
@@ -87,13 +85,13 @@ type Workload string
 const (
 	NoWorkload Workload = "none"   // only actions start operations
 	Appends    Workload = "append" // unique Appends
-	Mixed      Workload = "mixed"  // Put, Append and Get in thirds
+	Mixed      Workload = "mixed"  // equal shares of Put, Append and Get
 )
 
-// Fault is a family of random faults.
+// Fault is a kind of random fault.
 type Fault string
 
-// The families of random faults.
+// The kinds of random fault.
 const (
 	FaultCrash     Fault = "crash"
 	FaultPartition Fault = "partition"
@@ -107,8 +105,8 @@ var (
 	faults    = []Fault{FaultCrash, FaultPartition, FaultPause, FaultDisk, FaultClock}
 )
 
-// Set parses the value of a header line or flag into c: Set("latency", "1ms..10ms"). On an
-// error, which is an *[Error], c is unchanged.
+// Set parses a header or flag value into c, as in Set("latency", "1ms..10ms"). On failure it returns an *[Error] and
+// leaves c unchanged.
 func (c *Config) Set(name, value string) error {
 	lower := strings.ToLower(name)
 	header := lookup(headers, lower)
@@ -116,14 +114,14 @@ func (c *Config) Set(name, value string) error {
 		return &Error{Found: lex.QuoteShort(name), Want: unknownHeader(lower, name)}
 	}
 	if err := c.readFlag(header, value); err != nil {
-		err.Column = 0 // the user has typed no line
+		err.Column = 0 // there is no line to point into
 		return err
 	}
 	return nil
 }
 
-// readFlag reads the value of a header as it was typed or, if that fails, in its standard spelling. If both
-// fail, the error further to the right wins.
+// readFlag parses a header's value as typed, falling back to its standard form. If both fail, it returns the rightmost
+// error.
 func (c *Config) readFlag(header *VerbInfo, value string) *Error {
 	typed, err := scanOneLine(value)
 	if err != nil {
@@ -136,7 +134,7 @@ func (c *Config) readFlag(header *VerbInfo, value string) *Error {
 
 	// Only whole lines can be rewritten, so the value "5 %" of "loss" becomes "loss 5 %", and then "loss 5%".
 	prefix := header.Name + " "
-	form, ambiguous := standard(prefix+typed.line(), spelling.Header)
+	form, ambiguous := standardForm(prefix+typed.line(), spelling.Header)
 	if ambiguous != nil || !form.Changed() {
 		return cmp.Or(errorOf(ambiguous), typed.err)
 	}
@@ -145,12 +143,12 @@ func (c *Config) readFlag(header *VerbInfo, value string) *Error {
 	if !rewritten.failed() {
 		return nil
 	}
-	rewritten.err.Column = form.TypedColumn(rewritten.err.Column) - len(prefix) // within value, as that of typed.err
+	rewritten.err.Column = form.TypedColumn(rewritten.err.Column) - len(prefix) // relative to value, like typed.err
 	return rightmostError(typed.err, rewritten.err)
 }
 
-// Value returns the value of a header line, in the form that [Config.Set] reads. It returns ""
-// for an unknown name, and for a line that can be omitted.
+// Value returns the named setting in the form that [Config.Set] accepts. It returns "" if the name is unknown or the
+// line can be omitted.
 func (c *Config) Value(name string) string {
 	if setting := lookup(settings, name); setting != nil {
 		return setting.field.print(c)
@@ -158,8 +156,8 @@ func (c *Config) Value(name string) string {
 	return ""
 }
 
-// Check validates a configuration. If known is nil, it does not check the names of rules and
-// bugs. The error is an *[Errors] whose elements name their header lines.
+// Check validates c. If known is nil, rule and bug names aren't checked. The error is an *[Errors] whose elements name
+// the offending headers.
 func (c *Config) Check(known *Known) error {
 	var errs Errors
 	for _, err := range c.check(known) {
@@ -168,7 +166,7 @@ func (c *Config) Check(known *Known) error {
 	return errs.errOrNil()
 }
 
-// check returns the errors with header set.
+// check returns c's errors, each with its header field set.
 func (c *Config) check(known *Known) []*Error {
 	errs := c.checkSettings(known)
 	errs.add(c.Given.check(c.Servers))
@@ -212,11 +210,11 @@ func (c *Config) checkSettings(known *Known) errorList {
 	return errs
 }
 
-// errorList collects the errors of a configuration.
+// errorList collects configuration errors.
 type errorList []*Error
 
-// add adds an error for a header line, unless it is nil. Inlining it would make check large and
-// slow to compile for WebAssembly engines.
+// add tags a non-nil err with header and appends it. Inlining would bloat its callers, making them slow for WebAssembly
+// engines to compile.
 //
 //go:noinline
 func (l *errorList) add(header string, err *Error) {
@@ -226,7 +224,7 @@ func (l *errorList) add(header string, err *Error) {
 	}
 }
 
-// limits returns the valid arguments of the first step of a run.
+// limits returns the limits that apply to a run's first step.
 func (c *Config) limits(known *Known) limits {
 	return limits{servers: FirstServers(min(c.Servers, MaxServers)), clients: c.Clients, rules: known.rules()}
 }

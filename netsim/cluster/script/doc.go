@@ -1,38 +1,39 @@
-// Package script defines the language of actions and scenarios. The interface, scenario files,
-// the command line and tests all use the same [Action], which has one line as its text.
+// Package script defines the language of actions and scenarios. The interface, scenario files, the command line and
+// tests all use the same [Action] values, each of which is written as one line of text.
 //
-// A scenario file has header lines ([Config]), followed by actions with their times. Parsing
-// never panics. Each [Error] names the line, the column, the input found and the valid input.
+// A scenario file consists of header lines ([Config]) followed by timed actions ([Step]). [Parse] reads a file into a
+// [Scenario], and [ParseAction] reads a single action. Parsing never panics. Each [Error] gives the line and column,
+// what was found, and what was expected.
 //
-// A user can go back in a run and act differently. Each such branch is called a future, and together they
-// form a tree.
+// A user can go back in a run and act differently. Each such branch is called a [Future], and together they form a
+// tree.
 //
-// The copies of a "resend" arrive within the link's latency. Loss, bandwidth and a present cut do not
-// affect them, but a new cut drops them.
+// Messages copied by "resend" arrive within the link's latency. They're unaffected by loss, bandwidth and existing
+// cuts, but a new cut drops them.
 //
-// A "when" tests its fact at once, and then after every event. Its action is the next event, and lines that
-// trigger together act in their order. "when violation" does not see a violation that appears only in the
-// final verdict. A violation that "expect violation" finds does not change the exit status of a run. A
-// later one changes it only if its status is a lower number.
+// A "when" tests its [Fact] immediately, and again after every event. Its action runs as the next event, and lines that
+// trigger together run in order. "when violation" doesn't see violations that appear only in the final verdict. A
+// violation matched by "expect violation" doesn't affect the run's exit status, and a later violation only does so if
+// its status code is lower.
 package script
 
-// The parser accepts one spelling of each line, the standard form, which is also the one that String prints. If a
-// line fails, package spelling rewrites it, and the parser tries once more:
+// The parser accepts just one spelling of each line, called the standard form, which is also what String prints. If a
+// line doesn't parse, package spelling rewrites it and the parser tries again:
 //
 //	"Cut S1, S2"   readAction fails at "S1,"
-//	"cut s1 s2"    readAction looks up the verb, calls its readCut, and checks the result
+//	"cut s1 s2"    readAction looks up the verb, calls readCut, and validates the result
 //
-// Package lex splits a line into tokens. A scanner hands them out and keeps the first mistake, and arguments
-// converts them to values such as durations. These two have all the state of the parser. The grammar is in plain
-// functions named read..., each beside the type that it returns.
+// Package lex splits a line into tokens. The scanner type hands them out and remembers the first error, and the
+// arguments type converts them to values such as durations. Those two hold all the parser's state. The grammar is a set
+// of plain readX functions, each next to the type that it returns.
 //
-// The files are grouped by their names:
+// A guide to the files:
 //
-//	action.go, verbs.go      the interfaces of an action, and the table of verbs
-//	actions_*.go             the actions by subject, each with its syntax, its check and its help
-//	facts*.go                the conditions of "expect", "when" and "goal"
-//	config.go, settings.go   the header lines, which flags can also set
-//	parse.go                 reading one line, with scanner.go, arguments.go and values.go
-//	file*.go                 reading a whole file; start at file.go
-//	scenario.go              checking and writing the result
-//	given*.go                the logs at the start of a run, and whether Raft can produce them
+//	action.go, verbs.go      the action interfaces and the verb table
+//	actions_*.go             actions by topic, with their syntax, validation and help
+//	facts*.go                conditions for "expect", "when" and "goal"
+//	config.go, settings.go   header lines, which flags can also set
+//	parse.go                 parsing one line, using scanner.go, arguments.go and values.go
+//	file*.go                 parsing a whole file; start at file.go
+//	scenario.go              validating and writing a scenario
+//	given*.go                initial ("given") logs, and whether Raft can produce them

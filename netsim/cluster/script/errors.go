@@ -8,16 +8,15 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// An error of this package says where the mistake is, what was found, and what would be valid. This file
-// has the types for one error and for the errors of a file, and helpers that word them.
+// This package's errors say where the mistake is, what was found, and what was expected. This file defines the error
+// types, and helpers for building their messages.
 
-// Error is one mistake in a line or an action, with its position, the input found, and the valid
-// input.
+// Error describes one mistake in a line or action: where it is, what was found, and what was expected.
 type Error struct {
-	// File and Line are "" and 0 for a line that comes from no file.
+	// File and Line are zero if the input didn't come from a file.
 	File string
 	Line int
-	// Column counts characters from 1; 0 where no place is known.
+	// Column counts characters from 1, or is 0 if unknown.
 	Column int
 	// Found describes the input: a word in quotes, or a phrase such as "the end of the line". It
 	// may be "".
@@ -32,7 +31,7 @@ type Error struct {
 	header string
 }
 
-// Error is the whole sentence with its place in front, such as
+// Error returns the message prefixed with its position, such as
 //
 //	cut.txt:3:9: found "s9", but this run has s1 to s5
 func (e *Error) Error() string {
@@ -64,8 +63,8 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Header returns the name of the setting with the wrong value, if the error does not come from a
-// file. A flag may have set that value. Otherwise it returns "".
+// Header returns the name of the invalid setting if the error has no position, as when the value came from a flag.
+// Otherwise it returns "".
 func (e *Error) Header() string {
 	if e.File != "" || e.Line != 0 || e.Column != 0 {
 		return ""
@@ -73,7 +72,7 @@ func (e *Error) Header() string {
 	return e.header
 }
 
-// errorOf converts a mistake of the packages lex and spelling, which may be nil.
+// errorOf converts a possibly nil error from package lex or spelling.
 func errorOf(m *lex.Mistake) *Error {
 	if m == nil {
 		return nil
@@ -91,11 +90,11 @@ func errorAtSecond(word, want string) *Error {
 	return &Error{Found: lex.QuoteShort(word), Want: want, word: word, nth: 2}
 }
 
-// shorten returns the beginning of a line for an error, with single blanks.
+// shorten collapses whitespace in line and truncates it for an error message.
 func shorten(line string) string { return lex.Truncate(strings.Join(strings.Fields(line), " ")) }
 
-// rightmostError returns the error with the higher column, or a if the columns are equal. Of two attempts
-// to read a line, the one that came further has understood more, so its error is more useful.
+// rightmostError returns the error with the higher column, or a in a tie. The parse attempt that got further understood
+// more of the line, so its error is more useful.
 func rightmostError(a, b *Error) *Error {
 	if b.Column > a.Column {
 		return b
@@ -103,27 +102,26 @@ func rightmostError(a, b *Error) *Error {
 	return a
 }
 
-// maxErrors is the number of errors that are shown for a file.
+// maxErrors is the most errors reported per file.
 const maxErrors = 10
 
-// maxCounted is the number of further errors after which a file is read no further.
+// maxCounted is how many additional errors we count before giving up on a file.
 const maxCounted = 100_000
 
-// Errors are the errors of one file, by line: the first ten, and how many more
-// there are. [errors.As] finds the first *[Error] in it.
+// Errors holds a file's first ten errors in line order, and a count of the rest. [errors.As] finds the first *[Error].
 type Errors struct {
 	List []*Error // 1 to 10
 	More int
 }
 
-// Error has a line for each error.
+// Error lists the errors, one per line.
 func (e *Errors) Error() string {
 	var b strings.Builder
-	for i, one := range e.List {
+	for i, err := range e.List {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
-		b.WriteString(one.Error())
+		b.WriteString(err.Error())
 	}
 	switch {
 	case e.More == 1:
@@ -136,29 +134,29 @@ func (e *Errors) Error() string {
 	return b.String()
 }
 
-// Unwrap returns the errors of List.
+// Unwrap returns the errors in List.
 func (e *Errors) Unwrap() []error {
 	out := make([]error, len(e.List))
-	for i, one := range e.List {
-		out[i] = one
+	for i, err := range e.List {
+		out[i] = err
 	}
 	return out
 }
 
-// onlyCounts reports whether List is full, so that further errors need neither a text nor a position.
-func (e *Errors) onlyCounts() bool { return len(e.List) == maxErrors }
+// isFull reports whether List is full. Further errors are only counted, so they need no message or position.
+func (e *Errors) isFull() bool { return len(e.List) == maxErrors }
 
 func (e *Errors) hasStoppedCounting() bool { return e.More == maxCounted }
 
-func (e *Errors) add(one *Error) {
+func (e *Errors) add(err *Error) {
 	if len(e.List) < maxErrors {
-		e.List = append(e.List, one)
+		e.List = append(e.List, err)
 	} else {
 		e.More++
 	}
 }
 
-// errOrNil returns e as an error, or nil if there is none.
+// errOrNil returns e as an error, or nil if it's empty.
 func (e *Errors) errOrNil() error {
 	if len(e.List) == 0 {
 		return nil
@@ -166,12 +164,12 @@ func (e *Errors) errOrNil() error {
 	return e
 }
 
-// Nearest returns the candidate that was most likely meant by word, or "" if none is close. About a third
-// of the letters may differ, and "_" counts as "-". Of equally close candidates, it returns the first.
+// Nearest returns the candidate that word is most likely a typo for, or "" if none is close. About a third of the
+// letters may differ, and "_" counts as "-". Ties go to the earlier candidate.
 func Nearest(word string, candidates []string) string {
 	word = strings.ReplaceAll(word, "_", "-")
 	best, bestDistance := "", max(1, (len(word)+1)/3)+1
-	if len(word) > 64 { // too long for a typing mistake
+	if len(word) > 64 { // too long to be a typo
 		return ""
 	}
 	for _, c := range candidates {

@@ -11,19 +11,19 @@ import (
 	"raftarium/raft"
 )
 
-// factArgument reads, prints and checks the last part of a fact, such as the "3 2" of "s1 stores 3 2". Facts
-// are also made by programs, so check must not rely on read.
+// factArgument parses, prints and validates the last part of a fact, such as "3 2" in "s1 stores 3 2". Facts can also
+// be built in code, so check can't assume that read has run.
 type factArgument interface {
-	read(args arguments, f Fact) Fact // returns f with the argument
+	read(args arguments, f Fact) Fact // returns f with the argument filled in
 	print(f Fact) string
 	check(f Fact) *Error
 }
 
-// numberArgument is Fact.N, from 0 to most.
+// numberArgument handles Fact.N, in the range [0, most].
 type numberArgument struct {
 	most  int
-	usage string // the error text of read
-	valid string // the error text of check, with %d for most
+	usage string // read's error message
+	valid string // check's error message, with %d for most
 }
 
 func leaderCount(kind FactKind) numberArgument {
@@ -51,11 +51,11 @@ func (a numberArgument) check(f Fact) *Error {
 	return nil
 }
 
-// entryArgument is an index in Fact.N, and Fact.Term.
+// entryArgument handles an entry's index (Fact.N) and term (Fact.Term).
 type entryArgument struct{}
 
 func (entryArgument) read(args arguments, f Fact) Fact {
-	want := entryForm(f.Kind)
+	want := entryUsage(f.Kind)
 	f.N = args.numberUpTo(maxIndex, want)
 	f.Term = raft.Term(args.numberUpTo(maxIndex, want))
 	return f
@@ -65,21 +65,21 @@ func (entryArgument) print(f Fact) string { return fmt.Sprintf("%d %d", f.N, f.T
 
 func (entryArgument) check(f Fact) *Error {
 	if f.N < 1 || f.N > maxIndex {
-		return errorAt(strconv.Itoa(f.N), "%s", entryForm(f.Kind))
+		return errorAt(strconv.Itoa(f.N), "%s", entryUsage(f.Kind))
 	}
 	if f.Term < 1 || f.Term > maxIndex {
-		return errorAt(fmt.Sprint(f.Term), "%s", entryForm(f.Kind))
+		return errorAt(fmt.Sprint(f.Term), "%s", entryUsage(f.Kind))
 	}
 	return nil
 }
 
-// entryForm returns the error text for a kind of fact that names an entry.
-func entryForm(kind FactKind) string {
+// entryUsage returns the usage message for a fact that names an entry.
+func entryUsage(kind FactKind) string {
 	example := Fact{Kind: kind, Server: 1, N: 3, Term: 2}
 	return fmt.Sprintf("`%s` takes the index and the term of an entry, both from 1, like `%v`", kind, example)
 }
 
-// logArgument is Fact.Terms.
+// logArgument handles Fact.Terms.
 type logArgument struct{}
 
 // read reads "1 1 2", "1,1,2" or "empty".
@@ -118,7 +118,7 @@ func (logArgument) check(f Fact) *Error {
 	return nil
 }
 
-// propertyArgument is Fact.Property.
+// propertyArgument handles Fact.Property.
 type propertyArgument struct{}
 
 func (propertyArgument) read(args arguments, f Fact) Fact {
@@ -126,7 +126,7 @@ func (propertyArgument) read(args arguments, f Fact) Fact {
 	return f
 }
 
-func (propertyArgument) print(f Fact) string { return word(f.Property) }
+func (propertyArgument) print(f Fact) string { return quoteIfNeeded(f.Property) }
 
 func (propertyArgument) check(f Fact) *Error {
 	if !slices.Contains(properties, f.Property) {

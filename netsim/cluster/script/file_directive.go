@@ -10,13 +10,13 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// directive is a line about the structure of a file, which is neither a setting nor a step. There are two:
+// directive is a structural line, as opposed to a setting or step. There are two kinds:
 //
 //	"needs raftarium format 2"
 //	future 2 from 1 at 1.5s
 type directive struct {
 	form  *spelling.Form // the line in its standard form
-	first lex.Token      // the word "future", or the whole phrase about the format
+	first lex.Token      // "future", or the whole "needs raftarium format" phrase
 	rest  *scanner       // reads the words after first
 }
 
@@ -28,9 +28,9 @@ func (d *directive) refuse(want string) *Error {
 	return d.rest.err
 }
 
-// asDirective returns nil for any other line.
+// asDirective returns line as a directive, or nil if it isn't one.
 func asDirective(line string) *directive {
-	// These quick tests spare most lines the rewriting.
+	// Rule out most lines cheaply, before rewriting.
 	if len(line) < len("needs") || strings.EqualFold(line[:3], "at ") {
 		return nil
 	}
@@ -44,34 +44,34 @@ func asDirective(line string) *directive {
 	switch {
 	case d.beginsFuture(), namesFormat(d.first.Text):
 		return d
-	case d.first.Lower() == "needs" && namesFormat(s.line()[d.first.Offset:]+" "): // the phrase lacks its quotes
+	case d.first.Lower() == "needs" && namesFormat(s.line()[d.first.Offset:]+" "): // the phrase is unquoted
 		d.first.Text += " " + s.tokens.Tail()
 		return d
 	}
 	return nil
 }
 
-func namesFormat(text string) bool { return strings.HasPrefix(strings.ToLower(text), formatWords) }
+func namesFormat(text string) bool { return strings.HasPrefix(strings.ToLower(text), formatPrefix) }
 
 const (
-	formatWords = "needs raftarium format "
-	// formatLine starts a file with futures. It is one quoted word, so that a program that knows
-	// only format 1 repeats all of it in its error.
-	formatLine    = `"` + formatWords + `2"`
+	formatPrefix = "needs raftarium format "
+	// formatLine starts a file that contains futures. It's a single quoted word so that old versions, which only know
+	// format 1, echo the whole phrase in their error.
+	formatLine    = `"` + formatPrefix + `2"`
 	futureExample = "`future 2 \"S1 stays up\" from 1 at 1.5s until 4s current`"
 )
 
-// futureLine is the line that begins a future. Each but the first has the part "from".
+// futureLine is the line that begins a future. All but the first need a "from" clause.
 //
 //	future N ["NAME"] [from N at TIME] [until TIME [event N]] [current]
 type futureLine struct {
-	Future                // without steps
-	from      netsim.Time // it inherits the parent's steps before this time
+	Future                // Steps is unset
+	from      netsim.Time // the parent's steps before this time are inherited
 	isCurrent bool
 }
 
-// readFutureLine reads the words after "future". earlier is the number of futures so far, and currentAt is the
-// number of an earlier line with the word "current", or 0.
+// readFutureLine reads the words after "future". earlier is the number of futures so far, and currentAt is the line
+// number of any earlier "current", or 0.
 func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 	if t := s.next(); t.Lower() != strconv.Itoa(earlier+1) {
 		s.fail(t, fmt.Sprintf("futures are numbered in order: this is `future %d`", earlier+1))
@@ -104,8 +104,7 @@ func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 	return line
 }
 
-// readBranchPoint reads "from N at TIME", and returns the index of the parent. futures is the number of futures
-// so far.
+// readBranchPoint reads "from N at TIME", and returns the parent's index. futures is the number of futures so far.
 func readBranchPoint(s *scanner, futures int) (parent int, from netsim.Time) {
 	if t := s.next(); t.Lower() != "from" {
 		s.fail(t, "`from` and the number of the parent belong here, like "+futureExample)

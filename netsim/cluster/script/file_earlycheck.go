@@ -5,14 +5,12 @@ import (
 	"io"
 )
 
-// A file may have 16 MB of steps that all name a server which does not exist. Storing them only to refuse
-// them would waste memory. So a large file is read twice, and the first pass checks each step without
-// keeping it.
+// A file could contain 16 MB of steps that all name a nonexistent server. To avoid storing them only to reject them, we
+// read a large file twice, and the first pass checks each step without keeping it.
 
-// ParseFor is like [Parse], for a caller that will change the configuration with adjust and then
-// call [Scenario.Check] with known. adjust may be nil. For a large file, ParseFor already returns
-// the errors of that check, so that an invalid file does not fill the memory with its steps. The
-// configuration of the result is not adjusted.
+// ParseFor is like [Parse], for callers that will go on to apply adjust to the configuration and call [Scenario.Check]
+// with known. For a large file it reports that check's errors early, so that invalid steps don't fill up memory. adjust
+// may be nil, and isn't applied to the returned scenario.
 func ParseFor(r io.Reader, name string, known *Known, adjust func(*Config) error) (*Scenario, error) {
 	return parseFile(r, name, func(source Source) error {
 		early := earlyCheck{source: source, known: known, adjust: adjust}
@@ -20,15 +18,15 @@ func ParseFor(r io.Reader, name string, known *Known, adjust func(*Config) error
 	})
 }
 
-// earlyCheck does the work of Scenario.Check while the steps are read.
+// earlyCheck is a streaming version of Scenario.Check.
 type earlyCheck struct {
 	source Source
 	known  *Known
 	adjust func(*Config) error
 
-	steps  *stepCheck // nil until begin
-	errs   Errors
-	failed error // of adjust
+	steps     *stepChecker // nil until begin
+	errs      Errors
+	adjustErr error
 }
 
 // findErrors reads the file without storing its steps.
@@ -40,25 +38,25 @@ func (c *earlyCheck) findErrors() error {
 	if c.steps == nil {
 		c.begin(sc)
 	}
-	if c.failed != nil {
-		return c.failed
+	if c.adjustErr != nil {
+		return c.adjustErr
 	}
 
 	return c.errs.errOrNil()
 }
 
-// begin checks the header, and the steps that the file has stored. It adjusts sc.Config.
+// begin adjusts sc.Config, then checks the header and any stored steps.
 func (c *earlyCheck) begin(sc *Scenario) {
 	if c.adjust != nil {
-		c.failed = c.adjust(&sc.Config)
+		c.adjustErr = c.adjust(&sc.Config)
 	}
 	if errs, ok := errors.AsType[*Errors](sc.Check(c.known)); ok {
 		c.errs = *errs
 	}
-	c.steps = &stepCheck{source: c.source, run: sc.Config.limits(c.known), errs: &c.errs}
+	c.steps = &stepChecker{source: c.source, run: sc.Config.limits(c.known), errs: &c.errs}
 }
 
-// step checks a step that the file does not store.
+// step checks a step that won't be stored.
 func (c *earlyCheck) step(config *Config, s Step) {
 	if c.steps == nil {
 		c.begin(&Scenario{Source: c.source, Config: *config})

@@ -7,18 +7,17 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// A scenario that was copied from a chat or a Markdown page often stands in a block of code, between two
-// fences (lines of ``` or ~~~), with prose around it. This file removes the fences and the prose.
+// A scenario copied from a chat or Markdown page is often in a fenced code block (between lines of ``` or ~~~),
+// surrounded by prose. This file strips the fences and the prose.
 
-// isFence reports whether a line begins or ends a block of code in Markdown.
+// isFence reports whether line opens or closes a Markdown code block.
 func isFence(line string) bool {
 	line = strings.TrimFunc(line, lex.IsGap)
 	return strings.HasPrefix(line, "```") || strings.HasPrefix(line, "~~~")
 }
 
-// keepCodeBlocks removes the prose around blocks of code, as in an answer that was copied from a
-// chat. It leaves the text as it is if a line of the prose could be one of the scenario.
-// The lines keep their numbers.
+// keepCodeBlocks blanks out the prose around code blocks, preserving line numbers. It returns text unchanged if any
+// line outside the blocks could be part of the scenario.
 func keepCodeBlocks(text string) string {
 	if fences := countFences(text); fences == 0 || fences%2 == 1 {
 		return text
@@ -56,7 +55,7 @@ func countFences(text string) (n int) {
 	return n
 }
 
-// proseDetector only holds memory for reuse. Its answers do not depend on earlier lines.
+// proseDetector holds reusable buffers for isProse. It keeps no state between lines.
 type proseDetector struct {
 	parsed   parsedLine
 	rewriter spelling.Rewriter
@@ -67,7 +66,7 @@ type proseDetector struct {
 func (d *proseDetector) isProse(line string) bool {
 	valid := d.parsed.isValid(line, startOfFile)
 	if d.parsed.hasTime && strings.HasPrefix(line, "at ") {
-		return false // a step, even if its action has a mistake
+		return false // a step, even if its action is invalid
 	}
 	if !valid && len(line) <= maxLine {
 		form, _ := d.rewriter.Rewrite(line, spelling.InFile)

@@ -8,15 +8,15 @@ import (
 	"raftarium/netsim/cluster/internal/logrows"
 )
 
-// headerLines collects the lines above the steps of a file. Line numbers count from 1.
+// headerLines collects the lines that precede a file's steps.
 type headerLines struct {
 	config Config
 	set    map[string]bool   // becomes Scenario.Set
-	lineOf map[headerKey]int // the number of each line
-	rows   rowLines          // those like "S1: 1 2"; without a line "servers", they give the number of servers
+	lineOf map[headerKey]int // each header's 1-based line number
+	rows   rowLines          // rows like "S1: 1 2", which set the cluster size if there is no "servers" line
 }
 
-// add takes the settings of a line, unless it repeats an earlier one.
+// add applies a header line, or returns an error if it's a duplicate.
 func (h *headerLines) add(l *parsedLine, number int) *Error {
 	if before := h.lineOf[l.header]; before != 0 {
 		return l.errorAt(l.first, "line %d says that already", before)
@@ -50,15 +50,15 @@ func (h *headerLines) addRow(row logrows.Row, typed string, number int) *Error {
 		syntaxErr := l.parse(line, lineContext{config: &h.config})
 		repeatErr := h.add(&l, number)
 		if err := cmp.Or(repeatErr, syntaxErr); err != nil {
-			err.Column = 1 // the user has not typed this line
+			err.Column = 1 // the user didn't type this line
 			return err
 		}
 	}
 	return nil
 }
 
-// finishRows checks all rows together. If they give the number of servers, they must leave none out: rows for
-// only S1 and S3 could mean two servers or three.
+// finishRows checks the rows as a whole. If they determine the cluster size, they mustn't skip a server: rows for just
+// S1 and S3 could mean two servers or three.
 func (h *headerLines) finishRows() *Error {
 	if h.rows.isEmpty() {
 		return nil

@@ -2,17 +2,17 @@ package script
 
 import "raftarium/netsim"
 
-// stepOrder checks that the times and event numbers of the steps in a file never decrease.
+// stepOrder checks that step times and event numbers never decrease.
 //
-// It compares each step only with the one before, even if that was refused. So the times 1s, 20s, 3s, 4s
-// give one error, at 3s, and not a second one at 4s.
+// It compares each step only with its predecessor, even if that was rejected. The times 1s, 20s, 3s, 4s therefore cause
+// one error at 3s, but not another at 4s.
 type stepOrder struct {
 	previous Step
 	numbered Step        // the last step with a valid time and an event number
 	now      netsim.Time // the last valid time
 }
 
-// orderAfter returns the state at the line that begins a future, which inherits the steps before a time.
+// orderAfter returns the initial state for a future that inherits the steps before time from.
 func orderAfter(inherited []Step, from netsim.Time, line int) stepOrder {
 	o := stepOrder{previous: Step{At: from, Line: line}, now: from}
 	for _, st := range inherited {
@@ -23,7 +23,7 @@ func orderAfter(inherited []Step, from netsim.Time, line int) stepOrder {
 	return o
 }
 
-// add records the step of the line l, and returns an error if it comes too early.
+// add records step s, parsed from l, and returns an error if it's out of order.
 func (o *stepOrder) add(s Step, l *parsedLine) *Error {
 	before := o.previous
 	o.previous = s

@@ -9,26 +9,26 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// fileReader collects a scenario, line by line. Only the methods below change it.
+// fileReader builds a scenario line by line. Only the methods below change it.
 type fileReader struct {
-	// onStep, unless it is nil, gets each step in place of tree, with the settings of the file. A file that allows
-	// futures stores its steps in any case, because futures inherit them.
+	// onStep, if not nil, is called with the settings and each step, instead of the step being stored in tree. If the
+	// file allows futures, steps are always stored, because futures inherit them.
 	onStep func(*Config, Step)
 
 	headers headerLines
 	tree    stepTree
 	order   stepOrder
 
-	line           int  // number of the current line, from 1
-	stepsAt        int  // the line number of the first step or future, or 0 before it
-	cannotContinue bool // after the last error, the remaining lines cannot be understood
+	line           int  // current line number, from 1
+	stepsAt        int  // line number of the first step or future, or 0 if none yet
+	cannotContinue bool // an error has made the remaining lines unintelligible
 
-	// These only save allocations. A method fills them before it reads them.
+	// Scratch space, reused to save allocations.
 	buffer   parsedLine
 	rewriter spelling.Rewriter
 }
 
-// readLines returns the scenario, or at most one error for each line. onStep is as in [fileReader].
+// readLines parses a scenario, reporting at most one error per line. See [fileReader] for onStep.
 func readLines(s Source, onStep func(*Config, Step)) (*Scenario, error) {
 	f := &fileReader{onStep: onStep, rewriter: spelling.Rewriter{Grammar: grammar}}
 	f.headers = headerLines{config: DefaultConfig(), set: map[string]bool{}, lineOf: map[headerKey]int{}}
@@ -36,7 +36,7 @@ func readLines(s Source, onStep func(*Config, Step)) (*Scenario, error) {
 	var errs Errors
 	for line := range strings.Lines(s.Text) {
 		f.line++
-		if err := f.readLine(strings.TrimSuffix(line, "\n"), errs.onlyCounts()); err != nil {
+		if err := f.readLine(strings.TrimSuffix(line, "\n"), errs.isFull()); err != nil {
 			err.File, err.Line = s.Name, f.line
 			errs.add(err)
 			if errs.hasStoppedCounting() || err.Want == wantUTF8 || f.cannotContinue {
@@ -62,15 +62,15 @@ func (f *fileReader) context() lineContext {
 	return lineContext{&f.headers.config, f.stepsAt, f.order.now}
 }
 
-// readLine reads a line in the first of these ways that fits:
+// readLine tries each of these interpretations in turn:
 //
 //	future 2 from 1 at 1s   as a directive
-//	loss 5%                 as it was typed
-//	S1: 1 1 2               as a row, which stands for "log s1 1 1 2"
+//	loss 5%                 exactly as typed
+//	S1: 1 1 2               as a row, meaning "log s1 1 1 2"
 //	Loss = 5 %              rewritten as "loss 5%"
 //
-// The last two are slow. If the caller only counts errors, such a line gets an empty one instead.
-func (f *fileReader) readLine(line string, onlyCounts bool) *Error {
+// The last two are slow, so if countOnly is set it skips them and returns an empty error.
+func (f *fileReader) readLine(line string, countOnly bool) *Error {
 	if err := tooLong(line); err != nil || line == "" {
 		return err
 	}
@@ -80,14 +80,14 @@ func (f *fileReader) readLine(line string, onlyCounts bool) *Error {
 
 	asTyped := &f.buffer
 	if asTyped.isValid(line, f.context()) {
-		// Bytes of an unknown encoding do no harm in a comment.
+		// Badly encoded bytes are harmless in a comment.
 		if err := checkEncoding(asTyped.scanner.tokens.WithoutComment()); err != nil {
 			return err
 		}
 		return f.add(asTyped)
 	}
-	if onlyCounts {
-		_ = f.add(asTyped) // the line counts as one error in any case
+	if countOnly {
+		_ = f.add(asTyped) // the line counts as one error either way
 		return cmp.Or(checkEncoding(line), new(Error))
 	}
 
@@ -118,15 +118,15 @@ func (f *fileReader) readDirective(d *directive) (err *Error) {
 	return err
 }
 
-// readRewritten reads the standard form of a line that is invalid as it was typed. If that fails too, the error
-// further to the right wins: "Loss = 500 %" gets the one about 500%, and not the one about "=".
+// readRewritten parses the standard form of a line that was invalid as typed. If that fails too, the rightmost error
+// wins, so "Loss = 500 %" gets an error about 500% rather than "=".
 func (f *fileReader) readRewritten(typed string) *Error {
 	form, ambiguous := f.rewriter.Rewrite(typed, spelling.InFile)
 	if ambiguous != nil {
 		return errorOf(ambiguous)
 	}
 	rewritten := form.Text()
-	if err := checkEncoding(typed); err != nil && checkEncoding(rewritten) != nil { // so it is not just in a comment
+	if err := checkEncoding(typed); err != nil && checkEncoding(rewritten) != nil { // the bad bytes aren't just in a comment
 		return err
 	}
 	if !form.Changed() {
@@ -143,15 +143,15 @@ func (f *fileReader) readRewritten(typed string) *Error {
 	return rightmostError(typedErr, err)
 }
 
-// parseAndAdd reads a line as it is. A conflict with earlier lines takes precedence over wrong syntax.
+// parseAndAdd parses line without rewriting it. A conflict with an earlier line takes precedence over a syntax error.
 func (f *fileReader) parseAndAdd(line string) *Error {
 	syntaxErr := f.buffer.parse(line, f.context())
 	conflict := f.add(&f.buffer)
 	return cmp.Or(conflict, syntaxErr)
 }
 
-// add records a line, and returns its conflict with an earlier one. Of an invalid line, it records the part
-// before the mistake: "at 2s crsh s1" adds no step, but a following "at 1s heal" still comes too early.
+// add records a line, and returns an error if it conflicts with an earlier one. For an invalid line, it records the
+// part before the mistake: "at 2s crsh s1" adds no step, but a following "at 1s heal" is still out of order.
 func (f *fileReader) add(l *parsedLine) *Error {
 	if f.stepsAt == 0 && l.first.Lower() == "at" {
 		f.stepsAt = f.line

@@ -9,40 +9,40 @@ import (
 	"raftarium/raft"
 )
 
-// Users may write given logs as rows, such as "S1: [1,1,2]", instead of the header line "log s1 1 1 2".
-// Package logrows knows their syntax. This file finds the rows among the header lines of a scenario.
+// Users can write initial logs as rows, such as "S1: [1,1,2]", instead of header lines like "log s1 1 1 2". Package
+// logrows defines the row syntax, and this file picks the rows out from a scenario's header lines.
 
-// parseRow reads a line as a row. If isRow is false, the other results mean nothing, and the line is left to
-// the parser of header lines. An invalid line counts as a row if logrows has the more helpful error:
+// parseRow tries to parse line as a row. If isRow is false, ignore the other results and leave the line to the header
+// parser. An invalid line counts as a row if logrows would give the more helpful error:
 //
 //	S1: 1 2        a row
-//	S1: 1 x        a row with a mistake
-//	log s1 [1 x]   a row with a mistake
-//	log s1 1 x     no row
-//	log s1 1 2     no row, because a valid header line never is one
-func parseRow(line string) (row logrows.Row, isRow bool, mistake error) {
-	row, mistake = logrows.Line(line)
+//	S1: 1 x        an invalid row
+//	log s1 [1 x]   an invalid row
+//	log s1 1 x     not a row
+//	log s1 1 2     not a row, because it's a valid header line
+func parseRow(line string) (row logrows.Row, isRow bool, err error) {
+	row, err = logrows.Line(line)
 	switch {
-	case mistake == nil:
+	case err == nil:
 		isRow = row.ID != raft.None
-	case errors.Is(mistake, logrows.ErrLabel): // "Leader: 1 1", or the heading of a table
+	case errors.Is(err, logrows.ErrLabel): // "Leader: 1 1", or a table heading
 		isRow = true
 	case strings.HasPrefix(line, "log "), strings.HasPrefix(line, "log\t"):
 		isRow = strings.ContainsAny(line, "[(")
 	default:
-		isRow = strings.ContainsAny(line, "[(|:") || errors.Is(mistake, logrows.ErrHole)
+		isRow = strings.ContainsAny(line, "[(|:") || errors.Is(err, logrows.ErrHole)
 	}
-	return row, isRow && !isHeader(line), mistake
+	return row, isRow && !isHeader(line), err
 }
 
-// logHeader returns the header line for the log of a row.
+// logHeader returns the "log" line that is equivalent to row.
 func logHeader(row logrows.Row) string {
 	return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]"))
 }
 
-// rowLines collects valid rows, to read them once more as one table.
+// rowLines collects valid rows so that they can be reparsed as a table.
 type rowLines struct {
-	text     string // with an empty line for each other line, so that errors have the line numbers of the file
+	text     string // other lines are left blank, to preserve line numbers in errors
 	lastLine int    // the number of lines in text
 }
 
@@ -53,15 +53,15 @@ func (r *rowLines) add(row string, line int) {
 	r.lastLine = line
 }
 
-// check refuses rows that mean something else as a table than one by one. In a table, a gap between aligned
-// columns is a hole, and "S1: 112" may be three entries. Other errors of the table do not count, because header
-// lines may supply what it lacks, such as the log of a server.
+// check rejects rows that would mean something different if read as a table. In a table, a gap in aligned columns is a
+// hole, and "S1: 112" may be three entries. Other table errors are ignored, because header lines may supply what's
+// missing, such as a server's log.
 func (r *rowLines) check() *Error {
-	picture, err := logrows.Read(r.text)
+	table, err := logrows.Read(r.text)
 	if e, ok := errors.AsType[*logrows.Error](err); ok && errors.Is(e, logrows.ErrHole) {
 		return &Error{Line: e.Line, Column: 1, Want: e.Err.Error()}
 	}
-	if picture.Digits {
+	if table.Digits {
 		return &Error{Line: r.lastLine, Column: 1,
 			Want: "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"}
 	}

@@ -11,12 +11,11 @@ import (
 	"raftarium/raft"
 )
 
-// A scenario that was opened in a spreadsheet and saved again is no longer the same text: the line
-// "servers 5" may have become "servers 5,,". This file restores the lines before the parser sees them.
+// Opening a scenario in a spreadsheet and saving it changes the text: "servers 5" may become "servers 5,,". This file
+// restores the lines before the parser sees them.
 
-// undoSpreadsheet undoes the change that a spreadsheet makes to a scenario when it saves it as a
-// table: it splits lines at their commas, fills up all rows to the same number of cells,
-// and puts some cells in quotes. Other texts stay as they are.
+// undoSpreadsheet reverses what a spreadsheet does when it saves a scenario: splitting lines at commas, padding rows to
+// the same number of cells, and quoting some cells. Other text is returned unchanged.
 func undoSpreadsheet(text string) (string, *Error) {
 	for _, separator := range []string{",", ";", "\t"} {
 		t := sheet{text, separator}
@@ -24,7 +23,7 @@ func undoSpreadsheet(text string) (string, *Error) {
 			continue
 		}
 		joined := t.join("")
-		if _, onlyLogs, _ := asPicture(joined); onlyLogs {
+		if _, onlyLogs, _ := parseRowsOnly(joined); onlyLogs {
 			joined = t.join(separator) // an empty row can be an empty log, so it must stay visible
 		}
 		return joined, t.lostSemicolon()
@@ -32,14 +31,14 @@ func undoSpreadsheet(text string) (string, *Error) {
 	return text, nil
 }
 
-// sheet is a text that may be a table in CSV, with a separator of one byte.
+// sheet is text that may be CSV, with a single-byte separator.
 type sheet struct{ text, separator string }
 
-// sheetRow is a row whose cells are joined again. "faults crash,pause,," has the text "faults crash,pause".
+// sheetRow is a row with its cells rejoined, so "faults crash,pause,," becomes "faults crash,pause".
 type sheetRow struct {
-	line   int    // in the file, from 1
-	text   string // without the empty cells at the end
-	padded bool   // there were such cells
+	line   int    // 1-based line number
+	text   string // without trailing empty cells
+	padded bool   // the row had trailing empty cells
 }
 
 // hasPadding reports whether some line ends with an empty cell.
@@ -50,8 +49,8 @@ func (s sheet) hasPadding() bool {
 // isTable reports whether all rows have the same number of cells, and at least two.
 func (s sheet) isTable() bool { return s.eachRow(func(sheetRow) {}) }
 
-// eachRow visits the rows up to the first that does not fit a table, and reports whether all fit. It stores
-// none, because a file can have millions.
+// eachRow calls visit for each row until one doesn't fit the table, and reports whether they all fit. It streams the
+// rows, because there may be millions.
 func (s sheet) eachRow(visit func(sheetRow)) bool {
 	reader := csv.NewReader(strings.NewReader(s.text))
 	reader.Comma = rune(s.separator[0])
@@ -70,7 +69,7 @@ func (s sheet) eachRow(visit func(sheetRow)) bool {
 	}
 }
 
-// join returns the texts of the rows as lines, with emptyRow for a row that has only empty cells.
+// join turns the rows back into lines, writing emptyRow for rows whose cells are all empty.
 func (s sheet) join(emptyRow string) string {
 	var out strings.Builder
 	out.Grow(len(s.text) + 1)
@@ -101,7 +100,7 @@ func (s sheet) lostSemicolon() (first *Error) {
 	return first
 }
 
-// unquotedValueAtEnd returns the value of a client's operation if it ends the line without quotes, or "".
+// unquotedValueAtEnd returns the operation's value if line ends with an unquoted one, or "".
 func unquotedValueAtEnd(line string) string {
 	step, err := ParseStep(line)
 	if err != nil || strings.HasSuffix(line, `"`) {

@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file collects the steps of a file in its futures. A future inherits the early steps of its parent:
+// This file groups a scenario's steps into futures. A future inherits the early steps of its parent:
 //
 //	"needs raftarium format 2"
 //	future 1
@@ -18,16 +18,16 @@ import (
 //	future 2 from 1 at 1.5s
 //	at 3s crash s2            only in future 2
 
-// stepTree has the steps that were read so far. They are either all in futures, or all in unbranched.
+// stepTree holds the steps read so far, either all in futures or all in unbranched.
 type stepTree struct {
-	allowsFutures bool // the file names format 2 or a later one
+	allowsFutures bool // the file declares format 2 or later
 
-	futures    []Future // one for each line "future"; the last gets the new steps
-	unbranched []Step   // the steps of a file without such lines
-	stepCount  int      // an inherited step counts once for each future that has it
+	futures    []Future // one per "future" line; new steps go to the last
+	unbranched []Step   // used if there are no "future" lines
+	stepCount  int      // inherited steps count once per future
 
 	current   int // index in futures
-	currentAt int // number of the line with the word "current", or 0
+	currentAt int // line number of "current", or 0
 }
 
 func (t *stepTree) add(s Step) {
@@ -46,15 +46,15 @@ func (t *stepTree) currentSteps() []Step {
 	return t.futures[t.current].Steps
 }
 
-// hasRoomFor reports whether so many new steps fit MaxSteps. Format 1 has no such limit.
+// hasRoomFor reports whether that many more steps fit within MaxSteps. Format 1 has no limit.
 func (t *stepTree) hasRoomFor(steps int) bool {
 	return !t.allowsFutures || t.stepCount+steps <= MaxSteps
 }
 
-// readFormat reads the number in the phrase "needs raftarium format N", and refuses a format that is too
-// new. stepsAt is the line number of the first step or future, or 0 if there was none yet.
+// readFormat parses "needs raftarium format N", and rejects formats that are too new. stepsAt is the line number of the
+// first step or future, or 0 if none yet.
 func (t *stepTree) readFormat(d *directive, stepsAt int) *Error {
-	version := strings.TrimPrefix(strings.ToLower(d.first.Text), formatWords)
+	version := strings.TrimPrefix(strings.ToLower(d.first.Text), formatPrefix)
 	number, overflow := strconv.Atoi(version)
 	switch {
 	case !lex.IsDigits(version) || version[0] == '0':
@@ -65,12 +65,12 @@ func (t *stepTree) readFormat(d *directive, stepsAt int) *Error {
 		return d.refuse("a file names its format once, in the first line")
 	}
 	t.allowsFutures = version != "1"
-	d.rest.finish(0)
+	d.rest.expectEnd(0)
 	return d.rest.err
 }
 
-// readFuture adds the future that a directive begins. It returns the check for the times of its own steps.
-// lineNumber is that of this line, and stepsAt is as in readFormat.
+// readFuture starts the future that d declares on line lineNumber, and returns a stepOrder for checking its steps.
+// stepsAt is as in readFormat.
 func (t *stepTree) readFuture(d *directive, lineNumber, stepsAt int) (order stepOrder, err *Error) {
 	earlier := len(t.futures)
 	switch {

@@ -8,20 +8,20 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// Some editors still save text in the code page Windows-1252 instead of UTF-8. A file does not say which
-// code page it uses, and a wrong guess would silently change its keys and notes. So this file decodes
-// only text that looks Western European, with few accented letters in a row.
+// Some editors still save text as Windows-1252 instead of UTF-8. Files don't declare their code page, and a wrong guess
+// would silently change keys and notes, so we only decode text that looks Western European, with few accented letters
+// in a row.
 
-// The characters of Windows-1252 that are usual in Western European text. Its other bytes are
-// frequent letters of other code pages.
+// The Windows-1252 characters that are common in Western European text. Its other bytes are common letters in other
+// code pages.
 const (
 	westernLetters = "àáâãäåæçèéêëìíîïñòóôõöøùúûüßœ"
 	westernSigns   = "€„…‚‘“”•–«»¡¿§°µ·×ªº©"
-	westernJoiners = "’—\u00a0" // these may also stand between two letters
+	westernJoiners = "’—\u00a0" // these may also appear between two letters
 )
 
-// decodeWestern decodes the lines that are not UTF-8 as Windows-1252, if all of them then look like
-// Western European text. Otherwise it returns the text as it is.
+// decodeWestern decodes non-UTF-8 lines as Windows-1252, provided they all come out looking Western European. Otherwise
+// it returns text unchanged.
 func decodeWestern(text string) string {
 	if utf8.ValidString(text) {
 		return text
@@ -35,7 +35,7 @@ func decodeWestern(text string) string {
 		isLetterAt := func(i int) bool {
 			return i >= 0 && i < len(line) && unicode.IsLetter(charmap.Windows1252.DecodeByte(line[i]))
 		}
-		accented := 0 // letters since the last ASCII character
+		accented := 0 // accented letters since the last ASCII character
 		for i := range len(line) {
 			r := charmap.Windows1252.DecodeByte(line[i])
 			switch {

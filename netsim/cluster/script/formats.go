@@ -1,9 +1,9 @@
 package script
 
-// The language has grown over several numbered formats. A file names the oldest format that has all of its lines,
-// so that older programs can read it if possible.
+// The language has grown through several numbered formats. A file declares the oldest format that supports all its
+// lines, so that older versions can read it where possible.
 
-// The versions of the file format, each named after one of its additions. docs/reference/scenarios.md lists them all.
+// File format versions, each named after one of its additions. docs/reference/scenarios.md lists them all.
 const (
 	firstFormat      = 1
 	formatWithFacts  = 3

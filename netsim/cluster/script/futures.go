@@ -8,24 +8,24 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file has the limits of a scenario's futures, and checks that they form a tree.
+// This file defines futures, and checks that they form a tree.
 
-// Limits of a run with futures.
+// Limits on a run with futures.
 const (
 	MaxFutures = 256
-	// MaxSteps limits the steps of all futures together. A step counts once for each future
-	// that has it. Random faults do not count.
+	// MaxSteps limits the total steps across all futures. A shared step counts once per future, and random faults don't
+	// count.
 	MaxSteps = 200_000
-	// MaxName is the length limit of a future's name, in characters.
+	// MaxName is the maximum length of a future's name, in characters.
 	MaxName = 80
 )
 
 // Future is one branch of a run.
 type Future struct {
 	Name   string // given by the user, or ""
-	Parent int    // index in Scenario.Futures; the first future has no parent, and 0 here
+	Parent int    // index in Scenario.Futures; 0 for the first future, which has no parent
 	Steps  []Step // from the start of the run, including those shared with the parent
-	// Until is the newest instant. Events, if not 0, is the number of events up to there.
+	// Until is the latest time that this future has reached. Events, if not 0, is the event count at that point.
 	Until  netsim.Time
 	Events netsim.EventID
 }
@@ -35,7 +35,7 @@ var (
 	tooManyFutures = fmt.Sprintf("a run has at most %d futures", MaxFutures)
 )
 
-// CheckName returns an error if a text cannot be the name of a future.
+// CheckName returns an error if name isn't valid for a future.
 func CheckName(name string) error {
 	if utf8.RuneCountInString(name) > MaxName || !printable(name) {
 		return &Error{Found: lex.QuoteShort(name), Want: nameRule}

@@ -11,24 +11,24 @@ import (
 	"raftarium/raft"
 )
 
-// A run usually starts with empty disks. Header lines such as "log s1 1 1 2", "term s1 5" and "committed
-// 2" give it other ones, so that a scenario can begin at a figure of the paper. This file reads,
-// checks and prints these lines.
+// A run usually starts with empty disks. Header lines such as "log s1 1 1 2", "term s1 5" and "committed 2" preload
+// them, so that a scenario can start from one of the paper's figures. This file parses, validates and prints those
+// lines.
 
-// Given describes the disks at the start of a run. The zero value means empty disks. Copies of a
-// [Config] share its slices and its map, so replace them instead of changing them.
+// Given is a run's initial disk state. The zero value means empty disks. Copies of a [Config] share these slices and
+// the map, so replace them rather than modifying them.
 type Given struct {
-	// Logs has the term of each entry, by server ID-1. Further servers have empty logs.
+	// Logs holds each server's entry terms, indexed by ID-1. Any remaining servers have empty logs.
 	Logs [][]raft.Term
-	// Terms has the current term of servers. The default is the highest term in any log.
+	// Terms maps servers to their current terms. The default is the highest term in any log.
 	Terms map[raft.ID]raft.Term
-	// Committed is the number of committed entries. They begin the most up-to-date log.
+	// Committed is the number of committed entries. They're a prefix of the most up-to-date log.
 	Committed raft.Index
 }
 
-// Limits of a Given.
+// Limits on Given values.
 const (
-	MaxGivenEntries = logrows.MaxEntries // in one log
+	MaxGivenEntries = logrows.MaxEntries // per log
 	MaxGivenTerm    = logrows.MaxTerm
 )
 
@@ -52,15 +52,15 @@ func (g Given) Log(id raft.ID) []raft.Term {
 	return g.Logs[id-1]
 }
 
-// Term returns the current term of a server.
+// Term returns a server's current term.
 func (g Given) Term(id raft.ID) raft.Term {
-	if g.statesTerm(id) {
+	if g.hasExplicitTerm(id) {
 		return g.Terms[id]
 	}
 	return g.highestEntryTerm()
 }
 
-func (g Given) statesTerm(id raft.ID) bool {
+func (g Given) hasExplicitTerm(id raft.ID) bool {
 	_, stated := g.Terms[id]
 	return stated
 }
@@ -74,12 +74,12 @@ func (g Given) highestEntryTerm() (term raft.Term) {
 	return term
 }
 
-// Vote returns the vote on a server's disk, in a cluster of n servers. It is raft.None, unless a
-// server with a lower term could otherwise win a term that has had its leader. Then the possible
-// voters have voted for the server with the most entries of that term.
+// Vote returns the vote to store on server id's disk in an n-server cluster. It's normally raft.None. But if a lagging
+// server could otherwise win a term that already had a leader, the possible voters are taken to have voted for the
+// server with the most entries from that term.
 func (g Given) Vote(id raft.ID, n int) raft.ID {
-	// For example, only S1 has an entry of term 2. S1 and S2 are in term 2, and S3 is in term 1. If S2 had
-	// no vote, S3 could time out and become a second leader of term 2. So S1 and S2 have voted for S1.
+	// For example, suppose only S1 has an entry from term 2, S1 and S2 are in term 2, and S3 is in term 1. If S2 hadn't
+	// voted, S3 could time out and become a second leader in term 2, so we record that S1 and S2 voted for S1.
 	t := newLogTable(g, n)
 	term := g.Term(id)
 	firstEntry, hadLeader := t.first[term]
@@ -96,7 +96,7 @@ func (g Given) CommittedLog() []raft.Term {
 	return g.Log(best.Server)[:min(g.Committed, best.Index)]
 }
 
-// String returns the header lines, each with its line break.
+// String returns the header lines, each ending in a newline.
 func (g Given) String() string {
 	var b strings.Builder
 	for i, log := range g.Logs {
@@ -115,9 +115,8 @@ func (g Given) String() string {
 	return b.String()
 }
 
-// Contradiction returns the reason why a cluster of n servers, with all rules on and without
-// membership changes, cannot have these disks. It tests necessary conditions: nil means "no
-// contradiction found", and does not prove that the state is reachable.
+// Contradiction explains why an n-server cluster with all rules on and fixed membership can't reach this state. It only
+// tests necessary conditions, so a nil result doesn't prove that the state is reachable.
 func (g Given) Contradiction(n int) *Contradiction {
 	c := findContradiction(g, n)
 	if term := (originSearch{g, n}).betterTerm(c); term != 0 {
@@ -126,22 +125,22 @@ func (g Given) Contradiction(n int) *Contradiction {
 	return c
 }
 
-// fits reports whether n is a valid number of servers, and the disks are within their limits for it.
+// fits reports whether n is a valid cluster size and g is within the limits for it.
 func (g Given) fits(n int) bool {
 	_, err := g.checkLimits(n)
 	return err == nil && n >= 1 && n <= MaxServers
 }
 
-// checkLimits returns the first error for a cluster of n servers, and the name of its header line.
+// checkLimits returns the first limit error for an n-server cluster, and the offending header's name.
 //
-// It does not know the lines of the file. So the error names a word, from which [Scenario.Check] finds the
-// position: "log" and "s2" select the line "log s2 1 1".
+// It can't see the source, so the error names a word for [Scenario.Check] to locate. For example, "log" and "s2"
+// identify the line "log s2 1 1".
 func (g Given) checkLimits(n int) (header string, err *Error) {
-	if g.IsZero() || n < 1 || n > MaxServers { // a wrong n is an error of the line "servers"
+	if g.IsZero() || n < 1 || n > MaxServers { // a bad n is reported on the "servers" line
 		return "", nil
 	}
 	absent := func(id raft.ID) *Error {
-		return errorAt(id.String(), "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
+		return errorAt(id.String(), "%s: write `servers %d`", describeServers(limits{servers: FirstServers(n)}), id)
 	}
 	if len(g.Logs) > n {
 		return "log", absent(raft.ID(len(g.Logs)))
@@ -163,7 +162,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 	return "", nil
 }
 
-// check is checkLimits, and also refuses a contradiction.
+// check is like checkLimits, but also rejects contradictions.
 func (g Given) check(n int) (header string, err *Error) {
 	if g.IsZero() || !g.fits(n) {
 		return g.checkLimits(n)
@@ -188,8 +187,8 @@ func (g Given) check(n int) (header string, err *Error) {
 	return "log", err
 }
 
-// readGiven reads the value of one of givenHeaders into g. It returns the server of a line "log" or "term", even
-// if the rest is invalid.
+// readGiven parses the value of one of givenHeaders into g. For "log" and "term" it returns the server, even if the
+// rest of the line is invalid.
 func readGiven(args arguments, g *Given) raft.ID {
 	if args.verb.Name == "committed" {
 		g.Committed = raft.Index(args.number(0, MaxGivenEntries))
@@ -200,11 +199,11 @@ func readGiven(args arguments, g *Given) raft.ID {
 	t.Text = strings.TrimSuffix(t.Text, ":")
 	id := args.endpoint(t, "a server first").Server
 	if id == raft.None {
-		args.needs(t, "a server first")
+		args.failExpected(t, "a server first")
 		return raft.None
 	}
 
-	// Other copies of g share its map and its slice, so both are replaced.
+	// Copy on write, because other copies of g share its map and slice.
 	if args.verb.Name == "term" {
 		terms := map[raft.ID]raft.Term{}
 		maps.Copy(terms, g.Terms)
@@ -226,7 +225,7 @@ func readGivenLog(args arguments) (log []raft.Term) {
 			term, ok := parseNumber(part, 1, MaxGivenTerm)
 			switch {
 			case !ok:
-				args.needs(part, fmt.Sprintf("the term of each entry, from 1 to %d", MaxGivenTerm))
+				args.failExpected(part, fmt.Sprintf("the term of each entry, from 1 to %d", MaxGivenTerm))
 			case len(log) == MaxGivenEntries:
 				args.fail(part, fmt.Sprintf("a given log has at most %d entries", MaxGivenEntries))
 			}

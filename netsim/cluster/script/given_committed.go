@@ -5,19 +5,19 @@ import (
 	"raftarium/raft"
 )
 
-// unsafeCommit finds a reason why the entries up to index Committed cannot be committed.
+// unsafeCommit looks for a reason why the entries up to index Committed can't have been committed.
 //
-// A leader commits an entry by storing an entry of its own term, at the same index or later, on a
-// majority (§5.4.2). Call that entry the anchor. It stays on a majority, and every log with a later term
-// contains it. So the most up-to-date log must have an entry at or after Committed that meets both
-// conditions. For example, with "committed 2":
+// A leader commits an entry by replicating an entry from its own term, at the same index or later, to a majority
+// (§5.4.2). Call that entry the anchor. It stays on a majority, and every log with a later term contains it. The most
+// up-to-date log must therefore have an entry at or after Committed that meets both conditions. For example, with
+// "committed 2":
 //
 //	S1: 1 2 4
 //	S2: 1 2
 //	S3: 1 3
 //
-// Entry 2 of S1 is on a majority, but S3 is a rival: its log has a later term and lacks that entry. Entry 3
-// has no rival, but is on no majority. So there is no anchor, until S2 has entry 3 too.
+// S1's entry 2 is on a majority, but S3 is a rival: its log has a later term and lacks that entry. Entry 3 has no
+// rival, but isn't on a majority. There is no anchor until S2 has entry 3 too.
 func unsafeCommit(t *logTable) *Contradiction {
 	if t.Committed == 0 {
 		return nil
@@ -40,7 +40,7 @@ func unsafeCommit(t *logTable) *Contradiction {
 	return explainRival(t, entry, anchor.previous())
 }
 
-// explainShortLog is for the case that the most up-to-date log ends before the committed index.
+// explainShortLog handles the case where the most up-to-date log ends before the committed index.
 func explainShortLog(t *logTable, best raft.ID) *Contradiction {
 	if entries := t.entriesAt(t.Committed); len(entries) > 0 {
 		return explainLoss(t, entries, best)
@@ -48,7 +48,7 @@ func explainShortLog(t *logTable, best raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, nil, "Index %d is committed, but no log is that long.", t.Committed)
 }
 
-// explainMinority is for the case that the committed entry of the most up-to-date log is on no majority.
+// explainMinority handles the case where the most up-to-date log's committed entry isn't on a majority.
 func explainMinority(t *logTable, entry Cell) *Contradiction {
 	for _, other := range t.entriesAt(t.Committed) {
 		if t.onMajority(other) {
@@ -60,7 +60,7 @@ func explainMinority(t *logTable, entry Cell) *Contradiction {
 		t.Committed, t.quorum, len(t.servers))
 }
 
-// explainRival is for the case that each entry has a rival, from the committed one to the last on a majority.
+// explainRival handles the case where everything from entry to lastOnMajority has a rival.
 func explainRival(t *logTable, entry, lastOnMajority Cell) *Contradiction {
 	for _, id := range t.servers {
 		if !t.has(id, entry) && len(t.voters(id)) >= t.quorum {
@@ -74,7 +74,7 @@ func explainRival(t *logTable, entry, lastOnMajority Cell) *Contradiction {
 		t.Committed, lastOnMajority.Index, t.termOf(lastOnMajority), rival, t.termOf(t.last(rival)))
 }
 
-// explainLoss returns the contradiction that winner can be elected without the committed entry.
+// explainLoss explains that winner can be elected without the committed entry.
 func explainLoss(t *logTable, copies []Cell, winner raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, append(copies, t.last(winner)),
 		"The committed entry at index %d can be lost. S%d does not have it, and can win an election with the votes of %s.",

@@ -11,12 +11,11 @@ import (
 	"raftarium/raft"
 )
 
-// A scenario may start with given logs, and a user can write logs that Raft never produces. This file
-// looks for a rule of the paper that they break, and explains it. For example, "1 2" and "2 2" break Log
-// Matching: they agree at index 2, but differ before it. These checks are quick and can miss a
-// contradiction; given_origin.go has the search for a run.
+// Users can write initial logs that Raft would never produce. This file looks for a rule from the paper that they
+// break, and explains it. For example, "1 2" and "2 2" break Log Matching, because they agree at index 2 but differ
+// before it. These checks are quick but incomplete; see given_origin.go for the full search.
 
-// Cell is an entry in the given log of a server.
+// Cell identifies an entry in a server's initial log.
 type Cell struct {
 	Server raft.ID
 	Index  raft.Index
@@ -26,7 +25,7 @@ func (c Cell) previous() Cell { return Cell{c.Server, c.Index - 1} }
 
 // Contradiction explains why Raft cannot reach the given logs.
 type Contradiction struct {
-	Rule  string // the name of the rule, with its section in the paper
+	Rule  string // the rule's name and section in the paper
 	Text  string // whole sentences
 	Cells []Cell // the entries that contradict the rule
 }
@@ -43,11 +42,11 @@ const (
 	ruleCompleteness = "Leader Completeness (§5.4)"
 )
 
-// findContradiction returns the first rule that the disks of n servers break, or nil.
+// findContradiction returns the first rule that g breaks in an n-server cluster, or nil.
 func findContradiction(g Given, n int) *Contradiction {
 	t := newLogTable(g, n)
-	// Each check may assume that the earlier ones have found nothing, for example that the logs are sorted.
-	checks := []func(*logTable) *Contradiction{fallingTerm, logMismatch, secondLeader, tooFewInTerm, tooFewVotes, unsafeCommit}
+	// Each check may assume that the earlier ones passed, and so, for example, that the logs are sorted.
+	checks := []func(*logTable) *Contradiction{decreasingTerm, logMismatch, secondLeader, tooFewInTerm, tooFewVotes, unsafeCommit}
 	for _, find := range checks {
 		if c := find(t); c != nil {
 			return c
@@ -60,8 +59,8 @@ func contradiction(rule string, cells []Cell, format string, args ...any) *Contr
 	return &Contradiction{rule, fmt.Sprintf(format, args...), cells}
 }
 
-// fallingTerm finds a log whose terms decrease, or an entry from a term that its server has not reached.
-func fallingTerm(t *logTable) *Contradiction {
+// decreasingTerm finds a log whose terms decrease, or an entry from a term that its server has not reached.
+func decreasingTerm(t *logTable) *Contradiction {
 	for c, term := range t.cells {
 		if before := t.termOf(c.previous()); term < before {
 			return contradiction(ruleTerms, []Cell{c.previous(), c},
@@ -147,8 +146,7 @@ func explainLostElection(t *logTable, term raft.Term, voters []raft.ID) *Contrad
 		term, t.quorum, len(t.servers), log, words.Names(refusing), others)
 }
 
-// markedLogs returns the logs as rows of text, with the marked cells in brackets. Each row follows a
-// line break.
+// markedLogs formats the logs as a table, with the marked cells in brackets. Each row starts with a newline.
 //
 //	index 1  2
 //	S1   [2][1]

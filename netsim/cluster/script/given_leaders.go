@@ -9,28 +9,28 @@ import (
 	"raftarium/raft"
 )
 
-// A row of given logs may claim that its server leads, as in "S1 (leader, term 3): 1 1 2". This file
-// checks whether such labels can be true.
+// A row can claim that its server is leader, as in "S1 (leader, term 3): 1 1 2". This file checks whether such labels
+// can be true.
 //
-// Logs do not show who leads. But a leader can always append an entry of its term, and no other server
-// can. So the label above can be true only if the logs are also possible with "S1: 1 1 2 3". The code calls
-// these the extended logs, and searches for a run that produces them.
+// Logs don't show who the leader is, but a leader can always append an entry in its term, and nobody else can. The
+// label above can therefore only be true if the logs are also possible with "S1: 1 1 2 3". We call these the extended
+// logs, and search for a run that produces them.
 
-// leaderClaim says that some servers lead their current terms, while the cluster has the given disks.
+// leaderClaim asserts that certain servers are leaders of their current terms, given the disk state.
 type leaderClaim struct {
 	given   Given
 	servers int
 	leaders []raft.ID // each has its term in given.Terms
-	// latest is the highest term of any leader or entry. Voters adopt the term of their candidate, so the claim
-	// puts the servers without a stated term into this one.
+	// latest is the highest term of any leader or entry. Voters adopt their candidate's term, so servers without an
+	// explicit term are assumed to be in this one.
 	latest raft.Term
 }
 
-// newLeaderClaim ignores the label of a server without a stated term, because it is unknown which term it leads.
+// newLeaderClaim ignores labelled servers without an explicit term, since we can't tell which term they lead.
 func newLeaderClaim(g Given, servers int, labelled []raft.ID) leaderClaim {
 	c := leaderClaim{given: g, servers: servers, latest: g.highestEntryTerm()}
 	for _, id := range labelled {
-		if g.statesTerm(id) {
+		if g.hasExplicitTerm(id) {
 			c.leaders = append(c.leaders, id)
 			c.latest = max(c.latest, g.Terms[id])
 		}
@@ -38,15 +38,15 @@ func newLeaderClaim(g Given, servers int, labelled []raft.ID) leaderClaim {
 	return c
 }
 
-// decide answers whether the claim can be true. The answer is neither Possible nor Impossible if the search gives
-// up, or if its run needs the added entries.
+// decide determines whether the claim can be true. The result is inconclusive if the search gives up, or if the run
+// that it finds depends on the added entries.
 func (c leaderClaim) decide() Origin {
 	if reason := c.quickObjection(); reason != "" {
 		return Origin{Impossible: true, Reason: reason}
 	}
 	extended := c.extendedLogs()
 	if !slices.Equal(extended.CommittedLog(), c.given.CommittedLog()) {
-		// The committed entries begin the most up-to-date log, which is now that of the latest leader.
+		// The committed entries must be a prefix of the most up-to-date log, which is now the latest leader's.
 		return c.lacksCommittedEntry()
 	}
 
@@ -60,7 +60,7 @@ func (c leaderClaim) decide() Origin {
 	return Origin{Reason: "It is not decided whether " + c.clause() + " with these logs."}
 }
 
-// quickObjection returns the reason against a leader that needs no search, or "".
+// quickObjection tries to refute the claim without searching. It returns the reason, or "".
 func (c leaderClaim) quickObjection() string {
 	t := newLogTable(c.given, c.servers)
 	for i, id := range c.leaders {
@@ -101,8 +101,8 @@ func (c leaderClaim) extendedLogs() Given {
 	return extended
 }
 
-// withoutAddedEntries turns a run to the extended logs into one to the given logs. It fails if an added entry
-// ever reaches another server, because the rest of the run may depend on that.
+// withoutAddedEntries turns a run that produces the extended logs into one that produces the given logs. It fails if an
+// added entry ever reaches another server, because the rest of the run may depend on that.
 func (c leaderClaim) withoutAddedEntries(extended []Round) (run []Round, ok bool) {
 	for _, r := range extended {
 		r.Logs = slices.Clone(r.Logs)
@@ -124,9 +124,9 @@ func (c leaderClaim) withoutAddedEntries(extended []Round) (run []Round, ok bool
 	return run, true
 }
 
-// The methods below only word the answers.
+// The remaining methods just build the explanations.
 
-// clause returns words such as "S1 leads term 3 and S2 leads term 4".
+// clause returns a phrase such as "S1 leads term 3 and S2 leads term 4".
 func (c leaderClaim) clause() string {
 	var parts []string
 	for _, id := range c.leaders {
@@ -140,7 +140,7 @@ func (c leaderClaim) lacksCommittedEntry() Origin {
 	return Origin{Impossible: true, Reason: fmt.Sprintf(format, c.clause(), ruleCompleteness, c.latest)}
 }
 
-// disprovedBy adapts the answer that the extended logs are impossible.
+// disprovedBy turns a refutation of the extended logs into a refutation of the claim.
 func (c leaderClaim) disprovedBy(o Origin) Origin {
 	o.Reason = "It is impossible that " + c.clause() + ". " + o.Reason
 	if len(c.given.Terms) < c.servers {
@@ -153,7 +153,7 @@ func (c leaderClaim) disprovedBy(o Origin) Origin {
 
 func (c leaderClaim) provedBy(run []Round, terms []raft.Term) Origin {
 	reason := possibleAsGiven
-	keepsTerm := func(id raft.ID) bool { return c.given.statesTerm(id) || c.given.Term(id) == c.latest }
+	keepsTerm := func(id raft.ID) bool { return c.given.hasExplicitTerm(id) || c.given.Term(id) == c.latest }
 	if raised := slices.DeleteFunc(FirstServers(c.servers), keepsTerm); len(raised) > 0 {
 		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A majority must have reached the term of a leader.",
 			words.Names(raised), words.ByCount(len(raised), "is", "are"), c.latest)

@@ -9,14 +9,14 @@ import (
 // This file answers simple questions about given logs, such as which servers have an entry. Two entries count
 // as copies of each other if they have the same index and term. A Cell with index 0 is the end of an empty log.
 
-// logTable is a Given with the tables that its checks need. It does not change after newLogTable.
+// logTable is a Given plus precomputed lookup tables. It's immutable once built.
 type logTable struct {
 	Given
 	servers []raft.ID
-	current []raft.Term // by ID-1
+	current []raft.Term // current terms, indexed by ID-1
 	quorum  int
-	// first has the first entry of each term. The entries before it were the log of the term's
-	// leader at its election.
+	// first maps each term to its first entry. The preceding entries are the log that the term's leader was elected
+	// with.
 	first map[raft.Term]Cell
 }
 
@@ -54,13 +54,13 @@ func (t *logTable) termOf(c Cell) raft.Term {
 
 func (t *logTable) last(id raft.ID) Cell { return Cell{id, raft.Index(len(t.Log(id)))} }
 
-// lastBefore returns a server's last entry of a lower term. Its index is 0 if there is none.
+// lastBefore returns a server's last entry from before term, or index 0 if there is none.
 func (t *logTable) lastBefore(id raft.ID, term raft.Term) Cell {
 	n, _ := slices.BinarySearch(t.Log(id), term)
 	return Cell{id, raft.Index(n)}
 }
 
-// has reports whether a server has a copy of an entry.
+// has reports whether server id holds a copy of c.
 func (t *logTable) has(id raft.ID, c Cell) bool { return t.termOf(Cell{id, c.Index}) == t.termOf(c) }
 
 // moreUpToDate reports whether a log that ends with a is more up-to-date than one that ends with b.
@@ -81,7 +81,6 @@ func (t *logTable) best() (best Cell) {
 	return best
 }
 
-// serversWhere returns the servers that meet a condition.
 func (t *logTable) serversWhere(meets func(raft.ID) bool) []raft.ID {
 	return slices.DeleteFunc(slices.Clone(t.servers), func(id raft.ID) bool { return !meets(id) })
 }
@@ -108,7 +107,7 @@ func (t *logTable) voters(candidate raft.ID) []raft.ID {
 
 func (t *logTable) onMajority(c Cell) bool { return len(t.copies(c)) >= t.quorum }
 
-// entriesAt returns the entries of all logs at an index, whatever their terms.
+// entriesAt returns every log's entry at index, regardless of term.
 func (t *logTable) entriesAt(index raft.Index) (cells []Cell) {
 	for c := range t.cells {
 		if c.Index == index {
@@ -118,7 +117,7 @@ func (t *logTable) entriesAt(index raft.Index) (cells []Cell) {
 	return cells
 }
 
-// likelyLeader returns the first of the servers with the most entries of a term, which must have some.
+// likelyLeader returns the first server with the most entries from term. There must be at least one such entry.
 func (t *logTable) likelyLeader(term raft.Term) raft.ID {
 	leader := t.first[term].Server
 	for _, id := range t.servers {
@@ -129,20 +128,20 @@ func (t *logTable) likelyLeader(term raft.Term) raft.ID {
 	return leader
 }
 
-// rivals returns the servers whose logs lack an entry, but are more up-to-date than a log that ends with it.
+// rivals returns the servers whose logs lack c but are more up-to-date than a log that ends with it.
 func (t *logTable) rivals(c Cell) []raft.ID {
 	return t.serversWhere(func(id raft.ID) bool { return t.moreUpToDate(t.last(id), c) && !t.has(id, c) })
 }
 
-// couldVote reports whether a server can have voted for the leader whose first entry is given. At its
-// election, the log of that leader ended just before this entry. In Figure 8 (c) of the paper:
+// couldVote reports whether server id could have voted for the leader whose first entry is first. That leader was
+// elected with a log that ended just before this entry. In Figure 8 (c) of the paper:
 //
 //	S1: 1 2 4
 //	S3: 1 2
 //	S5: 1 3
 //
-// S5 won term 3 with the log "1". The log "1 2" of S3 would forbid its vote. But S3 can have got that entry
-// afterwards, from S1 in term 4.
+// S5 won term 3 with the log "1". S3's log "1 2" would rule out its vote, but S3 could have received that entry later,
+// from S1 in term 4.
 func (t *logTable) couldVote(id raft.ID, first Cell) bool {
 	term := t.termOf(first)
 	if t.current[id-1] < term {
@@ -153,12 +152,13 @@ func (t *logTable) couldVote(id raft.ID, first Cell) bool {
 	return !forbidsVote || t.couldArriveAfter(olderEntry, term)
 }
 
-// couldArriveAfter reports whether the leader of a later term can have sent an entry to its server.
+// couldArriveAfter reports whether entry could have reached its server from a leader later than term.
 func (t *logTable) couldArriveAfter(entry Cell, term raft.Term) bool {
 	for later := term + 1; later <= t.current[entry.Server-1]; later++ {
 		first, hasEntries := t.first[later]
 		if !hasEntries {
-			// Nothing is known of this leader's log, so it only needs a majority. If it has none, no later term has.
+			// This leader's log is unconstrained, so it only needs a majority. If there isn't one, no later term has
+			// one either.
 			return len(t.reached(later)) >= t.quorum
 		}
 		if leaderHadIt := t.has(first.Server, entry); leaderHadIt {

@@ -8,27 +8,27 @@ import (
 	"raftarium/raft"
 )
 
-// This file answers the question "can Raft produce these logs?" for a scenario. It first tries the quick
-// checks of given_contradiction.go, and then lets package origin search for a run. The search may give up, so
-// there are three answers: possible, impossible, and not decided.
+// This file decides whether Raft can produce a scenario's initial logs. It tries the quick checks in
+// given_contradiction.go first, and then has package origin search for a run. The search may give up, so the answer is
+// possible, impossible or undecided.
 //
-// The current terms matter. If S1 has an entry of term 2, while S2 and S3 are in term 1, nobody can have won
-// term 2. The same logs are possible if the servers are in term 2.
+// Current terms matter. If S1 has an entry from term 2 while S2 and S3 are in term 1, nobody could have won term 2. The
+// same logs are possible if the servers are in term 2.
 
-// Origin says whether Raft can produce given logs. If neither Possible nor Impossible is set, the
-// question is not decided.
+// Origin says whether Raft can produce a set of logs, and how. If neither Possible nor Impossible is set, the search
+// was inconclusive.
 type Origin struct {
 	Possible, Impossible bool
 	Reason               string      // whole sentences
-	Cells                []Cell      // the entries that the reason for impossible logs is about
-	Terms                []raft.Term // current terms that make the logs possible, by server ID-1
+	Cells                []Cell      // for impossible logs, the entries that Reason refers to
+	Terms                []raft.Term // current terms that make the logs possible, indexed by ID-1
 	Run                  []Round     // from empty logs to the given ones
-	Leaders              []raft.ID   // the servers that still lead after Run, as their labels say
+	Leaders              []raft.ID   // the labelled leaders, which still lead after Run
 }
 
 const possibleAsGiven = "The logs are possible with these current terms."
 
-// Round is a term of a run: its Term, its Leader, and the Logs of all servers after it.
+// Round describes one term of a run: its Term, its Leader, and all servers' Logs at its end.
 type Round = origin.Round
 
 // originSearch looks for a run that leaves a cluster with the given disks.
@@ -38,8 +38,8 @@ type originSearch struct {
 }
 
 // answer implements [Scenario.Origin].
-func (s originSearch) answer(facts rowFacts) Origin {
-	if reason := cmp.Or(facts.hole, facts.conflict); reason != "" {
+func (s originSearch) answer(extras rowExtras) Origin {
+	if reason := cmp.Or(extras.hole, extras.conflict); reason != "" {
 		return Origin{Impossible: true, Reason: reason}
 	}
 
@@ -47,13 +47,13 @@ func (s originSearch) answer(facts rowFacts) Origin {
 		return s.answerForAnyTerms()
 	}
 	forLogs := s.answerForStatedTerms()
-	claim := newLeaderClaim(s.given, s.servers, facts.leaders)
+	claim := newLeaderClaim(s.given, s.servers, extras.leaders)
 	if len(claim.leaders) == 0 {
 		return forLogs
 	}
 
-	// A reason against the logs themselves is the simpler one. But it may rest on default terms that are too low.
-	// The claim raises them to a leader's term, so a run that proves it overrules that reason.
+	// Prefer an objection to the logs themselves, which is simpler. But it may rest on default terms that are too low.
+	// The claim raises those to a leader's term, so a run that proves the claim overrides the objection.
 	forLeaders := claim.decide()
 	if forLogs.Impossible && !forLeaders.Possible {
 		return forLogs
@@ -87,16 +87,16 @@ func (s originSearch) answerForStatedTerms() Origin {
 	return answer
 }
 
-// decideForCurrentTerms answers for servers with exactly the terms of [Given.Term]. The caller words the Reason
-// for possible logs.
+// decideForCurrentTerms searches using exactly the terms from [Given.Term]. If the logs are possible, the caller must
+// fill in Reason.
 func (s originSearch) decideForCurrentTerms() Origin {
 	return s.searchRun(newLogTable(s.given, s.servers).current)
 }
 
-// decideForAnyTerms is like decideForCurrentTerms, but ignores those terms. If the logs are possible, all Terms
-// of the answer are equal.
+// decideForAnyTerms is like decideForCurrentTerms, but allows any terms. If the logs are possible, the resulting Terms
+// are all equal.
 func (s originSearch) decideForAnyTerms() Origin {
-	// The quick checks need terms. They treat all terms above those of the logs alike, so one stands for all.
+	// The quick checks need concrete terms. They treat all terms above those in the logs alike, so any of them will do.
 	above := s.given.highestEntryTerm() + 1
 	s.given.Terms = map[raft.ID]raft.Term{} // s is a copy, so the caller keeps its terms
 	for _, id := range FirstServers(s.servers) {
@@ -117,14 +117,14 @@ func (s originSearch) searchRun(terms []raft.Term) Origin {
 	}
 	r := origin.Decide(goal)
 	answer := Origin{Possible: r.Possible, Impossible: r.Impossible, Reason: r.Reason, Terms: r.Terms, Run: r.Run}
-	if r.Unelected != 0 { // this term can have had no leader, so mark its first entry
+	if r.Unelected != 0 { // this term can't have had a leader, so mark its first entry
 		t := newLogTable(s.given, s.servers)
 		answer.Cells = t.copies(t.first[r.Unelected])
 	}
 	return answer
 }
 
-// betterTerm returns a current term for all servers that resolves a contradiction, or 0.
+// betterTerm returns a term that would resolve c if all servers were in it, or 0.
 func (s originSearch) betterTerm(c *Contradiction) raft.Term {
 	if c == nil || c.Rule != ruleRestriction {
 		return 0

@@ -10,22 +10,22 @@ import (
 	"raftarium/raft"
 )
 
-// This file reads text that a user has pasted as a set of logs. The text may be a table from an exam or a
-// whole scenario. Only the disks are taken from it, and remarks tell the user how it was read.
+// This file extracts a set of logs from pasted text, which may be an exam table or a whole scenario. Only the disk
+// state is used, and remarks tell the user how the text was interpreted.
 
 // PastedLogs is the result of [ReadLogs].
 type PastedLogs struct {
-	Given   Given    // one log for each server, or the only row
-	Only    raft.ID  // the server in the label of the only row, or raft.None
-	Remarks []string // sentences on the labels, on ignored text, and on the reading of digits and terms
+	Given   Given    // one log per server, or just a single row
+	Only    raft.ID  // for a single row, the server that its label names; otherwise raft.None
+	Remarks []string // notes on labels, ignored text, and how digits and terms were interpreted
 }
 
-// ReadLogs reads the header lines of a scenario, or a row of terms for each server. Unlike [Parse], it
-// accepts a single row and arbitrary labels. It refuses a log with a hole, except in a `log` line with
-// successive tabs, which may only align the terms.
+// ReadLogs parses either a scenario's header lines or a row of terms per server. Unlike [Parse], it accepts a single
+// row and arbitrary labels. It rejects logs with holes, except in a `log` line with consecutive tabs, which may just be
+// alignment.
 func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
-		return readPastedPicture(text)
+		return readPastedRows(text)
 	}
 	return readPastedScenario(text)
 }
@@ -42,7 +42,7 @@ func readPastedScenario(text string) (PastedLogs, error) {
 		return PastedLogs{}, err
 	}
 
-	// The result has no number of servers, so each server without a line gets an empty log.
+	// The result doesn't record the cluster size, so pad it with empty logs.
 	given := sc.Config.Given
 	for sc.Set["servers"] && len(given.Logs) < sc.Config.Servers {
 		given.Logs = append(given.Logs, nil)
@@ -62,15 +62,15 @@ func refuseHoles(source Source) error {
 	return nil
 }
 
-// pastedRemarks says how the disks that were taken from a scenario differ from its text. Warnings come first.
+// pastedRemarks explains how the state taken from a scenario differs from its text. Warnings come first.
 func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
-	facts := readRowFacts(sc.Source, sc.Config.Given)
-	if facts.hole != "" {
-		remarks = append(remarks, facts.hole+" The hole is closed.")
+	extras := readRowExtras(sc.Source, sc.Config.Given)
+	if extras.hole != "" {
+		remarks = append(remarks, extras.hole+" The hole is closed.")
 	}
-	remarks = append(remarks, conflictWarnings(facts.conflict)...)
-	remarks = append(remarks, leaderWarnings(taken, len(taken.Logs), facts.leaders)...)
-	remarks = append(remarks, facts.remarks...)
+	remarks = append(remarks, conflictWarnings(extras.conflict)...)
+	remarks = append(remarks, leaderWarnings(taken, len(taken.Logs), extras.leaders)...)
+	remarks = append(remarks, extras.remarks...)
 
 	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
 		remarks = append(remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")
@@ -78,8 +78,8 @@ func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
 	return remarks
 }
 
-// readPastedPicture reads rows of terms. A [Given] has no roles and no crashes, so such labels become remarks.
-func readPastedPicture(text string) (PastedLogs, error) {
+// readPastedRows parses rows of terms. A [Given] can't represent roles or crashes, so those labels become remarks.
+func readPastedRows(text string) (PastedLogs, error) {
 	p, err := logrows.Read(text)
 	if err != nil {
 		return PastedLogs{}, err
@@ -92,7 +92,7 @@ func readPastedPicture(text string) (PastedLogs, error) {
 	return PastedLogs{g, p.Only, remarks}, nil
 }
 
-// hasHeaders reports whether a text has a header line of a scenario that describes the logs.
+// hasHeaders reports whether text contains a scenario header that describes the logs.
 func hasHeaders(text string) bool {
 	for line := range strings.Lines(strings.ToLower(text)) {
 		words := strings.Fields(line)
@@ -103,9 +103,9 @@ func hasHeaders(text string) bool {
 	return false
 }
 
-// resemblesHeader judges a line by its first two words. Tables have the same first words in their headings,
-// such as "log index 1 2 3" and "term 1 1 2", so the second word decides. The test is loose, so that a
-// mistake such as "servers -1" gets the parser's error.
+// resemblesHeader guesses whether a line is a header from its first two words. Table headings such as "log index 1 2 3"
+// and "term 1 1 2" start the same way, so the second word decides. The test is deliberately loose, so that mistakes
+// like "servers -1" get the parser's error.
 func resemblesHeader(name, value string) bool {
 	switch name {
 	case "servers", "committed":

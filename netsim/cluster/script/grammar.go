@@ -5,16 +5,16 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// grammar describes the language to package spelling. It derives its answers from the tables of verbs, header
-// lines and facts, so a new entry in those needs no change here.
+// grammar describes the language to package spelling. It's derived from the verb, header and fact tables, so adding to
+// those needs no change here.
 var grammar = &spelling.Grammar{
 	Verb:     func(word string) (spelling.Style, bool) { return styleOf(lookup(verbs, word)) },
 	Header:   func(word string) (spelling.Style, bool) { return styleOf(lookup(headers, word)) },
 	Fact:     factSpelling,
 	IsMove:   isMove,
-	MaxFacts: maxWhens,
+	MaxFacts: maxFacts,
 
-	// A question has the most: its own text, and an answer and an explanation for each choice.
+	// A question has the most: one for itself, and two per choice.
 	MaxSentences: 1 + 2*MaxChoices,
 }
 
@@ -35,8 +35,8 @@ func factSpelling(keyword string) (_ spelling.Fact, known bool) {
 	}, known
 }
 
-// standard returns the standard form of one line. For many lines, a [spelling.Rewriter] saves allocations.
-func standard(line string, where spelling.Place) (form *spelling.Form, ambiguous *lex.Mistake) {
+// standardForm rewrites one line. For many lines, reuse a [spelling.Rewriter] to save allocations.
+func standardForm(line string, where spelling.Place) (form *spelling.Form, ambiguous *lex.Mistake) {
 	rewriter := spelling.Rewriter{Grammar: grammar}
 	return rewriter.Rewrite(line, where)
 }

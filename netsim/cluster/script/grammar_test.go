@@ -17,7 +17,7 @@ func TestTheStandardFormsInTheComments(t *testing.T) {
 		`at 1s move "Stop it": Crash server 1`:       `at 1s move "Stop it" crash s1`,
 		"at 1s when server 5 leads, then isolate S5": "at 1s when s5 leads isolate s5",
 	} {
-		if form, err := standard(typed, spelling.InFile); err != nil || form.Text() != want {
+		if form, err := standardForm(typed, spelling.InFile); err != nil || form.Text() != want {
 			t.Errorf("%q: got %q and %v, want %q", typed, form.Text(), err, want)
 		}
 	}

@@ -13,19 +13,18 @@ import (
 	"raftarium/raft"
 )
 
-// This file reads a single line: an action such as "crash s1", a step, which is an action with its time, or a
-// header line. The functions named read... accept only the standard form.
+// This file parses a single line: an action such as "crash s1", a step (an action with a time), or a header. The readX
+// functions accept only the standard form.
 
-// maxLine is the longest line that is read, in bytes.
+// maxLine is the maximum line length, in bytes.
 const maxLine = 64 << 10
 
 // MaxDuration is the longest valid time in a line. It keeps sums of times from overflowing.
 const MaxDuration = 1000 * time.Hour
 
-// ParseAction reads one action, such as "crash leader". Verbs and names may be in
-// upper or lower case, and a comment may follow. A line that is not in the standard form,
-// such as "latency 8 - 16 ms" or "crash s1, s2", is read if it has only one meaning. The
-// error is an *[Error]. Whether the servers exist in a certain run is for [Check] to say.
+// ParseAction parses one action, such as "crash leader". Verbs and names are case-insensitive, and a comment may
+// follow. Non-standard spellings such as "latency 8 - 16 ms" or "crash s1, s2" are accepted if they're unambiguous. The
+// error is an *[Error]. Use [Check] to verify that the servers exist in a particular run.
 func ParseAction(line string) (Action, error) {
 	return parseTolerantly(line, spelling.Action, func(s *scanner) Action { return readAction(s, nesting{}) })
 }
@@ -36,13 +35,13 @@ func ParseStep(line string) (Step, error) {
 	return parseTolerantly(line, spelling.Step, readStep)
 }
 
-// ParseConfigLine reads a header line such as "latency 1ms..10ms" into c and
-// returns its first word. On an error, an *[Error], c is as before.
+// ParseConfigLine parses a header line such as "latency 1ms..10ms" into c, and returns its first word. On failure it
+// returns an *[Error] and leaves c unchanged.
 func ParseConfigLine(c *Config, line string) (name string, err error) {
 	return parseTolerantly(line, spelling.Header, func(s *scanner) string { return readHeader(s, c).name })
 }
 
-// parseTolerantly reads a line as it is or, if that fails, in its standard form.
+// parseTolerantly parses line as typed, falling back to its standard form.
 func parseTolerantly[T any](line string, where spelling.Place, read func(*scanner) T) (T, error) {
 	var zero T
 	typed, err := scanOneLine(line)
@@ -53,7 +52,7 @@ func parseTolerantly[T any](line string, where spelling.Place, read func(*scanne
 		return result, nil
 	}
 
-	form, ambiguous := standard(typed.line(), where)
+	form, ambiguous := standardForm(typed.line(), where)
 	switch {
 	case ambiguous != nil:
 		return zero, errorOf(ambiguous)
@@ -91,7 +90,7 @@ func tooLong(line string) *Error {
 		Want: fmt.Sprintf("a line has at most %d", maxLine)}
 }
 
-// stepTime is the prefix of a step, such as "at 1.5s event 80", with the tokens of its two values.
+// stepTime is a step's prefix, such as "at 1.5s event 80". The tokens are kept for error messages.
 type stepTime struct {
 	at    netsim.Time
 	event netsim.EventID // 0 if the step has none
@@ -127,8 +126,8 @@ func readStep(s *scanner) Step {
 	return Step{At: prefix.at, Event: prefix.event, Action: readAction(s, nesting{})}
 }
 
-// readAction reads an action up to the end of the line, and checks that some run could perform it. It returns
-// nil after a mistake.
+// readAction reads an action up to the end of the line, and checks that some run could perform it. It returns nil on
+// error.
 func readAction(s *scanner, within nesting) Action {
 	t := s.next()
 	if t.Kind == lex.End {
@@ -143,25 +142,24 @@ func readAction(s *scanner, within nesting) Action {
 
 	args := arguments{scanner: s, verb: verb, start: t.Offset, nesting: within}
 	a := verb.read(args)
-	s.finish(args.start)
+	s.expectEnd(args.start)
 	if s.failed() {
 		return nil
 	}
 	if err := a.check(anyRun); err != nil {
-		args.refuse(err)
+		args.failAtWord(err)
 		return nil
 	}
 	return a
 }
 
-// headerKey identifies a header line, which a file may have only once.
+// headerKey identifies a header line, for detecting duplicates.
 type headerKey struct {
 	name   string
-	server raft.ID // of a line "log" or "term", or raft.None
+	server raft.ID // for "log" and "term" lines; otherwise raft.None
 }
 
-// readHeader reads a header line, and changes c only if it is valid. After a mistake, the key has the parts
-// before that mistake.
+// readHeader parses a header line, and updates c only if it's valid. On error, the key holds whatever had been parsed.
 func readHeader(s *scanner, c *Config) headerKey {
 	t := s.next()
 	if t.Kind == lex.End {
@@ -176,7 +174,7 @@ func readHeader(s *scanner, c *Config) headerKey {
 	return readHeaderValue(arguments{scanner: s, verb: header, start: t.Offset}, c)
 }
 
-// readHeaderValue is the part of readHeader after the name.
+// readHeaderValue parses what follows a header's name.
 func readHeaderValue(args arguments, c *Config) headerKey {
 	key := headerKey{name: args.verb.Name}
 	valueAt := args.tokens.Offset()
@@ -186,16 +184,16 @@ func readHeaderValue(args arguments, c *Config) headerKey {
 	} else {
 		key.server = readGiven(args, &next.Given)
 	}
-	args.finish(args.start)
+	args.expectEnd(args.start)
 	if args.failed() {
 		return key
 	}
 
-	// Other settings may be invalid too, but that is no mistake of this line.
+	// Ignore errors in other settings, which aren't this line's fault.
 	for _, err := range next.checkSettings(nil) {
 		if err.header == key.name {
 			err.header = "" // the caller knows the name
-			args.place(err, valueAt)
+			args.locate(err, valueAt)
 			args.record(err)
 			return key
 		}
@@ -204,7 +202,7 @@ func readHeaderValue(args arguments, c *Config) headerKey {
 	return key
 }
 
-// wantUTF8 is the error text for an invalid encoding.
+// wantUTF8 is the error message for an invalid encoding.
 const wantUTF8 = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
 
 // checkEncoding returns an error if a line contains bytes that are not text.

@@ -11,11 +11,10 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file formats durations and texts. A line must read back to the same value, so a key, a
-// value or a note gets quotes whenever the parser would otherwise misread it.
+// This file formats durations and strings. Every line must round-trip, so keys, values and notes are quoted whenever
+// the parser would otherwise misread them.
 
-// durationString formats a duration in ASCII ("us", not "µs") and omits units whose value is
-// zero.
+// durationString formats a duration in ASCII ("us", not "µs") and omits trailing zero units.
 func durationString(d time.Duration) string {
 	s := strings.Replace(d.String(), "µ", "u", 1)
 	if strings.HasSuffix(s, "m0s") {
@@ -34,15 +33,15 @@ func rangeString(r netsim.Range) string {
 	return durationString(r.Min) + ".." + durationString(r.Max)
 }
 
-// word formats a key or a value for a line, in quotes if it would be ambiguous without.
-func word(s string) string {
+// quoteIfNeeded formats a key or value, quoting it if it would otherwise be ambiguous.
+func quoteIfNeeded(s string) string {
 	if s == "" || lex.StartsWithQuote(s) || strings.ContainsAny(s, "\"#|\\ ") || strings.Contains(s, "->") || !printable(s) {
 		return strconv.Quote(s)
 	}
 	return s
 }
 
-// freeTextString formats a text that ends its line, such as a note, in quotes if it reads back differently without.
+// freeTextString formats text that runs to the end of the line, such as a note, quoting it if necessary.
 func freeTextString(s string) string {
 	mayBeComment := strings.HasPrefix(s, "#") || strings.Contains(s, " #")
 	if s == "" || lex.StartsWithQuote(s) || mayBeComment || s != strings.TrimSpace(s) || !printable(s) {
@@ -51,8 +50,8 @@ func freeTextString(s string) string {
 	return s
 }
 
-// Visible prepares a user's text for a sentence or an error. It quotes a text with invisible
-// characters, because line breaks and terminal escapes could falsify the output.
+// Visible escapes user text for display in a sentence or error. It quotes text that contains unprintable characters,
+// because line breaks and terminal escapes could spoof the output.
 func Visible(s string) string {
 	if strings.HasPrefix(s, `"`) || !printable(s) {
 		return strconv.Quote(s)
@@ -60,8 +59,8 @@ func Visible(s string) string {
 	return s
 }
 
-// Caption is like [Visible] for the text of a note or a question. It also keeps the blanks,
-// joiners and direction marks that some scripts need.
+// Caption is like [Visible], but for notes and questions. It allows the spaces, joiners and direction marks that some
+// writing systems need.
 func Caption(s string) string {
 	const marks = "\u00ad\u061c\u180e\u200b\u200c\u200d\u200e\u200f\u2060\u2066\u2067\u2068\u2069"
 	if !utf8.ValidString(s) || strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsGraphic(r) && !strings.ContainsRune(marks, r) }) {
@@ -70,7 +69,7 @@ func Caption(s string) string {
 	return s
 }
 
-// printable says whether s consists of visible characters and plain blanks.
+// printable reports whether s contains only visible characters and ordinary spaces.
 func printable(s string) bool {
 	if !utf8.ValidString(s) {
 		return false

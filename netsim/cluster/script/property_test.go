@@ -293,7 +293,7 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 		// Each parsed value must replace the previous one.
 		got := g.config()
 		for _, h := range Headers() {
-			value := cmp.Or(lookup(settings, h.Name).field.written(&want), "none")
+			value := cmp.Or(lookup(settings, h.Name).field.savedValue(&want), "none")
 			if h.Name == "bandwidth" {
 				value = want.Bandwidth.String()
 			}

@@ -6,16 +6,15 @@ import (
 	"raftarium/raft"
 )
 
-// A failing scenario is easier to understand if it is small. The search for a smaller one tries fewer
-// servers and weaker actions, and this file supplies both variants of an action.
+// A failing scenario is easier to understand when it's small. Minimization tries fewer servers and weaker actions, and
+// this file adapts actions for both.
 
-// Only returns the part of an action that concerns certain servers and clients: "crash s1 s4"
-// becomes "crash s1" where s4 does not take part. It returns nil if nothing is left, as of
-// "cut s1 s4". The search for a smaller scenario uses it.
+// Only restricts a to the servers and clients that satisfy takesPart, for minimizing scenarios. Without s4, for
+// example, "crash s1 s4" becomes "crash s1". It returns nil if nothing is left, as with "cut s1 s4".
 func Only(a Action, takesPart func(Endpoint) bool) Action {
 	own, _ := ownAction(a)
 	switch own := own.(type) {
-	case divisible:
+	case filterable:
 		return own.only(takesPart)
 	case hasEndpoints:
 		for _, e := range own.endpoints() {
@@ -34,8 +33,7 @@ func Only(a Action, takesPart func(Endpoint) bool) Action {
 	return a
 }
 
-// Smaller lists the actions that have a little less effect than an action: "crash s1 s2" has
-// "crash s2" and "crash s1".
+// Smaller returns slightly weaker variants of a. For "crash s1 s2", those are "crash s2" and "crash s1".
 func Smaller(a Action) []Action {
 	own, _ := ownAction(a)
 	switch own := own.(type) {

@@ -82,7 +82,7 @@ func TestActionsTellTheServersAndClientsThatTheyName(t *testing.T) {
 			}
 			_, isTargeted := a.(targeted)
 			_, namesEndpoints := a.(hasEndpoints)
-			_, isDivisible := a.(divisible)
+			_, isDivisible := a.(filterable)
 			for _, f := range reflect.VisibleFields(reflect.TypeOf(a)) {
 				switch f.Type {
 				case reflect.TypeFor[Target]():

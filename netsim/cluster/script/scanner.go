@@ -8,15 +8,15 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// scanner reads the tokens of one line, and keeps its first mistake. After a mistake, the line seems to have
-// ended, and further mistakes are ignored. So a function that reads a part of a line returns no error, and need
-// not stop early. Its result is meaningless if err is set, and whoever made the scanner checks that at the end.
+// scanner reads one line's tokens and remembers the first error. After an error it behaves as if the line had ended,
+// and ignores further errors, so parsing functions needn't return errors or stop early. Their results are meaningless
+// if err is set, which the scanner's creator must check at the end.
 type scanner struct {
 	tokens      lex.Lexer
-	noErrorText bool   // the caller only asks whether the line is valid, so err may be empty
+	noErrorText bool   // only validity matters, so err may have no message
 	err         *Error // only record sets it
 
-	// lastDuration is the last duration or range among the arguments, or the zero token. Only place reads it.
+	// lastDuration is the latest duration or range argument, if any. It's used by locate.
 	lastDuration lex.Token
 }
 
@@ -26,7 +26,6 @@ func (s *scanner) line() string { return s.tokens.Line() }
 
 func (s *scanner) failed() bool { return s.err != nil }
 
-// next reads a token.
 func (s *scanner) next() lex.Token {
 	if s.failed() {
 		return lex.Token{}
@@ -34,8 +33,8 @@ func (s *scanner) next() lex.Token {
 	return s.tokens.Next()
 }
 
-// peek returns the next token without reading it. Report a missing word at the token of next instead, because
-// only next notices invalid quotes and characters.
+// peek returns the next token without consuming it. To report a missing word, use the token from next instead, because
+// only next records bad quotes and characters.
 func (s *scanner) peek() lex.Token {
 	before := s.tokens
 	t := s.next()
@@ -43,7 +42,7 @@ func (s *scanner) peek() lex.Token {
 	return t
 }
 
-// accept reads the next token if it is a certain bare word.
+// accept consumes the next token if it's the given bare word.
 func (s *scanner) accept(word string) bool {
 	before := s.tokens
 	if s.next().Lower() != word {
@@ -53,11 +52,11 @@ func (s *scanner) accept(word string) bool {
 	return true
 }
 
-// isEnd reports whether a token that next has returned is the real end of the line, and not an invalid word.
+// isEnd reports whether t, which came from next, is really the end of the line rather than a lexer error.
 func (s *scanner) isEnd(t lex.Token) bool { return t.Kind == lex.End && s.tokens.Mistake() == nil }
 
-// finish refuses any further token. start is the offset of the statement that should end here.
-func (s *scanner) finish(start int) {
+// expectEnd fails if any tokens remain. start is the offset of the statement that should end here.
+func (s *scanner) expectEnd(start int) {
 	if t := s.next(); !s.isEnd(t) {
 		s.failLazily(t, func() string { return nothingFitsAfter(s.line()[start:t.Offset]) })
 	}
@@ -67,16 +66,15 @@ func nothingFitsAfter(statement string) string {
 	return "nothing more fits after `" + shorten(statement) + "`"
 }
 
-// time reads the time of a step or a future from a token.
+// time parses t as the time of a step or future.
 func (s *scanner) time(t lex.Token) netsim.Time {
 	d, ok := parseDuration(t)
 	if !ok {
-		s.failLazily(t, func() string { return cmp.Or(durationMistake(t), "a duration belongs here, like 200ms or 1.5s") })
+		s.failLazily(t, func() string { return cmp.Or(diagnoseDuration(t), "a duration belongs here, like 200ms or 1.5s") })
 	}
 	return netsim.Time(d)
 }
 
-// eventID reads the number of an event.
 func (s *scanner) eventID() netsim.EventID {
 	t := s.next()
 	n, err := strconv.ParseUint(t.Lower(), 10, 64)
@@ -86,7 +84,7 @@ func (s *scanner) eventID() netsim.EventID {
 	return netsim.EventID(n)
 }
 
-// fail records a mistake at a token. If the lexer could not read that token, its reason takes precedence.
+// fail records an error at t. If the lexer failed on that token, its error takes precedence.
 func (s *scanner) fail(t lex.Token, want string) {
 	switch {
 	case s.failed():
@@ -99,7 +97,7 @@ func (s *scanner) fail(t lex.Token, want string) {
 	}
 }
 
-// failLazily is like fail, for a text that takes time to build. A file may have 100,000 invalid lines.
+// failLazily is like fail, but only builds the message if it's needed. A file may have 100,000 invalid lines.
 func (s *scanner) failLazily(t lex.Token, want func() string) {
 	if s.failed() || s.noErrorText {
 		s.fail(t, "")
@@ -108,15 +106,14 @@ func (s *scanner) failLazily(t lex.Token, want func() string) {
 	s.fail(t, want())
 }
 
-// record keeps an error, unless there is an earlier one.
+// record stores err unless there is already an error.
 func (s *scanner) record(err *Error) { s.err = cmp.Or(s.err, err) }
 
-// place sets the column of an error that a check has found after parsing. It searches the line for the word
-// of the error, from a byte offset on.
+// locate sets the column of a validation error by searching the line for err.word, starting at byte offset from.
 //
-// A duration may be spelled differently there: the check of "turn 60s" complains of "1m". If the word is
-// missing, the error therefore points to the last duration.
-func (s *scanner) place(err *Error, from int) {
+// A duration may be spelled differently in the error: validating "turn 60s" complains about "1m". If the word isn't
+// found, locate therefore falls back to the last duration.
+func (s *scanner) locate(err *Error, from int) {
 	err.Column = lex.Locate(s.line(), from, err.word, err.nth)
 	if err.Column == 0 && s.lastDuration.Kind != lex.End {
 		err.Column = lex.Column(s.line(), s.lastDuration.Offset)

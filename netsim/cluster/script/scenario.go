@@ -14,19 +14,18 @@ import (
 type Scenario struct {
 	Config Config
 	Steps  []Step
-	// Futures has all branches of a run with more than one, each after its parent. Current is
-	// the index of the branch whose steps are in Steps. Use [Scenario.Branches] to read them.
+	// Futures lists the run's branches, parents first, if there is more than one. Current is the index of the branch
+	// whose steps are in Steps. Use [Scenario.Branches] to read them.
 	Futures []Future
 	Current int
-	// Set tells which header lines the file had, by their first word, so that
-	// flags can win over the file and the file over defaults.
+	// Set records which headers appeared in the file, so that flags can override the file and the file can override
+	// defaults.
 	Set map[string]bool
-	// Source is the file that was parsed, for errors that are noticed later; empty
-	// if the scenario comes from elsewhere.
+	// Source is the parsed file, kept for locating errors found later. It's empty if the scenario wasn't parsed.
 	Source Source
 }
 
-// Branches returns the futures of the scenario, at least one. The current one has s.Steps.
+// Branches returns the scenario's futures. There is always at least one, and the current one uses s.Steps.
 func (s *Scenario) Branches() []Future {
 	if s.Current < 0 || s.Current >= len(s.Futures) {
 		return []Future{{Steps: s.Steps}}
@@ -36,16 +35,15 @@ func (s *Scenario) Branches() []Future {
 	return all
 }
 
-// Check validates the scenario. It reports unknown servers, clients and rules, values of Config
-// that are out of range, and decreasing times. Without known, it does not check the names of rules
-// and bugs. Call it after flags have changed Config. The error is an *[Errors], with lines and
-// columns if the scenario was parsed from a file.
+// Check validates the scenario, reporting unknown servers, clients and rules, out-of-range settings, and decreasing
+// times. If known is nil, rule and bug names aren't checked. Call it after applying any flags to Config. The error is
+// an *[Errors], with lines and columns if the scenario came from a file.
 func (s *Scenario) Check(known *Known) error {
 	var errs Errors
 	configErrors := s.Config.check(known)
 	for _, err := range configErrors {
-		s.Source.placeInHeader(err)
-		s.Source.addReading(err)
+		s.Source.locateInHeader(err)
+		s.Source.appendRowRemarks(err)
 	}
 	slices.SortStableFunc(configErrors, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
 	for _, err := range configErrors {
@@ -53,7 +51,7 @@ func (s *Scenario) Check(known *Known) error {
 	}
 
 	checkSteps := func(steps []Step) {
-		c := stepCheck{source: s.Source, run: s.Config.limits(known), errs: &errs}
+		c := stepChecker{source: s.Source, run: s.Config.limits(known), errs: &errs}
 		c.checkAll(steps)
 	}
 
@@ -62,15 +60,15 @@ func (s *Scenario) Check(known *Known) error {
 		errs.add(err)
 	}
 	for i, f := range s.Futures {
-		if i != s.Current && len(errs.List) == 0 { // futures share steps, and so their errors
+		if i != s.Current && len(errs.List) == 0 { // futures share steps, so avoid repeating errors
 			checkSteps(f.Steps)
 		}
 	}
 	return errs.errOrNil()
 }
 
-// Misfits returns the indices of the steps that [Scenario.Check] refuses because they name a
-// server or a client that the run does not have at their time.
+// Misfits returns the indexes of the steps that [Scenario.Check] would reject for naming a server or client that
+// doesn't exist at that point.
 func (s *Scenario) Misfits() (list []int) {
 	run := s.Config.limits(nil)
 	run.noErrorText = true
@@ -84,29 +82,29 @@ func (s *Scenario) Misfits() (list []int) {
 	return list
 }
 
-// Origin answers whether Figure 2 of the paper can produce the given logs, with fixed membership
-// and intact disks. Without `term` lines, any current terms count. It also answers for logs that
-// [Scenario.Check] refuses as impossible. The error is an *[Errors], for logs beyond their limits.
+// Origin determines whether Raft, as in Figure 2 of the paper, can produce the initial logs with fixed membership and
+// intact disks. Without `term` lines, any current terms are allowed. It works even for logs that [Scenario.Check]
+// rejects as impossible, but returns an *[Errors] if they exceed the limits.
 func (s *Scenario) Origin() (Origin, error) {
 	g, n := s.Config.Given, s.Config.Servers
 	if !g.fits(n) {
 		return Origin{}, s.Check(nil)
 	}
-	return originSearch{g, n}.answer(readRowFacts(s.Source, g)), nil
+	return originSearch{g, n}.answer(readRowExtras(s.Source, g)), nil
 }
 
-// Warnings returns sentences on likely mistakes that [Scenario.Check] accepts: given logs that Raft cannot
-// produce, or that the file states otherwise than the run has them, and lines of a task that replace others.
+// Warnings describes likely mistakes that [Scenario.Check] accepts: initial logs that Raft can't produce or that the
+// run won't use exactly as written, and task lines that override earlier ones.
 func (s *Scenario) Warnings() []string {
 	return append(logWarnings(s.Source, s.Config.Given, s.Config.Servers), replacedLines(s.Branches())...)
 }
 
-// Remarks returns sentences on the reading of the given logs: the servers of labels such as "Leader",
-// and ignored text. [Scenario.Warnings] includes them.
-func (s *Scenario) Remarks() []string { return readRowFacts(s.Source, s.Config.Given).remarks }
+// Remarks explains how the initial logs were interpreted, such as which server the label "Leader" became and what text
+// was ignored. [Scenario.Warnings] includes these remarks.
+func (s *Scenario) Remarks() []string { return readRowExtras(s.Source, s.Config.Given).remarks }
 
-// AddedServers returns a sentence if the default number of servers adds some to the given logs,
-// or "". They change the majority, and so the answers.
+// AddedServers returns a warning if the default cluster size adds servers beyond those with initial logs, or "". Extra
+// servers change the majority, and therefore the answers.
 func (s *Scenario) AddedServers() string {
 	rows, n := len(s.Config.Given.Logs), s.Config.Servers
 	for id := range s.Config.Given.Terms {
@@ -140,19 +138,19 @@ func (s *Scenario) Format() int {
 	return format
 }
 
-// WriteTo writes the scenario as a file from which [Parse] reads the same Config and Steps, apart
-// from their Line. It writes all of Config, so that the file does not depend on defaults. If a
-// value is out of range or a time decreases, it returns an error and writes nothing.
+// WriteTo writes the scenario as a file. [Parse] will read back the same Config and Steps, apart from line numbers. All
+// of Config is written, so that the file doesn't depend on defaults. If a value is out of range or a time decreases,
+// WriteTo returns an error and writes nothing.
 func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	if err := s.writable(); err != nil {
 		return 0, fmt.Errorf("scenario cannot be written: %w", err)
 	}
 	b := new(bytes.Buffer)
 	if format := s.Format(); format > 1 {
-		fmt.Fprintf(b, "\"%s%d\"\n", formatWords, format)
+		fmt.Fprintf(b, "\"%s%d\"\n", formatPrefix, format)
 	}
 	for _, h := range settings {
-		if value := h.field.written(&s.Config); value != "" {
+		if value := h.field.savedValue(&s.Config); value != "" {
 			fmt.Fprintf(b, "%s %s\n", h.Name, value)
 		}
 	}

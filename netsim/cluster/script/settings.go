@@ -14,10 +14,10 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// This file says how each setting of a [Config] is read and printed. A new setting needs an entry in the table
-// below, and its limits in Config.checkSettings.
+// This file defines how each [Config] setting is parsed and printed. To add a setting, put it in the table below and
+// validate it in Config.checkSettings.
 
-// settings are the header lines with one value, which a flag can also set.
+// settings lists the single-valued headers, which can also be set by flags.
 var settings = []VerbInfo{
 	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
 		Examples: []string{"servers 5"}, synonyms: []string{"nodes", "peers", "cluster", "size"},
@@ -42,7 +42,7 @@ var settings = []VerbInfo{
 		field: field(func(c *Config) *netsim.Ratio { return &c.Reorder }, arguments.ratio, sprint)},
 	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The bits per second on each link between servers; further messages queue up.",
 		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, synonyms: []string{"throughput", "rate"},
-		// A file leaves out an unlimited bandwidth, because that line would need a newer format.
+		// Unlimited bandwidth is omitted from files, because the line would require a newer format.
 		field: field(func(c *Config) *netsim.Bandwidth { return &c.Bandwidth }, readBandwidth, unlessZero)},
 	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
 		Examples: []string{"disk 200us"}, synonyms: []string{"fsync"},
@@ -88,13 +88,13 @@ var settings = []VerbInfo{
 		field: field(func(c *Config) *kv.Reads { return &c.Reads }, readGetMethod, unlessZero).orElse("log")},
 }
 
-// settingField connects a header line with its field of Config.
+// settingField binds a header to its Config field.
 type settingField struct {
 	read  func(arguments, *Config)
 	print func(*Config) string // returns "" if the line can be omitted
-	// omitted is the value that a saved file has in that case, so that it keeps its meaning when a default
-	// changes. If this is "" too, the file has no such line.
-	omitted string
+	// fallback is written to saved files when print returns "", so that they keep their meaning if a default changes.
+	// If it's also "", the line is left out.
+	fallback string
 }
 
 // field returns the settingField for a field of any type.
@@ -105,11 +105,11 @@ func field[T any](in func(*Config) *T, read func(arguments) T, format func(T) st
 	}
 }
 
-// written returns the value in a saved file, or "" if the file has no such line.
-func (f settingField) written(c *Config) string { return cmp.Or(f.print(c), f.omitted) }
+// savedValue returns the value to write to a file, or "" to omit the line.
+func (f settingField) savedValue(c *Config) string { return cmp.Or(f.print(c), f.fallback) }
 
-func (f settingField) orElse(omitted string) settingField {
-	f.omitted = omitted
+func (f settingField) orElse(fallback string) settingField {
+	f.fallback = fallback
 	return f
 }
 
@@ -163,12 +163,11 @@ func readSeed(args arguments) uint64 {
 	t := args.next()
 	seed, err := strconv.ParseUint(t.Lower(), 10, 64)
 	if err != nil {
-		args.needs(t, fmt.Sprintf("a number from 0 to %d", uint64(1<<64-1)))
+		args.failExpected(t, fmt.Sprintf("a number from 0 to %d", uint64(1<<64-1)))
 	}
 	return seed
 }
 
-// validBandwidths describes the valid values of the header line "bandwidth".
 const validBandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
 
 // readBandwidth reads a bandwidth, or "unlimited".
@@ -176,7 +175,7 @@ func readBandwidth(args arguments) netsim.Bandwidth {
 	t := args.next()
 	b, err := netsim.ParseBandwidth(t.Lower())
 	if err != nil {
-		args.needs(t, validBandwidths)
+		args.failExpected(t, validBandwidths)
 	}
 	return b
 }
@@ -187,14 +186,13 @@ func readBug(args arguments) string {
 		return ""
 	}
 	t := args.next()
-	if !isRule(t.Lower()) {
-		args.needs(t, "the name of a seeded bug, like perch, or `none`")
+	if !isRuleName(t.Lower()) {
+		args.failExpected(t, "the name of a seeded bug, like perch, or `none`")
 	}
 	return t.Lower()
 }
 
-// readLimit reads a number from least to most, or the word zero, which stands for 0. unit names the things
-// that the number counts, for the error.
+// readLimit reads a number in [least, most], or the keyword zero, which means 0. unit is used in the error message.
 func readLimit(args arguments, zero string, least, most int, unit string) int {
 	if args.accept(zero) {
 		return 0
@@ -202,7 +200,7 @@ func readLimit(args arguments, zero string, least, most int, unit string) int {
 	t := args.next()
 	n, ok := parseNumber(t, least, most)
 	if !ok {
-		args.needs(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
+		args.failExpected(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
 	}
 	return n
 }
@@ -222,7 +220,7 @@ func readSessions(args arguments) int {
 	return readLimit(args, "implicit", 1, MaxSessions, "sessions")
 }
 
-// readFaults reads families of faults, or "none", up to the end of the line.
+// readFaults reads fault kinds, or "none", up to the end of the line.
 func readFaults(args arguments) (list []Fault) {
 	const known = "`crash`, `partition`, `pause`, `disk` and `clock`, or `none`"
 	none := false
@@ -235,14 +233,14 @@ func readFaults(args arguments) (list []Fault) {
 			case none || f == "none":
 				args.fail(part, "`none` stands alone")
 			case !slices.Contains(faults, f):
-				args.needs(part, known)
+				args.failExpected(part, known)
 			default:
 				list = append(list, f)
 			}
 		}
 	}
 	if list == nil && !none {
-		args.needs(t, known)
+		args.failExpected(t, known)
 	}
 	return list
 }

@@ -7,12 +7,12 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// An error that is found after parsing has no column. It names a word of the line's standard form instead
-// (Error.word), and which occurrence of that word it means (Error.nth). This file finds that word in the source.
+// Errors found after parsing have no column. Instead they name a word in the line's standard form (Error.word), and
+// which occurrence is meant (Error.nth). This file locates that word in the source.
 
 // Source is the text of a scenario file.
 type Source struct {
-	Name string // as errors show it
+	Name string // file name for error messages
 	Text string
 }
 
@@ -27,8 +27,8 @@ func (s Source) numberedLines(yield func(int, string) bool) {
 	}
 }
 
-// placeInStep sets the position of an error about the step in a line. If the word is missing, it sets no column.
-func (s Source) placeInStep(err *Error, line int) {
+// locateInStep sets err's position within the step on the given line. The column is left unset if the word isn't found.
+func (s Source) locateInStep(err *Error, line int) {
 	err.File, err.Line = s.Name, line
 	for n, typed := range s.numberedLines {
 		if n != line {
@@ -36,7 +36,7 @@ func (s Source) placeInStep(err *Error, line int) {
 		}
 		text, typedColumn := standardLine(typed)
 		words := newScanner(text)
-		readStepTime(words) // skips the time and the event number, which may equal an argument of the action
+		readStepTime(words) // skip the time and event number, which could be mistaken for an argument
 		if column := lex.Locate(text, words.tokens.Offset(), err.word, err.nth); !words.failed() && column != 0 {
 			err.Column = typedColumn(column)
 		}
@@ -44,9 +44,9 @@ func (s Source) placeInStep(err *Error, line int) {
 	}
 }
 
-// placeInHeader sets the position of an error about the configuration: the last line that begins with err.header
-// and has the word. A value from a flag has no such line, and gets no position.
-func (s Source) placeInHeader(err *Error) {
+// locateInHeader points a configuration error at the last line that starts with err.header and contains err.word. A
+// value set by a flag has no such line, and so gets no position.
+func (s Source) locateInHeader(err *Error) {
 	if lookup(givenHeaders, err.header) != nil { // logs always come from the file, even if it has only rows
 		err.File = s.Name
 	}
@@ -65,33 +65,32 @@ func (s Source) placeInHeader(err *Error) {
 	}
 }
 
-// addReading ends an error about the given logs with the remarks on their reading. The logs may be wrong only because
-// a heading was taken for a server, and the error calls the servers S1 and S2 whatever their labels are.
-func (s Source) addReading(err *Error) {
+// appendRowRemarks extends an error about the initial logs with notes on how they were interpreted. The logs might only
+// be wrong because a heading was mistaken for a server, and the error says S1 and S2 regardless of the user's labels.
+func (s Source) appendRowRemarks(err *Error) {
 	if lookup(givenHeaders, err.header) == nil {
 		return
 	}
-	if p, isPicture, _ := asPicture(s.Text); isPicture {
+	if p, rowsOnly, _ := parseRowsOnly(s.Text); rowsOnly {
 		for _, remark := range p.Remarks {
 			err.Want += "\n  " + remark
 		}
 	}
 }
 
-// standardLine returns a line in the spelling that the parser accepts, and a function that converts its columns
-// to those of the typed line:
+// standardLine returns a line's standard form, and a function that maps its columns back to the typed line:
 //
 //	typed                  text             columns
-//	at 1s crash s7         the same         the same
+//	at 1s crash s7         unchanged        unchanged
 //	S1: 1 2                log s1 1 2       always 1
-//	@1s crash server 7     at 1s crash s7   that of "s7", 13, becomes 11
+//	@1s crash server 7     at 1s crash s7   13 (for "s7") maps to 11
 func standardLine(typed string) (text string, typedColumn func(int) int) {
 	typed = strings.TrimRight(typed, "\n")
 	if !new(parsedLine).isValid(typed, startOfFile) {
 		if row, isRow, err := parseRow(typed); isRow && err == nil {
 			return logHeader(row), func(int) int { return 1 }
 		}
-		if form, _ := standard(typed, spelling.InFile); form.Changed() {
+		if form, _ := standardForm(typed, spelling.InFile); form.Changed() {
 			return form.Text(), form.TypedColumn
 		}
 	}

@@ -7,23 +7,22 @@ import (
 	"raftarium/netsim"
 )
 
-// Step is an action with its place in a run.
+// Step is an action scheduled at a position in a run.
 type Step struct {
-	// At is the time of the action. It precedes all events at that time, unless Event is set.
-	// The steps of a scenario are in order of time.
+	// At is when the action runs. It precedes all events at that time, unless Event is set. A scenario's steps are
+	// sorted by time.
 	At netsim.Time
-	// Event, if not 0, orders the action among the events at time At: it waits for them until the
-	// run has this many events. It never changes the time. Journals have it, so that they replay
-	// byte for byte.
+	// Event, if not 0, orders the action among the events at time At, by deferring it until the run has had this many
+	// events. It never changes the time. Journals set it so that they replay byte for byte.
 	Event netsim.EventID
 	// Action is the action to carry out.
 	Action Action
-	// Line is the step's line number in its file, from 1, or 0 without a file.
+	// Line is the step's line number in its file, from 1, or 0 if there is no file.
 	Line int
 }
 
-// String is the step's line in a scenario file: "at 1.5s crash s1" or, with an
-// exact place, "at 1.5s event 8123 crash s1".
+// String returns the step as a scenario line: "at 1.5s crash s1" or, with an exact position, "at 1.5s event 8123 crash
+// s1".
 func (s Step) String() string {
 	line := "at " + durationString(s.At.Duration()) + " "
 	if s.Event != 0 {
@@ -32,7 +31,7 @@ func (s Step) String() string {
 	return line + s.Action.String()
 }
 
-// In reports whether a list that is ordered by time has the same action at the same time.
+// In reports whether steps, which must be sorted by time, contains the same action at the same time.
 func (s Step) In(steps []Step) bool {
 	for i := StepsBefore(steps, s.At); i < len(steps) && steps[i].At == s.At; i++ {
 		if steps[i].Action.String() == s.Action.String() {
@@ -42,12 +41,12 @@ func (s Step) In(steps []Step) bool {
 	return false
 }
 
-// StepsBefore returns the number of steps before time t in a list that is ordered by time.
+// StepsBefore counts the steps before time t. They must be sorted by time.
 func StepsBefore(steps []Step, t netsim.Time) int {
 	return sort.Search(len(steps), func(i int) bool { return steps[i].At >= t })
 }
 
-// SharedSteps returns the number of equal steps at the start of two lists.
+// SharedSteps returns the length of the common prefix of a and b.
 func SharedSteps(a, b []Step) int {
 	n := 0
 	for n < min(len(a), len(b)) && sameStep(a[n], b[n]) {

@@ -2,17 +2,16 @@ package script
 
 import "raftarium/netsim/cluster/script/internal/lex"
 
-// stepCheck checks the steps of one future against their run, in order. That is possible only after parsing,
-// when flags have had their chance to change the configuration: only then is it known whether "crash s7" names a
-// server of the run.
-type stepCheck struct {
-	source Source // for the positions of errors
-	run    limits // of the next step
+// stepChecker validates one future's steps, in order. This has to wait until flags have been applied to the
+// configuration, because until then we can't tell whether the server in "crash s7" exists.
+type stepChecker struct {
+	source Source // for locating errors
+	run    limits // limits for the next step
 	errs   *Errors
 }
 
 // checkAll checks each step, and that times never decrease.
-func (c *stepCheck) checkAll(steps []Step) {
+func (c *stepChecker) checkAll(steps []Step) {
 	var before Step
 	for _, step := range steps {
 		if step.At < before.At {
@@ -24,16 +23,16 @@ func (c *stepCheck) checkAll(steps []Step) {
 	}
 }
 
-// check adds the error of a step. It then updates run for the next one: after "add s6", steps may name S6.
-func (c *stepCheck) check(step Step) {
+// check validates step, then updates the limits. After "add s6", for example, steps may name S6.
+func (c *stepChecker) check(step Step) {
 	if c.errs.hasStoppedCounting() {
 		return
 	}
-	// Only the first errors are shown. Wording and placing the others would make a large file slow.
-	c.run.noErrorText = c.errs.onlyCounts()
+	// Only the first few errors are shown. Describing and locating the rest would slow down large files.
+	c.run.noErrorText = c.errs.isFull()
 	if err := check(step.Action, c.run); err != nil {
-		if !c.errs.onlyCounts() {
-			c.source.placeInStep(err, step.Line)
+		if !c.errs.isFull() {
+			c.source.locateInStep(err, step.Line)
 		}
 		c.errs.add(err)
 	}

@@ -12,9 +12,8 @@ import (
 	"raftarium/raft"
 )
 
-// Actions name the servers and clients that they concern in two ways. An [Endpoint] is one fixed server
-// or client, such as "s1" or "c2". A [Target] is a set of servers that may depend on the moment, such as
-// "leader" or "all".
+// Actions refer to servers and clients in two ways. An [Endpoint] is one specific server or client, such as "s1" or
+// "c2". A [Target] is a set of servers that is resolved when the action runs, such as "leader" or "all".
 
 // Endpoint is a server or a client; exactly one of the two is set.
 type Endpoint struct {
@@ -34,8 +33,8 @@ func isServerName(word string) bool { return lex.IsName(word) && word[0] == 's' 
 
 func isClientName(word string) bool { return lex.IsName(word) && word[0] == 'c' }
 
-// parseEndpoint converts a name in lower case. For any other word, it returns the zero Endpoint, and an error
-// text if the word resembles a name.
+// parseEndpoint parses a lower-case name. If that fails it returns the zero Endpoint, along with an error message if
+// the word resembles a name.
 func parseEndpoint(name string) (e Endpoint, mistake string) {
 	if lex.IsDigits(name) {
 		return e, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", shorten(name))
@@ -47,9 +46,9 @@ func parseEndpoint(name string) (e Endpoint, mistake string) {
 	n, err := strconv.ParseUint(name[1:], 10, 16)
 	switch {
 	case name[0] == 's' && (err != nil || n < 1 || n > MaxServers):
-		return e, serversExist(anyRun)
+		return e, describeServers(anyRun)
 	case name[0] == 'c' && (err != nil || n < 1 || n > MaxClients):
-		return e, clientsExist(anyRun)
+		return e, describeClients(anyRun)
 	case name[1] == '0':
 		return e, fmt.Sprintf("that is written `%c%d`", name[0], n)
 	case name[0] == 's':
@@ -65,19 +64,19 @@ func checkEndpoint(e Endpoint, run limits) *Error {
 		return errorAt(e.Server.String()+" and "+e.Client.String(), "an endpoint is a server or a client")
 	case e.Client != 0:
 		if int64(e.Client) > int64(run.clients) {
-			return errorAt(e.String(), "%s", clientsExist(run))
+			return errorAt(e.String(), "%s", describeClients(run))
 		}
 	case !slices.Contains(run.servers, e.Server):
-		return errorAt(e.String(), "%s", serversExist(run))
+		return errorAt(e.String(), "%s", describeServers(run))
 	}
 	return nil
 }
 
-// serversExist returns the error text that lists the servers of a run.
-func serversExist(run limits) string {
+// describeServers says which servers exist, for an error message.
+func describeServers(run limits) string {
 	n := len(run.servers)
 	switch {
-	case run.open:
+	case run.global:
 		return fmt.Sprintf("servers are called s1 to s%d", n)
 	case n == 0:
 		return "this run has no servers"
@@ -93,10 +92,10 @@ func serversExist(run limits) string {
 	return "this run has " + words.Join(names, "and")
 }
 
-// clientsExist returns the error text that lists the clients of a run.
-func clientsExist(run limits) string {
+// describeClients says which clients exist, for an error message.
+func describeClients(run limits) string {
 	switch {
-	case run.open:
+	case run.global:
 		return fmt.Sprintf("clients are called c1 to c%d", run.clients)
 	case run.clients == 0:
 		return "this run has no clients"
@@ -106,15 +105,15 @@ func clientsExist(run limits) string {
 	return fmt.Sprintf("this run has the clients c1 to c%d", run.clients)
 }
 
-// Target selects servers: by ID, or by their role at the time of the action. IDs and Leader can
-// be combined, All cannot. [Target.Resolve] returns the selected servers.
+// Target selects servers: by ID, or by their role at the time of the action. IDs and Leader can be combined, but All
+// must be used alone. [Target.Resolve] returns the selected servers.
 type Target struct {
 	IDs    []raft.ID // in the order given
 	Leader bool      // the leader of the highest term, if any
 	All    bool
 }
 
-// String returns the target's words in an action's line: "s1 s2", "leader", "all".
+// String returns the target as written in an action: "s1 s2", "leader", "all".
 func (t Target) String() string {
 	if t.All {
 		return "all"
@@ -129,8 +128,8 @@ func (t Target) String() string {
 	return strings.Join(words, " ")
 }
 
-// Resolve returns the selected servers of a run without duplicates: the leader first, then the
-// others in the order of IDs. leader is [raft.None] if there is none.
+// Resolve returns the selected servers without duplicates: the leader first, then t.IDs in order. Pass [raft.None] if
+// there is no leader.
 func (t Target) Resolve(servers []raft.ID, leader raft.ID) []raft.ID {
 	if t.All {
 		return slices.Clone(servers)
@@ -147,7 +146,7 @@ func (t Target) Resolve(servers []raft.ID, leader raft.ID) []raft.ID {
 	return out
 }
 
-// subject names the servers in a sentence: "the leader and S2".
+// subject formats the target for a sentence: "the leader and S2".
 func (t Target) subject() string {
 	if t.All {
 		return "all servers"
@@ -162,7 +161,7 @@ func (t Target) subject() string {
 	return words.List(list)
 }
 
-// readTarget reads servers, "leader" or "all". It also reads the first lex.Token after them.
+// readTarget reads servers, "leader" or "all". It also consumes and returns the following token.
 func readTarget(args arguments) (target Target, after lex.Token) {
 	target, after = readServers(args)
 	requireServers(args, target, after)
@@ -191,22 +190,22 @@ func readServers(args arguments) (target Target, after lex.Token) {
 	}
 }
 
-// requireServers refuses the results of readServers that are no valid target.
+// requireServers fails unless readServers returned a valid target.
 func requireServers(args arguments, target Target, after lex.Token) {
 	isEmpty := target.IDs == nil && !target.Leader && !target.All
 	switch {
 	case isClientName(after.Lower()):
-		refuseAsServer(args, after, "servers, not clients")
+		failExpectedServer(args, after, "servers, not clients")
 	case isEmpty:
-		refuseAsServer(args, after, "servers")
+		failExpectedServer(args, after, "servers")
 	}
 }
 
-// refuseAsServer records a mistake at a token in the place of a server. A misspelled name such as "3" or "c0"
-// gets its own explanation.
-func refuseAsServer(args arguments, t lex.Token, what string) {
+// failExpectedServer records an error at t, where a server was expected. Malformed names such as "3" or "c0" get a
+// specific explanation.
+func failExpectedServer(args arguments, t lex.Token, what string) {
 	args.endpoint(t, what)
-	args.needs(t, what)
+	args.failExpected(t, what)
 }
 
 func checkTarget(t Target, run limits) *Error {
@@ -230,13 +229,12 @@ func checkTarget(t Target, run limits) *Error {
 	return nil
 }
 
-// onServers returns the function that reads the servers of an action, up to the end of the
-// line.
-func onServers(a targeted) func(arguments) action {
+// targetReader returns a parser for an action whose only argument is a Target.
+func targetReader(a targeted) func(arguments) action {
 	return func(args arguments) action {
 		target, after := readTarget(args)
 		if after.Kind != lex.End {
-			refuseAsServer(args, after, "servers")
+			failExpectedServer(args, after, "servers")
 		}
 		return a.withTarget(target)
 	}

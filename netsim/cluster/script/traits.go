@@ -7,20 +7,19 @@ import (
 	"raftarium/raft"
 )
 
-// This file answers the questions that other packages have about an action, so that they need no
-// list of its types. TestEveryVerbDoesWhatItsTraitsSay in package cluster compares the answers with
-// the effect of each action.
+// This file lets other packages query an action without switching on its type. TestEveryVerbDoesWhatItsTraitsSay in
+// package cluster checks the answers against each action's actual effect.
 
 // Traits are the changes that an action can make to servers and links.
 type Traits struct {
-	Crashes  bool // it stops running servers, which lose their memory
-	Restarts bool // it starts servers again from their disks
-	Cuts     bool // it cuts links
-	Mends    bool // it restores links that are cut
-	Divides  bool // it divides the servers of a healthy network into sides that have no link between them
+	Crashes  bool // stops running servers, losing their volatile state
+	Restarts bool // restarts servers from their disks
+	Cuts     bool // cuts links
+	Mends    bool // restores cut links
+	Divides  bool // splits a healthy network into disconnected groups
 }
 
-// TraitsOf returns the traits of an action. A [When] has none; ask for those of its [Final] action.
+// TraitsOf returns a's traits. A [When] has none, so unwrap it with [Final] first.
 func TraitsOf(a Action) Traits {
 	if v := lookup(verbs, a.Verb()); v != nil {
 		return v.traits
@@ -34,8 +33,8 @@ func Crashes(a Action) bool {
 	return t.Crashes || t.Restarts
 }
 
-// ServersOf returns the servers of an action that has no other arguments, such as "crash leader" or
-// "transfer s3". For other actions, it returns the zero Target, which selects no server.
+// ServersOf returns the target of an action whose only arguments are servers, such as "crash leader" or "transfer s3".
+// For other actions, it returns the zero Target, which selects no server.
 func ServersOf(a Action) Target {
 	own, ok := ownAction(a)
 	if !ok || reflect.TypeOf(a).NumField() != 1 {
@@ -63,16 +62,16 @@ func EndpointsOf(a Action) []Endpoint {
 	return nil
 }
 
-// Clause returns the subject and the past participle that describe an action, as in "what if S1 had
-// crashed". An action without a wording of its own has its line as the subject.
+// Clause returns the subject and the past participle that describe an action, as in "what if S1 had crashed". If the
+// action has no special wording, the subject is its quoted line.
 func Clause(a Action) (subject, participle string) {
-	if a, ok := a.(worded); ok {
+	if a, ok := a.(describable); ok {
 		return a.clause()
 	}
 	return lineClause(a)
 }
 
-// lineClause returns the clause that quotes an action's line.
+// lineClause is the fallback clause, which quotes a's line.
 func lineClause(a Action) (subject, participle string) {
 	return `"` + Concealed(a) + `"`, "happened"
 }

@@ -11,10 +11,10 @@ import (
 	"raftarium/raft"
 )
 
-// This file checks that single values are within their limits. The settings of a [Config] share these checks with
-// the actions that set the same values during a run, such as "loss 5%".
+// This file range-checks individual values. The checks are shared by [Config] settings and the actions that change them
+// during a run, such as "loss 5%".
 
-// FirstServers lists s1 to sN: the servers with which a run of n starts.
+// FirstServers returns IDs 1 to n, the initial members of an n-server cluster.
 func FirstServers(n int) []raft.ID {
 	ids := make([]raft.ID, max(n, 0))
 	for i := range ids {
@@ -37,7 +37,7 @@ func checkRatio(r netsim.Ratio) *Error {
 	return nil
 }
 
-// minLatency prevents endless exchanges of messages at one instant.
+// minLatency stops messages from bouncing back and forth forever without time advancing.
 const minLatency = time.Microsecond
 
 func checkLatency(r netsim.Range) *Error {
@@ -64,10 +64,10 @@ func checkDuration(d, least time.Duration) *Error {
 	return nil
 }
 
-// Known has the names of rules and bugs that an implementation offers to scenarios.
+// Known lists the rule and bug names that an implementation supports.
 type Known struct {
-	Rules []string // of all rules
-	Bugs  []string // of the seeded bugs, if it has some
+	Rules []string // all rule names
+	Bugs  []string // seeded bug names, if any
 }
 
 // rules returns the names of all rules, or nil if names are not checked.
@@ -83,7 +83,7 @@ func (k *Known) rules() []string {
 
 func checkBug(name string, known *Known) *Error {
 	switch {
-	case !isRule(name):
+	case !isRuleName(name):
 		return errorAt(name, "a bug has a name like perch")
 	case known == nil || slices.Contains(known.Bugs, name):
 		return nil
@@ -96,7 +96,7 @@ func checkBug(name string, known *Known) *Error {
 	return errorAt(name, "no seeded bug has that name; there are %s", words.Join(known.Bugs, "and"))
 }
 
-// minTimer keeps servers from doing nothing but run their timers.
+// minTimer stops servers from spending all their time handling timers.
 const minTimer = 100 * time.Microsecond
 
 func checkFaults(list []Fault) *Error {

@@ -9,9 +9,8 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// The first word of a line is a verb, such as "crash", or the name of a header line, such as "servers".
-// This file joins the tables of both. The parser, the help texts and the suggestions for misspelled words
-// all use these tables.
+// A line starts with either a verb, such as "crash", or a header name, such as "servers". This file assembles the
+// tables of both, which drive parsing, help and spelling suggestions.
 
 // VerbInfo describes an action or a header line, for help, completion and reference pages.
 type VerbInfo struct {
@@ -20,18 +19,18 @@ type VerbInfo struct {
 	Help     string   // one sentence
 	Examples []string // lines that parse; at least one
 
-	synonyms []string // the parser refuses these words, but suggests Name
-	traits   Traits   // of all its actions
+	synonyms []string // rejected by the parser, which suggests Name instead
+	traits   Traits   // shared by all actions with this verb
 
 	// style tells package spelling what follows the first word. The default is names and amounts.
 	style spelling.Style
 
-	// An action has read, a setting has field, and the lines of [Given] have neither.
-	read  func(arguments) action // reads the standard form of the words after the verb
+	// Actions set read, settings set field, and [Given] headers set neither.
+	read  func(arguments) action // parses the arguments, in standard form
 	field settingField
 }
 
-// likeExamples returns the examples for an error: like `cut s1 s2` or `cut s1 -> s2`.
+// likeExamples formats the examples for an error message: like `cut s1 s2` or `cut s1 -> s2`.
 func (v *VerbInfo) likeExamples() string {
 	quoted := make([]string, len(v.Examples))
 	for i, ex := range v.Examples {
@@ -40,18 +39,18 @@ func (v *VerbInfo) likeExamples() string {
 	return "like " + words.Join(quoted, "or")
 }
 
-// takes returns the error text for missing or wrong arguments.
-func (v *VerbInfo) takes(what string) string {
+// usageError returns the message for missing or invalid arguments.
+func (v *VerbInfo) usageError(what string) string {
 	return "`" + v.Name + "` takes " + what + ", " + v.likeExamples()
 }
 
-// verbs is the table of all actions, by name. The file of each subject has its part.
+// verbs lists all actions, sorted by name. The entries are defined in actions_*.go.
 var verbs []VerbInfo
 
-// readWhen reads the table, so an initializer would be a cycle.
+// readWhen refers to verbs, so a variable initializer would form a cycle.
 func init() {
 	verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs,
-		readVerbs, ruleVerbs, noteVerbs, stagingVerbs, taskVerbs, conditionVerbs)
+		readVerbs, ruleVerbs, noteVerbs, presentationVerbs, taskVerbs, conditionVerbs)
 	slices.SortFunc(verbs, func(a, b VerbInfo) int { return strings.Compare(a.Name, b.Name) })
 }
 
@@ -61,12 +60,11 @@ var headers = slices.Concat(settings, givenHeaders)
 // Verbs returns a copy of the table of actions, sorted by name.
 func Verbs() []VerbInfo { return cloneInfos(verbs) }
 
-// Headers returns a copy of the table of header lines, in the order of a saved scenario. It omits
-// the lines of [Given], which have no flags.
+// Headers returns a copy of the header table, in the order used in saved scenarios. It omits the [Given] headers, which
+// have no corresponding flags.
 func Headers() []VerbInfo { return cloneInfos(settings) }
 
-// HeaderMeant returns the name of the header line for a synonym, such as "for" for "duration".
-// It returns "" if there is none.
+// HeaderMeant maps a synonym to its header name, such as "duration" to "for". It returns "" if word isn't a synonym.
 func HeaderMeant(word string) string { return nameOfSynonym(strings.ToLower(word), settings) }
 
 func nameOfSynonym(word string, infos []VerbInfo) string {
@@ -88,7 +86,7 @@ func cloneInfos(infos []VerbInfo) []VerbInfo {
 	return out
 }
 
-// lookup returns the entry with a name, or nil.
+// lookup returns the entry with the given name, or nil.
 func lookup(infos []VerbInfo, name string) *VerbInfo {
 	for i := range infos {
 		if v := &infos[i]; len(v.Name) == len(name) && v.Name[0] == name[0] && v.Name == name {
@@ -111,7 +109,7 @@ func suggestName(word string, infos []VerbInfo) string {
 	return cmp.Or(nameOfSynonym(word, infos), Nearest(word, names(infos)))
 }
 
-// unknownVerb returns the error text for a word in the place of a verb.
+// unknownVerb returns the error message for an unrecognized verb.
 func unknownVerb(word string) string {
 	if word == "at" {
 		return "an action belongs here, without a time of its own, like `crash s1`"
@@ -125,7 +123,7 @@ func unknownVerb(word string) string {
 	return "no action has that name; there are " + words.Join(names(verbs), "and")
 }
 
-// unknownHeader returns the error text for a word in the place of a header line's name.
+// unknownHeader returns the error message for an unrecognized header name.
 func unknownHeader(word string, line string) string {
 	if lookup(verbs, word) != nil {
 		return "an action needs its time: write `at 1s " + shorten(line) + "`"

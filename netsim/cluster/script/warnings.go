@@ -8,27 +8,27 @@ import (
 	"raftarium/raft"
 )
 
-// This file words the warnings about a scenario that is valid, but probably not what its author meant.
+// This file generates warnings about a scenario that is valid, but probably not what its author meant.
 
 func logWarnings(source Source, g Given, n int) []string {
 	if g.IsZero() || !g.fits(n) {
 		return nil
 	}
-	facts := readRowFacts(source, g)
-	warnings := facts.remarks
-	if facts.hole != "" {
-		warnings = append(warnings, facts.hole+" The run closes the hole.")
+	extras := readRowExtras(source, g)
+	warnings := extras.remarks
+	if extras.hole != "" {
+		warnings = append(warnings, extras.hole+" The run closes the hole.")
 	}
-	warnings = append(warnings, conflictWarnings(facts.conflict)...)
+	warnings = append(warnings, conflictWarnings(extras.conflict)...)
 	search := originSearch{g, n}
 	if o := search.decideForCurrentTerms(); o.Impossible {
 		warnings = append(warnings, impossibleWarning(o.Reason, search.decideForAnyTerms()))
 	}
-	return append(warnings, leaderWarnings(g, n, facts.leaders)...)
+	return append(warnings, leaderWarnings(g, n, extras.leaders)...)
 }
 
-// impossibleWarning says whether the logs themselves are impossible, or perhaps only their current terms.
-// reason is the one against the current terms, and anyTerms the answer without them.
+// impossibleWarning says whether the logs are impossible outright, or perhaps only with these current terms. reason
+// applies to these terms, and anyTerms is the result when terms are unconstrained.
 func impossibleWarning(reason string, anyTerms Origin) string {
 	const notWithTheseTerms = "Raft cannot produce these logs with these current terms. "
 	switch {
@@ -52,8 +52,8 @@ func conflictWarnings(conflict string) []string {
 	return []string{conflict + " The run uses only the terms."}
 }
 
-// digitsHint returns a sentence if a log such as "112" may be meant as "1 1 2", or "". A current term that is as
-// high as the entry's shows that the digits are one term.
+// digitsHint returns a hint if a log like "112" may have been meant as "1 1 2", or "". An explicit current term of at
+// least 112 would confirm that it's a single term.
 func digitsHint(g Given) string {
 	for i, log := range g.Logs {
 		id := raft.ID(i + 1)
@@ -68,7 +68,7 @@ func digitsHint(g Given) string {
 	return ""
 }
 
-// leaderWarnings returns the reason why the labels of the leaders cannot be true, or nil.
+// leaderWarnings explains why the "leader" labels can't be true, or returns nil.
 func leaderWarnings(g Given, n int, labelled []raft.ID) []string {
 	claim := newLeaderClaim(g, n, labelled)
 	// Logs that are impossible anyway have their own warning.
@@ -81,8 +81,8 @@ func leaderWarnings(g Given, n int, labelled []raft.ID) []string {
 	return nil
 }
 
-// oncePerTask reports whether a task has only one line of this kind. A second one silently replaces the first,
-// which is probably a mistake of the author.
+// oncePerTask reports whether a task takes only one line of this kind. A second would silently replace the first, which
+// is probably a mistake.
 func oncePerTask(a Action) bool {
 	switch a.(type) {
 	case Turn, Solution, Flaw, Moment:
@@ -91,8 +91,8 @@ func oncePerTask(a Action) bool {
 	return false
 }
 
-// replacedLines returns a warning for each line of a file that replaces an earlier line of its task.
-// All lines of a task have the same time.
+// replacedLines warns about each line that overrides an earlier one in the same task. A task's lines all have the same
+// time.
 func replacedLines(futures []Future) (warnings []string) {
 	for _, future := range futures {
 		latest := map[string]Step{}

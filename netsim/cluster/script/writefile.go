@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim"
 )
 
-// This file has the parts of [Scenario.WriteTo] that check and write steps and futures.
+// This file validates and writes steps and futures for [Scenario.WriteTo].
 
 func writeSteps(b *bytes.Buffer, steps []Step) {
 	for _, step := range steps {
@@ -42,8 +42,7 @@ func writableSteps(steps []Step) error {
 	return nil
 }
 
-// writeFutures writes the line of each future, and its steps from the instant at which they
-// differ from those of its parent.
+// writeFutures writes each "future" line, followed by that future's steps from the time it diverges from its parent.
 func writeFutures(b *bytes.Buffer, all []Future, current int) {
 	for i, f := range all {
 		fmt.Fprintf(b, "\nfuture %d", i+1)

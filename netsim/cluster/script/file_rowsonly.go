@@ -9,20 +9,20 @@ import (
 	"raftarium/raft"
 )
 
-// A picture is a file that has only rows of terms, one for each server, such as a table from an exam:
+// A rows-only file contains just a row of terms for each server, like a table from an exam:
 //
 //	S1 (leader): 1 1 2
 //	S2:          1 1
 //
-// Package logrows reads the rows. This file decides whether a text is a picture, and makes it a scenario.
+// This file detects that format and converts it to a scenario, using package logrows to parse the rows.
 
-// maxPictureLines leaves room for the rules of a table, and for a question.
-const maxPictureLines = 4 * MaxServers
+// maxRowsOnlyLines allows for table borders and an accompanying question.
+const maxRowsOnlyLines = 4 * MaxServers
 
-// isPicture reports whether a text can be a picture of logs: none of its lines begins like a line
-// of a scenario.
-func isPicture(text string) bool {
-	if len(text) > logrows.MaxText || strings.Count(text, "\n") > maxPictureLines {
+// mayBeRowsOnly reports whether text could be a rows-only file: it's short enough, and no line starts like a scenario
+// line.
+func mayBeRowsOnly(text string) bool {
+	if len(text) > logrows.MaxText || strings.Count(text, "\n") > maxRowsOnlyLines {
 		return false
 	}
 	for line := range strings.Lines(text) {
@@ -40,22 +40,22 @@ func isPicture(text string) bool {
 	return true
 }
 
-// asPicture reads a text that has only rows of terms. ok is false for any other text.
-func asPicture(text string) (p logrows.Picture, ok bool, err error) {
-	if !isPicture(text) {
+// parseRowsOnly parses a rows-only file. ok is false if text isn't one.
+func parseRowsOnly(text string) (p logrows.Picture, ok bool, err error) {
+	if !mayBeRowsOnly(text) {
 		return p, false, nil
 	}
 	p, err = logrows.Read(text)
-	if err != nil || p.Named { // a scenario with a misspelt first word has such rows too
+	if err != nil || p.Named { // a scenario line with a misspelt keyword can also look like a row
 		return p, logrows.Resembles(text), err
 	}
 	return p, len(p.Logs) > 1, nil
 }
 
-// readPictureFile reads a file that has only rows of terms, as a cluster of these servers. It returns
-// nil and no error for any other file.
-func readPictureFile(s Source) (*Scenario, error) {
-	p, ok, err := asPicture(s.Text)
+// readRowsOnlyFile converts a rows-only file to a scenario with one server per row. For any other file, it returns nil,
+// nil.
+func readRowsOnlyFile(s Source) (*Scenario, error) {
+	p, ok, err := parseRowsOnly(s.Text)
 	if !ok {
 		return nil, nil
 	}
@@ -75,5 +75,4 @@ func readPictureFile(s Source) (*Scenario, error) {
 	return sc, nil
 }
 
-// crashOf returns the action that stops some servers.
 func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }

@@ -11,13 +11,12 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-// This file has two actions that tell the visualizer how to present a lesson. "hide" removes parts of the
-// display that the lesson has not explained yet, and "press" lets the learner start the next action with
-// a button.
+// This file defines two actions that tell the visualizer how to present a lesson. "hide" removes parts of the display
+// that the lesson has not explained yet, and "press" lets the learner start the next action with a button.
 
-// stagingVerbs are the actions that present a lesson. They have no effect on the cluster, and the lesson
-// does not pause at them as it does at a note.
-var stagingVerbs = []VerbInfo{
+// presentationVerbs control how a lesson is shown. They don't affect the cluster and, unlike notes, don't pause the
+// lesson.
+var presentationVerbs = []VerbInfo{
 	{
 		Name: "hide", Usage: "hide PART...|none",
 		Help:     "Hide roles, terms, logs or tools in a lesson, until the next `hide`.",
@@ -35,23 +34,23 @@ var stagingVerbs = []VerbInfo{
 	},
 }
 
-// Parts is a set of parts of the visualizer.
+// Parts is a bitmask of parts of the visualizer.
 type Parts uint8
 
 // The parts that a lesson can hide.
 const (
-	PartRoles Parts = 1 << iota // roles, timers, votes, heartbeats and the colours of terms
-	PartTerms                   // the numbers of terms
+	PartRoles Parts = 1 << iota // roles, timers, votes, heartbeats and term colours
+	PartTerms                   // term numbers
 	PartLogs                    // the logs; each server shows its value instead
-	PartTools                   // the controls that a learner does not need to follow the stops
+	PartTools                   // controls that aren't needed to step through the lesson
 
 	allParts = PartRoles | PartTerms | PartLogs | PartTools
 )
 
-// partNames has the name of each part, in the order of the bits.
+// partNames lists the parts' names in bit order.
 var partNames = []string{"roles", "terms", "logs", "tools"}
 
-// Has reports whether the set has at least one of some parts.
+// Has reports whether p includes any of the given parts.
 func (p Parts) Has(some Parts) bool { return p&some != 0 }
 
 // String returns the names of the parts, such as "terms logs", or "none".
@@ -86,7 +85,7 @@ func (a Hide) check(limits) *Error {
 	return nil
 }
 
-// readHide reads the names of parts in any order, or "none".
+// readHide reads part names in any order, or "none".
 func readHide(args arguments) action {
 	var a Hide
 	none := false
@@ -108,12 +107,12 @@ func readHide(args arguments) action {
 		}
 	}
 	if a.Parts == 0 && !none {
-		args.needs(t, "some of "+words.Join(partNames, "and")+", or `none`")
+		args.failExpected(t, "some of "+words.Join(partNames, "and")+", or `none`")
 	}
 	return a
 }
 
-// unknownPart returns the error text for a word in the place of a part.
+// unknownPart returns the error message for an invalid part name.
 func unknownPart(word string) string {
 	if near := Nearest(word, partNames); near != "" {
 		return "no part has that name; did you mean `" + near + "`?"
@@ -121,25 +120,24 @@ func unknownPart(word string) string {
 	return "a lesson can hide " + words.Join(partNames, "and") + ", like `hide terms logs`; `hide none` shows all"
 }
 
-// Press hands the next action to the learner: "press Crash S1". At the stop before it, a button with
-// the label plays the run to the next stop.
+// Press lets the learner trigger the next action: "press Crash S1". The preceding stop (a pause in the lesson) shows a
+// button with this label, which plays the run up to the next stop.
 type Press struct{ Label string }
 
-// maxLabel is the length limit of a button's label, in characters. A phone has no room for more.
+// maxLabel is the longest button label that fits on a phone, in characters.
 const maxLabel = 30
 
 // Verb returns the first word of the action's line.
 func (Press) Verb() string { return "press" }
 
-// String returns the action's line, with quotes around the label if it reads back differently
-// without them.
+// String returns the action's line, quoting the label if necessary.
 func (a Press) String() string { return "press " + freeTextString(a.Label) }
 
 func (Press) format() int { return formatWithHide }
 
 func (a Press) check(limits) *Error {
 	switch n := utf8.RuneCountInString(a.Label); {
-	case blank(a.Label):
+	case isBlank(a.Label):
 		return &Error{Want: "a button needs a label, like `press Crash S1`"}
 	case n > maxLabel:
 		return &Error{Found: fmt.Sprintf("a label of %d characters", n), Want: fmt.Sprintf("a button has room for %d, like `press Crash S1`", maxLabel), word: "press"}
@@ -147,7 +145,6 @@ func (a Press) check(limits) *Error {
 	return nil
 }
 
-// pressAfterWhen is the error text for "when ... press".
 const pressAfterWhen = "`press` cannot wait for a fact: write it on a line of its own, before the action"
 
 func readPress(args arguments) action { return Press{args.freeText("a label")} }
