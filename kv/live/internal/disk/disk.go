@@ -16,6 +16,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"syscall"
 
@@ -75,6 +76,7 @@ type Disk struct {
 	db       *bbolt.DB
 	file     *os.File    // of db
 	opened   fs.FileInfo // of file; nil until Open has given it its final name
+	size     int64       // of file, at the last checkSize
 	reserved int64       // end of the zeros in file
 	failed   error       // of the first failed transaction, after which the fields below mean nothing
 
@@ -158,7 +160,7 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 	err = d.update(func(log *bbolt.Bucket) error {
 		return errors.Join(d.putMeta(log.Tx(), c.Identity), d.putWholeLog(log, c.Log))
 	})
-	if err := errors.Join(err, d.db.Close()); err != nil {
+	if err := errors.Join(err, d.closeDatabase()); err != nil {
 		return err
 	}
 
@@ -184,11 +186,22 @@ func (d *Disk) openDatabase(path string) (err error) {
 	return err
 }
 
+// closeDatabase closes d.db. After a panic, bbolt may still hold the locks that its Close waits
+// for, so only the file is closed then, and the memory map stays until the process ends.
+func (d *Disk) closeDatabase() error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if errors.Is(d.failed, errInvalidPage) {
+		return d.file.Close()
+	}
+	return d.db.Close()
+}
+
 // Close releases the folder.
 func (d *Disk) Close() {
 	d.snapshots.removing.Wait()
 	if d.db != nil {
-		d.db.Close() // all data is already durable
+		d.closeDatabase() // all data is already durable
 	}
 	d.lock.Close()
 }
@@ -243,24 +256,10 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	if d.failed != nil {
 		return d.failed
 	}
-	err := guard(func() error {
-		return d.db.Update(func(tx *bbolt.Tx) error {
-			d.arena.reset()
-			if err := d.reserve(tx.Size()); err != nil {
-				return err
-			}
-			log, err := tx.CreateBucketIfNotExists(logBucket)
-			if err != nil {
-				return err
-			}
-			log.FillPercent = 1 // keys only grow
-			if err := change(log); err != nil {
-				return err
-			}
-			d.head.Tx = tx.ID()
-			return putJSON(log, headKey, &d.head)
-		})
-	})
+	err := d.checkSize()
+	if err == nil {
+		err = guard(func() error { return d.transact(change) })
+	}
 	if err == nil {
 		err = d.checkFiles()
 	}
@@ -268,6 +267,51 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 		d.failed = d.writeError(err)
 	}
 	return d.failed
+}
+
+// transact commits a change. It avoids bbolt's Update, which reacts to a panic by reading all
+// pages on a new goroutine, where guard can't catch a memory fault.
+func (d *Disk) transact(change func(log *bbolt.Bucket) error) error {
+	tx, err := d.db.Begin(true)
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback() // no effect after Commit
+
+	d.arena.reset()
+	if err := d.reserve(tx.Size()); err != nil {
+		return err
+	}
+	log, err := tx.CreateBucketIfNotExists(logBucket)
+	if err != nil {
+		return err
+	}
+	log.FillPercent = 1 // keys only grow
+	if err := change(log); err != nil {
+		return err
+	}
+	d.head.Tx = tx.ID()
+	if err := putJSON(log, headKey, &d.head); err != nil {
+		return err
+	}
+	if err := tx.Commit(); err != nil {
+		return err
+	}
+	return d.checkSize()
+}
+
+// checkSize requires that the database hasn't shrunk since the last call. bbolt only grows it,
+// and a write after a truncation can succeed although older entries are gone.
+func (d *Disk) checkSize() error {
+	info, err := d.file.Stat()
+	if err != nil {
+		return err
+	}
+	if info.Size() < d.size {
+		return fmt.Errorf("%w from %d to %d bytes", errTruncated, d.size, info.Size())
+	}
+	d.size = info.Size()
+	return nil
 }
 
 // checkFiles requires that a restart would find the files. Writes to a deleted file succeed.
@@ -321,6 +365,10 @@ func (d *Disk) writeError(err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		advice = "Its files were deleted, moved or replaced. Restart the server with the original files, or else replace it: see `raftarium kv member --help`"
+	case errors.Is(err, errTruncated), errors.Is(err, errInvalidPage):
+		advice = "Restart the server. If it finds the folder damaged, replace it: see `raftarium kv member --help`"
+	case cannotMap(err):
+		advice = "Raise the limit of virtual memory (ulimit -v), then restart the server"
 	case errors.Is(err, fs.ErrPermission):
 		advice = "Correct its permissions, then restart the server"
 	case cannotSync(err):
@@ -336,6 +384,10 @@ func (d *Disk) writeError(err error) error {
 func cannotSync(err error) bool {
 	return errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported)
 }
+
+// cannotMap reports whether bbolt failed to grow its memory map. It doesn't wrap the system's
+// error there, so only the text tells.
+func cannotMap(err error) bool { return strings.Contains(err.Error(), "mmap allocate error") }
 
 // lacksResources reports whether an error is due to a limit of the process, and not to the disk.
 func lacksResources(err error) bool {

@@ -4,6 +4,7 @@ package disk
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"io"
@@ -12,13 +13,18 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// guard returns a panic or a memory fault as an error. bbolt trusts its pages, so damage
+var (
+	errInvalidPage = errors.New(dbName + " has an invalid page")
+	errTruncated   = errors.New(dbName + " was truncated")
+)
+
+// guard returns a panic or a memory fault as errInvalidPage. bbolt trusts its pages, so damage
 // causes both.
 func guard(f func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("%s has an invalid page (%v)", dbName, p)
+			err = fmt.Errorf("%w (%v)", errInvalidPage, p)
 		}
 	}()
 	return f()
