@@ -147,7 +147,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 	inner, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	defer inner.Close()
-	l := limitedListener{inner, make(chan struct{}, 1)}
+	l := newLimitedListener(inner, 1, nil)
 	accepted := make(chan net.Conn)
 	go func() {
 		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
@@ -203,4 +203,40 @@ func TestMutualTLS(t *testing.T) {
 	}
 	_, err := wire.Security{TLS: ours}.Dial(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1], wire.ClientPath, new(wire.Status))
 	wantError(t, err, "does not use TLS")
+}
+
+func TestAFullTLSServerNamesItsLimit(t *testing.T) {
+	security := wire.Security{TLS: selfSigned(t)}
+	// startFull returns the address of a server without free slots, which is already busy with some refusals.
+	startFull := func(refusals int) string {
+		inner, err := net.Listen("tcp", livetest.Address(t))
+		must(t, err)
+		t.Cleanup(func() { inner.Close() })
+		l := newLimitedListener(inner, 0, security.ServerTLS())
+		for range refusals {
+			l.refusals <- struct{}{}
+		}
+		go l.Accept()
+		return inner.Addr().String()
+	}
+
+	address := startFull(0)
+	silent, err := net.Dial("tcp", address) // it must not hold up the others
+	must(t, err)
+	defer silent.Close()
+	for _, client := range []wire.Security{security, {}} {
+		_, err := client.Dial(t.Context(), address, wire.ClientPath, new(wire.Status))
+		wantError(t, err, "limit of 0 connections")
+	}
+
+	client := http.Client{Transport: &http.Transport{TLSClientConfig: security.TLS}}
+	response, err := client.Get("https://" + address + "/healthz")
+	must(t, err)
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("got status %d, want 503", response.StatusCode)
+	}
+
+	_, err = security.Dial(t.Context(), startFull(maxRefusals), wire.ClientPath, new(wire.Status))
+	wantError(t, err, "perhaps at its limit of connections")
 }

@@ -3,15 +3,37 @@
 package driver
 
 import (
+	"crypto/tls"
+	"errors"
 	"fmt"
+	"io"
 	"net"
 	"sync"
+	"time"
 )
 
-// limitedListener refuses connections beyond the capacity of slots.
+// A refusal over TLS needs a handshake, which keeps a socket open. These limits keep such sockets well within ownFiles.
+const (
+	maxRefusals    = 16
+	refusalTimeout = 5 * time.Second
+)
+
+// limitedListener refuses connections beyond the capacity of slots. It sits below TLS, because package http needs to
+// see the *tls.Conn.
 type limitedListener struct {
 	net.Listener
-	slots chan struct{}
+	tls      *tls.Config   // only for refusals; nil without TLS
+	slots    chan struct{} // one element per accepted connection
+	refusals chan struct{} // one element per running refuseOverTLS
+}
+
+func newLimitedListener(inner net.Listener, limit int, config *tls.Config) *limitedListener {
+	return &limitedListener{
+		Listener: inner,
+		tls:      config,
+		slots:    make(chan struct{}, limit),
+		refusals: make(chan struct{}, maxRefusals),
+	}
 }
 
 func (l *limitedListener) Accept() (net.Conn, error) {
@@ -24,11 +46,50 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 		case l.slots <- struct{}{}:
 			return &limitedConn{conn, sync.OnceFunc(func() { <-l.slots })}, nil
 		default:
-			// The buffer of a new socket has room, so this does not block.
-			fmt.Fprintf(conn, "HTTP/1.0 503 Service Unavailable\r\n\r\nthe server has reached its limit of %d connections\n", cap(l.slots))
-			conn.Close()
+			l.refuse(conn)
 		}
 	}
+}
+
+// refuse answers with status 503 and closes the connection, without blocking. If too many TLS refusals are in
+// progress, it sends nothing, because a plain answer would tell the client that the server doesn't use TLS.
+func (l *limitedListener) refuse(conn net.Conn) {
+	if l.tls == nil {
+		l.writeRefusal(conn) // a new socket's buffer has room for it
+		conn.Close()
+		return
+	}
+	select {
+	case l.refusals <- struct{}{}:
+		go func() {
+			l.refuseOverTLS(conn)
+			conn.Close()
+			<-l.refusals
+		}()
+	default:
+		conn.Close()
+	}
+}
+
+// refuseOverTLS waits for the start of a request and answers it. It ignores errors, since the connection ends anyway.
+func (l *limitedListener) refuseOverTLS(conn net.Conn) {
+	_ = conn.SetDeadline(time.Now().Add(refusalTimeout))
+	secure := tls.Server(conn, l.tls)
+	_, err := secure.Read(make([]byte, 1))
+	if _, plainClient := errors.AsType[tls.RecordHeaderError](err); plainClient {
+		l.writeRefusal(conn)
+	}
+	if err != nil {
+		return
+	}
+
+	l.writeRefusal(secure)
+	_ = secure.CloseWrite()
+	_, _ = io.Copy(io.Discard, conn) // closing with unread data would reset the connection, and could lose the answer
+}
+
+func (l *limitedListener) writeRefusal(w io.Writer) {
+	fmt.Fprintf(w, "HTTP/1.0 503 Service Unavailable\r\n\r\nthe server has reached its limit of %d connections\n", cap(l.slots))
 }
 
 type limitedConn struct {

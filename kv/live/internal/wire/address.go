@@ -75,9 +75,17 @@ func (s Security) Protect(l net.Listener) net.Listener {
 	if s.TLS == nil {
 		return l
 	}
+	return tls.NewListener(l, s.ServerTLS())
+}
+
+// ServerTLS returns the configuration for incoming connections, or nil without TLS.
+func (s Security) ServerTLS() *tls.Config {
+	if s.TLS == nil {
+		return nil
+	}
 	c := s.TLS.Clone()
 	c.ClientAuth = tls.RequireAndVerifyClientCert
 	c.ClientCAs = c.RootCAs
 	c.NextProtos = nil
-	return tls.NewListener(l, c)
+	return c
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 )
@@ -66,6 +67,9 @@ func explainDialError(ctx context.Context, address string, err error) error {
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("%s does not reply", address)
+	}
+	if op, ok := errors.AsType[*net.OpError](err); errors.Is(err, io.EOF) || (ok && op.Op == "read") {
+		return fmt.Errorf("%s closed the connection during the TLS handshake, perhaps at its limit of connections: %w", address, err)
 	}
 	return err
 }
