@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"raftarium/tests/exercises/lab"
 )
@@ -20,8 +19,8 @@ func (t *task) doubt(why string) string {
 	if why == unchanged && t.stray != "" {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
-	if other := otherFolder(t.dir, t.name); other != "" {
-		return copyAdvice(why, other)
+	if t.copies.other != "" {
+		return t.otherCopyAdvice(why)
 	}
 	if hasSolution(filepath.Join(t.dir, t.name, "main.go")) {
 		return "the submission " + solutionInMain
@@ -57,15 +56,15 @@ const solutionInMain = "has a solution in main.go, which the grader replaces: mo
 // student may have worked in another copy. Without any points that is likely, so there is no grade.
 // Otherwise the copy is probably a backup, and gets only a warning.
 func (t *task) besideOtherCopy(results []lab.Result) []lab.Result {
-	other := cmp.Or(otherFolder(t.dir, t.name), t.stray)
+	other := cmp.Or(t.copies.other, t.stray)
 	points, of := lab.Sum(results)
 	if other == "" || points == of {
 		return results
 	}
 	if points == 0 {
-		return t.notGradedFor(copyAdvice("no test passes", other))
+		return t.notGradedFor(t.otherCopyAdvice("no test passes"))
 	}
-	t.warnings = append(t.warnings, copyAdvice(t.name+" has lost points", other))
+	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" has lost points"))
 	return results
 }
 
@@ -73,16 +72,15 @@ func copyAdvice(problem, other string) string {
 	return fmt.Sprintf("%s, but %q may have the solution: keep only one copy, in the folder of the exercise", problem, other)
 }
 
-// otherFolder returns the name of a second folder for an exercise, such as "01-election (1)", or "".
-func otherFolder(dir, exercise string) string {
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has none
-	for _, e := range entries {
-		similar := e.Name() != exercise && strings.Contains(strings.ToLower(e.Name()), exercise)
-		if similar && e.IsDir() && hasLooseFiles(filepath.Join(dir, e.Name())) {
-			return e.Name()
-		}
+// otherCopyAdvice returns the advice for a problem that another copy of the exercise may explain. There must be one.
+func (t *task) otherCopyAdvice(problem string) string {
+	switch t.copies.graded {
+	case "":
+		return copyAdvice(problem, t.stray)
+	case ".":
+		return copyAdvice("in the top folder, "+problem, t.copies.other)
 	}
-	return ""
+	return copyAdvice(fmt.Sprintf("in %q, %s", t.copies.graded, problem), t.copies.other)
 }
 
 // ungradedExercise returns an exercise that has a student's files in dir but was not requested, or "".

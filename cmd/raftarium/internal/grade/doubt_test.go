@@ -72,6 +72,7 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 		{alone, "lee_2_4_node.go", ""},
 	} {
 		k := task{otherUpload: new(download).otherUpload(filepath.Join(canvas, c.upload)), dir: c.dir, name: election}
+		k.copies = open(t, c.dir).copies[election]
 		got := k.doubt("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got the advice %q, want %q", got, c.want)
@@ -80,9 +81,9 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 }
 
 func TestLostPointsBesideAnotherCopyAreNeverSilent(t *testing.T) {
-	slow.Test(t, "builds six programs")
+	slow.Test(t, "builds nine programs")
 	const lateMistake = "\tif n.term > 3 {\n\t\tpanic(0)\n\t}\n"
-	for _, place := range []string{"node.go", election + " (1)/node.go"} {
+	for _, place := range []string{"node.go", election + " (1)/node.go", "handout/tests/exercises/" + election + "/node.go"} {
 		for _, c := range []struct {
 			mistake       string
 			graded, noted bool

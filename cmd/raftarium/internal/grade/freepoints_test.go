@@ -70,8 +70,8 @@ func TestTheTeacherAloneHearsOfFreePointsAndEqualCode(t *testing.T) {
 	runErr := cmd.ExecuteContext(t.Context()) // it reports the lost points
 
 	expectParts(t, oneLine(diag.String()), []string{
-		`layout: 07-exactly-once: "cy" our solution of 07-exactly-once only free points`,
-		`gets too: "ann": 07-exactly-once: `, `points "bo": 07-exactly-once: `,
+		`copying: 07-exactly-once: "cy" our solution of 07-exactly-once only free points`,
+		`points count: "ann": 07-exactly-once: `, `points "bo": 07-exactly-once: `,
 	}, []string{`"cy":`, "note:"})
 	for _, name := range []string{"ann", "cy"} {
 		page, err := os.ReadFile(filepath.Join(pages, name+".html"))

@@ -132,6 +132,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 			for e := range exercises {
 				t.name = exercises[e].Name
 				t.exercise = &exercises[e]
+				t.copies = found.copies[t.name]
 				tasks = append(tasks, t)
 			}
 		}
@@ -205,6 +206,7 @@ type task struct {
 	path       string // the submission as the user has named it
 	dir        string // the folder that contains the exercises, or the lab; it may be temporary
 	stray      string // see layout
+	copies     twoCopies
 	name       string
 	exercise   *lab.Exercise // nil for a tree of the MIT labs
 

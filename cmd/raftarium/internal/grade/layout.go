@@ -20,11 +20,12 @@ const (
 
 // layout describes the contents of a submission. At most one of the first three fields is set.
 type layout struct {
-	exercises string // the folder that contains the folders of the exercises
-	lab       string // the folder with a tree of the MIT labs, which may be broken
-	unusable  string // the reason why it has nothing to grade, as the rest of a sentence about it
-	stray     string // the name of a file with a solution outside the folders of the exercises
-	archive   string // the path of an archive beside the exercises that may have a second copy of them
+	exercises string               // the folder that contains the folders of the exercises
+	lab       string               // the folder with a tree of the MIT labs, which may be broken
+	unusable  string               // the reason why it has nothing to grade, as the rest of a sentence about it
+	stray     string               // the name of a file with a solution outside the folders of the exercises
+	archive   string               // the path of an archive beside the exercises that may have a second copy of them
+	copies    map[string]twoCopies // by exercise
 	// forStudent replaces unusable in the feedback, if that has advice for the teacher, or names a file of
 	// another student.
 	forStudent string

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 )
@@ -28,7 +29,7 @@ func TestExercisesAreFoundInUsualLayouts(t *testing.T) {
 		"upload/raft-course/tests/exercises": {"upload/raft-course/tests/exercises/02-replication"},
 	} {
 		dir := tree(t, "alice", folders...)
-		if got := findLayout(dir); got != (layout{exercises: filepath.Join(dir, filepath.FromSlash(want))}) {
+		if got := findLayout(dir); !reflect.DeepEqual(got, layout{exercises: filepath.Join(dir, filepath.FromSlash(want))}) {
 			t.Errorf("%q: %+v, want the exercises in %s", folders, got, want)
 		}
 	}

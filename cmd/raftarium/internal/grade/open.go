@@ -31,7 +31,7 @@ func unusable(format string, args ...any) layout {
 	return layout{unusable: fmt.Sprintf(format, args...)}
 }
 
-func (l layout) isEmpty() bool { return l == layout{} }
+func (l layout) isEmpty() bool { return l.exercises == "" && l.lab == "" && l.unusable == "" }
 
 // withAdvice continues the reason of an unusable layout with a text that only the teacher gets.
 func (l layout) withAdvice(text string) layout {
@@ -73,6 +73,9 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 	// The search for a lab also looks above dir, where it may find the teacher's own.
 	foreignLab := found.lab != "" && len(archives) > 0 && !hasLoose
 	if !found.isEmpty() && !foreignLab {
+		if found.exercises != "" {
+			found.copies = newCopyFinder(o.root, dir).findAll(found.exercises)
+		}
 		return found.besideArchivesIn(dir)
 	}
 
@@ -146,6 +149,7 @@ func (o opener) unpack(ctx context.Context, name, dir string) layout {
 	}
 	if found.exercises != "" {
 		found.stray = straySolution(dir, found.exercises)
+		found.copies = newCopyFinder(o.root, dir).findAll(found.exercises)
 	}
 	return found
 }
@@ -156,7 +160,9 @@ func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
 	misspelled := renaming(dir) != "" // the folder of an exercise has the wrong letter case
 	if len(folders) == 1 && o.exercise != "" && !misspelled {
-		return o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
+		found := o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
+		found.copies = map[string]twoCopies{o.exercise: newCopyFinder(o.root, dir).find(o.exercise, folders[0])}
+		return found
 	}
 
 	names := exerciseNames()

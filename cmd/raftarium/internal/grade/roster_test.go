@@ -134,7 +134,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 	expectParts(t, said, []string{
 		"wrote 3 grades", "30 points give the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
 		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
-		`"Kim van_Dam" (105): The submission is for other exercises`, `given submissions: "José Müller" (103)`,
+		`"Kim van_Dam" (105): The submission is for other exercises`, `Don't enter 0: "José Müller" (103)`,
 	}, nil)
 }
 

@@ -28,23 +28,30 @@ type secondLook struct {
 func (l secondLook) write(w io.Writer) {
 	absent, missing := l.withoutSubmission()
 	blank, kept := l.byCell(absent)
-	writeList(w, l.blankHeading(), joinToFit(blank))
-	writeList(w, "no submission found, so the cell is unchanged:", kept)
+	writeList(w, "no submission found, so the cell stays blank", l.blankAdvice(), joinToFit(blank))
+	writeList(w, "no submission found, so the cell is unchanged", "Do nothing, unless you expected a new submission", kept)
+	writeList(w, "excused, not assigned or locked, so the cell is unchanged", "Leave these cells as they are", l.protected())
 	if l.roster != nil {
-		writeList(w, "an earlier grade is replaced:", l.roster.replaced)
+		writeList(w, "an earlier grade is replaced", "To keep it, put it back in the new table before you upload", l.roster.replaced)
 	}
 
-	writeList(w, "the name has several pairs of numbers, so check the user, or add --gradebook:", l.guessed())
-	writeList(w, "points lost, and grade has not read the student's online text:", l.unreadTexts())
-	writeList(w, "grade cannot read these statuses, so check them for drafts and late work:", l.unknownStatuses())
-	writeList(w, "late, but nothing is deducted:", l.late())
-	writeList(w, "a draft or not submitted, but graded like the others:", l.drafts())
-	writeList(w, "equal code, apart from comments and layout:", l.equalCode())
-	writeList(w, "only free points, which our solution of the preceding exercise gets too:", l.onlyFreePoints())
-	writeList(w, "points lost for a reason that you should check:", l.lostPoints())
-	writeList(w, "submitted according to the table, but not among the given submissions:", missing)
-	writeList(w, "no grade, so look at these yourself:", l.withoutGrade())
-	writeList(w, l.doubtHeading(), l.doubtful())
+	writeList(w, "the name has several pairs of numbers", "Check the user, or add --gradebook", l.guessed())
+	writeList(w, "points lost, and grade has not read the student's online text",
+		"Read it, because it may say that they uploaded the wrong file", l.unreadTexts())
+	writeList(w, "grade cannot read these statuses", "Check them for drafts and late work", l.unknownStatuses())
+	writeList(w, "late, but nothing is deducted", "Apply your own rule for late work", l.late())
+	writeList(w, "a draft or not submitted, but graded like the others",
+		"Decide whether drafts count. If the table shows no submission, download it again, because it may be out of date", l.drafts())
+	writeList(w, "equal code, apart from comments and layout", "Read the code, because a match alone doesn't prove copying", l.equalCode())
+	writeList(w, "only free points, which our solution of the preceding exercise gets too",
+		"Decide whether these points count", l.onlyFreePoints())
+	writeList(w, "points lost for a reason that you should check",
+		"If the student isn't at fault, remove the cause and grade again", l.lostPoints())
+	writeList(w, "submitted according to the table, but not among the given submissions",
+		"Unless you left them out on purpose, download their work again and grade it. Don't enter 0", missing)
+	writeList(w, "no grade, so look at these yourself", "Remove the cause and grade again, or enter the grade by hand", l.withoutGrade())
+	problem, advice := l.doubtHeading()
+	writeList(w, problem, advice, l.doubtful())
 
 	for _, warning := range l.warnings() {
 		fmt.Fprintln(w)
@@ -93,7 +100,7 @@ func studentList(students []*gradebook.Student) string {
 }
 
 // withoutSubmission returns the students to whom no submission belongs. missing has those who have one
-// according to the table, and absent the others.
+// according to the table, and absent the others. Neither includes protected students.
 func (l secondLook) withoutSubmission() (absent []*gradebook.Student, missing []string) {
 	if l.roster == nil {
 		return nil, nil
@@ -108,7 +115,7 @@ func (l secondLook) withoutSubmission() (absent []*gradebook.Student, missing []
 	var hidden []string
 	for _, s := range l.roster.book.Students {
 		switch {
-		case hasSubmission[s]:
+		case hasSubmission[s], l.isProtected(s):
 		case s.Status.State != gradebook.Submitted && s.Status.State != gradebook.Draft:
 			absent = append(absent, s)
 		case strings.HasPrefix(s.Name, "."):
@@ -132,12 +139,38 @@ func (l secondLook) byCell(absent []*gradebook.Student) (blank, kept []string) {
 	return blank, kept
 }
 
-func (l secondLook) blankHeading() string {
-	const heading = "no submission found, so the cell stays blank"
+func (l secondLook) blankAdvice() string {
 	if l.roster != nil && l.roster.book.Platform == gradebook.Canvas {
-		return heading + ". Canvas leaves a blank out of the\nstudent's total, so enter 0 if the assignment must count:"
+		return "Canvas leaves a blank out of the student's total, so enter 0 if the assignment must count"
 	}
-	return heading + ":"
+	return "Enter 0 if the assignment must count"
+}
+
+func (l secondLook) isProtected(s *gradebook.Student) bool { return l.roster.protection(s) != "" }
+
+// needsGrade reports false if a submission certainly belongs only to students whose cells must not change.
+func (l secondLook) needsGrade(i int) bool {
+	students := l.match(i).Students
+	return len(students) == 0 || slices.ContainsFunc(students, func(s *gradebook.Student) bool { return !l.isProtected(s) })
+}
+
+// protected returns the students whose cells must not change, with the score of any submission that is certainly theirs.
+func (l secondLook) protected() (items []string) {
+	if l.roster == nil {
+		return nil
+	}
+	scores := map[*gradebook.Student]string{}
+	for i := range l.all {
+		for _, s := range l.match(i).Students {
+			scores[s] = ", " + l.all[i].Score()
+		}
+	}
+	for _, s := range l.roster.book.Students {
+		if reason := l.roster.protection(s); reason != "" {
+			items = append(items, fmt.Sprintf("%v%s: %s", s, scores[s], reason))
+		}
+	}
+	return items
 }
 
 // guessed returns the submissions whose user of Canvas is only probable. With a table, they are doubtful.
@@ -188,7 +221,7 @@ func (l secondLook) unknownStatuses() (items []string) {
 
 func (l secondLook) late() (items []string) {
 	for i := range l.all {
-		if l.all[i].student.IsLate {
+		if l.all[i].student.IsLate && l.needsGrade(i) {
 			items = append(items, l.label(i))
 		}
 	}
@@ -211,7 +244,7 @@ func (l secondLook) statuses(describe func(gradebook.Status) string) (items []st
 	isListed := map[*gradebook.Student]bool{}
 	for i := range l.all {
 		for _, s := range l.students(i) {
-			if text := describe(s.Status); text != "" && !isListed[s] {
+			if text := describe(s.Status); text != "" && !isListed[s] && !l.isProtected(s) {
 				isListed[s] = true
 				items = append(items, fmt.Sprintf("%v: %s", s, oneLine(text)))
 			}
@@ -236,37 +269,41 @@ func (l secondLook) withoutGrade() (items []string) {
 		switch reason := s.whyNoGrade(l.requested); {
 		case s.student.IsGroup: // it has a page, unlike the other doubtful submissions
 			items = append(items, l.describeDoubt(i))
-		case reason != "" && l.match(i).Doubt == "":
+		case reason != "" && l.match(i).Doubt == "" && l.needsGrade(i):
 			items = append(items, l.label(i)+":\n"+oneLine(reason)+l.keptGrades(i))
 		}
-	}
-	if l.roster != nil {
-		items = append(items, l.roster.protected...)
 	}
 	return items
 }
 
-// keptGrades returns a further line for each student of a submission whose cell has an earlier grade.
+// keptGrades returns a further line for each student of a submission whose cell is protected or has an earlier grade.
 func (l secondLook) keptGrades(i int) (lines string) {
-	for _, s := range l.match(i).Students {
-		if grade := l.roster.book.Grade(s); grade != "" {
+	for _, s := range l.students(i) {
+		if reason := l.roster.protection(s); reason != "" {
+			lines += fmt.Sprintf("\nEnter no grade for %v: %s.", s, reason)
+		} else if grade := l.roster.book.Grade(s); grade != "" {
 			lines += fmt.Sprintf("\n%v keeps the earlier grade %q.", s, grade)
 		}
 	}
 	return lines
 }
 
-func (l secondLook) doubtHeading() string {
-	const heading = "the student is not certain"
+func (l secondLook) doubtHeading() (problem, advice string) {
+	const (
+		uncertain = "the student is not certain"
+		identify  = "Find out whose work it is"
+		enter     = ", and enter the grade by hand"
+		page      = ". To get its page, use --feedback with a folder"
+	)
 	switch {
 	case l.roster != nil && l.hasArchive:
-		return heading + ", so no grade and no page:"
+		return uncertain + ", so no grade and no page", identify + enter + page
 	case l.roster != nil:
-		return heading + ", so no grade:"
+		return uncertain + ", so no grade", identify + enter
 	case l.hasArchive:
-		return heading + ", so no page:"
+		return uncertain + ", so no page", identify + page
 	}
-	return heading + ":"
+	return uncertain, identify
 }
 
 func (l secondLook) doubtful() (items []string) {
@@ -289,7 +326,7 @@ func (l secondLook) describeDoubt(i int) string {
 	if reason := s.whyNoGrade(l.requested); reason != "" {
 		lines = append(lines, oneLine(reason))
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n") + l.keptGrades(i)
 }
 
 // warnings returns the problems of the whole class.

@@ -104,8 +104,38 @@ func TestACellWithoutASubmissionIsExplained(t *testing.T) {
 	var said strings.Builder
 	secondLook{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
 	expectParts(t, oneLine(said.String()), []string{
-		"stays blank. Canvas leaves a blank out of the student's total", `must count: "Ross" (102) no submission`, `unchanged: "Wu" (103) keeps "EX"`,
+		"stays blank. Canvas leaves a blank out of the student's total", `must count: "Ross" (102) excused`, `as they are: "Wu" (103): the cell says "EX"`,
 	}, []string{"Lee"})
+}
+
+func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
+	const canvas = "Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nWu,103,A,"
+	const moodle = "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)\n" +
+		"Participant 101,Lee,Submitted for grading,,30,Yes,-\nParticipant 103,Wu,"
+	for _, c := range []struct{ table, upload string }{
+		{canvas + "EX\n", "%s_LATE_%d_2001_work.zip"},
+		{canvas + "N/A\n", "%s_%d_2001_work.zip"},
+		{moodle + "Submitted for grading - 3 days late,,30,No,-\n", "%s_%d_assignsubmission_file"},
+		{moodle + "No submission,,30,No,-\n", "%s_%d_assignsubmission_file"},
+	} {
+		good := scored(fmt.Sprintf(c.upload, "wu", 103), 30)
+		empty := Submission{Unusable: "it is empty", student: good.student}
+		for _, own := range [][]Submission{nil, {good}, {empty}, {good, empty}} {
+			all := append(own, scored(fmt.Sprintf(c.upload, "lee", 101), 30))
+			var said strings.Builder
+			secondLook{all: all, roster: rosterOf(t, c.table, gradebook.Columns{}, all...)}.write(&said)
+
+			const leave = `Leave these cells as they are: "Wu" (103)`
+			expectParts(t, oneLine(said.String()), []string{leave}, nil)
+			for list := range strings.SplitSeq(said.String(), "\n\n") {
+				list = oneLine(list)
+				protects := strings.Contains(list, leave) || strings.Contains(list, `Enter no grade for "Wu"`)
+				if strings.Contains(list, `"Wu"`) && !protects {
+					t.Errorf("got the list %q, want it to omit Wu or to protect the cell", list)
+				}
+			}
+		}
+	}
 }
 
 func TestForeignStatusesAreCounted(t *testing.T) {
@@ -113,8 +143,8 @@ func TestForeignStatusesAreCounted(t *testing.T) {
 		scored("Team Süd_102_assignsubmission_file", 0))
 	expectParts(t, said, []string{
 		`"Ann Lee" (101), "José Müller" (103) of the group "Team Süd", 0 of 30`,
-		`unchanged: "Kim van_Dam" (105) `, `"Zur Bewertung abgegeben": 4 students "Keine Abgabe": 1 student, "Kim van_Dam" (105)`,
-		`given submissions: "Ann Lee" (102), "Pat O'Neil" (104)`,
+		`new submission: "Kim van_Dam" (105) `, `"Zur Bewertung abgegeben": 4 students "Keine Abgabe": 1 student, "Kim van_Dam" (105)`,
+		`download their work again and grade it. Don't enter 0: "Ann Lee" (102), "Pat O'Neil" (104)`,
 	}, nil)
 }
 
@@ -145,7 +175,7 @@ func TestANameWithTwoReadingsNeedsTheTable(t *testing.T) {
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK"})
 	expectParts(t, said, []string{
-		"fits the users 2 and 101", `deducted: "rossbo_LATE_102_2002_work.zip"`,
+		"fits the users 2 and 101", `late work: "rossbo_LATE_102_2002_work.zip"`,
 		"0 of 30 points: 01-election: nothing was handed in for 01-election, but there are Go files in 02-replication",
 	}, nil)
 

@@ -1,0 +1,108 @@
+package grade
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/tests/exercises/lab"
+)
+
+// If a submission has several copies of an exercise, the top one is graded. It may be only a draft, so this file finds
+// the others, and [task.besideOtherCopy] reports them if points were lost.
+
+// twoCopies names two folders with different code for one exercise. The paths are relative to the submission, with
+// slashes. The zero value means that there's no second copy.
+type twoCopies struct{ graded, other string }
+
+// copyFinder searches one submission.
+type copyFinder struct {
+	source  string   // raftarium's root folder, which holds the skeletons
+	dir     string   // the submission
+	folders []string // the folders below dir that may hold the student's work, relative to it
+}
+
+// newCopyFinder lists up to maxFolders folders, at any depth. It follows no links, and skips a handout's tests and
+// reference solutions.
+func newCopyFinder(source, dir string) copyFinder {
+	f := copyFinder{source: source, dir: dir}
+	// The function returns no error, because an unreadable folder holds no copy.
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil || !d.IsDir() || name == ".":
+			return nil
+		case isIgnored(d.Name()) || d.Name() == "reference" || d.Name() == "exam":
+			return fs.SkipDir
+		case len(f.folders) == maxFolders:
+			return fs.SkipAll
+		}
+		f.folders = append(f.folders, name)
+		return nil
+	})
+	return f
+}
+
+// findAll returns the copies of each exercise. parent is the folder that contains the graded ones.
+func (f copyFinder) findAll(parent string) map[string]twoCopies {
+	relative, err := filepath.Rel(f.dir, parent)
+	if err != nil {
+		return nil
+	}
+	copies := map[string]twoCopies{}
+	for _, exercise := range exerciseNames() {
+		copies[exercise] = f.find(exercise, path.Join(filepath.ToSlash(relative), exercise))
+	}
+	return copies
+}
+
+// find looks for a copy that differs from both the graded folder and the skeleton. A copy is either named after the
+// exercise, or is a subfolder of the graded one with a solution, such as 01-election/final.
+func (f copyFinder) find(exercise, graded string) twoCopies {
+	for _, folder := range f.folders {
+		isNamed := strings.Contains(strings.ToLower(path.Base(folder)), exercise)
+		isInside := path.Dir(folder) == graded
+		if folder == graded || (!isNamed && !isInside) {
+			continue
+		}
+
+		files := f.sources(folder, exercise)
+		isCopy := len(files) > 0 && (isNamed || slices.ContainsFunc(files, hasSolution))
+		if isCopy && !isSkeleton(f.source, files, exercise) && !sameTokens(files, f.sources(graded, exercise)) {
+			return twoCopies{graded: graded, other: folder}
+		}
+	}
+	return twoCopies{}
+}
+
+// sources returns the files in a folder that the grader would build, or none if it would refuse to read them.
+func (f copyFinder) sources(folder, exercise string) []string {
+	dir := filepath.Join(f.dir, filepath.FromSlash(folder))
+	if lab.Irregular(dir, exercise) != "" {
+		return nil
+	}
+	files, _ := lab.BuiltFiles(dir) // a missing folder has none
+	return files
+}
+
+// isSkeleton reports whether a student's files are those that the exercise began with. Exercise 0 has no skeleton,
+// because its given node is a complete solution.
+func isSkeleton(source string, files []string, exercise string) bool {
+	var given []string
+	for _, name := range files {
+		given = append(given, filepath.Join(source, "tests", "exercises", exercise, filepath.Base(name)))
+	}
+	return !strings.HasPrefix(exercise, "00") && sameTokens(files, given)
+}
+
+// sameTokens reports whether two lists of files are pairwise equal, apart from comments and layout. Unlike a
+// fingerprint, it notices a missing import, which may be all that's wrong with a draft.
+func sameTokens(a, b []string) bool {
+	return slices.EqualFunc(a, b, func(nameA, nameB string) bool {
+		textA, errA := os.ReadFile(nameA)
+		textB, errB := os.ReadFile(nameB)
+		return errA == nil && errB == nil && tokens(withOwnImports(textA)) == tokens(withOwnImports(textB))
+	})
+}
