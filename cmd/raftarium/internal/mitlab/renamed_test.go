@@ -2,8 +2,10 @@ package mitlab
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
@@ -49,5 +51,15 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it: --field leaderCommit=NAME")
 	if slices.Contains(report.Inferred, "leaderCommit=Spare") {
 		t.Errorf("inferred %q, want no field", report.Inferred)
+	}
+}
+
+func TestTheLogsAreDrawnWithoutAReadableRole(t *testing.T) {
+	dir := edited(t, "roleFollower", "modeA", "roleCandidate", "modeB", "roleLeader", "modeC")
+	r := variant(t, dir, "raft", "agreement")
+	t.Setenv("BUG", "always-truncate")
+	report := expectReport(t, r, cli.StatusUnsafe, "is up to the commitIndex", "   term ")
+	if text := plainText(t, report); strings.Contains(text, "follower, term") {
+		t.Errorf("want no guessed role in:\n%s", text)
 	}
 }
