@@ -211,6 +211,37 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 	}
 }
 
+func TestALateVoteIsNamedInAnyOrderOfArrival(t *testing.T) {
+	// S1 of five campaigns in term 0 and then in term 1. In an order, o is the arrival of the old vote, r is the new
+	// request, and n is the new vote.
+	for order, isLate := range map[string]bool{"ron": true, "rno": true, "ro": true, "orn": false, "rn": false} {
+		r := new(run)
+		for i := range 5 {
+			r.events = append(r.events, tape.Event{Kind: tape.Boot, Server: i, N: 5})
+		}
+		r.send(0, tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None})
+		for _, step := range order {
+			switch step {
+			case 'o':
+				r.send(1, tape.Message{RPC: tape.RequestVote, Request: 0, OK: true})
+			case 'r':
+				r.send(0, tape.Message{RPC: tape.RequestVote, To: 3, Request: tape.None, Term: 1})
+			case 'n':
+				r.vote(tape.RequestVote, 2, 0, 1)
+			}
+		}
+
+		failure := Check(r.replicate(0, 0).events, true, nil).Failure
+		if failure == nil {
+			t.Fatalf("%s: got no failure, want %q", order, VoteMajority)
+		}
+		lines := strings.Join(job.Texts(failure.Finding.Lines), "\n")
+		if strings.Contains(lines, "S2 votes for S1 in term 0") != isLate {
+			t.Errorf("%s: got %q, want the old vote in it: %v", order, lines, isLate)
+		}
+	}
+}
+
 // change gives a server a new state without a log. site is the line that has assigned its term, or "".
 func (r *run) change(server, role, term int, site string) *run {
 	if site != "" {
