@@ -136,6 +136,7 @@ const (
 	TermRemark     = "term "       // precedes a Change with a new term; the site of the assignment follows
 	NextRemark     = "next "       // precedes a leader's request to server N; the site of the last assignment to its nextIndex follows, or nothing
 	SenderRemark   = "sender "     // several goroutines may send on applyCh when index N skips others; the go statement of one follows
+	UnsentRemark   = "unsent"      // the server's last Apply or Restore of index N wasn't sent, because its select took another branch
 	OutdatedRemark = "outdated "   // the server's state has changed behind a held lock; the site of the Lock follows
 	UpToDateRemark = "up to date"  // ends an OutdatedRemark
 	LockedRemark   = "locked "     // precedes a Change that was read behind a held lock or at a panic, just before a failure; the site of the Lock follows

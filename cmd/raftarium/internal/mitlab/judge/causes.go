@@ -27,6 +27,7 @@ const (
 	LateWaiter     = "the entry is applied before its handler waits"
 	MissedApply    = "the index is applied, but its handler still waits"
 	SameServer     = "the clerk retries only at a server that it cannot reach"
+	DroppedMessage = "Raft skips a message that its select did not send on applyCh"
 )
 
 // The causes that only the single server has.

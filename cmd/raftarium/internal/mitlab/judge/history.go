@@ -16,6 +16,7 @@ type history struct {
 
 	untraced           []*tape.Event      // the Propose events that belong to no known try, such as those of batches
 	misplacedSnapshots []restoredSnapshot // see isMisplaced
+	drops              []drop             // in the order of the tape
 	lastApply          *tape.Event        // the last Apply of an index that no server had applied before
 
 	// single reports a server without Raft. The history then pretends that each handler has appended and applied an

@@ -11,9 +11,10 @@ import (
 type historyReader struct {
 	*history
 	byID       map[operationID]*operation
-	raftGroups map[int]*raftGroup // by the number of the Raft group
-	group      int                // the group of the next events
-	nextShard  int                // the shard of the next Call, or None
+	raftGroups map[int]*raftGroup   // by the number of the Raft group
+	group      int                  // the group of the next events
+	nextShard  int                  // the shard of the next Call, or None
+	unsent     map[*tape.Event]bool // see unsentMessages
 }
 
 // operationID identifies an operation in the events of its tries.
@@ -34,6 +35,7 @@ func readHistory(events []tape.Event) *history {
 		byID:       map[operationID]*operation{},
 		raftGroups: map[int]*raftGroup{0: {}},
 		nextShard:  tape.None,
+		unsent:     unsentMessages(events),
 	}
 	for pos := range events {
 		r.read(&events[pos], pos)
@@ -49,6 +51,10 @@ func (r *historyReader) read(e *tape.Event, pos int) {
 	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // many, and never shown
 	if r.sharded && e.Server != tape.None && !internalToRaft {
 		r.groups[e] = r.group
+	}
+	if r.unsent[e] {
+		r.server(e.Server).noteUnsent(e)
+		return
 	}
 
 	switch e.Kind {
@@ -211,6 +217,8 @@ func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
 		r.lastApply = e
 	}
 
+	r.drops = append(r.drops, inc.dropsBefore(e.N)...)
+
 	// Raft may keep its no-op entries from the service. So a gap counts only if another server has applied that index.
 	gap := e.N > inc.lastIndex+1 && inc.firstInGroup[inc.lastIndex+1] != nil
 	switch {
@@ -223,7 +231,7 @@ func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
 		inc.noteOutOfOrder(e)
 	}
 	inc.ownApplies[e.N] = e
-	inc.lastIndex = e.N
+	inc.advanceTo(e.N)
 }
 
 // addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that
@@ -238,7 +246,7 @@ func (r *historyReader) addRestore(inc *incarnation, e *tape.Event, index int) {
 		snapshot.event = inc.boot
 	}
 	inc.restores = append(inc.restores, snapshot)
-	inc.lastIndex = index
+	inc.advanceTo(index)
 
 	if inc.isMisplaced(snapshot) {
 		r.misplacedSnapshots = append(r.misplacedSnapshots, snapshot)

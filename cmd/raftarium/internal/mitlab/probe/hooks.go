@@ -5,6 +5,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/turn"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // This file has the hooks within the package of the student's Raft. build/rafthooks.go inserts them. Those for
@@ -65,5 +66,22 @@ func Offer[T any](ch chan<- T) func(T) T {
 		}
 		inc.noteApplySend(m, at)
 		return v
+	}
+}
+
+func init() { turn.OnUnsent = withdrawOffer }
+
+// withdrawOffer records that a select took another branch instead of sending a message on applyCh. Offer has already
+// put that message on the tape, because it runs before the select chooses. Only a service's diagnosis needs the
+// correction: Raft's own checks hold for every message that it was willing to send.
+func withdrawOffer(ch, value reflect.Value) {
+	inc := currentServer()
+	if inc == nil || ch.UnsafePointer() != inc.applyCh || !thisJob.Service {
+		return
+	}
+	if m := readApply(value); m.isCommand || m.isSnapshot {
+		mu.Lock()
+		defer mu.Unlock()
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: job.UnsentRemark}, site{})
 	}
 }

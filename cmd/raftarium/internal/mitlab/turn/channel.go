@@ -74,13 +74,23 @@ func SendCase[T any](s *Selection, ch chan<- T) func(T) <-chan struct{} {
 	}
 }
 
+// OnUnsent is called for each send case that a select statement didn't choose, on the statement's goroutine.
+// Only an init function may set it.
+var OnUnsent = func(ch, value reflect.Value) {}
+
 // Choose is the operand of an additional last case. It returns nil, so that this case never runs.
 func (s *Selection) Choose(hasDefault bool) <-chan struct{} {
 	if hasDefault {
 		s.cases = append(s.cases, reflect.SelectCase{Dir: reflect.SelectDefault})
 	}
-	if i, v, ok := Select(s.cases); i < len(s.ready) {
-		s.ready[i](v, ok)
+	chosen, v, ok := Select(s.cases)
+	if chosen < len(s.ready) {
+		s.ready[chosen](v, ok)
+	}
+	for i, c := range s.cases {
+		if i != chosen && c.Dir == reflect.SelectSend {
+			OnUnsent(c.Chan, c.Send)
+		}
 	}
 	return nil
 }

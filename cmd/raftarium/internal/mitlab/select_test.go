@@ -1,0 +1,70 @@
+package mitlab
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+)
+
+// selectingSend replaces the send on applyCh. The environment variable SEND picks the design.
+const selectingSend = `for sent := false; !sent; {
+	switch design := os.Getenv("SEND"); design {
+	case "drop", "retry":
+		select {
+		case out <- m: // with a default
+			sent = true
+		default:
+			sent = design == "drop"
+			if !sent {
+				time.Sleep(time.Millisecond)
+			}
+		}
+	case "drop-on-signal", "retry-on-signal":
+		signal := make(chan bool, 1)
+		if m.CommandIndex%5 == 0 {
+			signal <- true
+		}
+		select {
+		case out <- m: // with a signal
+			sent = true
+		case <-signal:
+			sent = design == "drop-on-signal"
+			time.Sleep(time.Millisecond)
+		}
+	}
+} //`
+
+func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
+	dir := edited(t, "out <- m //", selectingSend)
+	r := variant(t, filepath.Join(dir, "kvraft"), "kvraft", NamesOf(ServiceSuite())...)
+	r.setTarget(r.findTarget())
+
+	for _, c := range []struct{ design, bug, layer, line string }{
+		{"retry", "", "", ""},
+		{"retry-on-signal", "", "", ""},
+		{"retry", "new-sequence", judge.ServiceLayer, ""},
+		{"retry-on-signal", "unsaved-sessions", judge.ServiceLayer, ""},
+		{"drop", "", judge.RaftLayer, "// with a default"},
+		{"drop-on-signal", "", judge.RaftLayer, "// with a signal"},
+	} {
+		t.Setenv("SEND", c.design)
+		t.Setenv("BUG", c.bug)
+		var layer, evidence string
+		if _, o := searched(t, r); o != nil {
+			layer = r.layers().failedLayer(o)
+			evidence = fmt.Sprint(o.Failure.Finding.Format())
+			expectPlayback(t, r, o)
+		}
+
+		blame := "its select takes another branch: "
+		if c.line != "" {
+			blame += positionOf(t, dir, "raft/raft.go", c.line)
+		}
+		if layer != c.layer || strings.Contains(evidence, blame) != (c.line != "") {
+			t.Errorf("got the layer %q and %s, want %+v", layer, evidence, c)
+		}
+	}
+}
