@@ -1,36 +1,36 @@
-// Package catchup decides whether a follower that is behind gets nearer to its leader. The checkers, the report of
-// a stall and the waits of the exercises all count these steps.
+// Package catchup decides whether a lagging follower is catching up with its leader. A [Tracker] detects each [Step] of
+// progress, for use by the checkers, stall reports and the exercises' timeouts.
 //
-// A correct Raft may need any time to repair a log (§5.3). Example: S1 leads with 500 entries, and S2 has 100.
-// S1 tries the indices 500, 499 and so on until S2 accepts 100, and then sends one entry with each heartbeat. No
-// fixed bound covers that, so each step of the repair restarts the bound.
+// A correct Raft can take arbitrarily long to repair a log (§5.3). For example, leader S1 has 500 entries and S2 has
+// 100. S1 probes index 500, 499 and so on until S2 accepts 100, then sends one entry per heartbeat. No fixed timeout
+// covers that, so each step of the repair resets the timeout.
 //
-// # The steps
+// # Steps
 //
-// A follower takes a step if it gets further than it has been before:
+// A follower takes a step when it gets further than it has before:
 //
 //   - It enters a new term.
-//   - The leader goes further back. The follower refuses an AppendEntries at a lower index than before in this
-//     repair, or the leader sends one with a lower index than before in its term.
-//   - It stores entries up to a higher index, or acknowledges a higher index. Either is enough, because an
-//     acknowledgement may wait for a slow disk, and a follower need not store entries that it already has.
-//   - It acknowledges entries once more, up to a higher index than before in this repair. A leader may send them
-//     again because it has gone back too far, or because the first acknowledgements were lost.
-//   - It has more bytes of a snapshot than before in this repair, or some bytes of a later snapshot.
+//   - The leader backs up further. Either the follower rejects an AppendEntries at the lowest index yet in this repair,
+//     or the leader sends one with the lowest index yet in its term.
+//   - It stores or acknowledges a higher index. Either is enough, because an acknowledgement may wait for a slow disk,
+//     and a follower needn't store entries that it already has.
+//   - It re-acknowledges entries, up to the highest index yet in this repair. A leader may resend entries because it
+//     backed up too far, or because the first acknowledgements were lost.
+//   - It holds more of a snapshot than before in this repair, or part of a later snapshot.
 //   - It applies an entry.
 //
-// It is not enough to compare with the last message, because a repair can run in a circle. Example: S2 refuses at
-// 500, 499 and so on down to 490. A bug then sends the leader back to 500. Only the first round has steps.
+// Comparing with just the previous message isn't enough, because a repair can loop. For example, S2 rejects 500, 499
+// and so on down to 490, and then a bug sends the leader back to 500. Only the first pass counts as progress.
 //
-// But a correct leader may have to repeat its steps. So a new repair begins with a new term, with a fault, and when
-// the follower has stored or acknowledged more than ever in its term. Example: S2 refuses down to index 100, and
-// stores the entries up to 500. It misses the next ones, so the same leader goes back from 900 to 500.
+// A correct leader may have to repeat its steps, though. A new repair therefore starts with each new term or fault, and
+// whenever the follower stores or acknowledges more than it has so far in its term. For example, S2 rejects down to
+// index 100, then stores entries up to 500. It misses the next ones, so the same leader backs up from 900 to 500.
 //
-// # The steps that excuse a missing commit
+// # Steps that excuse a missing commit
 //
-// Retries of clients let a log grow for ever, so the followers of a leader that replicates but never commits take
-// steps for ever. A step therefore excuses a missing commit only if it concerns entries that existed when the wait
-// began: see [Wait].
+// Client retries can make a log grow forever, so if a leader replicates but never commits, its followers never stop
+// taking steps. A step therefore only excuses a missing commit if it involves entries that existed when the wait began;
+// see [Wait].
 package catchup
 
 import (
@@ -42,11 +42,11 @@ import (
 // Kind is a kind of step.
 type Kind uint8
 
-// The kinds of steps. The package comment defines them.
+// Step kinds, as defined in the package comment.
 const (
 	None Kind = iota // no step
 	NewTerm
-	FirstRefusal // of a repair
+	FirstRefusal // the first rejection in a repair
 	LowerRefusal
 	LowerProbe
 	Stored
@@ -56,15 +56,15 @@ const (
 	Applied
 )
 
-// Step is the effect of an event on a follower. The zero value is no step.
+// Step is the progress that a follower made in one event. The zero value means none.
 type Step struct {
 	Kind Kind
-	// From and To are the index that the follower has stored, acknowledged or applied, before and after the step.
-	// If the step raises none of these, both are the highest index that it has acknowledged since the last fault.
+	// From and To are the follower's stored, acknowledged or applied index before and after the step. If the step
+	// advances none of those, both are the highest index acknowledged since the last fault.
 	From, To raft.Index
 }
 
-// Apply returns the step of a server whose applied index changes.
+// Apply returns the step for a change in a server's applied index.
 func Apply(from, to raft.Index) Step {
 	if to <= from {
 		return Step{}
@@ -72,44 +72,44 @@ func Apply(from, to raft.Index) Step {
 	return Step{Kind: Applied, From: from, To: to}
 }
 
-// Tracker finds the steps of one follower. The zero value is ready for use, and a copy is independent.
+// Tracker detects one follower's steps. The zero value is ready to use, and copies are independent.
 type Tracker struct {
 	term         raft.Term
-	acknowledged raft.Index // the highest in this term
-	// stored and confirmed are the highest indices that it has stored and acknowledged since the last new term
-	// or fault. The leader may not know of an earlier acknowledgement.
+	acknowledged raft.Index // highest index acknowledged in this term
+	// stored and confirmed are the highest indexes stored and acknowledged since the last term change or fault. The
+	// leader may not know about earlier acknowledgements.
 	stored, confirmed raft.Index
 	repair            repair
 
-	// probed is the lowest PrevIndex of the leader of probeTerm. The follower may not know this term yet.
+	// probed is the lowest PrevIndex sent by probeTerm's leader. The follower may not have seen that term yet.
 	probeTerm raft.Term
 	probed    raft.Index
 }
 
-// repair says how far the present repair has got.
+// repair tracks the current repair's progress.
 type repair struct {
-	refused raft.Index // the lowest, or 0
-	// againFrom is the lowest index that the follower has acknowledged once more, or 0. againTo is the highest
-	// one since then, so a late acknowledgement from before the leader went back hides no steps.
-	againFrom, againTo raft.Index
-	snapshotIndex      raft.Index // the highest
-	snapshotBytes      uint64     // the most that the follower has had of this snapshot
+	refused raft.Index // lowest rejected index, or 0
+	// reackFrom is the lowest re-acknowledged index, or 0. reackTo is the highest since then, so that a late
+	// acknowledgement from before the leader backed up can't hide steps.
+	reackFrom, reackTo raft.Index
+	snapshotIndex      raft.Index // identifies the newest snapshot seen
+	snapshotBytes      uint64     // the most bytes received of that snapshot
 }
 
-// Term returns the latest term of the follower.
+// Term returns the follower's latest term.
 func (t *Tracker) Term() raft.Term { return t.term }
 
 // Acknowledged returns the highest index that the follower has acknowledged in its term.
 func (t *Tracker) Acknowledged() raft.Index { return t.acknowledged }
 
-// Fault begins a new repair, because messages or unsaved entries may be lost.
+// Fault begins a new repair, because messages or unsaved entries may have been lost.
 func (t *Tracker) Fault() {
 	t.stored = 0
 	t.confirmed = 0
 	t.repair = repair{}
 }
 
-// Start records that the follower starts with a term on its disk. That may be lower than before its crash.
+// Start records that the follower started with the given term on disk, which may be lower than before it crashed.
 func (t *Tracker) Start(term raft.Term) {
 	if term != t.term {
 		t.beginTerm(term)
@@ -117,7 +117,7 @@ func (t *Tracker) Start(term raft.Term) {
 	t.Fault()
 }
 
-// Enter records the follower's present term.
+// Enter records the follower's current term.
 func (t *Tracker) Enter(term raft.Term) Step {
 	if term <= t.term {
 		return Step{}
@@ -132,13 +132,13 @@ func (t *Tracker) beginTerm(term raft.Term) {
 	t.Fault()
 }
 
-// step returns a step that raises no index.
+// step returns a step that doesn't advance any index.
 func (t *Tracker) step(kind Kind) Step {
 	return Step{Kind: kind, From: t.confirmed, To: t.confirmed}
 }
 
-// Probe records an AppendEntries for the follower. The first one of a term is no step, because it shows only
-// where the leader begins.
+// Probe records an AppendEntries sent to the follower. The first in a term isn't a step, since it only shows where the
+// leader starts.
 func (t *Tracker) Probe(m *raft.AppendEntries) Step {
 	switch {
 	case m.Term > t.probeTerm:
@@ -151,8 +151,8 @@ func (t *Tracker) Probe(m *raft.AppendEntries) Step {
 	return Step{}
 }
 
-// Store records that the follower has changed its log, which now ends at last. A shorter log can be a step too,
-// because the first entry of a new leader may replace many old ones.
+// Store records that the follower has changed its log, which now ends at last. A shorter log can be a step too, because
+// a new leader's first entry may replace many old ones.
 func (t *Tracker) Store(last raft.Index) Step {
 	if last <= t.stored {
 		return Step{}
@@ -187,11 +187,11 @@ func (t *Tracker) acknowledge(index raft.Index) Step {
 	r := &t.repair
 	switch {
 	case index == 0 || index == t.acknowledged: // the reply to a heartbeat
-	case r.againFrom == 0 || index < r.againFrom:
-		r.againFrom = index
-		r.againTo = index
-	case index > r.againTo:
-		r.againTo = index
+	case r.reackFrom == 0 || index < r.reackFrom:
+		r.reackFrom = index
+		r.reackTo = index
+	case index > r.reackTo:
+		r.reackTo = index
 		return t.step(AcknowledgedAgain)
 	}
 	return Step{}
@@ -210,7 +210,7 @@ func (t *Tracker) refuse(index raft.Index) Step {
 	return t.step(kind)
 }
 
-// ChunkReply records the follower's reply to a chunk of a snapshot.
+// ChunkReply records the follower's reply to a snapshot chunk.
 func (t *Tracker) ChunkReply(m *raft.InstallSnapshotReply) Step {
 	entered := t.Enter(m.Term)
 	r := &t.repair

@@ -2,19 +2,18 @@ package catchup
 
 import "raftarium/raft"
 
-// Wait is a wait for a commit, or for a result that needs one.
+// Wait describes waiting for a commit, or for a result that depends on one.
 type Wait struct {
-	// Goal is the last entry that existed when the wait began. Example: S1 leads with 500 entries, S3 is down,
-	// and S2 has 100. Nothing can be committed until S2 has the other 400, so the goal is 500.
+	// Goal is the last entry that existed when the wait began. For example, leader S1 has 500 entries, S3 is down, and
+	// S2 has 100. Nothing can be committed until S2 has the other 400, so the goal is 500.
 	Goal raft.Index
-	// Graded selects the rule of the exercises. Their tests also wait for single followers, and end after a
-	// minute in any case, so it is more generous: a lower refusal or a chunk counts whatever the goal, and so does
-	// any rise of the acknowledged or applied index from below the goal. Grades depend on this rule, so it
-	// counts no other kind of step, and must not gain one.
+	// Graded selects the exercises' more lenient rule. Their tests also wait for individual followers, and give up
+	// after a minute regardless. A LowerRefusal or Chunk always counts, as does any increase in the acknowledged or
+	// applied index from below the goal. Nothing else counts, and that must not change, because grades depend on it.
 	Graded bool
 }
 
-// Counts reports whether a step restarts the wait.
+// Counts reports whether s resets the wait's timeout.
 func (w Wait) Counts(s Step) bool {
 	if w.Graded {
 		rises := s.Kind == Acknowledged || s.Kind == Applied
@@ -22,7 +21,7 @@ func (w Wait) Counts(s Step) bool {
 	}
 
 	switch s.Kind {
-	case None, NewTerm, Applied: // these bring no entry nearer to a majority
+	case None, NewTerm, Applied: // these don't bring any entry closer to a majority
 		return false
 	case Stored, AcknowledgedAgain: // the follower may have the goal, but the leader has not got past it
 		return s.To <= w.Goal

@@ -1,3 +1,3 @@
-// Package cpu measures processor time, for benchmarks and for the time limits of students' code. Other
-// programs change it much less than real time.
+// Package cpu measures CPU time, for benchmarks and for time limits on students' code. It's much less sensitive to
+// other programs than wall-clock time.
 package cpu

@@ -8,24 +8,23 @@ import (
 	"time"
 )
 
-// Stopwatch measures the time that counts against a limit: the processor time of this process, and
-// the real time in which all its goroutines are blocked. Time in which the process is stopped, or
-// waits for a processor or for the operating system, does not count. So a loop and a deadlock reach a
-// limit, but correct code on a busy machine does not.
+// Stopwatch measures the time that counts towards a limit: this process's CPU time, plus wall-clock time during which
+// all its goroutines are blocked. Time spent suspended, or waiting for a CPU or the operating system, doesn't count.
+// Infinite loops and deadlocks therefore hit the limit, but correct code on a busy machine doesn't.
 //
-// A Stopwatch belongs to one goroutine, which is not part of the measured code.
+// A Stopwatch must be used by a single goroutine outside the code being measured.
 type Stopwatch struct {
 	clock     func() time.Time
 	processor func() time.Duration
 	activity  func() activity
 
-	total time.Duration // up to the start of the present interval
-	// The values of clock and processor at the start of the present interval.
+	total time.Duration // time counted before the current interval
+	// The values of clock and processor at the start of the current interval.
 	since     time.Time
 	usedSince time.Duration
 }
 
-// interval is the real time between two samples of the activity.
+// interval is the wall-clock time between activity samples.
 const interval = 200 * time.Millisecond
 
 // NewStopwatch returns a Stopwatch that starts now.
@@ -33,8 +32,8 @@ func NewStopwatch() *Stopwatch {
 	return &Stopwatch{clock: time.Now, processor: Time, activity: currentActivity, since: time.Now(), usedSince: Time()}
 }
 
-// Read returns the time that has counted so far. Call it at least ten times a second, because it sees
-// blocked goroutines only during a call.
+// Read returns the time counted so far. Call it at least ten times a second, because it only detects blocked goroutines
+// when called.
 func (s *Stopwatch) Read() time.Duration {
 	elapsed := s.clock().Sub(s.since)
 	used := s.processor() - s.usedSince
@@ -50,36 +49,36 @@ func (s *Stopwatch) Read() time.Duration {
 	case working:
 		s.total += used
 	case blocked:
-		// A longer gap between two calls means that the process did not run.
+		// A longer gap between calls means that the process wasn't running.
 		s.total += max(used, min(elapsed, 2*interval))
 	case inSystemCall:
-		// Only the caller has used the processor. An hour of its polling must not reach a limit.
+		// Only our own polling used the CPU, and even an hour of that mustn't hit a limit.
 	}
 
-	// The next interval does not include the cost of the sample.
+	// Exclude the cost of sampling from the next interval.
 	s.since = s.clock()
 	s.usedSince = s.processor()
 	return s.total
 }
 
-// ClockLimit returns the real time after which a supervisor abandons a process that has not yet reached
-// its limit on a [Stopwatch]. The cause is then unknown, so the result must cost no points.
+// ClockLimit returns the wall-clock time after which a supervisor should give up on a process that still hasn't reached
+// its [Stopwatch] limit. The cause is unknown in that case, so the student must not lose points.
 func ClockLimit(limit time.Duration) time.Duration {
 	const year = 365 * 24 * time.Hour // keeps the product from overflowing
 	return max(10*min(limit, year), 5*time.Minute)
 }
 
-// activity is the state of all goroutines except that of the Stopwatch.
+// activity summarizes the state of all goroutines except the Stopwatch's.
 type activity int
 
 const (
-	working      activity = iota // a goroutine runs, or is ready to run
-	inSystemCall                 // none is ready, but one waits for the system, as in a write to a full pipe
-	blocked                      // all wait for a channel, a lock, a timer or a socket
+	working      activity = iota // some goroutine is running or runnable
+	inSystemCall                 // none is runnable, but one is in a system call, such as writing to a full pipe
+	blocked                      // all are waiting on a channel, lock, timer or socket
 )
 
 func currentActivity() activity {
-	// The traces of thousands of goroutines are expensive, so this cheaper evidence comes first.
+	// Dumping thousands of goroutine stacks is expensive, so try this cheaper check first.
 	ready := []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
 	metrics.Read(ready)
 	if ready[0].Value.Uint64() > 0 {
@@ -94,14 +93,14 @@ func currentActivity() activity {
 	}
 }
 
-// The first line of a stack trace has the state of its goroutine. Any state that these patterns do not
-// know, such as a wait for the garbage collector, counts as work.
+// These patterns match the goroutine state in a stack trace's first line. Any other state, such as waiting for the
+// garbage collector, counts as working.
 var (
 	blockedState    = regexp.MustCompile(`^goroutine [^[]*\[(chan |select|sleep|sync\.|synctest\.|coroutine|IO wait)`)
 	systemCallState = regexp.MustCompile(`^goroutine [^[]*\[syscall`)
 )
 
-// activityOf reads the stack traces of all goroutines. The first is that of the caller.
+// activityOf classifies a dump of all goroutine stacks, skipping the first, which is the caller's.
 func activityOf(traces string) activity {
 	state := blocked
 	for _, trace := range strings.Split(traces, "\n\n")[1:] {

@@ -6,5 +6,5 @@ import "time"
 
 var started = time.Now()
 
-// Time approximates the processor time by the real time.
+// Time approximates CPU time with wall-clock time.
 func Time() time.Duration { return time.Since(started) }

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Time returns the processor time of this process, including the garbage collector.
+// Time returns this process's CPU time, including garbage collection.
 func Time() time.Duration {
 	var use syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &use); err != nil {

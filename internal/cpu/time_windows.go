@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Time returns the processor time of this process, including the garbage collector.
+// Time returns this process's CPU time, including garbage collection.
 func Time() time.Duration {
 	const currentProcess = ^syscall.Handle(0)
 	var creation, exit, kernel, user syscall.Filetime
@@ -15,7 +15,7 @@ func Time() time.Duration {
 	return duration(kernel) + duration(user)
 }
 
-// duration converts a Filetime that is a length of time. Its method Nanoseconds is for dates.
+// duration converts a Filetime that represents an interval. Filetime.Nanoseconds only works for dates.
 func duration(t syscall.Filetime) time.Duration {
 	const unit = 100 * time.Nanosecond
 	return (time.Duration(t.HighDateTime)<<32 | time.Duration(t.LowDateTime)) * unit

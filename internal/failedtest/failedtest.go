@@ -1,13 +1,13 @@
-// Package failedtest reads and writes the comment with which a scenario describes the failure of a test.
+// Package failedtest reads and writes the scenario comment that describes a test failure.
 //
-// Only a test knows what it expected, so its message must travel with the run, in a file and in a link:
+// Only the test knows what it expected, so its message has to travel with the run in files and links:
 //
 //	# failed test: rejoin
 //	# message: s5 leads term 8 and has committed index 30, which only it and s2 can have
 //	# advice: Does a leader ignore the replies of older terms?
 //	# failure: at=7.2s event=5120 state=89abcdef server=5 index=30
 //
-// A program that does not know the comment opens the same run.
+// Versions that don't recognize the comment still open the same run.
 package failedtest
 
 import (
@@ -23,39 +23,37 @@ import (
 	"raftarium/raft"
 )
 
-// Failure is the failure of a test at one moment of a run.
+// Failure describes how a test failed, and where in the run.
 type Failure struct {
 	Test string
 	// Message says what is wrong. Advice is a hint, or "".
 	Message, Advice string
 
-	// At and Events are the moment: its time, and the number of events up to it.
+	// At and Events give the failure's position, as a time and an event count.
 	At     netsim.Time
 	Events netsim.EventID
-	// State is the result of [StateOf] at this moment.
+	// State is the result of [StateOf] at that position.
 	State string
 
-	// Violation is the number of the failure among the violations of the run, from 1. It is 0 if only the
-	// test detects the failure.
+	// Violation is the failure's 1-based index among the run's violations, or 0 if only the test detects it.
 	Violation int
-	// Server and Index are the place that the message names. Each may be 0.
+	// Server and Index identify what the message refers to. Either may be 0.
 	Server raft.ID
 	Index  raft.Index
 }
 
-// The beginnings of the lines of the comment.
 const (
-	testLine    = "# failed test: "
-	messageLine = "# message: "
-	adviceLine  = "# advice: "
-	factsLine   = "# failure: "
+	testPrefix    = "# failed test: "
+	messagePrefix = "# message: "
+	advicePrefix  = "# advice: "
+	fieldsPrefix  = "# failure: "
 )
 
-// maxText is the length limit of a text, in characters. A card and a link have no room for more.
+// maxText limits each text field to what fits in a card or link, in characters.
 const maxText = 700
 
-// Annotate returns the text of a scenario with the comment of f. A first line with a comment stays the
-// first, because it names the format.
+// Annotate returns scenario with a comment describing f. If the first line is already a comment, it stays first,
+// because it names the format.
 func (f *Failure) Annotate(scenario string) string {
 	var b strings.Builder
 	if first, rest, _ := strings.Cut(scenario, "\n"); strings.HasPrefix(first, "#") {
@@ -63,14 +61,14 @@ func (f *Failure) Annotate(scenario string) string {
 		scenario = rest
 	}
 
-	b.WriteString(testLine + oneLine(f.Test) + "\n")
-	b.WriteString(messageLine + oneLine(f.Message) + "\n")
+	b.WriteString(testPrefix + oneLine(f.Test) + "\n")
+	b.WriteString(messagePrefix + oneLine(f.Message) + "\n")
 	if f.Advice != "" {
-		b.WriteString(adviceLine + oneLine(f.Advice) + "\n")
+		b.WriteString(advicePrefix + oneLine(f.Advice) + "\n")
 	}
 
 	at := strings.Replace(f.At.Duration().String(), "µ", "u", 1)
-	fmt.Fprintf(&b, "%sat=%s event=%d state=%s", factsLine, at, f.Events, f.State)
+	fmt.Fprintf(&b, "%sat=%s event=%d state=%s", fieldsPrefix, at, f.Events, f.State)
 	if f.Violation != 0 {
 		fmt.Fprintf(&b, " violation=%d", f.Violation)
 	}
@@ -83,57 +81,57 @@ func (f *Failure) Annotate(scenario string) string {
 	return b.String() + "\n" + scenario
 }
 
-// Read returns the failure that the text of a scenario describes. It returns nil if the comment is missing or
-// incomplete. The texts of the result have no control characters.
+// Read extracts the failure from a scenario's text, or returns nil if the comment is missing or incomplete. Control
+// characters are stripped from Test, Message and Advice.
 func Read(scenario string) *Failure {
 	var f Failure
-	hasMoment := false
+	hasPosition := false
 	for line := range strings.Lines(scenario) {
-		if text, ok := strings.CutPrefix(line, testLine); ok {
+		if text, ok := strings.CutPrefix(line, testPrefix); ok {
 			f.Test = oneLine(text)
-		} else if text, ok := strings.CutPrefix(line, messageLine); ok {
+		} else if text, ok := strings.CutPrefix(line, messagePrefix); ok {
 			f.Message = oneLine(text)
-		} else if text, ok := strings.CutPrefix(line, adviceLine); ok {
+		} else if text, ok := strings.CutPrefix(line, advicePrefix); ok {
 			f.Advice = oneLine(text)
-		} else if text, ok := strings.CutPrefix(line, factsLine); ok {
-			hasMoment = f.readFacts(text)
+		} else if text, ok := strings.CutPrefix(line, fieldsPrefix); ok {
+			hasPosition = f.parseFields(text)
 		}
 	}
-	if f.Test == "" || f.Message == "" || !hasMoment {
+	if f.Test == "" || f.Message == "" || !hasPosition {
 		return nil
 	}
 	return &f
 }
 
-// latest is the latest time of a failure. A reader computes the whole run up to it.
-const latest = 24 * time.Hour
+// maxTime caps a failure's time, because the whole run up to it must be simulated.
+const maxTime = 24 * time.Hour
 
-// readFacts reads the pairs of a name and a value, and reports whether they describe a moment.
-func (f *Failure) readFacts(text string) bool {
-	facts := map[string]string{}
+// parseFields parses name=value pairs, and reports whether they give a valid position.
+func (f *Failure) parseFields(text string) bool {
+	fields := map[string]string{}
 	for _, pair := range strings.Fields(text) {
 		name, value, _ := strings.Cut(pair, "=")
-		facts[name] = value
+		fields[name] = value
 	}
 	number := func(name string, bits int) uint64 {
-		n, err := strconv.ParseUint(facts[name], 10, bits)
+		n, err := strconv.ParseUint(fields[name], 10, bits)
 		if err != nil {
 			return 0
 		}
 		return n
 	}
 
-	at, err := time.ParseDuration(facts["at"])
+	at, err := time.ParseDuration(fields["at"])
 	f.At = netsim.Time(at)
 	f.Events = netsim.EventID(number("event", 53))
-	f.State = facts["state"]
+	f.State = fields["state"]
 	f.Violation = int(number("violation", 16))
 	f.Server = raft.ID(number("server", 8))
 	f.Index = raft.Index(number("index", 32))
-	return err == nil && at >= 0 && at <= latest && f.State != ""
+	return err == nil && at >= 0 && at <= maxTime && f.State != ""
 }
 
-// oneLine returns a text without line breaks and control characters, of at most maxText characters.
+// oneLine removes line breaks and control characters, and truncates text to maxText characters.
 func oneLine(text string) string {
 	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsGraphic(r) })
 	line := []rune(strings.Join(words, " "))
@@ -143,14 +141,14 @@ func oneLine(text string) string {
 	return string(line)
 }
 
-// IsIn reports whether a view shows the moment of the failure, in the run that the test has seen. After a change
-// of the code, the same scenario may give another run.
+// IsIn reports whether v shows the failure's position in the same run that the test saw. If the code has changed, the
+// same scenario may produce a different run.
 func (f *Failure) IsIn(v *cluster.View) bool {
 	return v.Now == f.At && v.Events == f.Events && StateOf(v) == f.State
 }
 
-// StateOf returns a hash of the events up to a view, and of the state of its servers. The digest of the events
-// would not do: a test may notice a wrong commit index before that has caused any event.
+// StateOf hashes the events so far together with the servers' state. The event digest alone isn't enough, because a
+// test may notice a wrong commit index before it affects any event.
 func StateOf(v *cluster.View) string {
 	h := fnv.New32a()
 	fmt.Fprintln(h, v.Digest, len(v.InFlight))
@@ -163,9 +161,9 @@ func StateOf(v *cluster.View) string {
 
 		var pairs uint32 // a sum, because a student's service may list its keys in any order
 		for _, pair := range s.KV.Keys {
-			one := fnv.New32a()
-			fmt.Fprintf(one, "%q %q", pair.Key, pair.Value)
-			pairs += one.Sum32()
+			pairHash := fnv.New32a()
+			fmt.Fprintf(pairHash, "%q %q", pair.Key, pair.Value)
+			pairs += pairHash.Sum32()
 		}
 		fmt.Fprintln(h, pairs)
 	}

@@ -1,6 +1,6 @@
-// Package webstart has the first steps of serving the page: it opens the address, finds the source,
-// prepares the build of the WebAssembly, and shows its progress.
+// Package webstart handles the first steps of serving the page: listening, finding the source, setting up the
+// WebAssembly build, and showing its progress.
 //
-// Package web and the starter in cmd/demo share these steps. The starter prints nothing until its
-// imports are compiled, so this package must not import net/http, crypto or templates.
+// It's shared by package web and the launcher in cmd/demo. The launcher can't print anything until its imports have
+// compiled, so this package must not import net/http, crypto or templates.
 package webstart

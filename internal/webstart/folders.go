@@ -10,11 +10,11 @@ import (
 	"raftarium/web/gotool"
 )
 
-// ErrNoSource reports that [ModuleDir] has not found the module of this program.
+// ErrNoSource reports that [ModuleDir] couldn't find this program's module.
 var ErrNoSource = errors.New("the source of this program was not found from here: run this inside the module that it was built from")
 
-// ModuleDir returns the directory of a module, or "". It looks above the working directory, above the
-// executable, and at the place where this program was compiled.
+// ModuleDir returns the named module's directory, or "". It searches upwards from the working directory, the
+// executable, and the directory where this program was compiled.
 func ModuleDir(name string) string {
 	starts := Places()
 	if _, file, _, ok := runtime.Caller(0); ok {
@@ -27,7 +27,7 @@ func moduleAbove(name string, starts ...string) string {
 	return Above(func(dir string) bool { return gotool.Name(dir) == name }, starts...)
 }
 
-// Places returns the working directory and the folder of the executable.
+// StartDirs returns the working directory and the executable's directory.
 func Places() (dirs []string) {
 	if dir, err := os.Getwd(); err == nil {
 		dirs = append(dirs, dir)
@@ -38,12 +38,12 @@ func Places() (dirs []string) {
 	return dirs
 }
 
-// Above returns the first folder that fits, or "". It examines the given folders and all their
-// parents, and ignores relative names.
-func Above(fits func(dir string) bool, starts ...string) string {
+// FindUpward searches each of starts and its ancestors, and returns the first directory that matches, or "". Relative
+// paths are ignored.
+func Above(matches func(dir string) bool, starts ...string) string {
 	for _, dir := range starts {
 		for filepath.IsAbs(dir) {
-			if fits(dir) {
+			if matches(dir) {
 				return dir
 			}
 			up := filepath.Dir(dir)
@@ -56,7 +56,7 @@ func Above(fits func(dir string) bool, starts ...string) string {
 	return ""
 }
 
-// CacheDir creates the directory for builds if necessary, and returns it. "" is one in the user's cache.
+// CacheDir returns the build cache directory, creating it if necessary. An empty dir selects one in the user's cache.
 func CacheDir(dir string) (string, error) {
 	if dir == "" {
 		base, err := os.UserCacheDir()

@@ -10,10 +10,10 @@ import (
 	"syscall"
 )
 
-// DefaultAddr is the address of the server if the user names none.
+// DefaultAddr is the server's default address.
 const DefaultAddr = "127.0.0.1:8777"
 
-// Listener is a listener with the host that the user asked for.
+// Listener is a net.Listener that remembers which host the user asked for.
 type Listener struct {
 	net.Listener
 	Host string
@@ -52,31 +52,31 @@ func Listen(ctx context.Context, addr string) (net.Listener, error) {
 		}
 		other.Close()
 	}
-	return nil, refusal(addr, free, err)
+	return nil, explainListenError(addr, free, err)
 }
 
-// The reasons for which a system refuses an address. Windows has its own numbers for them, and
-// package syscall does not map those to the names of other systems.
+// Errors that listening can fail with. Windows uses its own numbers, which package syscall doesn't map to the POSIX
+// names.
 var (
-	inUse     = []error{syscall.EADDRINUSE, syscall.Errno(10048)}
-	reserved  = []error{syscall.EACCES, syscall.Errno(10013)}
-	elsewhere = []error{syscall.EADDRNOTAVAIL, syscall.Errno(10049)}
+	inUseErrors    = []error{syscall.EADDRINUSE, syscall.Errno(10048)}
+	reservedErrors = []error{syscall.EACCES, syscall.Errno(10013)}
+	notLocalErrors = []error{syscall.EADDRNOTAVAIL, syscall.Errno(10049)}
 )
 
-// refusal tells the user why the system refused addr, and the remedy. free is an address
-// that can be used instead, "" if there is none.
-func refusal(addr, free string, err error) error {
+// explainListenError tells the user why listening on addr failed, and how to fix it. free is an available address to
+// suggest, or "".
+func explainListenError(addr, free string, err error) error {
 	is := func(reason error) bool { return errors.Is(err, reason) }
 	remedy := "choose another port with --addr"
 	if free != "" {
 		remedy = fmt.Sprintf("use %s, which is free: --addr %[1]s", free)
 	}
 	switch {
-	case slices.ContainsFunc(inUse, is):
+	case slices.ContainsFunc(inUseErrors, is):
 		return fmt.Errorf("the address %s is in use, perhaps by another raftarium web: end that program, or %s", addr, remedy)
-	case slices.ContainsFunc(reserved, is):
+	case slices.ContainsFunc(reservedErrors, is):
 		return fmt.Errorf("the system reserves the port of %s: %s", addr, remedy)
-	case slices.ContainsFunc(elsewhere, is):
+	case slices.ContainsFunc(notLocalErrors, is):
 		_, port, _ := net.SplitHostPort(addr) // Listen has checked it
 		return fmt.Errorf("the address %s does not belong to this machine: use 127.0.0.1:%s, or 0.0.0.0:%[2]s for all addresses of this machine", addr, port)
 	}

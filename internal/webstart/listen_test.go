@@ -23,7 +23,7 @@ func TestARefusedAddressIsReportedWithARemedy(t *testing.T) {
 		{syscall.EMFILE, "", "cannot listen on 127.0.0.1:1: listen: bind: " + syscall.EMFILE.Error()},
 	} {
 		err := &net.OpError{Op: "listen", Err: os.NewSyscallError("bind", c.reason)}
-		if got := refusal("127.0.0.1:1", c.free, err).Error(); got != c.want {
+		if got := explainListenError("127.0.0.1:1", c.free, err).Error(); got != c.want {
 			t.Errorf("error %d:\n got %s\nwant %s", c.reason, got, c.want)
 		}
 	}

@@ -12,27 +12,27 @@ import (
 	"sync"
 )
 
-// shortBuild is the number of packages up to which a build isn't counted, because it takes only a moment.
+// shortBuild is the most packages that a build can compile without showing progress.
 const shortBuild = 5
 
-// Progress shows one line, such as "compiling package 120 of 412", for one or more go commands that
-// run at the same time. A nil Progress shows nothing.
+// Progress shows a status line, such as "compiling package 120 of 412", for one or more concurrent go commands. A nil
+// Progress shows nothing.
 type Progress struct {
 	terminal io.Writer
 
 	mu      sync.Mutex
 	builds  []*buildCount
 	running int // builds that haven't ended
-	width   int // of the line on the screen, or 0
+	width   int // length of the displayed line, or 0
 }
 
-// buildCount has the numbers of one go command.
+// buildCount tracks one go command's progress.
 type buildCount struct {
 	started map[string]bool // the packages that the command has begun to compile
-	stale   []string        // those that weren't in the cache soon after its start, or nil if unknown
+	stale   []string        // packages found to need compiling soon after the start, or nil if unknown
 }
 
-// total returns the number of packages that the command compiles in all.
+// total returns how many packages the command will compile altogether.
 func (b *buildCount) total() int {
 	total := len(b.started)
 	for _, name := range b.stale {
@@ -49,15 +49,15 @@ func NewProgress(w io.Writer) *Progress {
 	if !ok || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
-	// Package term would know better, but it would delay the demo's first line.
+	// Package term would be more accurate, but compiling it would delay the demo's first output.
 	if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
 		return nil
 	}
 	return &Progress{terminal: w}
 }
 
-// Run runs "go build" or "go list -export", and returns the command's error output. The command has only its verb
-// and its own flags so far. Run adds target, which has the build flags followed by the package.
+// Run runs "go build" or "go list -export", and returns its error output. cmd should contain just the subcommand and
+// its own flags. Run appends target, which holds the build flags followed by the package.
 func (p *Progress) Run(ctx context.Context, cmd *exec.Cmd, target []string) (diagnostics string, err error) {
 	var text strings.Builder
 	if p == nil {
@@ -67,7 +67,7 @@ func (p *Progress) Run(ctx context.Context, cmd *exec.Cmd, target []string) (dia
 		return text.String(), err
 	}
 
-	cmd.Args = slices.Concat(cmd.Args, []string{"-v"}, target) // -v names each package when its compiler starts
+	cmd.Args = slices.Concat(cmd.Args, []string{"-v"}, target) // -v prints each package as it starts compiling
 	output, err := cmd.StderrPipe()
 	if err != nil {
 		return "", err
@@ -112,7 +112,8 @@ func (p *Progress) follow(output io.Reader, listStale func() []string) (diagnost
 	}
 }
 
-// update changes the numbers, and redraws the line. It uses no escape codes, because some Windows consoles print them.
+// update calls change under the lock and redraws the line. It avoids escape codes, which some Windows consoles print
+// literally.
 func (p *Progress) update(change func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -125,7 +126,7 @@ func (p *Progress) update(change func()) {
 	p.width = len(line)
 }
 
-// line returns the text for the present numbers, or "" if there is nothing to show.
+// line returns the current status line, or "" if there is nothing to show.
 func (p *Progress) line() string {
 	started, total := 0, 0
 	totalKnown := true
@@ -145,8 +146,8 @@ func (p *Progress) line() string {
 	return fmt.Sprintf("compiling package %d of %d", started, total)
 }
 
-// stalePackages returns the packages of a build that aren't in the cache. It returns nil after a failure,
-// which the build itself reports.
+// stalePackages returns the build's uncached packages. On error it returns nil, leaving the build itself to report the
+// problem.
 func stalePackages(ctx context.Context, build *exec.Cmd, target []string) []string {
 	args := append([]string{"list", "-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}"}, target...)
 	list := exec.CommandContext(ctx, build.Path, args...)

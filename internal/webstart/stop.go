@@ -5,9 +5,9 @@ import (
 	"sync"
 )
 
-// WithCompilers returns a context for go commands that ends after stop does. A cancelled go command would
-// leave its compilers running, so these are killed first, together with all go commands of this process.
-// A command can therefore fail before the new context ends: ask stop whether its error matters.
+// WithCompilers returns a context for go commands that is cancelled just after stop is. Cancelling a go command would
+// leave its compilers running, so we first kill all of this process's go commands and their descendants. A command can
+// therefore fail before ctx is done, so check stop to decide whether its error matters.
 //
 // The caller must call release before the process exits.
 func WithCompilers(stop context.Context) (ctx context.Context, release func()) {

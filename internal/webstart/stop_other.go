@@ -2,6 +2,6 @@
 
 package webstart
 
-// killGoCommands does nothing. Ctrl+C reaches all programs of a console, and after any other stop, each
-// compiler ends with its package.
+// killGoCommands does nothing here. Ctrl+C reaches every process in a console, and in other cases each compiler exits
+// once it finishes its package.
 func killGoCommands() {}

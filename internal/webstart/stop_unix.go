@@ -16,11 +16,11 @@ import (
 // A process group for each command would be simpler, but Ctrl+Z and a closed terminal would not reach it.
 func killGoCommands() {
 	for _, pid := range suspendAll(children(os.Getpid(), "-x", "go")) {
-		_ = syscall.Kill(pid, syscall.SIGKILL) // it may have ended by itself
+		_ = syscall.Kill(pid, syscall.SIGKILL) // it may have already exited
 	}
 }
 
-// suspendAll suspends processes and their descendants, so that they start no further ones. It returns them all.
+// suspendAll suspends pids and their descendants, so that they can't start new processes, and returns them all.
 func suspendAll(pids []int) (all []int) {
 	for _, pid := range pids {
 		if syscall.Kill(pid, syscall.SIGSTOP) == nil {
@@ -31,8 +31,8 @@ func suspendAll(pids []int) (all []int) {
 	return all
 }
 
-// children returns the children of a process that match further arguments of pgrep. On a system without
-// that program it finds none, and each compiler ends with its package.
+// children lists parent's child processes, passing filter as extra pgrep arguments. If pgrep isn't installed it finds
+// none, and each compiler is left to finish its package.
 func children(parent int, filter ...string) (pids []int) {
 	args := append([]string{"-P", strconv.Itoa(parent)}, filter...)
 	out, _ := exec.Command("pgrep", args...).Output() // it also fails if nothing matches

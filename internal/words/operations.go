@@ -7,25 +7,25 @@ import (
 	"raftarium/kv"
 )
 
-// An operation has a long form for sentences, and a short one for labels. Both append to a buffer,
-// because a frame of the stage spells hundreds of them.
+// An operation has a long form for sentences and a short form for labels. Both append to a buffer, because the
+// visualizer formats hundreds per frame.
 
-// Escape makes a key or a value safe for its medium, such as a terminal. It gets the shortened text,
-// so that no quote or escape sequence is cut. nil changes nothing.
+// Escape makes a key or value safe for an output medium, such as a terminal. It runs after truncation, so that quotes
+// and escape sequences stay intact. A nil Escape does nothing.
 type Escape func(string) string
 
-// AppendOperation is [Escape.AppendOperation] without escapes.
+// AppendOperation is [Escape.AppendOperation] without escaping.
 func AppendOperation(b []byte, op *kv.Op) []byte { return Escape(nil).AppendOperation(b, op) }
 
-// AppendShortOperation is [Escape.AppendShortOperation] without escapes.
+// AppendShortOperation is [Escape.AppendShortOperation] without escaping.
 func AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
 	return Escape(nil).AppendShortOperation(b, op)
 }
 
-// The most bytes of a key or a value that a form shows.
+// Truncation limits for keys and values, in bytes.
 const (
-	longText  = 24
-	shortText = 12
+	longLimit  = 24
+	shortLimit = 12
 )
 
 // AppendOperation appends the long form of an operation: "append x A", "get x" or "cas x old new".
@@ -37,50 +37,50 @@ func (e Escape) AppendOperation(b []byte, op *kv.Op) []byte {
 		return append(b, "end a session"...)
 	}
 	b = append(b, op.Kind.String()...)
-	b = e.appendEnd(append(b, ' '), op.Key, longText)
+	b = e.appendTruncated(append(b, ' '), op.Key, longLimit)
 	if op.Kind == kv.CompareAndSwap {
-		b = e.appendValue(append(b, ' '), op.Old, longText)
+		b = e.appendValue(append(b, ' '), op.Old, longLimit)
 	}
 	if op.Kind != kv.Get {
-		b = e.appendValue(append(b, ' '), op.Value, longText)
+		b = e.appendValue(append(b, ' '), op.Value, longLimit)
 	}
 	return b
 }
 
-// AppendShortOperation appends the short form of an operation: "x+=A", "x=7", "get x" or "x:old→new".
-// It returns the position of the value in the result, which is its length if there is none.
+// AppendShortOperation appends the short form of an operation: "x+=A", "x=7", "get x" or "x:old→new". It also returns
+// the value's offset in text, or len(text) if there is no value.
 func (e Escape) AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
 	switch op.Kind {
 	case kv.Put:
-		b = append(e.appendEnd(b, op.Key, longText), '=')
+		b = append(e.appendTruncated(b, op.Key, longLimit), '=')
 	case kv.Append:
-		b = append(e.appendEnd(b, op.Key, longText), "+="...)
+		b = append(e.appendTruncated(b, op.Key, longLimit), "+="...)
 	case kv.CompareAndSwap:
-		b = append(e.appendEnd(b, op.Key, longText), ':')
-		b = append(e.appendValue(b, op.Old, shortText), "→"...)
+		b = append(e.appendTruncated(b, op.Key, longLimit), ':')
+		b = append(e.appendValue(b, op.Old, shortLimit), "→"...)
 	case kv.Register, kv.Expire:
 		b = append(b, op.Kind.String()...)
 		return b, len(b)
 	default:
-		b = e.appendEnd(append(b, "get "...), op.Key, longText)
+		b = e.appendTruncated(append(b, "get "...), op.Key, longLimit)
 		return b, len(b)
 	}
-	return e.appendValue(b, op.Value, shortText), len(b)
+	return e.appendValue(b, op.Value, shortLimit), len(b)
 }
 
-// appendValue appends the end of a value, without the space that separates appended values. It
-// appends quotes for an empty value.
+// appendValue appends a truncated value, without the trailing space that separates appended values. An empty value is
+// shown as "".
 func (e Escape) appendValue(b []byte, value string, limit int) []byte {
 	value = strings.TrimRight(value, " ")
 	if value == "" {
 		return append(b, `""`...)
 	}
-	return e.appendEnd(b, value, limit)
+	return e.appendTruncated(b, value, limit)
 }
 
-// appendEnd appends s, or an ellipsis and at most the last limit bytes of a longer s. It keeps the
-// end, because successive values differ there.
-func (e Escape) appendEnd(b []byte, s string, limit int) []byte {
+// appendTruncated appends s, or an ellipsis and at most its last limit bytes if it's too long. It keeps the end because
+// that's where successive values differ.
+func (e Escape) appendTruncated(b []byte, s string, limit int) []byte {
 	if len(s) > limit {
 		from := len(s) - limit
 		for from < len(s) && !utf8.RuneStart(s[from]) {
@@ -95,7 +95,7 @@ func (e Escape) appendEnd(b []byte, s string, limit int) []byte {
 	return append(b, s...)
 }
 
-// SwapResult returns the verb for the result of a compare-and-swap.
+// SwapResult describes a compare-and-swap's result: "succeeded" or "failed".
 func SwapResult(swapped bool) string {
 	if swapped {
 		return "succeeded"

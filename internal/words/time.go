@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Clock formats the time since the start of a run as the timeline does, in at most seven characters: "0.51 s", "12:30", "3:02 h".
-// It rounds down. The checkers use it too, so that a reader finds the times of a violation on the timeline.
+// Clock formats a time as the timeline does, rounded down and in at most seven characters: "0.51 s", "12:30", "3:02 h".
+// The checkers use it too, so that users can find a violation's times on the timeline.
 func Clock(d time.Duration) string {
 	switch {
 	case d < time.Minute:
@@ -19,7 +19,7 @@ func Clock(d time.Duration) string {
 	return fmt.Sprintf("%d h", d/time.Hour)
 }
 
-// InSeconds formats a duration that isn't negative, rounded to the nearest millisecond: "1.250 s".
+// InSeconds formats a non-negative duration, rounded to the nearest millisecond: "1.250 s".
 func InSeconds(d time.Duration) string {
 	ms := d.Round(time.Millisecond).Milliseconds()
 	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)

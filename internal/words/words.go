@@ -1,4 +1,4 @@
-// Package words formats names, lists, plurals and times for the messages that users read.
+// Package words formats names, lists, plurals and times for user-facing messages.
 package words
 
 import (
@@ -11,12 +11,12 @@ import (
 	"raftarium/raft"
 )
 
-// Integer is a type of numbers in messages.
+// Integer lists the integer types that this package formats.
 type Integer interface {
 	~int | ~int32 | ~int64 | ~uint8 | ~uint16 | ~uint32 | ~uint64
 }
 
-// Digits formats a number. It is faster than package fmt.
+// Digits formats n in decimal, faster than package fmt would.
 func Digits[N Integer](n N) string {
 	if n < 0 {
 		return strconv.FormatInt(int64(n), 10)
@@ -24,7 +24,7 @@ func Digits[N Integer](n N) string {
 	return strconv.FormatUint(uint64(n), 10)
 }
 
-// Name returns a server's name in a sentence: "S1".
+// Name returns a server's display name: "S1".
 func Name(id raft.ID) string {
 	if id == raft.None {
 		return Upper(id)
@@ -35,13 +35,13 @@ func Name(id raft.ID) string {
 	return "S" + Digits(id)
 }
 
-// serverNames has the usual names by ID, because the narration of each commit needs several.
+// serverNames caches the common names, because narrating each commit needs several.
 var serverNames = [...]string{1: "S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"}
 
-// Client returns a client's name in a sentence: "C1".
+// Client returns a client's display name: "C1".
 func Client(id kv.ClientID) string { return "C" + Digits(id) }
 
-// Upper returns the name of a server, a client or an endpoint in a sentence: "C1".
+// Upper returns the display name of a server, client or endpoint: "C1".
 func Upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
 
 // Names lists servers: "S1, S2 and S3".
@@ -53,7 +53,7 @@ func Names(ids []raft.ID) string {
 	return List(list)
 }
 
-// Set lists a set of servers, in which bit 0 stands for S1.
+// Set lists the servers in a bitmask, where bit 0 is S1.
 func Set(set uint32) string {
 	var ids []raft.ID
 	for ; set != 0; set &= set - 1 {
@@ -65,7 +65,7 @@ func Set(set uint32) string {
 // List joins items: "a, b and c".
 func List(items []string) string { return Join(items, "and") }
 
-// Join is List with another conjunction: "a, b or c".
+// Join is like List, with a custom conjunction: "a, b or c".
 func Join(items []string, conjunction string) string {
 	if n := len(items); n > 1 {
 		return strings.Join(items[:n-1], ", ") + " " + conjunction + " " + items[n-1]

@@ -1,9 +1,8 @@
-// Package followup adds client operations to a finished puzzle. They show a consequence that its moves leave open:
-// two leaders of one term commit different writes, an entry of a leader's own term protects an older one, and
-// a read on real Raft returns the write that the flaw has lost.
+// Package followup extends a solved puzzle with client operations that demonstrate its consequences. In [TwoLeaders],
+// two leaders in the same term commit different writes. In [OwnTerm], an entry from the leader's own term protects an
+// older one. In [Read], real Raft returns the write that the flawed Raft lost.
 //
-// The operations run in a session of their own. They are no part of the attempt, so they change neither its result
-// nor its number of moves.
+// The operations run in a separate session, so they don't affect the attempt's result or move count.
 package followup
 
 import (
@@ -19,14 +18,14 @@ import (
 	"raftarium/raft"
 )
 
-// Run is the run of a puzzle's moves with the added ones.
+// Run is a replay of the player's moves with follow-up moves added.
 type Run struct {
-	// EndsReplay means that the added turns complete a replay on real Raft. The run then shows at once, and
-	// has no label, title or text.
+	// EndsReplay means that the added turns complete a replay on real Raft. Such a run is shown immediately, and has no
+	// label, title or text.
 	EndsReplay bool
 
-	Label       string // of the button that shows the run
-	Title, Text string // state its result
+	Label       string // label for the button that shows the run
+	Title, Text string // describe the result
 
 	Turns []Turn
 	View  cluster.View // after the last turn
@@ -35,13 +34,13 @@ type Run struct {
 // Turn is a move with its effect.
 type Turn struct {
 	Name, Effect string
-	Added        bool // the player has not made this move
+	Added        bool // a follow-up rather than the player's move
 }
 
-// TwoLeaders plays the winning moves of a puzzle, and then lets a client write at each of two leaders of one
-// term. It returns nil unless both commit their write at the same index.
+// TwoLeaders replays a puzzle's winning moves, then sends a write to each of two leaders in the same term. It returns
+// nil unless both commit at the same index.
 func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
-	r := start(code, task, false)
+	r := newRunner(code, task, false)
 	r.replay(moves)
 	first, second, found := leadersOfOneTerm(r.view())
 	if !found {
@@ -49,7 +48,7 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 	}
 
 	index := r.write(first, "cat")
-	r.cutOff(first) // the second leader then reaches the server that voted for both
+	r.cutOff(first) // so that the second leader can reach the server that voted for both
 	if other := r.write(second, "dog"); index == 0 || other != index {
 		return nil
 	}
@@ -62,12 +61,12 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 	})
 }
 
-// leadersOfOneTerm returns two servers that lead the same term. The first one reaches a majority.
+// leadersOfOneTerm returns two servers that lead the same term. The first can reach a majority.
 func leadersOfOneTerm(v *cluster.View) (first, second raft.ID, found bool) {
 	for i := range v.Servers {
 		for k := range v.Servers {
 			a, b := &v.Servers[i], &v.Servers[k]
-			if i != k && leads(a) && leads(b) && a.Raft.Term == b.Raft.Term && a.Quorum {
+			if i != k && isLeader(a) && isLeader(b) && a.Raft.Term == b.Raft.Term && a.Quorum {
 				return a.ID, b.ID, true
 			}
 		}
@@ -75,20 +74,19 @@ func leadersOfOneTerm(v *cluster.View) (first, second raft.ID, found bool) {
 	return raft.None, raft.None, false
 }
 
-// currentTermCommit is the rule by which a leader does not count the copies of an old entry (section 5.4.2).
+// currentTermCommit is the rule that a leader never commits an old entry by counting replicas (§5.4.2).
 const currentTermCommit = "current-term-commit"
 
-// OwnTerm plays the winning moves of a puzzle on real Raft. After the move in which the rule acts, it lets a
-// client write at the leader that does not commit an old entry. It returns nil if the puzzle is about another
-// rule, or if the write does not commit.
+// OwnTerm replays a puzzle's winning moves on real Raft. After the decisive move, it sends a write to the leader that
+// declined to commit an old entry. It returns nil if the puzzle is about a different rule, or the write doesn't commit.
 func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.Moment) *Run {
 	if m == nil || !slices.Contains(task.Rules, currentTermCommit) {
 		return nil
 	}
-	r := start(code, task, true)
+	r := newRunner(code, task, true)
 	r.replay(moves[:m.Move+1])
 	leader := r.view().Server(m.Server)
-	if leader == nil || !leads(leader) || leader.Raft.Commit == leader.Raft.Last() {
+	if leader == nil || !isLeader(leader) || leader.Raft.Commit == leader.Raft.Last() {
 		return nil
 	}
 	old := leader.Raft.Entry(leader.Raft.Last())
@@ -105,10 +103,10 @@ func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.M
 	})
 }
 
-// Read plays the winning moves of a puzzle on real Raft. If the last one is a read that is not possible there,
-// because its server does not lead, the client reads at a real leader instead. Otherwise Read returns nil.
+// Read replays a puzzle's winning moves on real Raft. If the last move is a read that is now impossible because its
+// server isn't leader, the client reads from an actual leader instead. Otherwise Read returns nil.
 func Read(code cluster.Code, task *lecture.Task, moves []string) *Run {
-	flawed := start(code, task, false)
+	flawed := newRunner(code, task, false)
 	flawed.replay(moves)
 	if len(moves) == 0 || len(flawed.played) < len(moves) {
 		return nil
@@ -119,7 +117,7 @@ func Read(code cluster.Code, task *lecture.Task, moves []string) *Run {
 		return nil
 	}
 
-	r := start(code, task, true)
+	r := newRunner(code, task, true)
 	r.replay(moves)
 	if slices.Contains(r.played, last) {
 		return nil
@@ -132,18 +130,18 @@ func Read(code cluster.Code, task *lecture.Task, moves []string) *Run {
 	return r.finish(Run{EndsReplay: true})
 }
 
-func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
+func isLeader(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 
 // runner plays the turns of a Run. After an error, it does nothing, and its view is empty.
 type runner struct {
 	task    *lecture.Task
 	session *cluster.Session
 	err     error
-	played  []*lecture.Move // those of the player
+	played  []*lecture.Move // the player's moves so far
 	turns   []Turn
 }
 
-func start(code cluster.Code, task *lecture.Task, real bool) *runner {
+func newRunner(code cluster.Code, task *lecture.Task, real bool) *runner {
 	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real)
 	return &runner{task: task, session: s, err: err}
 }
@@ -166,7 +164,7 @@ func (r *runner) play(m *lecture.Move, added bool) {
 	r.turns = append(r.turns, turn)
 }
 
-// replay plays moves of the player, and skips those that are not possible.
+// replay plays the named moves, skipping any that aren't possible.
 func (r *runner) replay(names []string) {
 	for _, name := range names {
 		if r.err != nil {
@@ -182,7 +180,7 @@ func (r *runner) replay(names []string) {
 	}
 }
 
-// write lets a new client put a value at a leader. It returns the index of the entry, or 0 if the client gets no OK.
+// write has a new client send a Put to leader. It returns the entry's index, or 0 if the Put doesn't succeed.
 func (r *runner) write(leader raft.ID, value string) raft.Index {
 	clients := len(r.view().Clients) + 1
 	put := script.Do{Client: kv.ClientID(clients), Via: leader, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
@@ -193,23 +191,23 @@ func (r *runner) write(leader raft.ID, value string) raft.Index {
 
 	v := r.view()
 	c, s := v.Client(put.Client), v.Server(leader)
-	if c == nil || c.Busy || c.GaveUp || !leads(s) || s.Raft.Commit < s.Raft.Last() {
+	if c == nil || c.Busy || c.GaveUp || !isLeader(s) || s.Raft.Commit < s.Raft.Last() {
 		return 0
 	}
 	return s.Raft.Last()
 }
 
-// elect returns a leader that reaches a majority, or None. Without one, it lets the server with the best log
-// time out. That may need a second timeout, because the first one only tells it the newest term.
+// elect returns a leader that can reach a majority, or None. If necessary, it times out the connected server with the
+// most up-to-date log. That can take two timeouts, because the first may only teach it the latest term.
 func (r *runner) elect() raft.ID {
-	const mostTimeouts = 2
+	const maxTimeouts = 2
 	for timeouts := 0; ; timeouts++ {
 		v := r.view()
 		if l := v.Leader(); l != nil && l.Quorum {
 			return l.ID
 		}
 		connected := slices.DeleteFunc(v.Servers, func(s cluster.ServerView) bool { return !s.Quorum })
-		if len(connected) == 0 || timeouts == mostTimeouts {
+		if len(connected) == 0 || timeouts == maxTimeouts {
 			return raft.None
 		}
 		id := slices.MaxFunc(connected, compareLogs).ID
@@ -218,7 +216,7 @@ func (r *runner) elect() raft.ID {
 	}
 }
 
-// compareLogs orders servers by their last entries, as a voter does (section 5.4.1).
+// compareLogs orders servers by their last entries, as a voter does (§5.4.1).
 func compareLogs(a, b cluster.ServerView) int {
 	lastTerm := func(s *raft.Status) raft.Term {
 		if e := s.Entry(s.Last()); e != nil {
@@ -229,13 +227,13 @@ func compareLogs(a, b cluster.ServerView) int {
 	return cmp.Or(cmp.Compare(lastTerm(&a.Raft), lastTerm(&b.Raft)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
-// cutOff is the standard move of that name.
+// cutOff plays the standard "Cut off" move.
 func (r *runner) cutOff(id raft.ID) {
 	isolate := script.Isolate{Servers: script.Target{IDs: []raft.ID{id}}}
 	r.play(&lecture.Move{Name: "Cut off " + words.Name(id), Actions: []script.Action{script.Heal{}, isolate}}, true)
 }
 
-// finish adds the turns and the last view to a run. It returns nil after an error.
+// finish fills in run's turns and final view. It returns nil if there was an error.
 func (r *runner) finish(run Run) *Run {
 	if r.err != nil {
 		return nil

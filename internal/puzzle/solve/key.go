@@ -13,37 +13,37 @@ import (
 	"raftarium/raft"
 )
 
-// key is equal for two positions from which the same moves have the same results, apart from the
-// random draws of later messages and timers.
+// key is a hash that identifies equivalent positions, in which the same moves have the same results, apart from
+// randomness in later messages and timers.
 type key [16]byte
 
-// keyMaker computes keys, and reuses its memory.
-type keyMaker struct {
+// hasher computes keys, reusing its buffers.
+type hasher struct {
 	view cluster.View
-	text []byte
+	buf  []byte
 }
 
-// keyOf returns the key of a position whose next moves take at most horizon.
-func (k *keyMaker) keyOf(p Position, horizon time.Duration) key {
-	p.View(&k.view)
+// keyOf returns p's key. horizon is the longest that the remaining moves can take.
+func (h *hasher) keyOf(p Position, horizon time.Duration) key {
+	p.View(&h.view)
 
-	// The world encodes all machines, disks, messages, pauses and cuts, but no times and no checkers.
-	b := p.AppendState(k.text[:0])
-	b = appendTimes(b, &k.view, horizon)
-	b = appendResults(b, &k.view)
-	b = appendVerdict(b, p, &k.view)
+	// AppendState covers machines, disks, messages, pauses and cuts, but not timing or checker state.
+	b := p.AppendState(h.buf[:0])
+	b = appendTimes(b, &h.view, horizon)
+	b = appendResults(b, &h.view)
+	b = appendVerdict(b, p, &h.view)
 	b = fmt.Appendln(b, p.history, p.DeadEnd)
 	for _, m := range p.Offered() {
 		b = append(append(b, m.Name...), '\n')
 	}
 
-	k.text = b
+	h.buf = b
 	sum := sha256.Sum256(b)
 	return key(sum[:len(key{})])
 }
 
-// appendTimes encodes the speeds, and the waits until the next events. It omits the wait of a timer
-// beyond the horizon, such as an election timeout of an hour.
+// appendTimes encodes clock, disk and network speeds, and the delay until each pending event. Timers beyond the
+// horizon, such as a one-hour election timeout, are treated as equal.
 func appendTimes(b []byte, v *cluster.View, horizon time.Duration) []byte {
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -62,11 +62,11 @@ func appendTimes(b []byte, v *cluster.View, horizon time.Duration) []byte {
 	}
 
 	network := v.Network
-	network.Cuts = nil // they have the time of the cut
+	network.Cuts = nil // these contain absolute times
 	return fmt.Appendln(b, network)
 }
 
-// appendResults encodes the last result of each client.
+// appendResults encodes each client's latest result.
 func appendResults(b []byte, v *cluster.View) []byte {
 	for i := range v.Clients {
 		c := &v.Clients[i]
@@ -75,7 +75,7 @@ func appendResults(b []byte, v *cluster.View) []byte {
 	return b
 }
 
-// appendVerdict encodes the memory of the checkers: committed entries, leaders and violated properties.
+// appendVerdict encodes the checkers' state: committed entries, leaders and violated properties.
 func appendVerdict(b []byte, p Position, v *cluster.View) []byte {
 	judge := p.Judge()
 	for index := raft.Index(1); index <= v.Stats.Committed; index++ {
@@ -90,8 +90,8 @@ func appendVerdict(b []byte, p Position, v *cluster.View) []byte {
 	return fmt.Appendln(b, judge.Leaders(), slices.Compact(violated))
 }
 
-// appendHistory adds an operation to the history of a position, with the results that precede it.
-// Linearizability depends on this order, which the state of the cluster does not show.
+// appendHistory returns p's history extended with an operation and the results that precede it. Linearizability depends
+// on this ordering, which the cluster's state doesn't capture.
 func (p Position) appendHistory(operation *lecture.Move) []byte {
 	var v cluster.View
 	p.View(&v)

@@ -1,6 +1,7 @@
-// Package solve searches the moves of a task in turns.
+// Package solve explores the possible moves in a turn-based task. [Start] returns the initial [Position], and [Search]
+// visits those reachable from it.
 //
-// `raftarium run --solve` and the tests of the shipped lessons and puzzles use the same search.
+// It's used by `raftarium run --solve`, and to test the built-in lessons and puzzles.
 package solve
 
 import (
@@ -12,38 +13,38 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// Position is the state of a task after some moves. Its fields are read-only.
+// Position is a task's state after some moves. Its fields are read-only.
 type Position struct {
 	*cluster.Session
 	Task   *lecture.Task
 	Played []*lecture.Move
 	Won    bool
-	// DeadEnd is the text of the first dead end on the way to this position, or "".
+	// DeadEnd is the text of the first dead end hit so far, or "".
 	DeadEnd string
 
 	history string // see appendHistory
 }
 
-// Start returns the first position of a task, on real Raft if real is set.
+// Start returns a task's initial position, on real Raft if real is set.
 func Start(code cluster.Code, task *lecture.Task, real bool) (Position, error) {
 	s, err := task.Start(code, cluster.Options{Trace: -1}, real)
 	if err != nil {
 		return Position{}, err
 	}
 	p := Position{Session: s, Task: task}
-	p.judge()
+	p.evaluate()
 	return p, nil
 }
 
-// judge looks for a goal, and otherwise for a dead end.
-func (p *Position) judge() {
+// evaluate checks whether a goal or dead end has been reached.
+func (p *Position) evaluate() {
 	p.Won = p.Task.Won(p.Session) != nil
 	if !p.Won && p.DeadEnd == "" {
 		p.DeadEnd = p.Task.DeadEnd(p.Session)
 	}
 }
 
-// Offered returns the possible moves. A win has none.
+// Offered returns the available moves, or none once the task is won.
 func (p Position) Offered() []*lecture.Move {
 	if p.Won {
 		return nil
@@ -61,7 +62,7 @@ func (p Position) After(m *lecture.Move) (Position, error) {
 	if err := p.Task.Play(p.Session, m); err != nil {
 		return p, fmt.Errorf("after the moves %v: %w", p, err)
 	}
-	p.judge()
+	p.evaluate()
 	return p, nil
 }
 
@@ -74,5 +75,5 @@ func (p Position) Names() []string {
 	return names
 }
 
-// String returns the played moves, as a solution lists them.
+// String formats the moves played as a solution.
 func (p Position) String() string { return strings.Join(p.Names(), ", ") }

@@ -8,45 +8,44 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// ErrLimit ends a search that has done the work of [Search.Limit].
+// ErrLimit is returned when a search reaches [Search.Limit].
 var ErrLimit = errors.New("it reached its limit")
 
-// Search visits the positions after all sequences of moves, the shorter ones first. Of several equal
-// positions it visits all, but continues only from the first.
+// Search is a breadth-first search over move sequences. If several positions are equivalent, it visits them all but
+// only expands the first.
 type Search struct {
-	// Depth is the number of moves in the longest sequences.
+	// Depth is the maximum number of moves.
 	Depth int
 	// Limit ends the search early. A zero field sets no limit.
 	Limit Work
-	// Unmerged continues from equal positions too. It is much slower. It tests the keys, and
-	// a task with a "resend" move needs it, because the keys omit old messages.
+	// Unmerged expands equivalent positions too, which is much slower. It's used to test the keys, and is required for
+	// tasks with a "resend" move, because keys don't cover past messages.
 	Unmerged bool
-	// Visit receives each position, including the first one and each win. An error ends the search.
+	// Visit is called for every position, including the initial one and wins. Returning an error ends the search.
 	Visit func(Position) error
 
-	// Searched is the length up to which all sequences have been visited. Like Done, it is up to date
-	// in each call of Visit, and after Run.
+	// Searched is the depth that has been fully explored. Like Done, it's up to date during Visit and after Run.
 	Searched int
 	Done     Work
 
 	seen map[key]bool
-	keys keyMaker
+	keys hasher
 }
 
-// Work measures a search in counts, so that its result does not depend on the machine.
+// Work measures effort in counts rather than time, so that results don't depend on the computer.
 type Work struct {
 	Positions uint64 // visited
 	Events    uint64 // simulated
 }
 
-// node is a position from which the search continues. It has only the move that leads there, because
-// the sessions of one depth would not fit into memory.
+// node is a position to expand. It stores only the move that leads to it, because a whole level's sessions wouldn't fit
+// in memory.
 type node struct {
 	move     *lecture.Move
 	children []*node
 }
 
-// Run searches from a position. It returns [ErrLimit], the error of Visit or that of a move.
+// Run searches from first. Any error is [ErrLimit], or comes from Visit or a failed move.
 func (s *Search) Run(first Position) error {
 	s.Searched = 0
 	s.Done = Work{}
@@ -56,7 +55,7 @@ func (s *Search) Run(first Position) error {
 	}
 
 	root := new(node)
-	s.continuesFrom(first)
+	s.shouldExpand(first)
 	for s.Searched < s.Depth {
 		if err := s.deepen(first, root, s.Searched); err != nil {
 			return err
@@ -66,11 +65,11 @@ func (s *Search) Run(first Position) error {
 	return nil
 }
 
-// deepen replays the way to all nodes that are so many moves below n, and tries their moves. It drops
-// the branches that have no new position.
+// deepen replays the path to every node the given number of moves below n, and expands it. It prunes branches that
+// yield no new positions.
 func (s *Search) deepen(p Position, n *node, moves int) error {
 	if moves == 0 {
-		return s.tryMoves(p, n)
+		return s.expand(p, n)
 	}
 
 	var alive []*node
@@ -90,8 +89,8 @@ func (s *Search) deepen(p Position, n *node, moves int) error {
 	return nil
 }
 
-// tryMoves visits the position after each move, and makes the new positions children of n.
-func (s *Search) tryMoves(p Position, n *node) error {
+// expand visits the position after each move, and makes the new positions children of n.
+func (s *Search) expand(p Position, n *node) error {
 	isLastMove := s.Searched == s.Depth-1
 	for _, m := range p.Offered() {
 		next, err := s.play(p, m)
@@ -101,7 +100,7 @@ func (s *Search) tryMoves(p Position, n *node) error {
 		if err := s.visit(next); err != nil {
 			return err
 		}
-		if !isLastMove && s.continuesFrom(next) {
+		if !isLastMove && s.shouldExpand(next) {
 			n.children = append(n.children, &node{move: m})
 		}
 	}
@@ -125,8 +124,8 @@ func (s *Search) visit(p Position) error {
 	return s.Visit(p)
 }
 
-// continuesFrom reports whether a position is new and no win, and remembers it.
-func (s *Search) continuesFrom(p Position) bool {
+// shouldExpand reports whether p is new and not a win, and marks it as seen.
+func (s *Search) shouldExpand(p Position) bool {
 	if p.Won || s.Unmerged {
 		return !p.Won
 	}

@@ -3,8 +3,8 @@ package heap
 
 import "runtime"
 
-// Allocated returns the bytes that f allocates. The runtime's own allocations count too, but they do
-// not repeat, so a result above limit is measured up to five times.
+// Allocated returns how many bytes f allocates. One-off runtime allocations can inflate the count, so it measures up to
+// five times while the result exceeds limit.
 func Allocated(limit uint64, f func()) (used uint64) {
 	for range 5 {
 		var before, after runtime.MemStats

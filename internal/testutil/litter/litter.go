@@ -1,5 +1,5 @@
-// Package litter tests code that reuses a value and overwrites it field by field. Such code keeps old
-// data as soon as the type gets a further field.
+// Package litter fills values with junk, to test code that reuses them by overwriting each field. Such code leaks stale
+// data when someone adds a field.
 package litter
 
 import (
@@ -7,11 +7,11 @@ import (
 	"reflect"
 )
 
-// length is the length of each littered slice. It exceeds that of the lists in a small cluster.
-const length = 7
+// sliceLength is longer than the lists in a small cluster.
+const sliceLength = 7
 
-// Fill sets every exported field of *p, at all depths, to a value that is not zero. A pointer gets a new
-// zero value, and an interface stays as it is.
+// Fill recursively sets the exported fields of *p to non-zero values. Pointers get a new zero value, and interfaces,
+// maps and floats are left alone.
 func Fill(p any) { fill(reflect.ValueOf(p).Elem()) }
 
 func fill(v reflect.Value) {
@@ -22,8 +22,8 @@ func fill(v reflect.Value) {
 		}
 	case !v.CanSet():
 	case v.Kind() == reflect.Slice:
-		v.Set(reflect.MakeSlice(v.Type(), length, length))
-		for i := range length {
+		v.Set(reflect.MakeSlice(v.Type(), sliceLength, sliceLength))
+		for i := range sliceLength {
 			fill(v.Index(i))
 		}
 	case v.Kind() == reflect.Array:
@@ -43,7 +43,7 @@ func fill(v reflect.Value) {
 	}
 }
 
-// Differences returns the paths of the exported fields in which two values of one type differ, such as
+// Differences returns the paths of the exported fields in which two values of the same type differ, such as
 // ".Servers[0].Up". An empty slice equals nil.
 func Differences(got, want any) []string {
 	return differences("", reflect.ValueOf(got), reflect.ValueOf(want))

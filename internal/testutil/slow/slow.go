@@ -14,14 +14,14 @@ import (
 	"testing"
 )
 
-// Variable is the environment variable that adds the slow tests when its value is 1.
+// Variable is the environment variable that enables slow tests when set to 1.
 const Variable = "RAFTARIUM_SLOW"
 
-// tagged is true in a build with the tag "slow". A file with that build constraint could set it too. But
-// almost every test imports this package, so Go would compile and vet all tests again for the tag.
+// tagged is true if the "slow" build tag is set. We avoid using a build constraint for this because almost every test
+// imports this package, so the tag would make Go recompile and vet them all.
 var tagged = hasBuildTag("slow")
 
-// hasBuildTag reports whether the running program was built with a tag.
+// hasBuildTag reports whether the running program was built with tag.
 func hasBuildTag(tag string) bool {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
@@ -35,11 +35,11 @@ func hasBuildTag(tag string) bool {
 	return false
 }
 
-// On reports whether the slow tests run.
+// On reports whether slow tests are enabled.
 func On() bool { return tagged || os.Getenv(Variable) == "1" }
 
-// Test skips the test unless the slow tests run. The reason completes the sentence
-// "This test ...", for example "builds nine programs".
+// Test skips the test unless slow tests are enabled. The reason completes the sentence "This test ...", for example
+// "builds nine programs".
 func Test(t testing.TB, reason string) {
 	t.Helper()
 	if !On() {
@@ -47,7 +47,7 @@ func Test(t testing.TB, reason string) {
 	}
 }
 
-// Count returns the number of repetitions in a test: few, or all if the slow tests run.
+// Count picks a repetition count: all if slow tests are enabled, and few otherwise.
 func Count(few, all int) int {
 	if On() {
 		return all
@@ -55,9 +55,9 @@ func Count(few, all int) int {
 	return few
 }
 
-// OneIn samples a list of repetitions, such as sizes of the window or the scenarios of the library. It
-// returns all of them with their indices if the slow tests run, and otherwise one in n, beginning with
-// the first. Do not use it for a table of cases: each row has its own reason, and must always run.
+// OneIn samples a list of repetitions, such as window sizes or library scenarios. It yields every nth element and its
+// index, starting with the first, or all of them if slow tests are enabled. Don't use it for table-driven tests, where
+// each row exists for a reason and must always run.
 func OneIn[T any](n int, repetitions []T) iter.Seq2[int, T] {
 	return func(yield func(int, T) bool) {
 		for i := 0; i < len(repetitions); i += Count(n, 1) {
@@ -68,9 +68,8 @@ func OneIn[T any](n int, repetitions []T) iter.Seq2[int, T] {
 	}
 }
 
-// Main runs the tests of a package that makes much garbage, and ends the process. It collects the garbage
-// rarely, which saves up to half of the time. The slow tests keep more data, so their heap may grow less.
-// GOGC in the environment has priority.
+// Main is a TestMain for allocation-heavy packages. It collects garbage less often, which saves up to half the time.
+// Slow tests retain more data, so they get a lower GC percentage. Setting GOGC overrides this.
 func Main(m *testing.M) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(Count(800, 400))

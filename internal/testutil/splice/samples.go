@@ -28,15 +28,15 @@ func Files(t *testing.T, patterns ...string) (texts []string) {
 	return texts
 }
 
-// Literals returns those strings in Go files that a parser accepts. The tests of a parser have a sample of each
-// notation that it reads, so a new notation is spliced as soon as it has a test.
+// Literals returns the string literals in the matching Go files that parse accepts. A parser's tests contain a sample
+// of every notation, so new notations get spliced as soon as they have a test.
 func Literals(t *testing.T, parse func(text string) error, patterns ...string) (texts []string) {
 	t.Helper()
 	for _, source := range Files(t, patterns...) {
 		var s scanner.Scanner
 		s.Init(token.NewFileSet().AddFile("", -1, len(source)), []byte(source), nil, 0)
 		for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
-			text, _ := strconv.Unquote(literal) // it is empty for other tokens
+			text, _ := strconv.Unquote(literal) // empty for other tokens
 			if len(text) > 1 && accepts(t, parse, text) {
 				texts = append(texts, text)
 			}

@@ -1,7 +1,7 @@
-// Package splice tests a parser with mistyped texts, which it makes from the words and lines of real ones.
+// Package splice tests parsers with mangled input, made by splicing together words and lines from real samples.
 //
-// A fuzzer changes bytes, so most of its inputs fail at the first unknown word. A spliced text has known words in
-// the wrong places, and so it reaches the later steps of a parser.
+// A fuzzer mutates bytes, so most of its inputs fail at the first unknown word. Spliced input has valid words in the
+// wrong places, so it reaches deeper into the parser.
 package splice
 
 import (
@@ -19,8 +19,8 @@ import (
 
 var inputs = flag.Int("splices", 0, "the number of spliced inputs for each parser")
 
-// Test calls parse with spliced texts, which depend only on the samples. parse returns an error if it refuses a
-// text. The test fails at a panic or an empty error, and also unless some texts are accepted and some refused.
+// Test calls parse with inputs spliced deterministically from samples. parse should return an error for input that it
+// rejects. The test fails on a panic or an empty error message, or if the inputs are all accepted or all rejected.
 func Test(t *testing.T, samples []string, parse func(text string) error) {
 	t.Helper()
 	count := cmp.Or(*inputs, slow.Count(1000, 10_000))
@@ -51,17 +51,17 @@ func accepts(t *testing.T, parse func(string) error, text string) bool {
 	return err == nil
 }
 
-// wordPattern matches a quoted text, a word or a sign, each with the blanks before it.
+// wordPattern matches a quoted string, word or symbol, with its leading whitespace.
 var wordPattern = regexp.MustCompile(`[ \t]*("[^"]*"|[\pL\pN]+(?:[.-][\pL\pN]+)*|.)`)
 
-// oddWords are values at the limits, which real texts rarely have.
-var oddWords = []string{" 0", " -1", " 0s", " 99", " 9223372036854775807", " s0", " s25", " c0", " c100", ` ""`, `"`, "\t", "\r", "İ", "\xff"}
+// edgeCases are boundary values that rarely appear in real input.
+var edgeCases = []string{" 0", " -1", " 0s", " 99", " 9223372036854775807", " s0", " s25", " c0", " c100", ` ""`, `"`, "\t", "\r", "İ", "\xff"}
 
-// splicer has the material for new texts.
+// splicer generates inputs from samples.
 type splicer struct {
 	random  *rand.Rand
 	samples [][]string          // the lines of each sample
-	words   map[string][]string // of each line in the samples
+	words   map[string][]string // each sample line, split into words
 }
 
 func newSplicer(samples []string) *splicer {
@@ -76,7 +76,7 @@ func newSplicer(samples []string) *splicer {
 	return s
 }
 
-// text returns a sample with one to three mistakes.
+// text returns a sample with one to three mutations.
 func (s *splicer) text() string {
 	sample := pick(s.random, s.samples)
 	lines := slices.Clone(sample)
@@ -92,7 +92,7 @@ func (s *splicer) text() string {
 
 		words := s.words[pick(s.random, donor)]
 		if s.random.IntN(8) == 0 {
-			words = []string{pick(s.random, oddWords)}
+			words = []string{pick(s.random, edgeCases)}
 		}
 		i := s.random.IntN(len(lines))
 		lines[i] = strings.Join(replacePart(s.random, s.wordsOf(lines[i]), words), "")
@@ -107,15 +107,15 @@ func (s *splicer) wordsOf(line string) []string {
 	return wordPattern.FindAllString(line, -1)
 }
 
-// replacePart returns a copy of list, in which a random part of donor replaces a random part. Either part may be
-// empty, so it also inserts and deletes.
+// replacePart returns a copy of list with a random range replaced by a random range of donor. Either may be empty, so
+// this also inserts and deletes.
 func replacePart(random *rand.Rand, list, donor []string) []string {
 	from, to := randomPart(random, len(list))
 	donorFrom, donorTo := randomPart(random, len(donor))
 	return slices.Concat(list[:from], donor[donorFrom:donorTo], list[to:])
 }
 
-// randomPart returns the bounds of a part of a list. Most parts are short, and some reach to the end.
+// randomPart picks a range within a list. Most are short, but some extend to the end.
 func randomPart(random *rand.Rand, length int) (from, to int) {
 	from = random.IntN(length + 1)
 	size := pick(random, []int{0, 0, 1, 1, 1, 2, 3, length})

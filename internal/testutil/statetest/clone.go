@@ -7,31 +7,31 @@ import (
 	"testing"
 )
 
-// Sharing lists the exceptions of [CheckClone].
+// Sharing lists the exceptions for [CheckClone].
 type Sharing struct {
 	// Immutable fields may share their memory, because neither side writes to it.
 	Immutable Reasons
-	// AppendOnly lists may share their elements. The clone must have no spare capacity, so that its
-	// next append moves the list.
+	// AppendOnly slices may share their elements. The clone must have no spare capacity, so that its next append
+	// reallocates.
 	AppendOnly Reasons
-	// Rebuilt fields may have another value in the clone. They must not share memory either.
+	// Rebuilt fields may differ in the clone, but still must not share memory.
 	Rebuilt Reasons
 }
 
-// CheckClone checks that each field of a clone equals that of its original, and shares no memory with it.
+// CheckClone checks that clone is a deep copy of original: every field is equal, and no memory is shared.
 func CheckClone[T any](t testing.TB, original, clone *T, sharing Sharing) {
 	t.Helper()
 	c := comparison{
 		immutable:  newExceptions(sharing.Immutable),
 		appendOnly: newExceptions(sharing.AppendOnly),
 		rebuilt:    newExceptions(sharing.Rebuilt),
-		faults:     map[string]string{},
-		entered:    map[target]bool{},
+		problems:   map[string]string{},
+		visiting:   map[target]bool{},
 	}
-	c.compare(reflect.ValueOf(original).Elem(), reflect.ValueOf(clone).Elem(), place{}, false)
+	c.compare(reflect.ValueOf(original).Elem(), reflect.ValueOf(clone).Elem(), location{}, false)
 
-	for _, path := range slices.Sorted(maps.Keys(c.faults)) {
-		t.Errorf("in the clone, %s %s", path, c.faults[path])
+	for _, path := range slices.Sorted(maps.Keys(c.problems)) {
+		t.Errorf("in the clone, %s %s", path, c.problems[path])
 	}
 	c.immutable.reportUnused(t)
 	c.appendOnly.reportUnused(t)
@@ -41,20 +41,20 @@ func CheckClone[T any](t testing.TB, original, clone *T, sharing Sharing) {
 // comparison is the state of CheckClone.
 type comparison struct {
 	immutable, appendOnly, rebuilt exceptions
-	faults                         map[string]string // by path
-	entered                        map[target]bool   // the pointers on the way to the present part
+	problems                       map[string]string // messages, keyed by path
+	visiting                       map[target]bool   // pointers on the current path, for cycle detection
 }
 
-// target is the destination of a pointer. A struct and its first field have the same address.
+// target identifies what a pointer points to. It includes the type because a struct and its first field share an
+// address.
 type target struct {
 	address uintptr
 	of      reflect.Type
 }
 
-// compare compares a part of the original with the same part of the clone. rebuilt means that their
-// values may differ.
-func (c *comparison) compare(original, clone reflect.Value, at place, rebuilt bool) {
-	rebuilt = rebuilt || c.rebuilt.excuse(at.key)
+// compare compares corresponding parts of the original and the clone. If rebuilt is true, their values may differ.
+func (c *comparison) compare(original, clone reflect.Value, at location, rebuilt bool) {
+	rebuilt = rebuilt || c.rebuilt.exempt(at.key)
 	if overlap(original, clone) {
 		c.checkShared(clone, at)
 		return
@@ -94,30 +94,29 @@ func (c *comparison) compare(original, clone reflect.Value, at place, rebuilt bo
 		equal = reflect.DeepEqual(original.Interface(), clone.Interface())
 	}
 	if !equal && !rebuilt {
-		c.faults[at.path] = "differs from the original: copy " + at.key
+		c.problems[at.path] = "differs from the original: copy " + at.key
 	}
 }
 
-// comparePointers compares the destinations of two pointers. It stops at a pointer that it has already entered,
-// because a part may point back to its owner.
-func (c *comparison) comparePointers(original, clone reflect.Value, at place, rebuilt bool) {
+// comparePointers compares what two pointers point to. It stops at cycles, since a value may point back to its owner.
+func (c *comparison) comparePointers(original, clone reflect.Value, at location, rebuilt bool) {
 	to := target{original.Pointer(), original.Type()}
-	if c.entered[to] {
+	if c.visiting[to] {
 		return
 	}
-	c.entered[to] = true
+	c.visiting[to] = true
 	c.compare(original.Elem(), clone.Elem(), at, rebuilt)
-	delete(c.entered, to)
+	delete(c.visiting, to)
 }
 
-// checkShared checks a part of the clone that has the memory of the original.
-func (c *comparison) checkShared(clone reflect.Value, at place) {
+// checkShared checks whether part of the clone is allowed to alias the original.
+func (c *comparison) checkShared(clone reflect.Value, at location) {
 	switch {
-	case c.immutable.excuse(at.key):
-	case !c.appendOnly.excuse(at.key):
-		c.faults[at.path] = "shares memory with the original: copy " + at.key + ", or list it as Immutable or AppendOnly"
+	case c.immutable.exempt(at.key):
+	case !c.appendOnly.exempt(at.key):
+		c.problems[at.path] = "shares memory with the original: copy " + at.key + ", or list it as Immutable or AppendOnly"
 	case clone.Cap() > clone.Len():
-		c.faults[at.path] = "shares spare capacity with the original: clip " + at.key
+		c.problems[at.path] = "shares spare capacity with the original: clip " + at.key
 	}
 }
 
@@ -135,7 +134,7 @@ func overlap(a, b reflect.Value) bool {
 	return false
 }
 
-// copyOf returns a shallow copy that has an address.
+// copyOf returns an addressable shallow copy of v.
 func copyOf(v reflect.Value) reflect.Value {
 	c := reflect.New(v.Type()).Elem()
 	c.Set(v)

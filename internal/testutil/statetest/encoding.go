@@ -10,23 +10,23 @@ import (
 	"testing"
 )
 
-// CheckEncoding checks that each field of *v changes the result of appendState, which must encode *v. In
-// a list, one element that does so is enough, because some fields count only for some kinds of elements.
+// CheckEncoding checks that every field of *v affects the result of appendState, which must encode *v. Within a slice,
+// it's enough for a field to matter in one element, because some fields only apply to certain kinds of element.
 //
-// The encoding must also have the length of each list and string. Otherwise two states can have the same
-// bytes, with an element at the end of one list, or at the start of the next. notState names a length that
-// needs no encoding like this: "len(Node.peers)".
+// The encoding must also include the length of each slice and string. Otherwise, moving an element from the end of one
+// slice to the start of the next could give the same bytes. To exempt a length, give notState a key like
+// "len(Node.peers)".
 func CheckEncoding[T any](t testing.TB, v *T, appendState func([]byte) []byte, notState Reasons) {
 	t.Helper()
 	p := probe{
 		appendState: appendState,
 		before:      appendState(nil),
 		notState:    newExceptions(notState),
-		encoded:     map[place]bool{},
+		encoded:     map[location]bool{},
 	}
-	p.visit(reflect.ValueOf(v).Elem(), place{})
+	p.visit(reflect.ValueOf(v).Elem(), location{})
 
-	byPath := func(a, b place) int { return cmp.Compare(a.path, b.path) }
+	byPath := func(a, b location) int { return cmp.Compare(a.path, b.path) }
 	for _, at := range slices.SortedFunc(maps.Keys(p.encoded), byPath) {
 		if !p.encoded[at] {
 			t.Errorf("the encoding lacks %s: append %s, or give the test a reason", at.path, at.key)
@@ -43,11 +43,11 @@ type probe struct {
 	appendState func([]byte) []byte
 	before      []byte // the encoding of the unchanged value
 	notState    exceptions
-	encoded     map[place]bool // false for the places that have not changed the encoding yet
+	encoded     map[location]bool // whether mutating each location has changed the encoding
 }
 
-func (p *probe) visit(v reflect.Value, at place) {
-	if p.notState.excuse(at.key) {
+func (p *probe) visit(v reflect.Value, at location) {
+	if p.notState.exempt(at.key) {
 		return
 	}
 	switch v.Kind() {
@@ -73,20 +73,20 @@ func (p *probe) visit(v reflect.Value, at place) {
 		p.checkValue(v, at, func() { v.SetString(strings.Repeat("b", v.Len())) })
 	case reflect.Bool:
 		p.checkValue(v, at, func() { v.SetBool(!v.Bool()) })
-	default: // a value that is no integer does not change, and so needs a reason
+	default: // non-integers aren't mutated, so they need an exemption
 		p.checkValue(v, at, func() { addTo(v, 1) })
 		p.checkValue(v, at, func() { addTo(v, -1) })
 	}
 }
 
-func (p *probe) checkValue(v reflect.Value, at place, change func()) {
+func (p *probe) checkValue(v reflect.Value, at location, change func()) {
 	p.encoded[at] = p.encoded[at] || !bytes.Equal(p.encodeAfter(v, change), p.before)
 }
 
-// checkLength checks that a further element does more than insert its own bytes into the encoding.
-func (p *probe) checkLength(v reflect.Value, at place, grow func()) {
-	at = place{"the length of " + at.path, "len(" + at.key + ")"}
-	if p.notState.excuse(at.key) {
+// checkLength checks that an extra element does more than insert its own bytes into the encoding.
+func (p *probe) checkLength(v reflect.Value, at location, grow func()) {
+	at = location{"the length of " + at.path, "len(" + at.key + ")"}
+	if p.notState.exempt(at.key) {
 		return
 	}
 	longer := p.encodeAfter(v, grow)
@@ -98,8 +98,8 @@ func (p *probe) checkLength(v reflect.Value, at place, grow func()) {
 	p.encoded[at] = p.encoded[at] || !onlyInserted
 }
 
-// encodeAfter returns the encoding after a change of v, and takes the change back. A change that breaks an
-// invariant may cause a panic, which counts as the same encoding.
+// encodeAfter applies change to v, returns the resulting encoding, and restores v. Breaking an invariant may cause a
+// panic, which counts as leaving the encoding unchanged.
 func (p *probe) encodeAfter(v reflect.Value, change func()) (encoding []byte) {
 	defer v.Set(copyOf(v))
 	defer func() {

@@ -1,8 +1,8 @@
-// Package statetest checks by reflection that the Clone and the AppendState of a type cover all of
-// its fields. Time travel and the search for solutions depend on both methods.
+// Package statetest uses reflection to check that a type's Clone and AppendState methods cover all its fields. Time
+// travel and the puzzle solver depend on both.
 //
-// A test gets a value from [Filled], adjusts the few fields that depend on each other, and passes it
-// to [CheckClone] or [CheckEncoding]. A new field is then covered without a change of the test.
+// A test gets a value from [Filled], adjusts any interdependent fields, and passes it to [CheckClone] or
+// [CheckEncoding]. Fields added later are covered automatically.
 package statetest
 
 import (
@@ -14,21 +14,19 @@ import (
 	"unsafe"
 )
 
-// Reasons lists the fields that a check treats specially, each with its reason. A key names the struct
-// and its field, such as "Entry.Data". "node.histories[]" names the elements of a list. A check fails
-// if it does not need one of the keys.
+// Reasons maps fields that are exempt from a check to the reason why. A key names a struct and field, such as
+// "Entry.Data", or a slice's elements, such as "node.histories[]". Unused keys fail the check.
 type Reasons map[string]string
 
-// Filled returns a value without an empty field. Each number is 1, each flag is true, and each list has
-// two elements and spare capacity. Only interfaces, functions, pointers to the types of other modules,
-// and pointers back to an enclosing struct stay nil.
+// Filled returns a fully populated T. Integers are 1, booleans are true, and slices have two elements and spare
+// capacity. Interfaces, functions, pointers to other modules' types, and pointers back to an enclosing struct stay nil.
 func Filled[T any]() *T {
 	v := new(T)
 	fill(reflect.ValueOf(v).Elem(), nil)
 	return v
 }
 
-// fill fills v, which is a part of structs with the enclosing types.
+// fill populates v. enclosing lists the struct types that contain it.
 func fill(v reflect.Value, enclosing []reflect.Type) {
 	switch v.Kind() {
 	case reflect.Bool:
@@ -63,7 +61,7 @@ func fill(v reflect.Value, enclosing []reflect.Type) {
 	}
 }
 
-// isForeign reports whether a type belongs to another module than this package.
+// isForeign reports whether t is defined outside this module.
 func isForeign(t reflect.Type) bool {
 	module := strings.TrimSuffix(reflect.TypeFor[Reasons]().PkgPath(), "internal/testutil/statetest")
 	return t.PkgPath() != "" && !strings.HasPrefix(t.PkgPath(), module)
@@ -79,27 +77,27 @@ func addTo(v reflect.Value, n int64) {
 	}
 }
 
-// field returns a field of a struct for writing, even if it is not exported.
+// field returns a settable struct field, even if it's unexported.
 func field(v reflect.Value, i int) reflect.Value {
 	f := v.Field(i)
 	return reflect.NewAt(f.Type(), unsafe.Pointer(f.UnsafeAddr())).Elem()
 }
 
-// place is the position of a value within the checked one.
-type place struct {
-	path string // from the checked value, such as ".log.tail.entries[].Data"
-	key  string // in Reasons, such as "Entry.Data"
+// location identifies part of the value being checked.
+type location struct {
+	path string // full path, such as ".log.tail.entries[].Data"
+	key  string // key in Reasons, such as "Entry.Data"
 }
 
-func (p place) field(of reflect.Type, i int) place {
+func (l location) field(of reflect.Type, i int) location {
 	name := "." + of.Field(i).Name
 	withoutArguments, _, _ := strings.Cut(of.Name(), "[")
-	return place{p.path + name, withoutArguments + name}
+	return location{l.path + name, withoutArguments + name}
 }
 
-func (p place) element() place { return place{p.path + "[]", p.key + "[]"} }
+func (l location) element() location { return location{l.path + "[]", l.key + "[]"} }
 
-// exceptions records which of its reasons a check has needed.
+// exceptions tracks which Reasons a check has used.
 type exceptions struct {
 	reasons Reasons
 	used    map[string]bool
@@ -107,8 +105,8 @@ type exceptions struct {
 
 func newExceptions(reasons Reasons) exceptions { return exceptions{reasons, map[string]bool{}} }
 
-// excuse reports whether a key has a reason.
-func (e exceptions) excuse(key string) bool {
+// exempt reports whether key is listed, and marks it as used.
+func (e exceptions) exempt(key string) bool {
 	e.used[key] = true
 	return e.reasons[key] != ""
 }

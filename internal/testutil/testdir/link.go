@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// Link creates name as a symbolic link to target. On Windows, where an ordinary user may not do that,
-// a failure skips the test.
+// Link creates name as a symlink to target. On Windows, where ordinary users may lack permission, a failure skips the
+// test.
 func Link(t testing.TB, target, name string) {
 	t.Helper()
 	err := os.Symlink(target, name)

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// CopyOfProgram puts the running test program into a new folder under the name of another command, and returns
-// its path. On Windows, that is a real copy with the ending .exe. Elsewhere it is a link.
+// CopyOfProgram places the running test binary in a new directory under the given command name, and returns its path.
+// It's a copy with an .exe extension on Windows, and a symlink elsewhere.
 func CopyOfProgram(t testing.TB, name string) string {
 	t.Helper()
 	self, err := os.Executable()

@@ -1,7 +1,7 @@
-// Package testdir provides temporary folders for tests that compile code in them.
+// Package testdir provides temporary directories for tests that compile code.
 //
-// Go reuses a compiled package only at the same path, and t.TempDir has a new path each time. The folders
-// of this package are just as empty, but their paths repeat from test to test and from run to run.
+// Go's build cache only reuses a package at the same path, but t.TempDir returns a new path every time. Our directories
+// also start empty, but reuse their paths across tests and runs.
 package testdir
 
 import (
@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// Make creates an empty folder that only the caller uses, and returns its path. Once the caller has
-// removed the folder, the next call with the same name returns that path again.
+// Make creates an empty directory for the caller's exclusive use. Once the caller removes it, later calls with the same
+// name can reuse its path.
 func Make(name string) (string, error) {
 	for number := 1; ; number++ {
 		dir := filepath.Join(os.TempDir(), fmt.Sprintf("raftarium-test-%s-%d", name, number))
@@ -24,7 +24,7 @@ func Make(name string) (string, error) {
 	}
 }
 
-// For is like Make, and removes the folder at the end of the test.
+// For is like Make, but removes the directory when the test ends.
 func For(t testing.TB, name string) string {
 	t.Helper()
 	dir, err := Make(name)
