@@ -32,7 +32,7 @@ func Generate(number uint64) *Answer {
 		if err != nil {
 			panic(err) // the generator draws only valid diagrams
 		}
-		if a, _ := h.decide(fullBudget); a.Linearizable != want {
+		if h.decide(fullBudget) != want {
 			continue
 		}
 		a := h.Check()

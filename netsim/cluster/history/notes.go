@@ -24,9 +24,9 @@ var otherVerdicts = map[check.Answer]string{
 func (a *Answer) addNotes(limit budget) {
 	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
 	for _, other := range a.alternatives {
-		answer, _ := other.history.decide(limit / 4)
-		if answer.Linearizable != a.Linearizable {
-			add("%s %s. %s", other.difference, otherVerdicts[answer.Linearizable], other.advice)
+		verdict := other.history.decide(limit / 4)
+		if verdict != a.Linearizable {
+			add("%s %s. %s", other.difference, otherVerdicts[verdict], other.advice)
 		}
 	}
 	for _, note := range a.readingNotes {
@@ -37,9 +37,9 @@ func (a *Answer) addNotes(limit budget) {
 		if a.Keys[0] == noKey {
 			subject = "the value starts"
 		}
-		other, _ := h.decide(limit / 4)
+		verdict := h.decide(limit / 4)
 		add("%s empty. If the question assumes another value, add the line %s.%s", subject, joinWords(lines, "and the line", maxOps),
-			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[other.Linearizable])
+			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[verdict])
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.writesUnknown }) {
 		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if any value makes it so. "+

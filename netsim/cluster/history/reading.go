@@ -30,7 +30,7 @@ func (how reading) read(all []string) (*History, error) {
 	if err := completeInitial(h); err != nil {
 		return nil, err
 	}
-	return h, checkInstants(h)
+	return h, nil
 }
 
 func (how reading) try(lines []string) attempt {

@@ -42,13 +42,18 @@ const (
 
 // search is a depth-first search through the orders of the operations on one key, after Wing and Gong.
 type search struct {
-	ops       []Op
-	versioned bool
-	goal      searchGoal
-	budget    *budget
+	// The inputs, which the caller sets before run.
+	history     *History
+	key         string
+	ops         []Op // from History.opsOn
+	goal        searchGoal
+	constraints constraints
+	budget      *budget
 
-	required     opSet   // the operations with a reply, which every linearization contains
-	predecessors []opSet // of each operation: those that returned before it began
+	versioned    bool
+	wanted       *outcome // constraints.wanted with an index in ops, or nil if it is for another key
+	required     opSet    // the operations with a reply, which every linearization contains
+	predecessors []opSet  // of each operation: those that returned before it began
 	// overwrites has for each Get the writes that can set the key to a prefix of its result.
 	overwrites []opSet
 	// unknownValues has the values to try for a Put(x,?), or nil if there is no such Put.
@@ -62,6 +67,13 @@ type search struct {
 	results     [][]string // of each operation with a "?", in all linearizations
 	finalValues []string
 	recorded    map[outcome]bool
+}
+
+// constraints narrow a search beyond what the history states. They refer to operations by their index in History.Ops.
+type constraints struct {
+	edges     []edge
+	wanted    *outcome // an outcome that the order of wantedKey must have, or nil
+	wantedKey string
 }
 
 // move is an operation in an order, with the value that it writes there.
@@ -81,39 +93,42 @@ const finalValue = -1
 // searchKey searches for a linearization of operations on a key. It reports whether the search reached
 // its goal within the budget, from which it subtracts its work.
 func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
-	*remaining -= budget(len(ops) * len(ops) / 8) // for relateOperations
-	if *remaining < 0 {
-		return &search{results: make([][]string, len(ops))}, false
+	s = &search{history: h, key: key, ops: ops, goal: goal, budget: remaining}
+	return s, s.run()
+}
+
+// run performs the search, and reports whether it reached its goal within the budget.
+func (s *search) run() (complete bool) {
+	n := len(s.ops)
+	s.results = make([][]string, n)
+	*s.budget -= budget(n * n / 8) // for relateOperations
+	if *s.budget < 0 {
+		return false
 	}
 
-	s = &search{
-		ops:          ops,
-		versioned:    h.versioned(key),
-		goal:         goal,
-		budget:       remaining,
-		predecessors: make([]opSet, len(ops)),
-		overwrites:   make([]opSet, len(ops)),
-		solvable:     map[node]bool{},
-		results:      make([][]string, len(ops)),
-		recorded:     map[outcome]bool{},
-	}
+	s.versioned = s.history.versioned(s.key)
+	s.solvable = map[node]bool{}
+	s.recorded = map[outcome]bool{}
 	s.relateOperations()
-	if slices.ContainsFunc(ops, func(o Op) bool { return o.writesUnknown }) {
-		s.unknownValues = candidateValues(ops)
-		*remaining -= budget(len(s.unknownValues) * nodeCost)
+	s.applyConstraints()
+	if slices.ContainsFunc(s.ops, func(o Op) bool { return o.writesUnknown }) {
+		s.unknownValues = candidateValues(s.ops)
+		*s.budget -= budget(len(s.unknownValues) * nodeCost)
 	}
 
-	s.visit(node{state: h.initial[key]})
+	s.visit(node{state: s.history.initial[s.key]})
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
 	}
-	reachedGoal := s.found && goal == firstOrder
-	return s, reachedGoal || *remaining >= 0
+	reachedGoal := s.found && s.goal == firstOrder
+	return reachedGoal || *s.budget >= 0
 }
 
 // relateOperations computes required, predecessors and overwrites.
 func (s *search) relateOperations() {
 	n := len(s.ops)
+	s.predecessors = make([]opSet, n)
+	s.overwrites = make([]opSet, n)
 	s.required = setOf(n, func(i int) bool { return !s.ops[i].Pending() })
 	for i := range s.ops {
 		o := &s.ops[i]
@@ -130,6 +145,29 @@ func (s *search) relateOperations() {
 	}
 }
 
+// applyConstraints adds the constraints on this key to predecessors, required and wanted.
+func (s *search) applyConstraints() {
+	position := func(op int) int { return slices.IndexFunc(s.ops, func(o Op) bool { return o.index == op }) }
+	c := s.constraints
+	for _, e := range c.edges {
+		if after := position(e.after); after >= 0 {
+			s.predecessors[after] = s.predecessors[after].with(position(e.before))
+		}
+	}
+
+	if c.wanted == nil || c.wantedKey != s.key {
+		return
+	}
+	s.wanted = new(*c.wanted)
+	if s.wanted.op != finalValue {
+		s.wanted.op = position(s.wanted.op)
+		s.required = s.required.with(s.wanted.op)
+	}
+}
+
+// wantsOutcomeOf reports whether the constraints prescribe the outcome of ops[i], or of finalValue.
+func (s *search) wantsOutcomeOf(i int) bool { return s.wanted != nil && s.wanted.op == i }
+
 // visit reports whether a linearization that begins with a node explains all results.
 func (s *search) visit(n node) (solvable bool) {
 	if known, visited := s.solvable[n]; visited {
@@ -141,6 +179,9 @@ func (s *search) visit(n node) (solvable bool) {
 	}
 
 	solvable = n.linearized.contains(s.required)
+	if solvable && s.wantsOutcomeOf(finalValue) {
+		solvable = n.text(s.versioned) == s.wanted.text
+	}
 	if solvable {
 		if !s.found {
 			s.found = true
@@ -182,15 +223,22 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 		next.version = 0 // no operation sees the version, so equal values are equal states
 	}
 
+	outcomeText := func() string {
+		if o.writesUnknown {
+			return quoteIfNeeded(m.value)
+		}
+		return o.replyText(n.state, reply, s.versioned)
+	}
+	if s.wantsOutcomeOf(i) && outcomeText() != s.wanted.text {
+		return false
+	}
+
 	s.path = append(s.path, m)
 	solvable = s.visit(node{n.linearized.with(i), next})
 	s.path = s.path[:len(s.path)-1]
 
-	if solvable && o.Asked {
-		s.record(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
-	}
-	if solvable && o.writesUnknown {
-		s.record(&s.results[i], outcome{i, quoteIfNeeded(m.value)})
+	if solvable && (o.Asked || o.writesUnknown) {
+		s.record(&s.results[i], outcome{i, outcomeText()})
 	}
 	return solvable
 }
@@ -233,7 +281,7 @@ func (s *search) candidates(n node) []int {
 		}
 		switch {
 		case !o.fits(n.state):
-		case s.needsNoBranch(o):
+		case s.needsNoBranch(o) && !s.wantsOutcomeOf(i):
 			return []int{i}
 		case o.Pending():
 			pending = append(pending, i)
@@ -256,4 +304,22 @@ func (s *search) needsNoBranch(o *Op) bool {
 	}
 	isFailedWrite := o.hasStatedResult() && o.Result != swapped && o.Result != written
 	return isFailedWrite
+}
+
+// steps returns the order that the search has found, with the earliest possible points.
+func (s *search) steps() (steps []Step) {
+	now := s.history.initial[s.key]
+	at := Time(0)
+	for _, m := range s.order {
+		o := s.ops[m.op].withValue(m.value)
+		next, reply := o.apply(now)
+		at = max(at, o.Start)
+		step := Step{Op: o.index, Point: at, Value: next.text(s.versioned)}
+		if !o.hasStatedResult() {
+			step.Result = o.replyText(now, reply, s.versioned)
+		}
+		steps = append(steps, step)
+		now = next
+	}
+	return steps
 }

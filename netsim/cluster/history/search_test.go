@@ -175,10 +175,24 @@ func randomHistory(r *rand.Rand) *plainHistory {
 		}
 		p.ops = append(p.ops, o)
 	}
-	if _, err := Read(p.String()); err != nil && strings.Contains(err.Error(), "begin on another key") {
-		return randomHistory(r)
-	}
 	return p
+}
+
+// listedOutcomes returns an answer's possible results and final values, in the format of enumerate.
+func listedOutcomes(a *Answer) []string {
+	var all []string
+	for _, o := range a.Results {
+		for _, v := range o.Values {
+			all = append(all, fmt.Sprint(o.Op, "=", v))
+		}
+	}
+	for _, o := range a.Finals {
+		for _, v := range o.Values {
+			all = append(all, o.Key+"="+v)
+		}
+	}
+	slices.Sort(all)
+	return all
 }
 
 func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
@@ -190,18 +204,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			t.Helper()
 			t.Fatalf("seed %d: %s\n%v%s", seed, fmt.Sprintf(format, args...), p, said(a))
 		}
-		var got []string
-		for _, o := range a.Results {
-			for _, v := range o.Values {
-				got = append(got, fmt.Sprint(o.Op, "=", v))
-			}
-		}
-		for _, o := range a.Finals {
-			for _, v := range o.Values {
-				got = append(got, o.Key+"="+v)
-			}
-		}
-		if slices.Sort(got); !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) || !slices.Equal(got, want) {
+		if got := listedOutcomes(a); !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) || !slices.Equal(got, want) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++

@@ -42,28 +42,3 @@ func completeInitial(h *History) error {
 	}
 	return nil
 }
-
-// checkInstants refuses two clients that both switch to another key at one instant. Each client's own
-// operations keep their order, while those of the two clients overlap. The four can then form a cycle
-// across two keys, which a search of each key alone does not find:
-//
-//	c1 0 1 get x -> 1    c1 1 2 put y 1
-//	c2 0 1 get y -> 1    c2 1 2 put x 1
-func checkInstants(h *History) error {
-	var switches []*Op
-	for i := range h.Ops {
-		o := &h.Ops[i]
-		switchesKey := slices.ContainsFunc(h.Ops, func(previous Op) bool { return previous.touches(o) && previous.Key != o.Key })
-		if !switchesKey {
-			continue
-		}
-		for _, other := range switches {
-			if other.Start == o.Start && other.Client != o.Client {
-				return fmt.Errorf("line %d: at time %v, both %s and %s get a reply and begin on another key: start one operation later, like %v",
-					o.Line, h.FormatTime(o.Start), other.Client, o.Client, h.FormatTime(o.Start+unit/10))
-			}
-		}
-		switches = append(switches, o)
-	}
-	return nil
-}
