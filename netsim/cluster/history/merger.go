@@ -19,7 +19,7 @@ import (
 type merger struct {
 	history   *History
 	remaining budget
-	stuckAt   Time // the time of the latest cycle
+	stuckAt   Time // the latest time at which a merge stopped
 }
 
 // edge requires one operation to take effect before another on the same key. Both are indexes in History.Ops.
@@ -35,7 +35,7 @@ func (m *merger) merge(steps []Step, c constraints) (merged []Step, ok bool) {
 	for rest := merged; len(rest) > 0; rest = rest[1:] {
 		tied := sort.Search(len(rest), func(i int) bool { return rest[i].Point > rest[0].Point })
 		next, repairs := m.nextStep(rest[:tied])
-		if repairs != nil {
+		if repairs != nil || m.remaining < 0 {
 			m.stuckAt = max(m.stuckAt, rest[0].Point)
 			return m.tryRepairs(merged, c, repairs)
 		}
@@ -55,7 +55,7 @@ func (m *merger) nextStep(tied []Step) (head int, repairs []edge) {
 	ops := m.history.Ops
 	var visited []int
 	for !slices.Contains(visited, head) {
-		m.remaining -= budget(len(tied))
+		m.remaining -= budget(1 + len(tied)/8) // the same rate as for relateOperations
 		visited = append(visited, head)
 		awaited := slices.IndexFunc(tied, func(s Step) bool { return ops[s.Op].precedes(&ops[tied[head].Op]) })
 		if awaited < 0 {

@@ -152,7 +152,7 @@ func recording(r *rand.Rand, maxDelay int) *plainHistory {
 
 func TestRecordingsInMillisecondsGetTheirVerdict(t *testing.T) {
 	for seed := range uint64(slow.Count(8, 100)) {
-		maxDelay := []int{1000, 2000, 4000, 10_000}[seed%4]
+		maxDelay := []int{300, 1000, 3000, 10_000}[seed%4]
 		p := recording(rand.New(rand.NewPCG(seed, 47)), maxDelay)
 		a := answer(t, p.String())
 		if a.Linearizable != check.Yes || p.valid(orderOf(a)) == nil {

@@ -2,10 +2,10 @@ package history
 
 // spreadPoints moves the points to distinct, round times, so that a picture shows their order. Each step leaves
 // room for the later ones: if two operations last from 0 to 6, their points 2 and 4 divide that time in three.
-func spreadPoints(steps []Step, ops []Op) {
+func spreadPoints(steps []Step, ops []Op, timeUnit Time) {
 	historyEnd := Time(0) // the deadline of operations without a reply
 	for _, o := range ops {
-		historyEnd = max(historyEnd, o.Start+unit)
+		historyEnd = max(historyEnd, o.Start+timeUnit)
 		if !o.Pending() {
 			historyEnd = max(historyEnd, o.End)
 		}
@@ -20,14 +20,14 @@ func spreadPoints(steps []Step, ops []Op) {
 			pointsToFit := Time(k + 1)
 			maxDelay = min(maxDelay, (deadline-earliest)/(pointsToFit+1))
 		}
-		steps[i].Point = roundestTime(earliest, earliest+maxDelay)
+		steps[i].Point = roundestTime(earliest, earliest+maxDelay, timeUnit)
 		previous = steps[i].Point
 	}
 }
 
 // roundestTime returns the last whole number in (from, to], or else the last tenth, and so on, or else from.
-func roundestTime(from, to Time) Time {
-	for precision := unit; precision > 0; precision /= 10 {
+func roundestTime(from, to, timeUnit Time) Time {
+	for precision := timeUnit; precision > 0; precision /= 10 {
 		if rounded := to / precision * precision; rounded > from {
 			return rounded
 		}

@@ -99,6 +99,10 @@ func (r *reader) readLine(number int, line string) error {
 	if err := checkCharacters(line, words); err != nil {
 		return err
 	}
+	if text := isoTimeOfRow(line); text != "" {
+		return fmt.Errorf("the time %s is in ISO format, which isn't supported: write each time as one number, "+
+			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteStart(text))
+	}
 
 	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
 	switch {

@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -113,6 +114,29 @@ func isHalfOpen(line string) bool {
 	}
 	mixedBrackets := (line[from] == '[') != (line[to] == ']')
 	return mixedBrackets && strings.Trim(line[from+1:to], "0123456789.,; ") == ""
+}
+
+// isoTime matches a date and time such as "2025-01-01T11:00:00Z" or "2025-01-01 11:00:00,250+01:00".
+var isoTime = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+|,\d{3}\b)?)?(Z| ?[+-]\d\d:?\d\d|[+-]\d\d)?( UTC)?`)
+
+// isoTimeOfRow returns the first ISO time in a line that would be a table row if its times were numbers. For any other
+// line, such as a dated title or a row that writes a date, it returns "".
+func isoTimeOfRow(line string) string {
+	first := isoTime.FindString(line)
+	if first == "" {
+		return ""
+	}
+	original, _ := cells(line)
+	if isTime(wordAt(original, startColumn)) && isEnd(wordAt(original, endColumn)) {
+		return ""
+	}
+	replaced, _ := cells(isoTime.ReplaceAllString(line, "0"))
+	operation := wordAt(replaced, operationColumn)
+	hasTimes := isTime(wordAt(replaced, startColumn)) && isEnd(wordAt(replaced, endColumn))
+	if hasTimes && (isVerb(operation) || isKeylessShortForm(operation)) {
+		return first
+	}
+	return ""
 }
 
 // checkTimeFormat refuses clock times and decimal commas. Colons and commas separate words, so such a time

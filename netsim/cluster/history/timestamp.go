@@ -11,18 +11,18 @@ import (
 // reader first keeps the times of a table as they are written, and then counts large ones from the earliest. It
 // never rounds, because that could make two operations overlap, and so change the answer.
 
-// The limits of written times. The last two are in whole units.
+// The limits of written times.
 const (
-	maxWholeDigits = 19
-	maxDecimals    = 6
-	firstLargeTime = 1_000_000_000_000 // a history with only smaller times counts them from 0
-	maxSpan        = 4_000_000_000_000 // in millionths, it stays well below Never
+	maxWholeDigits      = 19
+	maxDecimals         = 9
+	firstLargeTime      = 1_000_000_000_000         // a history with only smaller times counts them from 0
+	maxSpan        Time = 4_000_000_000_000_000_000 // well below Never
 )
 
 // timestamp is a time as it is written.
 type timestamp struct {
 	whole    uint64
-	fraction Time // less than one unit
+	fraction Time // in billionths
 }
 
 func (t timestamp) String() string { return decimal(t.whole, t.fraction) }
@@ -35,7 +35,12 @@ func (t timestamp) before(other timestamp) bool {
 }
 
 // since returns the time after an origin, which must be at most maxSpan earlier.
-func (t timestamp) since(origin uint64) Time { return Time(t.whole-origin)*unit + t.fraction }
+func (t timestamp) since(origin uint64, timeUnit Time) Time {
+	return Time(t.whole-origin)*timeUnit + t.fraction/(fineUnit/timeUnit)
+}
+
+// needsFineUnit reports whether t has more than six decimals.
+func (t timestamp) needsFineUnit() bool { return t.fraction%(fineUnit/unit) != 0 }
 
 // isTime reports whether a word is a decimal number. It may have too many digits for parseTimestamp.
 func isTime(w word) bool {
@@ -56,13 +61,13 @@ func parseTimestamp(w word) (timestamp, error) {
 	}
 	if len(fraction) > maxDecimals {
 		return timestamp{}, fmt.Errorf("the time %s has more than %d decimals, and rounding could change the answer: "+
-			"write all times in a smaller unit, like 1500000001 for 1.500000001", quoteStart(w.text), maxDecimals)
+			"write all times in a smaller unit, like 1500.0000001 for 1.5000000001", quoteStart(w.text), maxDecimals)
 	}
 
 	// Both have only digits, and few enough.
 	units, _ := strconv.ParseUint(whole, 10, 64)
-	millionths, _ := strconv.Atoi(fraction + strings.Repeat("0", maxDecimals-len(fraction)))
-	return timestamp{units, Time(millionths)}, nil
+	billionths, _ := strconv.Atoi(fraction + strings.Repeat("0", maxDecimals-len(fraction)))
+	return timestamp{units, Time(billionths)}, nil
 }
 
 // interval has the written times of an operation.
@@ -103,34 +108,70 @@ func readInterval(start, end word) (times interval, err error) {
 
 // setTimes sets the origin of a table and the times of its operations. intervals has the written times by line.
 func setTimes(h *History, intervals map[int]interval) error {
+	if err := checkUnixUnits(h.Ops, intervals); err != nil {
+		return err
+	}
+
 	firstLine := h.Ops[0].Line
 	lastLine := firstLine
 	for _, o := range h.Ops {
-		if intervals[o.Line].start.before(intervals[firstLine].start) {
+		times := intervals[o.Line]
+		h.fine = h.fine || times.start.needsFineUnit() || times.end.needsFineUnit()
+		if times.start.before(intervals[firstLine].start) {
 			firstLine = o.Line
 		}
-		if intervals[lastLine].end.before(intervals[o.Line].end) {
+		if intervals[lastLine].end.before(times.end) {
 			lastLine = o.Line
 		}
 	}
 
 	earliest, latest := intervals[firstLine].start, intervals[lastLine].end
-	if latest.whole >= firstLargeTime {
+	if latest.whole >= firstLargeTime || h.fine {
 		h.origin = earliest.whole
 	}
-	if latest.whole-h.origin > maxSpan {
+	if limit := uint64(maxSpan / h.timeUnit()); latest.whole-h.origin > limit {
 		return fmt.Errorf("line %d: the time %v is too long after %v in line %d. Times are never rounded, so they can span at most "+
-			"%d units, which in nanoseconds is 66 minutes: check that all have the same unit, or use a larger one",
-			lastLine, latest, earliest, firstLine, uint64(maxSpan))
+			"%d units: check that all have the same unit, or use a larger one",
+			lastLine, latest, earliest, firstLine, limit)
 	}
 
 	for i := range h.Ops {
 		o := &h.Ops[i]
 		times := intervals[o.Line]
-		o.Start = times.start.since(h.origin)
+		o.Start = times.start.since(h.origin, h.timeUnit())
 		if !o.Pending() {
-			o.End = times.end.since(h.origin)
+			o.End = times.end.since(h.origin, h.timeUnit())
 		}
 	}
 	return nil
+}
+
+// checkUnixUnits rejects a mix of Unix seconds and Unix milliseconds, which would put all the seconds first. Other
+// mixtures of Unix times exceed maxSpan.
+//
+// A clock that counts nanoseconds from a program's start passes through both ranges too. What gives the mixture away
+// is a jump by a factor of about 1,000, with no time in between.
+func checkUnixUnits(ops []Op, intervals map[int]interval) error {
+	var seconds, millis timestamp // the closest times on either side of firstLargeTime
+	var secondsLine, millisLine int
+	for _, o := range ops {
+		for _, t := range [...]timestamp{intervals[o.Line].start, intervals[o.Line].end} {
+			isLarge := t.whole >= firstLargeTime
+			if !isLarge && seconds.before(t) {
+				seconds, secondsLine = t, o.Line
+			}
+			if isLarge && (millisLine == 0 || t.before(millis)) {
+				millis, millisLine = t, o.Line
+			}
+		}
+	}
+
+	hasTenDigits := seconds.whole >= 1e9 && seconds.whole < 1e10
+	jumpsByThousand := millis.whole >= 900*seconds.whole && millis.whole <= 1100*seconds.whole
+	if !hasTenDigits || !jumpsByThousand {
+		return nil
+	}
+	return fmt.Errorf("line %d: the time %v looks like Unix seconds, but %v in line %d like milliseconds. "+
+		"Mixed units would put the operations in the wrong order: write all times in one unit, like %d000 for %[5]d",
+		secondsLine, seconds, millis, millisLine, seconds.whole)
 }

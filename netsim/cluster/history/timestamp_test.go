@@ -60,17 +60,83 @@ func TestLargeTimesCountFromTheEarliestAndPrintAsWritten(t *testing.T) {
 
 func TestTimesThatDoNotFitAreRefusedWithTheReason(t *testing.T) {
 	for text, want := range map[string]string{
-		"c1 1700000000000000000 1700004000000000001 put x 1":             "line 1: the time 1700004000000000001 is too long after 1700000000000000000",
-		"c1 1700000000000000 - put x 1\nc2 1700000000 - put x 2":         "line 1: the time 1700000000000000 is too long after 1700000000 in line 2",
-		"c1 1700000000.123456789 1700000001 put x 1":                     "more than 6 decimals",
-		"c1 17000000000000000000 17000000000000000001 put x 1":           "more than 19 digits",
-		"c1 1700000000020 1700000000001 put x 1":                         "the end 1700000000001 is before the start 1700000000020",
-		"c1,1.7E+12,1.7E+12,put x 1":                                     "has an exponent",
-		"c1 1700000000001ms 1700000000020 put x 1":                       "a number without a unit",
-		"c1 0 1 put x 1\nc1 2.0000001 2.0000002 get x -> 1 # very close": "line 2: the time \"2.0000001\" has more than 6 decimals",
+		"c1 1700000000000000000 1700004000000000001 put x 1":                   "line 1: the time 1700004000000000001 is too long after 1700000000000000000",
+		"c1 1700000000000000 - put x 1\nc2 1700000000 - put x 2":               "line 1: the time 1700000000000000 is too long after 1700000000 in line 2",
+		"c1 1700000000.1234567891 1700000001 put x 1":                          "more than 9 decimals",
+		"c1 17000000000000000000 17000000000000000001 put x 1":                 "more than 19 digits",
+		"c1 1700000000020 1700000000001 put x 1":                               "the end 1700000000001 is before the start 1700000000020",
+		"c1 0.0000001 4000000001 put x 1":                                      "at most 4000000000 units",
+		"c1 1735729200000 - Wx1\nc2 1735729201.1234567 - Wx2":                  "line 2: the time 1735729201.1234567 looks like Unix seconds, but 1735729200000 in line 1",
+		"c1 0 1 Wx0\nc1 1735729200 1735729200500 Wx1":                          "line 2: the time 1735729200 looks like Unix seconds",
+		"c1,1.7E+12,1.7E+12,put x 1":                                           "has an exponent",
+		"c1 1700000000001ms 1700000000020 put x 1":                             "a number without a unit",
+		"c1 0 1 put x 1\nc1 2.0000000001 2.0000000002 get x -> 1 # very close": "line 2: the time \"2.0000000001\" has more than 9 decimals",
 	} {
 		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q gives %v, want %q", text, err, want)
+		}
+	}
+}
+
+// Moving the decimal point of all times keeps the verdict, and every digit is printed as it was written.
+func TestUpToNineDecimalsAreNeverRounded(t *testing.T) {
+	random := rand.New(rand.NewPCG(2, 2))
+	for range slow.Count(100, 2000) {
+		decimals := 1 + random.IntN(9)
+		whole := []uint64{0, 1_735_729_200, 1_735_729_200_000}[random.IntN(3)]
+		scaled := func(digit int) string { return fmt.Sprintf("%d.%0*d", whole, decimals, digit) }
+		var plain, precise string
+		var written []string
+		for client := range 2 + random.IntN(4) {
+			start := 1 + random.IntN(7)
+			end := start + random.IntN(3)
+			operation := fmt.Sprint([]string{"Wx", "Rx"}[client%2], 1+random.IntN(2))
+			plain += fmt.Sprintf("c%d %d %d %s\n", client, start, end, operation)
+			precise += fmt.Sprintf("c%d %s %s %s\n", client, scaled(start), scaled(end), operation)
+			written = append(written, scaled(start)+" "+scaled(end))
+		}
+
+		want, got := answer(t, plain), answer(t, precise)
+		if got.Linearizable != want.Linearizable {
+			t.Fatalf("got %q, want %q for\n%s", got.Verdict(), want.Verdict(), precise)
+		}
+		for i, o := range got.Ops {
+			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
+				t.Fatalf("got the times %s, want %s", times, written[i])
+			}
+		}
+		for _, s := range got.Order {
+			if o := got.Ops[s.Op]; s.Point < o.Start || s.Point > o.End {
+				t.Fatalf("got the point %s, want one within %s", got.FormatTime(s.Point), written[s.Op])
+			}
+		}
+	}
+}
+
+func TestUnusualTimesAndDatesKeepTheirMeaning(t *testing.T) {
+	for text, want := range map[string]Time{
+		"c1 2.000001000 3 put x 1":                              2_000_001,
+		"c1 1700000000 90000000000 Wx1\nc1 1700000000000 - Wx2": 0, // nanoseconds since the program started
+		"Recorded 2025-01-01 11:00\nc1 1 2 put x 1":             1_000_000,
+		`c1 1 2 put x "2025-01-01T11:00:00Z"`:                   1_000_000,
+		"c1 1 2 put x 1 # 2025-01-01T11:00:00Z":                 1_000_000,
+	} {
+		if got := answer(t, text).Ops[0].Start; got != want {
+			t.Errorf("%q starts at %d, want %d", text, got, want)
+		}
+	}
+}
+
+func TestISOTimesAreRefusedForTheirFormat(t *testing.T) {
+	rows := []string{"c1,@,@,put,x,1", "Client 1 @ - Wx1", `"c1","@","@","get x -> 1"`, "| c1 | @ | @ | W1 |", "c1 0 @ put x 1"}
+	times := []string{"2025-01-01T11:00:00Z", "2025-01-01 11:00:00,250", "2025-01-01T11:00:00.123456-05:00", "2025-01-01T11:00"}
+	for _, row := range rows {
+		for _, written := range times {
+			text := strings.ReplaceAll(row, "@", written)
+			want := fmt.Sprintf("line 1: the time %q is in ISO format", written)
+			if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) || !Is(text) {
+				t.Errorf("%q gives %v, want a history with the error %q", text, err, want)
+			}
 		}
 	}
 }
