@@ -188,3 +188,45 @@ func TestStateAndMarkdownAreNoCommandsOrMarks(t *testing.T) {
 		}
 	}
 }
+
+// A heading with a plain corner never changes the logs or gets a warning, whatever the format and the number of rows.
+func TestAPlainCornerAlwaysMakesAHeading(t *testing.T) {
+	formats := []struct{ begin, row, border, rule, end string }{
+		{row: "| %s |\n", border: " | ", rule: "|---|---|---|---|\n"},
+		{row: "| %s |\n", border: " | "},
+		{row: "%s\n", border: "\t"},
+		{row: "%s\n", border: ","},
+		{row: "%s\n", border: ", "},
+		{row: "%s\n", border: ";"},
+		{row: "\"%s\"\n", border: `","`},
+		{begin: "\\begin{tabular}{|l|c|c|c|}\n\\hline\n", row: "%s \\\\ \\hline\n", border: " & ", end: "\\end{tabular}\n"},
+	}
+	corners := []string{"", "#", "Server", "Node", "Log", "ID"}
+	styles := []string{"S1/S2/S3/S4/S5", "Ann/Bob/Cy/Dee/Eve", "A/B/C/D/E", "Node 1/Node 2/Node 3/Node 4/Node 5", "Leader/F1/F2/F3/F4"}
+	random := rand.New(rand.NewPCG(3, 3))
+	for range slow.Count(300, 3000) {
+		f := formats[random.IntN(len(formats))]
+		row := func(label string, log []string) string {
+			cells := slices.Concat([]string{label}, log, make([]string, 3-len(log)))
+			return fmt.Sprintf(f.row, strings.Join(cells, f.border))
+		}
+		text := f.begin + row(corners[random.IntN(len(corners))], []string{"1", "2", "3"}) + f.rule
+		var want [][]string
+		for _, label := range strings.Split(styles[random.IntN(len(styles))], "/")[:2+random.IntN(4)] {
+			log := []string{"1", "2", "3"}[:1+random.IntN(3)]
+			want = append(want, log)
+			text += row(label, log)
+		}
+		text += f.end
+
+		pasted, err := script.ReadLogs(text)
+		if err != nil || fmt.Sprint(pasted.Given.Logs) != fmt.Sprint(want) || strings.Contains(fmt.Sprint(pasted.Remarks), "first row") {
+			t.Errorf("%q gives %v, %q, %v; want %v without a warning", text, pasted.Given.Logs, pasted.Remarks, err, want)
+			continue
+		}
+		sc, err := script.Parse(strings.NewReader(text), "f")
+		if err != nil || fmt.Sprint(sc.Config.Given.Logs) != fmt.Sprint(want) {
+			t.Errorf("the file %q gives other logs than %v, or an error: %v", text, want, err)
+		}
+	}
+}

@@ -1,45 +1,61 @@
 package logrows
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// A table of logs may have a heading, such as "index 1 2 3". But 1 2 3 are also the terms of a valid log, so only
-// the label can tell the two apart, and no list of labels is complete. If the numbers of the first row count up and
-// its label isn't a clear one, this file chooses the likelier reading, and words a note on that choice:
+// firstRowRules decide whether a first row whose numbers count up is a heading or a log. The numbers can't settle that,
+// because 1 2 3 is also a valid sequence of terms. The first rule that applies wins, and the default is guessedLog.
 //
-//	first row           next row       reading     note
-//	index 1 2 3         S1: 1 1 2      a heading   no
-//	S1: 1 2 3           S2: 1 1 2      a log       no
-//	Slot: 1 2 3         Alice: 1 1 2   a heading   yes
-//	Old leader: 1 2 3   S1: 1 1 2      a log       yes
-//	1 2 3               1 1 2          a log       yes
-//
-// The lists of words only improve the guess. A word that they lack can cause a wrong reading, but never a silent one.
-
-// firstRow is the reading of a table's first row.
-type firstRow struct {
-	row       row
-	isHeading bool
-	isGuess   bool // the other reading is possible too
+// A guess always comes with a warning, because no word list can cover every label.
+var firstRowRules = []struct {
+	applies func(head *row, rest []row) bool
+	reading reading
+}{
+	{hasServerLabel, certainLog},        // "S1: 1 2 3", or "Server 1 2 3" above "Server 2 2"
+	{hasPlainCorner, certainHeading},    // "| Server | 1 | 2 |", "| | 1 | 2 |"
+	{hasIndexLabel, certainHeading},     // "Log index: 1 2 3"
+	{hasIndexLikeLabel, guessedHeading}, // "Indicies: 1 2 3", "1 2 3 (index 1 to 3)"
+	{hasColumnLabel, guessedHeading},    // "Slot: 1 2 3"
+	{isOrdinaryRow, certainLog},         // "Ann: 1 2" above "Bob: 1 2 2"
+	{hasServerLikeLabel, guessedLog},    // "Old leader: 1 2 3"
+	{standsApart, guessedHeading},       // "Rang: 1 2 3" above S1 to S3
 }
 
-// readFirstRow decides whether the first row has the indexes of the other rows.
+// reading is an interpretation of a table's first row.
+type reading struct{ isHeading, isGuess bool }
+
+var (
+	certainLog     = reading{}
+	guessedLog     = reading{isGuess: true}
+	certainHeading = reading{isHeading: true}
+	guessedHeading = reading{isHeading: true, isGuess: true}
+)
+
+// firstRow is a table's first row with its interpretation.
+type firstRow struct {
+	row row
+	reading
+}
+
+// readFirstRow applies firstRowRules. A lone row is a log, and so is a row whose numbers don't count up.
 func readFirstRow(table []row) firstRow {
 	if len(table) < 2 {
 		return firstRow{}
 	}
-	head, rest := &table[0], table[1:]
-	if _, countsUp := firstIndex(head); !countsUp {
-		return firstRow{row: *head}
+	if _, countsUp := firstIndex(&table[0]); !countsUp {
+		return firstRow{table[0], certainLog}
 	}
-	if isHeading, isClear := clearReading(head, rest); isClear {
-		return firstRow{row: *head, isHeading: isHeading}
+	for _, rule := range firstRowRules {
+		if rule.applies(&table[0], table[1:]) {
+			return firstRow{table[0], rule.reading}
+		}
 	}
-	return firstRow{row: *head, isHeading: isLikelyHeading(head, rest), isGuess: true}
+	return firstRow{table[0], guessedLog}
 }
 
 // checkFirstIndex refuses a heading whose indexes do not start at 1. The earlier entries decide whether
@@ -103,49 +119,84 @@ func firstIndex(head *row) (first int, ok bool) {
 	return first, len(words) > 1 || first == 1
 }
 
-// clearReading reports whether a first row that counts up has only one reasonable meaning, and which.
-func clearReading(head *row, rest []row) (isHeading, isClear bool) {
+func hasServerLabel(head *row, rest []row) bool {
 	switch {
-	case startsWithNounAndOne(head): // a heading if S1 has another row, and a log if other servers have numbers
-		isNumbered := func(r row) bool { return r.kind == numbered }
-		return lowestUnusedNumber(rest) > 1, slices.ContainsFunc(rest, isNumbered)
-	case head.kind == numbered:
-		return false, true
+	case startsWithNounAndOne(head): // other servers have numbers, and S1 has no other row
+		return slices.ContainsFunc(rest, func(r row) bool { return r.kind == numbered }) && !hasLabelOf(rest, 1)
 	case head.kind == lettered: // "(a)", but not "i"
-		return false, head.number <= len(rest)+1
+		return head.number <= len(rest)+1
 	case head.kind == role:
-		return false, !mentionsIndexes(head.name) && !slices.ContainsFunc(head.remarks, meansIndexes)
-	case meansIndexes(head.name):
-		return true, true
-	case head.kind == unlabelled && (allOfKind(rest, numbered) || slices.ContainsFunc(head.remarks, meansIndexes)):
-		return true, true
+		return !mentionsIndexes(head.name) && !slices.ContainsFunc(head.remarks, meansIndexes)
 	}
-	// A row that looks like the others, and lacks some of their columns, has nothing of a heading.
-	return false, allOfKind(rest, head.kind) && !spansColumns(head, rest) && !isLikelyHeading(head, rest)
+	return head.kind == numbered
 }
 
-// isLikelyHeading weighs the evidence on a first row that counts up, the strongest first.
-func isLikelyHeading(head *row, rest []row) bool {
-	next := &rest[0]
-	hasSameStem := head.kind != unlabelled && next.kind == other && strings.HasPrefix(next.name, head.name) // "I" and "II"
-	switch {
-	case startsWithNounAndOne(head), namesIndexes(head.name):
-		return true
-	case hasSameStem:
-		return false
-	case namesColumns(head.name):
-		mayBeName := !anyOneOf(tokens(head.name), positionWords) && next.kind == head.kind // "I" above "J"
-		return !mayBeName || hasUsualSize(rest)
-	case head.suggestsServer():
-		return false
-	case remarkSuggestsHeading(head):
-		return true
-	case head.kind == unlabelled:
-		return next.kind != unlabelled || head.aboveTableRule
-	case next.kind == unlabelled, !head.punctuated: // as a log, the row would be refused
+// hasPlainCorner reports whether the cell above the labels is empty or one of the usual words. newRow has already
+// blanked a #. A word that labels other rows too, or that comes with a fact such as "(leader)", names a server instead.
+func hasPlainCorner(head *row, rest []row) bool {
+	if head.kind == unlabelled {
+		_, err := head.entries(false)
+		return rest[0].kind != unlabelled || errors.Is(err, ErrHole)
+	}
+	first, _ := firstIndex(head)
+	isRepeated := head.kind == other && slices.ContainsFunc(rest, func(r row) bool { return r.name == head.name })
+	hasFacts := head.leader || head.down || head.hasTerm
+	corner := head.name
+	if startsWithNounAndOne(head) && !hasAny(head.text, ",", ";") { // in a CSV file, "Server 1" is one cell
+		corner = strings.TrimSuffix(corner, " 1")
+	}
+	return oneOf(corner, "server node log id") && first == 1 && !isRepeated && !hasFacts
+}
+
+func hasIndexLabel(head *row, rest []row) bool {
+	hasIndexRemark := head.kind == unlabelled && slices.ContainsFunc(head.remarks, meansIndexes)
+	oneIsIndex := startsWithNounAndOne(head) && hasLabelOf(rest, 1) // "Peer 1 2 3" above "P1: 1"
+	return meansIndexes(head.name) || hasIndexRemark || oneIsIndex
+}
+
+func hasIndexLikeLabel(head *row, _ []row) bool {
+	return namesIndexes(head.name) || (remarkSuggestsHeading(head) && !head.suggestsServer())
+}
+
+// hasColumnLabel reports whether the label is a word for a column. Words such as "Replica" and "I" can also name a
+// server, so they need support from the rest of the table.
+func hasColumnLabel(head *row, rest []row) bool {
+	if startsWithNounAndOne(head) || (head.kind == unlabelled && head.aboveTableRule) {
 		return true
 	}
-	return spansColumns(head, rest) && isClusterWithout(head, rest)
+	continuesAlphabet := rest[0].number == head.number+1 // "I" above "J"
+	isMarkdownHeader := head.aboveTableRule && !continuesAlphabet
+	mayBeName := !anyOneOf(tokens(head.name), positionWords) && rest[0].kind == head.kind && !isMarkdownHeader
+	return namesColumns(head.name) && !sharesStem(head, &rest[0]) && (!mayBeName || hasUsualSize(rest))
+}
+
+// isOrdinaryRow reports whether the row looks like the others, and either already has a heading or is too short to be
+// one.
+func isOrdinaryRow(head *row, rest []row) bool {
+	return allOfKind(rest, head.kind) && (head.belowHashHeading || !spansColumns(head, rest))
+}
+
+func hasServerLikeLabel(head *row, rest []row) bool {
+	return head.kind == unlabelled || head.suggestsServer() || sharesStem(head, &rest[0])
+}
+
+// sharesStem reports whether two labels are like "I" and "II".
+func sharesStem(head, next *row) bool {
+	return next.kind == other && strings.HasPrefix(next.name, head.name)
+}
+
+// standsApart reports whether the row would be invalid as a log, or the other rows seem to be the whole cluster.
+func standsApart(head *row, rest []row) bool {
+	switch {
+	case rest[0].kind == unlabelled, !head.punctuated:
+		return true
+	case !spansColumns(head, rest):
+		return false
+	case allOfKind(rest, numbered), allOfKind(rest, lettered):
+		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })
+	}
+	othersAreServers := !slices.ContainsFunc(rest, func(r row) bool { return !r.suggestsServer() })
+	return (head.aboveTableRule || othersAreServers) && hasUsualSize(rest)
 }
 
 // spansColumns reports whether the first row has an index for each entry of the other rows.
@@ -154,16 +205,6 @@ func spansColumns(head *row, rest []row) bool {
 		entries, _ := r.entries(r.hasPairs()) // readLogs reports the error
 		return len(entries) > len(indexes(head))
 	})
-}
-
-// isClusterWithout reports whether the other rows seem to be the whole cluster, for a first row with an unknown
-// label.
-func isClusterWithout(head *row, rest []row) bool {
-	if allOfKind(rest, numbered) || allOfKind(rest, lettered) {
-		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })
-	}
-	standsApart := head.aboveTableRule || !slices.ContainsFunc(rest, func(r row) bool { return !r.suggestsServer() })
-	return standsApart && hasUsualSize(rest)
 }
 
 // hasUsualSize reports whether the number of rows is odd, as that of most clusters is.

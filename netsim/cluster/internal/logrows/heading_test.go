@@ -31,6 +31,8 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 		{"1 2 3 (log index)" + bareRows, 3, false},
 		{"    1 2 3" + numberedRows, 3, false},
 		{"Server 1 2 3" + numberedRows, 3, false},
+		{"Server 1 2 3" + namedRows, 3, false},
+		{"1 2 3" + namedRows, 3, false},
 		{"Index: 123\nAnn: 112\nBob: 11\nCy: 1", 3, false},
 		{"S1: 1 2 3 (highest index)\nS2: 1 2\nS3: 1", 3, false},
 		{"Server 1 2 3\nServer 2 2\nServer 3 2", 3, false},
@@ -49,8 +51,6 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 		{"Entry no.: 1 2 3" + namedRows, 3, true},
 		{"Log position  1 2 3" + namedRows, 3, true},
 		{"Rang 1 2 3" + namedRows, 3, true},
-		{"Server 1 2 3" + namedRows, 3, true},
-		{"1 2 3" + namedRows, 3, true},
 		{"Rang: 1 2 3" + numberedRows, 3, true},
 		{"i: 1 2 3" + numberedRows, 3, true},
 		{"Rang: 1 2 3\nHost A: 1 1 2\nHost B: 1\nHost C: 1", 3, true},
@@ -59,6 +59,8 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 
 		{"1 2 3" + bareRows, 4, true},
 		{"1 2 3 (commit index 2)" + bareRows, 4, true},
+		{"Node: 1 2 3\nNode: 1 2\nNode: 1", 3, true},
+		{"| Name | 1 | 2 |\n|---|---|---|\n| Bob | 1 | |\n| Cy | 1 | |", 2, true},
 		{"Indira: 1 2 3" + namedRows, 4, true},
 		{"Dee: 1 2 3 (highest index)" + namedRows, 4, true},
 		{"Old leader: 1 2" + numberedRows, 4, true},
@@ -145,8 +147,8 @@ func (t labelledTable) String() (text string) {
 }
 
 var (
-	clearLabels   = []string{"index", "Log index", "Indices", "S1", "S2", "S3", "S4", "S5", "Server 1", "Leader", "Follower A", "A"}
-	unclearLabels = strings.Split("Slot/Position/Indicies/Rang/Server/i/Old leader/New leader/Primary/Slow node/L/F1/F2/Ann/Linda/Indira/Host 2/東京", "/")
+	clearLabels   = []string{"index", "Log index", "Indices", "Server", "S1", "S2", "S3", "S4", "S5", "Server 1", "Leader", "Follower A", "A"}
+	unclearLabels = strings.Split("Slot/Position/Indicies/Rang/Peer/i/Old leader/New leader/Primary/Slow node/L/F1/F2/Ann/Linda/Indira/Host 2/東京", "/")
 )
 
 // randomTable returns a table whose first row usually counts up.

@@ -26,6 +26,7 @@ type label struct {
 //	no label      1 | 1                             the first cell
 //	several words new leader 1 1       new leader   the bare label, which would be "new"
 //	first cell    follower 1 | 1 | 1   follower 1   the bare label, which would be "follower"
+//	CSV cell      server, 1, 2         server       the bare label, which would be "server, 1"
 //	bare label    s1 1 1               s1
 func cutLabel(line string) (l label, rest string) {
 	line = strings.TrimPrefix(strings.Trim(line, " "), "|")
@@ -49,9 +50,15 @@ func cutLabel(line string) (l label, rest string) {
 	if cell := beforeAny(text, "|\t["); cell != text && len(strings.Fields(cell)) <= 2 { // "server 1 | 1 | 1"
 		return label{text: cell, punctuated: true}, text[len(cell):]
 	}
+	if match := csvLabel.FindStringSubmatch(text); match != nil {
+		return label{text: match[1], punctuated: true}, text[len(match[1]):]
+	}
 	end := bareLabelEnd(text)
 	return label{text: text[:end]}, text[end:]
 }
+
+// csvLabel matches "server, 1, 2" and "alice,1,", but not a title such as "midterm, 2024".
+var csvLabel = regexp.MustCompile(`^(\pL+\d*)[,;] *(\d\d?|-)? *([,;]\PL*)?$`)
 
 // labelWithTerm matches "leader for term 8  1 1" and "s1, current term 2: 1 1".
 var labelWithTerm = regexp.MustCompile(`^(?P<name>.*?)(?P<preposition> for| of| in| at)? *(?:current *)?` +
@@ -112,5 +119,5 @@ func bareLabelEnd(text string) int {
 		return len(first)
 	}
 	secondStart := len(first) + strings.Index(text[len(first):], words[1])
-	return secondStart + len(strings.TrimRight(words[1], ",;"))
+	return secondStart + len(beforeAny(words[1], ",;"))
 }

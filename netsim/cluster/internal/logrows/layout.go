@@ -83,14 +83,19 @@ func checkUnlabelled(head *row, logs []row) error {
 		return head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
 	}
 
+	if mayNumberServers(logs) {
+		return logs[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+	}
+	return nil
+}
+
+// mayNumberServers reports whether there are several unlabelled rows, and their first column counts 1, 2, 3 and so on.
+func mayNumberServers(logs []row) bool {
 	firstColumn := make([]string, len(logs))
 	for i, r := range logs {
 		if words := r.words(); len(words) > 0 {
 			firstColumn[i] = words[0]
 		}
 	}
-	if len(logs) > 1 && countsUp(firstColumn) {
-		return logs[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
-	}
-	return nil
+	return len(logs) > 1 && logs[0].kind == unlabelled && countsUp(firstColumn)
 }

@@ -11,18 +11,24 @@ import (
 
 // split returns the rows of a text and its empty lines. It drops comments and the rules of tables.
 func split(text string) (rows, empty []row, err error) {
+	if beginTabular.MatchString(text) {
+		return latexRows(text), nil, nil
+	}
 	oneLine := strings.Join(strings.Fields(strings.Map(normalize, text)), " ")
 	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
 		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
 		return rows, nil, err
 	}
 
+	hasHashHeading := false
 	for i, line := range slices.Collect(strings.Lines(text)) {
 		r := newRow(line)
 		r.line = i + 1
+		r.belowHashHeading = hasHashHeading
 		onlyComment := r.typed == "" && !isEmpty(line) // r.typed lacks the comment
 		switch {
 		case onlyComment, strings.HasPrefix(r.typed, "```"): // dropped, like the fence of a Markdown block
+			hasHashHeading = hasHashHeading || countsUp(tokens(line))
 		case isEmpty(r.typed):
 			empty = append(empty, r)
 		case isTableRule(r.typed, len(rows)): // "|---|---|" marks the first row as a possible heading

@@ -14,6 +14,13 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		{"| | 1 | 2 |\n|--|--|--|\n| S1 | 1 | 2 |\n| S2 | 1 | |\n| S3 | 1 | |", "[[1 2] [1] [1]]", ""},
 		{"|1|2|\n|-|-|\n|1|1|\n|-|-|\n|1||", "[[1 1] [] [1]]", "is read as a heading"},
 		{"S1,1,2\n,,\nS2,1,\n\nS3,1,", "[[1 2] [1] [1]]", ""},
+		{"1\t1\t1\t2\n2\t1\t1\n3\t1", "[[1 1 1 2] [2 1 1] [3 1]]", "The first column is read as terms"},
+		{"[[1,1,1],[2],[3]]", "[[1 1 1] [2] [3]]", ""},
+		{"# 1 2\nS1: 1 1 2\nS2: 1\nS3: 1", "[[1 1 2] [1] [1]]", ""},
+		{"Midterm, 2024\nS1: 1 2\nS2: 1\nS3: 1", "[[1 2] [1] [1]]", "Ignored"},
+		{`\begin{tabular}{l|p{1cm}c} $S_1$ & 1 & 2 \\ \textbf{S2} & 1 & \\ $S_{3}$ & & \end{tabular}`, "[[1 2] [1] []]", ""},
+		{"\\begin{tabular}{cc}\n1 & % 5 \\\\\n1 \\\\\n\n1 & 2 \\\\\n1 &", "[[1 1] [1 2] [1]]", ""},
+		{"\\begin{table}[h]\n\\caption{Raft logs}\n\\begin{tabular}{cc}\nS1 & 1\n\\end{tabular}\n\\end{table}", "[[1]]", `Ignored: "Raft logs"`},
 		{"112\n11\n1", "[[1 1 2] [1 1] [1]]", "Each digit is one entry"},
 		{"1\t1\n\t\n1\t2", "[[1 1] [] [1 2]]", "as in line 2, is a server with an empty log"},
 		{"1,1\n1,2\n1,\n,", "[[1 1] [1 2] [1]]", "The empty line 4 is no server"},
@@ -67,6 +74,7 @@ func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
 		"S1: 2.1 2\nS2: 2.1":             `line 1: "2.1" is no term`,
 		"S1: 1 1...\nS2: 1":              `line 1: "1..." is no term`,
 		"S1: 1\nS2: 1,,2":                "line 2: index 2 is empty",
+		"\\begin{tabular}{ccc}\nS1&&2":   "line 2: index 1 is empty",
 		"S1: 1\n1 1":                     "line 2: only some rows have a label",
 	} {
 		if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {

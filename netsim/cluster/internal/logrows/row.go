@@ -19,9 +19,10 @@ type row struct {
 	text  string // normalized, with blanks for remarks: " s2       : 1, 2 "
 	cells string // the part of text after the label:               " 1, 2"
 
-	serverFacts         // from the label and the remarks
-	punctuated     bool // a colon, a border or a stated term ends the label, so its end is no guess
-	aboveTableRule bool // a rule follows the line, as below the head of a Markdown table
+	serverFacts           // from the label and the remarks
+	punctuated       bool // a colon, a border or a stated term ends the label, so its end is no guess
+	aboveTableRule   bool // a rule follows the line, as below the head of a Markdown table
+	belowHashHeading bool // an earlier line, such as "# 1 2 3", is both a comment and a heading
 
 	// Text that has no effect on the logs.
 	remarks     []string
@@ -31,6 +32,7 @@ type row struct {
 
 // newRow accepts any line, because it may be a title or a question. It stores a mistake in err.
 func newRow(line string) row {
+	line = hashCorner.ReplaceAllString(line, "$1 $2")
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
 	line = withoutQuotes(line)
 	text, remarks := cutRemarks(bracketTerm(strings.Map(normalize, line)))
@@ -63,6 +65,9 @@ func newRow(line string) row {
 	}
 	return r
 }
+
+// hashCorner matches a # that fills the first cell, between bars or quotes. It counts as an empty cell, not a comment.
+var hashCorner = regexp.MustCompile(`^(\x{feff}?\s*[|│"][ *]*)#([ *]*[|│"])`)
 
 var subscript = regexp.MustCompile(`[0-9][₀-₉]`)
 
