@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// Some texts have two meanings. "Rab" can read the value ab, or the value b of the key a. In "get x ->
-// 1." the full stop can belong to the value. This file picks the more likely reading, and keeps the other
-// one, so that the answer can warn if it would give another verdict.
+// Some input is ambiguous. "Rab" could read the value ab, or read b from key a, and the full stop in "get x -> 1."
+// could be part of the value. We pick the likelier reading but keep the other, so that the answer can warn if their
+// verdicts differ.
 
 // alternative is another reading of the same text. An answer mentions it if its verdict differs.
 type alternative struct {
 	history *History
-	// The note consists of difference, then the verdict of this reading, and then advice.
+	// These go before and after the alternative's verdict in the note.
 	difference, advice string
 }
 
@@ -24,60 +24,60 @@ func declaresKeyless(line string) bool {
 	return len(words) == 2 && words[0].isAnyOf("key keys") && words[1].is("none")
 }
 
-// attempt is the result of one reading. history is valid if err is nil.
+// attempt is the result of parsing with one reading. history is valid only if err is nil.
 type attempt struct {
-	how     reading
+	options reading
 	history *History
 	err     error
 }
 
-// readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
+// readWithOrWithoutKeys parses the lines with keys, and falls back to a keyless reading.
 func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	declared := slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) })
-	oneValue := reading{opLimit: opLimit, widths: plainWidths, keyless: true, saysKeysNone: declared}.try(lines)
+	keyless := reading{opLimit: opLimit, widths: plainWidths, keyless: true, saysKeysNone: declared}.try(lines)
 	if declared {
-		return oneValue
+		return keyless
 	}
 	withKeys := reading{opLimit: opLimit, widths: plainWidths}.try(lines)
 
 	switch {
 	case withKeys.err == nil:
-		if oneValue.err == nil {
-			addKeylessAlternative(withKeys.history, oneValue.history)
+		if keyless.err == nil {
+			addKeylessAlternative(withKeys.history, keyless.history)
 		}
 		return withKeys
-	case oneValue.err != nil:
-		return attempt{err: likelyMistake(lines, withKeys, oneValue)}
-	case isTableOfWrites(oneValue.history):
-		return withKeys // with its error: rows like `put x` more likely lack their values than their keys
+	case keyless.err != nil:
+		return attempt{err: likelyMistake(lines, withKeys, keyless)}
+	case isTableOfWrites(keyless.history):
+		return withKeys // keep the error: `put x` more likely lacks its value than its key
 	}
-	h := oneValue.history
+	h := keyless.history
 	h.noteReading("the operations are read without keys, so all use one value. The first is %s.", &h.Ops[0])
-	return oneValue
+	return keyless
 }
 
 func isTableOfWrites(h *History) bool {
 	return !h.Diagram && !slices.ContainsFunc(h.Ops, func(o Op) bool { return o.Kind == Get })
 }
 
-// likelyMistake chooses the error for a text that both readings refuse.
-func likelyMistake(lines []string, withKeys, oneValue attempt) error {
+// likelyMistake picks the error to report when both readings fail.
+func likelyMistake(lines []string, withKeys, keyless attempt) error {
 	// A text with both "Wx1" and "R1" mixes the two forms.
-	lacksKey := withKeys.failedFormValidIn(oneValue.how)
-	hasKey := oneValue.failedFormValidIn(withKeys.how)
+	lacksKey := withKeys.failedFormValidIn(keyless.options)
+	hasKey := keyless.failedFormValidIn(withKeys.options)
 	if lacksKey != nil && hasKey != nil {
 		return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in all operations, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
-			hasKey.op.Line, quoteStart(hasKey.form.text), quoteStart(lacksKey.form.text), lacksKey.op.Line)
+			hasKey.op.Line, quoteExcerpt(hasKey.form.text), quoteExcerpt(lacksKey.form.text), lacksKey.op.Line)
 	}
 
-	// The reading that understands more operations is the intended one, so its error is the true cause.
-	if oneValue.how.countOperations(lines) > withKeys.how.countOperations(lines) {
-		return oneValue.err
+	// The user probably meant the reading that parses more operations.
+	if keyless.options.countOperations(lines) > withKeys.options.countOperations(lines) {
+		return keyless.err
 	}
 	return withKeys.err
 }
 
-// failedFormValidIn returns the short form at which the attempt has failed if another reading accepts it, or nil.
+// failedFormValidIn returns the attempt's error if it failed on a short form that the other reading accepts, or nil.
 func (a attempt) failedFormValidIn(other reading) *shortFormError {
 	e, ok := errors.AsType[*shortFormError](a.err)
 	if !ok || newReader(other).operations.addOperation(e.op, []word{e.form}) != nil {
@@ -103,28 +103,29 @@ func addKeylessAlternative(h *History, keyless *History) {
 	})
 }
 
-// resolvePunctuation decides whether punctuation at the end of a word, as in `get x -> 1.`, belongs to
-// the value. h is the history in which it does.
-func resolvePunctuation(h *History, lines []string, how reading) *History {
-	if h.punctuated.line == 0 {
+// resolvePunctuation decides whether the punctuation in a line like `get x -> 1.` is part of the value. h is the
+// history that was parsed with the punctuation kept.
+func resolvePunctuation(h *History, lines []string, options reading) *History {
+	if h.firstPunctuated.line == 0 {
 		return h
 	}
-	place := h.punctuated
-	how.dropsPunctuation = true
-	without, err := how.read(lines)
+	place := h.firstPunctuated
+	options.dropsPunctuation = true
+	without, err := options.read(lines)
 	if err == nil && !writesPunctuation(h) {
-		// No write can have produced such a result, so the punctuation belongs to a sentence.
-		without.noteReading("%s in line %d is read without its punctuation.", quoteStart(place.text), place.line)
+		// No write could produce such a result, so the punctuation isn't part of it.
+		without.noteReading("%s in line %d is read without its punctuation.", quoteExcerpt(place.text), place.line)
 		return without
 	}
-	h.noteReading("%s in line %d is read with its punctuation. If that is intended, put it in quotes.", quoteStart(place.text), place.line)
+	h.noteReading("%s in line %d is read with its punctuation. If that is intended, put it in quotes.", quoteExcerpt(place.text), place.line)
 	if err == nil {
 		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "For that reading, remove it."})
 	}
 	return h
 }
 
-// writesPunctuation reports whether a key, a written value or an initial value has more than letters and digits.
+// writesPunctuation reports whether a key, a written value or an initial value contains anything but letters and
+// digits.
 func writesPunctuation(h *History) bool {
 	return slices.ContainsFunc(h.Ops, func(o Op) bool {
 		return strings.ContainsFunc(o.Key+o.Value+h.initial[o.Key].value, func(r rune) bool { return !alphanumeric(r) })
@@ -132,13 +133,13 @@ func writesPunctuation(h *History) bool {
 }
 
 // addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
-func addLateAssignmentAlternative(h *History, all []string, how reading) {
+func addLateAssignmentAlternative(h *History, all []string, options reading) {
 	if h.lateAssignment == 0 {
 		return
 	}
-	how.assignsBelow = true
-	if other, err := how.read(all); err == nil {
-		other = resolvePunctuation(other, all, how)
+	options.acceptsLateInitial = true
+	if other, err := options.read(all); err == nil {
+		other = resolvePunctuation(other, all, options)
 		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
 		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
 	}

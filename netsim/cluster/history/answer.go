@@ -12,12 +12,12 @@ import (
 type Answer struct {
 	*History
 	Linearizable check.Answer
-	// Order is a linearization. It omits operations without a reply, unless it needs them.
+	// Order is a linearization. It includes pending operations only where it needs them.
 	Order []Step
-	// Results has the possible results of each "?", and the possible values of each Put(x,?). Finals has
-	// the possible final values of each key. "<unknown>" stands for any value that the history does not have.
+	// Results lists the possible results of each "?" and the possible values of each Put(x,?). Finals lists each key's
+	// possible final values. "<unknown>" represents any value that doesn't appear in the history.
 	Results, Finals []Outcomes
-	// Proof has results that no order of the writes explains. If Minimal is set, each of them is needed.
+	// Proof is a counterexample: operations whose results no order explains. If Minimal is set, all of them are needed.
 	Proof   []int
 	Minimal bool
 	// Reason explains a "no" or an "unknown".
@@ -25,38 +25,38 @@ type Answer struct {
 	// Notes state the assumptions on which the answer may depend.
 	Notes []string
 
-	anomaly anomaly // of a "no"
+	anomaly anomaly // set only for a "no"
 }
 
-// Step is an operation in a linearization.
+// Step is an operation in a linearization. Point is the time at which it takes effect.
 type Step struct {
 	Op    int
 	Point Time
-	// Result is the result of an operation with a "?" or ErrMaybe, or without a reply, in this order.
+	// Result is what the operation returns in this linearization. It is set only for "?", ErrMaybe and pending
+	// operations.
 	Result string
-	// Value is the value of the key after the operation.
+	// Value is the key's value after the operation.
 	Value string
 }
 
 // Outcomes lists the possible results of an operation, or the possible final values of a key.
 type Outcomes struct {
-	Op     int // only of results
+	Op     int // index in Ops; unused for final values
 	Key    string
 	Values []string
 	// Complete is false if the search reached its limit. Other values may then be possible too.
 	Complete bool
 }
 
-// Decided reports whether the answer has a yes or a no, and all results of each "?".
+// Decided reports whether the verdict is yes or no and every list in Results is complete.
 func (a *Answer) Decided() bool {
 	return a.Linearizable != check.Unknown && !slices.ContainsFunc(a.Results, func(o Outcomes) bool { return !o.Complete })
 }
 
-// joinWords joins items as in "a, b and c". It names only the first most items, and counts the rest, as
-// in "a, b and 3 others". A single further item is named too.
-func joinWords(items []string, conjunction string, most int) string {
-	if len(items) > most+1 {
-		items = append(slices.Clone(items[:most]), fmt.Sprint(len(items)-most, " others"))
+// joinWords joins items as in "a, b and c". It abbreviates two or more items beyond limit, as in "a, b and 3 others".
+func joinWords(items []string, conjunction string, limit int) string {
+	if len(items) > limit+1 {
+		items = append(slices.Clone(items[:limit]), fmt.Sprint(len(items)-limit, " others"))
 	}
 	return words.Join(items, conjunction)
 }
@@ -72,11 +72,11 @@ func (a *Answer) Verdict() string {
 	return "It is unknown whether this history is linearizable."
 }
 
-// maxListedResults is the number of results that an explanation lists of a long proof.
+// maxListedResults is how many results of a long proof Explanation shows.
 const maxListedResults = 8
 
-// Explanation returns the paragraphs that follow the verdict. The items of a list begin with two spaces.
-// A list of possible values is cut off after about most values.
+// Explanation returns the paragraphs that follow the verdict, with list items indented by two spaces. The argument is
+// roughly how many possible values to show per list.
 func (a *Answer) Explanation(most int) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	outcomes := func(subject string, o Outcomes) {
@@ -92,7 +92,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 		}
 	}
 	for _, o := range a.Results {
-		name := a.nameAs(o.Op, (*Op).invocation)
+		name := a.describeAs(o.Op, (*Op).invocation)
 		switch {
 		case !a.Ops[o.Op].writesUnknown:
 			outcomes("The result of "+name, o)
@@ -137,7 +137,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 	}
 	for i := range a.Ops {
 		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
-			add("%s has no reply. In this order, it never takes effect.", a.name(i))
+			add("%s has no reply. In this order, it never takes effect.", a.describe(i))
 		}
 	}
 	for _, o := range a.Finals {
@@ -150,7 +150,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 	return append(lines, a.Notes...)
 }
 
-// Rank returns the place of an operation in the order, from 1, or 0.
+// Rank returns an operation's 1-based position in Order, or 0 if it's absent.
 func (a *Answer) Rank(op int) int {
 	return 1 + slices.IndexFunc(a.Order, func(s Step) bool { return s.Op == op })
 }

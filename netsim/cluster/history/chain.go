@@ -5,15 +5,14 @@ import (
 	"strings"
 )
 
-// chain lists the writes that compose the value of a Get: a Put or initialWrite, and then Appends. For
-// the value "ab", it may be Put(x,a) and Append(x,b). No other write can take effect between the first
-// of them and the Get, because it would change the value.
+// chain lists the writes that make up a Get's value: a Put or initialWrite, followed by any Appends. No other write can
+// take effect between the start of the chain and the Get, because it would change the value.
 type chain []int
 
 // initialWrite stands for the initial value in a chain.
 const initialWrite = -1
 
-// maxChainSteps limits the search for chains. Appends of equal values have very many of them.
+// maxChainSteps bounds a chainSearch, because the number of chains explodes when Appends have equal values.
 const maxChainSteps = 2000
 
 // chainSearch is a depth-first search for the chains of a value. With Put(x,a), Append(x,a) and Append(x,b)
@@ -22,17 +21,17 @@ const maxChainSteps = 2000
 //	initialWrite, Append(x,a), Append(x,b)
 //	Put(x,a), Append(x,b)
 type chainSearch struct {
-	*explainer      // has the writes, and the budget that all searches share
+	*explainer      // provides the writes and the shared budget
 	mayRepeat  bool // a chain may use an Append several times
 
-	steps int // of this search, which ends at maxChainSteps
+	steps int // capped at maxChainSteps
 	found []chain
 }
 
-// enoughChains suffice to tell whether a chain is unique.
+// enoughChains is how many chains it takes to show that a value is ambiguous.
 const enoughChains = 2
 
-// run returns up to enoughChains that give the value of a Get. complete is false at a limit of work.
+// run returns up to enoughChains chains for a Get's value. complete is false if it ran out of steps or budget.
 func (s chainSearch) run(get int) (chains []chain, complete bool) {
 	o := &s.Ops[get]
 	if rest, ok := strings.CutPrefix(o.Result, s.initial[o.Key].value); ok {
@@ -48,7 +47,7 @@ func (s chainSearch) run(get int) (chains []chain, complete bool) {
 
 func (s *chainSearch) reachedLimit() bool { return s.steps >= maxChainSteps || s.remaining < 0 }
 
-// extend finds the chains that begin with c. rest is the end of the value, which c does not produce yet.
+// extend finds the chains that start with c. rest is the suffix of the value that remains to be produced.
 func (s *chainSearch) extend(c chain, rest string) {
 	if len(s.found) == enoughChains {
 		return

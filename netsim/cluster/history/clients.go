@@ -7,9 +7,7 @@ import (
 	"unicode"
 )
 
-// This file names the clients of a history, once all its operations are read.
-
-// nameUnlabelledRows gives each row of a diagram that has no label the first free name of C1, C2 and so on.
+// nameUnlabelledRows gives each unlabelled diagram row the first unused name among C1, C2 and so on.
 func nameUnlabelledRows(ops []Op) {
 	taken := func(name string) bool {
 		return slices.ContainsFunc(ops, func(o Op) bool { return strings.EqualFold(o.Client, name) })
@@ -28,13 +26,13 @@ func nameUnlabelledRows(ops []Op) {
 	}
 }
 
-// listClientsAndKeys returns both in the order of their first use. If the name of a client is not printable, it
-// quotes that name in ops.
+// listClientsAndKeys returns the clients and keys in order of first use. It also quotes unprintable client names in
+// ops.
 func listClientsAndKeys(ops []Op) (clients, keys []string) {
 	for i := range ops {
 		o := &ops[i]
 		if strings.ContainsFunc(o.Client, func(r rune) bool { return !unicode.IsPrint(r) }) {
-			o.Client = quoteStart(o.Client)
+			o.Client = quoteExcerpt(o.Client)
 		}
 		if !slices.Contains(clients, o.Client) {
 			clients = append(clients, o.Client)
@@ -46,8 +44,8 @@ func listClientsAndKeys(ops []Op) (clients, keys []string) {
 	return clients, keys
 }
 
-// beginsWithClient reports whether a line begins with the name of a client, or with a similar one. Such a
-// line is a row, even if its operations are unreadable.
+// beginsWithClient reports whether a line starts with something like a client's name. Such a line is a malformed row
+// rather than prose.
 func beginsWithClient(clients []string, line string) bool {
 	words := bareWords(line)
 	if len(words) == 0 {

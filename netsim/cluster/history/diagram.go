@@ -7,9 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// This file recognizes a history that is drawn in text, with one row for each client. In "C1: |--Wx1--|", C1
-// writes 1 to x, and the columns of the two bars are the start and the end of that operation. The dashes
-// between the bars are called strokes.
+// A diagram is a history drawn in text, with one row per client. In "C1: |--Wx1--|", C1 writes 1 to x, and the columns
+// of the two bars are the start and end times. We call the dashes between the bars strokes.
 
 func isBar(r rune) bool { return strings.ContainsRune("|│├┤[]", r) }
 
@@ -17,7 +16,7 @@ func isStroke(r rune) bool { return strings.ContainsRune("-–—−─_=", r) }
 
 const maxLabelWords = 2 // as in "Client 1:"
 
-// isDiagramRow reports whether a line has a bar that begins an operation, after a short label at most.
+// isDiagramRow reports whether a line starts with an optional short label and an operation's opening bar.
 func isDiagramRow(line string) bool {
 	i := strings.IndexFunc(line, isBar)
 	if i < 0 || len(strings.Fields(line[:i])) > maxLabelWords || strings.Contains(line[:i], "#") {
@@ -33,7 +32,7 @@ func isDiagramRow(line string) bool {
 
 // bar is the start or the end of an operation in a row.
 type bar struct {
-	at        Time   // its column, from 1
+	at        Time   // 1-based column
 	textAfter string // up to the next bar
 }
 
@@ -48,7 +47,7 @@ func (w widths) splitAtBars(line string) (label string, bars []bar) {
 			after := line[i+utf8.RuneLen(r):]
 			bars = append(bars, bar{at: Time(column+1) * unit, textAfter: beforeBar(after)})
 		}
-		column = w.after(column, r)
+		column = w.advance(column, r)
 	}
 	return beforeBar(line), bars
 }
@@ -60,24 +59,23 @@ func beforeBar(text string) string {
 	return text
 }
 
-// looksLikeOperation reports whether a label or a remark may contain an operation. The reader must
-// not ignore such a text.
+// looksLikeOperation reports whether a label or remark may contain an operation, which makes it unsafe to ignore.
 func looksLikeOperation(text string) bool {
 	words := bareWords(text)
 	hasCall := slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1 // a remark has its own parenthesis
 	return hasCall || hasDrawnOperation(text) || slices.ContainsFunc(words, isUnmistakableShortForm)
 }
 
-// widths describes how an editor shows the characters that have no fixed width.
+// widths describes how an editor displays variable-width characters.
 type widths struct {
 	tab  int
-	wide bool // an Asian letter has two columns, and a dash or an ellipsis stands for the typed characters
+	wide bool // East Asian letters and long dashes take two columns, and an ellipsis three
 }
 
 var plainWidths = widths{tab: 8}
 
-// after returns the column after a character. The first column is 0.
-func (w widths) after(column int, r rune) int {
+// advance returns the 0-based column that follows r.
+func (w widths) advance(column int, r rune) int {
 	switch {
 	case r == '\t':
 		return (column/w.tab + 1) * w.tab

@@ -8,8 +8,7 @@ import (
 	"unicode"
 )
 
-// diagramReader reads the rows of a diagram. It finds the text of each operation, and the client and the times
-// that belong to it.
+// diagramReader extracts each operation's client, times and text from a diagram's rows.
 type diagramReader struct {
 	history    *History
 	widths     widths
@@ -39,37 +38,37 @@ func (r diagramReader) readRow(number int, line string) error {
 	return nil
 }
 
-// readLabel returns the client in the text before the first bar, or "".
+// readLabel returns the client's name from the text before the first bar, or "".
 func (r diagramReader) readLabel(text string) (client string, err error) {
 	client = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(text), ":"))
 	if i := slices.IndexFunc(r.history.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
-		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), r.history.Ops[i].Line)
+		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteExcerpt(client), r.history.Ops[i].Line)
 	}
 
-	// An operation that has lost its first bar must not pass for a name.
+	// Don't mistake an operation without its opening bar for a name.
 	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":") // "Wx1 |"
 	operationAfterLabel := strings.Contains(client, ":") && looksLikeOperation(client)         // "C1: Wx1 |"
 	if isOperation || operationAfterLabel || hasDrawnOperation(client) {
-		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
+		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteExcerpt(client))
 	}
 	return client, nil
 }
 
-// skipRemark accepts text outside the bars only as a remark in parentheses at the end of a row.
+// skipRemark rejects text outside the bars, unless it's a parenthesized remark at the end of the row.
 func (r diagramReader) skipRemark(number int, text string, laterBars []bar) error {
 	if text == "" {
 		return nil
 	}
 	inParentheses := strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
 	if len(laterBars) > 0 || !inParentheses || looksLikeOperation(text) {
-		return errors.New("found " + quoteStart(text) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
+		return errors.New("found " + quoteExcerpt(text) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
 	}
-	r.history.noteReading("the remark %s in line %d was ignored.", quoteStart(text), number)
+	r.history.noteReading("the remark %s in line %d was ignored.", quoteExcerpt(text), number)
 	return nil
 }
 
-// addDrawnOperation reads an operation of a diagram, and returns the unread text after it. A mark such as
-// "(timed out)" removes the end of the operation, unless the operation shows a result.
+// addDrawnOperation parses and adds an operation, and returns the unparsed text after it. A marker such as "(timed
+// out)" makes the operation pending, unless it shows a result.
 func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err error) {
 	unmarked, mark := d.withoutNoReplyMark()
 	if mark == "" {
@@ -80,7 +79,7 @@ func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err e
 	err = r.addBetweenBars(pending, unmarked.inside)
 	if err == nil {
 		r.history.noteReading("%s in line %d is read as no reply, so %s takes effect at any time after its start, or never.",
-			quoteStart(mark), o.Line, r.history.Ops[len(r.history.Ops)-1].invocation())
+			quoteExcerpt(mark), o.Line, r.history.Ops[len(r.history.Ops)-1].invocation())
 		return unmarked.outside, nil
 	}
 	if r.addBetweenBars(o, d.inside) == nil {
@@ -89,7 +88,7 @@ func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err e
 	return "", err
 }
 
-// addBetweenBars reads the text of an operation with its strokes.
+// addBetweenBars parses and adds an operation whose text still includes its strokes.
 func (r diagramReader) addBetweenBars(o Op, text string) error {
 	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
 	if !closed {
@@ -100,14 +99,14 @@ func (r diagramReader) addBetweenBars(o Op, text string) error {
 		return r.operations.addOperation(o, words)
 	}
 
-	// In "put x 1--ok", the strokes separate two words. In "put x a--b", that gives no valid operation, so
-	// they belong to the value. An attempt that fails adds no operation.
+	// Strokes separate words in "put x 1--ok", but are part of the value in "put x a--b". It's safe to try both,
+	// because a failed attempt adds nothing.
 	if err := r.operations.addOperation(o, splitAtStrokes(words)); err == nil {
 		return nil
 	}
 	if err := r.operations.addOperation(o, words); err != nil {
 		return err
 	}
-	r.history.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteStart(words[joined].text), o.Line)
+	r.history.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteExcerpt(words[joined].text), o.Line)
 	return nil
 }

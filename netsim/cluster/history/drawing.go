@@ -5,19 +5,16 @@ import (
 	"strings"
 )
 
-// This file finds the text of one operation in a diagram, such as "|--Wx1--|".
-//
-// An operation without a reply ends in "...". People also mark it with a cross, as in
-// "|--Wx1--X", or with a remark such as "(timed out)". These marks matter
-// because such an operation may take effect at any later time, or never.
+// In a diagram, a pending operation ends in "...", in a cross as in "|--Wx1--X", or in a remark such as "(timed out)".
+// These markers matter because a pending operation may take effect at any later time, or never.
 
 const noReplyPhrases = `(?:the |client |request |it )*` +
 	`(?:time[sd]?[ -]?out|no (?:reply|response|answer|ack)|(?:reply |response )?lost|crash(?:ed|es)?|pending|unanswered|never return(?:ed|s)|did not return)`
 
 var (
-	// noReplyRemark is like "(timed out)". The whole remark must match: "(retry after a timeout)" has a reply.
+	// noReplyRemark matches remarks like "(timed out)", but not "(retry after a timeout)", which did get a reply.
 	noReplyRemark = regexp.MustCompile(`(?i)\(\s*` + noReplyPhrases + `[.!]?\s*\)`)
-	// noReplyEnd is a cross or a question mark in the place of the second bar, as in "|--Wx1--X".
+	// noReplyEnd matches a cross or question mark that replaces the closing bar.
 	noReplyEnd = regexp.MustCompile(`(?:--|[–—─])([Xx✗×?])\s*$`)
 )
 
@@ -52,7 +49,7 @@ func cutDrawing(bars []bar) (d drawing, end Time, rest []bar) {
 	return drawing{inside: text, outside: closing.textAfter}, closing.at, rest[1:]
 }
 
-// withoutNoReplyMark removes a mark that says that the operation has no reply. mark is "" if there is none.
+// withoutNoReplyMark strips the marker of a pending operation. mark is "" if there is none.
 func (d drawing) withoutNoReplyMark() (rest drawing, mark string) {
 	if at := noReplyEnd.FindStringSubmatchIndex(d.inside); at != nil {
 		mark = d.inside[at[2]:at[3]]
@@ -67,14 +64,13 @@ func (d drawing) withoutNoReplyMark() (rest drawing, mark string) {
 	return d, mark
 }
 
-// innerStrokes is a piece of an operation's line between two words, as in "|--put x 1--ok--|". A single
-// hyphen is none, because it can be the sign of a number or a part of a value. A word processor
-// replaces two hyphens with a long dash.
+// innerStrokes matches the strokes between two words, as in "|--put x 1--ok--|". A single hyphen doesn't count, because
+// it may be a minus sign or part of a value. A long dash does, because word processors substitute it for two hyphens.
 var innerStrokes = regexp.MustCompile(`[-–—−─_]{2,}|\b[–—─]`)
 
 func hasInnerStrokes(w word) bool { return !w.quoted && innerStrokes.MatchString(w.text) }
 
-// splitAtStrokes divides the words without quotes at the pieces of the line.
+// splitAtStrokes splits unquoted words at their inner strokes.
 func splitAtStrokes(words []word) (parts []word) {
 	for _, w := range words {
 		if !hasInnerStrokes(w) {

@@ -10,10 +10,10 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// This file generates practice questions by trial and error. It draws random diagrams and solves each,
-// until one has the wanted answer. A "no" must also show the wanted kind of anomaly.
+// Practice questions come from rejection sampling: we solve random diagrams until one has the desired verdict and, for
+// a "no", the desired anomaly.
 //
-// A question is known by its number, so the random draws must keep their order.
+// Users identify a question by its number, so don't change the order of the random draws.
 
 // The text of a generated question, and the legend of its diagram.
 const (
@@ -21,9 +21,9 @@ const (
 	Legend   = `Time runs to the right, and x starts empty. Wx1 puts 1, Ax2 appends 2, and Rx12 reads 12. An operation that ends in ... has no reply.`
 )
 
-// Generate returns the practice question with a number, as a diagram with its answer. Yes and no are
-// equally likely. Successive numbers take the anomalies in turn, and a "yes" has the same kinds of
-// operations as a "no", so that they do not reveal the answer.
+// Generate returns the practice question with the given number, as a diagram with its answer. Yes and no are equally
+// likely. Consecutive numbers cycle through the kinds of anomaly. Both verdicts use the same kinds of operations, so
+// those don't give the answer away.
 func Generate(number uint64) *Answer {
 	g := generator{seed: number, anomaly: [...]anomaly{wrongOrder, staleAfterNewer, doubledAppend, staleRead}[number%4]}
 	want := [...]check.Answer{check.Yes, check.No}[g.below(2)]
@@ -54,12 +54,12 @@ type generator struct {
 // below returns the next random number from 0 to n-1.
 func (g *generator) below(n int) int {
 	g.draws++
-	// The two constants only scramble the bits. Other ones would change the question of every number.
+	// The constants just scramble the bits, but changing them would change every question.
 	return int(netsim.Below(netsim.Mix(netsim.Mix(g.seed, 0xd1b54a32d192ed03)^g.draws, 0x8ebc6af09c88c6e3), uint64(n)))
 }
 
-// needsReordering reports whether the order of the starts does not explain the results. Otherwise a "yes"
-// would be too easy.
+// needsReordering reports whether running the operations in start order gives a wrong result. If not, a "yes" would be
+// too easy.
 func needsReordering(a *Answer) bool {
 	ops := a.opsOn("x")
 	var s state
@@ -73,14 +73,14 @@ func needsReordering(a *Answer) bool {
 	return false
 }
 
-// between returns the next random number from low to high, including both.
+// between returns the next random number in [low, high].
 func (g *generator) between(low, high int) int { return low + g.below(high-low+1) }
 
 func (g *generator) oneIn(n int) bool { return g.below(n) == 0 }
 
 func (g *generator) usesAppends() bool { return g.anomaly == doubledAppend || g.anomaly == wrongOrder }
 
-// labels returns the operations of a question in the order of their starts, such as Ax1 Ax2 Rx21 Ax3 Rx2.
+// labels returns a question's operations in start order, such as Ax1 Ax2 Rx21 Ax3 Rx2.
 func (g *generator) labels() (labels []string) {
 	values := []string{"1", "2", "3"}[:g.between(2, 3)]
 	if g.anomaly == doubledAppend && g.oneIn(2) {
@@ -102,7 +102,7 @@ func (g *generator) labels() (labels []string) {
 	return labels
 }
 
-// result returns the result of a Get: one of the written values, or with Appends several in a random order.
+// result picks a Get's result: one written value or, with Appends, possibly several in random order.
 func (g *generator) result(values []string) (result string) {
 	parts := g.between(1, len(values))
 	if !g.usesAppends() {
@@ -120,13 +120,13 @@ func (g *generator) result(values []string) (result string) {
 	return result
 }
 
-// draftRow is the row of a client while it is drawn. Its text has one byte for each column:
+// draftRow is a client's row under construction. Its text has one byte for each column:
 //
 //	begin("Wx1", 2)   "  |"
 //	end("|", 10)      "  |--Wx1--|"
 type draftRow struct {
 	text     string
-	inFlight string // the label of the operation that has begun and not ended, or ""
+	inFlight string // the current operation's label, or ""
 }
 
 func (r draftRow) isBusy() bool { return r.inFlight != "" }
@@ -149,11 +149,11 @@ func (r *draftRow) end(mark string, column int) {
 // diagram draws a diagram for three clients. In each round, a random client either ends its current
 // operation or starts the next one.
 func (g *generator) diagram() string {
-	const barDistance = 2 // at least, so that the order of any two bars is easy to see
+	const barDistance = 2 // the minimum gap, which keeps the bars' order easy to see
 	rows := make([]draftRow, 3)
 	labels := g.labels()
-	column := 0              // of the last bar
-	var unanswered *draftRow // the only client whose write got no reply; it starts no further operation
+	column := 0              // the latest bar's column
+	var unanswered *draftRow // at most one client gets no reply, and it then stops
 
 	for len(labels) > 0 || slices.ContainsFunc(rows, draftRow.isBusy) {
 		switch row := &rows[g.below(len(rows))]; {

@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// columnNames has the accepted names of each column of a table, with blanks between them. The index is the place
-// of the column in a table that has them all.
+// columnNames lists the accepted names for each table column, separated by spaces, in column order.
 var columnNames = [...]string{
 	clientColumn:    "client process thread",
 	startColumn:     "start begin call invoke invoked invocation sent from",
@@ -27,16 +26,16 @@ func columnOf(heading string) (column int, known bool) {
 	return column, column >= 0
 }
 
-// headingNames returns the words that can name columns. "Start time (ms)" has only one.
+// headingNames returns a heading's words without fillers, so "Start time (ms)" yields only "Start".
 func headingNames(line string) []word {
-	words, _ := split(strings.ReplaceAll(line, "#", " ")) // here, a # begins no comment
+	words, _ := split(strings.ReplaceAll(line, "#", " ")) // # doesn't start a comment here
 	return slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("time id at s ms") })
 }
 
-// isHeading reports whether a line without numbers is meant as the heading of a table.
+// isHeading reports whether a line without digits looks like a table heading.
 func isHeading(line string) bool {
 	const (
-		minKnownNames = 3 // as many as client, start and end
+		minKnownNames = 3 // enough for client, start and end
 		maxNames      = 7 // a longer line with the word "duration" is a sentence
 	)
 	names := headingNames(line)
@@ -55,7 +54,7 @@ func isHeading(line string) bool {
 	return mostlyKnown || oneWordCells || hasDuration
 }
 
-// checkHeading refuses a heading with another order or with other columns, because rows are read by position.
+// checkHeading rejects unknown or reordered columns, because rows are parsed by position.
 func checkHeading(line string) error {
 	previous := clientColumn
 	for position, name := range headingNames(line) {
@@ -70,7 +69,7 @@ func checkHeading(line string) error {
 			inPlace = known && column >= previous
 		}
 		if !inPlace {
-			return fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteStart(name.text), columnOrder)
+			return fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteExcerpt(name.text), columnOrder)
 		}
 		previous = column
 	}

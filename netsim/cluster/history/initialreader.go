@@ -23,9 +23,9 @@ type initialReader struct {
 
 const initialWords = "initial initially init"
 
-// readInitial reads the words after "initial": keys, each with a value and perhaps a version.
+// readInitial parses the words after "initial": keys, each with a value and an optional version.
 func (r initialReader) readInitial(words []word) error {
-	if n := len(words); n > 0 && !words[n-1].quoted { // the end of a sentence
+	if n := len(words); n > 0 && !words[n-1].quoted { // drop a closing full stop
 		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
 	}
 	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("is and value values of state") || w == word{} })
@@ -55,8 +55,7 @@ func (r initialReader) readInitial(words []word) error {
 	}
 }
 
-// readKeylessInitial reads the initial value of a history without keys. The text may give the value a
-// name, as in "Initially, x = 0".
+// readKeylessInitial parses a keyless history's initial value, which may be named, as in "Initially, x = 0".
 func (r initialReader) readKeylessInitial(words []word) error {
 	words = slices.DeleteFunc(words, func(w word) bool { return w.is("the") })
 	if len(words) == 2 && isValueName(words[0].text) {
@@ -69,13 +68,13 @@ func (r initialReader) readKeylessInitial(words []word) error {
 	return nil
 }
 
-// isValueName reports whether a word can name the only value of a history without keys.
+// isValueName reports whether name can refer to a keyless history's single value.
 func isValueName(name string) bool { return oneOf(name, "x v value register") }
 
-// readAssignments takes initial values from the ignored lines. It runs after all operations are read, because
-// "x = 0" is an initial value only if x is a key. A line such as "N = 3" stays ignored.
+// readAssignments takes initial values from the ignored lines. It runs after all operations are read, because "x = 0"
+// is an initial value only if x is a key. A line such as "N = 3" stays ignored.
 //
-// Below the operations, "x = 0" may as well be the final state, so it counts only if acceptLate is set. Otherwise
+// Below the operations, "x = 0" could also be the final state, so it counts only if acceptLate is set. Otherwise
 // skippedLate is the last such line, or 0.
 func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLate int) {
 	var stillIgnored []int
@@ -101,14 +100,14 @@ func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLa
 	return skippedLate
 }
 
-// assignedStates returns the states that a line assigns to keys of the history. It returns none if one of them
-// cannot be an initial state: its key has one already or needs a version, or the value is "?".
+// assignedStates returns the initial states that a line assigns to the history's keys. It returns nil if any of those
+// keys is already initialized, needs a version, or is assigned "?".
 func (r initialReader) assignedStates(line string) map[string]state {
 	states := map[string]state{}
 	for _, a := range parseAssignments(line) {
 		key, used := r.keyNamed(a.name.text)
 		if !used {
-			continue // an exam states the same initial values for all its histories
+			continue // exams share initial values between several histories
 		}
 		_, stated := r.history.initial[key]
 		if stated || r.history.versioned(key) || a.value.is("?") {
@@ -119,7 +118,7 @@ func (r initialReader) assignedStates(line string) map[string]state {
 	return states
 }
 
-// keyNamed returns the key that a name in an assignment stands for, and whether the history has it.
+// keyNamed resolves a name in an assignment to a key, and reports whether the history uses that key.
 func (r initialReader) keyNamed(name string) (key string, used bool) {
 	if r.keyless && isValueName(name) {
 		return noKey, true
@@ -127,7 +126,7 @@ func (r initialReader) keyNamed(name string) (key string, used bool) {
 	return name, slices.Contains(r.history.Keys, name)
 }
 
-// assignsToKey reports whether a key stands before an equals sign, as in "Let x = 0".
+// assignsToKey reports whether a key precedes an equals sign, as in "Let x = 0".
 func (r initialReader) assignsToKey(line string) bool {
 	parts := strings.Split(line, "=")
 	return slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
@@ -167,8 +166,8 @@ func parseAssignments(line string) (list []assignment) {
 	return list
 }
 
-// isChain reports whether a line gives one value to several names, as in "Initially x = y = 0".
-func isChain(line string) bool {
+// isChainedAssignment reports whether a line is like "Initially x = y = 0".
+func isChainedAssignment(line string) bool {
 	const otherWords = 2 // "Initially" and the value
 	words, _ := split(line)
 	names := len(parseAssignments(line))

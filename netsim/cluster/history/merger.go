@@ -69,7 +69,7 @@ func (m *merger) nextStep(tied []Step) (head int, repairs []edge) {
 	return 0, slices.DeleteFunc(cycle, func(e edge) bool { return e.before == e.after })
 }
 
-// tryRepairs adds one repair at a time to the constraints, until the orders merge.
+// tryRepairs tries each repair as an additional constraint, and returns the first successful merge.
 func (m *merger) tryRepairs(steps []Step, c constraints, repairs []edge) (merged []Step, ok bool) {
 	for _, repair := range repairs {
 		stricter := c

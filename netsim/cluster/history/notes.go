@@ -9,9 +9,8 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// An answer can depend on something that the text leaves open, such as the initial value of a key. The
-// notes below the answer name these assumptions, so that a user can see whether the program has answered
-// the question that they meant.
+// An answer can depend on something that the text leaves open, such as a key's initial value. The notes list these
+// assumptions, so users can check that we answered the question they meant.
 
 // otherVerdicts completes the note on an alternative reading.
 var otherVerdicts = map[check.Answer]string{
@@ -20,7 +19,6 @@ var otherVerdicts = map[check.Answer]string{
 	check.Unknown: "the answer is unknown",
 }
 
-// addNotes states the assumptions on which the answer may depend.
 func (a *Answer) addNotes(limit budget) {
 	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
 	for _, other := range a.alternatives {
@@ -53,7 +51,7 @@ func (a *Answer) addNotes(limit budget) {
 			"For a Put that may be lost or late, write the end -.")
 	}
 	if i, k := overlapOfOneClient(a.Ops); i != k {
-		add("%s and %s overlap, although they have one client.", a.name(i), a.name(k))
+		add("%s and %s overlap, although they have one client.", a.describe(i), a.describe(k))
 	}
 	var numbers []string
 	for _, n := range a.ignoredLines {
@@ -66,14 +64,14 @@ func (a *Answer) addNotes(limit budget) {
 	}
 }
 
-// guessInitial returns "initial" lines for the values that Gets return and no operation writes, and the
-// history with these lines.
+// guessInitial suggests "initial" lines for values that are read but never written, and returns a copy of h with those
+// lines applied.
 func guessInitial(h *History) (lines []string, guessed *History) {
 	guessed = new(*h)
 	guessed.initial = maps.Clone(h.initial)
 	for _, get := range h.Ops {
 		_, stated := guessed.initial[get.Key]
-		// Appends can compose many values, but a 0 is the usual initial value of an exam.
+		// Appends could produce many values, but 0 is the usual initial value in exams.
 		mayProduce := func(write Op) bool {
 			composes := write.Kind == Append && get.Result != "0"
 			return write.Key == get.Key && write.Kind != Get && (write.Value == get.Result || write.writesUnknown || composes)
@@ -92,7 +90,7 @@ func guessInitial(h *History) (lines []string, guessed *History) {
 	return lines, guessed
 }
 
-// overlapOfOneClient returns two operations with replies that one client has at once, or 0 and 0.
+// overlapOfOneClient returns the indexes of two completed, overlapping operations by the same client, or 0, 0.
 func overlapOfOneClient(ops []Op) (int, int) {
 	for k := range ops {
 		for i := range k {

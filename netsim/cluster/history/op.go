@@ -28,13 +28,13 @@ const (
 	errMaybe   = "ErrMaybe"
 )
 
-// noVersion stands for a version that the history does not state.
+// noVersion means that the history doesn't state a version.
 const noVersion = -1
 
 // noKey is the key of all operations in a history without keys.
 const noKey = ""
 
-// Op is an operation of a client.
+// Op is one client operation.
 type Op struct {
 	Line       int
 	Client     string
@@ -42,29 +42,29 @@ type Op struct {
 	Kind       Kind
 	// Key is "" in a history without keys.
 	Key string
-	// Value is the value that a write writes, and Old the one that a CAS expects.
+	// Value is the value to write, and Old is the value that a CAS expects.
 	Value, Old string
 	// Version is the version that a VersionedPut expects or a Get returns, or noVersion.
 	Version int
 	// Result is the value that a Get returns, or the reply to a CAS or a VersionedPut.
 	Result string
-	// Asked marks the result "?".
+	// Asked is true if the result is "?".
 	Asked bool
 
 	writesUnknown bool // a Put with the value "?"
-	index         int  // in History.Ops; set only in the copies that opsOn returns
+	index         int  // position in History.Ops; set only by opsOn
 }
 
 // Pending reports whether the operation has no reply. It takes effect at any later time, or never.
 func (o *Op) Pending() bool { return o.End == Never }
 
-// precedes reports whether o returned before next began. Equal times of different clients overlap.
+// precedes reports whether o returned before next began. If the times are equal, different clients' operations overlap.
 func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.touches(next) }
 
-// touches reports whether the client of o begins next at the instant at which o returns. A client waits
-// for its reply, so the two do not overlap.
+// touches reports whether o's client starts next at exactly the time o returns. A client waits for its reply, so the
+// two don't overlap.
 func (o *Op) touches(next *Op) bool {
-	// Two operations without a duration have the same times, so only their lines can order them.
+	// Two instantaneous operations at the same time are ordered by line number.
 	comesFirst := o.Start < next.End || o.Line < next.Line
 	return o.End == next.Start && o.Client == next.Client && comesFirst
 }
@@ -104,8 +104,8 @@ func (o *Op) apply(s state) (next state, reply string) {
 	return state{o.Value, s.version + 1}, reply
 }
 
-// fits reports whether the operation gives its stated result, if it has one, in a state.
-func (o *Op) fits(before state) bool {
+// matchesResult reports whether the operation returns its stated result, if any, when applied to before.
+func (o *Op) matchesResult(before state) bool {
 	if !o.hasStatedResult() {
 		return true
 	}
@@ -114,7 +114,7 @@ func (o *Op) fits(before state) bool {
 	return reply == o.Result && !wrongVersion
 }
 
-// withValue returns the operation with a value in the place of its "?".
+// withValue returns a copy of the operation that writes value.
 func (o *Op) withValue(value string) *Op {
 	known := *o
 	known.Value = value
@@ -152,7 +152,7 @@ func (o *Op) statedResult() string {
 	return state{o.Result, o.Version}.text(o.Version != noVersion)
 }
 
-// replyText returns the reply of an operation for a sentence. A Get also shows the version that it read.
+// replyText formats a reply for display. If versioned is set, a Get's reply includes the version.
 func (o *Op) replyText(before state, reply string, versioned bool) string {
 	if o.Kind == Get {
 		return before.text(versioned)
@@ -168,13 +168,13 @@ func (o *Op) String() string {
 	return o.invocation()
 }
 
-// state is the state of a key. Each write raises its version, which is 0 for a missing key.
+// state is a key's value and version. The version is 0 for a missing key, and each write increments it.
 type state struct {
 	value   string
 	version int
 }
 
-// text returns the value for a sentence, and with versioned also the version.
+// text formats the value for display, optionally with its version.
 func (s state) text(versioned bool) string {
 	switch {
 	case !versioned:
@@ -200,7 +200,7 @@ func quoteIfNeeded(value string) string {
 	return value
 }
 
-// valueName names the value of a key in a sentence.
+// valueName returns the key's display name, or "the value" in a keyless history.
 func valueName(key string) string {
 	if key == noKey {
 		return "the value"

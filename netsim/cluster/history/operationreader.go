@@ -15,12 +15,12 @@ import (
 //	put   x    1       v0       ->     OK
 //	cas   x    1 2              ->     fail
 type operationReader struct {
-	history       *History // gets the operations, and the notes on their reading
-	how           reading
+	history       *History // receives the operations and notes
+	options       reading
 	wordlikeForms []wordlikeForm
 }
 
-// addOperation reads an operation whose times are set.
+// addOperation calls readOperation, and wraps the error for a one-word operation in a shortFormError.
 func (r *operationReader) addOperation(o Op, words []word) error {
 	err := r.readOperation(o, words)
 	if err != nil && len(words) == 1 {
@@ -29,7 +29,7 @@ func (r *operationReader) addOperation(o Op, words []word) error {
 	return err
 }
 
-// readOperation reads the kind, the arguments and the result of an operation, and adds it.
+// readOperation parses o's kind, arguments and result from words, and appends o to the history.
 func (r *operationReader) readOperation(o Op, words []word) error {
 	if len(words) == 0 {
 		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
@@ -44,10 +44,10 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 		return err
 	}
 
-	// A versioned Put has no verb of its own. Only the version after its arguments shows its kind.
+	// A versioned Put has no verb of its own, so we recognise it by the trailing version.
 	o.Kind = kind
 	o.Version = noVersion
-	if kind == Put && !r.how.keyless {
+	if kind == Put && !r.options.keyless {
 		if o.Version, rest = parseVersion(rest); o.Version != noVersion {
 			o.Kind = VersionedPut
 		}
@@ -66,8 +66,8 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	return nil
 }
 
-// handlePunctuation records the first word with punctuation at one of its ends. It returns the words
-// without such punctuation if the reading drops it.
+// handlePunctuation records the first word with leading or trailing punctuation. It strips such punctuation from the
+// returned words if the reading calls for that.
 func (r *operationReader) handlePunctuation(line int, words []word) []word {
 	words = slices.Clone(words)
 	for i, w := range words {
@@ -75,19 +75,19 @@ func (r *operationReader) handlePunctuation(line int, words []word) []word {
 		if w.quoted || trimmed == w.text {
 			continue
 		}
-		if r.history.punctuated.line == 0 {
-			r.history.punctuated = excerpt{line, w.text}
+		if r.history.firstPunctuated.line == 0 {
+			r.history.firstPunctuated = excerpt{line, w.text}
 		}
-		if r.how.dropsPunctuation {
+		if r.options.dropsPunctuation {
 			words[i].text = trimmed
 		}
 	}
 	return words
 }
 
-// cutArguments splits the words after a verb. args has the key, which may be noKey, and then the values.
+// cutArguments splits the words after a verb. args holds the key, which may be noKey, followed by the values.
 func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []word, err error) {
-	if r.how.keyless {
+	if r.options.keyless {
 		words = append([]word{{text: noKey}}, words...)
 	}
 	count := [...]int{Get: 1, Put: 2, Append: 2, CAS: 3}[kind]
@@ -97,7 +97,7 @@ func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []wo
 	return words[:count], words[count:], nil
 }
 
-// readArguments sets the key and the values of an operation whose kind is set.
+// readArguments sets o's key and values. o.Kind must already be set.
 func (r *operationReader) readArguments(o *Op, key word, values []word) error {
 	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
 	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
@@ -116,7 +116,7 @@ func (r *operationReader) readArguments(o *Op, key word, values []word) error {
 	return nil
 }
 
-// readResult reads the words after the arguments of an operation.
+// readResult parses the words that follow the arguments.
 func (r *operationReader) readResult(o *Op, words []word) error {
 	hasResult := o.Kind != Put && o.Kind != Append
 	switch {
@@ -125,7 +125,7 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	case len(words) == 0:
 		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
 	case o.Pending():
-		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteStart(words[0].text))
+		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
 	read := r.readWriteResult
@@ -134,12 +134,12 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	}
 	rest, err := read(o, words[0], words[1:])
 	if err == nil && len(rest) > 0 {
-		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)
+		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteExcerpt(rest[0].text), o)
 	}
 	return err
 }
 
-// readGetResult reads "?", or a value that a version and "ok" may follow. It returns the unread words.
+// readGetResult parses "?", or a value with an optional version and "ok". It returns the remaining words.
 func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word, error) {
 	if result.is("?") {
 		o.Asked = true
@@ -151,7 +151,7 @@ func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word
 	}
 
 	o.Result = result.value()
-	if !r.how.keyless {
+	if !r.options.keyless {
 		o.Version, rest = parseVersion(rest)
 	}
 	if len(rest) == 1 && rest[0].is("ok") {
@@ -163,9 +163,9 @@ func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word
 	return rest, nil
 }
 
-// readWriteResult reads the reply to a write, which is one word. It returns the unread words.
+// readWriteResult parses a write's one-word reply, and returns the remaining words.
 func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]word, error) {
-	result.quoted = false // only a value differs from the same word in quotes
+	result.quoted = false // quotes only matter for values
 	switch {
 	case !o.isConditional() && result.isAnyOf("ok done ack"):
 	case o.isConditional() && result.is("?"):
@@ -190,12 +190,12 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
 	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
-		o.invocation(), quoteStart(result.text), r.example(o.Kind), r.noReplyAdvice())
+		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.noReplyAdvice())
 }
 
-// example returns correct forms of a kind of operation, for an error.
+// example returns valid syntax for the given kind, for use in error messages.
 func (r *operationReader) example(kind Kind) string {
-	if r.how.keyless {
+	if r.options.keyless {
 		return [...]string{
 			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
 			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
@@ -207,7 +207,7 @@ func (r *operationReader) example(kind Kind) string {
 	}[kind]
 }
 
-// noReplyAdvice says how this form of a history shows an operation without a reply.
+// noReplyAdvice explains how to write a pending operation in this history's format.
 func (r *operationReader) noReplyAdvice() string {
 	if r.history.Diagram {
 		return "it ends in ... instead of a bar, like `|--Wx1--...`"
@@ -215,11 +215,10 @@ func (r *operationReader) noReplyAdvice() string {
 	return "its end is -"
 }
 
-// expandShortForm replaces a short form at the start of the next operation with its parts. It returns other
-// operations as they are. words must not be empty.
+// expandShortForm replaces words[0] with its parts if it's a short form. words must not be empty.
 func (r *operationReader) expandShortForm(line int, words []word) []word {
 	form, others := words[0], words[1:]
-	if !form.quoted && !r.how.saysKeysNone {
+	if !form.quoted && !r.options.saysKeysNone {
 		form.text = strings.TrimRight(form.text, ".!") // "Rx1." ends a sentence
 	}
 	verb, rest, ok := cutVerbLetter(form)
@@ -229,9 +228,9 @@ func (r *operationReader) expandShortForm(line int, words []word) []word {
 
 	parts := keyedParts(form)
 	switch {
-	case r.how.saysKeysNone: // the user has ruled keys out, so any value counts: "Wx1" writes x1
+	case r.options.saysKeysNone: // the user has ruled keys out, so any value counts: "Wx1" writes x1
 		parts = []word{{text: verb}, {text: rest}}
-	case r.how.keyless:
+	case r.options.keyless:
 		parts = keylessParts(form)
 	case parts == nil && len(others) == 0 && isLettersOnly(rest) && isKeylessShortForm(form): // "Rxab"
 		key, value := cutKey(rest)
@@ -243,19 +242,20 @@ func (r *operationReader) expandShortForm(line int, words []word) []word {
 	}
 
 	if form != words[0] {
-		r.history.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
+		r.history.noteReading("%s in line %d is read without its punctuation.", quoteExcerpt(words[0].text), line)
 	}
 	return append(parts, others...)
 }
 
-// wordlikeForm is a whole operation such as "Rxab", which keyedParts refuses. It is no misspelt verb, because it
-// has no arguments. But "Abort" has the same shape, so it is valid only if another operation has its key too.
+// wordlikeForm is a one-word operation such as "Rxab", which keyedParts rejects. It has no arguments, so it isn't a
+// misspelt verb, but it could be an ordinary word such as "Abort".
 type wordlikeForm struct {
 	op   int // index in Ops
 	text string
 }
 
-// checkWordlikeForms applies that rule, once all operations are read.
+// checkWordlikeForms rejects a wordlikeForm unless another operation uses the same key. Call it after parsing all
+// operations.
 func (r *operationReader) checkWordlikeForms() error {
 	for i, form := range r.wordlikeForms {
 		o := &r.history.Ops[form.op]
@@ -284,16 +284,16 @@ func unknownVerb(text string) error {
 	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
 	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
 		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
-			quoteStart(text[end:]), text[:end])
+			quoteExcerpt(text[end:]), text[:end])
 	}
-	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
+	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteExcerpt(text))
 }
 
 func isArrow(w word) bool { return w.isAnyOf(arrow + " returns returned") }
 
-// shortFormError is the error for an operation of one word, which another reading may understand.
+// shortFormError is a parse error in a one-word operation, which another reading may accept.
 type shortFormError struct {
 	error
-	op   Op // only its place and its times
+	op   Op // as passed to addOperation
 	form word
 }

@@ -2,14 +2,14 @@ package history
 
 import "encoding/binary"
 
-// opSet is a set of operations, with one bit for each index in a search. It is a string, so that
-// it can be part of a map's key. It consists of whole words, of which the last one is not zero.
+// opSet is a bitset of indexes into search.ops, stored as a string so that it can be part of a map key. It consists of
+// whole 64-bit words, and the last word is never zero.
 type opSet string
 
-// wordSize is the size of a word of an opSet, in bytes.
+// wordSize is in bytes.
 const wordSize = 8
 
-// setOf returns the set of the members among n operations.
+// setOf returns the indexes below n for which member is true.
 func setOf(n int, member func(i int) bool) opSet {
 	var bits []byte
 	for i := range n {
@@ -32,8 +32,8 @@ func (s opSet) has(i int) bool { return i/8 < len(s) && s[i/8]>>(i%8)&1 != 0 }
 
 func (s opSet) with(i int) opSet { return opSet(setBit([]byte(s), i)) }
 
-// contains reports whether t is a subset of s. It compares the latest operations first, because a search
-// lacks those most often.
+// contains reports whether t is a subset of s. It compares the latest operations first, because those are most often
+// missing.
 func (s opSet) contains(t opSet) bool {
 	if len(t) > len(s) {
 		return false

@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// This file finds reasons why one operation must take effect before another. An operation is an index in Ops.
-// A Get "saw" the writes in its chain, which are those that compose its value.
+// This file finds reasons why one operation must take effect before another. Operations are indexes in Ops, and a Get
+// "saw" the writes in its chain.
 
-// precedence is a reason why one operation takes effect before another: the format of a sentence, and
-// the operations that it names. An explainer discards most reasons, and a name costs a pass over the history.
+// precedence explains why one operation takes effect before another. It's formatted lazily, because most are discarded
+// and describing an operation takes a pass over the history.
 type precedence struct {
 	format string
 	ops    [3]int
@@ -21,7 +21,7 @@ func (p precedence) exists() bool { return p.format != "" }
 func (e *explainer) sentence(p precedence) string {
 	var names []any
 	for _, i := range p.ops[:strings.Count(p.format, "%s")] {
-		names = append(names, e.name(i))
+		names = append(names, e.describe(i))
 	}
 	return fmt.Sprintf(p.format, names...)
 }
@@ -45,7 +45,7 @@ func (e *explainer) whyBefore(a, b int, witnesses []witness) precedence {
 	return precedence{}
 }
 
-// shownBy returns the reason why the result of a Get puts write a before operation b, if it does.
+// shownBy returns the reason, if any, why the witness's result orders write a before operation b.
 func (e *explainer) shownBy(w witness, a, b int) precedence {
 	get, seen := w.get, w.chain
 	placeOfA, placeOfB := slices.Index(seen, a), slices.Index(seen, b)
@@ -58,7 +58,7 @@ func (e *explainer) shownBy(w witness, a, b int) precedence {
 	case sawA && placeOfB > placeOfA:
 		return precedence{"%s shows %s before %s.", named}
 	case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
-		// a took effect before the Get, but left no trace. So the chain with b has overwritten it.
+		// a took effect before the Get but left no trace, so b's chain must have overwritten it.
 		return precedence{"%s began after %s had returned, so %s would have to be the later of these writes.", named}
 	}
 	return precedence{}
@@ -70,9 +70,8 @@ type observedOrder struct {
 	firstWrite, laterWrite int
 }
 
-// observedOrders returns the orders of writes that pairs of successive Gets prove. A write that the first
-// Get saw has taken effect before the later Get. If that Get's chain lacks it, the Put at the start of
-// this chain has overwritten it.
+// observedOrders infers the order of Puts from pairs of non-overlapping Gets. If the later Get's chain starts with a
+// different Put, that Put must have overwritten the one that the first Get saw.
 func (e *explainer) observedOrders(witnesses []witness) (orders []observedOrder) {
 	for _, first := range witnesses {
 		for _, later := range witnesses {
@@ -93,7 +92,7 @@ func (e *explainer) observedOrders(witnesses []witness) (orders []observedOrder)
 func (e *explainer) explainOppositeOrders(witnesses []witness) string {
 	because := func(o observedOrder) string {
 		return fmt.Sprintf("%s returned before %s began, so %s must take effect before %s.",
-			e.name(o.firstGet), e.name(o.laterGet), e.name(o.firstWrite), e.name(o.laterWrite))
+			e.describe(o.firstGet), e.describe(o.laterGet), e.describe(o.firstWrite), e.describe(o.laterWrite))
 	}
 	orders := e.observedOrders(witnesses)
 	for i, a := range orders {

@@ -7,12 +7,11 @@ import (
 	"unicode"
 )
 
-// A history that was copied from an exam has other text around it, such as a title or the question. This
-// file decides whether a line may be ignored. It refuses a line that may be a mistyped operation or an
-// initial value, because dropping it could change the answer.
+// A history copied from an exam often comes with a title or a question. We ignore such prose, but reject any line that
+// may be a mistyped operation or initial value, because dropping it could change the answer.
 
-// checkProse accepts the heading of a table, and text such as a title or the question. It refuses text that
-// could change the answer. The answer mentions ignored text, unless it is a heading.
+// checkProse returns an error if a line isn't safe to ignore. It also reports whether the line is a table heading,
+// which needs no note in the answer.
 func checkProse(line string) (isTableHeading bool, err error) {
 	hasDigits := strings.ContainsFunc(line, unicode.IsDigit)
 	if !hasDigits && isHeading(line) {
@@ -26,7 +25,7 @@ func checkProse(line string) (isTableHeading bool, err error) {
 	hasValue := hasDigits || strings.Contains(line, "zero")
 	for i := range words {
 		if hasValue && saysInitiallyAt(words, i) {
-			return false, fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
+			return false, fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteExcerpt(strings.TrimSpace(line)))
 		}
 		if hasOperationAt(words, i, hasDigits) {
 			return false, notAnOperation(line)
@@ -41,8 +40,8 @@ func saysInitiallyAt(words []word, i int) bool {
 	return startsAt || words[i].isAnyOf(initialWords+" initialized initialised")
 }
 
-// hasOperationAt reports whether words[i] seems to begin the operation of a damaged row. Sentences have verbs too,
-// so the line must be as short as a row, and without a number even shorter:
+// hasOperationAt reports whether words[i] seems to begin the operation of a malformed row. Sentences have verbs too, so
+// the line must be as short as a row, and without a number even shorter:
 //
 //	c1 from 0 to 4 put x 1                  yes
 //	Alice put x a                           yes
@@ -61,13 +60,13 @@ func hasOperationAt(words []word, i int, lineHasDigits bool) bool {
 	return isLongVerb && i <= maxBeforeBareVerb && len(words) <= maxBareWords
 }
 
-// bareWords returns the words of a text without its strokes, arrows and brackets.
+// bareWords splits text into words, dropping all punctuation except "?".
 func bareWords(text string) []word {
 	words, _ := split(blankOut(text, func(r rune) bool { return !alphanumeric(r) && r != '?' }))
 	return words
 }
 
-// hasDrawnOperation reports whether a text has an operation next to strokes or arrows.
+// hasDrawnOperation reports whether text contains both a verb and strokes or arrows.
 func hasDrawnOperation(text string) bool {
 	hasStrokes := slices.ContainsFunc(strings.Fields("-- <- -> (- {- __ == ─ —— ← →"), func(s string) bool { return strings.Contains(text, s) })
 	return hasStrokes && slices.ContainsFunc(bareWords(text), isVerb)

@@ -7,52 +7,52 @@ import (
 	"unicode"
 )
 
-// This file sorts each line of a history into one of four kinds: a row of a table, a row of a diagram, an initial
-// value, or other text. Other text may stand only above and below the operations. Line numbers count from 1.
+// Each line is a table row, a diagram row, an initial value or prose. Prose is allowed only above and below the
+// operations. Line numbers start at 1.
 
-const bothForms = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx1-|`"
+const syntaxExamples = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx1-|`"
 
-// reader collects a history line by line, in one reading. Its parts add to the same history.
+// reader parses a history line by line under one reading. Its sub-readers all add to the same History.
 type reader struct {
 	history   *History
-	how       reading
-	intervals map[int]interval // the times of a table's rows as they are written, by line
+	options   reading
+	intervals map[int]interval // written times, keyed by line number
 
 	operations *operationReader
 	diagram    diagramReader
 	initials   initialReader
 }
 
-func newReader(how reading) *reader {
+func newReader(options reading) *reader {
 	h := &History{initial: map[string]state{}}
-	operations := &operationReader{history: h, how: how}
+	operations := &operationReader{history: h, options: options}
 	return &reader{
 		history:    h,
-		how:        how,
+		options:    options,
 		intervals:  map[int]interval{},
 		operations: operations,
-		diagram:    diagramReader{history: h, widths: how.widths, operations: operations},
-		initials:   initialReader{history: h, keyless: how.keyless},
+		diagram:    diagramReader{history: h, widths: options.widths, operations: operations},
+		initials:   initialReader{history: h, keyless: options.keyless},
 	}
 }
 
-// readAll reads the lines, without the checks of the whole history.
+// readAll parses the lines. The caller validates the history as a whole.
 func (r *reader) readAll(all []string) (*History, error) {
 	for i, line := range all {
 		before := len(r.history.Ops)
 		if err := r.readLine(i+1, line); err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
-		if len(r.history.Ops) > r.how.opLimit {
-			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, r.how.opLimit)
+		if len(r.history.Ops) > r.options.opLimit {
+			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, r.options.opLimit)
 		}
 		if n, found := r.textBelowFirstOperation(); found && len(r.history.Ops) > before {
-			// Text between operations may be a damaged operation, or the title of a second history.
+			// Text between operations may be a malformed operation, or the title of a second history.
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
 	if len(r.history.Ops) == 0 {
-		return nil, errors.New("there is no operation: write each like " + bothForms)
+		return nil, errors.New("there is no operation: write each like " + syntaxExamples)
 	}
 
 	if !r.history.Diagram {
@@ -61,7 +61,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 		}
 	}
 
-	// The names of the clients and keys show which of the ignored lines matter after all.
+	// Now that we know the clients and keys, take another look at the ignored lines.
 	nameUnlabelledRows(r.history.Ops)
 	r.history.Clients, r.history.Keys = listClientsAndKeys(r.history.Ops)
 	for _, n := range r.history.ignoredLines {
@@ -69,7 +69,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
-	r.history.lateAssignment = r.initials.readAssignments(all, r.how.assignsBelow)
+	r.history.lateAssignment = r.initials.readAssignments(all, r.options.acceptsLateInitial)
 	return r.history, r.operations.checkWordlikeForms()
 }
 
@@ -83,10 +83,10 @@ func (r *reader) textBelowFirstOperation() (number int, found bool) {
 }
 
 func notAnOperation(line string) error {
-	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", quoteStart(strings.TrimSpace(line)), bothForms)
+	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
 }
 
-// readLine adds the operations or the initial values of a line, or lists it in ignoredLines.
+// readLine adds a line's operations or initial values, or records it in ignoredLines.
 func (r *reader) readLine(number int, line string) error {
 	if len(line) > maxLine {
 		return fmt.Errorf("a line has at most %d bytes", maxLine)
@@ -101,12 +101,12 @@ func (r *reader) readLine(number int, line string) error {
 	}
 	if text := isoTimeOfRow(line); text != "" {
 		return fmt.Errorf("the time %s is in ISO format, which isn't supported: write each time as one number, "+
-			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteStart(text))
+			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteExcerpt(text))
 	}
 
 	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
 	switch {
-	case saysInitial && isChain(line): // "Initially x = y = 0" waits for readAssignments, which knows the keys
+	case saysInitial && isChainedAssignment(line): // "Initially x = y = 0" waits for readAssignments, which knows the keys
 		r.history.ignoredLines = append(r.history.ignoredLines, number)
 		return nil
 
@@ -146,7 +146,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	client := words[clientColumn].text
 	if isTime(wordAt(words, operationColumn)) {
 		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
-			"remove other columns, and blanks in a name", quoteStart(client))
+			"remove other columns, and blanks in a name", quoteExcerpt(client))
 	}
 
 	times, err := readInterval(words[startColumn], words[endColumn])
@@ -155,7 +155,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	}
 	r.intervals[number] = times
 
-	o := Op{Line: number, Client: client} // setTimes completes it
+	o := Op{Line: number, Client: client} // setTimes fills in the times later
 	if times.pending {
 		o.End = Never
 	}
@@ -164,10 +164,11 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 
 var errTableAndDiagram = errors.New("a history is either a table or a diagram, because their times have different units")
 
-// checkCharacters refuses control characters, and brackets whose meaning the words of the line would lose.
+// checkCharacters rejects control characters, and half-open intervals, whose brackets the tokenizer would silently
+// drop.
 func checkCharacters(line string, words []word) error {
 	if strings.ContainsFunc(line, func(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }) {
-		return fmt.Errorf("%s has a control character: save the file as plain text", quoteStart(line))
+		return fmt.Errorf("%s has a control character: save the file as plain text", quoteExcerpt(line))
 	}
 	if isHalfOpen(line) && isTableRow(words) {
 		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")

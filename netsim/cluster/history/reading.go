@@ -2,25 +2,25 @@ package history
 
 import "fmt"
 
-// reading is one way to understand a text. Read tries several, because "Rab" can be a read of the value
-// ab or of the key a, and the full stop in "1." can belong to the value or to a sentence.
+// reading is a set of parser options that selects one interpretation of ambiguous text. Read tries several; see
+// ambiguity.go.
 type reading struct {
-	keyless          bool // all operations use one value, and name no key
-	saysKeysNone     bool // the text has the line `keys none`; implies keyless
-	dropsPunctuation bool // at the ends of unquoted keys and values
-	assignsBelow     bool // a line such as "x = 0" is the initial state even below the operations
-	widths           widths
-	opLimit          int // the maximum number of operations
+	keyless            bool // operations have no keys and share one value
+	saysKeysNone       bool // the text has the line `keys none`; implies keyless
+	dropsPunctuation   bool // trim punctuation from unquoted keys and values
+	acceptsLateInitial bool // a line such as "x = 0" is the initial state even below the operations
+	widths             widths
+	opLimit            int
 }
 
-// read returns the history in the lines. It reads them one by one, and then checks the history as a whole.
-func (how reading) read(all []string) (*History, error) {
-	h, err := newReader(how).readAll(all)
+// read parses the lines and validates the resulting history.
+func (options reading) read(all []string) (*History, error) {
+	h, err := newReader(options).readAll(all)
 	if err != nil {
 		return nil, err
 	}
 	if h.Diagram {
-		if err := how.checkColumns(h, all); err != nil {
+		if err := options.checkColumns(h, all); err != nil {
 			return nil, err
 		}
 	}
@@ -33,16 +33,16 @@ func (how reading) read(all []string) (*History, error) {
 	return h, nil
 }
 
-func (how reading) try(lines []string) attempt {
-	h, err := how.read(lines)
-	return attempt{how, h, err}
+func (options reading) try(lines []string) attempt {
+	h, err := options.read(lines)
+	return attempt{options, h, err}
 }
 
-// checkColumns refuses a diagram in which the order of two operations depends on the editor.
-func (how reading) checkColumns(h *History, all []string) error {
+// checkColumns rejects a diagram whose order of operations depends on an editor's character widths.
+func (options reading) checkColumns(h *History, all []string) error {
 	for _, w := range [...]widths{{tab: 4}, {tab: 2}, {tab: 8, wide: true}} {
-		how.widths = w
-		other, err := newReader(how).readAll(all)
+		options.widths = w
+		other, err := newReader(options).readAll(all)
 		if err != nil {
 			return err
 		}
@@ -50,7 +50,7 @@ func (how reading) checkColumns(h *History, all []string) error {
 			for k := range h.Ops {
 				if h.Ops[i].precedes(&h.Ops[k]) != other.Ops[i].precedes(&other.Ops[k]) {
 					return fmt.Errorf("line %d: the order of %s and %s depends on the width of a tab, a long dash or a wide letter: draw the diagram with spaces and -",
-						h.Ops[k].Line, h.name(i), h.name(k))
+						h.Ops[k].Line, h.describe(i), h.describe(k))
 				}
 			}
 		}
@@ -58,11 +58,11 @@ func (how reading) checkColumns(h *History, all []string) error {
 	return nil
 }
 
-// countOperations returns the number of operations that a reading understands, in lines with mistakes too.
-func (how reading) countOperations(all []string) (count int) {
+// countOperations counts the operations that this reading can parse in the first 2*maxOps lines, ignoring errors.
+func (options reading) countOperations(all []string) (count int) {
 	for _, line := range all[:min(len(all), 2*maxOps)] {
-		r := newReader(how)
-		_ = r.readLine(1, line) // the operations before a mistake count
+		r := newReader(options)
+		_ = r.readLine(1, line) // operations before an error still count
 		count += len(r.history.Ops)
 	}
 	return count

@@ -10,11 +10,10 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// refuter reduces the results of a history that is not linearizable to a few that contradict each other,
-// which are called the proof. It edits a copy of the history as a user could, and searches that copy for an order:
-// Asked turns a result into "?", which fits any order, and the End Never removes a reply.
+// refuter shrinks a non-linearizable history's results to a small counterexample, the proof. It repeatedly weakens a
+// copy of the operations and searches again. Setting Asked hides a result, and setting End to Never removes a reply.
 //
-// ops is always such a copy of the operations on one key, in the order of their starts.
+// In its methods, ops is such a copy for one key, sorted by start time.
 type refuter struct {
 	history *History
 	key     string
@@ -31,10 +30,9 @@ func (r refuter) shortestRefutation(limit budget) *Answer {
 	return whole
 }
 
-// answerFromParts is for a key whose search was too large. It tries to refute a part of the history: a single Get,
-// or the first results. That suffices for a "no", because further results only exclude more orders. Otherwise it
-// returns "unknown".
-func (r refuter) answerFromParts(limit budget) *Answer {
+// refutePartOrGiveUp is the fallback when a key's search runs out of budget. Refuting a single Get or a prefix of the
+// results is enough for a "no", because more results can only rule out more orders. Failing that, it returns "unknown".
+func (r refuter) refutePartOrGiveUp(limit budget) *Answer {
 	if no := r.refuteOneGet(limit); no != nil {
 		return no
 	}
@@ -50,8 +48,8 @@ func (r refuter) answerFromParts(limit budget) *Answer {
 	return &Answer{History: r.history, Linearizable: check.Unknown, Reason: reason}
 }
 
-// refuteOneGet returns a "no" if a Get contradicts the writes alone, such as a stale read, or else nil. Finding
-// that Get needs no search, so many overlapping operations do no harm.
+// refuteOneGet returns a "no" if a single Get, such as a stale read, contradicts the writes. Otherwise it returns nil.
+// It doesn't enumerate orders to find that Get, so it copes with heavy concurrency.
 func (r refuter) refuteOneGet(limit budget) *Answer {
 	e := newExplainer(r.history, r.key)
 	if e == nil {
@@ -68,7 +66,7 @@ func (r refuter) refuteOneGet(limit budget) *Answer {
 	return nil
 }
 
-// shortestPrefix is the number of operations with which refutePrefix begins.
+// shortestPrefix is refutePrefix's initial length, in operations.
 const shortestPrefix = 32
 
 // refutePrefix searches ever longer prefixes of the results for a contradiction. It returns a "no", or nil.
@@ -88,7 +86,7 @@ func (r refuter) refutePrefix(limit budget) *Answer {
 	return nil
 }
 
-// refute returns a "no" with its proof and its reason. ops must have no order. Each stage has its own budget.
+// refute builds a "no" with its proof and reason. ops must not be linearizable. Each stage gets its own budget.
 func (r refuter) refute(ops []Op, limit budget) *Answer {
 	ops = r.firstContradiction(ops, limit)
 	ops, minimal := r.minimize(ops, limit)
@@ -103,16 +101,16 @@ func (r refuter) refute(ops []Op, limit budget) *Answer {
 	// The explainer compares pairs of results, so it gets only the end of a very long proof.
 	a.Reason, a.anomaly = explain(r.history, r.key, a.Proof[max(len(a.Proof)-maxOps, 0):])
 
-	// The results that would have been correct are only an addition, so they get a smaller budget.
-	if results, ok := r.correctLastResults(ops, limit/4); ok {
+	// Listing the correct results is optional, so it gets a smaller budget.
+	if results, ok := r.validLastResults(ops, limit/4); ok {
 		a.Reason += correctionSentence(r.history, a.Proof, results)
 	}
 	a.Reason = strings.TrimSpace(cmp.Or(a.Reason, "No order of the writes explains these results together."))
 	return a
 }
 
-// firstContradiction shortens operations that have no order. It finds by bisection how many of the
-// first results already contradict each other, and replaces the later ones with "?".
+// firstContradiction binary-searches for the shortest prefix of results that is already contradictory, and hides the
+// rest.
 func (r refuter) firstContradiction(ops []Op, remaining budget) []Op {
 	return withFirstResults(ops, sort.Search(len(ops), func(n int) bool {
 		s, complete := searchKey(r.history, r.key, withFirstResults(ops, n), firstOrder, &remaining)
@@ -120,11 +118,11 @@ func (r refuter) firstContradiction(ops []Op, remaining budget) []Op {
 	}))
 }
 
-// minimize replaces each result with "?", from the last to the first, and restores it if an order may then
-// exist. All writes stay, because a missing write would cause contradictions that the history does not have.
+// minimize hides each result in turn, last to first, and restores it unless the contradiction provably remains. It
+// keeps all writes, because removing one could create a new contradiction.
 //
-// If Wx1 Rx1 Wx2 Rx1 run one after the other, the result is Wx1 Rx? Wx2 Rx1. At least one result remains.
-// minimal is false if a search has reached its limit, so that a result may have stayed without need.
+// For example, the sequence Wx1 Rx1 Wx2 Rx1 becomes Wx1 Rx? Wx2 Rx1. At least one result remains. minimal is false if a
+// search ran out of budget, which may leave unnecessary results.
 func (r refuter) minimize(ops []Op, remaining budget) (reduced []Op, minimal bool) {
 	reduced = slices.Clone(ops)
 	minimal = true
@@ -143,16 +141,16 @@ func (r refuter) minimize(ops []Op, remaining budget) (reduced []Op, minimal boo
 	return reduced, minimal
 }
 
-// correctLastResults returns the replacements for the last stated result with which an order exists. ok is false
-// if there are none, or if the budget does not suffice to list them all.
-func (r refuter) correctLastResults(ops []Op, remaining budget) (results []string, ok bool) {
+// validLastResults lists the replacements for the last stated result that would make ops linearizable. ok is false if
+// there are none or the budget runs out.
+func (r refuter) validLastResults(ops []Op, remaining budget) (results []string, ok bool) {
 	ops = slices.Clone(upToLastResult(ops))
 	last := 0
 	for i := range ops {
 		if ops[i].hasStatedResult() {
 			last = i
 		} else if ops[i].Kind == Get {
-			ops[i].End = Never // a Get without a reply costs nothing, while the search would list the results of a "?"
+			ops[i].End = Never // the search skips a pending Get, but would branch on a "?"
 		}
 	}
 	ops[last].Asked = true
@@ -176,8 +174,8 @@ func hideResults(ops []Op) {
 	}
 }
 
-// upToLastResult omits the operations that start after the last stated result has returned. They
-// cannot affect any result, but they multiply the orders. ops must be in the order of their starts.
+// upToLastResult omits the operations that start after the last stated result has returned. They cannot affect any
+// result, but they multiply the orders. ops must be sorted by start time.
 func upToLastResult(ops []Op) []Op {
 	end := -Never
 	for i := range ops {
@@ -188,17 +186,17 @@ func upToLastResult(ops []Op) []Op {
 	return ops[:sort.Search(len(ops), func(i int) bool { return ops[i].Start > end })]
 }
 
-// correctionSentence names the results that the last operation of a proof could have.
+// correctionSentence says what the proof's last operation could have returned instead.
 func correctionSentence(h *History, proof []int, results []string) string {
 	last := proof[len(proof)-1]
 	var others []string
 	for _, i := range proof[:len(proof)-1] {
-		others = append(others, h.name(i))
+		others = append(others, h.describe(i))
 	}
 	given := "any order"
 	if len(others) > 0 {
 		given = "an order that explains " + joinWords(others, "and", 6)
 	}
 	return fmt.Sprintf(" In %s, %s can return only %s, not %s.",
-		given, h.nameAs(last, (*Op).invocation), joinWords(results, "or", 6), h.Ops[last].statedResult())
+		given, h.describeAs(last, (*Op).invocation), joinWords(results, "or", 6), h.Ops[last].statedResult())
 }

@@ -5,25 +5,23 @@ import (
 	"strings"
 )
 
-// This file searches for a linearization of the operations on one key. It builds an order one operation
-// at a time. An operation can come next if all that returned before its start are already in the order,
-// and if it gives its stated result there. If none can, the search goes back and tries another.
+// The search builds a linearization for one key, one operation at a time. An operation can go next if all its
+// predecessors are already placed and it returns its stated result. If none qualifies, the search backtracks.
 
-// node stands for all prefixes of a linearization that have the same operations and lead to the same
-// state. They have the same continuations, so the search visits only one of them.
+// node is the memoization key. Prefixes that contain the same operations and end in the same state have the same
+// continuations, so only one needs exploring.
 type node struct {
 	linearized opSet
 	state
 }
 
-// budget is the remaining work of some searches. It counts work, not time, so that an answer is the
-// same on every machine. A node costs nodeCost, and one for each operation and for each byte of its value.
-// Once it is negative, all nodes count as unsolvable. An order that was found is still valid then, but the
-// lack of one proves nothing.
+// budget measures remaining work rather than time, so answers are the same on every computer. A node costs nodeCost,
+// plus one per operation and per byte of its value. Once the budget is negative, new nodes count as unsolvable: an
+// order already found is still valid, but finding none proves nothing.
 type budget int
 
-// shareOfKey returns the part of the budget for the next key. One hard key must not use it up, because a later
-// key may have a contradiction. But most keys need little, so each gets at least a quarter.
+// shareOfKey returns the next key's share of the budget. One hard key mustn't starve a later key that may hold a
+// contradiction. Most keys need little, though, so each may use at least a quarter of what's left.
 func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft, 4)) }
 
 const (
@@ -32,15 +30,15 @@ const (
 	fullBudget budget = 10_000_000
 )
 
-// searchGoal selects the point at which a search ends.
+// searchGoal determines when a search stops.
 type searchGoal uint8
 
 const (
 	firstOrder  searchGoal = iota // one linearization suffices
-	allOutcomes                   // list each result and final value that any linearization has
+	allOutcomes                   // collect the outcomes of every linearization
 )
 
-// search is a depth-first search through the orders of the operations on one key, after Wing and Gong.
+// search is Wing and Gong's depth-first search over one key's operations.
 type search struct {
 	// The inputs, which the caller sets before run.
 	history     *History
@@ -52,11 +50,11 @@ type search struct {
 
 	versioned    bool
 	wanted       *outcome // constraints.wanted with an index in ops, or nil if it is for another key
-	required     opSet    // the operations with a reply, which every linearization contains
-	predecessors []opSet  // of each operation: those that returned before it began
-	// overwrites has for each Get the writes that can set the key to a prefix of its result.
+	required     opSet    // operations that the linearization must contain
+	predecessors []opSet  // predecessors[i] must come before ops[i]
+	// overwrites maps each Get to the writes that can reset the key to a prefix of its result.
 	overwrites []opSet
-	// unknownValues has the values to try for a Put(x,?), or nil if there is no such Put.
+	// unknownValues lists the values to try for a Put(x,?), or nil if there is no such Put.
 	unknownValues []string
 
 	solvable map[node]bool // for each visited node, whether a linearization begins with it
@@ -64,7 +62,7 @@ type search struct {
 
 	found       bool
 	order       []move     // the first linearization
-	results     [][]string // of each operation with a "?", in all linearizations
+	results     [][]string // possible outcomes of each "?", indexed like ops
 	finalValues []string
 	recorded    map[outcome]bool
 }
@@ -84,14 +82,14 @@ type move struct {
 
 // outcome is a possible result of an operation, a possible value of a Put(x,?), or a possible final value.
 type outcome struct {
-	op   int // or finalValue
+	op   int // an operation's index, or finalValue
 	text string
 }
 
 const finalValue = -1
 
-// searchKey searches for a linearization of operations on a key. It reports whether the search reached
-// its goal within the budget, from which it subtracts its work.
+// searchKey runs an unconstrained search and charges its work to remaining. complete reports whether it finished within
+// the budget.
 func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
 	s = &search{history: h, key: key, ops: ops, goal: goal, budget: remaining}
 	return s, s.run()
@@ -168,7 +166,7 @@ func (s *search) applyConstraints() {
 // wantsOutcomeOf reports whether the constraints prescribe the outcome of ops[i], or of finalValue.
 func (s *search) wantsOutcomeOf(i int) bool { return s.wanted != nil && s.wanted.op == i }
 
-// visit reports whether a linearization that begins with a node explains all results.
+// visit reports whether n can be extended to a full linearization.
 func (s *search) visit(n node) (solvable bool) {
 	if known, visited := s.solvable[n]; visited {
 		return known
@@ -190,12 +188,12 @@ func (s *search) visit(n node) (solvable bool) {
 		s.record(&s.finalValues, outcome{finalValue, n.text(s.versioned)})
 	}
 
-	// A complete order can still grow by operations without a reply, which give further final values.
+	// Even a complete order can be extended with pending operations, which may give more final values.
 	for _, i := range s.candidates(n) {
 		values := []string{s.ops[i].Value}
 		if s.ops[i].writesUnknown {
 			values = s.unknownValues
-			*s.budget -= budget(len(values)) // also those that lead to visited nodes take time
+			*s.budget -= budget(len(values)) // values that hit the cache take time too
 		}
 		for _, value := range values {
 			reachedGoal := solvable && s.goal == firstOrder
@@ -211,7 +209,7 @@ func (s *search) visit(n node) (solvable bool) {
 	return solvable
 }
 
-// visitAfter visits the node that follows n by one operation, and records the result of a "?".
+// visitAfter applies m to n and visits the resulting node. On success, it records the outcome of a "?".
 func (s *search) visitAfter(n node, m move) (solvable bool) {
 	i := m.op
 	o := &s.ops[i]
@@ -243,7 +241,7 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 	return solvable
 }
 
-// record adds an outcome to a list, once.
+// record appends an outcome to list, unless it's a duplicate.
 func (s *search) record(list *[]string, o outcome) {
 	if !s.recorded[o] {
 		s.recorded[o] = true
@@ -251,9 +249,9 @@ func (s *search) record(list *[]string, o outcome) {
 	}
 }
 
-// isDeadEnd reports whether a remaining Get can no longer return its result. After the last of its
-// overwrites, only Appends can lead there, so the value must already be a prefix of the result. Without
-// this test, the search would try all orders of n concurrent Appends before it reaches the Get.
+// isDeadEnd reports whether some remaining Get can no longer return its result. Once all its overwrites are placed,
+// only Appends can help, so the value must already be a prefix of the result. Without this pruning, the search would
+// try every order of concurrent Appends before reaching the Get.
 func (s *search) isDeadEnd(n node) bool {
 	for i := range s.ops {
 		o := &s.ops[i]
@@ -265,8 +263,8 @@ func (s *search) isDeadEnd(n node) bool {
 	return false
 }
 
-// candidates returns the operations that can follow a node. Those without a reply come last, so that
-// the first linearization omits them if it can.
+// candidates returns the operations to try after n. Pending operations come last, so that the first linearization omits
+// them if it can.
 func (s *search) candidates(n node) []int {
 	if s.isDeadEnd(n) {
 		return nil
@@ -280,8 +278,8 @@ func (s *search) candidates(n node) []int {
 			continue
 		}
 		switch {
-		case !o.fits(n.state):
-		case s.needsNoBranch(o) && !s.wantsOutcomeOf(i):
+		case !o.matchesResult(n.state):
+		case s.canPlaceGreedily(o) && !s.wantsOutcomeOf(i):
 			return []int{i}
 		case o.Pending():
 			pending = append(pending, i)
@@ -292,12 +290,12 @@ func (s *search) candidates(n node) []int {
 	return append(replied, pending...)
 }
 
-// needsNoBranch reports whether an operation that can come next may as well come next in every order. That
-// holds if it changes no state: any linearization that has it later stays valid if it moves here.
+// canPlaceGreedily reports whether a ready operation can go next without trying the alternatives. That's safe if it
+// doesn't change the state, because moving it earlier keeps any linearization valid.
 //
-// If x is 1, and both Rx1 and Wx2 can come next, the search tries only Rx1. But to list the results of Rx?, it
-// must try both orders.
-func (s *search) needsNoBranch(o *Op) bool {
+// For example, if x is 1 and both Rx1 and Wx2 are ready, the search tries only Rx1. To list the results of Rx?,
+// however, it must try both.
+func (s *search) canPlaceGreedily(o *Op) bool {
 	if o.Kind == Get {
 		listsResults := o.Asked && s.goal == allOutcomes
 		return !listsResults
@@ -308,18 +306,18 @@ func (s *search) needsNoBranch(o *Op) bool {
 
 // steps returns the order that the search has found, with the earliest possible points.
 func (s *search) steps() (steps []Step) {
-	now := s.history.initial[s.key]
+	current := s.history.initial[s.key]
 	at := Time(0)
 	for _, m := range s.order {
 		o := s.ops[m.op].withValue(m.value)
-		next, reply := o.apply(now)
+		next, reply := o.apply(current)
 		at = max(at, o.Start)
 		step := Step{Op: o.index, Point: at, Value: next.text(s.versioned)}
 		if !o.hasStatedResult() {
-			step.Result = o.replyText(now, reply, s.versioned)
+			step.Result = o.replyText(current, reply, s.versioned)
 		}
 		steps = append(steps, step)
-		now = next
+		current = next
 	}
 	return steps
 }

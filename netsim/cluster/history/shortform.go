@@ -15,8 +15,8 @@ import (
 //	Rab    R a b        R ab
 //	wait   nil          nil
 
-// cutVerbLetter splits a word that begins with W, R or A into this letter and the rest, which is not empty. ok is
-// false for other words, and for whole verbs such as "Read".
+// cutVerbLetter splits a leading W, R or A from the non-empty rest of a word. ok is false for other words, and for full
+// verbs such as "Read".
 func cutVerbLetter(w word) (verb, rest string, ok bool) {
 	_, wholeVerb := verbs[strings.ToLower(w.text)]
 	if wholeVerb || len(w.text) < 2 || !strings.Contains("WRAwra", w.text[:1]) {
@@ -25,17 +25,17 @@ func cutVerbLetter(w word) (verb, rest string, ok bool) {
 	return w.text[:1], w.text[1:], true
 }
 
-// cutKey splits the rest of a short form into its first character and the others.
+// cutKey splits off the first character, which is a short form's key.
 func cutKey(rest string) (key, value string) {
 	_, size := utf8.DecodeRuneInString(rest)
 	return rest[:size], rest[size:]
 }
 
-// isPlainValue reports whether a text is a value in both kinds of short forms, such as "1", "?" or "nil".
+// isPlainValue reports whether text is a value like "1", "?" or "nil", which keyed and keyless short forms both accept.
 func isPlainValue(text string) bool { return isDigits(text) || text == "?" || oneOf(text, emptyWords) }
 
-// keyedParts returns the verb, the key and any value of a short form such as "Wx1", or nil. A value of several
-// small letters does not count, because any misspelt verb has that shape, such as "Apend".
+// keyedParts splits a short form such as "Wx1" into verb, key and optional value, or returns nil. It rejects values of
+// several lowercase letters, which look just like a misspelt verb such as "Apend".
 func keyedParts(w word) []word {
 	verb, rest, ok := cutVerbLetter(w)
 	key, value := cutKey(rest)
@@ -64,7 +64,7 @@ func keylessParts(w word) []word {
 
 func isKeylessShortForm(w word) bool { return keylessParts(w) != nil }
 
-// isUnmistakableShortForm reports whether a word is a short form that no sentence has: "Wx1", but not "Was".
+// isUnmistakableShortForm reports whether w is a short form that can't be an ordinary word: "Wx1", but not "Was".
 func isUnmistakableShortForm(w word) bool {
 	return keyedParts(w) != nil && strings.ContainsAny(w.text, "0123456789?")
 }

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// This file recognizes a history that is written as a table. Each row has a client, a start, an end and an
-// operation, as in "c1 0 4 put x 1". The end "-" means that no reply came.
+// A table row holds a client, a start time, an end time and an operation, as in "c1 0 4 put x 1". An end time of "-"
+// means that no reply came.
 
-// The positions of the words in a row. The operation takes all words from operationColumn on.
+// Word positions within a row. The operation extends to the end of the line.
 const (
 	clientColumn = iota
 	startColumn
@@ -74,7 +74,7 @@ func wordAt(words []word, i int) word {
 	return word{}
 }
 
-// joinClientName makes one word of "Client 1" or "Process A", if this gives a row with times and an operation.
+// joinClientName merges "Client 1" or "Process A" into one word if two times and an operation follow.
 func joinClientName(words []word) []word {
 	if len(words) < 2 || !words[0].isAnyOf(clientWords) {
 		return words
@@ -86,8 +86,8 @@ func joinClientName(words []word) []word {
 	return words
 }
 
-// isTableRow reports whether words begin like CLIENT START END. A row with one wrong time, such as
-// "c1 0 4ms put x 1", counts too, so that its error names this time.
+// isTableRow reports whether words start with CLIENT START END. It tolerates one malformed time, as in "c1 0 4ms put x
+// 1", so that the error can point to it.
 func isTableRow(words []word) bool {
 	start, end := wordAt(words, startColumn), wordAt(words, endColumn)
 	verb := wordAt(words, operationColumn)
@@ -139,13 +139,13 @@ func isoTimeOfRow(line string) string {
 	return ""
 }
 
-// checkTimeFormat refuses clock times and decimal commas. Colons and commas separate words, so such a time
-// leaves a number or the end in the place of the operation. Only the line shows which sign stood between two numbers:
+// checkTimeFormat rejects clock times and decimal commas. The tokenizer splits both in two, which pushes a time into
+// the operation's column. We need the raw line to see which separator was used:
 //
 //	c1 9:30 9:45 put x 1   a clock time
 //	c1 0,5 2 put x 1       a decimal comma
-//	c1,0,5,2,put x 1       neither, because commas separate all columns
-//	c1 [0,5] 2 put x 1     neither, because the comma is that of an interval
+//	c1,0,5,2,put x 1       neither: commas separate the columns
+//	c1 [0,5] 2 put x 1     neither: an interval
 func checkTimeFormat(line string, words []word) error {
 	surplus := wordAt(words, operationColumn)
 	if !isEnd(surplus) {
@@ -160,9 +160,9 @@ func checkTimeFormat(line string, words []word) error {
 		switch {
 		case !isTime(words[i]) || !isTime(words[i+1]): // not the two halves of one time
 		case strings.Contains(line, clock):
-			return fmt.Errorf("%s is a clock time: write each time as one number in any unit, like `c1 0 5 put x 1`", quoteStart(clock))
+			return fmt.Errorf("%s is a clock time: write each time as one number in any unit, like `c1 0 5 put x 1`", quoteExcerpt(clock))
 		case strings.Contains(line, decimal) && !commasSeparate && !isInterval:
-			return fmt.Errorf("%s has a decimal comma: write a point, like `c1 0.5 1.5 put x 1`", quoteStart(decimal))
+			return fmt.Errorf("%s has a decimal comma: write a point, like `c1 0.5 1.5 put x 1`", quoteExcerpt(decimal))
 		}
 	}
 	return nil

@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// Time is an instant, in millionths of the history's unit. The unit of a diagram is a column. If a history has a
-// time with more than 12 digits, such as a Unix time in milliseconds, its times count from the whole part of the
-// earliest one. So do those of a history with more than six decimals, which are in billionths.
-// [History.FormatTime] returns them as they were written.
+// Time is a point in time, in millionths of the history's unit, or in billionths if any of the history's times has more
+// than six decimals. A diagram's unit is one column.
+//
+// If any time has more than 12 digits before the decimal point or more than six after it, all times are relative to the
+// integer part of the earliest. Use [History.FormatTime] to print them as they were written.
 type Time int64
 
 const (
@@ -18,7 +19,7 @@ const (
 	Never Time = 1 << 62
 )
 
-// String returns the time as a decimal number, or "-" for Never.
+// String formats t as a decimal number, assuming millionths, or returns "-" for Never.
 func (t Time) String() string {
 	if t == Never {
 		return "-"

@@ -7,15 +7,14 @@ import (
 	"strings"
 )
 
-// Real logs have Unix times in milliseconds, microseconds or nanoseconds, which a [Time] is too small for. So the
-// reader first keeps the times of a table as they are written, and then counts large ones from the earliest. It
-// never rounds, because that could make two operations overlap, and so change the answer.
+// Unix times in milliseconds or finer units can overflow a [Time], so the reader first stores a table's times as
+// written, and then rebases them on the earliest. It never rounds, because that could make two operations overlap and
+// change the answer.
 
-// The limits of written times.
 const (
 	maxWholeDigits      = 19
 	maxDecimals         = 9
-	firstLargeTime      = 1_000_000_000_000         // a history with only smaller times counts them from 0
+	firstLargeTime      = 1_000_000_000_000         // a time this large triggers rebasing
 	maxSpan        Time = 4_000_000_000_000_000_000 // well below Never
 )
 
@@ -34,7 +33,7 @@ func (t timestamp) before(other timestamp) bool {
 	return t.fraction < other.fraction
 }
 
-// since returns the time after an origin, which must be at most maxSpan earlier.
+// since converts t to a Time relative to origin. The result must not exceed maxSpan.
 func (t timestamp) since(origin uint64, timeUnit Time) Time {
 	return Time(t.whole-origin)*timeUnit + t.fraction/(fineUnit/timeUnit)
 }
@@ -48,7 +47,7 @@ func isTime(w word) bool {
 	return isDigits(whole) && isDigits(fraction+"0")
 }
 
-// withExponent matches "1.7E+12", which a spreadsheet makes of a Unix time.
+// withExponent matches "1.7E+12", which is how spreadsheets abbreviate Unix times.
 var withExponent = regexp.MustCompile(`^\d+(\.\d+)?[eE]\+?\d+$`)
 
 // parseTimestamp reads a word for which isTime is true.
@@ -57,37 +56,37 @@ func parseTimestamp(w word) (timestamp, error) {
 	fraction = strings.TrimRight(fraction, "0")
 	if len(strings.TrimLeft(whole, "0")) > maxWholeDigits {
 		return timestamp{}, fmt.Errorf("the time %s has more than %d digits: subtract the earliest time from all, like `c1 0 4 put x 1`",
-			quoteStart(w.text), maxWholeDigits)
+			quoteExcerpt(w.text), maxWholeDigits)
 	}
 	if len(fraction) > maxDecimals {
 		return timestamp{}, fmt.Errorf("the time %s has more than %d decimals, and rounding could change the answer: "+
-			"write all times in a smaller unit, like 1500.0000001 for 1.5000000001", quoteStart(w.text), maxDecimals)
+			"write all times in a smaller unit, like 1500.0000001 for 1.5000000001", quoteExcerpt(w.text), maxDecimals)
 	}
 
-	// Both have only digits, and few enough.
+	// The checks above rule out parse errors.
 	units, _ := strconv.ParseUint(whole, 10, 64)
 	billionths, _ := strconv.Atoi(fraction + strings.Repeat("0", maxDecimals-len(fraction)))
 	return timestamp{units, Time(billionths)}, nil
 }
 
-// interval has the written times of an operation.
+// interval holds an operation's times as written.
 type interval struct {
 	start, end timestamp
-	pending    bool // it has no reply; end then equals start
+	pending    bool // if set, end equals start
 }
 
-// readInterval reads the columns START and END of a row.
+// readInterval parses a row's START and END columns.
 func readInterval(start, end word) (times interval, err error) {
 	for _, w := range []word{start, end} {
 		if withExponent.MatchString(w.text) {
-			return times, fmt.Errorf("the time %s has an exponent, and may have been rounded: write all its digits, like 1700000000001", quoteStart(w.text))
+			return times, fmt.Errorf("the time %s has an exponent, and may have been rounded: write all its digits, like 1700000000001", quoteExcerpt(w.text))
 		}
 	}
 	if !isTime(start) {
-		return times, fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteStart(start.text))
+		return times, fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteExcerpt(start.text))
 	}
 	if !isEnd(end) {
-		return times, fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteStart(end.text))
+		return times, fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteExcerpt(end.text))
 	}
 	if !isTime(end) {
 		times.pending = true
@@ -106,7 +105,7 @@ func readInterval(start, end word) (times interval, err error) {
 	return times, nil
 }
 
-// setTimes sets the origin of a table and the times of its operations. intervals has the written times by line.
+// setTimes chooses a table's origin and resolution, and converts its written times. intervals is keyed by line number.
 func setTimes(h *History, intervals map[int]interval) error {
 	if err := checkUnixUnits(h.Ops, intervals); err != nil {
 		return err

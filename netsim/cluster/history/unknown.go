@@ -5,8 +5,8 @@ import "slices"
 // A history may hide the value of a write, as in "put x ?". The search cannot try every string, so this
 // file lists the few values that can make a difference.
 
-// unknownValue stands for a value that occurs nowhere in the history. No text can contain it, because the
-// reader refuses control characters. Sentences show it as unknownText.
+// unknownValue represents any value that doesn't appear in the history. It can't collide with the input, because the
+// reader rejects control characters. It's displayed as unknownText.
 const (
 	unknownValue = "\x00"
 	unknownText  = "<unknown>"
@@ -31,7 +31,7 @@ func candidateValues(ops []Op) []string {
 		default:
 			continue
 		}
-		for end := range observed + " " { // each boundary between characters, and the end
+		for end := range observed + " " { // every rune boundary, including the end
 			prefix := observed[:end]
 			if (hasAppend || prefix == observed) && !listed[prefix] {
 				listed[prefix] = true

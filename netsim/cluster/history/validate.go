@@ -7,9 +7,7 @@ import (
 	"strings"
 )
 
-// This file checks a history as a whole, after all its lines are read.
-
-// checkKeys refuses keys and versions with two meanings.
+// checkKeys rejects ambiguous keys and versions.
 func checkKeys(h *History) error {
 	hasVersionedPut := slices.ContainsFunc(h.Ops, func(o Op) bool { return o.Kind == VersionedPut })
 	for _, o := range h.Ops {
@@ -26,7 +24,7 @@ func checkKeys(h *History) error {
 	return nil
 }
 
-// completeInitial checks the initial states against the operations, and gives each its version.
+// completeInitial validates the initial states against the operations, and defaults missing versions to 0.
 func completeInitial(h *History) error {
 	for _, key := range slices.Sorted(maps.Keys(h.initial)) {
 		s := h.initial[key]

@@ -8,16 +8,16 @@ import (
 	"unicode"
 )
 
-// This file splits a line into words, and reads times, versions and quoted values. Most punctuation only
-// separates words, so "Put(x,1)" and "put x 1" have the same three words.
+// This file is the tokenizer. Most punctuation just separates words, so "Put(x,1)" and "put x 1" yield the same three
+// words.
 
-// word is a word of a line. Quotes remove its special meanings.
+// word is a token. A quoted word never matches a keyword in is or isAnyOf.
 type word struct {
 	text   string
 	quoted bool
 }
 
-// The words with a special meaning, in lower case.
+// Keyword lists, in lower case.
 const (
 	arrow       = "->"
 	emptyWords  = "nil null none empty ⊥ ∅ ε errnokey"
@@ -26,17 +26,17 @@ const (
 	errorWords  = "timeout error errmaybe errversion - – — ... …"
 )
 
-// oneOf reports whether s is one of the words, in any case.
+// oneOf reports whether s is in the space-separated list, ignoring case.
 func oneOf(s, words string) bool {
 	s = strings.ToLower(s)
-	// Most calls end after strings.Contains, which allocates nothing.
+	// strings.Contains is an allocation-free fast path.
 	return strings.Contains(words, s) && slices.Contains(strings.Fields(words), s)
 }
 
-// is reports whether w is a keyword, in any case and without quotes.
+// is reports whether w is the given keyword, unquoted and ignoring case.
 func (w word) is(keyword string) bool { return !w.quoted && strings.ToLower(w.text) == keyword }
 
-// isAnyOf is like is, for several keywords with blanks between them.
+// isAnyOf reports whether w is one of the space-separated keywords.
 func (w word) isAnyOf(keywords string) bool { return !w.quoted && oneOf(w.text, keywords) }
 
 // value returns the word as a value: "" for a word such as nil.
@@ -49,8 +49,8 @@ func (w word) value() string {
 
 var closingQuotes = map[rune]string{'"': `"`, '\'': "'", '“': "”", '”': "”", '„': "“”", '‘': "’", '«': "»"}
 
-// split returns the words of a line up to a comment. Blanks, brackets and the separators of tables
-// divide them. It reports whether all quotes are closed.
+// split tokenizes a line up to any comment, splitting at spaces, brackets and table separators. It also reports whether
+// all quotes are closed.
 func split(line string) (words []word, closed bool) {
 	text := []rune(line)
 	inWord := false
@@ -99,7 +99,7 @@ func beginsLongArrow(text []rune, i int) bool {
 	return hyphens > 1 && text[i+hyphens] == '>'
 }
 
-// readQuoted returns the content of the quotes at the start of text, and their length with both quotes.
+// readQuoted parses the quoted string at the start of text. length includes both quotes.
 func readQuoted(text []rune) (content string, length int, closed bool) {
 	var b strings.Builder
 	for i := 1; i < len(text); i++ {
@@ -120,18 +120,18 @@ func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") =
 
 func isLettersOnly(s string) bool { return s != "" && strings.TrimFunc(s, unicode.IsLetter) == "" }
 
-// blankOut replaces the characters that meet a condition with blanks.
-func blankOut(text string, meets func(rune) bool) string {
+// blankOut replaces matching characters with spaces.
+func blankOut(text string, matches func(rune) bool) string {
 	return strings.Map(func(r rune) rune {
-		if meets(r) {
+		if matches(r) {
 			return ' '
 		}
 		return r
 	}, text)
 }
 
-// trimPunctuation removes the punctuation around a word, except the sign of a number. A word without
-// letters and digits, such as an arrow, stays as it is.
+// trimPunctuation strips leading and trailing punctuation, except for a minus sign. It leaves pure punctuation, such as
+// an arrow, unchanged.
 func trimPunctuation(text string) string {
 	if !strings.ContainsFunc(text, alphanumeric) {
 		return text
@@ -141,7 +141,7 @@ func trimPunctuation(text string) string {
 	return strings.TrimLeftFunc(text, func(r rune) bool { return isPunctuation(r) && r != '-' })
 }
 
-// parseVersion reads "3", "v3" or "version 3" at the start of words, and returns the other words.
+// parseVersion consumes a leading "3", "v3" or "version 3". Without one, it returns noVersion and all the words.
 func parseVersion(words []word) (version int, rest []word) {
 	rest = words
 	if len(rest) > 1 && rest[0].isAnyOf("version ver v") {
@@ -156,8 +156,8 @@ func parseVersion(words []word) (version int, rest []word) {
 	return noVersion, words
 }
 
-// quoteStart quotes the beginning of a user's text.
-func quoteStart(s string) string {
+// quoteExcerpt quotes user input for a message, truncated to 40 characters.
+func quoteExcerpt(s string) string {
 	if r := []rune(s); len(r) > 40 {
 		s = string(r[:40]) + "…"
 	}

@@ -5,33 +5,32 @@ import (
 	"strings"
 )
 
-// If only blanks separate the entries, an empty cell shows only in the alignment of the rows. This file
-// compares each row with the columns of the table.
+// In a space-separated table, only the alignment reveals an empty cell, so this file compares each row with the table's
+// columns.
 //
-// Offsets count the characters of a normalized line. r.text is that line with blanks in place of its remarks:
+// Offsets count characters in the normalized line. r.text is that line with its remarks blanked out:
 //
 //	offset       0123456789
 //	normalized   s2 (x): 12
 //	r.text       s2    : 12     the only word has span{8, 10}
 
-// span is the position of a word in its line. It covers the characters from the offset from to before the
-// offset to.
+// span is a word's half-open range of offsets.
 type span struct{ from, to int }
 
-// spans returns the places of the words in a row that has only blanks between them, or nil.
+// spans locates the words of a space-separated row. It returns nil for other rows.
 func (r *row) spans() (spans []span) {
 	if strings.ContainsAny(r.cells, ",;|([") || strings.Contains(r.text, "\t") {
 		return nil
 	}
 
-	// The words are the last ones of r.text, so walk backwards from its end.
+	// The cells are a suffix of r.text, so scan backwards.
 	text := []rune(r.text)
 	end := len(text)
 	for _, word := range slices.Backward(r.words()) {
 		for end > 0 && isSeparator(text[end-1]) {
 			end--
 		}
-		from := max(end-width(word), 0)
+		from := max(end-runeCount(word), 0)
 		spans = append(spans, span{from, end})
 		end = from
 	}
@@ -39,24 +38,23 @@ func (r *row) spans() (spans []span) {
 	return spans
 }
 
-// checkColumns refuses a row with more entries than indexes, and blanks in the place of an entry. heading
-// may be nil.
+// checkColumns rejects a row that is longer than the heading or skips a column. heading may be nil.
 func checkColumns(rows []row, heading *row) error {
 	columns := findColumns(rows, heading)
 	for _, r := range rows {
 		words, _ := r.entries(r.hasPairs()) // readLogs reports the error
 		if heading != nil && len(words) > len(indexes(heading)) {
-			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`",
+			return r.errorf("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`",
 				len(words), len(indexes(heading)))
 		}
 		if index, found := r.findHole(columns); found {
-			return r.fail("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", index, ErrHole)
+			return r.errorf("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", index, ErrHole)
 		}
 	}
 	return nil
 }
 
-// findColumns returns the place of each index. It takes them from the heading, or else from the longest row.
+// findColumns locates each column, using the heading if possible and otherwise the longest row.
 func findColumns(rows []row, heading *row) (columns []span) {
 	if heading != nil && heading.kind != numbered { // the spans of "Server 1 2 3" would lack the index 1
 		if spans := heading.spans(); spans != nil {
@@ -71,8 +69,8 @@ func findColumns(rows []row, heading *row) (columns []span) {
 	return columns
 }
 
-// findHole returns the first index, from 1, whose column is blank although an entry follows. Here, S2's
-// second word follows a wide gap and reaches the third column, so index 2 is a hole:
+// findHole returns the first log index whose column is blank although an entry follows. Here, S2's second word follows
+// a wide gap and reaches the third column, so index 2 is a hole:
 //
 //	S1: 1 1 2
 //	S2: 1   2
@@ -81,11 +79,11 @@ func (r *row) findHole(columns []span) (index int, found bool) {
 	if len(spans) == 0 || len(columns) == 0 {
 		return 0, false
 	}
-	// earliest is the offset at which the next word would begin after a single blank.
+	// earliest is where the next word would start after a single space.
 	earliest := 0
-	line := []rune(strings.Map(normalize, r.whole)) // in r.text, a remark would look like a hole
+	line := []rune(strings.Map(normalize, r.raw)) // in r.text, a remark would look like a hole
 	if label := strings.TrimRight(string(line[:spans[0].from]), " "); label != "" {
-		earliest = width(label + " ")
+		earliest = runeCount(label + " ")
 	}
 	if earliest > columns[0].from {
 		return 0, false // the label covers the first column, so the row is not aligned

@@ -7,9 +7,8 @@ import (
 	"strings"
 )
 
-// People often write a command beside the term of an entry, as in "S1: 1(x=2) 1(y=3)". The logs keep only
-// the terms. But two different commands with the same index and term violate Log Matching, so this file
-// remembers the commands and compares them between the rows.
+// People often write an entry's command after its term, as in "S1: 1(x=2) 1(y=3)". The logs keep only the terms, but we
+// still compare the commands, because different commands with the same index and term violate Log Matching.
 
 // annotation is ignored text in parentheses after an entry. "S1: 1(x=2) 1 2 (slow)" has two:
 //
@@ -17,12 +16,12 @@ import (
 //	{text: "slow", entriesAfter: 0, inline: false}
 type annotation struct {
 	text         string
-	entriesAfter int  // locates its entry; a count from the start could include a number of the label
-	inline       bool // false for text apart from the last entry, which may describe the server instead
+	entriesAfter int  // counted from the end, because the label may contain a number
+	inline       bool // false if detached at the row's end, where it may describe the server
 }
 
-// newAnnotation locates a text by the parts of its line before and after it. pairs means that each entry has two
-// numbers: an index and a term.
+// newAnnotation builds an annotation from its text and the rest of the line on either side. pairs means that entries
+// are index-term pairs.
 func newAnnotation(before, text, after string, pairs bool) annotation {
 	numbers := slices.DeleteFunc(splitWords(after), func(word string) bool { return !hasDigit(word) })
 	entries := len(numbers)
@@ -48,9 +47,9 @@ func hasInline(annotations []annotation) bool {
 }
 
 var (
-	// plainCommand removes the differences between the spellings of one command.
-	plainCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
-	assignment   = regexp.MustCompile(`^[a-z]=`)
+	// normalizeCommand makes different spellings of a command compare equal.
+	normalizeCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
+	assignment       = regexp.MustCompile(`^[a-z]=`)
 )
 
 // CompareCommands looks for two entries with the same index and term, but different commands.
@@ -64,7 +63,7 @@ func CompareCommands(rows []Row) (conflict string, doubts []string) {
 		for _, a := range rows[:k] {
 			inline := hasInline(a.annotations) || hasInline(b.annotations)
 			for i := range min(len(a.Log), len(b.Log)) {
-				first, second := plainCommand(a.command(i)), plainCommand(b.command(i))
+				first, second := normalizeCommand(a.command(i)), normalizeCommand(b.command(i))
 				commandsDiffer := first != "" && second != "" && first != second
 				if a.Log[i] != b.Log[i] || !commandsDiffer {
 					continue

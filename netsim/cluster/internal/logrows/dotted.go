@@ -6,21 +6,20 @@ import (
 	"strings"
 )
 
-// Some exams write an entry as two numbers with a dot, such as "2.1". Either number can be the term. This
-// file tries the known notations, and uses the first one that fits every entry: in "1.1 1.2 2.1", the
-// right number can only count the entries of a term.
+// Some exams write entries like "2.1", where either number could be the term. We use the first notation that fits every
+// entry. In "1.1 1.2 2.1", for example, the second number must be counting entries within a term.
 
 // dottedEntry is an entry such as "2.1".
 type dottedEntry struct{ left, right int }
 
-// notation is a meaning of the two numbers of a dotted entry.
+// notation is one interpretation of a dotted entry.
 type notation struct {
 	name string
-	// term returns the term of log[i], and whether the other number fits its place.
+	// term returns log[i]'s term, and whether the other number matches its position.
 	term func(log []dottedEntry, i int) (term int, fits bool)
 }
 
-// notations lists the notations in the order in which they are tried. The usual one is the first.
+// notations are tried in order, starting with the most common.
 var notations = []notation{
 	{"TERM.NUMBER, where the number counts the entries of the term", func(log []dottedEntry, i int) (int, bool) {
 		firstOfTerm := slices.IndexFunc(log, func(e dottedEntry) bool { return e.left == log[i].left })
@@ -30,14 +29,14 @@ var notations = []notation{
 	{"INDEX.TERM", func(log []dottedEntry, i int) (int, bool) { return log[i].right, log[i].left == i+1 }},
 }
 
-// parseDotted returns the entries of all rows. ok is false unless there are some, and all are dotted.
+// parseDotted parses every row's entries. ok is true if there is at least one entry and all are dotted.
 func parseDotted(words [][]string) (logs [][]dottedEntry, ok bool) {
 	for _, row := range words {
 		var log []dottedEntry
 		for _, word := range row {
 			before, after, _ := strings.Cut(word, ".")
-			left, leftOK := number(before)
-			right, rightOK := number(after)
+			left, leftOK := parseNumber(before)
+			right, rightOK := parseNumber(after)
 			if !leftOK || !rightOK || len(log) == MaxEntries {
 				return nil, false
 			}
@@ -49,9 +48,9 @@ func parseDotted(words [][]string) (logs [][]dottedEntry, ok bool) {
 	return logs, ok
 }
 
-// readDotted returns the terms of dotted entries, by the first notation that fits all of them, and a
-// sentence that names it. The other number must follow from the place of the entry. Otherwise it could
-// make two entries differ that have the same index and term, and the terms alone would hide this.
+// readDotted extracts the terms using the first notation that fits, and returns a warning that names it. The other
+// number must be implied by the entry's position. Otherwise, dropping it could hide a difference between entries with
+// the same index and term.
 func readDotted(rows []row, logs [][]dottedEntry) (words [][]string, remark string, err error) {
 	for _, n := range notations {
 		terms, misfit := n.read(rows, logs)
@@ -72,7 +71,7 @@ func (n notation) read(rows []row, logs [][]dottedEntry) (words [][]string, err 
 		for i, e := range log {
 			term, fits := n.term(log, i)
 			if !fits {
-				return nil, rows[k].fail("the entry %d.%d at index %d does not fit %s: write only the terms, like `S1: 1 1 2`", e.left, e.right, i+1, n.name)
+				return nil, rows[k].errorf("the entry %d.%d at index %d does not fit %s: write only the terms, like `S1: 1 1 2`", e.left, e.right, i+1, n.name)
 			}
 			words[k] = append(words[k], fmt.Sprint(term))
 		}

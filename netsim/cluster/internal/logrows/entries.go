@@ -10,10 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file converts the cells of a row, which are the text after its label, to the terms of a log.
+// This file parses a row's cells, the text after its label, into terms.
 
-// termsOfPairs reads pairs of index and term, in either order. Both "(1,5) (2,7)" and "(5,1) (7,2)" have
-// the terms 5 and 7.
+// termsOfPairs parses index-term pairs in either order. Both "(1,5) (2,7)" and "(5,1) (7,2)" yield 5 and 7.
 func termsOfPairs(text string) ([]string, error) {
 	groups := strings.Split(text, "(")
 	if len(splitWords(groups[0])) > 0 {
@@ -60,8 +59,8 @@ func checkParentheses(text string) error {
 // ErrHole is the error for an empty cell before an entry.
 var ErrHole = errors.New("a log has no holes (Log Matching, §5.3)")
 
-// entriesOfCells reads a plain list of entries. Empty cells at its end only fill a table, so "1,2,," has
-// two entries. But "1,,2" has a hole.
+// entriesOfCells parses a plain list of entries. Trailing empty cells are padding, so "1,2,," has two entries, whereas
+// "1,,2" has a hole.
 func entriesOfCells(text string) (words []string, err error) {
 	filledCells := 0
 	for _, cell := range splitCells(text) {
@@ -83,35 +82,35 @@ func entriesOfCells(text string) (words []string, err error) {
 	}
 
 	logBesideOtherCells := filledCells > 1 && len(words) > filledCells // "3 | 1 1 2"
-	if logBesideOtherCells && visibleBorder.MatchString(text) && !slices.ContainsFunc(words, hasLetter) {
+	if logBesideOtherCells && visibleDelimiter.MatchString(text) && !slices.ContainsFunc(words, hasLetter) {
 		return nil, errors.New("a cell with several terms seems to be the log, and the others seem to be no entries: write only the terms, like `S1: 1 1 2`")
 	}
 	return words, nil
 }
 
-var visibleBorder = regexp.MustCompile(`[,;|]`)
+var visibleDelimiter = regexp.MustCompile(`[,;|]`)
 
-// splitCells splits a text at its visible borders, or else at its tabs. It keeps empty cells.
+// splitCells splits text at commas, semicolons and bars, or failing that at tabs. It keeps empty cells.
 func splitCells(text string) []string {
-	if visibleBorder.MatchString(text) {
-		return visibleBorder.Split(text, -1)
+	if visibleDelimiter.MatchString(text) {
+		return visibleDelimiter.Split(text, -1)
 	}
 	log := strings.TrimSpace(text)
 	if strings.Contains(log, " ") && !strings.Contains(log, "\t") {
-		return []string{log} // blanks separate the terms, so the tabs before them only align the row
+		return []string{log} // the terms are space-separated, so leading tabs are just indentation
 	}
 	return strings.Split(text, "\t")
 }
 
 func isEmptyCell(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
 
-// terms converts the words of a log.
-func terms(words []string) (log []raft.Term, err error) {
+// parseTerms converts words to terms, enforcing MaxEntries and MaxTerm.
+func parseTerms(words []string) (log []raft.Term, err error) {
 	if len(words) > MaxEntries {
 		return nil, fmt.Errorf("a given log has at most %d entries", MaxEntries)
 	}
 	for _, word := range words {
-		n, ok := number(word)
+		n, ok := parseNumber(word)
 		if !ok || n < 1 || n > MaxTerm {
 			return nil, fmt.Errorf("%.20q is no term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
 		}
@@ -120,7 +119,7 @@ func terms(words []string) (log []raft.Term, err error) {
 	return log, nil
 }
 
-// splitDigits makes an entry of each digit in rows such as "112". It changes words in place.
+// splitDigits splits rows such as "112" into one entry per digit, in place.
 func splitDigits(words [][]string) (found bool) {
 	for i, row := range words {
 		if len(row) == 1 && len(row[0]) > 1 && !hasLetter(row[0]) {

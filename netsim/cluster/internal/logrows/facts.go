@@ -8,8 +8,8 @@ import (
 	"raftarium/raft"
 )
 
-// serverFacts has all that a text states about a server, apart from its log. The label comes first. Then each
-// remark, which is a text in parentheses, adds to it. All texts here are in lower case.
+// serverFacts holds everything the input says about a server other than its log. It's filled in from the label and then
+// from each remark. Its methods expect lowercase text.
 //
 //	s2                    kind numbered, number 2
 //	(b) (crashed)         kind lettered, number 2, down
@@ -17,14 +17,14 @@ import (
 //	leader (s3, term 4)   kind numbered, number 3, leader, term 4
 type serverFacts struct {
 	name   string // the label, or ""
-	kind   kind   // its form
-	number int    // of the server, from 1, if kind is numbered or lettered; sortByLabel gives one to each row
+	kind   labelKind
+	number int // server number of a numbered or lettered label; sortByLabel assigns the rest
 
 	term         raft.Term // the current term, if hasTerm is set
 	hasTerm      bool
 	leader, down bool
 
-	err error // the last mistake; it counts only if the line turns out to be a log
+	err error // the latest error, reported only if the line is a log
 }
 
 const termExample = "like `S1 (term 2): 1 1 2`"
@@ -35,28 +35,28 @@ func (f *serverFacts) readLabel(l label) {
 	}
 	if l.text != "" {
 		f.name = strings.Join(strings.Fields(l.text), " ")
-		f.kind, f.number = kindOf(f.name)
+		f.kind, f.number = classifyLabel(f.name)
 		f.leader = isLeaderLabel(f.name)
 		f.down = isDownLabel(f.name)
 	}
 }
 
-// readRemark applies each part of a remark, and returns those without a meaning. For "leader, slow", it sets
-// leader and returns "(slow)".
+// readRemark applies each part of a remark, and returns the unrecognised parts. For "leader, slow", it sets leader and
+// returns "(slow)".
 func (f *serverFacts) readRemark(text string) (ignored []string) {
-	for part := range strings.SplitSeq(strings.ReplaceAll(spellTerm(text), ";", ","), ",") {
+	for part := range strings.SplitSeq(strings.ReplaceAll(expandShortTerm(text), ";", ","), ",") {
 		part = strings.TrimSpace(part)
-		partKind, _ := kindOf(part)
+		partKind, _ := classifyLabel(part)
 
-		// No part fits two of these cases, so their order does not matter.
+		// These cases are mutually exclusive.
 		switch {
 		case mentionsTerm(part):
 			f.readTerm(part)
 		case isLeaderLabel(part) && partKind != numbered: // "new leader", but not "leader s3"
 			f.leader = true
-		case oneOf(part, downWords):
+		case inList(part, downWords):
 			f.down = true
-		case f.down && saysRestarted(part): // "crashed, then restarted" has no effect as a whole
+		case f.down && saysRestarted(part): // "crashed, then restarted" cancels out
 			f.down = false
 			ignored = append(ignored, "("+text+")")
 		default:
@@ -70,15 +70,15 @@ func (f *serverFacts) readRemark(text string) (ignored []string) {
 
 // mentionsTerm reports whether a text is like "term 3", "last term 3" or "t=3".
 func mentionsTerm(text string) bool {
-	abbreviated := oneOf(strings.TrimRight(text, digits+" :="), "t ct")
+	abbreviated := inList(strings.TrimRight(text, digits+" :="), "t ct")
 	return hasDigit(text) && (abbreviated || strings.Contains(text, "term"))
 }
 
-// readTerm accepts a term that is certainly the current one, as in "leader in term 3". Any other is a mistake.
+// readTerm records a term that is clearly the current term, as in "leader in term 3". Otherwise it sets err.
 func (f *serverFacts) readTerm(text string) {
 	before, after, _ := strings.Cut(text, "term")
 	qualifiers := tokens(before)
-	if !hasDigit(after) || !allOneOf(qualifiers, "current for of in at leader follower candidate") {
+	if !hasDigit(after) || !allInList(qualifiers, "current for of in at leader follower candidate") {
 		f.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", text, termExample)
 		return
 	}
@@ -87,7 +87,7 @@ func (f *serverFacts) readTerm(text string) {
 }
 
 func (f *serverFacts) setTerm(text string) {
-	n, ok := number(text)
+	n, ok := parseNumber(text)
 	if !ok || n > MaxTerm || f.hasTerm {
 		f.err = fmt.Errorf("a server has one current term, up to %d, %s", MaxTerm, termExample)
 	}
@@ -100,7 +100,7 @@ func (f *serverFacts) readServerName(part string) (understood bool) {
 	if f.kind == numbered {
 		return false
 	}
-	partKind, server := kindOf(part)
+	partKind, server := classifyLabel(part)
 	switch {
 	case partKind == numbered && hasLetter(part), partKind == lettered && f.kind == role:
 		f.kind = partKind
@@ -114,14 +114,14 @@ func (f *serverFacts) readServerName(part string) (understood bool) {
 	return true
 }
 
-// saysRestarted reports whether a remark says that its server runs again.
+// saysRestarted reports whether a remark says that its server is back up.
 func saysRestarted(text string) bool {
 	const fillers = "and but then now later since again has is was came"
-	words := slices.DeleteFunc(tokens(text), func(w string) bool { return oneOf(w, fillers) })
-	return len(words) > 0 && allOneOf(words, "restarted restarts rebooted recovered back up online running")
+	words := slices.DeleteFunc(tokens(text), func(w string) bool { return inList(w, fillers) })
+	return len(words) > 0 && allInList(words, "restarted restarts rebooted recovered back up online running")
 }
 
-// hasServerNumber reports whether the label is like "S2", with a possible number.
+// hasServerNumber reports whether the label contains a valid server number, as in "S2".
 func (f *serverFacts) hasServerNumber() bool {
 	return f.kind == numbered && f.number >= 1 && f.number <= raft.MaxServers
 }

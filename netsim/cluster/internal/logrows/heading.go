@@ -58,22 +58,22 @@ func readFirstRow(table []row) firstRow {
 	return firstRow{table[0], guessedLog}
 }
 
-// checkFirstIndex refuses a heading whose indexes do not start at 1. The earlier entries decide whether
-// the logs are possible, and a guess of them would change the answer.
+// checkFirstIndex rejects a heading that doesn't start at index 1. We can't guess the omitted entries, because they
+// affect whether the logs are possible.
 func (f *firstRow) checkFirstIndex() error {
 	if first, _ := firstIndex(&f.row); first != 1 {
-		return f.row.fail("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
+		return f.row.errorf("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
 	}
 	return nil
 }
 
-// note says which reading was guessed, and how to get the other one. It is "" if there was no guess. logs has the
-// rows of the servers.
-func (f *firstRow) note(logs []row) string {
+// warning tells the user which reading was guessed and how to get the other, or returns "" if the reading is certain.
+// logs holds the servers' rows.
+func (f *firstRow) warning(logs []row) string {
 	if !f.isGuess {
 		return ""
 	}
-	subject := fmt.Sprintf("The first row, %.40q, is read as", strings.Join(strings.Fields(f.row.typed), " "))
+	subject := fmt.Sprintf("The first row, %.40q, is read as", strings.Join(strings.Fields(f.row.trimmed), " "))
 	switch first, _ := firstIndex(&f.row); {
 	case f.isHeading && logs[0].kind == unlabelled:
 		return subject + " a heading. If it is a server's log, label all rows, like `S1: 1 2`."
@@ -85,7 +85,7 @@ func (f *firstRow) note(logs []row) string {
 	return subject + " a server's log. If it is a heading, label it `index:`."
 }
 
-// indexes returns the numbers of a row as a heading would mean them.
+// indexes returns the row's numbers, assuming that it's a heading.
 func indexes(head *row) []string {
 	words := head.words()
 	switch {
@@ -97,22 +97,21 @@ func indexes(head *row) []string {
 	return words
 }
 
-// startsWithNounAndOne reports whether a row is like "Server 1 2 3", and unlike "S1 2 3" and "Server 1: 2 3". In
-// such a row, newRow has taken the 1 for a part of the label.
+// startsWithNounAndOne matches "Server 1 2 3", where newRow treats the 1 as part of the label although it could be an
+// index. It doesn't match "S1 2 3" or "Server 1: 2 3".
 func startsWithNounAndOne(r *row) bool {
-	return r.kind == numbered && !r.punctuated && strings.HasSuffix(r.name, " 1")
+	return r.kind == numbered && !r.delimited && strings.HasSuffix(r.name, " 1")
 }
 
-// firstIndex returns the first number of a row, and reports whether the numbers count up as indexes do. A single
-// number must be 1.
+// firstIndex returns a row's first number, and reports whether its numbers are consecutive. A lone number must be 1.
 func firstIndex(head *row) (first int, ok bool) {
 	words := indexes(head)
 	if len(words) == 0 {
 		return 0, false
 	}
-	first, _ = number(words[0])
+	first, _ = parseNumber(words[0])
 	for i, word := range words {
-		if n, isNumber := number(word); !isNumber || n != first+i {
+		if n, isNumber := parseNumber(word); !isNumber || n != first+i {
 			return 0, false
 		}
 	}
@@ -122,7 +121,7 @@ func firstIndex(head *row) (first int, ok bool) {
 func hasServerLabel(head *row, rest []row) bool {
 	switch {
 	case startsWithNounAndOne(head): // other servers have numbers, and S1 has no other row
-		return slices.ContainsFunc(rest, func(r row) bool { return r.kind == numbered }) && !hasLabelOf(rest, 1)
+		return slices.ContainsFunc(rest, func(r row) bool { return r.kind == numbered }) && !hasRowFor(rest, 1)
 	case head.kind == lettered: // "(a)", but not "i"
 		return head.number <= len(rest)+1
 	case head.kind == role:
@@ -139,18 +138,18 @@ func hasPlainCorner(head *row, rest []row) bool {
 		return rest[0].kind != unlabelled || errors.Is(err, ErrHole)
 	}
 	first, _ := firstIndex(head)
-	isRepeated := head.kind == other && slices.ContainsFunc(rest, func(r row) bool { return r.name == head.name })
+	isRepeated := head.kind == freeform && slices.ContainsFunc(rest, func(r row) bool { return r.name == head.name })
 	hasFacts := head.leader || head.down || head.hasTerm
 	corner := head.name
-	if startsWithNounAndOne(head) && !hasAny(head.text, ",", ";") { // in a CSV file, "Server 1" is one cell
+	if startsWithNounAndOne(head) && !containsAny(head.text, ",", ";") { // in a CSV file, "Server 1" is one cell
 		corner = strings.TrimSuffix(corner, " 1")
 	}
-	return oneOf(corner, "server node log id") && first == 1 && !isRepeated && !hasFacts
+	return inList(corner, "server node log id") && first == 1 && !isRepeated && !hasFacts
 }
 
 func hasIndexLabel(head *row, rest []row) bool {
 	hasIndexRemark := head.kind == unlabelled && slices.ContainsFunc(head.remarks, meansIndexes)
-	oneIsIndex := startsWithNounAndOne(head) && hasLabelOf(rest, 1) // "Peer 1 2 3" above "P1: 1"
+	oneIsIndex := startsWithNounAndOne(head) && hasRowFor(rest, 1) // "Peer 1 2 3" above "P1: 1"
 	return meansIndexes(head.name) || hasIndexRemark || oneIsIndex
 }
 
@@ -158,16 +157,16 @@ func hasIndexLikeLabel(head *row, _ []row) bool {
 	return namesIndexes(head.name) || (remarkSuggestsHeading(head) && !head.suggestsServer())
 }
 
-// hasColumnLabel reports whether the label is a word for a column. Words such as "Replica" and "I" can also name a
-// server, so they need support from the rest of the table.
+// hasColumnLabel reports whether the row starts with a typical column name, or is an unlabelled Markdown header. Words
+// such as "Replica" and "I" can also name a server, so they need support from the rest of the table.
 func hasColumnLabel(head *row, rest []row) bool {
 	if startsWithNounAndOne(head) || (head.kind == unlabelled && head.aboveTableRule) {
 		return true
 	}
 	continuesAlphabet := rest[0].number == head.number+1 // "I" above "J"
 	isMarkdownHeader := head.aboveTableRule && !continuesAlphabet
-	mayBeName := !anyOneOf(tokens(head.name), positionWords) && rest[0].kind == head.kind && !isMarkdownHeader
-	return namesColumns(head.name) && !sharesStem(head, &rest[0]) && (!mayBeName || hasUsualSize(rest))
+	mayBeName := !anyInList(tokens(head.name), positionWords) && rest[0].kind == head.kind && !isMarkdownHeader
+	return namesColumns(head.name) && !sharesStem(head, &rest[0]) && (!mayBeName || hasOddSize(rest))
 }
 
 // isOrdinaryRow reports whether the row looks like the others, and either already has a heading or is too short to be
@@ -182,13 +181,13 @@ func hasServerLikeLabel(head *row, rest []row) bool {
 
 // sharesStem reports whether two labels are like "I" and "II".
 func sharesStem(head, next *row) bool {
-	return next.kind == other && strings.HasPrefix(next.name, head.name)
+	return next.kind == freeform && strings.HasPrefix(next.name, head.name)
 }
 
 // standsApart reports whether the row would be invalid as a log, or the other rows seem to be the whole cluster.
 func standsApart(head *row, rest []row) bool {
 	switch {
-	case rest[0].kind == unlabelled, !head.punctuated:
+	case rest[0].kind == unlabelled, !head.delimited:
 		return true
 	case !spansColumns(head, rest):
 		return false
@@ -196,10 +195,10 @@ func standsApart(head *row, rest []row) bool {
 		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })
 	}
 	othersAreServers := !slices.ContainsFunc(rest, func(r row) bool { return !r.suggestsServer() })
-	return (head.aboveTableRule || othersAreServers) && hasUsualSize(rest)
+	return (head.aboveTableRule || othersAreServers) && hasOddSize(rest)
 }
 
-// spansColumns reports whether the first row has an index for each entry of the other rows.
+// spansColumns reports whether head is at least as long as every other row.
 func spansColumns(head *row, rest []row) bool {
 	return !slices.ContainsFunc(rest, func(r row) bool {
 		entries, _ := r.entries(r.hasPairs()) // readLogs reports the error
@@ -207,33 +206,33 @@ func spansColumns(head *row, rest []row) bool {
 	})
 }
 
-// hasUsualSize reports whether the number of rows is odd, as that of most clusters is.
-func hasUsualSize(rows []row) bool { return len(rows)%2 == 1 }
+// hasOddSize hints that rows are a complete cluster, since most clusters have an odd size.
+func hasOddSize(rows []row) bool { return len(rows)%2 == 1 }
 
 // remarkSuggestsHeading reports whether a remark describes its row as indexes. "(index 1 to 3)" does so in a row
 // without a label, but "(commit index 2)" states a fact about a server.
 func remarkSuggestsHeading(head *row) bool {
 	return slices.ContainsFunc(head.remarks, func(remark string) bool {
-		statesFact := namesVariable(remark) || anyOneOf(tokens(remark), "last highest latest")
+		statesFact := namesVariable(remark) || anyInList(tokens(remark), "last highest latest")
 		mayDescribeRow := head.kind == unlabelled && !statesFact
-		return meansIndexes(remark) || (mayDescribeRow && (mentionsIndexes(remark) || anyOneOf(tokens(remark), positionWords)))
+		return meansIndexes(remark) || (mayDescribeRow && (mentionsIndexes(remark) || anyInList(tokens(remark), positionWords)))
 	})
 }
 
 const (
-	// indexWords make a label clear.
+	// indexWords unambiguously mean "index".
 	indexWords = "index indexes indices idx logindex"
 	// positionWords are other names for an index.
 	positionWords = "slot slots position positions pos entry entries offset rank lsn seq sequence instance step column col cell " +
 		"number num no nr eintrag stelle posición entrée индекс 索引 日志索引 下标 インデックス 인덱스"
-	// cornerWords can stand above the labels of a table, or for an index in a formula.
+	// cornerWords may head the label column, or name an index variable.
 	cornerWords = "server servers node nodes replica replicas peer peers log logs name id the of i j k n"
 )
 
-// meansIndexes reports whether a text is like "index" or "Server / log index", and says nothing else.
+// meansIndexes reports whether text is an unambiguous index label, such as "index" or "Server / log index".
 func meansIndexes(text string) bool {
 	words := tokens(text)
-	return anyOneOf(words, indexWords) && allOneOf(words, indexWords+" "+positionWords+" "+cornerWords)
+	return anyInList(words, indexWords) && allInList(words, indexWords+" "+positionWords+" "+cornerWords)
 }
 
 // indexSpelling matches the word "index" in any form, language or misspelling that begins with "ind", but not names
@@ -244,15 +243,15 @@ func mentionsIndexes(text string) bool {
 	return slices.ContainsFunc(tokens(text), indexSpelling.MatchString)
 }
 
-// namesIndexes reports whether a label is like "indexes 1 to 3", and unlike "leader at index 3".
+// namesIndexes matches labels like "indexes 1 to 3", but not "leader at index 3".
 func namesIndexes(label string) bool {
 	words := tokens(label)
-	isAboutServer := anyOneOf(words, serverNouns) && anyOneOf(words, "at with to has")
+	isAboutServer := anyInList(words, serverNouns) && anyInList(words, "at with to has")
 	return mentionsIndexes(label) && !isAboutServer
 }
 
 // namesColumns reports whether a label is like "slot", "entry no." or "server".
 func namesColumns(label string) bool {
 	words := tokens(label)
-	return len(words) > 0 && allOneOf(words, positionWords+" "+cornerWords)
+	return len(words) > 0 && allInList(words, positionWords+" "+cornerWords)
 }

@@ -218,7 +218,7 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 		_, label, _ := strings.Cut(guessed.Remarks[0], "label it `")
 		table.labels[0] = strings.TrimSuffix(label, ":`.")
 		other, err := Read(table.String())
-		if err != nil && hasAny(err.Error(), "the heading ends at index", "the labels leave out") {
+		if err != nil && containsAny(err.Error(), "the heading ends at index", "the labels leave out") {
 			continue // the other reading is no valid table
 		}
 		followed++

@@ -6,15 +6,13 @@ import (
 	"strings"
 )
 
-// Text that is no part of a log must not vanish silently. This file reports it, and refuses it if it could
-// change the answer.
+// Text outside the logs must not vanish silently. We warn about it, or reject it if it could change the answer.
 
-// ignoredRemarks returns sentences that tell the user which text had no effect: the lines around the
-// rows, and the remarks and stars in the rows.
-func ignoredRemarks(around, rows []row) (remarks []string) {
+// ignoredTextWarnings tells the user which surrounding lines, remarks and asterisks had no effect.
+func ignoredTextWarnings(around, rows []row) (remarks []string) {
 	var texts []string
 	for _, r := range around {
-		texts = append(texts, r.typed)
+		texts = append(texts, r.trimmed)
 	}
 	for _, r := range rows {
 		texts = append(texts, r.remarks...)
@@ -46,48 +44,48 @@ func ignoredRemarks(around, rows []row) (remarks []string) {
 // mayBeServer reports whether an ignored line could be a log after all, as "Carol 1" and "Old leader:" could.
 func mayBeServer(r row) bool {
 	const longestLabel = 3 // in words
-	words := tokens(r.typed)
+	words := tokens(r.trimmed)
 	label := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !hasLetter(word) })
-	isTitle := anyOneOf(words, titleWords+" logs") || namesNoServer(r.name)
-	if r.kind != other || isTitle || len(words) == 0 || len(label) > longestLabel {
+	isTitle := anyInList(words, titleWords+" logs") || isNonServerLabel(r.name)
+	if r.kind != freeform || isTitle || len(words) == 0 || len(label) > longestLabel {
 		return false
 	}
 	endsInNumber := !hasLetter(words[len(words)-1])
-	return endsInNumber || (r.punctuated && !hasLetter(r.cells))
+	return endsInNumber || (r.delimited && !hasLetter(r.cells))
 }
 
-// checkSkipped refuses ignored text that describes a further server, or states current terms. rows has the logs,
-// of which there is at least one.
+// checkSkipped rejects ignored text that implies a different cluster size or states a current term. rows must not be
+// empty.
 func checkSkipped(skipped, rows []row) error {
 	for _, r := range skipped {
-		text := strings.Map(normalize, r.typed)
-		if hasDigit(text) && hasAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
-			return r.fail("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.typed, termExample)
+		text := strings.Map(normalize, r.trimmed)
+		if hasDigit(text) && containsAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
+			return r.errorf("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.trimmed, termExample)
 		}
 		if n := statedSize(tokens(text)); n != 0 && n != len(rows) {
-			return r.fail("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.typed, n, n)
+			return r.errorf("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.trimmed, n, n)
 		}
 	}
 
-	// Several rows are the servers from S1 on. A single row may have any number, as in "S3: 1".
+	// Rows are numbered from S1, except that a lone row may have any number.
 	lastServer := max(len(rows), rows[0].number)
 	for _, r := range slices.Concat(skipped, rows) {
-		if n := highestServer(r.typed); n > lastServer {
-			return r.fail("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
+		if n := highestServer(r.trimmed); n > lastServer {
+			return r.errorf("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
 		}
 	}
 	return nil
 }
 
-// statedSize returns the number in words such as "N = 5" or "five servers", or 0.
+// statedSize returns the cluster size from a phrase such as "N = 5" or "five servers", or 0.
 func statedSize(words []string) int {
 	for i, word := range words {
-		n, ok := number(word)
+		n, ok := parseNumber(word)
 		if !ok {
 			n = slices.Index(strings.Fields("one two three four five six seven eight nine"), word) + 1
 		}
 		valueOfN := i > 0 && words[i-1] == "n"
-		countsServers := n > 1 && i+1 < len(words) && oneOf(words[i+1], "servers nodes replicas peers server node")
+		countsServers := n > 1 && i+1 < len(words) && inList(words[i+1], "servers nodes replicas peers server node")
 		if n > 0 && (valueOfN || countsServers) {
 			return n
 		}
@@ -95,9 +93,9 @@ func statedSize(words []string) int {
 	return 0
 }
 
-// mayNameLeader reports whether ignored text may say that a server leads, unlike a title or a question.
+// mayNameLeader reports whether ignored text seems to claim that a server is the leader.
 func mayNameLeader(text string) bool {
-	hasRole := anyOneOf(tokens(text), "leader leads elected won")
+	hasRole := anyInList(tokens(text), "leader leads elected won")
 	hasSubject := strings.HasPrefix(text, "(") || highestServer(text) > 0
 	return hasRole && hasSubject && !strings.Contains(text, "?")
 }

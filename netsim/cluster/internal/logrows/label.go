@@ -7,17 +7,17 @@ import (
 	"unicode"
 )
 
-// This file finds the end of the label of a row. All texts here are in lower case.
+// The functions in this file expect lowercase text.
 
-// label is the text before the entries of a row, such as "s2", "(b)" or "leader for term 8".
+// label is the text before a row's entries, such as "s2", "(b)" or "leader for term 8".
 type label struct {
-	text       string // without the term; "" if the row has no label
-	term       string // the digits of a stated current term, or ""
-	punctuated bool   // a colon, a border or the term marks its end
+	text      string // without the term; "" if the row has no label
+	term      string // the digits of a stated current term, or ""
+	delimited bool   // ends in a colon, a delimiter or the term
 }
 
-// cutLabel splits a line without remarks into its label and the rest. The first form that fits counts, so a new form
-// belongs above each one that would also accept its lines:
+// cutLabel splits a line without remarks into its label and the rest. The first matching form wins, so the order
+// matters:
 //
 //	form          line                 label        must precede
 //	with a term   s1, term 2: 1 1      s1           the colon, which would leave the term in the label
@@ -32,26 +32,26 @@ func cutLabel(line string) (l label, rest string) {
 	line = strings.TrimPrefix(strings.Trim(line, " "), "|")
 	text := strings.TrimLeft(line, " \t")
 
-	if l, rest, ok := cutLabelWithTerm(spellTerm(text)); ok {
+	if l, rest, ok := cutLabelWithTerm(expandShortTerm(text)); ok {
 		return l, rest
 	}
 	if colon := strings.IndexAny(text, ":="); colon > 0 { // "s1: 1 1"
-		return label{text: text[:colon], punctuated: true}, text[colon+1:]
+		return label{text: text[:colon], delimited: true}, text[colon+1:]
 	}
 	if marker, rest, ok := cutListMarker(text); ok {
-		return label{text: marker, punctuated: true}, rest
+		return label{text: marker, delimited: true}, rest
 	}
 	if strings.IndexFunc(text, unicode.IsLetter) != 0 { // "1 1"
-		return label{}, line // with its first tabs, which may be empty cells
+		return label{}, line // keep leading tabs, which may be empty cells
 	}
-	if l, rest, ok := cutLabelOfWords(text); ok {
+	if l, rest, ok := cutMultiwordLabel(text); ok {
 		return l, rest
 	}
 	if cell := beforeAny(text, "|\t["); cell != text && len(strings.Fields(cell)) <= 2 { // "server 1 | 1 | 1"
-		return label{text: cell, punctuated: true}, text[len(cell):]
+		return label{text: cell, delimited: true}, text[len(cell):]
 	}
 	if match := csvLabel.FindStringSubmatch(text); match != nil {
-		return label{text: match[1], punctuated: true}, text[len(match[1]):]
+		return label{text: match[1], delimited: true}, text[len(match[1]):]
 	}
 	end := bareLabelEnd(text)
 	return label{text: text[:end]}, text[end:]
@@ -72,20 +72,20 @@ func cutLabelWithTerm(text string) (l label, rest string, ok bool) {
 	}
 	part := func(name string) string { return match[labelWithTerm.SubexpIndex(name)] }
 
-	nameKind, _ := kindOf(part("name"))
-	isServer := nameKind != other || describedRole.MatchString(strings.TrimRight(part("name"), " ,"))
-	namesServer := isServer && !hasAny(part("name"), ":", "term")
+	nameKind, _ := classifyLabel(part("name"))
+	isServer := nameKind != freeform || describedRole.MatchString(strings.TrimRight(part("name"), " ,"))
+	namesServer := isServer && !containsAny(part("name"), ":", "term")
 	endIsCertain := part("preposition") != "" || part("colon") != ""
-	l = label{text: strings.TrimRight(part("name"), " ,"), term: part("term"), punctuated: true}
+	l = label{text: strings.TrimRight(part("name"), " ,"), term: part("term"), delimited: true}
 	return l, part("rest"), namesServer && endIsCertain
 }
 
 // wordsAndNumbers matches two to four words, a gap, and numbers or a dash.
 var wordsAndNumbers = regexp.MustCompile(`^(\pL[\pL'/-]*(?: [\pL/][\pL'/-]*){1,3})([ \t|,;\[]+)[-\d]\PL*$`)
 
-// cutLabelOfWords cuts a label of several words that has no colon. A title such as "final exam 2" has the same form. So
-// the label must end in "leader" or be like "follower a", or else a border or a wide gap must set it apart from a log.
-func cutLabelOfWords(text string) (l label, rest string, ok bool) {
+// cutMultiwordLabel splits off a multi-word label that has no colon. To rule out titles such as "final exam 2", the
+// label must end in "leader", look like "follower a", or be separated from the log by a delimiter or a wide gap.
+func cutMultiwordLabel(text string) (l label, rest string, ok bool) {
 	match := wordsAndNumbers.FindStringSubmatch(text)
 	if match == nil {
 		return label{}, "", false
@@ -97,7 +97,7 @@ func cutLabelOfWords(text string) (l label, rest string, ok bool) {
 	isLetteredRole := slices.Contains(roleWords, first) && len(second) == 1
 	hasClearEnd := isLetteredRole || strings.HasSuffix(words, " leader")
 	precedesLog := gap != " " && (describesServer(words) || len(tokens(rest)) > 1)
-	return label{text: words, punctuated: true}, rest, hasClearEnd || precedesLog
+	return label{text: words, delimited: true}, rest, hasClearEnd || precedesLog
 }
 
 // cutListMarker splits "(a) 1 1" or "2. 1 1" after its first word.

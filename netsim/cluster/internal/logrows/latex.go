@@ -34,7 +34,7 @@ func latexRows(text string) (rows []row) {
 			if inTable && part != "" {
 				part = "|" + part + "|"
 			}
-			if r := newRow(part); r.typed != "" {
+			if r := newRow(part); r.trimmed != "" {
 				r.line = i + 1
 				rows = append(rows, r)
 			}

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Each line is a row, even a sentence, whose first word then counts as its label:
+// Every line is parsed as a row, even a sentence, whose first word becomes its label:
 //
-//	typed        name       kind         punctuated   words()
-//	S1: 1 2      s1         numbered     yes          1 2
-//	Question 3   question   other        no           3
-//	1 1 2                   unlabelled   no           1 1 2
+//	trimmed      name       kind         delimited   words()
+//	S1: 1 2      s1         numbered     yes         1 2
+//	Question 3   question   freeform     no          3
+//	1 1 2                   unlabelled   no          1 1 2
 
-// layout divides the lines of a text by their purpose:
+// layout groups the input's lines by purpose:
 //
 //	Consider these three logs.     around
 //	index  1 2 3                   heading
@@ -22,11 +22,11 @@ import (
 type layout struct {
 	logs    []row
 	heading *row   // the row with the indexes, or nil
-	guess   string // a note on the first row if it could be a heading or a log, or ""
-	around  []row  // the lines above the logs, and then those below them, from the last one upwards
+	warning string // the warning for an ambiguous first row, or ""
+	around  []row  // the lines above the table, then those below it in reverse order
 }
 
-// findLayout refuses a table that seems to have another form than one row of terms for each server.
+// findLayout classifies the rows. It fails if the table doesn't seem to have one row of terms per server.
 func findLayout(rows []row) (layout, error) {
 	above, table, below := trimText(rows)
 	l := layout{logs: table, around: slices.Concat(above, below)}
@@ -36,7 +36,7 @@ func findLayout(rows []row) (layout, error) {
 		l.heading = &table[0]
 		l.logs = table[1:]
 	}
-	l.guess = first.note(l.logs)
+	l.warning = first.warning(l.logs)
 
 	if first.isHeading {
 		return l, cmp.Or(first.checkFirstIndex(), checkUnlabelled(l.heading, l.logs), checkHeading(l.heading, &l.logs[0]))
@@ -50,10 +50,10 @@ func findLayout(rows []row) (layout, error) {
 
 // trimText cuts the titles and questions from both ends of rows. below is in reverse order.
 func trimText(rows []row) (above, table, below []row) {
-	// If the servers have free names, "Alice 3" is a log, and a title cannot be told from it.
-	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !r.isProse() })
+	// If all labels are free-form, we can't tell a title from a log such as "Alice 3".
+	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != freeform && !r.isProse() })
 	isText := func(r row) bool {
-		_, isStatement := parseStatement(r.typed) // "S1 leads"
+		_, isStatement := parseStatement(r.trimmed) // "S1 leads"
 		return isStatement || r.isProse() || r.isListOfServers() || (hasUsualLabels && r.isTitle())
 	}
 
@@ -68,8 +68,7 @@ func trimText(rows []row) (above, table, below []row) {
 	return rows[:start], rows[start:end], below
 }
 
-// checkUnlabelled refuses logs without labels if the servers may be named elsewhere: in the line head
-// above them, or in their first column.
+// checkUnlabelled rejects unlabelled logs if the servers seem to be identified in head or in the first column.
 func checkUnlabelled(head *row, logs []row) error {
 	if logs[0].kind != unlabelled {
 		return nil
@@ -77,14 +76,14 @@ func checkUnlabelled(head *row, logs []row) error {
 
 	namesServer := func(word string) bool { // "s1" or "a"
 		k := newRow(word).kind
-		return hasLetter(word) && k != role && k != other
+		return hasLetter(word) && k != role && k != freeform
 	}
 	if words := head.words(); len(words) > 0 && every(words, namesServer) {
-		return head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
+		return head.errorf("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
 	}
 
 	if mayNumberServers(logs) {
-		return logs[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+		return logs[0].errorf("the first column can be terms or the numbers of the servers: write labels like `S1:`")
 	}
 	return nil
 }

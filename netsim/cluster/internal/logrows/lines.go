@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// This file divides a text into rows and lines without entries: empty lines, and the horizontal rules of tables.
-// Most of these are only layout, but ",," between two rows of a spreadsheet is a server with an empty log.
+// Empty lines and horizontal rules are usually just formatting, but ",," between two spreadsheet rows is a server with
+// an empty log.
 
-// split returns the rows of a text and its empty lines. It drops comments and the rules of tables.
-func split(text string) (rows, empty []row, err error) {
+// splitRows returns the text's rows and, separately, its empty lines. It drops comments and horizontal rules.
+func splitRows(text string) (rows, empty []row, err error) {
 	if beginTabular.MatchString(text) {
 		return latexRows(text), nil, nil
 	}
@@ -25,14 +25,14 @@ func split(text string) (rows, empty []row, err error) {
 		r := newRow(line)
 		r.line = i + 1
 		r.belowHashHeading = hasHashHeading
-		onlyComment := r.typed == "" && !isEmpty(line) // r.typed lacks the comment
+		onlyComment := r.trimmed == "" && !isEmpty(line) // r.trimmed excludes the comment
 		switch {
-		case onlyComment, strings.HasPrefix(r.typed, "```"): // dropped, like the fence of a Markdown block
+		case onlyComment, strings.HasPrefix(r.trimmed, "```"): // skip comments and Markdown fences
 			hasHashHeading = hasHashHeading || countsUp(tokens(line))
-		case isEmpty(r.typed):
+		case isEmpty(r.trimmed):
 			empty = append(empty, r)
-		case isTableRule(r.typed, len(rows)): // "|---|---|" marks the first row as a possible heading
-			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
+		case isTableRule(r.trimmed, len(rows)): // "|---|---|" marks the first row as a possible heading
+			if len(rows) == 1 && strings.ContainsAny(r.trimmed, "|│") {
 				rows[0].aboveTableRule = true
 			}
 		default:
@@ -42,14 +42,14 @@ func split(text string) (rows, empty []row, err error) {
 	return rows, empty, nil
 }
 
-// nestedListRows returns the rows of a list of lists, without its outer brackets.
+// nestedListRows parses a list of lists whose outer brackets have been removed.
 func nestedListRows(text string) (rows []row, err error) {
 	var firsts []string
 	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
 		cells, rest, closed := strings.Cut(text, "]")
 		r := row{line: 1, cells: cells}
 		if !closed || strings.LastIndex(cells, "[") != 0 {
-			return nil, r.fail("a list of logs is like `[[1,1,2],[1,1],[1]]`")
+			return nil, r.errorf("a list of logs is like `[[1,1,2],[1,1],[1]]`")
 		}
 		if words := r.words(); len(words) == 2 {
 			firsts = append(firsts, words[0])
@@ -58,33 +58,33 @@ func nestedListRows(text string) (rows []row, err error) {
 	}
 	// [[1,1],[2,1],[3,2]] could also be a single log, with an index before each term.
 	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
-		return nil, rows[0].fail("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
+		return nil, rows[0].errorf("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
 	}
 	return rows, nil
 }
 
-// cellBorders are the characters between the cells of a spreadsheet that was saved or copied.
-const cellBorders = ",;\t"
+// csvDelimiters separate the cells of a saved or copied spreadsheet.
+const csvDelimiters = ",;\t"
 
-// isEmpty reports whether a line has nothing but blanks and the borders of cells.
+// isEmpty reports whether a line contains only spaces and csvDelimiters.
 func isEmpty(line string) bool {
-	return strings.Trim(strings.Map(normalize, line), " "+cellBorders) == ""
+	return strings.Trim(strings.Map(normalize, line), " "+csvDelimiters) == ""
 }
 
-// placeEmptyRows decides which empty lines are servers with empty logs, and returns sentences on them.
+// placeEmptyRows inserts the empty lines that represent empty logs into rows, and returns warnings about its choices.
 //
-// Beside rows with labels, an empty line is only a gap. Without labels, a spreadsheet has no other way to
-// show an empty log, and to drop the row would change the majority. But an empty row before or after the
-// logs may come from a careless selection, and a line without cells from double spacing.
+// This applies only to unlabelled rows, where a spreadsheet has no other way to show an empty log and dropping it could
+// change the majority. Empty rows above or below the logs may come from a careless selection, and blank lines from
+// double spacing, so neither counts.
 func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 	if len(rows) < 2 || rows[0].kind != unlabelled {
 		return rows, nil
 	}
 	first, last := rows[0], rows[len(rows)-1]
-	isSheet := slices.ContainsFunc(rows, func(r row) bool { return strings.ContainsAny(r.whole, cellBorders) })
+	isSheet := slices.ContainsFunc(rows, func(r row) bool { return strings.ContainsAny(r.raw, csvDelimiters) })
 	var servers, gaps []int
 	for _, e := range empty {
-		hasCells := strings.ContainsAny(e.whole, cellBorders) && isSheet
+		hasCells := strings.ContainsAny(e.raw, csvDelimiters) && isSheet
 		between := e.line > first.line && e.line < last.line
 		switch {
 		case hasCells && between:
@@ -104,14 +104,14 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 	return rows, remarks
 }
 
-// isTableRule reports whether a line is a horizontal rule of a table. A row of dashes can also be an empty
-// log, so short dashes between bars count only below the first row, where Markdown has its rule.
+// isTableRule reports whether a line is a horizontal rule. A row of dashes can also be an empty log, so short dashes
+// between bars count only below the first row, where Markdown has its rule.
 func isTableRule(line string, rowsAbove int) bool {
 	line = strings.Map(normalize, line)
 	if strings.Trim(line, "-=+|: \t┌┬┐├┼┤└┴┘") != "" {
 		return false
 	}
 	hasCorners := strings.ContainsAny(line, "+┌┬┐├┼┤└┴┘")
-	markdown := rowsAbove == 1 && strings.Contains(line, "|") && hasAny(line, "--", "|-", ":-", "-:")
-	return hasAny(line, "---", "===") || hasCorners || markdown
+	markdown := rowsAbove == 1 && strings.Contains(line, "|") && containsAny(line, "--", "|-", ":-", "-:")
+	return containsAny(line, "---", "===") || hasCorners || markdown
 }

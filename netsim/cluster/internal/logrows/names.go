@@ -6,21 +6,21 @@ import (
 	"strings"
 )
 
-// This file recognises the names of servers. All texts here are in lower case.
+// This file recognises server names in lowercase text.
 
-// kind is the form of a label.
-type kind uint8
+// labelKind classifies a row's label.
+type labelKind uint8
 
 const (
-	unlabelled kind = iota
-	numbered        // "S2", "Server 2", "2)"
-	lettered        // "(b)", "Node B"
-	role            // "leader", "follower 1"
-	other           // a name, a title or a heading
+	unlabelled labelKind = iota
+	numbered             // "S2", "Server 2", "2)"
+	lettered             // "(b)", "Node B"
+	role                 // "leader", "follower 1"
+	freeform             // a name, a title or a heading
 )
 
 var (
-	// serverWords can stand before the number or the letter of a server.
+	// serverWords may precede a server's number or letter.
 	serverWords = []string{"", "s", "server", "n", "node", "p", "peer", "r", "replica", "log"}
 	roleWords   = []string{"leader", "follower", "candidate"}
 
@@ -36,21 +36,21 @@ var (
 
 const (
 	serverName = `(?:s|server |node )\d+`
-	// serverNouns can stand for one server in a label of several words.
+	// serverNouns refer to a single server in a multi-word label.
 	serverNouns = "leader follower candidate voter learner server node replica peer primary secondary backup standby master slave"
 	downWords   = "crashed down dead failed offline stopped"
-	// descriptions can stand beside the name or the role of a server.
-	descriptions = "log of the new old current former previous stale slow leader follower candidate " + downWords
+	// qualifierWords may accompany a server's name or role.
+	qualifierWords = "log of the new old current former previous stale slow leader follower candidate " + downWords
 )
 
-// highestServer returns the highest number in the names of servers in a text, or 0.
+// highestServer returns the highest server number mentioned in text, or 0.
 func highestServer(text string) (highest int) {
 	before := ""
 	for _, token := range tokens(text) {
 		word, suffix := cutDigits(token)
-		n, ok := number(suffix)
-		followsNoun := word == "" && oneOf(before, "server node")
-		if ok && (oneOf(word, "s n server node") || followsNoun) {
+		n, ok := parseNumber(suffix)
+		followsNoun := word == "" && inList(before, "server node")
+		if ok && (inList(word, "s n server node") || followsNoun) {
 			highest = max(highest, n)
 		}
 		before = token
@@ -58,15 +58,15 @@ func highestServer(text string) (highest int) {
 	return highest
 }
 
-// kindOf returns the form of a label, and the number of its server or 0. "s2's log" and "(b)" both give 2.
-func kindOf(text string) (kind, int) {
+// classifyLabel returns a label's kind and its server number, or 0 if it has none. "s2's log" and "(b)" both give 2.
+func classifyLabel(text string) (labelKind, int) {
 	text = strings.Trim(text, " \t().|,-•") // "(b)", "- s2"
 	text = strings.TrimPrefix(text, "log ") // "log s2"
 	text = strings.TrimSuffix(text, " log") // "s2 log"
 	text = strings.TrimSuffix(text, "'s")   // the rest of "s2's log"
 
 	word, suffix := cutDigits(text)
-	if n, ok := number(suffix); ok && slices.Contains(serverWords, strings.TrimRight(word, " _-")) {
+	if n, ok := parseNumber(suffix); ok && slices.Contains(serverWords, strings.TrimRight(word, " _-")) {
 		return numbered, n
 	}
 	if letterLabel.MatchString(text) {
@@ -76,8 +76,8 @@ func kindOf(text string) (kind, int) {
 
 	if match := describedServer.FindStringSubmatch(text); match != nil {
 		server := match[1] + match[2]
-		if allOneOf(tokens(strings.Replace(text, server, "", 1)), descriptions) {
-			return kindOf(server)
+		if allInList(tokens(strings.Replace(text, server, "", 1)), qualifierWords) {
+			return classifyLabel(server)
 		}
 	}
 
@@ -85,19 +85,18 @@ func kindOf(text string) (kind, int) {
 		rest, hasRole := strings.CutPrefix(text, roleWord)
 		switch {
 		case hasRole && highestServer(rest) > 0: // "leader s3"
-			return kindOf(rest)
+			return classifyLabel(rest)
 		case hasRole && !namesSeveral(rest):
 			return role, 0
 		}
 	}
-	return other, 0
+	return freeform, 0
 }
 
-// namesSeveral reports whether the text after a role makes it stand for several servers, as in
-// "followers" or "follower 1-3".
+// namesSeveral reports whether a role's suffix makes it plural, as in "followers" or "follower 1-3".
 func namesSeveral(afterRole string) bool {
 	isPlural := strings.HasPrefix(afterRole, "s")
-	isList := hasAny(strings.TrimPrefix(afterRole, "-"), "-", ",", "&", "/", " and ", " to ")
+	isList := containsAny(strings.TrimPrefix(afterRole, "-"), "-", ",", "&", "/", " and ", " to ")
 	return isPlural || isList
 }
 
@@ -105,21 +104,20 @@ func namesSeveral(afterRole string) bool {
 func describesServer(text string) bool {
 	words := tokens(text)
 	endsInLetter := len(words) > 1 && len(words[len(words)-1]) == 1
-	return anyOneOf(words, serverNouns) || endsInLetter
+	return anyInList(words, serverNouns) || endsInLetter
 }
 
 // isDownLabel reports whether a label is like "crashed follower" or "s2, down".
 func isDownLabel(text string) bool {
 	words := slices.DeleteFunc(tokens(text), hasDigit)
-	return anyOneOf(words, downWords) && allOneOf(words, descriptions+" "+serverNouns)
+	return anyInList(words, downWords) && allInList(words, qualifierWords+" "+serverNouns)
 }
 
-// isLeaderLabel reports whether a text calls its server the present leader, unlike "old leader" or "leader
-// until the crash".
+// isLeaderLabel reports whether text refers to the current leader. "old leader" and "leader until the crash" don't.
 func isLeaderLabel(text string) bool {
 	fits := func(word string) bool {
 		name, _ := cutDigits(word)
-		return slices.Contains(serverWords, name) || oneOf(name, "leader current new the")
+		return slices.Contains(serverWords, name) || inList(name, "leader current new the")
 	}
 	words := tokens(text)
 	return slices.Contains(words, "leader") && every(words, fits)

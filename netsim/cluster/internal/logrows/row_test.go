@@ -7,7 +7,7 @@ import (
 
 func TestFormsOfALine(t *testing.T) {
 	r := newRow(" S2 (down): 1, 2 # note")
-	got := []string{r.whole, r.typed, r.text, r.name, r.cells}
+	got := []string{r.raw, r.trimmed, r.text, r.name, r.cells}
 	want := []string{" S2 (down): 1, 2 ", "S2 (down): 1, 2", " s2       : 1, 2 ", "s2", " 1, 2"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

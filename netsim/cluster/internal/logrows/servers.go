@@ -9,11 +9,9 @@ import (
 	"strings"
 )
 
-// This file assigns a server to each row, by the kind of its label: numbered ("S2"), lettered ("(b)"), role
-// ("leader"), other ("Alice") or unlabelled.
-
-// sortByLabel checks the labels, and sorts the rows so that rows[i] is the log of server i+1. A label with a number
-// keeps it, and the other rows get the remaining numbers from the top: in "Old leader", "S1" and "S2", the first is S3.
+// sortByLabel validates the labels and sorts the rows so that rows[i] belongs to server i+1. Numbered labels keep their
+// numbers, and the other rows take the unused ones in order: given "Old leader", "S1" and "S2", the old leader becomes
+// S3.
 func sortByLabel(rows []row) error {
 	for i := range rows {
 		if err := checkLabel(rows, i); err != nil {
@@ -31,9 +29,9 @@ func sortByLabel(rows []row) error {
 	for i, r := range rows {
 		switch want := i + 1; {
 		case r.number < want:
-			return r.fail("an earlier row has the same label")
+			return r.errorf("an earlier row has the same label")
 		case r.number > want:
-			return r.fail("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", want)
+			return r.errorf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", want)
 		}
 	}
 	return nil
@@ -47,14 +45,14 @@ func lettersCountServers(rows []row) bool {
 	return allOfKind(rows, lettered) && !slices.ContainsFunc(rows, isLateLetter)
 }
 
-// numberOtherRows gives the unused numbers to the rows whose labels have none.
+// numberOtherRows assigns the unused server numbers to the unnumbered rows.
 func numberOtherRows(rows []row) {
 	next := 1
 	for i := range rows {
 		if rows[i].kind == numbered {
 			continue
 		}
-		for hasLabelOf(rows, next) {
+		for hasRowFor(rows, next) {
 			next++
 		}
 		rows[i].number = next
@@ -62,80 +60,79 @@ func numberOtherRows(rows []row) {
 	}
 }
 
-// hasLabelOf reports whether the label of some row has the number of a server.
-func hasLabelOf(rows []row, server int) bool {
+// hasRowFor reports whether any row is labelled with the given server number.
+func hasRowFor(rows []row, server int) bool {
 	return slices.ContainsFunc(rows, func(r row) bool { return r.kind == numbered && r.number == server })
 }
 
-// lowestUnusedNumber returns the first number of a server that no label has.
 func lowestUnusedNumber(rows []row) int {
 	server := 1
-	for hasLabelOf(rows, server) {
+	for hasRowFor(rows, server) {
 		server++
 	}
 	return server
 }
 
-func allOfKind(rows []row, k kind) bool {
+func allOfKind(rows []row, k labelKind) bool {
 	return !slices.ContainsFunc(rows, func(r row) bool { return r.kind != k })
 }
 
-// checkLabel refuses the label of rows[i] if it is ambiguous, or does not suit the other rows.
+// checkLabel rejects rows[i]'s label if it's ambiguous or inconsistent with the other rows.
 func checkLabel(rows []row, i int) error {
 	r := &rows[i]
-	if r.kind == other {
+	if r.kind == freeform {
 		return checkName(r, rows)
 	}
 
 	// In "follower 1 1 2" and "follower 2 1 2", the first numbers may count the followers.
-	isSameBareRole := func(o row) bool { return o.kind == role && !o.punctuated && o.typed[0] == r.typed[0] }
-	repeatsBareRole := r.kind == role && !r.punctuated && slices.ContainsFunc(rows[:i], isSameBareRole)
+	isSameBareRole := func(o row) bool { return o.kind == role && !o.delimited && o.trimmed[0] == r.trimmed[0] }
+	repeatsBareRole := r.kind == role && !r.delimited && slices.ContainsFunc(rows[:i], isSameBareRole)
 
 	switch {
 	case (r.kind == unlabelled) != (rows[0].kind == unlabelled):
-		return r.fail("only some rows have a label: give one to each, like `S1: 1 1 2`")
+		return r.errorf("only some rows have a label: give one to each, like `S1: 1 1 2`")
 	case repeatsBareRole:
-		return r.fail("the first number can be a term or a part of the label: end the label with a colon, like `follower 1: 1 1 2`")
+		return r.errorf("the first number can be a term or a part of the label: end the label with a colon, like `follower 1: 1 1 2`")
 	case r.kind == numbered && r.number == 0:
-		return r.fail("servers count from 1, like `S1: 1 1 2`")
+		return r.errorf("servers count from 1, like `S1: 1 1 2`")
 	}
 	return nil
 }
 
-// checkName accepts a free name, as in "Alice: 1 1". Beside other kinds of labels, it refuses one that seems to name
-// something else than a server.
+// checkName validates a free-form label, as in "Alice: 1 1". If the table mixes label kinds, it rejects names that
+// don't seem to refer to a server.
 func checkName(r *row, rows []row) error {
 	if highestServer(r.name) > 0 { // "S4 and S5: 1 1"
 		return &Error{r.line, errOneServer}
 	}
 	hasCells := strings.TrimSpace(r.cells) != "" || r.saysEmpty()
-	isComplete := r.isShortRow() || (r.punctuated && hasCells)
-	isMisfit := !allOfKind(rows, other) && namesNoServer(r.name)
+	isComplete := r.hasAbbreviatedRole() || (r.delimited && hasCells)
+	isMisfit := !allOfKind(rows, freeform) && isNonServerLabel(r.name)
 	if !isComplete || isMisfit || rows[0].kind == unlabelled {
-		return r.fail("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`. Begin a remark with #", r.typed)
+		return r.errorf("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`. Begin a remark with #", r.trimmed)
 	}
 	return nil
 }
 
-// namesNoServer reports whether a label stands for a variable, for the indexes, or for several servers.
-func namesNoServer(label string) bool {
+// isNonServerLabel reports whether a label refers to a variable, the indexes or a group of servers.
+func isNonServerLabel(label string) bool {
 	const groups = "others rest remaining all both each majority quorum leaders followers candidates servers nodes replicas peers"
 	words := slices.DeleteFunc(tokens(label), func(word string) bool { return word == "voter" }) // unlike "votedFor"
-	isList := hasAny(label, ",", "&", "/", " and ", " to ") || numberRange.MatchString(label)
+	isList := containsAny(label, ",", "&", "/", " and ", " to ") || numberRange.MatchString(label)
 	isVariable := slices.ContainsFunc(words, namesVariable) || slices.Contains(words, "terms")
-	return isList || isVariable || anyOneOf(words, groups) || namesIndexes(label) || namesColumns(label)
+	return isList || isVariable || anyInList(words, groups) || namesIndexes(label) || namesColumns(label)
 }
 
 var numberRange = regexp.MustCompile(`\d ?-`)
 
-// doubtfulRowRemarks returns a sentence on each row that counts as a server, but could be a remark such as
-// "Timeout: 5" or "Leader: 2". It leaves out the line of the first row if that already has a note.
-func doubtfulRowRemarks(rows []row, notedLine int) (remarks []string) {
+// doubtfulRowWarnings warns about rows that were read as servers but may be notes, such as "Timeout: 5" or "Leader: 2".
+// It skips notedLine, which already has a warning.
+func doubtfulRowWarnings(rows []row, notedLine int) (remarks []string) {
 	hasNumberedRow := slices.ContainsFunc(rows, func(r row) bool { return r.kind == numbered })
 	for _, r := range rows {
 		mayBeValue := hasNumberedRow && r.kind != numbered && len(r.words()) == 1
-		isOddName := r.kind == other && !r.suggestsServer() && !allOfKind(rows, other)
-		isMisfit := r.kind == other && namesNoServer(r.name)
+		isOddName := r.kind == freeform && !r.suggestsServer() && !allOfKind(rows, freeform)
+		isMisfit := r.kind == freeform && isNonServerLabel(r.name)
 		if (mayBeValue || isOddName || isMisfit) && len(rows) > 1 && r.line != notedLine {
 			remarks = append(remarks, fmt.Sprintf("Line %d is read as a server's log. If it is a remark, begin it with #.", r.line))
 		}
@@ -145,15 +142,15 @@ func doubtfulRowRemarks(rows []row, notedLine int) (remarks []string) {
 
 var errOneServer = errors.New("a row has the label of one server: write rows like `S4: 1 1` and `S5: 1 1`")
 
-// labelRemarks returns a sentence that says which server each label without a number has become, such as
-// "Alice is S1, Bob is S2." It returns nil if there is nothing to say.
-func labelRemarks(rows []row) []string {
+// describeNumbering tells the user how unnumbered labels were assigned, as in "Alice is S1, Bob is S2." It returns nil
+// if there is nothing to say.
+func describeNumbering(rows []row) []string {
 	var parts []string
 	for i, r := range rows {
 		if r.kind == unlabelled || r.kind == numbered || len(rows) == 1 {
 			continue
 		}
-		parts = append(parts, r.typedName()+" is S"+strconv.Itoa(i+1))
+		parts = append(parts, r.displayName()+" is S"+strconv.Itoa(i+1))
 	}
 	if parts == nil {
 		return nil

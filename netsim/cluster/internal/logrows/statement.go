@@ -9,11 +9,10 @@ import (
 	"raftarium/raft"
 )
 
-// An exam often states a fact in a sentence beside the logs, such as "S1 is the leader for term 3" or "S2
-// has crashed". This file recognises a few such sentences, and treats each like a label of that server's
-// row.
+// Exams often state facts in prose, such as "S1 is the leader for term 3" or "S2 has crashed". We recognise a few such
+// sentences and treat them as part of that server's label.
 
-// The parts of a statement. Each of serverPattern and termPattern captures a number.
+// Regexp fragments. serverPattern and termPattern each capture a number.
 const (
 	serverPattern = `(?:s|server |node )(\d+)`
 	termPattern   = ` term (\d+)`
@@ -36,22 +35,22 @@ func optional(pattern string) string          { return "(?:" + pattern + ")?" }
 
 var shortTerm = regexp.MustCompile(`\b((?:leader|leads|follower|candidate)` + optional(preposition) + `) +t ?=? ?(\d+)\b`)
 
-// spellTerm replaces the short form in "leader in t3" with "term 3".
-func spellTerm(text string) string { return shortTerm.ReplaceAllString(text, "$1 term $2") }
+// expandShortTerm rewrites "leader in t3" as "leader in term 3".
+func expandShortTerm(text string) string { return shortTerm.ReplaceAllString(text, "$1 term $2") }
 
-// statement is a sentence that has the meaning of a label.
+// statement is a parsed sentence about one server.
 type statement struct {
-	server       string // its number
-	term         string // or ""
+	server       string // decimal digits
+	term         string // "" if not stated
 	leader, down bool
 }
 
-// parseStatement reads a line such as "S1 is the leader for term 3." A question is no statement.
+// parseStatement parses a line such as "S1 is the leader for term 3." It rejects questions.
 func parseStatement(line string) (s statement, ok bool) {
 	if strings.Contains(line, "?") {
 		return statement{}, false
 	}
-	text := spellTerm(strings.Join(tokens(line), " "))
+	text := expandShortTerm(strings.Join(tokens(line), " "))
 	if m := serverLeads.FindStringSubmatch(text); m != nil {
 		return statement{server: m[1], term: m[2], leader: true}, true
 	}
@@ -64,10 +63,10 @@ func parseStatement(line string) (s statement, ok bool) {
 	return statement{}, false
 }
 
-// fits reports whether the statement is about the server of a row, and agrees with its term.
-func (s statement) fits(r row) bool {
-	server, valid := number(s.server)
-	term, hasTerm := number(s.term)
+// appliesTo reports whether the statement is about r's server and agrees with r's term.
+func (s statement) appliesTo(r row) bool {
+	server, valid := parseNumber(s.server)
+	term, hasTerm := parseNumber(s.term)
 	sameServer := valid && r.hasServerNumber() && r.number == server
 	contradictsRow := hasTerm && r.hasTerm && r.term != raft.Term(term)
 	return sameServer && term <= MaxTerm && !contradictsRow
@@ -76,18 +75,18 @@ func (s statement) fits(r row) bool {
 func (s statement) applyTo(server *serverFacts) {
 	server.leader = server.leader || s.leader
 	server.down = server.down || s.down
-	if term, ok := number(s.term); ok {
+	if term, ok := parseNumber(s.term); ok {
 		server.term = raft.Term(term)
 		server.hasTerm = true
 	}
 }
 
-// applyStatements turns the statements among the lines around the rows into labels. It returns the other
-// lines, and a sentence for each statement. A statement that contradicts the term of its row has no effect.
+// applyStatements updates rows with the statements found in around. It returns the remaining lines, and a warning for
+// each statement that it applied. A statement that contradicts its row's term isn't applied.
 func applyStatements(around, rows []row) (others []row, remarks []string) {
 	for _, line := range around {
-		s, isStatement := parseStatement(line.typed)
-		i := slices.IndexFunc(rows, s.fits)
+		s, isStatement := parseStatement(line.trimmed)
+		i := slices.IndexFunc(rows, s.appliesTo)
 		if !isStatement || i < 0 {
 			others = append(others, line)
 			continue

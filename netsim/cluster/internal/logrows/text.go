@@ -9,13 +9,12 @@ import (
 )
 
 const (
-	digits       = "0123456789"
-	tableBorders = cellBorders + "|"
-	dropped      = -1 // makes strings.Map drop a character
+	digits          = "0123456789"
+	tableDelimiters = csvDelimiters + "|"
+	dropped         = -1 // makes strings.Map drop a character
 )
 
-// width returns the number of characters in a text.
-func width(text string) int { return len([]rune(text)) }
+func runeCount(text string) int { return len([]rune(text)) }
 
 // cutDigits splits "s12" into "s" and "12". Either part may be empty.
 func cutDigits(word string) (name, suffix string) {
@@ -23,7 +22,7 @@ func cutDigits(word string) (name, suffix string) {
 	return name, word[len(name):]
 }
 
-// beforeAny returns the text before the first of some characters, or the whole text if it has none.
+// beforeAny returns text up to the first occurrence of any of chars, or all of it.
 func beforeAny(text, chars string) string {
 	if i := strings.IndexAny(text, chars); i >= 0 {
 		return text[:i]
@@ -31,21 +30,21 @@ func beforeAny(text, chars string) string {
 	return text
 }
 
-// anyOneOf reports whether some word is in a list that blanks separate, and allOneOf whether all are.
-func anyOneOf(words []string, list string) bool {
-	return slices.ContainsFunc(words, func(word string) bool { return oneOf(word, list) })
+// anyInList reports whether any of the words is in the space-separated list.
+func anyInList(words []string, list string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return inList(word, list) })
 }
 
-func allOneOf(words []string, list string) bool {
-	return every(words, func(word string) bool { return oneOf(word, list) })
+func allInList(words []string, list string) bool {
+	return every(words, func(word string) bool { return inList(word, list) })
 }
 
 func every(words []string, fits func(string) bool) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !fits(word) })
 }
 
-// normalize maps a character to lower case, and the full-width forms, blanks and dashes of documents to
-// ASCII. It drops the marks of Markdown and the byte order mark.
+// normalize lowercases r, and maps full-width forms and typographic spaces and dashes to ASCII. It drops Markdown's
+// asterisks and backticks, and the byte order mark.
 func normalize(r rune) rune {
 	switch {
 	case r >= '！' && r <= '～':
@@ -68,7 +67,7 @@ func normalize(r rune) rune {
 
 func hasLetter(text string) bool { return strings.ContainsFunc(text, unicode.IsLetter) }
 
-func number(text string) (int, bool) {
+func parseNumber(text string) (int, bool) {
 	n, err := strconv.ParseUint(text, 10, 30)
 	return int(n), err == nil
 }
@@ -77,7 +76,7 @@ func isSeparator(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRun
 
 func splitWords(text string) []string { return strings.FieldsFunc(text, isSeparator) }
 
-// countsUp reports whether words count from 1.
+// countsUp reports whether words are 1, 2, 3 and so on.
 func countsUp(words []string) bool {
 	for i, word := range words {
 		if word != strconv.Itoa(i+1) {
@@ -87,31 +86,31 @@ func countsUp(words []string) bool {
 	return len(words) > 0
 }
 
-// csvCell matches a cell of a CSV file, with or without quotes. It excludes a quoted cell with a border in
-// it, such as "1,2", which would read as several cells without its quotes.
-const csvCell = `(?: *"[^"` + cellBorders + `]*" *|[^"` + cellBorders + `]*)`
+// csvCell matches an optionally quoted CSV cell. It excludes cells that contain a delimiter, such as "1,2", because
+// unquoting would split them.
+const csvCell = `(?: *"[^"` + csvDelimiters + `]*" *|[^"` + csvDelimiters + `]*)`
 
 // csvRow matches a row of at least two such cells.
-var csvRow = regexp.MustCompile("^\ufeff?" + csvCell + "(?:[" + cellBorders + "]" + csvCell + ")+$")
+var csvRow = regexp.MustCompile("^\ufeff?" + csvCell + "(?:[" + csvDelimiters + "]" + csvCell + ")+$")
 
-// withoutQuotes removes the quotes that some programs put around the cells of a CSV file.
-func withoutQuotes(line string) string {
+// unquoteCSV removes the quotes around CSV cells.
+func unquoteCSV(line string) string {
 	if strings.Contains(line, `"`) && csvRow.MatchString(line) {
 		return strings.ReplaceAll(line, `"`, "")
 	}
 	return line
 }
 
-// oneOf reports whether word is in a list of words that blanks separate.
-func oneOf(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
+// inList reports whether word is in the space-separated list.
+func inList(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, digits) }
 
-func hasAny(text string, parts ...string) bool {
+func containsAny(text string, parts ...string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
 }
 
-// tokens returns the words and numbers of a text, in lower case.
+// tokens splits text into lowercase words and numbers.
 func tokens(text string) []string {
 	return strings.FieldsFunc(strings.Map(normalize, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }

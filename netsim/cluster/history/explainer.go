@@ -5,48 +5,42 @@ import (
 	"slices"
 )
 
-// The search only says that no order exists. This file says why, in sentences such as "Put(x,1) returned
-// before the Get began, so the Get must see it". It works out which writes make up the value of each Get,
-// and looks for a conflict between that and the times of the operations.
-//
-// These writes are the chain of the Get: a Put or the initial value, and then Appends. An int that stands for
-// an operation is its index in Ops.
+// The search only tells us that no order exists. To explain why, we work out which writes make up each Get's value (its
+// chain), and look for a conflict with the operations' times. Throughout this file, operations are indexes in Ops.
 
-// anomaly is the kind of a contradiction. The generator of questions selects histories by it.
+// anomaly classifies a contradiction, so that Generate can select questions by kind.
 type anomaly uint8
 
 const (
 	otherAnomaly    anomaly = iota
 	staleRead               // a Get misses a write that has returned
 	staleAfterNewer         // a Get misses a write that an earlier Get has seen
-	doubledAppend           // a Get has the value of one Append twice
-	wrongOrder              // a Get has two Appends in an impossible order
+	doubledAppend           // a Get sees one Append twice
+	wrongOrder              // a Get sees two Appends in an impossible order
 )
 
-// explainer finds the argument that a teacher would give against some results. The search has already
-// decided the answer or given up, so an explainer may find no argument, but never a wrong one. It knows
-// only Put and Append, and needs values that identify their writes.
+// explainer finds the argument that a teacher would make against a set of results. It may fail to find one, but any
+// argument it does find must be sound. It supports only Put and Append, and needs values that identify their writes.
 type explainer struct {
 	*History
-	writes        []int            // all on the key
-	puts, appends map[string][]int // the writes, by their values
+	writes        []int            // every write to the key
+	puts, appends map[string][]int // writes, indexed by value
 	appendLengths []int            // the distinct lengths of the appended values
 
-	// remaining is the only field that changes. All comparisons subtract their work from it, and once it is
-	// negative, the explainer gives up.
+	// remaining is the only mutable field. The explainer gives up once it's negative.
 	remaining budget
 }
 
 // witness is a Get whose result an argument may use.
 type witness struct {
 	get   int
-	chain chain // nil unless its value is known to have exactly one
+	chain chain // nil unless the chain is known to be unique
 }
 
 // explainerBudget allows a few comparisons of 5,000 Gets with 5,000 writes each.
 const explainerBudget budget = 100_000_000
 
-// newExplainer returns nil if the key has writes that an explainer does not know.
+// newExplainer returns nil if the key has conditional writes, unknown values or empty Appends.
 func newExplainer(h *History, key string) *explainer {
 	e := &explainer{
 		History:   h,
@@ -77,7 +71,7 @@ func newExplainer(h *History, key string) *explainer {
 	return e
 }
 
-// refutesAlone reports whether there is an argument against the result of a Get that needs no other result.
+// refutesAlone reports whether a Get's result can be refuted without using any other result.
 func (e *explainer) refutesAlone(get int) bool {
 	chains, complete := chainSearch{explainer: e}.run(get)
 	if !complete || len(chains) > 1 {
@@ -90,7 +84,7 @@ func (e *explainer) refutesAlone(get int) bool {
 	return text != ""
 }
 
-// explain returns the argument against results on a key, or "" if it knows none.
+// explain returns an argument against the given results on key, or "" if it finds none.
 func explain(h *History, key string, results []int) (string, anomaly) {
 	if version, found := versionUsedTwice(h.Ops, results); found {
 		return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", version), otherAnomaly
@@ -125,7 +119,7 @@ func explain(h *History, key string, results []int) (string, anomaly) {
 	return e.explainOppositeOrders(witnesses), otherAnomaly
 }
 
-// versionUsedTwice returns a version with which two of the operations have succeeded.
+// versionUsedTwice looks for two successful Puts that expected the same version.
 func versionUsedTwice(all []Op, indexes []int) (version int, found bool) {
 	var used []int
 	for _, i := range indexes {
@@ -147,18 +141,18 @@ func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
 	if len(chains) > 0 {
 		for k, w := range chains[0] {
 			if slices.Contains(chains[0][:k], w) {
-				return fmt.Sprintf("%s contains %s more than once, but an operation takes effect at most once.", e.name(get), e.name(w)), doubledAppend
+				return fmt.Sprintf("%s contains %s more than once, but an operation takes effect at most once.", e.describe(get), e.describe(w)), doubledAppend
 			}
 		}
 	}
 	if complete {
-		return fmt.Sprintf("No sequence of the writes produces the value of %s.", e.name(get)), otherAnomaly
+		return fmt.Sprintf("No sequence of the writes produces the value of %s.", e.describe(get)), otherAnomaly
 	}
 	return "", otherAnomaly
 }
 
-// explainChain returns the contradiction between the chain of a Get and the order of other operations, or "".
-// That order follows from their times, and from the results of the witnesses.
+// explainChain explains how a Get's chain conflicts with the order implied by the times and the witnesses' results, or
+// returns "".
 func (e *explainer) explainChain(get int, c chain, witnesses []witness) (string, anomaly) {
 	if c == nil || e.remaining < 0 {
 		return "", otherAnomaly
@@ -169,27 +163,26 @@ func (e *explainer) explainChain(get int, c chain, witnesses []witness) (string,
 	return e.explainMissingWrite(get, c, witnesses)
 }
 
-// explainMisplacedWrite argues that the writes of a chain cannot take effect in its order and before its Get,
-// or returns "".
+// explainMisplacedWrite explains why a chain's writes can't take effect in that order before the Get, or returns "".
 func (e *explainer) explainMisplacedWrite(get int, c chain, witnesses []witness) (string, anomaly) {
 	for k, w := range c {
 		if w == initialWrite {
 			continue
 		}
 		if e.Ops[get].precedes(&e.Ops[w]) {
-			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.name(get), e.name(w)), otherAnomaly
+			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.describe(get), e.describe(w)), otherAnomaly
 		}
 		for _, later := range c[k+1:] {
 			if why := e.whyBefore(later, w, witnesses); why.exists() {
-				return fmt.Sprintf("%s But %s has these writes in the opposite order.", e.sentence(why), e.name(get)), wrongOrder
+				return fmt.Sprintf("%s But %s has these writes in the opposite order.", e.sentence(why), e.describe(get)), wrongOrder
 			}
 		}
 	}
 	return "", otherAnomaly
 }
 
-// explainMissingWrite argues that a further write takes effect between the start of a chain and its Get, or
-// returns "". If Wx1 Wx2 Rx1 run one after the other, the chain is Wx1, and the missing write is Wx2.
+// explainMissingWrite argues that another write must take effect between the start of a chain and its Get, or returns
+// "". If Wx1 Wx2 Rx1 run one after the other, the chain is Wx1, and the missing write is Wx2.
 func (e *explainer) explainMissingWrite(get int, c chain, witnesses []witness) (string, anomaly) {
 	for _, w := range e.writes {
 		beforeGet := e.whyBefore(w, get, witnesses)
@@ -216,7 +209,7 @@ func (e *explainer) explainMissingWrite(get int, c chain, witnesses []witness) (
 			return e.sentence(beforeGet) + " So the later Get must see this write, but its value lacks it.", kind
 		}
 		return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.",
-			e.sentence(afterPut), e.sentence(beforeGet), e.name(w), e.name(c[0])), kind
+			e.sentence(afterPut), e.sentence(beforeGet), e.describe(w), e.describe(c[0])), kind
 	}
 	return "", otherAnomaly
 }

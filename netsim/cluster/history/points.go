@@ -1,9 +1,9 @@
 package history
 
-// spreadPoints moves the points to distinct, round times, so that a picture shows their order. Each step leaves
-// room for the later ones: if two operations last from 0 to 6, their points 2 and 4 divide that time in three.
+// spreadPoints moves the linearization points to round times, distinct where possible, so that a figure shows their
+// order. Each step leaves space for the later ones: two operations from 0 to 6 get the points 2 and 4.
 func spreadPoints(steps []Step, ops []Op, timeUnit Time) {
-	historyEnd := Time(0) // the deadline of operations without a reply
+	historyEnd := Time(0) // the deadline for pending operations
 	for _, o := range ops {
 		historyEnd = max(historyEnd, o.Start+timeUnit)
 		if !o.Pending() {
