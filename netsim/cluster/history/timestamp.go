@@ -165,7 +165,7 @@ func checkUnixUnits(ops []Op, intervals map[int]interval) error {
 		}
 	}
 
-	hasTenDigits := seconds.whole >= 1e9 && seconds.whole < 1e10
+	hasTenDigits := seconds.whole >= 1_000_000_000 && seconds.whole < 10_000_000_000
 	jumpsByThousand := millis.whole >= 900*seconds.whole && millis.whole <= 1100*seconds.whole
 	if !hasTenDigits || !jumpsByThousand {
 		return nil
