@@ -61,6 +61,7 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 		{"1 2 3 (commit index 2)" + bareRows, 4, true},
 		{"Node: 1 2 3\nNode: 1 2\nNode: 1", 3, true},
 		{"| Name | 1 | 2 |\n|---|---|---|\n| Bob | 1 | |\n| Cy | 1 | |", 2, true},
+		{"#1\n# 1.2\n1 2 3" + bareRows, 4, true},
 		{"Indira: 1 2 3" + namedRows, 4, true},
 		{"Dee: 1 2 3 (highest index)" + namedRows, 4, true},
 		{"Old leader: 1 2" + numberedRows, 4, true},

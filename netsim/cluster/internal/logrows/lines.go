@@ -28,7 +28,9 @@ func splitRows(text string) (rows, empty []row, err error) {
 		onlyComment := r.trimmed == "" && !isEmpty(line) // r.trimmed excludes the comment
 		switch {
 		case onlyComment, strings.HasPrefix(r.trimmed, "```"): // skip comments and Markdown fences
-			hasHashHeading = hasHashHeading || countsUp(tokens(line))
+			_, comment, _ := strings.Cut(line, "#")
+			numbers := splitWords(comment)
+			hasHashHeading = hasHashHeading || (len(numbers) > 1 && countsUp(numbers)) // "#1" may number a question
 		case isEmpty(r.trimmed):
 			empty = append(empty, r)
 		case isTableRule(r.trimmed, len(rows)): // "|---|---|" marks the first row as a possible heading

@@ -29,7 +29,7 @@ func Resembles(text string) bool {
 
 func isCertainLog(r row) bool {
 	hasServerLabel := r.kind != freeform && r.kind != unlabelled && r.delimited // "leader: x"
-	isShortLog := r.kind == numbered && r.isNumeric()                           // "S1 1"
+	isShortLog := (r.kind == numbered || r.belowHashHeading) && r.isNumeric()   // "S1 1"
 	return hasServerLabel || isShortLog || r.isListOfNumbers()
 }
 
