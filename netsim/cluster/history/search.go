@@ -5,25 +5,23 @@ import (
 	"strings"
 )
 
-// This file searches for a linearization of the operations on one key. It builds an order one operation
-// at a time. An operation can come next if all that returned before its start are already in the order,
-// and if it gives its stated result there. If none can, the search goes back and tries another.
+// The search builds a linearization for one key, one operation at a time. An operation can go next if all its
+// predecessors are already placed and it returns its stated result. If none qualifies, the search backtracks.
 
-// node stands for all prefixes of a linearization that have the same operations and lead to the same
-// state. They have the same continuations, so the search visits only one of them.
+// node is the memoization key. Prefixes that contain the same operations and end in the same state have the same
+// continuations, so only one needs exploring.
 type node struct {
 	linearized opSet
 	state
 }
 
-// budget is the remaining work of some searches. It counts work, not time, so that an answer is the
-// same on every machine. A node costs nodeCost, and one for each operation and for each byte of its value.
-// Once it is negative, all nodes count as unsolvable. An order that was found is still valid then, but the
-// lack of one proves nothing.
+// budget measures remaining work rather than time, so answers are the same on every computer. A node costs nodeCost,
+// plus one per operation and per byte of its value. Once the budget is negative, new nodes count as unsolvable: an
+// order already found is still valid, but finding none proves nothing.
 type budget int
 
-// shareOfKey returns the part of the budget for the next key. One hard key must not use it up, because a later
-// key may have a contradiction. But most keys need little, so each gets at least a quarter.
+// shareOfKey returns the next key's share of the budget. One hard key mustn't starve a later key that may hold a
+// contradiction. Most keys need little, though, so each may use at least a quarter of what's left.
 func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft, 4)) }
 
 const (
@@ -32,26 +30,31 @@ const (
 	fullBudget budget = 10_000_000
 )
 
-// searchGoal selects the point at which a search ends.
+// searchGoal determines when a search stops.
 type searchGoal uint8
 
 const (
 	firstOrder  searchGoal = iota // one linearization suffices
-	allOutcomes                   // list each result and final value that any linearization has
+	allOutcomes                   // collect the outcomes of every linearization
 )
 
-// search is a depth-first search through the orders of the operations on one key, after Wing and Gong.
+// search is Wing and Gong's depth-first search over one key's operations.
 type search struct {
-	ops       []Op
-	versioned bool
-	goal      searchGoal
-	budget    *budget
+	// The inputs, which the caller sets before run.
+	history     *History
+	key         string
+	ops         []Op // from History.opsOn
+	goal        searchGoal
+	constraints constraints
+	budget      *budget
 
-	required     opSet   // the operations with a reply, which every linearization contains
-	predecessors []opSet // of each operation: those that returned before it began
-	// overwrites has for each Get the writes that can set the key to a prefix of its result.
+	versioned    bool
+	wanted       *outcome // constraints.wanted with an index in ops, or nil if it is for another key
+	required     opSet    // operations that the linearization must contain
+	predecessors []opSet  // predecessors[i] must come before ops[i]
+	// overwrites maps each Get to the writes that can reset the key to a prefix of its result.
 	overwrites []opSet
-	// unknownValues has the values to try for a Put(x,?), or nil if there is no such Put.
+	// unknownValues lists the values to try for a Put(x,?), or nil if there is no such Put.
 	unknownValues []string
 
 	solvable map[node]bool // for each visited node, whether a linearization begins with it
@@ -59,9 +62,16 @@ type search struct {
 
 	found       bool
 	order       []move     // the first linearization
-	results     [][]string // of each operation with a "?", in all linearizations
+	results     [][]string // possible outcomes of each "?", indexed like ops
 	finalValues []string
 	recorded    map[outcome]bool
+}
+
+// constraints narrow a search beyond what the history states. They refer to operations by their index in History.Ops.
+type constraints struct {
+	edges     []edge
+	wanted    *outcome // an outcome that the order of wantedKey must have, or nil
+	wantedKey string
 }
 
 // move is an operation in an order, with the value that it writes there.
@@ -72,48 +82,51 @@ type move struct {
 
 // outcome is a possible result of an operation, a possible value of a Put(x,?), or a possible final value.
 type outcome struct {
-	op   int // or finalValue
+	op   int // an operation's index, or finalValue
 	text string
 }
 
 const finalValue = -1
 
-// searchKey searches for a linearization of operations on a key. It reports whether the search reached
-// its goal within the budget, from which it subtracts its work.
+// searchKey runs an unconstrained search and charges its work to remaining. complete reports whether it finished within
+// the budget.
 func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
-	*remaining -= budget(len(ops) * len(ops) / 8) // for relateOperations
-	if *remaining < 0 {
-		return &search{results: make([][]string, len(ops))}, false
+	s = &search{history: h, key: key, ops: ops, goal: goal, budget: remaining}
+	return s, s.run()
+}
+
+// run performs the search, and reports whether it reached its goal within the budget.
+func (s *search) run() (complete bool) {
+	n := len(s.ops)
+	s.results = make([][]string, n)
+	*s.budget -= budget(n * n / 8) // for relateOperations
+	if *s.budget < 0 {
+		return false
 	}
 
-	s = &search{
-		ops:          ops,
-		versioned:    h.versioned(key),
-		goal:         goal,
-		budget:       remaining,
-		predecessors: make([]opSet, len(ops)),
-		overwrites:   make([]opSet, len(ops)),
-		solvable:     map[node]bool{},
-		results:      make([][]string, len(ops)),
-		recorded:     map[outcome]bool{},
-	}
+	s.versioned = s.history.versioned(s.key)
+	s.solvable = map[node]bool{}
+	s.recorded = map[outcome]bool{}
 	s.relateOperations()
-	if slices.ContainsFunc(ops, func(o Op) bool { return o.writesUnknown }) {
-		s.unknownValues = candidateValues(ops)
-		*remaining -= budget(len(s.unknownValues) * nodeCost)
+	s.applyConstraints()
+	if slices.ContainsFunc(s.ops, func(o Op) bool { return o.writesUnknown }) {
+		s.unknownValues = candidateValues(s.ops)
+		*s.budget -= budget(len(s.unknownValues) * nodeCost)
 	}
 
-	s.visit(node{state: h.initial[key]})
+	s.visit(node{state: s.history.initial[s.key]})
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
 	}
-	reachedGoal := s.found && goal == firstOrder
-	return s, reachedGoal || *remaining >= 0
+	reachedGoal := s.found && s.goal == firstOrder
+	return reachedGoal || *s.budget >= 0
 }
 
 // relateOperations computes required, predecessors and overwrites.
 func (s *search) relateOperations() {
 	n := len(s.ops)
+	s.predecessors = make([]opSet, n)
+	s.overwrites = make([]opSet, n)
 	s.required = setOf(n, func(i int) bool { return !s.ops[i].Pending() })
 	for i := range s.ops {
 		o := &s.ops[i]
@@ -130,7 +143,30 @@ func (s *search) relateOperations() {
 	}
 }
 
-// visit reports whether a linearization that begins with a node explains all results.
+// applyConstraints adds the constraints on this key to predecessors, required and wanted.
+func (s *search) applyConstraints() {
+	position := func(op int) int { return slices.IndexFunc(s.ops, func(o Op) bool { return o.index == op }) }
+	c := s.constraints
+	for _, e := range c.edges {
+		if after := position(e.after); after >= 0 {
+			s.predecessors[after] = s.predecessors[after].with(position(e.before))
+		}
+	}
+
+	if c.wanted == nil || c.wantedKey != s.key {
+		return
+	}
+	s.wanted = new(*c.wanted)
+	if s.wanted.op != finalValue {
+		s.wanted.op = position(s.wanted.op)
+		s.required = s.required.with(s.wanted.op)
+	}
+}
+
+// wantsOutcomeOf reports whether the constraints prescribe the outcome of ops[i], or of finalValue.
+func (s *search) wantsOutcomeOf(i int) bool { return s.wanted != nil && s.wanted.op == i }
+
+// visit reports whether n can be extended to a full linearization.
 func (s *search) visit(n node) (solvable bool) {
 	if known, visited := s.solvable[n]; visited {
 		return known
@@ -141,6 +177,9 @@ func (s *search) visit(n node) (solvable bool) {
 	}
 
 	solvable = n.linearized.contains(s.required)
+	if solvable && s.wantsOutcomeOf(finalValue) {
+		solvable = n.text(s.versioned) == s.wanted.text
+	}
 	if solvable {
 		if !s.found {
 			s.found = true
@@ -149,12 +188,12 @@ func (s *search) visit(n node) (solvable bool) {
 		s.record(&s.finalValues, outcome{finalValue, n.text(s.versioned)})
 	}
 
-	// A complete order can still grow by operations without a reply, which give further final values.
+	// Even a complete order can be extended with pending operations, which may give more final values.
 	for _, i := range s.candidates(n) {
 		values := []string{s.ops[i].Value}
 		if s.ops[i].writesUnknown {
 			values = s.unknownValues
-			*s.budget -= budget(len(values)) // also those that lead to visited nodes take time
+			*s.budget -= budget(len(values)) // values that hit the cache take time too
 		}
 		for _, value := range values {
 			reachedGoal := solvable && s.goal == firstOrder
@@ -170,7 +209,7 @@ func (s *search) visit(n node) (solvable bool) {
 	return solvable
 }
 
-// visitAfter visits the node that follows n by one operation, and records the result of a "?".
+// visitAfter applies m to n and visits the resulting node. On success, it records the outcome of a "?".
 func (s *search) visitAfter(n node, m move) (solvable bool) {
 	i := m.op
 	o := &s.ops[i]
@@ -182,20 +221,27 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 		next.version = 0 // no operation sees the version, so equal values are equal states
 	}
 
+	outcomeText := func() string {
+		if o.writesUnknown {
+			return quoteIfNeeded(m.value)
+		}
+		return o.replyText(n.state, reply, s.versioned)
+	}
+	if s.wantsOutcomeOf(i) && outcomeText() != s.wanted.text {
+		return false
+	}
+
 	s.path = append(s.path, m)
 	solvable = s.visit(node{n.linearized.with(i), next})
 	s.path = s.path[:len(s.path)-1]
 
-	if solvable && o.Asked {
-		s.record(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
-	}
-	if solvable && o.writesUnknown {
-		s.record(&s.results[i], outcome{i, quoteIfNeeded(m.value)})
+	if solvable && (o.Asked || o.writesUnknown) {
+		s.record(&s.results[i], outcome{i, outcomeText()})
 	}
 	return solvable
 }
 
-// record adds an outcome to a list, once.
+// record appends an outcome to list, unless it's a duplicate.
 func (s *search) record(list *[]string, o outcome) {
 	if !s.recorded[o] {
 		s.recorded[o] = true
@@ -203,9 +249,9 @@ func (s *search) record(list *[]string, o outcome) {
 	}
 }
 
-// isDeadEnd reports whether a remaining Get can no longer return its result. After the last of its
-// overwrites, only Appends can lead there, so the value must already be a prefix of the result. Without
-// this test, the search would try all orders of n concurrent Appends before it reaches the Get.
+// isDeadEnd reports whether some remaining Get can no longer return its result. Once all its overwrites are placed,
+// only Appends can help, so the value must already be a prefix of the result. Without this pruning, the search would
+// try every order of concurrent Appends before reaching the Get.
 func (s *search) isDeadEnd(n node) bool {
 	for i := range s.ops {
 		o := &s.ops[i]
@@ -217,8 +263,8 @@ func (s *search) isDeadEnd(n node) bool {
 	return false
 }
 
-// candidates returns the operations that can follow a node. Those without a reply come last, so that
-// the first linearization omits them if it can.
+// candidates returns the operations to try after n. Pending operations come last, so that the first linearization omits
+// them if it can.
 func (s *search) candidates(n node) []int {
 	if s.isDeadEnd(n) {
 		return nil
@@ -232,8 +278,8 @@ func (s *search) candidates(n node) []int {
 			continue
 		}
 		switch {
-		case !o.fits(n.state):
-		case s.needsNoBranch(o):
+		case !o.matchesResult(n.state):
+		case s.canPlaceGreedily(o) && !s.wantsOutcomeOf(i):
 			return []int{i}
 		case o.Pending():
 			pending = append(pending, i)
@@ -244,16 +290,34 @@ func (s *search) candidates(n node) []int {
 	return append(replied, pending...)
 }
 
-// needsNoBranch reports whether an operation that can come next may as well come next in every order. That
-// holds if it changes no state: any linearization that has it later stays valid if it moves here.
+// canPlaceGreedily reports whether a ready operation can go next without trying the alternatives. That's safe if it
+// doesn't change the state, because moving it earlier keeps any linearization valid.
 //
-// If x is 1, and both Rx1 and Wx2 can come next, the search tries only Rx1. But to list the results of Rx?, it
-// must try both orders.
-func (s *search) needsNoBranch(o *Op) bool {
+// For example, if x is 1 and both Rx1 and Wx2 are ready, the search tries only Rx1. To list the results of Rx?,
+// however, it must try both.
+func (s *search) canPlaceGreedily(o *Op) bool {
 	if o.Kind == Get {
 		listsResults := o.Asked && s.goal == allOutcomes
 		return !listsResults
 	}
 	isFailedWrite := o.hasStatedResult() && o.Result != swapped && o.Result != written
 	return isFailedWrite
+}
+
+// steps returns the order that the search has found, with the earliest possible points.
+func (s *search) steps() (steps []Step) {
+	current := s.history.initial[s.key]
+	at := Time(0)
+	for _, m := range s.order {
+		o := s.ops[m.op].withValue(m.value)
+		next, reply := o.apply(current)
+		at = max(at, o.Start)
+		step := Step{Op: o.index, Point: at, Value: next.text(s.versioned)}
+		if !o.hasStatedResult() {
+			step.Result = o.replyText(current, reply, s.versioned)
+		}
+		steps = append(steps, step)
+		current = next
+	}
+	return steps
 }
