@@ -2,22 +2,21 @@ package check
 
 import "raftarium/raft"
 
-// Leader append-only (Figure 3): a leader never overwrites or deletes entries of its log.
-// If a server saves its log in a term that it leads, the Save must not change the
-// existing entries.
+// Leader Append-Only (Figure 3): a leader never overwrites or deletes entries in its log. A Save that a server requests
+// in a term that it leads must leave the existing entries unchanged.
 //
-// Not detected: a leader that changes its log only in memory, or in the step in which it
-// becomes leader, before any sign that it leads.
+// Not detected: a leader that changes its log only in memory, or during the step in which it's elected, before there is
+// any evidence that it leads.
 
-// rewrite describes a Save that may have changed existing entries.
-type rewrite struct {
+// logRewrite describes a Save that may have changed existing entries.
+type logRewrite struct {
 	from     raft.Index // the Save's From
-	oldLast  int        // the last index of the requested log before the Save
-	oldChain uint64     // the chain hash there
+	oldLast  int        // the requested log's last index before the Save
+	oldChain uint64     // the chain hash at oldLast
 }
 
-// checkAppendOnly checks such a Save. The server's term and its requested log already include it.
-func checkAppendOnly(f *findings, committed *committedLog, s *server, r rewrite) {
+// checkAppendOnly reports a leader that has rewritten its log. s.term and s.requested must already reflect the Save.
+func checkAppendOnly(f *findings, committed *committedLog, s *server, r logRewrite) {
 	leads := s.sentLeaderTerm == s.term || s.statusLeaderTerm == s.term
 	if s.term == 0 || !leads {
 		return

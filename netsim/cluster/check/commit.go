@@ -15,7 +15,7 @@ func checkCommit(f *findings, s *server, commit raft.Index) {
 	}
 }
 
-// failRegression is separate, so that checkCommit, which runs for every status, stays small.
+// failRegression is split out to keep checkCommit small, since that runs for every status.
 //
 //go:noinline
 func failRegression(f *findings, s *server, to raft.Index) {

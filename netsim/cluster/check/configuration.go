@@ -8,16 +8,16 @@ import (
 	"raftarium/raft"
 )
 
-// configuration is a configuration entry of a log, with its sets of servers. During joint consensus,
-// outgoing has the old voters and voters has the new ones. Otherwise outgoing is empty.
+// configuration is a decoded configuration entry, with its servers as bitmasks. During joint consensus, outgoing holds
+// the old voters and voters holds the new ones. Otherwise outgoing is empty.
 type configuration struct {
-	index            int // of the entry, 0 for the initial configuration
+	index            int // log index, or 0 for the initial configuration
 	term             raft.Term
 	voters, outgoing uint32
 	learners         uint32
 }
 
-// bit returns the set that has only this server, or the empty set for an invalid ID.
+// bit returns the bitmask for a single server, or 0 if the ID is invalid.
 func bit(id raft.ID) uint32 {
 	if id < 1 || id > raft.MaxServers {
 		return 0
@@ -36,7 +36,6 @@ func configurationOf(index int, term raft.Term, c *raft.Config) configuration {
 	return configuration{index: index, term: term, voters: setOf(c.Voters), outgoing: setOf(c.Outgoing), learners: setOf(c.Learners)}
 }
 
-// decodeConfiguration returns the configuration in an entry, and whether it is valid.
 func decodeConfiguration(e *raft.Entry) (_ configuration, valid bool) {
 	c, err := raft.DecodeConfig(e.Data)
 	if err != nil || c.Check() != nil {
@@ -45,9 +44,9 @@ func decodeConfiguration(e *raft.Entry) (_ configuration, valid bool) {
 	return configurationOf(clampIndex(e.Index), e.Term, &c), true
 }
 
-// inForceAt returns the position of the last configuration up to a log index, or else 0. If a list has the
-// configurations of the entries 0, 5 and 9, the result is 1 for the indexes 5 to 8.
-func inForceAt(configs []configuration, index int) int {
+// inEffectAt returns the position in configs of the configuration in effect at a log index, or 0 if all of them are
+// later. Given configurations at indexes 0, 5 and 9, it returns 1 for indexes 5 to 8.
+func inEffectAt(configs []configuration, index int) int {
 	n := len(configs) - 1
 	for n > 0 && configs[n].index > index {
 		n--
@@ -56,35 +55,35 @@ func inForceAt(configs []configuration, index int) int {
 }
 
 // equals reports whether c is the same configuration, including the learners.
-func (e *configuration) equals(c *raft.Config) bool {
-	return setOf(c.Voters) == e.voters && setOf(c.Outgoing) == e.outgoing && setOf(c.Learners) == e.learners
+func (cfg *configuration) equals(c *raft.Config) bool {
+	return setOf(c.Voters) == cfg.voters && setOf(c.Outgoing) == cfg.outgoing && setOf(c.Learners) == cfg.learners
 }
 
-// hasSameServers is equals for two of the judge's configurations.
-func (e *configuration) hasSameServers(other *configuration) bool {
-	return e.voters == other.voters && e.outgoing == other.outgoing && e.learners == other.learners
+// hasSameServers is like equals, but takes a configuration.
+func (cfg *configuration) hasSameServers(other *configuration) bool {
+	return cfg.voters == other.voters && cfg.outgoing == other.outgoing && cfg.learners == other.learners
 }
 
 // members returns all voters and learners.
-func (e *configuration) members() uint32 { return e.allVoters() | e.learners }
+func (cfg *configuration) members() uint32 { return cfg.allVoters() | cfg.learners }
 
 // allVoters returns the old and the new voters.
-func (e *configuration) allVoters() uint32 { return e.voters | e.outgoing }
+func (cfg *configuration) allVoters() uint32 { return cfg.voters | cfg.outgoing }
 
 // isQuorum reports whether a set of servers can elect a leader and commit entries.
-func (e *configuration) isQuorum(set uint32) bool {
-	return isMajority(e.voters, set) && (e.outgoing == 0 || isMajority(e.outgoing, set))
+func (cfg *configuration) isQuorum(set uint32) bool {
+	return isMajority(cfg.voters, set) && (cfg.outgoing == 0 || isMajority(cfg.outgoing, set))
 }
 
 func isMajority(voters, set uint32) bool {
 	return bits.OnesCount32(set&voters) >= raft.Quorum(bits.OnesCount32(voters))
 }
 
-// countText describes how many of the voters are in a set.
-func (e *configuration) countText(set uint32) string {
-	if e.outgoing == 0 {
-		return fmt.Sprintf("%d of %s", bits.OnesCount32(set&e.voters), words.Count(bits.OnesCount32(e.voters), "server"))
+// countText describes how many voters are in set, such as "2 of 5 servers".
+func (cfg *configuration) countText(set uint32) string {
+	if cfg.outgoing == 0 {
+		return fmt.Sprintf("%d of %s", bits.OnesCount32(set&cfg.voters), words.Count(bits.OnesCount32(cfg.voters), "server"))
 	}
 	return fmt.Sprintf("%d of %s of the old configuration and %d of %d of the new",
-		bits.OnesCount32(set&e.outgoing), words.Count(bits.OnesCount32(e.outgoing), "server"), bits.OnesCount32(set&e.voters), bits.OnesCount32(e.voters))
+		bits.OnesCount32(set&cfg.outgoing), words.Count(bits.OnesCount32(cfg.outgoing), "server"), bits.OnesCount32(set&cfg.voters), bits.OnesCount32(cfg.voters))
 }

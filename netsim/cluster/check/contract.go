@@ -5,24 +5,25 @@ import (
 	"raftarium/raft"
 )
 
-// A node must use its interface as package raft describes it, or the other rules could not follow its log:
+// A node must honour the contract in package raft, or the other checkers can't track its log:
 //
-//   - It numbers its Saves 1, 2, 3 and so on, from each start.
-//   - A Save leaves no gap in the log, and replaces no entry that the snapshot covers. Each entry names its index.
-//   - Within a term, a leader accepts proposals at increasing indices.
+//   - Saves are numbered consecutively from 1 after each start.
+//   - A Save leaves no gap in the log, and doesn't replace entries covered by the snapshot. Each entry carries its
+//     correct index.
+//   - Within a term, a leader accepts proposals at increasing indexes.
 //
 // Example: a Save from index 8 is a violation if the log ends at index 5.
 //
-// Not detected here: a node that panics, or that modifies a sent message. The simulation reports these faults.
+// Not detected here: a node that panics or modifies a sent message. The simulation reports those.
 
-// checkSaveNumber checks the number of a server's next Save.
+// checkSaveNumber checks that a server numbers its Saves consecutively.
 func checkSaveNumber(f *findings, s *server, seq raft.SaveSeq) {
 	if seq != s.lastSeq+1 {
 		f.fail(Contract, s.id, "%v asked for save %d after save %d: they are numbered 1, 2, 3 and so on", s.id, seq, s.lastSeq)
 	}
 }
 
-// checkFrom returns the index from which a Save replaces the requested log, or 0 if it names none or an invalid one.
+// checkFrom validates save.From against the requested log and returns it, or 0 if it's invalid.
 func checkFrom(f *findings, s *server, save *raft.Save) int {
 	switch log := &s.requested; {
 	case save.From == 0:
@@ -47,7 +48,7 @@ func failMisplacedEntry(f *findings, id raft.ID, says raft.Index, at int) {
 	f.fail(Contract, id, "%v asked to save an entry that says index %d at index %d", id, says, at)
 }
 
-// lastProposal is the last proposal that a server has accepted since its start.
+// lastProposal is the last proposal that a server has accepted since it started.
 type lastProposal struct {
 	term  raft.Term
 	index raft.Index

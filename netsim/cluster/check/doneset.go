@@ -2,9 +2,9 @@ package check
 
 import "slices"
 
-// doneSet is a set of a client's operations, by number. It has all numbers from 1 to max, except the
-// missing ones. A client with one outstanding operation at a time has no missing numbers. With several,
-// operation 5 can finish before operation 4, and the set is then {max: 5, missing: [4]}.
+// doneSet is a set of one client's operation numbers: everything from 1 to max, except those in missing. Gaps arise
+// only if the client has several operations outstanding. For example, if operation 5 finishes before operation 4, the
+// set is {max: 5, missing: [4]}.
 type doneSet struct {
 	max     uint32
 	missing []uint32 // in increasing order
@@ -18,8 +18,8 @@ func (s *doneSet) has(number uint32) bool {
 	return !missing
 }
 
-// add adds a number. If it is more than one above the maximum, anyOrder decides about the numbers in
-// between: with it they are missing, and without it they are added too.
+// add inserts number. Any numbers that it skips over are marked as missing if anyOrder is set, and are added too
+// otherwise.
 func (s *doneSet) add(number uint32, anyOrder bool) {
 	if number <= s.max {
 		if at, missing := slices.BinarySearch(s.missing, number); missing {
@@ -35,7 +35,7 @@ func (s *doneSet) add(number uint32, anyOrder bool) {
 	s.max = number
 }
 
-// addIfNext adds the number that follows the maximum, which is the most common case. It reports false for any other.
+// addIfNext is the fast path of add. It inserts number only if it's max+1, and reports whether it did.
 func (s *doneSet) addIfNext(number uint32) bool {
 	isNext := number != 0 && number == s.max+1
 	if isNext {

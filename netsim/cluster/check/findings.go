@@ -11,24 +11,23 @@ import (
 	"raftarium/raft"
 )
 
-// Every checker reports through this file. It stores the first few violations of each property, and drops
-// those of properties that are not judged. A typical call is fail(...).locate(index).cite(...), which
-// adds the log index and the earlier event that the violation contradicts.
+// Every checker reports through findings, which keeps the first few violations of each checked property. A typical call
+// is fail(...).locate(index).cite(...), which attaches the log index and the earlier event that the violation
+// contradicts.
 
-// maxPerProperty is the maximum number of violations stored for each property, so that many
-// of one kind do not hide the others.
+// maxPerProperty caps the violations stored per property, so that one kind can't crowd out the others.
 const maxPerProperty = 8
 
 // findings collects the violations of a run.
 type findings struct {
-	// now is the present event. Each violation gets it, and a rule stores it in order to cite that event later.
+	// now is the current position in the run. Violations are stamped with it, and checkers save it to cite later.
 	now Moment
 
 	judged   []Property                // see Config.Judged
-	unjudged [1 + len(properties)]bool // by propertyIndex
+	unjudged [1 + len(properties)]bool // indexed by propertyIndex
 
-	violations        []Violation                // the first few of each property; only grows
-	violationCounts   [1 + len(properties)]uint8 // of these, by propertyIndex
+	violations        []Violation                // the first few per property; append-only
+	violationCounts   [1 + len(properties)]uint8 // stored violations, indexed by propertyIndex
 	brokenAssumptions assumptions
 
 	// These flags also cover the violations that were not stored.
@@ -54,14 +53,13 @@ func (f *findings) clone() findings {
 
 func (f *findings) at(now Moment) { f.now = now }
 
-// propertyIndex returns the position of a property in lists. 0 is for the properties of other
-// checkers.
+// propertyIndex returns p's index in the per-property arrays. Properties from external checkers share index 0.
 func propertyIndex(p Property) int { return 1 + slices.Index(properties[:], p) }
 
-// judges reports whether violations of a property count.
+// judges reports whether p is being checked.
 func (f *findings) judges(p Property) bool { return !f.unjudged[propertyIndex(p)] }
 
-// stopJudging ends the checks of some properties, and removes them from Verdict.Judged.
+// stopJudging stops checking the given properties, and removes them from Verdict.Judged.
 func (f *findings) stopJudging(ended ...Property) {
 	judged := f.judged
 	if judged == nil {
@@ -82,25 +80,25 @@ func (f *findings) ignoreAll() {
 	}
 }
 
-// adopt is like report, but it also takes a violation after ignoreAll. It lets that property count again.
+// adopt is like report, but first re-enables v's property, so it works even after ignoreAll.
 func (f *findings) adopt(v Violation) {
 	f.unjudged[propertyIndex(v.Property)] = false
 	f.report(v)
 }
 
-// isFlawless reports whether there is no violation so far, and all properties are checked.
-func (f *findings) isFlawless() bool {
+// isClean reports whether every property is being checked and none has been violated.
+func (f *findings) isClean() bool {
 	return len(f.violations) == 0 && !f.unsafe && !f.notExactlyOnce && f.judged == nil
 }
 
-// add adds a complete violation.
+// add records a violation whose time and event are already set.
 func (f *findings) add(v Violation) {
 	if f.admit(v.Property) {
 		f.violations = append(f.violations, f.withBrokenAssumptions(v))
 	}
 }
 
-// report is like add, but a violation without an event gets the present time and event.
+// report is like add, but fills in the current time and event if v.Event is 0.
 func (f *findings) report(v Violation) {
 	if v.Event == 0 {
 		v.At = f.now.At
@@ -109,18 +107,18 @@ func (f *findings) report(v Violation) {
 	f.add(v)
 }
 
-// fail adds a violation at the present event. A broken machine can cause millions of them, so fail formats the
-// text only if the violation is stored, and otherwise returns nil.
+// fail records a violation at the current event and returns it, or nil if it wasn't stored. A broken machine can cause
+// millions of violations, so only the stored ones are formatted.
 func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Violation {
 	if !f.admit(p) {
 		return nil
 	}
-	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: sentence(format, args)}
+	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: formatText(format, args)}
 	f.violations = append(f.violations, f.withBrokenAssumptions(v))
 	return &f.violations[len(f.violations)-1]
 }
 
-// admit updates the verdict after a violation, and reports whether there is room to store it.
+// admit updates the verdict for a violation of p, and reports whether to store the violation.
 func (f *findings) admit(p Property) bool {
 	if !f.judges(p) {
 		return false
@@ -144,15 +142,15 @@ func (f *findings) admit(p Property) bool {
 	return true
 }
 
-// withBrokenAssumptions adds the broken assumptions to the text of a violation. It names all faults, because any of
-// them may be a cause.
+// withBrokenAssumptions appends the broken assumptions to v's text. It lists every fault, because any of them may be
+// the cause.
 func (f *findings) withBrokenAssumptions(v Violation) Violation {
 	v.Text += f.brokenAssumptions.String()
 	return v
 }
 
-// blameForgottenVote narrows the faults in the text of a second vote to its cause. Only the loss of its own disk,
-// after the first vote, lets a correct server forget that vote.
+// blameForgottenVote narrows the faults listed in a double-vote violation to those that could have caused it. A correct
+// server forgets a vote only if its own disk is wiped afterwards.
 func (f *findings) blameForgottenVote(v *Violation, firstVote Moment) {
 	var causes assumptions
 	for _, fault := range f.brokenAssumptions.storage {
@@ -163,16 +161,16 @@ func (f *findings) blameForgottenVote(v *Violation, firstVote Moment) {
 	v.Text = strings.TrimSuffix(v.Text, f.brokenAssumptions.String()) + causes.String()
 }
 
-// sentence formats the text of a violation, with the names of servers and clients.
-func sentence(format string, args []any) string {
+// formatText is like fmt.Sprintf, but uses display names for servers and clients. It modifies args.
+func formatText(format string, args []any) string {
 	for i, arg := range args {
 		args[i] = displayName(arg)
 	}
 	return fmt.Sprintf(format, args...)
 }
 
-// displayName returns the name of a server or client in the interface, such as S3 (the action
-// language has s3). It returns other values unchanged.
+// displayName formats a server or client ID as the visualizer does: S3 rather than s3. It returns other values
+// unchanged.
 func displayName(arg any) any {
 	switch id := arg.(type) {
 	case raft.ID:
@@ -185,5 +183,5 @@ func displayName(arg any) any {
 	return arg
 }
 
-// timeText formats a time like the clock in the interface. Violation.At is exact.
+// timeText formats t like the visualizer's clock. Violation.At has the exact time.
 func timeText(t netsim.Time) string { return words.Clock(t.Duration()) }

@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// The judge has its own hash functions. They are the same on all platforms, and use only
-// 64-bit additions, multiplications and shifts. They do not resist deliberate collisions.
+// These hash functions give the same results on all platforms, using only 64-bit integer operations. They aren't
+// cryptographic.
 
 const (
 	mulA = 0x9e3779b97f4a7c15
@@ -29,8 +29,8 @@ func finishHash(h uint64) uint64 {
 	return h ^ h>>31
 }
 
-// hashBytes hashes a complete byte string. The last word may overlap the one before. The
-// length in the hash prevents ambiguity.
+// hashBytes hashes a complete byte string. The last word read may overlap the previous one, which is unambiguous
+// because the length is hashed too.
 func hashBytes(b []byte) uint64 {
 	h, n := uint64(len(b))*mulB, len(b)
 	switch {
@@ -56,13 +56,11 @@ func hashEntry(e *raft.Entry, data uint64) uint64 {
 	return mixHash(h, uint64(e.Kind))
 }
 
-// extendChain extends the chain hash of a log by the hash of an entry. Logs with equal chain
-// hashes at an index count as equal up to there.
+// extendChain returns a log's chain hash after appending an entry with the given hash.
 func extendChain(chain, entry uint64) uint64 { return finishHash(mixHash(chain, entry)) }
 
-// valueHash is the hash of a byte string that can grow. The cost of an append does not depend
-// on its length. hash covers the complete words, and tail holds the bytes of the last,
-// incomplete one.
+// valueHash is an incremental hash of a byte string, so appending doesn't rehash the existing bytes. hash covers the
+// complete words, tail buffers the final partial word, and n is the length.
 type valueHash struct {
 	hash uint64
 	tail uint64
@@ -110,7 +108,7 @@ func (v *valueHash) write(b []byte) {
 	}
 }
 
-// writeString implements write for a string, without an allocation.
+// writeString is like write, but takes a string. It doesn't allocate.
 func (v *valueHash) writeString(s string) {
 	var buf [64]byte
 	for len(s) > 0 {

@@ -2,77 +2,72 @@ package check
 
 import "raftarium/raft"
 
-// The judge keeps its own copy of each server's log, in order to compare logs. It stores no entries, only
-// the chain hash at each index, which covers all entries up to there. So two logs are equal up to index 7
-// if their hashes at index 7 are equal.
-
-// hashedLog is the judge's copy of a server's log, with a chain hash in place of each entry. The
-// server's snapshot covers the entries up to index base. These are committed, so their hashes are those
-// of the committed log.
+// hashedLog mirrors a server's log, storing a chain hash instead of each entry. Two logs are equal up to an index if
+// their hashes at that index match. Entries up to base are covered by the server's snapshot. They're committed, so
+// their hashes come from the committed log.
 //
-// A snapshot within the log only raises base, because a table cannot drop its first elements:
+// A table can't drop a prefix, so compacting within the log only raises base:
 //
-//	                     base  offset  tail has the indexes
+//	                     base  offset  indexes in tail
 //	9 entries            0     0       1 to 9
 //	after compact(6)     6     0       1 to 9, of which 7 to 9 are used
 //	after compact(20)    20    20      none; the next one is 21
 type hashedLog struct {
-	// offset <= base <= offset+tail.n
+	// Invariant: offset <= base <= offset+tail.n.
 	base   int
-	tail   table[uint64] // the hash at index i has the position i-offset-1
+	tail   table[uint64] // log index i is at position i-offset-1
 	offset int
 }
 
 // len returns the index of the last entry.
-func (m *hashedLog) len() int { return m.offset + m.tail.n }
+func (l *hashedLog) len() int { return l.offset + l.tail.n }
 
-// reaches reports whether index n is that of an entry, or the last one of the snapshot.
-func (m *hashedLog) reaches(n int) bool { return m.base <= n && n <= m.len() }
+// reaches reports whether index n is in the log, or is the snapshot's last index.
+func (l *hashedLog) reaches(n int) bool { return l.base <= n && n <= l.len() }
 
 // add appends the chain hash of the next entry.
-func (m *hashedLog) add(chain uint64) { tableAdd(&m.tail, chain) }
+func (l *hashedLog) add(chain uint64) { tableAdd(&l.tail, chain) }
 
-// compact replaces the entries up to index n by a snapshot. If the log reaches index n, the later
-// entries stay. Otherwise, or if the snapshot is older than the previous one, only the snapshot
-// remains.
-func (m *hashedLog) compact(n int) {
-	if !m.reaches(n) {
-		*m = hashedLog{base: n, offset: n}
+// compact replaces the entries up to index n with a snapshot, keeping any later entries. If n is past the end of the
+// log or before the previous snapshot, the whole log is discarded.
+func (l *hashedLog) compact(n int) {
+	if !l.reaches(n) {
+		*l = hashedLog{base: n, offset: n}
 		return
 	}
-	m.base = n
+	l.base = n
 }
 
-// truncate truncates the log after index n.
-func (m *hashedLog) truncate(n int) {
-	if n < m.base {
-		*m = hashedLog{base: n, offset: n}
+// truncate drops the entries after index n.
+func (l *hashedLog) truncate(n int) {
+	if n < l.base {
+		*l = hashedLog{base: n, offset: n}
 		return
 	}
-	tableTruncate(&m.tail, n-m.offset)
+	tableTruncate(&l.tail, n-l.offset)
 }
 
-// replaceChain sets the chain hash of a log at index at. If it differs, the later entries are dropped.
-func (m *hashedLog) replaceChain(committed *committedLog, at int, chain uint64) {
-	if at <= m.len() && committed.chainOf(m, at) == chain {
-		return // a write would copy a chunk that clones share
+// replaceChain sets the chain hash at index at. If that changes it, the later entries are dropped.
+func (l *hashedLog) replaceChain(committed *committedLog, at int, chain uint64) {
+	if at <= l.len() && committed.chainOf(l, at) == chain {
+		return // avoid a needless copy-on-write
 	}
-	m.truncate(at - 1)
-	m.add(chain)
+	l.truncate(at - 1)
+	l.add(chain)
 }
 
-// shareChunk uses chunk k of the committed log, if this log has an equal chunk for the same indexes.
-func (m *hashedLog) shareChunk(committed *committedLog, k int) {
-	chunksLineUp := m.offset%chunkLen == 0
-	if own := k - m.offset/chunkLen; chunksLineUp && own >= 0 {
-		share(&m.tail, own, &committed.chains, k)
+// shareChunk reuses chunk k of the committed log if this log has an identical chunk at the same indexes.
+func (l *hashedLog) shareChunk(committed *committedLog, k int) {
+	chunksLineUp := l.offset%chunkLen == 0
+	if own := k - l.offset/chunkLen; chunksLineUp && own >= 0 {
+		tableShareChunk(&l.tail, own, &committed.chains, k)
 	}
 }
 
-func (m *hashedLog) clone() hashedLog { return hashedLog{m.base, tableClone(&m.tail), m.offset} }
+func (l *hashedLog) clone() hashedLog { return hashedLog{l.base, tableClone(&l.tail), l.offset} }
 
-// maxIndex is larger than the indices of any run.
+// maxIndex is larger than any index that a run can reach.
 const maxIndex = 1 << 30
 
-// clampIndex limits the index in a snapshot to maxIndex.
+// clampIndex converts i to an int, clamped to maxIndex.
 func clampIndex(i raft.Index) int { return int(min(i, maxIndex)) }

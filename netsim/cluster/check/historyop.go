@@ -9,31 +9,30 @@ import (
 	"raftarium/netsim"
 )
 
-// historyOp is an operation in the history, which the searches for a linearization read. A long run has
-// very many, so it does not keep the whole result of a Get: a hash serves for comparisons, and the last
-// bytes for messages.
+// historyOp is the record of an operation that the linearizability searches use. Long runs have a great many, so a
+// Get's result is reduced to a hash for comparisons and a short suffix for messages.
 type historyOp struct {
 	client  kv.ClientID
 	number  uint32
 	key     int32
 	kind    kv.Kind
 	tailLen uint8 // number of bytes used in tail
-	// swapped is the result of a CompareAndSwap: the client's, or the model's if it is pending.
+	// swapped is a CompareAndSwap's result as the client saw it or, if it's pending, as the model computed it.
 	swapped    bool
 	value, old string
-	// call and ret are ticks of the judge, which order the events.
+	// call and ret are the invocation and return ticks.
 	call, ret     uint64
 	callAt, retAt netsim.Time
-	event         netsim.EventID // event of the return
-	resultDigest  digest         // result of a read
-	tail          [tailSize]byte // end of a read's result
+	event         netsim.EventID // the event in which it returned
+	resultDigest  digest         // hash of a Get's result
+	tail          [tailSize]byte // last bytes of a Get's result
 	appliedTick   uint64         // see operation
 	appliedAt     netsim.Time
 }
 
 const tailSize = 24
 
-// noReturn is the ret of an operation without a result, and never is its retAt.
+// An operation without a result has ret == noReturn and retAt == never.
 const (
 	noReturn             = 1<<63 - 1
 	never    netsim.Time = noReturn
@@ -41,22 +40,22 @@ const (
 
 func (r *historyOp) pending() bool { return r.ret == noReturn }
 
-// reads reports whether the operation leaves the value unchanged in every order: it is a Get, or a
-// CompareAndSwap that has failed.
-func (r *historyOp) reads() bool {
+// isRead reports whether the operation leaves the value unchanged in every order: it's a Get or a failed
+// CompareAndSwap.
+func (r *historyOp) isRead() bool {
 	comparisonFailed := r.kind == kv.CompareAndSwap && !r.swapped && !r.pending()
 	return r.kind == kv.Get || comparisonFailed
 }
 
-// replaces reports whether the operation may replace the whole value.
-func (r *historyOp) replaces() bool { return r.kind != kv.Append && !r.reads() }
+// overwrites reports whether the operation may replace the whole value.
+func (r *historyOp) overwrites() bool { return r.kind != kv.Append && !r.isRead() }
 
 // applied reports whether the operation took effect in the log. A failed comparison does not count.
 func (r *historyOp) applied() bool {
 	return r.appliedTick != 0 && (r.kind != kv.CompareAndSwap || r.swapped)
 }
 
-// op returns the operation on a key of this name.
+// op reconstructs the kv.Op, given the key's name.
 func (r *historyOp) op(key string) kv.Op {
 	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
 }
@@ -92,7 +91,7 @@ func pendingRecord(o *operation) historyOp {
 	return r
 }
 
-// operation returns the public form of a record, on a key of this name.
+// operation converts the record to its exported form, given the key's name.
 func (r *historyOp) operation(key string) Operation {
 	return Operation{
 		Client: r.client, Op: r.op(key), Call: r.callAt, Return: r.retAt, Pending: r.pending(),
@@ -100,8 +99,8 @@ func (r *historyOp) operation(key string) Operation {
 	}
 }
 
-// step executes the operation on a state of type valueHash. It reports whether this gives the client's
-// result, and returns the next state.
+// step applies the operation to a valueHash state. It reports whether the outcome matches what the client saw, and
+// returns the next state.
 func (r *historyOp) step(state any) (bool, any) {
 	v := state.(valueHash)
 	switch r.kind {
@@ -120,19 +119,18 @@ func (r *historyOp) step(state any) (bool, any) {
 	return true, v
 }
 
-// startInLogOrder returns the tick at which a write was applied, if it was outstanding then, and
-// otherwise the tick of the invocation. Porcupine tries operations in the order of their start, so these
-// ticks save it most of its steps. They only shorten the operations, so an order that fits them also
-// fits the real history, even if the witness has a bug.
+// startInLogOrder returns the tick at which a write was applied, if it was outstanding then, and the invocation tick
+// otherwise. Porcupine tries operations in start order, so this hint saves most of its steps. It only narrows the
+// intervals, so any order found is valid for the real history too, even if the witness has a bug.
 func (r *historyOp) startInLogOrder() uint64 {
 	appliedInTime := r.call < r.appliedTick && r.appliedTick < r.ret
-	if appliedInTime && !r.reads() {
+	if appliedInTime && !r.isRead() {
 		return r.appliedTick
 	}
 	return r.call
 }
 
-// result describes the result of an operation.
+// result describes the outcome, such as `returned "a"`.
 func (r *historyOp) result() string {
 	tail := strconv.Quote(string(r.tail[:r.tailLen]))
 	switch {
@@ -148,5 +146,5 @@ func (r *historyOp) result() string {
 	return "returned " + tail
 }
 
-// tailOf returns the last bytes of s.
+// tailOf returns up to the last tailSize bytes of s.
 func tailOf(s string) string { return s[max(len(s)-tailSize, 0):] }

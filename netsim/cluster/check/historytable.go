@@ -7,17 +7,17 @@ import (
 	"raftarium/netsim"
 )
 
-// historyTable has a record for each operation that has ended, in that order. The searches for a linearization read it.
+// historyTable records operations in the order they ended, for the linearizability searches.
 type historyTable struct {
 	enabled bool             // see Config.KeepHistory
-	records table[historyOp] // only grows
+	records table[historyOp] // append-only
 }
 
 func (h *historyTable) clone() historyTable { return historyTable{h.enabled, tableClone(&h.records)} }
 
 func (h *historyTable) len() int { return h.records.n }
 
-// at returns a record, only for reading.
+// at returns record k, which is read-only.
 func (h *historyTable) at(k int) *historyOp { return tableRef(&h.records, k) }
 
 // find returns the record of a client's operation, or nil.
@@ -30,16 +30,16 @@ func (h *historyTable) find(client kv.ClientID, number uint32) *historyOp {
 	return nil
 }
 
-// keeps reports whether an operation that ends gets a record.
+// keeps reports whether o should be recorded when it ends.
 func (h *historyTable) keeps(key *keyState, o *operation) bool {
 	return h.enabled && o.callTick <= key.cutoff
 }
 
-// addReturned adds an operation that returns now, and returns its record, in which the caller sets any result.
+// addReturned records an operation that is returning now. The caller fills in the returned record's result.
 func (h *historyTable) addReturned(key *keyState, o *operation, tick uint64, now Moment) *historyOp {
 	key.countRecord(tick)
 
-	// Filling the element in place is faster than a copy. Its memory is zero, because the history only grows.
+	// Filling in place is faster than copying. The slot is zeroed, because the history is never truncated.
 	r := tableNext(&h.records)
 	r.setCall(o)
 	r.ret, r.retAt = tick, now.At
@@ -55,21 +55,21 @@ func (h *historyTable) addPending(key *keyState, o *operation, tick uint64) {
 	tableAdd(&h.records, pendingRecord(o))
 }
 
-// keyRecords has the facts about one key that its records in the history lack. Clones of the judge share the records,
-// so these never change. A tick is a step of a counter, which also orders the events of one instant.
+// keyRecords holds per-key information that supplements the history records, which are immutable because clones share
+// them.
 //
-// The history of a key is cut off when it has more operations than a search accepts, because later ones could not
-// change the verdict. With a cutoff at tick 900:
+// A key's history is cut off once it's too long to search, since later operations couldn't change the verdict. With a
+// cutoff at tick 900:
 //
 //	invoked   returned
-//	890       895        has a record
-//	890       905        has a record, but its result may depend on operations without one
-//	901       905        has no record
+//	890       895        recorded
+//	890       905        recorded, but its result may depend on unrecorded operations
+//	901       905        not recorded
 type keyRecords struct {
-	records int    // their number, without the Gets that have no result
+	records int    // number of records, excluding pending Gets
 	cutoff  uint64 // the tick at which records exceeded maxKeyOperations, or noCutoff
 
-	// These serve only for explanations. Clones share the lists, so clip them before an append.
+	// These are used only for explanations. Clones share the slices, so clip them before appending.
 	rejectedResults []rejectedResult
 	lateWrites      []lateWrite
 }
@@ -77,7 +77,7 @@ type keyRecords struct {
 // noCutoff is later than any tick.
 const noCutoff = noReturn
 
-// countRecord counts a record that is added to the history at a tick.
+// countRecord counts a new record, and sets the cutoff if there are now too many.
 func (k *keyRecords) countRecord(tick uint64) {
 	k.records++
 	if k.records == maxKeyOperations+1 {
@@ -85,14 +85,14 @@ func (k *keyRecords) countRecord(tick uint64) {
 	}
 }
 
-// rejectedResult is the whole result of a Get that the order of the log does not explain. A proof needs it, but
-// the record has only its end.
+// rejectedResult is the full result of a Get that the witness rejected. Proofs need it, but a historyOp keeps only a
+// suffix.
 type rejectedResult struct {
-	call   uint64 // the tick of its invocation
+	call   uint64 // invocation tick
 	result string
 }
 
-// maxRejectedResults is the number of such results that a key keeps.
+// maxRejectedResults is a per-key limit.
 const maxRejectedResults = 8
 
 func (k *keyRecords) keepRejectedResult(call uint64, result []byte) {
@@ -101,7 +101,7 @@ func (k *keyRecords) keepRejectedResult(call uint64, result []byte) {
 	}
 }
 
-// lateWrite is the first application of a write whose client no longer waited for it.
+// lateWrite records a write that was first applied after its client had given up on it.
 type lateWrite struct {
 	client kv.ClientID
 	number uint32
@@ -109,7 +109,7 @@ type lateWrite struct {
 	at     netsim.Time
 }
 
-// maxLateWrites is the number of such writes that a key keeps.
+// maxLateWrites is a per-key limit.
 const maxLateWrites = 256
 
 func (k *keyRecords) keepLateWrite(w lateWrite) {
@@ -118,17 +118,17 @@ func (k *keyRecords) keepLateWrite(w lateWrite) {
 	}
 }
 
-// withLaterFacts returns a record, or a copy that includes the facts which the record lacks.
-func (k *keyRecords) withLaterFacts(r *historyOp) *historyOp {
+// amend returns r, or a copy updated to reflect late writes and the cutoff.
+func (k *keyRecords) amend(r *historyOp) *historyOp {
 	switch {
 	case r.pending(): // a write may have been applied after its record was stored
 		i := slices.IndexFunc(k.lateWrites, func(w lateWrite) bool { return w.client == r.client && w.number == r.number })
 		if i >= 0 {
 			r = new(*r)
 			r.appliedTick, r.appliedAt = k.lateWrites[i].tick, k.lateWrites[i].at
-			r.swapped = r.kind == kv.CompareAndSwap // one that fails writes nothing, so it is not in the list
+			r.swapped = r.kind == kv.CompareAndSwap // failed swaps write nothing, so they aren't in lateWrites
 		}
-	case r.ret > k.cutoff: // the kept operations need not explain its result, so it counts as pending
+	case r.ret > k.cutoff: // the result may depend on unrecorded operations, so treat it as pending
 		r = new(*r)
 		r.ret, r.retAt = noReturn, never
 	}

@@ -2,19 +2,18 @@ package check
 
 import "raftarium/raft"
 
-// A server must not delete or replace a committed entry on its disk, once it has reached the term in which the entry
-// was committed. Before that term it may do so, as long as a majority keeps the entry.
+// Once a server has reached the term in which an entry was committed, it must not delete or overwrite that entry on
+// disk. In earlier terms it may, as long as a majority keeps the entry.
 //
-// The rule names a term, because a correct server in an earlier term can lose a committed
-// entry. Of five servers, S2 gets entry 2 from S1 in term 2, and then hears nothing for a while. S5
-// wins term 3 without that entry, and its AppendEntries to S2 is delayed. S1 wins term 4, and commits
-// entry 2 by storing it and an entry 3 of term 4 on S1, S3 and S4 (§5.4.2). Now the message of term 3
-// arrives, and S2 replaces entry 2. This does no harm, because S1 did not count the copy on S2.
+// The exception is needed because a correct server can lose a committed entry. In a five-server cluster, S2 receives
+// entry 2 from S1 in term 2, and then hears nothing for a while. S5 wins term 3 without that entry, but its
+// AppendEntries to S2 is delayed. S1 wins term 4, and commits entry 2 by replicating it, along with entry 3 from term
+// 4, to S3 and S4 (§5.4.2). Now the term 3 message arrives, and S2 overwrites entry 2. This is harmless, because S1
+// didn't count S2's copy.
 
-// checkDiskKeepsCommitted checks that a write or a restart has not removed committed entries from a
-// server's disk. Before it, the disk had the committed entries up to index held. s.state must still be the state
-// from that time.
-func checkDiskKeepsCommitted(f *findings, rec *record, s *server, held int) {
+// checkDiskKeepsCommitted checks that a write or restart hasn't removed committed entries from a server's disk. held is
+// the last committed index that the disk had beforehand. s.state must not have been updated yet.
+func checkDiskKeepsCommitted(f *findings, rec *clusterRecord, s *server, held int) {
 	if rec.committed.isIn(&s.durable, held) {
 		return
 	}
@@ -44,10 +43,10 @@ func checkDiskKeepsCommitted(f *findings, rec *record, s *server, held int) {
 	rec.committed.citeFirstApply(missing, v)
 }
 
-// survivesElections reports whether the committed entries up to index at are safe if only a set of servers stores
-// them. They are safe if each future leader needs a vote from this set (section 5.4.1). The first result is the
-// configuration for the text of a violation.
-func survivesElections(rec *record, at int, set uint32) (*configuration, bool) {
+// survivesElections reports whether the committed entries up to index at are safe if only the servers in set store
+// them, meaning that any future leader needs a vote from set (section 5.4.1). It also returns the configuration to
+// mention in a violation.
+func survivesElections(rec *clusterRecord, at int, set uint32) (*configuration, bool) {
 	committed := rec.membership.committedConfig()
 	if committed.isQuorum(set) {
 		return committed, true
@@ -56,8 +55,8 @@ func survivesElections(rec *record, at int, set uint32) (*configuration, bool) {
 		return committableOnApply(&rec.membership, at, set)
 	}
 
-	// A leader uses a configuration before its commit. If entry 7 removes S4 from the voters S1 to S4, the copies on
-	// S1 and S2 commit entry 6, although the committed configuration still needs three.
+	// A leader uses a configuration before it's committed. If entry 7 removes S4 from voters S1 to S4, copies on S1 and
+	// S2 are enough to commit entry 6, although the committed configuration needs three.
 	lead := rec.leaderships.highest()
 	enoughForLeader := lead != nil && rec.servers[lead.leader-1].latestConfig().isQuorum(set)
 	enoughAtCommit := rec.membership.lastCommit.hasMajority(at, set)

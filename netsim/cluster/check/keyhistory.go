@@ -7,51 +7,51 @@ import (
 	"raftarium/netsim"
 )
 
-// The visualizer shows why the history of a key is linearizable or not. It computes that explanation in small
-// steps, so that it stays responsive. The verdict of a run does not depend on it.
+// The visualizer uses KeyHistory to show why a key's history is or isn't linearizable. The work is done incrementally
+// to keep it responsive, and doesn't affect the verdict.
 
-// phase is the part of the work that a KeyHistory does next. The phases follow each other in this order, and each
-// can end the work by setting Linearizable.
+// phase is a stage of a KeyHistory's work. The phases run in this order, and any of them can finish the job by setting
+// Linearizable.
 type phase uint8
 
 const (
-	collecting phase = iota // copies the operations of the key from the judge
-	searching               // looks for an order, or for a simple proof that there is none
-	reducing                // there is neither, so it looks for a small set of operations without an order
+	collecting phase = iota // copying the key's operations from the Judge
+	searching               // looking for an order, or a simple proof that none exists
+	reducing                // neither was found, so shrinking the history to a small counterexample
 )
 
-// undecided is the Answer of a search that has not ended.
+// undecided is the Answer while a search is still running.
 const undecided Answer = ""
 
-// KeyHistory has the operations on one key with the order that explains their results, or with the
-// reason why there is none. Its fields are valid once Work has returned true.
+// KeyHistory holds the operations on one key, along with either a linearization or the reason why none exists. Its
+// fields are valid once Work has returned true.
 type KeyHistory struct {
 	Key string
-	// Calls are in the order of their invocation.
+	// Calls is in invocation order.
 	Calls []Call
-	// Truncated reports that the judge has kept only the first operations of the key.
+	// Truncated means that only the key's earliest operations were kept.
 	Truncated bool
 	// Linearizable is Unknown if the search reached its limit.
 	Linearizable Answer
-	// Order is the linearization, as indexes in Calls. It includes an operation without a result only if
-	// that is a write that was applied, or that explains another result.
+	// Order is the linearization, as indexes into Calls. A pending operation appears only if it's a write that was
+	// applied or that explains another result.
 	Order []int
-	// Proof has the operations that contradict each other, as indexes in Calls. Reason explains it.
+	// Proof lists the operations that contradict each other, as indexes into Calls. Reason explains the contradiction.
 	Proof  []int
 	Reason string
-	// Adopted means that the proof is the failure at the end of a recording.
+	// Adopted means that the proof came from a recording; see [Judge.AdoptProof].
 	Adopted bool
 
-	// The history only reads these parts of the judge. They are nil for a key that the run has not used.
+	// Read-only references into the Judge. They are nil if the run never used the key.
 	service  *service
 	playback *playback
-	key      int // position in the model's keys
+	key      int // index into model.keys
 
 	phase       phase
-	recordsRead int        // number of the judge's records that collecting has looked at
-	search      *ordering  // set when searching begins
-	earlyProofs int        // number of attempts to end the search with a proof
-	reduction   *reduction // set when reducing begins
+	recordsRead int          // history records scanned so far
+	search      *orderSearch // set when searching begins
+	earlyProofs int          // attempts to cut the search short with a proof
+	reduction   *reduction   // set when reducing begins
 }
 
 func newKeyHistory(svc *service, recorded *playback, key string) *KeyHistory {
@@ -64,7 +64,7 @@ func newKeyHistory(svc *service, recorded *playback, key string) *KeyHistory {
 	return &KeyHistory{Key: key, Truncated: state.cutoff != noCutoff, Calls: calls, service: svc, playback: recorded, key: k}
 }
 
-// Operation returns the operation of Calls[i].
+// Operation returns the details of Calls[i].
 func (h *KeyHistory) Operation(i int) Operation { return h.Calls[i].r.operation(h.Key) }
 
 // Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
@@ -77,21 +77,20 @@ func (h *KeyHistory) Seq(i int) uint64 {
 	return c.seqs.firstOf(r.number, c.window)
 }
 
-// ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
-// returns the last 24 bytes.
+// ValueAfter returns the key's value after the first rank operations in Order, truncated to its last 24 bytes.
 func (h *KeyHistory) ValueAfter(rank int) (end string) {
-	// Go back through the Appends, to an operation that shows or replaces the whole value. For a Put of "a"
-	// and Appends of "b" and "c", end becomes "c", "bc" and "abc".
+	// Walk back through the Appends until an operation reveals or overwrites the whole value. For a Put of "a" followed
+	// by Appends of "b" and "c", end becomes "c", "bc" and finally "abc".
 	for _, i := range slices.Backward(h.Order[:rank]) {
 		r := h.Calls[i].r
 		if r.kind == kv.Get {
 			return tailOf(string(r.tail[:r.tailLen]) + end)
 		}
-		if r.reads() { // a CompareAndSwap that has failed
+		if r.isRead() { // a failed CompareAndSwap
 			continue
 		}
 		end = tailOf(r.value) + end
-		if r.replaces() || len(end) >= len(r.tail) {
+		if r.overwrites() || len(end) >= len(r.tail) {
 			break
 		}
 	}
@@ -112,12 +111,13 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 		}
 	}
 	if h.Linearizable != undecided {
-		h.search, h.reduction = nil, nil // frees their memory
+		h.search, h.reduction = nil, nil // release their memory
 	}
 	return h.Linearizable != undecided
 }
 
-// collect takes the next record of the judge, or starts the search. Like the other phases, it returns its cost in steps.
+// collect reads the next history record, or starts the search if none are left. Like the other phases, it returns its
+// cost in steps.
 func (h *KeyHistory) collect() int {
 	history := &h.service.history
 	if h.recordsRead == history.len() {
@@ -134,7 +134,7 @@ func (h *KeyHistory) collect() int {
 	return 1
 }
 
-// startSearch adds the operations that have not ended, unless the history of the key was cut off before them.
+// startSearch adds the outstanding operations invoked before the key's cutoff, and begins the searching phase.
 func (h *KeyHistory) startSearch() int {
 	for _, r := range h.service.clients.outstandingRecords() {
 		if int(r.key) == h.key && r.call < h.keyState().cutoff {
@@ -142,12 +142,12 @@ func (h *KeyHistory) startSearch() int {
 		}
 	}
 	h.phase = searching
-	h.search = newOrdering(h.Calls)
+	h.search = newOrderSearch(h.Calls)
 	h.useRecordedVerdict() // a recording may have the answer already
 	return len(h.Calls)
 }
 
-// useRecordedVerdict completes a history if the recording decides it.
+// useRecordedVerdict adopts the recording's verdict for this key, if it has one.
 func (h *KeyHistory) useRecordedVerdict() {
 	if h.playback.unordered != "" {
 		h.Linearizable, h.Reason = Unknown, h.playback.unordered
@@ -169,25 +169,25 @@ func (h *KeyHistory) keyState() *keyState { return &h.service.model.keys[h.key] 
 
 func (h *KeyHistory) prover() prover { return prover{h.Calls, h.keyState().rejectedResults} }
 
-// insert adds a record to Calls. Records arrive in the order of their returns, so its place is near the end.
+// insert adds r to Calls in invocation order. Records arrive in return order, so r usually belongs near the end.
 func (h *KeyHistory) insert(r *historyOp) {
 	i := len(h.Calls)
 	for i > 0 && h.Calls[i-1].r.call > r.call {
 		i--
 	}
-	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().withLaterFacts(r)})
+	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().amend(r)})
 }
 
-// maxEarlyProofs limits the attempts to end a search with a proof, because each reads all calls.
+// maxEarlyProofs limits the attempts to cut a search short with a proof, because each one scans all the calls.
 const maxEarlyProofs = 8
 
-// advance makes one step of the search, and returns its cost.
+// advance runs one step of the search, and returns its cost.
 func (h *KeyHistory) advance() int {
 	blockedBefore := h.search.blocked
 	answer, cost := h.search.step()
 	blocked := h.search.blocked
 
-	// If the search fails at a new operation, a proof about that one saves trying all other orders.
+	// If the search gets stuck on a new operation, refuting that operation directly saves trying every other order.
 	triesEarly := blocked != blockedBefore && h.earlyProofs < maxEarlyProofs
 	if triesEarly {
 		h.earlyProofs++
@@ -213,7 +213,7 @@ func (h *KeyHistory) advance() int {
 	return cost
 }
 
-// reduce makes one step of the reduction, and returns its cost.
+// reduce runs one step of the reduction, and returns its cost.
 func (h *KeyHistory) reduce() int {
 	done, cost := h.reduction.step()
 	if done {
@@ -222,14 +222,14 @@ func (h *KeyHistory) reduce() int {
 	return cost
 }
 
-// refute ends the work with the answer No.
+// refute finishes with the answer No.
 func (h *KeyHistory) refute(p *proof) {
 	h.Linearizable = No
 	h.Proof = p.calls
 	h.Reason = p.reason
 }
 
-// accept ends the work with the order that the search has found.
+// accept finishes with the answer Yes and the order that the search found.
 func (h *KeyHistory) accept(path []move) {
 	h.Linearizable = Yes
 	h.Order = make([]int, len(path))
@@ -242,28 +242,27 @@ func (h *KeyHistory) accept(path []move) {
 
 // Call is an operation in a KeyHistory.
 type Call struct {
-	// Rank is its place in the linearization, counted from 1, or 0 if it has none. Point is the instant at
-	// which it takes effect there. If possible, this is the instant of its first application.
+	// Rank is the call's 1-based position in the linearization, or 0 if it isn't included. Point is its linearization
+	// point, which is the time of its first application where possible.
 	Rank  int
 	Point netsim.Time
 	r     *historyOp
 }
 
-// Client returns the client of the operation.
+// Client returns the client that invoked the operation.
 func (c *Call) Client() kv.ClientID { return c.r.client }
 
-// Interval returns the times of the invocation and the return. Without a result, the latter is after
-// the end of any run.
+// Interval returns the invocation and return times. For a pending operation, to is later than the end of any run.
 func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
 
 // Writes reports whether the operation can change the value. A Get and a failed CompareAndSwap cannot.
-func (c *Call) Writes() bool { return !c.r.reads() }
+func (c *Call) Writes() bool { return !c.r.isRead() }
 
-// Precedes reports whether the operation returned before another was invoked, also within one instant.
+// Precedes reports whether c returned before next was invoked, even if both happened at the same virtual time.
 func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 
-// preferredPoint returns the time of the first application. Without one, it returns the middle of the interval, or
-// its start if it has no end.
+// preferredPoint returns when the call was first applied, falling back to the middle of its interval, or to its start
+// if it's pending.
 func (c *Call) preferredPoint() netsim.Time {
 	switch {
 	case c.r.appliedAt != 0:
@@ -274,13 +273,13 @@ func (c *Call) preferredPoint() netsim.Time {
 	return c.r.callAt + (c.r.retAt-c.r.callAt)/2
 }
 
-// placePoints gives each call of a linearization its Point. The points lie within the intervals of their calls, and
-// do not decrease along the order. If a read and a write prefer points in the wrong order, the read gives way.
+// placePoints assigns the linearization points. Each lies within its call's interval, and they never decrease along the
+// order. If a read's preferred point conflicts with a write's, the read gives way.
 //
-// Example: a Put is applied at 8 ms. A Get from 0 ms to 10 ms returns its value, and so follows it in the order. The
-// Get prefers 5 ms, but gets 8 ms.
+// Example: a Put is applied at 8 ms. A Get from 0 ms to 10 ms returns its value, and so must follow it. The Get would
+// prefer 5 ms, but is placed at 8 ms.
 func placePoints(calls []Call, order []int) {
-	// Move each point before the points of later writes, and before the returns of all later calls.
+	// Backward pass: no point may come after a later write's point or a later call's return.
 	latest := never
 	for _, i := range slices.Backward(order) {
 		c := &calls[i]
@@ -291,7 +290,7 @@ func placePoints(calls []Call, order []int) {
 		}
 	}
 
-	// Move each point after its invocation, and after all earlier points.
+	// Forward pass: no point may come before its own invocation or an earlier point.
 	var earliest netsim.Time
 	for _, i := range order {
 		c := &calls[i]

@@ -2,22 +2,20 @@ package check
 
 import "raftarium/raft"
 
-// Match index is true: if a leader's matchIndex for a follower is n, the follower's disk has the
-// leader's log up to index n. A leader that overestimates it can commit an entry that is not on a
-// majority. Other checkers would report that later, but this one names the cause. It reads matchIndex
-// from the leader's status whenever it changes.
+// Match index is true: if a leader's matchIndex for a follower is n, the follower's disk holds the leader's log up to
+// index n. A leader that overestimates it can commit an entry without a majority. Other checkers would catch that
+// later, but this one points to the cause. It runs whenever a matchIndex in the leader's status changes.
 //
-// There is no check if the follower's disk has a later term than the leader. A newer leader may then
-// have changed the follower's log, and the old leader cannot know that.
+// The check is skipped if the follower's disk has a later term, because a newer leader may have changed its log without
+// the old leader knowing.
 //
-// A nextIndex at or below matchIndex is no violation, because the leader only sends some entries again.
-// A leader that follows Figure 2 literally gets there if an old rejection arrives after a newer
-// success.
+// A nextIndex at or below matchIndex isn't a violation, since it only causes entries to be resent. A leader that
+// follows Figure 2 literally ends up there if a stale rejection arrives after a newer success.
 //
-// Not detected: a wrong matchIndex that the status does not show.
+// Not detected: a wrong matchIndex that the status doesn't show.
 
-// matchIndexes has, by ID-1, a leader's last match index for each follower that was checked. It may be too short for
-// a server that has joined.
+// matchIndexes holds the last match index checked for each follower, indexed by ID-1. It may not yet cover a server
+// that joined later.
 type matchIndexes []raft.Index
 
 func (checked matchIndexes) has(peer *raft.PeerStatus) bool {
@@ -32,7 +30,7 @@ func (checked *matchIndexes) add(peer *raft.PeerStatus) {
 	(*checked)[peer.ID-1] = peer.Match
 }
 
-// excuse lets a match index count as checked, because a fault has set it.
+// excuse marks a match index as checked, because an injected fault set it.
 func (checked matchIndexes) excuse(follower raft.ID, match raft.Index) {
 	if follower >= 1 && int(follower) <= len(checked) {
 		checked[follower-1] = match
@@ -40,7 +38,7 @@ func (checked matchIndexes) excuse(follower raft.ID, match raft.Index) {
 }
 
 // checkMatchIndices checks each match index in a leader's status that has changed since the last check.
-func checkMatchIndices(f *findings, rec *record, leader *server, st *raft.Status) {
+func checkMatchIndices(f *findings, rec *clusterRecord, leader *server, st *raft.Status) {
 	for k := range st.Peers {
 		if peer := &st.Peers[k]; !leader.checkedMatch.has(peer) {
 			checkMatchIndex(f, rec, leader, peer)
@@ -49,7 +47,7 @@ func checkMatchIndices(f *findings, rec *record, leader *server, st *raft.Status
 }
 
 // checkMatchIndex checks a leader's match index for a follower. The leader's status must have been recorded.
-func checkMatchIndex(f *findings, rec *record, leader *server, peer *raft.PeerStatus) {
+func checkMatchIndex(f *findings, rec *clusterRecord, leader *server, peer *raft.PeerStatus) {
 	if peer.ID < 1 || int(peer.ID) > len(rec.servers) || peer.ID == leader.id {
 		return
 	}

@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// A client may get the result of a write only after the write is committed. An earlier result violates "acknowledged
-// means durable" at once. If the write is still not committed at the end of the run, it is lost, which also violates
+// A client must not get a write's result before the write is committed. An early result immediately violates
+// "acknowledged means durable". If the write still isn't committed when the run ends, it's lost, which also violates
 // "exactly once".
 
 // unappliedWrite is a write that returned before the model executed it.
@@ -19,10 +19,10 @@ type unappliedWrite struct {
 	number    uint32
 	op        kv.Op
 	returned  Moment
-	appliedBy uint32 // set of the servers that had reported it as executed
+	appliedBy uint32 // bitmask of the servers that had reported executing it
 }
 
-// unappliedWrites has such writes of one client, until the model executes them.
+// unappliedWrites holds one client's prematurely acknowledged writes until the model executes them.
 type unappliedWrites []unappliedWrite
 
 func (list *unappliedWrites) add(o *operation, now Moment, appliedBy uint32) *unappliedWrite {
@@ -41,16 +41,16 @@ func (list *unappliedWrites) remove(number uint32) bool {
 	return false
 }
 
-// failEarlyResult reports a write that has just returned.
+// failEarlyResult reports that a write returned before it was committed.
 func failEarlyResult(f *findings, committed *committedLog, w *unappliedWrite) {
 	f.fail(AckDurable, raft.None, "%s", w.describe(committed, "no server has applied it"))
 }
 
-// lostWrites returns a violation for each acknowledged write that no server ever applied, but at most room of them.
-func lostWrites(all []client, committed *committedLog, room int) (found []Violation) {
+// lostWrites returns up to limit violations, one for each acknowledged write that was never applied.
+func lostWrites(all []client, committed *committedLog, limit int) (found []Violation) {
 	for k := range all {
 		for _, w := range all[k].unappliedWrites {
-			if len(found) >= room {
+			if len(found) >= limit {
 				return found
 			}
 			text := w.describe(committed, "no server ever applied it")
@@ -60,9 +60,9 @@ func lostWrites(all []client, committed *committedLog, room int) (found []Violat
 	return found
 }
 
-// describe returns the text of a violation. never is its end in the usual case, in which no server has applied anything
-// but the committed log.
-func (w *unappliedWrite) describe(committed *committedLog, never string) string {
+// describe returns the violation message. It ends with usualEnding unless some server's execution diverged from the
+// committed log.
+func (w *unappliedWrite) describe(committed *committedLog, usualEnding string) string {
 	const lacks = "but it has no effect in the entries that were applied first"
 	told := fmt.Sprintf("%v was told that %s is done, ", displayName(w.client), opText(w.op))
 	switch {
@@ -71,5 +71,5 @@ func (w *unappliedWrite) describe(committed *committedLog, never string) string 
 	case committed.diverged:
 		return told + lacks
 	}
-	return told + "but " + never
+	return told + "but " + usualEnding
 }

@@ -2,40 +2,40 @@ package check
 
 import "raftarium/kv"
 
-// ordering is a depth-first search for a linearization, after Wing and Gong. It builds an order one
-// operation at a time. An operation can come next only if no remaining operation returned before it
-// began. If none of these fits the present value, the search takes operations back and tries others.
+// orderSearch is a depth-first search for a linearization, following Wing and Gong. It builds an order one operation at
+// a time. An operation is eligible to go next if no remaining operation returned before it began. If no eligible
+// operation is consistent with the current value, the search backtracks.
 //
-// Unlike Porcupine, it can pause after each step. It tries the order of the log first, and so takes nothing back in
-// a history that the witness accepts.
+// Unlike Porcupine, it can pause after each step. It tries the log order first, so it never backtracks on a history
+// that the witness accepts.
 //
-// Example: the Appends A of "a" and B of "b" overlap, and a later Get G returns "ba". The path after each step is:
+// Example: A appends "a", B concurrently appends "b", and a later Get G returns "ba". The path after each step is:
 //
 //	A
 //	A B
-//	A        G does not fit "ab", so G is blocked, and B is taken back
+//	A        G doesn't match "ab", so G is blocked and B is undone
 //	(empty)  no other write can follow A
 //	B
 //	B A
 //	B A G    the next step answers Yes
-type ordering struct {
-	partialOrder // the present attempt
+type orderSearch struct {
+	partialOrder // the current attempt
 
-	failedStates map[uint64]bool // the states of partial orders that cannot be completed
+	failedStates map[uint64]bool // memoised dead ends; see partialOrder.state
 	steps        int             // the cost so far
-	// blocked is the operation at which the most successful attempt has failed, or noCall. No order so far
-	// explains the history up to its return.
+	// blocked is the operation that stopped the furthest attempt, or noCall. No order tried so far explains the history
+	// up to its return.
 	blocked int
 }
 
-// At either of these limits, the search ends with Unknown.
+// The search gives up with Unknown at either of these limits.
 const (
 	maxFailedStates  = 1 << 18
 	maxOrderingSteps = 1 << 24
 )
 
-// newOrdering starts a search. It leaves out the Gets without a result, which need no place in the order.
-func newOrdering(calls []Call) *ordering {
+// newOrderSearch starts a search. It omits pending Gets, which needn't appear in the order.
+func newOrderSearch(calls []Call) *orderSearch {
 	remaining := newCallList(len(calls))
 	for i, c := range calls {
 		if c.r.kind == kv.Get && c.r.pending() {
@@ -43,17 +43,17 @@ func newOrdering(calls []Call) *ordering {
 		}
 	}
 	empty := partialOrder{calls: calls, remaining: remaining, path: make([]move, 0, len(calls)), lastFailed: noCall}
-	return &ordering{partialOrder: empty, failedStates: map[uint64]bool{}, blocked: noCall}
+	return &orderSearch{partialOrder: empty, failedStates: map[uint64]bool{}, blocked: noCall}
 }
 
-// step extends the order by an operation, or takes some back. The answer is undecided until the search ends.
-func (s *ordering) step() (answer Answer, cost int) {
+// step extends the order by one operation, or backtracks. It returns undecided until the search ends.
+func (s *orderSearch) step() (answer Answer, cost int) {
 	// choice is the next untried operation that fits. If there is none, due is the remaining one that returns first.
 	// due is noCall only if no remaining operation has a result.
 	choice, due, cost := s.choose()
 	s.steps += cost
 
-	// The order needs all operations with a result, and takes the applied writes without one too.
+	// The order must include every completed operation. It also takes in pending writes that were applied.
 	choseApplied := choice != noCall && s.calls[choice].r.applied()
 	if due == noCall && !choseApplied {
 		return Yes, cost
@@ -68,7 +68,7 @@ func (s *ordering) step() (answer Answer, cost int) {
 		return undecided, cost
 	}
 
-	// This is a dead end: nothing fits, or the same operations in another order have led here before.
+	// Dead end: nothing fits, or a different order has already failed from this state.
 	s.failedStates[state] = true
 	if choice == noCall && s.returnsAfterBlocked(due) {
 		s.blocked = due
@@ -76,13 +76,13 @@ func (s *ordering) step() (answer Answer, cost int) {
 	return s.backtrack(), cost
 }
 
-func (s *ordering) returnsAfterBlocked(i int) bool {
+func (s *orderSearch) returnsAfterBlocked(i int) bool {
 	return s.blocked == noCall || s.calls[i].r.ret > s.calls[s.blocked].r.ret
 }
 
-// backtrack takes operations back up to and including the last write, because a read has no alternative. The answer
-// is No if there is no such write, and otherwise undecided.
-func (s *ordering) backtrack() Answer {
+// backtrack undoes operations up to and including the last write, since reads aren't choice points. It returns No if
+// there is no write to undo, and undecided otherwise.
+func (s *orderSearch) backtrack() Answer {
 	for len(s.path) > 0 {
 		undone := s.pop()
 		if undone.Writes() {

@@ -2,17 +2,17 @@ package check
 
 import "raftarium/kv"
 
-// noCall stands for "none" among the indexes of calls.
+// noCall is the call index that means "none".
 const noCall = -1
 
-// partialOrder is the beginning of a linearization. It knows which operation a search should try next.
+// partialOrder is a prefix of a linearization, and chooses which operation to try next.
 //
-// After each path, the search tries the writes by increasing priority. So lastFailed is enough to know which of them
-// it has tried: after push(A) and pop, choose offers only the writes that follow A.
+// Writes are always tried in priority order, so lastFailed is enough to know which have been tried: after push(A) and
+// pop, choose offers only writes that rank after A.
 type partialOrder struct {
-	calls []Call // by invocation
-	// resultPrefixes, if not nil, has all prefixes of the results of Gets. A write without a return is then tried
-	// only if it produces such a prefix. Otherwise no Get has seen the write, so the order does not need it.
+	calls []Call // in invocation order
+	// resultPrefixes, if not nil, holds every prefix of every Get's result. A pending write is then tried only if it
+	// produces one of them, because otherwise no Get saw it.
 	resultPrefixes map[digest]bool
 
 	// Only push and pop change these. Each call that needs a place is in path or in remaining.
@@ -20,7 +20,7 @@ type partialOrder struct {
 	remaining  callList
 	val        valueHash // the value after path
 	pathHash   uint64    // hash of the set of calls in path
-	lastFailed int       // the call that was last tried after path and taken back, or noCall
+	lastFailed int       // the call most recently popped from the end of path, or noCall
 }
 
 // move is an operation in a partial order, with the value before it.
@@ -49,26 +49,26 @@ func (s *partialOrder) pop() *Call {
 	return &s.calls[m.call]
 }
 
-// hashCall returns the part of pathHash for a call. The parts are combined by XOR, so their order does not matter.
+// hashCall returns a call's contribution to pathHash. Contributions are XORed, so order doesn't matter.
 func hashCall(i int) uint64 { return finishHash(mixHash(rootChain, uint64(i))) }
 
 // state returns a hash of the set of calls in path, and of the value. Equal states have the same continuations.
 func (s *partialOrder) state() uint64 { return mixHash(s.pathHash, s.val.digest().hash) }
 
-// valueAfter returns the value that an operation would leave.
+// valueAfter returns what the value would be if r came next.
 func (s *partialOrder) valueAfter(r *historyOp) (v valueHash) {
-	if !r.replaces() {
+	if !r.overwrites() {
 		v = s.val
 	}
-	if !r.reads() {
+	if !r.isRead() {
 		v.writeString(r.value)
 	}
 	return v
 }
 
-// choose returns the operation to try next, and as due the one that returns first among those that it has looked at.
-// Each is noCall if there is none. If a read fits the present value, choose takes it at once: it changes
-// nothing, so a later place cannot be better.
+// choose returns the operation to try next, and the earliest-returning operation that it examined (due). Either may be
+// noCall. It greedily takes any read that matches the current value: reads change nothing, so postponing one can't
+// help.
 func (s *partialOrder) choose() (choice, due, cost int) {
 	choice, due = noCall, noCall
 	cost = 2
@@ -85,11 +85,11 @@ func (s *partialOrder) choose() (choice, due, cost int) {
 			due, dueReturn = i, r.ret
 		}
 
-		if r.reads() && s.readFits(r, value) {
+		if r.isRead() && s.readFits(r, value) {
 			return i, due, cost
 		}
 		isPreferred := choice == noCall || s.priority(i) < s.priority(choice)
-		if !r.reads() && isPreferred && s.mayTryWrite(i) {
+		if !r.isRead() && isPreferred && s.mayTryWrite(i) {
 			choice = i
 		}
 		cost++
@@ -97,8 +97,7 @@ func (s *partialOrder) choose() (choice, due, cost int) {
 	return choice, due, cost
 }
 
-// priority returns a lower number for a write that the search tries earlier. Applied writes come first,
-// in the order of the log. Other writes with a result follow, and those without one come last.
+// priority ranks writes, lowest first: applied writes in log order, then other completed writes, then pending ones.
 func (s *partialOrder) priority(i int) uint64 {
 	r := s.calls[i].r
 	switch {
@@ -110,7 +109,7 @@ func (s *partialOrder) priority(i int) uint64 {
 	return 1<<62 + r.call
 }
 
-// readFits reports whether the present value, with the given digest, explains a Get or a failed CompareAndSwap.
+// readFits reports whether the current value, with the given digest, explains a Get or a failed CompareAndSwap.
 func (s *partialOrder) readFits(r *historyOp, value digest) bool {
 	if r.kind == kv.Get {
 		return r.resultDigest == value
@@ -118,7 +117,7 @@ func (s *partialOrder) readFits(r *historyOp, value digest) bool {
 	return !s.val.equals(r.old)
 }
 
-// mayTryWrite reports whether a write is worth a try after the present path.
+// mayTryWrite reports whether write i is worth trying next.
 func (s *partialOrder) mayTryWrite(i int) bool {
 	r := s.calls[i].r
 	comparisonFails := r.kind == kv.CompareAndSwap && !s.val.equals(r.old)
@@ -130,8 +129,8 @@ func (s *partialOrder) mayTryWrite(i int) bool {
 	return !unseen
 }
 
-// callList is a circular, doubly linked list of the indexes of calls, in increasing order. Its last element is the
-// head, which stands for no call. A removed element keeps its own links, so restore can undo the latest removal.
+// callList is a circular, doubly linked list of call indexes in increasing order. The last element is a sentinel head.
+// Removed elements keep their links, so restore can undo the latest removal.
 type callList []struct{ prev, next int32 }
 
 // newCallList returns the list of the indexes from 0 to n-1.

@@ -9,30 +9,28 @@ import (
 	"raftarium/kv"
 )
 
-// If a history is not linearizable, a reader wants to see a few operations that show why. Such a proof
-// is a Get and the operations that contradict its result in every order. Example: C1's Append of "a"
-// returned before C2's Get began, the Get returned "", and there is no Put that could have removed the
-// "a".
+// When a history isn't linearizable, users want to see a few operations that show why. A proof consists of a Get and
+// the operations that contradict its result in every order. For example: C1's Append of "a" returned before C2's Get
+// began, the Get returned "", and no Put could have removed the "a".
 //
-// It is not enough to find a few operations that have no valid order among themselves. A correct Get
-// that returned "a" has none either, if its write is left out. So each rule in this file considers all
-// writes of the key.
+// It isn't enough to find a subset of operations with no valid order: a correct Get that returned "a" has none either,
+// if its write is left out. Each rule here therefore considers all writes to the key.
 
-// proof shows that a history is not linearizable. In this file, an int that stands for an operation is its index in
-// KeyHistory.Calls, and a nil proof means that a rule has found none.
+// proof shows that a history isn't linearizable. In this file, operations are identified by their index in
+// KeyHistory.Calls, and nil means that no proof was found.
 type proof struct {
 	calls  []int // in increasing order
 	reason string
 }
 
-// newProof returns a proof of the given calls, without noCall.
+// newProof builds a proof from the given calls, ignoring any noCall.
 func newProof(calls []int, format string, args ...any) *proof {
 	calls = slices.DeleteFunc(calls, func(i int) bool { return i == noCall })
 	slices.Sort(calls)
 	return &proof{calls: calls, reason: fmt.Sprintf(format, args...)}
 }
 
-// prover finds and words the proofs for one key. It only reads its fields.
+// prover finds and describes proofs for one key. It never modifies its fields.
 type prover struct {
 	calls           []Call
 	rejectedResults []rejectedResult
@@ -50,7 +48,7 @@ func (pr prover) prove(get int) *proof {
 	return pr.proveGarbled(get, result)
 }
 
-// wholeResult returns the result of an operation, if it is a Get and the judge has kept all of it.
+// wholeResult returns call i's result, if it's a Get whose full result was kept.
 func (pr prover) wholeResult(i int) (result string, known bool) {
 	g := pr.calls[i].r
 	result = string(g.tail[:g.tailLen])
@@ -62,20 +60,19 @@ func (pr prover) wholeResult(i int) (result string, known bool) {
 	return result, g.kind == kv.Get && uint64(len(result)) == g.resultDigest.n
 }
 
-// proofReach is the number of operations before a Get that are compared with its result.
-const proofReach = 256
+// proofLookback is how many earlier operations proveStale examines.
+const proofLookback = 256
 
-// proveStale looks for a proof that a Get has returned an old value. It finds a write or another Get
-// that returned before this Get began, and whose value is missing in the result. A later Put could have
-// replaced that value, but the result would then begin with the value of the Put. So proveStale
-// considers only the operations that began after the last such Put had returned. A CompareAndSwap
-// counts as a Put, unless it has failed.
+// proveStale tries to prove that a Get returned a stale value, by finding a write or another Get that returned before
+// it began and whose value is missing from the result. A later Put could have overwritten that value, but then the
+// result would start with the Put's value, so only operations that began after the last such Put returned are
+// considered. A CompareAndSwap counts as a Put unless it failed.
 func (pr prover) proveStale(get int, result string) *proof {
 	stale := pr.calls[get].r
-	lastPut, lastPutReturn := pr.lastPutBehind(stale, result)
+	lastPut, lastPutReturn := pr.lastMatchingPut(stale, result)
 
-	earlierGet := noCall // it serves only if no write is missing, which is the simpler proof
-	for i := get - 1; i >= max(get-proofReach, 0); i-- {
+	earlierGet := noCall // a fallback, since a missing write makes a simpler proof
+	for i := get - 1; i >= max(get-proofLookback, 0); i-- {
 		r := pr.calls[i].r
 		if r.call <= lastPutReturn {
 			break
@@ -85,7 +82,7 @@ func (pr prover) proveStale(get int, result string) *proof {
 		}
 
 		lacksAppend := r.kind == kv.Append && !strings.Contains(result, r.value)
-		if lacksAppend || r.replaces() {
+		if lacksAppend || r.overwrites() {
 			return newProof([]int{lastPut, i, get},
 				"%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
 				pr.name(i), pr.name(get), pr.gapText(i, get), stale.result())
@@ -103,12 +100,12 @@ func (pr prover) proveStale(get int, result string) *proof {
 		pr.outcome(earlierGet), pr.name(get), pr.gapText(earlierGet, get), stale.result())
 }
 
-// lastPutBehind returns the Put that returns last among those that may have written the beginning of a Get's result,
-// and the tick of that return. Without such a Put, it returns noCall and 0.
-func (pr prover) lastPutBehind(get *historyOp, result string) (put int, ret uint64) {
+// lastMatchingPut returns the last-returning Put that could have written the start of a Get's result, and its return
+// tick. It returns noCall and 0 if there is none.
+func (pr prover) lastMatchingPut(get *historyOp, result string) (put int, ret uint64) {
 	put = noCall
 	for i, c := range pr.calls {
-		mayBeSeen := c.r.replaces() && c.r.call < get.ret
+		mayBeSeen := c.r.overwrites() && c.r.call < get.ret
 		if mayBeSeen && c.r.ret > ret && strings.HasPrefix(result, c.r.value) {
 			put, ret = i, c.r.ret
 		}
@@ -116,15 +113,14 @@ func (pr prover) lastPutBehind(get *historyOp, result string) (put int, ret uint
 	return put, ret
 }
 
-// beginsWith reports whether a text begins with the value that has a digest.
+// beginsWith is like strings.HasPrefix, but takes the prefix's digest.
 func beginsWith(text string, prefix digest) bool {
 	return prefix.n <= uint64(len(text)) && valueOf(text[:prefix.n]).digest() == prefix
 }
 
-// proveGarbled looks for a proof that the writes cannot produce the result of a Get. It splits the
-// result into the values of the writes. With Appends of "a" and then "b", it refutes "ac" for a part
-// that nobody wrote, "aab" for a write that appears twice, and "ba" for the order. It gives up if a
-// part could come from several writes.
+// proveGarbled tries to prove that no combination of writes yields a Get's result, by splitting the result into written
+// values. Given Appends of "a" and then "b", it refutes "ac" (nobody wrote "c"), "aab" (a write appears twice) and "ba"
+// (wrong order). It gives up if a segment could come from several writes.
 func (pr prover) proveGarbled(get int, result string) *proof {
 	writes := indexWrites(pr.calls, pr.calls[get].r.ret)
 	used := map[int]bool{}
@@ -158,9 +154,9 @@ func (pr prover) proveGarbled(get int, result string) *proof {
 	return nil
 }
 
-// proofOf returns the result of a reduction that is done.
+// proofOf turns a finished reduction into a proof.
 func (pr prover) proofOf(red *reduction) *proof {
-	if red.kept == nil { // even all candidates together may have an order
+	if red.kept == nil { // even the full set of candidates couldn't be refuted
 		return pr.describeNeighbors(red.last)
 	}
 	what := "this together with the other marked operations"
@@ -171,8 +167,8 @@ func (pr prover) proofOf(red *reduction) *proof {
 	return newProof(red.kept, "%s. No order explains %s, even if each unmarked write may take effect late or never.", pr.outcome(last), what)
 }
 
-// describeNeighbors describes a failed search without a small proof: the first operation that no order
-// explains, and the nearest ones before its return.
+// describeNeighbors is the fallback when there is no small proof. It marks the first operation that no order explains,
+// and the nearest ones that began before it returned.
 func (pr prover) describeNeighbors(failed int) *proof {
 	const maxNeighbors = 6
 	end := pr.calls[failed].r.ret
@@ -188,7 +184,7 @@ func (pr prover) describeNeighbors(failed int) *proof {
 		"%s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.", pr.outcome(failed))
 }
 
-// name returns words for an operation: `C1's Append of "a"`.
+// name describes an operation: `C1's Append of "a"`.
 func (pr prover) name(i int) string {
 	r := pr.calls[i].r
 	value := abridged(r.value)
@@ -203,10 +199,10 @@ func (pr prover) name(i int) string {
 	return fmt.Sprintf("C%d's Get", r.client)
 }
 
-// outcome returns words for an operation and its result: `C2's Get returned "a"`.
+// outcome describes an operation and its result: `C2's Get returned "a"`.
 func (pr prover) outcome(i int) string { return pr.name(i) + " " + pr.calls[i].r.result() }
 
-// gapText returns the times of one operation's return and of another's invocation.
+// gapText formats the times at which first returned and second was invoked.
 func (pr prover) gapText(first, second int) string {
 	a, b := pr.calls[first].r.retAt.Duration().Milliseconds(), pr.calls[second].r.callAt.Duration().Milliseconds()
 	if a == b {
@@ -215,7 +211,7 @@ func (pr prover) gapText(first, second int) string {
 	return fmt.Sprintf("at %d.%03d s and %d.%03d s", a/1000, a%1000, b/1000, b%1000)
 }
 
-// abridged returns a short value, or the end of a long one.
+// abridged truncates a long value to an ellipsis and its last bytes.
 func abridged(value string) string {
 	if short := tailOf(value); short != value {
 		return "…" + strings.ToValidUTF8(short, "")
@@ -226,10 +222,10 @@ func abridged(value string) string {
 // writeIndex finds writes by their values.
 type writeIndex struct {
 	byValue map[string][]int
-	lengths []int // of these values, each once
+	lengths []int // the distinct value lengths
 }
 
-// indexWrites returns an index of the writes that began before a tick, and whose value is not empty.
+// indexWrites indexes the writes with non-empty values that began before the given tick.
 func indexWrites(calls []Call, before uint64) writeIndex {
 	index := writeIndex{byValue: map[string][]int{}}
 	for i, c := range calls {
@@ -245,7 +241,7 @@ func indexWrites(calls []Call, before uint64) writeIndex {
 	return index
 }
 
-// atStartOf returns the writes with whose value a text begins.
+// atStartOf returns the writes whose value is a prefix of text.
 func (index writeIndex) atStartOf(text string) (writes []int) {
 	for _, n := range index.lengths {
 		if n <= len(text) {

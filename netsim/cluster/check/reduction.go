@@ -7,51 +7,49 @@ import (
 	"raftarium/kv"
 )
 
-// reduction finds a small proof if the rules of proof.go find none. It starts with the last operations
-// before the failure, and removes the return of one operation after another. If the search still finds
-// no order, the proof does not need that operation. Otherwise the operation gets its return back.
+// reduction shrinks a non-linearizable history to a small counterexample when the rules in proof.go don't apply.
+// Starting with the last operations before the failure, it removes one operation's return at a time, making it pending.
+// If there is still no valid order, that operation isn't needed. Otherwise its return is restored.
 //
-// Removing a return only adds possible orders: a Get without a return has no result to explain, and a
-// write without one may take effect late or never. So if no order explains the remaining operations,
-// none explains the real history.
+// Removing a return can only allow more orders: a pending Get has no result to explain, and a pending write may take
+// effect late or never. So if the reduced history has no valid order, neither does the real one.
 //
-// Example: the candidates are 3, 4 and 5, and the calls 3 and 5 contradict each other.
+// Example: the candidates are 3, 4 and 5, and calls 3 and 5 contradict each other.
 //
-//	trial   has an order   then kept   needed
-//	3 4 5   no             3 4 5       0
-//	4 5     yes            3 4 5       1
-//	3 5     no             3 5         1
-//	3       yes            3 5         2, which ends the reduction
+//	trial   linearizable   kept    needed
+//	3 4 5   no             3 4 5   0
+//	4 5     yes            3 4 5   1
+//	3 5     no             3 5     1
+//	3       yes            3 5     2, which ends the reduction
 type reduction struct {
-	// These do not change. Each operation is named by its index in calls.
+	// Fixed inputs. Operations are identified by their index in calls.
 	calls          []Call
-	last           int             // the operation at whose return the history has no order
+	last           int             // the operation whose return makes the history non-linearizable
 	pool           []int           // the candidates, and the writes that may explain their results
-	resultPrefixes map[digest]bool // the values that a write without a return may produce; nil allows all
+	resultPrefixes map[digest]bool // the values that a pending write may produce; nil allows any
 
-	kept   []int // the smallest proof so far; nil until a trial has had no order
+	kept   []int // the smallest counterexample so far, or nil
 	needed int   // kept[:needed] have proved necessary
-	trial  []int // the operations that have a return in search
-	search *ordering
+	trial  []int // the operations that keep their returns in the current search
+	search *orderSearch
 }
 
-// The limits of a reduction: the operations that may be in its proof, the bytes of their results, and
-// the steps of each search.
+// Limits on the operations in a counterexample, the length of each result in bytes, and the steps per trial.
 const (
 	maxCandidates = 48
-	longestResult = 4096
+	maxResultLen  = 4096
 	trialSteps    = 1 << 17
 )
 
-// newReduction starts a reduction. No order explains the history up to the return of the call blocked.
+// newReduction starts reducing a history that has no valid order up to the blocked call's return.
 func newReduction(pr prover, blocked int) *reduction {
 	last := lastRelevant(pr.calls, blocked)
 	candidates, results := candidatesUpTo(pr, last)
 	red := &reduction{calls: pr.calls, last: last}
 
-	// A write that is no candidate has no return in any trial, so it matters only if a Get has seen it. If the only
-	// result is "ab", such an Append of "c" is not in the pool, and one of "b" is tried only on the value "a". But a
-	// CompareAndSwap can depend on any write.
+	// Writes other than the candidates are pending in every trial, so they matter only if a Get saw them. If the only
+	// result is "ab", an Append of "c" is left out of the pool, and an Append of "b" is tried only when the value is
+	// "a". This pruning doesn't work with CompareAndSwap, which can depend on any write.
 	hasSwap := slices.ContainsFunc(pr.calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
 	if !hasSwap {
 		red.resultPrefixes = prefixesOf(results)
@@ -71,9 +69,9 @@ func newReduction(pr prover, blocked int) *reduction {
 	return red
 }
 
-// lastRelevant returns the operation up to whose return a proof must reach. That is usually the blocked one. But a
-// CompareAndSwap that is still outstanding then could have written the missing value, and only its own result shows
-// that it has not.
+// lastRelevant returns the last-returning operation that a proof must cover. That is usually the blocked one, but a
+// CompareAndSwap that was still outstanding could have written the missing value, and only its own result rules that
+// out.
 func lastRelevant(calls []Call, blocked int) int {
 	last := blocked
 	for i, c := range calls {
@@ -96,7 +94,7 @@ func candidatesUpTo(pr prover, last int) (candidates []int, results map[int]stri
 		}
 		if c.r.kind == kv.Get {
 			result, known := pr.wholeResult(i)
-			if !known || len(result) > longestResult {
+			if !known || len(result) > maxResultLen {
 				continue
 			}
 			results[i] = result
@@ -133,11 +131,11 @@ func (red *reduction) startTrial(trial []int) {
 		calls[k].r = &r
 	}
 	red.trial = trial
-	red.search = newOrdering(calls)
+	red.search = newOrderSearch(calls)
 	red.search.resultPrefixes = red.resultPrefixes
 }
 
-// step continues the present trial. If that ends, it starts the next one.
+// step advances the current trial, and starts the next when it ends.
 func (red *reduction) step() (done bool, cost int) {
 	answer, cost := red.search.step()
 	if answer == undecided && red.search.steps < trialSteps {

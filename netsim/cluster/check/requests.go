@@ -5,22 +5,22 @@ import (
 	"raftarium/raft"
 )
 
-// Servers recognise a retry by its sequence number (section 8). So each request of a client must contain an operation
-// that the client was asked to perform, under a sequence number that stands for no other operation.
+// Servers recognise retries by their sequence numbers (section 8). Each request must therefore carry an operation that
+// the client was asked to perform, under a sequence number that no other operation uses.
 //
-// Example: C1 is asked for the operation A, and sends these requests.
+// Example: C1 is asked to perform operation A, and sends these requests.
 //
-//	A with number 4   the first request; 4 now stands for A
+//	A with number 4   the first request; 4 now identifies A
 //	A with number 4   a retry
-//	A with number 5   5 stands for A too; this becomes a violation if a server executes both
-//	B with number 5   violation: 5 stands for A
-//	B with number 6   violation: C1 was not asked for B
+//	A with number 5   5 identifies A too; a violation only if a server executes both
+//	B with number 5   violation: 5 identifies A
+//	B with number 6   violation: nobody invoked B
 
 // Not detected: a client that sends no request at all. That is a stall, which package progress reports.
 
 // requestCheck checks the requests of all clients. It records their sequence numbers in client.seqs.
 type requestCheck struct {
-	scratch []byte // for an encoded command; it has no content between two calls
+	scratch []byte // reusable buffer for encoding commands
 }
 
 // check checks a request that client c sends to a server.
@@ -30,11 +30,11 @@ func (rc *requestCheck) check(f *findings, c *client, to raft.ID, r *kv.Request)
 		f.fail(Contract, raft.None, "%v sent a request in the name of %v", c.id, r.Client)
 	case c.operations == 0:
 		f.fail(Contract, raft.None, "%v sent a request to %v before it was asked for anything", c.id, to)
-	case isFirstRequest(c, r): // a shortcut for checkNewSeq
+	case isFirstRequest(c, r): // fast path for checkNewSeq
 		c.seqs.addHighest(r.Seq, c.ops[0].number)
 		rc.record(&c.ops[0], r)
 	case r.Op.Kind == kv.Register:
-		// The client makes this operation by itself, and it changes no value.
+		// Clients register on their own initiative, and it doesn't affect the store.
 	default:
 		if number := c.seqs.numberOf(r.Seq); number != 0 {
 			rc.checkKnownSeq(f, c, number, r)
@@ -44,8 +44,8 @@ func (rc *requestCheck) check(f *findings, c *client, to raft.ID, r *kv.Request)
 	}
 }
 
-// isFirstRequest reports whether a request is the first one of the client's only operation, with its highest
-// sequence number so far. This is the most common case.
+// isFirstRequest detects the common case: the first request for the client's only operation, using a new highest
+// sequence number.
 func isFirstRequest(c *client, r *kv.Request) bool {
 	if len(c.ops) != 1 {
 		return false
@@ -67,11 +67,11 @@ func (rc *requestCheck) checkNewSeq(f *findings, c *client, r *kv.Request) {
 	}
 }
 
-// checkKnownSeq checks a request whose sequence number stands for the operation with the given number.
+// checkKnownSeq checks a request whose sequence number already belongs to the given operation.
 func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *kv.Request) {
 	o := c.operationByNumber(number)
 	if o == nil {
-		// That operation is over. A late retry of it does no harm, but a new operation would count as its duplicate.
+		// That operation has finished. A late retry is harmless, but a new operation would be mistaken for a duplicate.
 		if newer := c.matchingOperation(&r.Op); newer != nil {
 			f.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s",
 				c.id, r.Seq, opText(newer.op))
@@ -83,7 +83,7 @@ func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *
 	isLatestSeq := o.seq == r.Seq
 	switch {
 	case sameOperation && isLatestSeq:
-		// A plain retry needs no record.
+		// There is nothing to record for a plain retry.
 	case sameOperation:
 		rc.record(o, r)
 	case isLatestSeq:
@@ -97,7 +97,7 @@ func failWrongOperation(f *findings, r *kv.Request, asked *operation) {
 	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, asked.op)
 }
 
-// record records the latest request of an operation.
+// record stores r as o's latest request.
 func (rc *requestCheck) record(o *operation, r *kv.Request) {
 	rc.scratch = r.Command.AppendTo(rc.scratch[:0])
 	o.recordRequest(r, hashBytes(rc.scratch))

@@ -6,15 +6,15 @@ import (
 	"raftarium/raft"
 )
 
-// saveQueue has the Saves of a server that are not durable yet, oldest first. Applying them to the durable log
-// gives the requested log.
+// saveQueue holds a server's Saves that aren't durable yet, oldest first. Applying them to the durable log yields the
+// requested log.
 //
-// The chain hashes of all their entries are in one list, so that a Save allocates nothing. Example: Save 7 writes
-// the entries 4 and 5, Save 8 only a vote, and Save 9 replaces entry 5. Their numbers of entries are 2, 0 and 1, and
-// chains has the hashes at 4, at 5, and at the new 5.
+// Their entries' chain hashes share one slice, to avoid an allocation per Save. For example, if Save 7 writes entries 4
+// and 5, Save 8 only a vote, and Save 9 replaces entry 5, the entry counts are 2, 0 and 1, and chains holds the hashes
+// for 4, 5 and the new 5.
 type saveQueue struct {
 	saves  []pendingSave
-	chains []uint64 // its length is the sum of the saves' entries
+	chains []uint64 // one per entry, across all saves
 }
 
 type pendingSave struct {
@@ -22,13 +22,13 @@ type pendingSave struct {
 	state    raft.HardState
 	snapshot int // index of the snapshot, 0 if there is none
 	from     int // index of its first entry, or 0 if the log does not change
-	entries  int // number of its entries
+	entries  int // number of entries
 }
 
 // addChain appends the chain hash of an entry in the next Save.
 func (q *saveQueue) addChain(chain uint64) { q.chains = append(q.chains, chain) }
 
-// add queues a Save whose chain hashes have just been appended. from is 0 if its entries do not count.
+// add queues a Save whose chain hashes have just been appended. from is 0 if it has no valid entries to write.
 func (q *saveQueue) add(save *raft.Save, from int) {
 	q.saves = append(q.saves, pendingSave{})
 	queued := &q.saves[len(q.saves)-1] // filling it in place is faster than a copy
@@ -43,7 +43,7 @@ func (q *saveQueue) add(save *raft.Save, from int) {
 	}
 }
 
-// isOneAppend reports whether the queue has only the Save seq, which only adds entries after the index last.
+// isOneAppend reports whether Save seq is the only one queued, and simply appends after index last.
 func (q *saveQueue) isOneAppend(seq raft.SaveSeq, last int) bool {
 	if len(q.saves) != 1 {
 		return false
@@ -52,7 +52,7 @@ func (q *saveQueue) isOneAppend(seq raft.SaveSeq, last int) bool {
 	return save.seq == seq && save.snapshot == 0 && save.from == last+1
 }
 
-// keepOnly replaces the lists by their last parts. It moves these to the front, so that the lists keep their memory.
+// keepOnly shrinks the queue to the given suffixes, moving them to the front to preserve capacity.
 func (q *saveQueue) keepOnly(saves []pendingSave, chains []uint64) {
 	q.saves = append(q.saves[:0], saves...)
 	q.chains = append(q.chains[:0], chains...)

@@ -5,14 +5,14 @@ import (
 	"sort"
 )
 
-// sequences maps the sequence numbers of a client's requests to the judge's numbers for its operations.
+// sequences maps a client's sequence numbers to the Judge's operation numbers.
 //
-// The two are often equal, but a registration takes a sequence number too, and a faulty retry may take a new one.
-// Example: a client registers with 1, sends its first operation with 2, retries it with 3, and sends its second
-// operation with 4. The list is then {2 1} {3 1} {4 2}.
+// The two are often equal, but a registration uses up a sequence number, and a buggy retry may take a new one. For
+// example, if a client registers with 1, sends its first operation with 2, retries it with 3, and sends its second with
+// 4, the list is {2 1} {3 1} {4 2}.
 type sequences struct {
-	list table[sequence] // by increasing seq
-	// The sequence numbers from 1 to identityUpTo equal the numbers of their operations. This only saves lookups.
+	list table[sequence] // sorted by seq
+	// Sequence numbers from 1 to identityUpTo map to themselves, which saves a lookup.
 	identityUpTo uint64
 }
 
@@ -34,7 +34,7 @@ func (s *sequences) addHighest(seq uint64, number uint32) {
 	}
 }
 
-// insert adds any new sequence number.
+// insert adds a new sequence number at its sorted position.
 func (s *sequences) insert(seq uint64, number uint32) {
 	added := sequence{seq, number}
 	tableAdd(&s.list, added)
@@ -44,7 +44,7 @@ func (s *sequences) insert(seq uint64, number uint32) {
 	}
 }
 
-// numberOf returns the number of the operation with a sequence number, or 0.
+// numberOf returns the operation number for seq, or 0 if it's unknown.
 func (s *sequences) numberOf(seq uint64) uint32 {
 	if seq-1 < s.identityUpTo { // 0 wraps around
 		return uint32(seq)
@@ -52,14 +52,14 @@ func (s *sequences) numberOf(seq uint64) uint32 {
 	return s.lookUp(seq)
 }
 
-// lookUp implements numberOf with the list.
+// lookUp is the slow path of numberOf.
 func (s *sequences) lookUp(seq uint64) uint32 {
 	last := s.list.n - 1
 	if last < 0 || s.at(last).seq < seq {
 		return 0
 	}
 
-	// Sequence numbers usually increase by one, so the distance from the highest one gives the position.
+	// Sequence numbers are usually consecutive, so guess the position before searching.
 	if distance := s.at(last).seq - seq; distance <= uint64(last) {
 		if guess := s.at(last - int(distance)); guess.seq == seq {
 			return guess.number
@@ -76,8 +76,8 @@ func (s *sequences) lookUp(seq uint64) uint32 {
 // firstOf returns the first sequence number of an operation, or 0. window is the number of operations that the client
 // may have outstanding.
 func (s *sequences) firstOf(number uint32, window int) uint64 {
-	// To save time, skip the operations that are more than a window older. Each usually has one element. But one
-	// without a request has none, so go back if that skips too much.
+	// Skip the operations that are more than a window older, assuming one element each. An operation that never sent a
+	// request has none, so back up if we overshot.
 	older := max(int(number)-1-window, 0)
 	start := min(older, s.list.n)
 	for start > 0 && int(s.at(start-1).number) > older {

@@ -6,52 +6,53 @@ import (
 	"raftarium/raft"
 )
 
-// server is the judge's record of a server. Its own fields outlast a crash.
+// server tracks one server. Everything outside volatileState survives a crash.
 //
-// Only the methods of record change its logs, its term, its state and its configurations. A rule that remembers
-// something about each server has a field here or in process, and the type of that field is in the rule's file.
+// Only clusterRecord's methods change its logs, term, state and configurations. A checker that needs per-server state
+// adds a field here or in volatileState, and defines the field's type in its own file.
 type server struct {
 	id raft.ID
-	process
+	volatileState
 
 	// The data that it has asked to save.
 	requested hashedLog
 	term      raft.Term
-	configs   []configuration // never empty: the initial one or that of the snapshot, and then those in the log
+	configs   []configuration // the initial or snapshot configuration, then those in the log; never empty
 
 	// The data on its disk.
 	durable hashedLog
 	state   raft.HardState
 
-	// The messages of the whole run.
+	// Message history for the whole run.
 	votes       castVotes
 	timeoutNows timeoutNows
-	sentUpTo    int // the last index that it has sent as a leader; its next leadership resets this
+	sentUpTo    int // highest index sent in its latest term as leader
 }
 
-// process is the part of a server's record that a crash erases.
-type process struct {
+// volatileState is the part of a server's record that a crash erases.
+type volatileState struct {
 	up      bool
-	commit  raft.Index // by its last status
+	commit  raft.Index // according to its last status
 	applied raft.Index
 
-	lastSeq raft.SaveSeq // of the Saves that it has requested
-	pending saveQueue    // those that are not durable yet
+	lastSeq raft.SaveSeq // the last Save that it requested
+	pending saveQueue    // Saves that aren't durable yet
 
-	leaderSigns
+	leaderEvidence
 	candidacies  candidacies
 	checkedMatch matchIndexes
 	accepted     lastProposal
 }
 
-// leaderSigns has the signs, since its start, that a server leads. The judge checks each term once for each sign:
+// leaderEvidence tracks the two ways in which a server has shown that it leads since it started. Each triggers a check,
+// once per term:
 //
-//	S1 wins term 3, and its status says so   Judge.recordLeaderStatus   no other server may lead term 3
-//	its first AppendEntries leaves           Judge.recordLeader         it also needs the votes and the committed entries
+//	its status says that it leads      Judge.recordLeaderStatus   no other server may lead that term
+//	it sends its first AppendEntries   Judge.recordLeader         it also needs the votes and the committed entries
 //
-// The message can come much later, because it may wait for the disk. So the votes count by a candidacy, which is a
-// copy of the server's configurations from the time of its election.
-type leaderSigns struct {
+// The message may wait for the disk and come much later, so votes are counted against the configurations saved in the
+// candidacy.
+type leaderEvidence struct {
 	leading          bool      // its last status says that it leads
 	statusLeaderTerm raft.Term // the last term for which its status has said so, or 0
 	sentLeaderTerm   raft.Term // the highest term in which it has sent messages or committed as the leader, or 0
@@ -70,15 +71,15 @@ func (s *server) clone() server {
 	return c
 }
 
-// forgetMemory sets all fields of the process to zero, but keeps the memory of its lists.
-func (s *server) forgetMemory() {
+// resetVolatile zeroes the volatile state, but keeps its slices' capacity.
+func (s *server) resetVolatile() {
 	s.pending.clear()
 	clear(s.checkedMatch)
-	s.process = process{pending: s.pending, candidacies: s.candidacies[:0], checkedMatch: s.checkedMatch}
+	s.volatileState = volatileState{pending: s.pending, candidacies: s.candidacies[:0], checkedMatch: s.checkedMatch}
 }
 
-// recordStatus records the server's own report, and tells whether it is the first as the leader of its term. A rule that
-// compares two reports must run before it.
+// recordStatus records the server's status, and reports whether it has just become leader of a new term. Checkers that
+// compare against the previous status must run first.
 func (s *server) recordStatus(st *raft.Status) (leadsNewTerm bool) {
 	s.commit = st.Commit
 	s.leading = st.Role == raft.Leader
@@ -90,8 +91,8 @@ func (s *server) recordStatus(st *raft.Status) (leadsNewTerm bool) {
 	return true
 }
 
-// recordActsAsLeader records that the server sends or commits as the leader of a term. It returns false for the
-// delayed message of an earlier term, which has waited for the disk.
+// recordActsAsLeader records that the server is sending or committing as the leader of term. It returns false if term
+// isn't new, as when an old message was held up by the disk.
 func (s *server) recordActsAsLeader(term raft.Term) (isNewTerm bool) {
 	if term <= s.sentLeaderTerm {
 		return false
@@ -101,22 +102,21 @@ func (s *server) recordActsAsLeader(term raft.Term) (isNewTerm bool) {
 	return true
 }
 
-// recordSent records the entries in an AppendEntries of the server.
+// recordSent advances sentUpTo past the entries in m.
 func (s *server) recordSent(m *raft.AppendEntries) {
-	if m.Term == s.sentLeaderTerm { // otherwise the message is of an earlier term, and has waited for the disk
+	if m.Term == s.sentLeaderTerm { // ignore messages from earlier terms that were held up by the disk
 		s.sentUpTo = max(s.sentUpTo, int(m.PrevIndex)+len(m.Entries))
 	}
 }
 
-// recordApplied records the index up to which the server's service has the log.
 func (s *server) recordApplied(index raft.Index) { s.applied = index }
 
 func (s *server) latestConfig() *configuration { return &s.configs[len(s.configs)-1] }
 
-// comparableUpTo returns the index at which to compare a leader's log that should reach index at. A leader may send
-// entries before it requests their Save (dissertation 10.2.1), and the judge does not know these entries yet.
+// comparableUpTo returns the index at which to compare a leader's log that is expected to reach index at. A leader may
+// send entries before asking to save them (dissertation 10.2.1), and those aren't in the requested log yet.
 //
-// Example: the leader has saved 5 entries and sent 7. The result for 4 is 4, and for 7 it is 5. For 8 it is 8, so the
+// Example: if the leader has saved 5 entries and sent 7, then 4 maps to 4, and 7 maps to 5. But 8 stays 8, so the
 // comparison fails.
 func (s *server) comparableUpTo(at int) int {
 	if at <= s.sentUpTo {
@@ -125,10 +125,10 @@ func (s *server) comparableUpTo(at int) int {
 	return at
 }
 
-// leadsWithUnappliedConfig reports whether a server leads its present term, and has not applied the last change of
-// membership in its log.
+// leadsWithUnappliedConfig reports whether s leads its current term but hasn't applied the last membership change in
+// its log.
 func (s *server) leadsWithUnappliedConfig() bool {
-	leads := max(s.sentLeaderTerm, s.statusLeaderTerm) == s.term // by its messages, or by its own report
+	leads := max(s.sentLeaderTerm, s.statusLeaderTerm) == s.term // according to its messages or its status
 	hasChange := len(s.configs) > 1
 	return leads && hasChange && s.applied < raft.Index(s.latestConfig().index)
 }

@@ -7,26 +7,24 @@ import (
 	"raftarium/raft"
 )
 
-// With registered sessions (dissertation 6.3), a client first commits an entry that opens its session.
-// The index of that entry is the session's ID. The servers keep a limited number of sessions, and end
-// the least recently used one when they need room.
+// With registered sessions (dissertation 6.3), a client first commits an entry that opens its session, and that entry's
+// index becomes the session ID. Servers keep a limited number of sessions, and evict the least recently used.
 //
-// A server has forgotten the operations of an ended session, so it could not recognise a duplicate. It
-// must therefore refuse each command of such a session, and no other command. The log alone determines
-// which sessions exist, so the judge keeps its own table by the rules of kv.ServerStart.Sessions.
+// A server can't detect duplicates in a session that has ended, so it must reject exactly those commands whose session
+// is gone. The log alone determines which sessions exist, so the Judge keeps its own table, following
+// kv.ServerStart.Sessions.
 //
-// Example: the limit is one session. Entry 2 opens a session for C1, and entry 4 opens one for C2. If
-// entry 5 is a write of C1 in session 2, it must have no effect on any server.
+// Example: the limit is one session. Entry 2 opens a session for C1, and entry 4 opens one for C2. If entry 5 is a
+// write by C1 in session 2, it must have no effect on any server.
 //
-// Not detected: a wrong session on a server, as long as no command uses it.
+// Not detected: an incorrect session on a server, as long as no command uses it.
 
-// sessions is the judge's session table.
+// sessions is the Judge's session table.
 type sessions struct {
 	limit  int          // see Config.Sessions; 0 if clients do not register
 	reuses bool         // see kv.ServerStatus.ReusesSessions
-	list   []sessionUse // by increasing id
-	// expired contains the indices of commands with an ended session, in increasing
-	// order.
+	list   []sessionUse // sorted by id
+	// expired lists the log indexes of commands whose session had ended, in increasing order.
 	expired []raft.Index
 }
 
@@ -35,29 +33,28 @@ type sessionUse struct {
 	id, used raft.Index
 	client   kv.ClientID
 	nonce    string
-	active   bool // it has had an operation
+	active   bool // an operation has used it
 }
 
 func (t *sessions) clone() sessions {
-	// expired only grows.
+	// expired is append-only, so clones can share it.
 	return sessions{limit: t.limit, reuses: t.reuses, list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
 }
 
 func (t *sessions) declareReuse() { t.reuses = true }
 
-// hasEnded reports whether clients register, and this session does not exist.
+// hasEnded reports whether the session is missing from the table. It's always false if clients don't register.
 func (t *sessions) hasEnded(id raft.Index) bool {
 	return t.limit != 0 && !slices.ContainsFunc(t.list, func(s sessionUse) bool { return s.id == id })
 }
 
-// open adds the session that an entry registers. If the table is full, the least recently
-// used session ends.
+// open handles a Register entry, evicting the least recently used session if the table is full.
 func (t *sessions) open(c *kv.Command, index raft.Index) {
 	if t.limit == 0 {
 		return
 	}
-	// A registration is a repetition if it has the client and the nonce of a session. Without a nonce,
-	// this holds only until that session has had an operation.
+	// A registration is a duplicate if its client and nonce match a session. An empty nonce matches only until the
+	// session's first operation.
 	repeated := slices.IndexFunc(t.list, func(s sessionUse) bool {
 		return s.client == c.Client && s.nonce == c.Op.Value && !(s.nonce == "" && s.active)
 	})
@@ -72,13 +69,13 @@ func (t *sessions) open(c *kv.Command, index raft.Index) {
 	t.list = append(t.list, sessionUse{id: index, used: index, client: c.Client, nonce: c.Op.Value})
 }
 
-// end ends a session because of an Expire entry.
+// end handles an Expire entry.
 func (t *sessions) end(id raft.Index) {
 	t.list = slices.DeleteFunc(t.list, func(s sessionUse) bool { return s.id == id })
 }
 
-// use records that the command at an index uses a session. It returns false if the
-// session does not exist. If clients do not register, each command counts as alive.
+// use records that the command at index uses session id, and reports whether the session exists. It always returns true
+// if clients don't register.
 func (t *sessions) use(id, index raft.Index) (alive bool) {
 	if t.limit == 0 {
 		return true

@@ -7,8 +7,8 @@ import (
 	"raftarium/kv"
 )
 
-// A server may report that it has skipped a duplicate, and execute it all the same. So the judge also compares the
-// server's keys and values with the model. A key with an empty value counts as absent.
+// A server might claim to have skipped a duplicate but execute it anyway, so its store is also compared with the model.
+// A key with an empty value counts as absent.
 
 // checkStore implements [Judge.Store].
 func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
@@ -17,7 +17,7 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 		return
 	}
 
-	missingKeys := 0 // those of the model, less those of the server
+	missingKeys := 0 // the model's key count minus the server's
 	for k := range m.keys {
 		if m.keys[k].val.n > 0 {
 			missingKeys++
@@ -34,7 +34,7 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 	}
 }
 
-// checkValue compares one key of a server with the model.
+// checkValue compares one of a server's keys with the model.
 func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 	position, known := m.names[stored.Key]
 	if !known {
@@ -58,8 +58,8 @@ func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 
 // valueText describes a value by its size and its last bytes.
 func valueText(end []byte, size uint64) string {
-	const most = 40
-	end = end[max(len(end)-most, 0):]
+	const maxShown = 40
+	end = end[max(len(end)-maxShown, 0):]
 	switch {
 	case uint64(len(end)) == size:
 		return fmt.Sprintf("%q", end)

@@ -5,108 +5,105 @@ import "slices"
 const (
 	chunkBits = 7
 	chunkLen  = 1 << chunkBits
-	// recentChunks is the number of last chunks that a clone expects to be written.
+	// recentChunks is how many trailing chunks tableClone leaves unfrozen, because they're likely to be written.
 	recentChunks = 3
 )
 
-// table is a list that can be cloned quickly, because a clone of the judge must not copy lists that
-// grow with the run. The elements are in chunks of chunkLen. Clones share a chunk until one of them
-// writes to it, and thereby gets its own copy (copy on write). So each write must get its chunk from
-// writableChunk.
+// table is a chunked, copy-on-write list, which lets a Judge be cloned without copying data that grows with the run.
+// Clones share each chunk until one of them writes to it, so every write must get its chunk from writableChunk.
 //
-// It has functions in place of methods. Go compiles the methods of a generic type again in every
-// package that can reach the type, and nearly all packages reach a [Judge].
+// Its operations are functions rather than methods, because Go recompiles a generic type's methods in every package
+// that can reach the type, and nearly all packages can reach a [Judge].
 //
-// Example: a table has five full chunks. A star marks those in chunks that are shared.
+// In this example with five full chunks, a star marks the shared flag:
 //
 //	                        frozen   chunks
-//	at first                         A B C D E
+//	initially                        A B C D E
 //	after tableClone        A B      C* D* E*       the same in both tables
-//	after a write to D      A B      C* D' E*       D' is a copy; the other table does not change
+//	after a write to D      A B      C* D' E*       D' is a copy; the other table is unaffected
 //	after a write to B      A        B' C* D' E*
 type table[T any] struct {
-	n int // number of elements; after a truncation, there may be chunks beyond them
+	n int // number of elements; truncation may leave unused chunks at the end
 
-	// Element i is in chunk number i/chunkLen. The chunks are those of frozen, followed by those of chunks.
-	frozen []*[chunkLen]T  // all are shared, and so is this list: never overwrite one of its elements
-	chunks []tableChunk[T] // this list belongs to one table
+	// Element i is in chunk i/chunkLen, counting through frozen and then chunks.
+	frozen []*[chunkLen]T  // both the chunks and the slice are shared, so never overwrite an element
+	chunks []tableChunk[T] // the slice is private to this table
 
-	// last saves tableNext a lookup. It means nothing if it is nil or n is a multiple of chunkLen. Otherwise it is
-	// the chunk for element n, and that chunk is not shared.
+	// last caches the writable chunk for element n, for tableNext. It's invalid if it's nil or n is a multiple of
+	// chunkLen.
 	last []T
 
-	// Unused memory for allocateChunk. A clone gets none.
-	spare []T
-	ahead [][chunkLen]T
+	// Free memory for allocateChunk. Clones don't inherit it.
+	spare        []T
+	preallocated [][chunkLen]T
 }
 
 type tableChunk[T any] struct {
-	// at has chunkLen elements. With a pointer to an array, each access would also read the first
-	// element as a nil check. The first elements of all chunks compete for the same cache lines.
-	at     []T
+	// elems has length chunkLen. It isn't an array pointer, because each access would then load the first element as a
+	// nil check, and all chunks' first elements compete for the same cache lines.
+	elems  []T
 	shared bool // another table may read it: copy before writing
 }
 
 func tableGet[T any](t *table[T], i int) T { return *tableRef(t, i) }
 
-// tableRef returns a pointer to an element, only for reading, because clones may share its memory.
+// tableRef returns a pointer to element i. It's read-only, because clones may share the memory.
 func tableRef[T any](t *table[T], i int) *T {
 	k := i >> chunkBits
 	if k < len(t.frozen) {
 		return &t.frozen[k][i&(chunkLen-1)]
 	}
-	return &t.chunks[k-len(t.frozen)].at[i&(chunkLen-1)]
+	return &t.chunks[k-len(t.frozen)].elems[i&(chunkLen-1)]
 }
 
 func tableSet[T any](t *table[T], i int, x T) { writableChunk(t, i>>chunkBits)[i&(chunkLen-1)] = x }
 
 func tableAdd[T any](t *table[T], x T) { *tableNext(t) = x }
 
-// tableNext appends an element and returns a pointer to it. The element may have any content,
-// so the caller must set it.
+// tableNext appends an element and returns a pointer to it. The element may hold stale data, so the caller must set it.
 func tableNext[T any](t *table[T]) *T {
 	i := t.n & (chunkLen - 1)
 	if i == 0 || t.last == nil {
-		ensureRoom(t)
+		prepareAppend(t)
 	}
 	t.n++
 	return &t.last[i]
 }
 
-// ensureRoom sets t.last to the chunk for the next element.
-func ensureRoom[T any](t *table[T]) {
+// prepareAppend points t.last at a writable chunk for the next element.
+func prepareAppend[T any](t *table[T]) {
 	k := t.n >> chunkBits
 	if k == len(t.frozen)+len(t.chunks) {
-		t.chunks = append(t.chunks, tableChunk[T]{at: allocateChunk(t)})
+		t.chunks = append(t.chunks, tableChunk[T]{elems: allocateChunk(t)})
 	}
 	t.last = writableChunk(t, k)
 }
 
-// writableChunk returns chunk k for writing. It first copies a shared chunk.
+// writableChunk returns chunk k, copying it first if it's shared.
 func writableChunk[T any](t *table[T], k int) []T {
 	if k < len(t.frozen) {
 		thawFrom(t, k)
 	}
 	c := &t.chunks[k-len(t.frozen)]
 	if c.shared {
-		*c = tableChunk[T]{at: slices.Clone(c.at)}
+		*c = tableChunk[T]{elems: slices.Clone(c.elems)}
 	}
-	return c.at
+	return c.elems
 }
 
 // thawFrom moves the frozen chunks from k on to t.chunks, where they can be replaced.
 func thawFrom[T any](t *table[T], k int) {
 	thawed := make([]tableChunk[T], 0, len(t.frozen)-k+len(t.chunks))
 	for _, at := range t.frozen[k:] {
-		thawed = append(thawed, tableChunk[T]{at: at[:], shared: true})
+		thawed = append(thawed, tableChunk[T]{elems: at[:], shared: true})
 	}
 	t.chunks = append(thawed, t.chunks...)
-	t.frozen = slices.Clip(t.frozen[:k]) // the next append must not overwrite the list of a clone
+	t.frozen = slices.Clip(t.frozen[:k]) // so that appending can't overwrite a clone's slice
 }
 
-func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.at) }
+func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.elems) }
 
-// tableTruncate truncates the table to n elements.
+// tableTruncate keeps at most the first n elements.
 func tableTruncate[T any](t *table[T], n int) {
 	if n < t.n {
 		t.n = n
@@ -132,8 +129,8 @@ func tableClone[T any](t *table[T]) table[T] {
 	return table[T]{n: t.n, frozen: slices.Clip(t.frozen), chunks: slices.Clone(recent)}
 }
 
-// The remaining functions save allocations and memory, and never change the contents of a table. They own the fields
-// spare and ahead, whose chunks no table reads.
+// The remaining functions are memory optimisations that never change a table's contents. They own the spare and
+// preallocated fields, whose chunks no table reads.
 
 // maxChunksAhead is the maximum number of chunks in one allocation.
 const maxChunksAhead = 16
@@ -144,25 +141,25 @@ func allocateChunk[T any](t *table[T]) []T {
 		t.spare = nil
 		return chunk
 	}
-	if len(t.ahead) == 0 {
-		t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
+	if len(t.preallocated) == 0 {
+		t.preallocated = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
 	}
-	chunk := t.ahead[0][:]
-	t.ahead = t.ahead[1:]
+	chunk := t.preallocated[0][:]
+	t.preallocated = t.preallocated[1:]
 	return chunk
 }
 
-// share lets chunk k of a table use the memory of chunk ofK of another one, if both are
-// full and equal. It keeps the freed memory for a later chunk. It leaves a shared chunk alone, because a
-// clone may still read that memory. No table appends to a full chunk, so table.last stays valid.
-func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
-	own, kept := fullChunk(t, k), fullChunk(of, ofK)
+// tableShareChunk makes chunk k of t alias chunk otherK of other, if both are full and equal, and recycles the freed
+// memory. It leaves an already shared chunk alone, because a clone may still be reading it. Full chunks are never
+// appended to, so table.last stays valid.
+func tableShareChunk[T comparable](t *table[T], k int, other *table[T], otherK int) {
+	own, kept := fullChunk(t, k), fullChunk(other, otherK)
 	if own == nil || kept == nil || own.shared {
 		return
 	}
 	isEqualCopy := chunkArray(own) != chunkArray(kept) && *chunkArray(own) == *chunkArray(kept)
 	if isEqualCopy {
-		t.spare = own.at
+		t.spare = own.elems
 		kept.shared = true
 		*own = *kept
 	}

@@ -47,7 +47,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	}
 	tableSet(&b, chunkLen, 7)
 	for k := range 3 {
-		share(&b, k, &a, k)
+		tableShareChunk(&b, k, &a, k)
 	}
 	if chunkArray(&b.chunks[0]) != chunkArray(&a.chunks[0]) || chunkArray(&b.chunks[1]) == chunkArray(&a.chunks[1]) || chunkArray(&b.chunks[2]) != chunkArray(&a.chunks[2]) {
 		t.Error("chunks that are equal are to be one, and others not")
@@ -80,7 +80,7 @@ func TestMemoryOfACloneIsNotReused(t *testing.T) {
 	}
 	c := tableClone(&b)
 	for k := range 3 {
-		share(&b, k, &a, k)
+		tableShareChunk(&b, k, &a, k)
 		for range chunkLen {
 			tableAdd(&b, 999)
 		}

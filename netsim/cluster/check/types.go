@@ -9,11 +9,11 @@ import (
 	"raftarium/raft"
 )
 
-// Property is the name of a property that the judge checks.
+// Property names a guarantee that a [Judge] checks.
 type Property string
 
-// The properties. The first five are those of Figure 3 of the paper. All but the last
-// four count for Verdict.Safety.
+// The checked properties. The first five come from Figure 3 of the paper. All but the last four count towards
+// Verdict.Safety.
 const (
 	ElectionSafety     Property = "election safety"
 	LeaderAppendOnly   Property = "leader append-only"
@@ -25,17 +25,17 @@ const (
 	// Contract is violated by a machine that breaks the rules of its interface: it
 	// panics, modifies a sent message, or requests something impossible.
 	Contract Property = "machine contract"
-	// LeaderTruth is diagnosis: a leader's match index for a follower is too high.
+	// LeaderTruth is a diagnostic property, violated when a leader's match index for a follower is too high.
 	LeaderTruth     Property = "match index is true"
 	ExactlyOnce     Property = "exactly once"
 	Linearizability Property = "linearizability"
 	Progress        Property = "progress"
-	// ChangeEnds counts for Verdict.Progress: joint consensus must end.
+	// ChangeEnds requires joint consensus to end. It counts towards Verdict.Progress.
 	ChangeEnds Property = "a change of membership comes to its end"
 )
 
-// InSentence returns the name for use after "violation of". The name of ChangeEnds gets quotes,
-// because it would read as a part of the sentence.
+// InSentence returns the name for use after "violation of". It quotes ChangeEnds, which would otherwise read as part of
+// the sentence.
 func (p Property) InSentence() string {
 	if p == ChangeEnds {
 		return `"` + string(p) + `"`
@@ -49,14 +49,13 @@ type Violation struct {
 	At       netsim.Time
 	Event    netsim.EventID // event that revealed the violation
 	Server   raft.ID        // server that caused it, or None
-	Text     string         // one sentence with the servers, terms and indices
-	// Client is the client that got no result, if the violation is the wait of one client. Otherwise it is 0.
+	Text     string         // a one-sentence description naming the servers, terms and indexes
+	// Client is set if the violation is that one client got no result, and is 0 otherwise.
 	Client kv.ClientID
-	// Index is the place in the log that the violation concerns, or 0. The log of Server may end
-	// before it.
+	// Index is the log index concerned, or 0. It may be past the end of Server's log.
 	Index raft.Index
-	// Against is the earlier event that contradicts this one. Its Event is 0 if there is
-	// none, or if the judge has no record of it.
+	// Against is the earlier event that contradicts this one. Its Event is 0 if there is none, or if the Judge has no
+	// record of it.
 	Against Against
 
 	afterOwnVote bool
@@ -66,7 +65,7 @@ type Violation struct {
 // had voted for itself.
 func (v *Violation) AfterOwnVote() bool { return v.afterOwnVote }
 
-// locate sets the log index of a violation, and returns the violation. v is nil if findings.fail did not store it.
+// locate sets v's log index and returns v. It does nothing if v is nil (see findings.fail).
 func (v *Violation) locate(index raft.Index) *Violation {
 	if v != nil {
 		v.Index = index
@@ -77,24 +76,23 @@ func (v *Violation) locate(index raft.Index) *Violation {
 // cite adds the earlier event that contradicts the violation.
 func (v *Violation) cite(m Moment, format string, args ...any) {
 	if v != nil {
-		v.Against = Against{m, sentence(format, args)}
+		v.Against = Against{m, formatText(format, args)}
 	}
 }
 
-// Against is the earlier one of two contradictory events. Either of them may be the
-// fault.
+// Against is the earlier of two contradictory events. Either one may be at fault.
 type Against struct {
 	Moment
 	Text string // one sentence, as in Violation
 }
 
-// Moment is the time and the event of an observation.
+// Moment is a position in a run: a time and an event number.
 type Moment struct {
 	At    netsim.Time
-	Event netsim.EventID // counted from 1
+	Event netsim.EventID // starts at 1
 }
 
-// Answer is a result that may be unknown.
+// Answer is a yes-or-no result that may also be unknown.
 type Answer string
 
 // The answers.
@@ -104,19 +102,18 @@ const (
 	Unknown Answer = "unknown"
 )
 
-// Verdict summarizes a run so far. Safety and ExactlyOnce are false after a violation of
-// their kind. Progress is No after a stall while progress was required. It is Unknown if progress
-// was never required, if a client stalls now, or if a connected majority was overdue without a
-// violation.
+// Verdict summarises a run so far. Safety and ExactlyOnce become false after a corresponding violation. Progress is No
+// if the cluster stalled while progress was required. It's Unknown if progress was never required, if a client is
+// currently stalled, or if a connected majority was slow without that being a violation.
 type Verdict struct {
 	Safety       bool
 	ExactlyOnce  bool
 	Linearizable Answer
 	Progress     Answer
-	// Stall describes the longest wait of a client or another delay, with its cause, if it makes
-	// Progress Unknown. Only [Judge.FinalWith] sets it.
+	// Stall describes the delay that made Progress Unknown, such as a client's longest wait, and its cause. Only
+	// [Judge.FinalWith] sets it.
 	Stall string
-	// Violations are in the order of their detection, at most MaxViolations.
+	// Violations lists up to MaxViolations violations, in the order they were detected.
 	Violations []Violation
 	// Judged lists the checked properties, besides Contract, or is nil for all. The
 	// verdict does not cover other properties. The slice is read-only.
@@ -136,13 +133,13 @@ func (v *Verdict) OK() bool {
 	return v.Safety && v.ExactlyOnce && v.Linearizable != No && v.Progress != No
 }
 
-// properties lists all properties, in the order of Figure 3 and then of the paper.
+// properties lists all properties, starting with Figure 3's.
 var properties = [...]Property{
 	ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety, CommitMonotonic, AckDurable,
 	LeaderTruth, ExactlyOnce, Linearizability, Progress, ChangeEnds, Contract,
 }
 
-// List returns the names of properties, separated by commas.
+// List joins the given properties' names with commas.
 func List(all []Property) string {
 	names := make([]string, len(all))
 	for i, p := range all {
@@ -151,6 +148,5 @@ func List(all []Property) string {
 	return strings.Join(names, ", ")
 }
 
-// Properties returns all properties, in the order of Figure 3 and then of the paper. The
-// caller owns the slice.
+// Properties returns all properties, starting with Figure 3's. The caller owns the slice.
 func Properties() []Property { return slices.Clone(properties[:]) }
