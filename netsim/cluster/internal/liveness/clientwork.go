@@ -9,24 +9,24 @@ import (
 // This file computes the longest time that a correct cluster may need to serve a client.
 
 const (
-	// electionTimeouts is the number of election timeouts in which an old leader steps down and
-	// several elections fail.
+	// electionTimeouts is how many election timeouts to allow for an old leader to step down and for several elections
+	// to fail.
 	electionTimeouts = 10
-	// takeoverTimeouts is the number of election timeouts in which a leader notices that its writes
-	// hang (ten), and lets other servers elect a successor (three).
+	// takeoverTimeouts is how many election timeouts to allow for a leader to notice that its writes are hanging (ten),
+	// and for a successor to be elected (three).
 	takeoverTimeouts = 13
-	// longestRoundTrip prevents an overflow in multiples of a round trip.
-	longestRoundTrip = 100 * time.Hour
+	// maxRoundTrip caps a round trip, so that multiples of it can't overflow.
+	maxRoundTrip = 100 * time.Hour
 )
 
-// clientWork has the amounts of work on which the wait of each client depends.
+// clientWork describes how much work serving one client can involve.
 type clientWork struct {
-	servers int // among which a client looks for the leader
-	// operationsAhead is the number of operations that a leader may commit one by one before it turns to a new one.
+	servers int // how many servers a client may have to try
+	// operationsAhead is how many operations a leader may commit, one at a time, before it gets to a new one.
 	operationsAhead int
 }
 
-func clientWorkIn(c *Cluster) clientWork {
+func newClientWork(c *Cluster) clientWork {
 	w := clientWork{servers: c.Servers}
 	if c.Unoptimized {
 		w.operationsAhead = len(c.Clients) * max(c.Config.Window, 1)
@@ -34,9 +34,9 @@ func clientWorkIn(c *Cluster) clientWork {
 	return w
 }
 
-// bounds returns the time within which a majority with the timing t must serve a client. slowServers are the
-// electors whose disks t omits. bound allows for elections. steady applies while entries are committed, and is 0
-// if a slow leader may commit them. With the default settings:
+// bounds returns how soon a majority with timing t must serve a client. slowServers are the electors whose disks t
+// leaves out. bound allows for elections. steady applies while entries are being committed, and is 0 if a slow leader
+// might be committing them. With the default settings:
 //
 //	                      without a leader  search  round trips  sum
 //	bound                 3 s               2.25 s  0.25 s       5.5 s
@@ -48,8 +48,8 @@ func (w clientWork) bounds(t timing, slowServers Set, disks *writeTimes) (bound,
 		return roundUp(leaderless + w.serviceTime(t)), roundUp(Bound + w.serviceTime(t))
 	}
 
-	// Any slow server may be the leader, or be needed by it. The leader then either yields, or goes
-	// on at the speed of this disk.
+	// Any slow server might be the leader, or be needed for its majority. The leader then either yields or carries on
+	// at that disk's speed.
 	leaderless += takeoverTimeouts * t.longestTimeout()
 	for id := range slowServers.all() {
 		mustYield := disks.of(id) >= leaderless
@@ -60,22 +60,22 @@ func (w clientWork) bounds(t timing, slowServers Set, disks *writeTimes) (bound,
 	return roundUp(leaderless + w.serviceTime(t)), 0
 }
 
-// serviceTime returns the time in which a client finds an existing leader and gets its result.
+// serviceTime returns how long a client may take to find an existing leader and get its result.
 func (w clientWork) serviceTime(t timing) time.Duration {
-	const ownRoundTrips = 12 // the leader repairs a log or sends a snapshot, and commits
+	const ownRoundTrips = 12 // enough to repair a log or send a snapshot, and then commit
 	roundTrips := time.Duration(ownRoundTrips + w.operationsAhead)
-	return w.searchTime() + roundTrips*min(t.roundTrip(), longestRoundTrip)
+	return w.searchTime() + roundTrips*min(t.roundTrip(), maxRoundTrip)
 }
 
-// searchTime returns the time in which a client finds an existing leader.
+// searchTime returns how long a client may take to find an existing leader.
 func (w clientWork) searchTime() time.Duration {
-	const requestsPerServer = 3 // stale hints can lead the client to a server again
+	const requestsPerServer = 3 // stale hints can send the client back to the same server
 	return time.Duration(requestsPerServer*w.servers) * kv.DefaultClientTiming.Timeout
 }
 
-// operationTime returns the time of an operation, given that of one round trip to the leader and of one commit.
+// operationTime returns how long an operation takes, given the durations of a round trip to the leader and of a commit.
 func (w clientWork) operationTime(roundTrip, commit time.Duration) time.Duration {
 	const requests = 2 // the client may have to register a session first
 	commits := time.Duration(requests + w.operationsAhead)
-	return requests*roundTrip + commits*min(commit, longestRoundTrip)
+	return requests*roundTrip + commits*min(commit, maxRoundTrip)
 }

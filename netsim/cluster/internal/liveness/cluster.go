@@ -10,8 +10,8 @@ import (
 	"raftarium/raft"
 )
 
-// Bound is the time within which a connected majority without message loss must make progress.
-// Slow links, slow disks and long timeouts extend it. No bound of this package is shorter.
+// Bound is the time within which a connected majority without message loss must make progress. Slow links, slow disks
+// and long timeouts extend it. No bound in this package is shorter.
 const Bound = 2 * time.Second
 
 // Network is the read-only part of a [netsim.Sim].
@@ -30,12 +30,11 @@ type Network interface {
 	Flights(yield func(netsim.Flight) bool)
 }
 
-// Cluster describes a cluster at one instant.
+// Cluster describes a cluster's current state.
 type Cluster struct {
 	Net    Network
 	Config *script.Config // read-only
-	// Majority reports whether the bits of a Set are a majority in every configuration that may be
-	// in force.
+	// Majority reports whether set is a majority of every configuration that may be in effect.
 	Majority func(set uint32) bool
 
 	Servers int       // the highest ID
@@ -43,26 +42,26 @@ type Cluster struct {
 	Present Set       // the servers on the network, which excludes former members
 	Voters  Set       // the servers that may vote or campaign
 	Term    raft.Term // the highest term
-	// Nonvoters are voters in no configuration, such as learners. They may still campaign, and are then
-	// in Voters too: with a seeded bug, or if they were voters and do not know that this has ended.
+	// Nonvoters are the servers that aren't voters in any configuration, such as learners. They also appear in Voters
+	// if they might still campaign, either because of a seeded bug or because they don't know that they've lost their
+	// vote.
 	Nonvoters Set
-	// Leader leads the highest term that has a leader, LeaderTerm. It is None if no server leads.
+	// Leader is the leader with the highest term, LeaderTerm, or None if there is no leader.
 	Leader     raft.ID
 	LeaderTerm raft.Term
 	Clients    []Client
 
-	// ResistsDisruption means that pre-vote, leader stickiness and check-quorum are on, so that a
-	// server outside the majority cannot block it (dissertation 4.2.3, 6.2 and 9.6). The Raft of
-	// Figure 2 has none of them.
+	// ResistsDisruption means that pre-vote, leader stickiness and check-quorum are on, so that a server outside the
+	// majority cannot block it (dissertation 4.2.3, 6.2 and 9.6). Figure 2's basic algorithm has none of them.
 	ResistsDisruption bool
-	// HandlesSlowDisks means that the Raft claims to keep a leader beside slow disks, and to replace
-	// one whose writes hang. It does so by declaring these rules. The claim stands if they are
-	// switched off, because a hunt must find that they are missing.
+	// HandlesSlowDisks means that the Raft declares the rules for keeping a leader despite slow disks, and for
+	// replacing one whose writes hang. It stays true if those rules are switched off, so that a hunt can detect their
+	// absence.
 	HandlesSlowDisks bool
-	// Unoptimized means that the Raft may lack a rule of the kind cost. For example, it may
-	// replicate one operation at a time.
+	// Unoptimized means that the Raft may lack an optimisation (a raft.Cost rule). For example, it may replicate one
+	// operation at a time.
 	Unoptimized bool
-	Overflowed  bool // the network has exceeded its capacity, and drops messages
+	Overflowed  bool // the network is over capacity and is dropping messages
 	Recorded    bool // the run is a recording, whose links and disks are unknown
 }
 
@@ -74,7 +73,7 @@ type Client struct {
 	Waited  time.Duration // age of its oldest outstanding operation, or 0
 }
 
-// Judge receives the bounds of progress. [check.Judge] implements it.
+// Judge receives the progress bounds. [check.Judge] implements it.
 type Judge interface {
 	Require(*check.Duties)
 	SetAccess(kv.ClientID, check.Access)
@@ -84,9 +83,8 @@ func (c *Cluster) isMajority(s Set) bool { return c.Majority(uint32(s)) }
 
 func (c *Cluster) hasFullDisk(id raft.ID) bool { return c.Net.Full(nodeOf(id)) }
 
-// connectedMajority returns a majority among the candidates whose servers are all linked to each
-// other, or the empty set. This is a search for a clique. It stays small because each level removes
-// a server, so that its depth is the size of a minority.
+// connectedMajority returns a fully connected majority among the candidates, or the empty set. This is a clique search,
+// but it stays cheap because each level removes a server, so its depth is limited to the size of a minority.
 func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
 	if !c.isMajority(candidates) {
 		return 0
@@ -95,7 +93,7 @@ func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
 		if candidates.subsetOf(links.Of(id)) {
 			continue
 		}
-		// The majority lacks either this server, or all those that it cannot reach.
+		// The majority must exclude either this server or all those that it can't reach.
 		withServer := c.connectedMajority(links, candidates.intersect(links.Of(id)))
 		if !withServer.isEmpty() {
 			return withServer
@@ -105,7 +103,7 @@ func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
 	return candidates
 }
 
-// starvationObstacle names the setting with which one client can lose against the others every time.
+// starvationObstacle describes a setting that lets other clients starve a client indefinitely, or returns "".
 func (c *Cluster) starvationObstacle() string {
 	switch {
 	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
@@ -116,7 +114,7 @@ func (c *Cluster) starvationObstacle() string {
 	return ""
 }
 
-// linkedClient is a client with the servers that are linked to it.
+// linkedClient is a client together with the servers that it can reach.
 type linkedClient struct {
 	*Client
 	reached Set

@@ -7,15 +7,15 @@ import (
 	"raftarium/raft"
 )
 
-// A long queue on a link delays every message, and may grow without limit: heartbeats alone can
-// need more than the bandwidth. Raft promises nothing then, so the queue acts like a repeated
-// fault. It is no excuse if the sender fills it with copies of snapshot chunks.
+// A long queue on a link delays every message, and can grow without limit, since heartbeats alone may exceed the
+// bandwidth. Raft guarantees nothing in that case, so the queue is treated as a recurring fault. It isn't an excuse if
+// the sender filled it with duplicate snapshot chunks.
 
-// congestion follows the queues of the links.
+// congestion tracks queueing on the links.
 type congestion struct {
-	lastAt      netsim.Time // the last fault of the kind Congestion, or 0
-	nextCheckAt netsim.Time // restartsBounds does not look at the queues before then
-	unblocksAt  netsim.Time // when the next link ceases to wait behind a slow message, or 0
+	lastAt      netsim.Time // time of the last Congestion fault, or 0
+	nextCheckAt netsim.Time // throttles the queue scans in restartsBounds
+	unblocksAt  netsim.Time // when the next blocked link clears, or 0
 }
 
 func (c *congestion) update(o *observation, fault Fault) {
@@ -30,9 +30,9 @@ func (c *congestion) update(o *observation, fault Fault) {
 	}
 }
 
-// restartsBounds reports whether a queue must restart the bounds, after a delivery on a link. This link
-// may have a long queue, or a blocked link may have become free. It examines a long queue at most
-// eight times in each Bound, because it must read all messages in flight.
+// restartsBounds is called after a delivery, and reports whether the bounds must restart because that link has a long
+// queue or a blocked link has cleared. Examining a queue means scanning all in-flight messages, so it does that at most
+// eight times per Bound.
 func (c *congestion) restartsBounds(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
 	if c.unblocksAt != 0 && net.Now() >= c.unblocksAt {
 		return true
@@ -72,8 +72,7 @@ func repeatedChunksTime(net Network, from, to netsim.NodeID) time.Duration {
 	return net.Network().Bandwidth.Time(bytes)
 }
 
-// addTo adds the bandwidth to an obstacle, which may be "", if a queue has restarted the
-// bounds recently.
+// addTo appends a note about the bandwidth to obstacle, which may be "", if congestion recently restarted the bounds.
 func (c *congestion) addTo(o *observation, obstacle string) string {
 	recent := c.lastAt != 0 && o.now.Sub(c.lastAt) < Bound
 	if !recent {

@@ -6,12 +6,12 @@ import (
 	"raftarium/raft"
 )
 
-// writeTimes has the duration of a write on each server.
+// writeTimes holds each server's write latency, indexed by ID-1.
 type writeTimes [raft.MaxServers]time.Duration
 
 func (w *writeTimes) of(id raft.ID) time.Duration { return w[id-1] }
 
-// slowest returns the longest write of some servers.
+// slowest returns the highest write latency among servers.
 func (w *writeTimes) slowest(servers Set) time.Duration {
 	var longest time.Duration
 	for id := range servers.all() {
@@ -20,15 +20,15 @@ func (w *writeTimes) slowest(servers Set) time.Duration {
 	return longest
 }
 
-// diskTracker follows the speed of the disks. A write in progress keeps its duration when its disk
-// becomes quick again, so the disk counts as slow until this write ends.
+// diskTracker tracks disk speeds. Speeding up a disk doesn't affect the write in progress, so the disk counts as slow
+// until that write ends.
 type diskTracker struct {
 	times writeTimes
-	// inSlowWrite are the servers whose write in progress began on a slower disk.
+	// inSlowWrite holds the servers whose current write began while their disk was slower.
 	inSlowWrite Set
 }
 
-// update records the time of a write on each disk. A write in progress keeps its older, longer time.
+// update refreshes each disk's write latency, unless a slower write is still in progress.
 func (d *diskTracker) update(c *Cluster) {
 	d.inSlowWrite = 0
 	for id := range firstServers(c.Servers).all() {
@@ -42,11 +42,11 @@ func (d *diskTracker) update(c *Cluster) {
 	}
 }
 
-// endWrite records the end of a write, and reports whether it began on a slower disk.
+// endWrite records the end of a write, and reports whether it began while the disk was slower.
 func (d *diskTracker) endWrite(id raft.ID) bool {
 	if !d.inSlowWrite.Has(id) {
 		return false
 	}
-	d.times[id-1] = 0 // the next update takes the present speed, even if another write has begun
+	d.times[id-1] = 0 // make the next update use the current speed, even if another write has begun
 	return true
 }

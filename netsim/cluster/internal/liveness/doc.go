@@ -1,51 +1,48 @@
-// Package liveness decides when a cluster must make progress, and how soon. A [Monitor] reads a
-// description of the cluster after each change, and gives the resulting bounds to the judge in
-// package check, which measures the waits.
+// Package liveness decides when a cluster must make progress, and how soon. After each change, a [Monitor] reads a
+// description of the [Cluster] and passes time limits (bounds) to check.Judge, which does the measuring. Start with
+// [Monitor.Update].
 //
-// Raft makes progress only if messages and writes are much quicker than the election timeout (the
-// timing requirement, §5.6). A bound that is too short accuses correct code, and one that is too
-// long hides a stall. So each bound depends only on the links, disks and clocks that the cluster
-// needs for this kind of progress.
+// Raft makes progress only if messages and writes are much faster than the election timeout (the timing requirement,
+// §5.6). Too short a bound accuses correct code, and too long a bound hides a stall, so each bound depends only on the
+// links, disks and clocks needed for that kind of progress.
 //
 // # When progress is required
 //
-// No messages may be lost at random, and the cluster must have one of these:
+// There must be no random message loss, and the cluster must have one of these:
 //
-//   - A stable majority (stablemajority.go): its servers are healthy and connected, no other voter
-//     can reach them, and they meet the timing requirement. It must elect a leader. Example: S1, S2
-//     and S3 after "partition s1 s2 s3 | s4 s5".
-//   - A stable leader (stableleader.go): it is linked to a majority. It needs no election, so it must
-//     commit even if the timing requirement does not hold. Example: the leader after "disk 700ms".
+//   - A stable majority (stablemajority.go): healthy, connected servers that meet the timing requirement, and that no
+//     other voter can reach. They must elect a leader. Example: S1, S2 and S3 after "partition s1 s2 s3 | s4 s5".
+//   - A stable leader (stableleader.go): one that is connected to a majority. No election is needed, so it must commit
+//     even if the timing requirement isn't met. Example: the leader after "disk 700ms".
 //
-// A former voter counts as a voter while it may campaign. It may do so until it knows that its
-// removal is committed, and so again after each restart.
+// A removed voter still counts as a voter while it might campaign, which is until it learns that its removal is
+// committed. It has to relearn that after each restart.
 //
-// Each fault restarts the bounds of a violation. Without a rule of the kind cost, such as fast-backup,
-// the leader may need a round trip for each entry of a log that it repairs. Each such step restarts
-// the bounds too. The bounds expect a client with the default timeout. The judge adds time for one that
-// pauses for longer, and then retries.
+// Every fault restarts the bounds that lead to violations. So does each log repair step if an optimisation such as
+// fast-backup is missing, because the leader may then need a round trip per entry. The bounds assume the default client
+// timeout, and the Judge extends them for a client that backs off for longer.
 //
 // # The bounds
 //
-// The bounds that decide a violation must be generous. Those for the verdict Yes must be tight, and a
-// delay between the two is not judged. The file of each bound derives it:
+// Bounds that decide a violation must be generous, while those for the verdict Yes must be tight. A delay between the
+// two is "not judged".
 //
-//	bound     limits the time                            if exceeded    file
+//	bound     limits the time                            if exceeded    derived in
 //	commit    until the next commit                      violation      duties.go
-//	follower  until a follower that lags takes a step    violation      duties.go
+//	follower  until a lagging follower takes a step      violation      duties.go
 //	client    that a client waits                        violation      promise.go
 //	final     of a stall that lasts to the end of a run  violation      monitor.go
 //	usual     that a client waits                        rules out Yes  usual.go
-//	election  in which a majority has no leader          rules out Yes  usual.go
+//	election  that a majority has no leader              rules out Yes  usual.go
 //
-// No fault restarts the bounds for Yes, and time without a healthy, connected majority pauses their count.
+// Faults don't restart the last two, but their clocks pause while there is no healthy, connected majority.
 //
-// The examples in these files have the default settings: five servers, messages of up to 10 ms, writes of
-// 0.2 ms, election timeouts of up to 300 ms, and a client that tries another server after 150 ms.
+// Examples use the default settings: five servers, latencies of up to 10 ms, 0.2 ms writes, election timeouts of up to
+// 300 ms, and a 150 ms client timeout.
 //
 // # Allowances for slow code
 //
-// The judge gives more time to code that is correct but slow, such as a client that pauses before it retries.
-// tests/internal/liveness/allowances_test.go lists every such case. Each has correct code that needs it, and
-// broken code that must still get the verdict No. A new allowance needs both.
+// The Judge gives extra time to code that is correct but slow, such as a client that backs off before retrying.
+// tests/internal/liveness/allowances_test.go lists every allowance, with correct code that needs it and broken code
+// that must still get the verdict No. A new allowance needs both.
 package liveness

@@ -8,36 +8,35 @@ import (
 	"raftarium/raft"
 )
 
-// latencies says how slow the links are at one instant. All its delays are for one message. latencyBetween returns
-// the worst case of a link, and weightedLatency discounts the rare part of that.
+// latencies captures the current one-way link latencies. latencyBetween gives the worst case, and weightedLatency
+// discounts it for rare delays.
 type latencies struct {
 	net     Network
 	network netsim.Network // the settings that all links share
 
-	// ordinaryLatency is that of a link without a latency of its own.
-	ordinaryLatency time.Duration
-	// uniformLatency is the latency of all links, or 0 if some are slower. It saves a search of the
-	// links for each client.
+	// defaultLatency is the latency of a link with no override.
+	defaultLatency time.Duration
+	// uniformLatency is the latency shared by all links, or 0 if some are slower. It avoids scanning the links for
+	// every client.
 	uniformLatency time.Duration
-	blockedLinks   []blockedLink // the links whose messages wait behind a slow one
+	blockedLinks   []blockedLink // links that are stuck behind a slow message
 }
 
-// measure sets all fields. present has the servers on the network.
+// measure initialises l. present is the set of servers on the network.
 func (l *latencies) measure(net Network, present Set) {
 	*l = latencies{net: net, network: net.Network()}
 	l.blockedLinks = l.findBlockedLinks(present)
-	l.ordinaryLatency = l.maxLatency(noLink)
-	if l.maxLatency(everyLink) == l.ordinaryLatency {
-		l.uniformLatency = l.ordinaryLatency
+	l.defaultLatency = l.maxLatency(noLink)
+	if l.maxLatency(everyLink) == l.defaultLatency {
+		l.uniformLatency = l.defaultLatency
 	}
 }
 
-// noLink and everyLink are arguments for maxLatency. With noLink, it returns the latency of an ordinary link.
+// noLink and everyLink are selectors for maxLatency. noLink yields the default latency.
 func noLink(_, _ netsim.NodeID) bool    { return false }
 func everyLink(_, _ netsim.NodeID) bool { return true }
 
-// maxLatency returns the longest latency of the selected links. It is never below the latency of
-// an ordinary link.
+// maxLatency returns the highest latency among the selected links, or the default latency if that is higher.
 func (l *latencies) maxLatency(selects func(from, to netsim.NodeID) bool) time.Duration {
 	longest := l.net.MaxLatencyOf(selects)
 	for _, b := range l.blockedLinks {
@@ -48,7 +47,7 @@ func (l *latencies) maxLatency(selects func(from, to netsim.NodeID) bool) time.D
 	return min(longest, forever)
 }
 
-// latencyBetween returns the longest latency between a node and some servers, in either direction.
+// latencyBetween returns the highest latency, in either direction, between n and any of the servers.
 func (l *latencies) latencyBetween(n netsim.NodeID, servers Set) time.Duration {
 	if l.uniformLatency > 0 {
 		return l.uniformLatency
@@ -65,9 +64,9 @@ func (l *latencies) weightedLatencyTo(n netsim.NodeID, server raft.ID) time.Dura
 	return l.weightedLatency(l.latencyBetween(n, SetOf(server)))
 }
 
-// weightedLatency returns a latency in which an explicit delay of reordered messages is weighted by its
-// probability. Otherwise "reorder 0.001% 10s..20s" would excuse a wait of minutes, although it hardly
-// ever delays a message. With "reorder 10% 1s..2s", a worst case of 10 ms + 2 s becomes 10 ms + 200 ms.
+// weightedLatency scales the explicit reordering delay in a worst-case latency by its probability. Otherwise "reorder
+// 0.001% 10s..20s" would excuse minutes of waiting, although it hardly ever delays a message. With "reorder 10%
+// 1s..2s", 10 ms + 2 s becomes 10 ms + 200 ms.
 func (l *latencies) weightedLatency(latency time.Duration) time.Duration {
 	if l.network.Reorder == 0 {
 		return latency
@@ -76,9 +75,8 @@ func (l *latencies) weightedLatency(latency time.Duration) time.Duration {
 	return latency - delay + delay/1000*reorderedPermille(l.network)
 }
 
-// findSlowPairs returns the links between running servers that are slower than the
-// network's default, l.ordinaryLatency. The other links cannot delay a majority, because no link of a client
-// counts as quicker than this default.
+// findSlowPairs returns the links between running servers that are slower than defaultLatency. The other links can't be
+// the bottleneck, because client links never count as faster than the default.
 func (l *latencies) findSlowPairs(running Set, links *Topology) (pairs []slowLink) {
 	if allLinksEqual := l.uniformLatency > 0; allLinksEqual {
 		return nil
@@ -86,7 +84,7 @@ func (l *latencies) findSlowPairs(running Set, links *Topology) (pairs []slowLin
 	for a := range running.all() {
 		higherIDs := links.Of(a).minus(firstServers(int(a))) // so that each pair occurs once
 		for b := range higherIDs.all() {
-			if latency := l.latencyBetween(nodeOf(a), SetOf(b)); latency > l.ordinaryLatency {
+			if latency := l.latencyBetween(nodeOf(a), SetOf(b)); latency > l.defaultLatency {
 				pairs = append(pairs, slowLink{a, b, l.weightedLatency(latency)})
 			}
 		}
@@ -94,17 +92,17 @@ func (l *latencies) findSlowPairs(running Set, links *Topology) (pairs []slowLin
 	return pairs
 }
 
-// slowLink is a link between servers that is slower than an ordinary one.
+// slowLink is a link between servers that is slower than the default.
 type slowLink struct {
 	from, to raft.ID
 	latency  time.Duration
 }
 
-// A link with a bandwidth keeps the order of its messages, as TCP does. So it stays slow after its
-// latency has fallen, until the last slow message has arrived.
+// Like TCP, a bandwidth-limited link delivers in order, so it suffers from head-of-line blocking: after its latency
+// drops, it stays slow until the last slow message has arrived.
 //
-// Example: a link has a latency of 5 s from 1 s to 1.1 s. A heartbeat of that time arrives at about
-// 6.1 s, and all later messages wait behind it. Until then, the link counts as having a latency of 5 s.
+// Example: a link has a 5 s latency between 1 s and 1.1 s. A heartbeat sent then arrives at about 6.1 s, holding up all
+// later messages. Until then, the link's latency still counts as 5 s.
 
 // blockedLink is a directed link whose messages wait behind a slow one.
 type blockedLink struct {
@@ -112,8 +110,7 @@ type blockedLink struct {
 	until netsim.Time
 }
 
-// findBlockedLinks returns the links with messages that take longer than the present latency and
-// queue can explain.
+// findBlockedLinks returns the links with messages that take longer than the current latency and queue can explain.
 func (l *latencies) findBlockedLinks(present Set) []blockedLink {
 	if l.network.Bandwidth == 0 {
 		return nil
@@ -137,11 +134,11 @@ func (l *latencies) findBlockedLinks(present Set) []blockedLink {
 	return blocked
 }
 
-// isHeldUp reports whether a message arrives later than the queue and the latency of its link allow.
+// isHeldUp reports whether a message is due later than its link's queue and latency can explain.
 func (l *latencies) isHeldUp(f *netsim.Flight) bool {
 	remaining := f.Due.Sub(l.net.Now()) - l.net.Backlog(f.From, f.To)
 	if remaining <= l.network.Latency.Max {
-		return false // most messages need no search for the latency of their link
+		return false // fast path that avoids looking up the link's latency
 	}
 	latency := l.net.MaxLatencyOf(func(from, to netsim.NodeID) bool { return from == f.From && to == f.To })
 	if l.network.Reorder > 0 && l.network.Detour == (netsim.Range{}) {

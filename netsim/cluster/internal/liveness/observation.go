@@ -10,13 +10,12 @@ import (
 	"raftarium/raft"
 )
 
-// observation is a cluster at one instant, with the derived facts that several bounds need. It answers two
-// questions: which servers can take part in progress, and how slow their links and disks are. Its methods in
-// obstacle.go put these facts into words.
+// observation is a cluster's current state, plus derived values that several bounds need: which servers can contribute
+// to progress, and how slow their links and disks are. Its methods in obstacle.go describe these to the user.
 //
-// Example: of five servers, S5 has crashed, and the disk of S4 is full. Then S1 to S4 are running, and S1 to
-// S3 are healthy. There is no isolated majority, because S4 is linked to the three but cannot store their
-// entries. So all four running servers are electors.
+// Example: S5 has crashed and S4's disk is full, so S1 to S4 are running, and S1 to S3 are healthy. There is no
+// isolated majority, because S4 is connected to the other three but can't store their entries. All four running servers
+// are therefore electors.
 type observation struct {
 	*Cluster
 	latencies
@@ -25,32 +24,32 @@ type observation struct {
 	disks writeTimes
 	work  clientWork
 
-	slowPairs []slowLink // see findSlowPairs; only the bounds of clients need them
+	slowPairs []slowLink // see findSlowPairs; needed only for client bounds
 
 	// Each of these three sets is a subset of the one before it.
 	running    Set // the servers that are up and not paused
-	healthy    Set // the running servers with room on their disks
-	responsive Set // the healthy servers, without those whose slow disks the Raft must work around
+	healthy    Set // the running servers whose disks aren't full
+	responsive Set // the healthy servers, minus those with slow disks that the Raft must work around
 
-	// isolatedMajority is a majority of healthy voters that are linked to each other, and cut off from
-	// all other running voters. It is empty if there is none. Without faults, it has all voters.
+	// isolatedMajority is a majority of healthy voters that are linked to each other, and cut off from all other
+	// running voters. It is empty if there is none. Without faults, it contains all the voters.
 	isolatedMajority Set
 	// electors are the servers that can take part in an election: the isolated majority, or else
 	// all running voters.
 	electors Set
-	// election is the timing of the electors. Only the disks of responsive ones count.
+	// election is the electors' timing, counting only the responsive servers' disks.
 	election timing
 }
 
-// observe derives the facts of a cluster whose writes take the given times. The order of its steps
-// matters, because each uses the fields that the earlier ones have set.
+// observe builds an observation, given each server's write latency. Order matters, because each step uses fields set by
+// earlier ones.
 func observe(c *Cluster, disks *writeTimes) *observation {
 	o := &observation{
 		Cluster: c,
 		now:     c.Net.Now(),
 		links:   Links(c.Net, c.Up),
 		disks:   *disks,
-		work:    clientWorkIn(c),
+		work:    newClientWork(c),
 		running: runningServers(c.Net, c.Up),
 	}
 
@@ -63,20 +62,18 @@ func observe(c *Cluster, disks *writeTimes) *observation {
 	o.isolatedMajority = o.findIsolatedMajority()
 	o.electors = cmp.Or(o.isolatedMajority, o.running.intersect(c.Voters))
 
-	// findResponsive needs the links and the clocks of the election. Its result then decides which
-	// disks count for the election.
+	// findResponsive needs the election's link and clock timing, and in turn decides which disks count towards it.
 	o.election = o.timingOf(o.electors)
 	o.responsive = o.findResponsive()
 	o.election.disk = o.disks.slowest(o.electors.intersect(o.responsive))
 	return o
 }
 
-// findResponsive returns the healthy servers whose disks are quick enough for an election, if the
-// Raft must work around the others. It must if it has the rules for that, and if the quick servers
-// contain a connected majority. Otherwise all healthy servers count.
+// findResponsive returns the healthy servers whose disks are fast enough for an election, provided that they include a
+// connected majority and the Raft has the rules to work around the rest. Otherwise it returns all healthy servers.
 //
-// Example: after "disk s3 1s", such a Raft must elect a leader among the other four servers. So the
-// disk of S3 does not count for the timing of the election.
+// Example: after "disk s3 1s", such a Raft must elect a leader among the other four, so S3's disk doesn't affect the
+// election timing.
 func (o *observation) findResponsive() Set {
 	if !o.ResistsDisruption || !o.HandlesSlowDisks {
 		return o.healthy
@@ -92,9 +89,8 @@ func (o *observation) findResponsive() Set {
 	return quick
 }
 
-// findIsolatedMajority returns a majority of voters that no other server can disrupt, or the empty
-// set. Its servers are healthy, linked to each other, and cut off from all other running voters.
-// In a cluster without faults, these are all voters.
+// findIsolatedMajority returns a majority that no other server can disrupt, or the empty set. See
+// observation.isolatedMajority.
 func (o *observation) findIsolatedMajority() Set {
 	for id := range o.Voters.all() {
 		group := o.links.Of(id).intersect(o.Voters)
@@ -105,8 +101,8 @@ func (o *observation) findIsolatedMajority() Set {
 	return 0
 }
 
-// isIsolated reports whether the servers of a group have all links to each other, and none to or
-// from another running voter. One direction is enough for a disruption: it can carry a higher term.
+// isIsolated reports whether group is fully connected internally, and cut off in both directions from every other
+// running voter. Even a one-way link can cause disruption by carrying a higher term.
 func (o *observation) isIsolated(group Set) bool {
 	outsiders := o.Voters.intersect(o.running).minus(group)
 	for id := range group.all() {
@@ -123,21 +119,21 @@ func (o *observation) isIsolated(group Set) bool {
 	return true
 }
 
-// majorityAmong returns a connected majority among some servers, or the empty set.
+// majorityAmong returns a connected majority among servers, or the empty set.
 func (o *observation) majorityAmong(servers Set) Set { return o.connectedMajority(&o.links, servers) }
 
-// votersAmong returns a majority without its nonvoters, such as learners, which add nothing to it. If
-// no server would remain, it returns the set unchanged, because an empty set means "no majority".
+// votersAmong removes non-voters, such as learners, from a majority. If none would remain, it returns the set
+// unchanged, because an empty set means "no majority".
 func (o *observation) votersAmong(majority Set) Set {
 	return cmp.Or(majority.minus(o.Nonvoters), majority)
 }
 
-// isReliable reports whether all messages on intact links arrive. For a recording, that is unknown.
+// isReliable reports whether all messages on intact links arrive. It's false for a recording, where that is unknown.
 func (o *observation) isReliable() bool {
 	return o.network.Loss == 0 && !o.Overflowed && !o.Recorded
 }
 
-// timingOf returns the timing of the links between some servers, and of their disks and clocks.
+// timingOf returns the worst-case timing of the given servers' disks and clocks, and the links between them.
 func (o *observation) timingOf(servers Set) timing {
 	t := timing{Timing: o.Config.Timing, network: o.network, disk: o.disks.slowest(servers)}
 	t.latency = o.maxLatency(func(from, to netsim.NodeID) bool {
@@ -149,9 +145,9 @@ func (o *observation) timingOf(servers Set) timing {
 	return t
 }
 
-// replicationTiming returns the timing with which a leader makes a server store an entry. Only the
-// leader's clock counts, because replication uses no timer of the follower. A follower that is not healthy
-// stores nothing, so its write takes forever.
+// replicationTiming returns the timing for replicating an entry from leader to follower. Only the leader's clock
+// matters, because replication doesn't use the follower's timers. An unhealthy follower can't store anything, so its
+// write takes forever.
 func (o *observation) replicationTiming(leader, follower raft.ID) timing {
 	t := timing{
 		Timing:  o.Config.Timing,
@@ -165,14 +161,14 @@ func (o *observation) replicationTiming(leader, follower raft.ID) timing {
 	return t.withClock(o.Net.Clock(nodeOf(leader)))
 }
 
-// fastestMajority returns the timing of the first majority that stores an entry of a leader. If the writes of three
-// servers take 1 ms, 50 ms and 1 s, and the first one leads, the result has a disk of 50 ms.
+// fastestMajority returns the timing of the first majority to store a leader's entry. If three servers' writes take 1
+// ms, 50 ms and 1 s, and the first is the leader, the resulting disk time is 50 ms.
 func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 	type replica struct {
 		id     raft.ID
 		timing timing
 	}
-	replicas := make([]replica, 0, 8) // most clusters then need no allocation
+	replicas := make([]replica, 0, 8) // avoids a heap allocation for most clusters
 	for id := range group.intersect(o.Voters).all() {
 		replicas = append(replicas, replica{id, o.replicationTiming(leader, id)})
 	}
@@ -182,14 +178,14 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 
 	t := o.replicationTiming(leader, leader)
 	if o.HandlesSlowDisks {
-		t.disk = 0 // only such a Raft must commit without the leader's own write
+		t.disk = 0 // only such a Raft is expected to commit without waiting for the leader's own write
 	}
 	var stored Set
 	for _, r := range replicas {
 		t = t.withLatency(r.timing.latency).withDisk(r.timing.disk)
 		stored = stored.With(r.id)
-		// isMajority also obeys the uncommitted configurations of the given servers. So a majority can cease
-		// to be one with the leader, whose log may have a newer configuration that needs more servers.
+		// isMajority also considers the uncommitted configurations that the given servers store. Adding the leader can
+		// therefore break a majority, if its log has a newer configuration that needs more servers.
 		if o.isMajority(stored) && o.isMajority(stored.With(leader)) {
 			break
 		}
@@ -197,9 +193,9 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 	return t
 }
 
-// quickestMajorityDelay returns the shortest time that no message and no write of some connected
-// majority exceeds. The links to the client count too. If the disks of three servers take 20 ms, 50 ms and 1 s,
-// and all links are quicker, it is 50 ms. It is forever if the client reaches no healthy, connected majority.
+// quickestMajorityDelay returns the smallest delay such that some connected majority has no slower message or write,
+// counting its links to the client. If three servers' disks take 20 ms, 50 ms and 1 s, and all links are faster, the
+// result is 50 ms. It's forever if the client can't reach a healthy, connected majority.
 func (o *observation) quickestMajorityDelay(c linkedClient) time.Duration {
 	candidates := c.reached.intersect(o.healthy)
 	if o.majorityAmong(candidates).isEmpty() {
@@ -229,7 +225,7 @@ func (o *observation) quickestMajorityDelay(c linkedClient) time.Duration {
 		quickServers := candidates.where(func(id raft.ID) bool { return serverDelays[id-1] <= limit })
 		return !o.connectedMajority(&quickLinks, quickServers).isEmpty()
 	}
-	// The last limit admits all candidates, so it needs no trial.
+	// The last limit admits every candidate, so there is no need to test it.
 	return limits[sort.Search(len(limits)-1, func(i int) bool { return hasMajorityWithin(limits[i]) })]
 }
 
@@ -248,9 +244,9 @@ func (o *observation) majorityWithQuickestDisks() Set {
 // nearLatency is the latency up to which a client counts as near in any network.
 const nearLatency = 100 * time.Millisecond
 
-// isNear reports whether the operations of a client count for the commit bound. The client must
-// reach all servers of the isolated majority, over links that are not much slower than theirs.
-// Otherwise one distant client would extend the commit bound of the whole cluster.
+// isNear reports whether a client's operations are subject to the commit bound. It must reach every server in the
+// isolated majority, over links not much slower than theirs. Without this test, one distant client would stretch the
+// whole cluster's commit bound.
 func (o *observation) isNear(c *Client) bool {
 	majority := o.isolatedMajority
 	if majority.isEmpty() || c.Stopped {
@@ -275,11 +271,11 @@ func (o *observation) nearClientLatency() time.Duration {
 	return longest
 }
 
-// lastStaleHeartbeat returns the time until which delayed messages of a leader can prevent an
-// election, or 0 if a majority awaits no such message.
+// lastStaleHeartbeat returns when a leader's delayed messages will stop suppressing elections, or 0 if a majority is
+// unaffected.
 //
-// Example: S1 sends heartbeats with a latency of 5 s and crashes, and the latency returns to 10 ms.
-// The heartbeats keep arriving for 5 s, and each of them resets an election timer.
+// Example: S1 sends heartbeats with a 5 s latency and crashes, and the latency returns to 10 ms. The heartbeats keep
+// arriving for 5 s, each resetting an election timer.
 func (o *observation) lastStaleHeartbeat() netsim.Time {
 	var last netsim.Time
 	unaffected := o.electors
@@ -308,7 +304,7 @@ func isFromLeader(payload any, term raft.Term) bool {
 	return false
 }
 
-// environment returns the present circumstances. With an obstacle in the settings, no client must be served.
+// environment returns the current environment. If obstacle isn't empty, clients needn't be served.
 func (o *observation) environment(obstacle string) environment {
 	env := environment{
 		links:      o.links,
@@ -323,7 +319,7 @@ func (o *observation) environment(obstacle string) environment {
 	return env
 }
 
-// clientBounds returns the bounds of a client whose links have the given latency: see clientWork.bounds.
+// clientBounds returns the bounds for a client with the given link latency; see clientWork.bounds.
 func (o *observation) clientBounds(latency time.Duration) (bound, steady time.Duration) {
 	slowServers := o.electors.intersect(o.healthy).minus(o.responsive)
 	return o.work.bounds(o.election.withLatency(latency), slowServers, &o.disks)

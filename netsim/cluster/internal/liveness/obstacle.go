@@ -9,15 +9,15 @@ import (
 	"raftarium/raft"
 )
 
-// An obstacle is a fault or a setting that can keep a correct cluster from serving its clients. The
-// verdict "not judged" prints it. Each function that names one returns "" if there is none.
+// An obstacle is a description of a blocker: a fault or setting that can keep a correct cluster from serving its
+// clients. It's printed with the verdict "not judged". An empty string means that there is none.
 
 // majorityObstacle describes the lack of a healthy, connected majority.
 func (o *observation) majorityObstacle() string {
 	if !o.majorityAmong(o.healthy).isEmpty() {
 		return ""
 	}
-	if o.hasMajorityOfPresentVoters() {
+	if o.hasSimpleMajority() {
 		return "the healthy and connected servers may not suffice to finish a change of membership"
 	}
 	text := "no majority is healthy and connected"
@@ -28,22 +28,22 @@ func (o *observation) majorityObstacle() string {
 	return text
 }
 
-// hasMajorityOfPresentVoters reports whether more than half of the voters are healthy and connected. During a
-// change of membership, that need not be a majority.
-func (o *observation) hasMajorityOfPresentVoters() bool {
+// hasSimpleMajority reports whether more than half of the voters are healthy and connected. During a membership change,
+// that may not be a quorum.
+func (o *observation) hasSimpleMajority() bool {
 	voters := o.Voters.minus(o.Nonvoters)
 	simpleMajority := *o.Cluster
 	simpleMajority.Majority = func(set uint32) bool { return Set(set).intersect(voters).size() >= raft.Quorum(voters.size()) }
 	return !simpleMajority.connectedMajority(&o.links, o.healthy).isEmpty()
 }
 
-// settingsObstacle names the property of the network or the setting that keeps a majority from
-// electing a lasting leader soon, or from serving every client.
+// settingsObstacle describes a network condition or setting that keeps a majority from promptly electing a lasting
+// leader, or from serving every client.
 func (o *observation) settingsObstacle() string {
 	return cmp.Or(o.networkObstacle(), o.starvationObstacle())
 }
 
-// networkObstacle names lost messages, and timeouts that do not fit.
+// networkObstacle describes message loss and unsuitable timeouts.
 func (o *observation) networkObstacle() string {
 	timeouts := o.timingObstacle()
 	if o.network.Loss == 0 {
@@ -52,14 +52,14 @@ func (o *observation) networkObstacle() string {
 	return joinObstacles(o.network.Loss.String()+" of messages are lost", timeouts)
 }
 
-// timingObstacle describes timeouts that do not fit the links, disks and clocks. The timing requirement (§5.6)
-// has two parts:
+// timingObstacle describes timeouts that don't suit the links, disks and clocks. The timing requirement (§5.6) has two
+// parts:
 //
-//   - Elections fit if the votes arrive before the shortest election timeout, and sooner than the timeouts
-//     differ. Votes often split at this limit, so the texts here demand a margin.
-//   - Heartbeats fit if each arrives before the shortest election timeout.
+//   - Elections fit if votes arrive within both the shortest election timeout and the spread of the timeouts. Split
+//     votes are common near that limit, so this function requires a margin.
+//   - Heartbeats fit if each arrives within the shortest election timeout.
 func (o *observation) timingObstacle() string {
-	t := o.election // of the servers that can take part in an election
+	t := o.election
 	tooTight := !t.electionsFitWithMargin(o.Servers)
 	switch {
 	case tooTight && t.withAllClocksSlow().electionsFitWithMargin(o.Servers):
@@ -72,9 +72,8 @@ func (o *observation) timingObstacle() string {
 	return ""
 }
 
-// electionObstacle describes timeouts that are too tight for an election. If that holds even for the
-// majority with the quickest disks, it gives this majority's figures, because an election needs no
-// slower disk.
+// electionObstacle describes timeouts that are too tight for an election. If they're too tight even for the majority
+// with the fastest disks, it quotes that majority's figures, since an election doesn't need the slower disks.
 func (o *observation) electionObstacle() string {
 	t := o.election
 	text := fmt.Sprintf("election timeouts of %v..%v are too tight", t.ElectionMin, t.ElectionMax)
@@ -86,7 +85,7 @@ func (o *observation) electionObstacle() string {
 	return fmt.Sprintf("%s while %v (§5.6)", text, t)
 }
 
-// joinObstacles joins two obstacles, of which either may be the reason for a wait. Each may be "".
+// joinObstacles joins two possible causes of a wait. Either may be "".
 func joinObstacles(first, second string) string {
 	if first == "" || second == "" {
 		return first + second
@@ -94,8 +93,8 @@ func joinObstacles(first, second string) string {
 	return first + ", and " + second
 }
 
-// slowLinkObstacle names a client's link to the leader, if the client's requests time out on it but
-// not on its links to a majority. The usual bound does not allow for such a link.
+// slowLinkObstacle describes a client's link to the leader, if the client's requests time out on it but not on its
+// links to a majority. The usual bound does not allow for such a link.
 func (o *observation) slowLinkObstacle(c *Client) string {
 	if o.Leader == raft.None || o.uniformLatency > 0 {
 		return ""

@@ -7,50 +7,48 @@ import (
 	"raftarium/netsim"
 )
 
-// This file decides which clients must be served, and how soon. A wait beyond this client bound is a violation.
-// The reply "expired" does not end a wait. A client has the bound only while all of these conditions hold:
+// This file decides which clients must be served, and how soon. Waiting longer than this client bound is a violation,
+// and an "expired" reply doesn't end the wait. The bound applies only while all of these hold:
 //
-//   - It reaches the present leader, or else a healthy majority and every other server that could
-//     become leader. Servers do not forward requests.
-//   - If it must wait for an election, no other server can disturb the majority. Either they are cut
-//     off, or pre-vote, leader-stickiness and check-quorum are on.
-//   - Other clients cannot starve it. The setting "sessions" is unset or at least the number of
-//     clients, and the setting "uncommitted" is unset.
+//   - The client can reach the current leader, or else a healthy majority plus every other server that could become
+//     leader. Servers don't forward requests.
+//   - If it has to wait for an election, no other server can disrupt the majority: either they're cut off, or pre-vote,
+//     leader-stickiness and check-quorum are on.
+//   - Other clients can't starve it: "sessions" is unset or at least the number of clients, and "uncommitted" is unset.
 //
-// A healthy server runs and has room on its disk. It is responsive unless its disk is so slow that the Raft must
-// work around it. An obstacle is a text that says why there is no bound, or "".
+// See observation for the meaning of healthy and responsive.
 
 // promise says that a majority must serve a client within a bound.
 type promise struct {
-	majority    Set           // healthy, connected and reached by the client, or empty
+	majority    Set           // a healthy, connected majority that the client can reach, or empty
 	bound       time.Duration // 0 if nothing is required
-	steadyBound time.Duration // applies in addition while the cluster keeps committing, or 0
-	from        netsim.Time   // the bounds start no earlier
+	steadyBound time.Duration // an additional bound while the cluster keeps committing, or 0
+	from        netsim.Time   // earliest time at which the bounds start
 	obstacle    string        // why the bound is 0 or long
 }
 
-// promises has the facts from which the promise to each client follows.
-type promises struct {
+// promiseInputs holds the state from which each client's promise is derived.
+type promiseInputs struct {
 	leader          *stableLeader
 	change          *lastChange
 	possibleLeaders Set    // the voters that are linked to a majority
-	obstacle        string // a setting that excuses the waits of all clients, or ""
+	obstacle        string // a setting that excuses every client's wait, or ""
 }
 
-// promiseTo returns the promise that allows for elections, unless that of the present leader is much shorter. Each new
-// leader restarts the latter, so it would miss a cluster that keeps changing leaders.
+// promiseTo returns the promise that allows for elections, unless relying on the current leader gives a much shorter
+// one. The latter restarts with each new leader, so it would miss a cluster that keeps changing leaders.
 //
-// Example: both start together, and the leader's bound is 4.5 s. With elections, the bound is usually 5.5 s, and
-// applies. Beside a hanging disk it is 9.4 s, which is over twice as long, so the leader's bound applies.
-func (ps *promises) promiseTo(o *observation, c linkedClient) promise {
-	general := ps.promiseWithElections(o, c)
-	needsFullDisk := ps.leader.timing.disk == forever
-	leaderMustServe := ps.leader.isAmong(c.reached) && !needsFullDisk && o.isReliable() && o.starvationObstacle() == ""
+// Example: both start together, and the leader's bound is 4.5 s. The bound with elections is normally 5.5 s, so it's
+// used. With a hanging disk it's 9.4 s, more than twice the leader's, so the leader's bound is used instead.
+func (in *promiseInputs) promiseTo(o *observation, c linkedClient) promise {
+	general := in.promiseWithElections(o, c)
+	needsFullDisk := in.leader.timing.disk == forever
+	leaderMustServe := in.leader.isAmong(c.reached) && !needsFullDisk && o.isReliable() && o.starvationObstacle() == ""
 	if !leaderMustServe {
 		return general
 	}
 
-	ofLeader := ps.promiseOfLeader(o, c, general)
+	ofLeader := in.promiseWithLeader(o, c, general)
 	isSoonEnough := general.bound > 0 && general.from.Add(general.bound) < ofLeader.from.Add(2*ofLeader.bound)
 	if isSoonEnough {
 		return general
@@ -60,9 +58,9 @@ func (ps *promises) promiseTo(o *observation, c linkedClient) promise {
 
 // promiseWithElections returns the promise to a client that may have to wait for an election. It starts when the
 // messages from before the last fault have arrived.
-func (ps *promises) promiseWithElections(o *observation, c linkedClient) promise {
-	p := promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: ps.change.settledAt}
-	unreachedLeaders := ps.possibleLeaders.minus(c.reached)
+func (in *promiseInputs) promiseWithElections(o *observation, c linkedClient) promise {
+	p := promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: in.change.settledAt}
+	unreachedLeaders := in.possibleLeaders.minus(c.reached)
 	switch {
 	case p.majority.isEmpty():
 		p.majority = o.majorityAmong(c.reached.intersect(o.healthy))
@@ -71,27 +69,27 @@ func (ps *promises) promiseWithElections(o *observation, c linkedClient) promise
 		p.obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
 		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
-	case ps.obstacle != "":
-		p.obstacle = ps.obstacle
+	case in.obstacle != "":
+		p.obstacle = in.obstacle
 	case o.isReliable():
-		p.from = max(p.from, ps.change.staleHeartbeatsUntil)
-		p.bound, p.steadyBound = o.clientBounds(o.latencyBetween(c.Node, ps.possibleLeaders))
+		p.from = max(p.from, in.change.staleHeartbeatsUntil)
+		p.bound, p.steadyBound = o.clientBounds(o.latencyBetween(c.Node, in.possibleLeaders))
 	}
 	return p
 }
 
-// promiseOfLeader turns the promise with elections into one that counts on the present leader.
-func (ps *promises) promiseOfLeader(o *observation, c linkedClient, p promise) promise {
-	leader := ps.leader
+// promiseWithLeader adapts p, a promise that allows for elections, to rely on the current leader instead.
+func (in *promiseInputs) promiseWithLeader(o *observation, c linkedClient, p promise) promise {
+	leader := in.leader
 	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
 	p.majority = cmp.Or(p.majority, leader.group.intersect(o.healthy))
-	p.from = max(leader.since, ps.change.settledAt)
+	p.from = max(leader.since, in.change.settledAt)
 	p.bound = roundUp(t.timeoutAllowance() + o.work.serviceTime(t))
 
-	// If the leader was elected after the last change, the obstacle of that election still explains a long wait.
-	if t.meetsRequirement() { // links and disks are quick
+	// If the leader was elected after the last change, whatever delayed that election still explains a long wait.
+	if t.meetsRequirement() { // links and disks are fast enough
 		p.obstacle = ""
-	} else if leader.since <= ps.change.at {
+	} else if leader.since <= in.change.at {
 		p.obstacle = leader.timing.leaderObstacle()
 	}
 	return p

@@ -9,11 +9,10 @@ import (
 	"raftarium/raft"
 )
 
-// Set is a set of servers. Bit 0 stands for S1, as in the sets of package check.
+// Set is a bitmask of servers, with bit 0 for S1, as in package check.
 type Set uint32
 
-// SetOf returns the set of some servers. It ignores IDs that do not fit, because a foreign machine
-// may name any ID.
+// SetOf returns the set of the given servers. It ignores out-of-range IDs, which a buggy machine may produce.
 func SetOf(ids ...raft.ID) Set {
 	var s Set
 	for _, id := range ids {
@@ -22,10 +21,10 @@ func SetOf(ids ...raft.ID) Set {
 	return s
 }
 
-// firstServers returns the set of the servers with the IDs 1 to n.
+// firstServers returns the set of servers 1 to n.
 func firstServers(n int) Set { return 1<<n - 1 }
 
-// With returns the set with a further server.
+// With returns s with id added.
 func (s Set) With(id raft.ID) Set { return s | 1<<(id-1) }
 
 func (s Set) without(id raft.ID) Set { return s.minus(SetOf(id)) }
@@ -34,10 +33,10 @@ func (s Set) intersect(other Set) Set { return s & other }
 
 func (s Set) minus(other Set) Set { return s &^ other }
 
-// Has reports whether the set contains a server.
+// Has reports whether s contains id.
 func (s Set) Has(id raft.ID) bool { return s>>(id-1)&1 != 0 }
 
-// hasNode reports whether a node of the network is a server of the set. The node may be a client.
+// hasNode is like Has, but takes a network node, which may be a client.
 func (s Set) hasNode(n netsim.NodeID) bool { return n <= raft.MaxServers && s.Has(raft.ID(n)) }
 
 func (s Set) subsetOf(other Set) bool { return s.minus(other).isEmpty() }
@@ -51,7 +50,7 @@ func (s Set) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s)) + 
 
 func (s Set) withoutFirst() Set { return s & (s - 1) }
 
-// all yields the servers in the order of their IDs.
+// all yields the servers in ID order.
 func (s Set) all() iter.Seq[raft.ID] {
 	return func(yield func(raft.ID) bool) {
 		for rest := s; !rest.isEmpty(); rest = rest.withoutFirst() {
@@ -62,7 +61,7 @@ func (s Set) all() iter.Seq[raft.ID] {
 	}
 }
 
-// where returns the servers of the set that meet a condition.
+// where returns the servers in s that satisfy the predicate.
 func (s Set) where(meets func(raft.ID) bool) Set {
 	var result Set
 	for id := range s.all() {
@@ -73,8 +72,8 @@ func (s Set) where(meets func(raft.ID) bool) Set {
 	return result
 }
 
-// String lists the servers for a sentence: "S1, S2 and S3".
+// String formats the set as, for example, "S1, S2 and S3".
 func (s Set) String() string { return words.Set(uint32(s)) }
 
-// nodeOf returns the node of a server in the network.
+// nodeOf returns a server's network node ID.
 func nodeOf(id raft.ID) netsim.NodeID { return netsim.NodeID(id) }

@@ -6,18 +6,18 @@ import (
 	"raftarium/netsim"
 )
 
-// stableMajority follows the period in which the cluster has an isolated majority and loses no
-// messages. These are the conditions under which even the Raft of Figure 2 elects a leader, if the
-// timing requirement holds. A majority is isolated if no other running voter can reach it.
+// stableMajority tracks the period during which the cluster has an isolated majority (one that no other running voter
+// can reach) and loses no messages. Under these conditions, even Figure 2's basic algorithm elects a leader, provided
+// that the timing requirement holds.
 type stableMajority struct {
-	exists bool   // otherwise all fields are zero
+	exists bool   // if false, all other fields are zero
 	timing timing // its timeouts, and its slowest link and disk
 
-	// mustElect means that the timing allows an election within Bound, counted from mustElectFrom.
-	// Otherwise mustElectFrom and splitVoteTime mean nothing.
+	// mustElect means that the timing allows an election within Bound of mustElectFrom. If it's false, mustElectFrom
+	// and splitVoteTime are meaningless.
 	mustElect     bool
 	mustElectFrom netsim.Time
-	// splitVoteTime is the time that elections may need beyond Bound, because votes split often.
+	// splitVoteTime is the extra time, beyond Bound, allowed for frequent split votes.
 	splitVoteTime time.Duration
 
 	// unchangedSince is the earliest start of a stall that lasts to the end of the run. Such a stall is reported
@@ -25,8 +25,8 @@ type stableMajority struct {
 	unchangedSince netsim.Time
 }
 
-// update follows the isolated majority. fault is the worst one since the last call. Until staleHeartbeatsUntil, which
-// may be 0, the delayed heartbeats of an old leader can prevent an election. An example:
+// update tracks the isolated majority. fault is the worst fault since the last call. An old leader's delayed heartbeats
+// can suppress elections until staleHeartbeatsUntil, which may be 0. For example:
 //
 //	                                           mustElect  mustElectFrom  unchangedSince
 //	at 1s  a majority forms                    true       1s             1s
@@ -34,7 +34,7 @@ type stableMajority struct {
 //	at 3s  a fault, stale heartbeats until 4s  true       4s             4s
 //	at 5s  a fault makes the links too slow    false      -              4s
 //	at 6s  a fault, stale heartbeats until 7s  false      -              7s
-//	at 8s  the links are quick again           true       8s             8s
+//	at 8s  the links are fast again            true       8s             8s
 //	at 9s  no fault, but a slow voter joins    false      -              9s
 func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUntil netsim.Time) {
 	if o.isolatedMajority.isEmpty() || !o.isReliable() {
@@ -47,7 +47,7 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 	boundIsRunning := m.mustElect && fault == noFault
 	switch {
 	case boundIsRunning && canElect:
-		// The bound goes on (2s).
+		// The bound keeps running (2s in the example).
 	case boundIsRunning:
 		// The bound ends without a fault (9s).
 		m.unchangedSince = max(m.unchangedSince, o.now)
@@ -56,7 +56,8 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
 		m.unchangedSince = max(m.unchangedSince, m.mustElectFrom)
 	default:
-		// The timing allows no election (5s, 6s). A fault is no excuse, because this timing stalls the cluster anyway.
+		// The timing rules out an election (5s, 6s). A fault doesn't restart the clock, because the cluster would stall
+		// anyway.
 		m.unchangedSince = max(m.unchangedSince, staleHeartbeatsUntil)
 	}
 

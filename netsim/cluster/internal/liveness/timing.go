@@ -8,40 +8,40 @@ import (
 	"raftarium/raft"
 )
 
-// forever is the longest duration of a message or a write. The limit prevents overflows.
+// forever caps message and write durations, to prevent overflow.
 const forever = 10_000 * time.Hour
 
-// timing contains both sides of the timing requirement (§5.6) for some servers: their timeouts, and
-// the speeds of their links, disks and clocks.
+// timing holds both sides of the timing requirement (§5.6) for a set of servers: their timeouts, and the speeds of
+// their links, disks and clocks.
 type timing struct {
 	raft.Timing
 	network                    netsim.Network
-	latency                    time.Duration // of the slowest link
-	disk                       time.Duration // of a write on the slowest disk
+	latency                    time.Duration // the slowest link's latency
+	disk                       time.Duration // the slowest disk's write latency
 	slowestClock, fastestClock netsim.Drift
 }
 
-// withLatency returns the timing with a latency of at least the given one.
+// withLatency returns t with its latency raised to at least the given value.
 func (t timing) withLatency(latency time.Duration) timing {
 	t.latency = max(t.latency, latency)
 	return t
 }
 
-// withDisk returns the timing with writes that take at least the given time.
+// withDisk returns t with its write latency raised to at least the given value.
 func (t timing) withDisk(write time.Duration) timing {
 	t.disk = max(t.disk, write)
 	return t
 }
 
-// withClock returns the timing whose range of clock speeds includes the given one.
+// withClock returns t with its drift range widened to include drift.
 func (t timing) withClock(drift netsim.Drift) timing {
 	t.slowestClock = min(t.slowestClock, drift)
 	t.fastestClock = max(t.fastestClock, drift)
 	return t
 }
 
-// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
-// has the range of its clocks' errors, which always includes 0: -50%..0 becomes -50%..-50%, and -50%..+10% stays.
+// withAllClocksSlow returns t as if every clock were as slow as the slowest, unless some clock is fast. The drift range
+// otherwise always includes 0: -50%..0 becomes -50%..-50%, while -50%..+10% is unchanged.
 func (t timing) withAllClocksSlow() timing {
 	if noneIsFast := t.fastestClock == 0; noneIsFast {
 		t.fastestClock = t.slowestClock
@@ -72,28 +72,28 @@ func (t timing) hasLongTimeouts() bool { return 4*t.longestTimeout() > Bound }
 // majority still replies in time if few messages are delayed.
 func (t timing) oneWay() time.Duration {
 	if t.network.Detour != (netsim.Range{}) {
-		return t.latency // it includes an explicit delay
+		return t.latency // already includes the explicit reordering delay
 	}
 	permille := reorderedPermille(t.network)
 	weighted := min(t.latency, time.Hour) * permille / 1000
 	return t.latency + weighted + 4*weighted*permille/1000
 }
 
-// reorderedPermille returns the number of reordered messages in 1,000, as a factor for durations.
+// reorderedPermille returns the reordering probability in thousandths, typed so that it can multiply durations.
 func reorderedPermille(n netsim.Network) time.Duration {
 	return time.Duration(n.Reorder / (netsim.Always / 1000))
 }
 
-// roundTrip returns the time of a request and its reply, with a durable write on each side. A
-// candidate needs this time to collect votes.
+// roundTrip returns the time for a request and its reply, with a durable write on each side. This is how long a
+// candidate needs to collect votes.
 func (t timing) roundTrip() time.Duration { return 2 * (t.oneWay() + t.disk) }
 
 // commitTime returns the time for the messages and writes of one commit, with a margin. A write may
 // wait for an earlier one, and a follower's write for the leader's.
 func (t timing) commitTime() time.Duration { return 16*t.oneWay() + 5*t.disk }
 
-// timeoutAllowance returns the part of a bound that timers can use up under one leader. It gives
-// up a transfer after an election timeout, and may repeat a message only with its heartbeats.
+// timeoutAllowance returns the part of a bound reserved for a single leader's timers. A leader takes an election
+// timeout to abort a transfer, and might retransmit only on heartbeats.
 func (t timing) timeoutAllowance() time.Duration {
 	heartbeat := min(t.onSlowestClock(t.Heartbeat), forever)
 	return max(Bound, 4*t.longestTimeout(), 4*heartbeat)
@@ -122,11 +122,11 @@ func (t timing) heartbeatsFit() bool {
 	return t.onSlowestClock(t.Heartbeat)+t.oneWay() <= t.shortestTimeout()
 }
 
-// electionTime returns the time within which a correct Raft elects a leader, except in one of
-// 10,000 cases. Of all voters, the given number can vote. The timing requirement must hold.
+// electionTime returns how long a correct Raft needs to elect a leader in 99.99% of cases, when available of the voters
+// can vote. The timing requirement must hold.
 //
-// Each split vote costs a timeout. Example: with the default settings, 9.3 % of the elections split.
-// Four split votes in a row are rare enough, so the result is 1.2 s.
+// Each split vote costs a timeout. With the default settings, 9.3% of elections split, and four splits in a row are
+// rare enough, so the result is 1.2 s.
 func (t timing) electionTime(available, voters int) time.Duration {
 	const (
 		cases     = 10_000_000
@@ -140,16 +140,16 @@ func (t timing) electionTime(available, voters int) time.Duration {
 	return total
 }
 
-// splitVotePermille estimates how many of 1,000 elections end with a split vote.
+// splitVotePermille estimates the probability of a split vote, in thousandths.
 //
-// Votes split if two timers expire within one round trip. With voters to spare, the measured
-// probability is up to 0.7 times the ratio of the round trip to the spread of the timeouts.
+// Votes split if two timers expire within one round trip. With voters to spare, the measured probability is at most 0.7
+// times the ratio of the round trip to the timeout spread.
 //
-// A bare majority needs every vote, so one rival is enough: no other timer may expire while the
-// first candidate's request is on its way. With 13 of 25 servers and the default settings, that
-// fails in about 60 % of the elections. Each spare voter makes up for one rival.
+// A bare majority needs every vote, so a single rival spoils the election: no other timer may expire while the first
+// candidate's request is in flight. With 13 of 25 servers and the default settings, about 60% of elections fail this
+// way. Each spare voter offsets one rival.
 func (t timing) splitVotePermille(available, voters int) int64 {
-	// 700 and 1000 give permille, and the added nanosecond prevents a division by zero.
+	// The factors 700 and 1000 scale to thousandths, and the extra nanosecond prevents division by zero.
 	withSpareVoters := int64(t.roundTrip() / (t.timeoutSpread()/700 + 1))
 
 	quorum := raft.Quorum(voters)
@@ -162,7 +162,8 @@ func (t timing) splitVotePermille(available, voters int) int64 {
 	return min(max(withSpareVoters, 1000-unopposedPermille), 999)
 }
 
-// linksSustainLeader reports whether heartbeats and their replies always arrive in time, if they wait for no disk.
+// linksSustainLeader reports whether heartbeats and their replies always arrive in time, assuming that they don't wait
+// for the disk.
 func (t timing) linksSustainLeader() bool {
 	t.disk = 0
 	threeHeartbeats := 3*t.onSlowestClock(t.Heartbeat) + t.roundTrip()
@@ -170,18 +171,18 @@ func (t timing) linksSustainLeader() bool {
 	return t.meetsRequirement() && passesQuorumChecks
 }
 
-// settlingTime returns how long a disturbance can endanger the leader of a group. It is 2.3 s with election
-// timeouts of up to 300 ms and writes of 700 ms.
+// settlingTime returns how long a disruption can continue to threaten a leader. With election timeouts of up to 300 ms
+// and 700 ms writes, it's 2.3 s.
 func (t timing) settlingTime() time.Duration {
 	const (
-		timeouts = 3 // for the election timers and quorum checks that are running, with a margin
-		writes   = 2 // the write of the term may wait for an earlier one
+		timeouts = 3 // covers running election timers and quorum checks, with a margin
+		writes   = 2 // saving the term may have to wait for an earlier write
 	)
 	return timeouts*t.longestTimeout() + writes*t.disk
 }
 
-// suggestedTimeout returns a minimum election timeout that suits the timing. With messages of 200 ms and no
-// time for writes, a vote takes 400 ms, and the result is 800 ms.
+// suggestedTimeout returns a minimum election timeout that suits the timing. With a 200 ms latency and instant writes,
+// a vote takes 400 ms, and the result is 800 ms.
 func (t timing) suggestedTimeout() time.Duration {
 	forElection := 2 * t.roundTrip()
 	forHeartbeat := t.onSlowestClock(t.Heartbeat) + t.roundTrip()
@@ -194,8 +195,8 @@ func (t timing) suggestedTimeout() time.Duration {
 	return max(t.ElectionMin, roundUp(needed))
 }
 
-// String describes the slowest link, the slowest disk and the wrong clocks, as in "messages take up to 10ms,
-// and durable writes up to 200µs".
+// String describes the slowest link, the slowest disk and any clock drift, as in "messages take up to 10ms, and durable
+// writes up to 200µs".
 func (t timing) String() string {
 	text := fmt.Sprintf("messages take up to %v", t.latency)
 	if t.network.Bandwidth > 0 {
@@ -212,7 +213,7 @@ func (t timing) String() string {
 	return text + t.describeClocks()
 }
 
-// describeClocks returns a clause about the slowest and the fastest clock, or "" if all are right.
+// describeClocks returns a clause about the slowest and the fastest clock, or "" if there is no drift.
 func (t timing) describeClocks() string {
 	switch {
 	case t.slowestClock < 0 && t.fastestClock > 0:
@@ -225,8 +226,8 @@ func (t timing) describeClocks() string {
 	return ""
 }
 
-// timeoutAdvice explains why the timing requirement does not hold for a number of voters, and suggests
-// election timeouts.
+// timeoutAdvice explains why the timing requirement does not hold for the given number of voters, and suggests election
+// timeouts.
 func (t timing) timeoutAdvice(voters int) string {
 	voteTime := t.roundTrip()
 	suggested := t.suggestedTimeout()
@@ -249,8 +250,8 @@ func (t timing) timeoutAdvice(voters int) string {
 	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
 }
 
-// slowClockObstacle gives the figures of a timing that fits if all clocks are slow, and blames none of
-// them. Slow clocks make heartbeats rare, but they also make timeouts long instead of tight.
+// slowClockObstacle describes a timing that would fit if all clocks were equally slow. It quotes the figures without
+// blaming any, because slow clocks make heartbeats less frequent but also lengthen the timeouts.
 func (t timing) slowClockObstacle() string {
 	return fmt.Sprintf("a slow clock stretches heartbeats of %v and election timeouts of %v..%v, while %v (§5.6)",
 		t.Heartbeat, t.ElectionMin, t.ElectionMax, t)
@@ -264,7 +265,7 @@ func (t timing) heartbeatObstacle() string {
 	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
 }
 
-// leaderObstacle names what delays or endangers a leader with this timing.
+// leaderObstacle describes what delays or threatens a leader with this timing, or returns "".
 func (t timing) leaderObstacle() string {
 	switch {
 	case t.roundTrip() > t.shortestTimeout():

@@ -5,8 +5,8 @@ import (
 	"raftarium/raft"
 )
 
-// Topology contains the links between running servers. A server runs if it is up and not paused.
-// Two servers are linked if neither direction between them is cut.
+// Topology is an adjacency matrix of the running servers, meaning those that are up and not paused. Two servers are
+// linked if neither direction is cut.
 type Topology [raft.MaxServers]Set
 
 // Links returns the topology of the servers that are up.
@@ -19,7 +19,7 @@ func Links(net Network, up Set) Topology {
 	return t
 }
 
-// Of returns a server and those that are linked to it. The set is empty if the server does not run.
+// Of returns id and the servers linked to it, or the empty set if id isn't running.
 func (t *Topology) Of(id raft.ID) Set { return t[id-1] }
 
 // cut removes the link between two servers.
@@ -33,7 +33,7 @@ func runningServers(net Network, up Set) Set {
 	return up.where(func(id raft.ID) bool { return !net.Paused(nodeOf(id)) })
 }
 
-// linkedTo returns the servers of a set that are linked to a server or a client.
+// linkedTo returns the subset of servers linked to n, which may be a server or a client.
 func linkedTo(net Network, n netsim.NodeID, servers Set) Set {
 	if len(net.Cuts()) == 0 {
 		return servers

@@ -6,20 +6,21 @@ import (
 	"raftarium/raft"
 )
 
-// This file sets the usual times for the wait of a client and for an election. Exceeding one is no violation, but
-// it rules out the verdict Yes for progress.
+// This file computes the usual times for a client's wait and for an election. Exceeding them isn't a violation, but
+// rules out the verdict Yes for progress.
 //
-// A fault must not excuse a stall that it has not caused, so only the quickest majority of a client earns time.
-// Example: a leader with a hanging disk blocks three healthy servers for 44 s, and the fifth server has a slow disk.
-// The three are a majority without it, so its disk does not count, and the run gets no Yes.
+// A fault must not excuse a stall that it didn't cause, so the allowance is based on the fastest majority that the
+// client can reach. For example, suppose that a leader with a hanging disk blocks three healthy servers for 44 s, and
+// the fifth server has a slow disk. The three are a majority on their own, so the slow disk is ignored, and the run
+// doesn't get a Yes.
 
-// minIOTime is the smallest part of the usual bound for messages and writes.
+// minIOTime is the minimum that the usual bound allows for messages and writes.
 const minIOTime = 250 * time.Millisecond
 
-// usualTimers returns the timeouts on right clocks, because a wait that a wrong clock causes is not usual.
+// usualTimers returns the timeouts without clock drift, because a wait caused by drift isn't usual.
 func usualTimers(c *Cluster) timing { return timing{Timing: c.Config.Timing} }
 
-// usualWait derives the usual bound of a client.
+// usualWait computes a client's usual bound.
 type usualWait struct {
 	timers    timing // see usualTimers
 	work      clientWork
@@ -27,14 +28,14 @@ type usualWait struct {
 	leader    *stableLeader
 }
 
-// bound returns the usual bound of a client. It is the sum of three parts, with these defaults:
+// bound returns a client's usual bound, given the result of quickestMajorityDelay. It's the sum of three parts, with
+// these defaults:
 //
 //	timeoutAllowance   2 s      the servers wait for their timers
-//	searchTime         2.25 s   the client tries the servers until it finds the leader
-//	ioTime             0.25 s   messages and writes; about 4.1 s with a leader and writes of 1 s
+//	searchTime         2.25 s   the client tries servers until it finds the leader
+//	ioTime             0.25 s   messages and writes; about 4.1 s with a leader and 1 s writes
 //
-// takeover is a further wait that does not count, while the leader's writes hang and a quicker majority exists.
-// Some majority needs no longer than majorityDelay for any one message or write.
+// takeover is extra time that is excused while the leader's writes are hanging and a faster majority exists.
 func (u *usualWait) bound(c linkedClient, majorityDelay time.Duration) (bound, takeover time.Duration) {
 	ioTime := u.ioTime(c, majorityDelay)
 	bound = roundUp(u.timers.timeoutAllowance() + u.work.searchTime() + max(ioTime, minIOTime))
@@ -46,18 +47,18 @@ func (u *usualWait) bound(c linkedClient, majorityDelay time.Duration) (bound, t
 	return bound, takeover
 }
 
-// roundTripOf returns the time of a request and its reply, if each has a delay and may be reordered.
+// roundTripOf returns the round-trip time for the given one-way delay, allowing for reordering.
 func (u *usualWait) roundTripOf(delay time.Duration) time.Duration {
 	return timing{network: u.latencies.network, latency: delay}.roundTrip()
 }
 
-// ioTime returns the time for the messages and writes that serve a client. None of them counts for more than limit.
+// ioTime returns the time for the messages and writes needed to serve a client, counting at most limit for each.
 //
-// Example: with messages of 10 ms and writes of 1 s, a round trip to the leader takes 20 ms. A commit takes 2.02 s,
-// with a write on each side. An operation needs two of each, which is 4.08 s.
+// Example: with a 10 ms latency and 1 s writes, a round trip to the leader takes 20 ms, and a commit, with a write on
+// each side, takes 2.02 s. An operation needs two of each, or 4.08 s.
 func (u *usualWait) ioTime(c linkedClient, limit time.Duration) time.Duration {
 	commit := u.leader.timing                                    // the slowest link and disk that a commit needs
-	commit.latency = u.latencies.weightedLatency(commit.latency) // a rare delay counts only with its probability
+	commit.latency = u.latencies.weightedLatency(commit.latency) // discount rare delays
 	if !u.leader.isAmong(c.reached) || max(commit.latency, commit.disk) > limit {
 		return u.ioTimeWithElection(limit) // the client's quickest majority should elect a leader of its own
 	}
@@ -65,8 +66,8 @@ func (u *usualWait) ioTime(c linkedClient, limit time.Duration) time.Duration {
 	return u.work.operationTime(u.roundTripOf(toLeader), commit.roundTrip())
 }
 
-// ioTimeWithElection returns the time for the messages and writes with which a majority elects a leader and
-// serves a client. A majority that is too slow for an election gets no time.
+// ioTimeWithElection is like ioTime, for a majority that must first elect a leader. It returns 0 if the majority is too
+// slow to do so.
 func (u *usualWait) ioTimeWithElection(majorityDelay time.Duration) time.Duration {
 	const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
 	roundTrip := u.roundTripOf(majorityDelay)
@@ -76,9 +77,9 @@ func (u *usualWait) ioTimeWithElection(majorityDelay time.Duration) time.Duratio
 	return electionRoundTrips*roundTrip + u.work.operationTime(roundTrip, roundTrip)
 }
 
-// electionBound returns the longest time without a leader that allows the verdict Yes, or 0 if a
-// leader is linked to a majority. As in the usual bound, wrong clocks earn no time. Neither do slow
-// links and disks: an election that outlasts its timeout fails.
+// electionBound returns how long the cluster may be leaderless and still get the verdict Yes, or 0 if a leader is
+// linked to a majority or the run is a recording. It makes no allowance for clock drift, nor for slow links and disks,
+// since an election that outlasts its timeout fails anyway.
 func electionBound(c *Cluster, links *Topology) time.Duration {
 	hasLeader := c.Leader != raft.None && c.isMajority(links.Of(c.Leader))
 	if hasLeader || c.Recorded {

@@ -8,13 +8,13 @@ import (
 	"raftarium/netsim"
 )
 
-// longestWait finds the wait of a client that rules out the verdict Yes. The bounds are generous and restart after
-// each fault, so a client can wait for a minute without a violation. Such a run must not get that verdict, so
-// longestWait remembers the longest wait that is too long in one of three ways:
+// longestWait finds the client wait that rules out the verdict Yes. The bounds are generous and restart after every
+// fault, so a client could wait for a minute without a violation, but such a run shouldn't pass. A wait is too long if
+// any of these holds:
 //
-//   - It has used up Access.UsualBound, which no fault restarts.
-//   - The client has no bound, and has reached a majority for the base bound without a break.
-//   - It is still open at the verdict, and has lasted for the base bound.
+//   - It has used up Access.UsualBound, which faults don't restart.
+//   - The client has no bound, but could reach a majority continuously for the base bound.
+//   - It's still going on when the verdict is requested, and has lasted for the base bound.
 type longestWait struct {
 	baseBound time.Duration
 	kept      clientWait
@@ -24,37 +24,37 @@ type longestWait struct {
 type clientWait struct {
 	wait
 	id      kv.ClientID
-	silence time.Duration // the longest unusual time without a request, or 0
+	silence time.Duration // the longest abnormal gap between requests, or 0
 }
 
-// watch records the wait of a client that reaches a majority, if it has become too long. Each later check extends
-// the record, and so does the result.
+// watch records a client's wait if it has become too long. The client must be able to reach a majority. Later checks,
+// and finally the result, extend the record.
 func (l *longestWait) watch(c *client, waitsSince, now netsim.Time) {
 	withMajority := now.Sub(max(waitsSince, c.majoritySince))
 	if withMajority <= 0 {
 		return
 	}
-	// Without a bound, slow links and disks earn no time, because they may be why the cluster does not work at all.
+	// Without a bound, make no allowance for slow links and disks, because they may be why the cluster isn't working.
 	stallsWithoutBound := c.Bound == 0 && withMajority >= l.baseBound
-	if c.meter.counted(now).exceeded || stallsWithoutBound || l.isOf(c) {
+	if c.meter.counted(now).exceeded || stallsWithoutBound || l.isCurrentWaitOf(c) {
 		l.record(c, now)
 	}
 }
 
-// record keeps a client's present wait if it is the longest so far.
+// record keeps a client's current wait if it is the longest so far.
 func (l *longestWait) record(c *client, now netsim.Time) {
 	if w := c.meter.counted(now); w.length > l.kept.length {
 		l.kept = clientWait{w, c.id, c.backoff.silence(c.meter.start, now)}
 	}
 }
 
-// isOf reports whether record has kept a client's present wait. All of a client's operations that count from
-// the same instant share one wait.
-func (l *longestWait) isOf(c *client) bool {
+// isCurrentWaitOf reports whether the kept wait is c's current one. Operations that count from the same time share one
+// wait.
+func (l *longestWait) isCurrentWaitOf(c *client) bool {
 	return l.kept.id == c.id && l.kept.from == c.meter.countedFrom
 }
 
-// atVerdict returns the longest wait that rules out the verdict Yes, or the zero value. If that wait is still open,
+// atVerdict returns the longest wait that rules out the verdict Yes, or the zero value. If that wait is still going on,
 // it also returns the waiting client.
 func (l *longestWait) atVerdict(run Run, clients []client, now netsim.Time) (longest clientWait, waiting *client) {
 	longest = l.kept
@@ -71,8 +71,8 @@ func (l *longestWait) atVerdict(run Run, clients []client, now netsim.Time) (lon
 	return longest, waiting
 }
 
-// describe words the results of atVerdict. It returns "" for the zero value, and otherwise a text such as "C1 waited for
-// a result from 1s to 9s: a majority with these links and disks usually needs at most 2s".
+// describe formats the results of atVerdict, for example "C1 waited for a result from 1s to 9s: a majority with these
+// links and disks usually needs at most 2s". It returns "" for the zero value.
 func (w clientWait) describe(waiting *client, allRestartedAt, now netsim.Time) string {
 	if w.length == 0 {
 		return ""
