@@ -42,7 +42,7 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 					}
 					r.click("choice/" + strconv.Itoa(k+1))
 					r.restsAt(i + 1)
-					if !sc.Lesson() { // the note of a lesson gives the reason
+					if !sc.Lesson() || !choice.Right { // a lesson's note explains the right choice
 						r.find("caption/more/1", choice.Reply)
 					}
 					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {

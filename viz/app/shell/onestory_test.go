@@ -1,13 +1,16 @@
 package shell
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/slow"
 	"raftarium/internal/words"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/player/guide"
@@ -30,7 +33,7 @@ func eachCourseStop(t *testing.T, check func(r *rig, stop int)) {
 	}
 }
 
-func TestAfterAQuestionALessonHasOneVerdictAndOneNote(t *testing.T) {
+func TestAfterAQuestionALessonExplainsOnlyAWrongChoiceBeforeItsNote(t *testing.T) {
 	eachCourseStop(t, func(r *rig, stop int) {
 		stops := r.guide.Stops()
 		if stops[stop].Ask == nil {
@@ -38,14 +41,56 @@ func TestAfterAQuestionALessonHasOneVerdictAndOneNote(t *testing.T) {
 		}
 		verdicts := slices.DeleteFunc(r.guide.Variants(stop+1), func(v guide.Variant) bool { return !v.Replies })
 		if want := len(stops[stop].Ask.Choices) + 1; len(verdicts) != want { // the user can also skip the question
-			r.t.Errorf("stop %d has %d verdicts, want %d", stop+2, len(verdicts), want)
+			r.t.Fatalf("stop %d has %d verdicts, want %d", stop+2, len(verdicts), want)
 		}
-		for _, v := range verdicts {
-			if len(v.More) > 0 || v.Text != stops[stop+1].Text {
-				r.t.Errorf("stop %d: got %q and %q below %q, want only the note", stop+2, v.More, v.Text, v.Lead)
+		for i, v := range verdicts { // the first is for the skipped question
+			var want []string
+			if choices := stops[stop].Ask.Choices; i > 0 && !choices[i-1].Right {
+				want = []string{"You chose “" + choices[i-1].Text + "”. " + choices[i-1].Reply}
+			}
+			if !slices.Equal(v.More, want) || v.Text != stops[stop+1].Text {
+				r.t.Errorf("stop %d: got %q and %q below %q, want %q and the note", stop+2, v.More, v.Text, v.Lead, want)
 			}
 		}
 	})
+}
+
+func TestTheReasonForAWrongChoiceFitsAndMovesNothing(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, lesson := range slow.OneIn(4, open(t, size).library.Lessons) {
+			t.Run(fmt.Sprint(lesson.Name, size), func(t *testing.T) {
+				r := lessonStop(t, size, lesson.Name, 1)
+				for i, stop := range r.guide.Stops() {
+					if stop.Ask != nil {
+						r.checkWrongChoices(i)
+					}
+				}
+			})
+		}
+	}
+}
+
+func (r *rig) checkWrongChoices(question int) {
+	for k, choice := range r.guide.Stops()[question].Ask.Choices {
+		if choice.Right {
+			continue
+		}
+		r.Apply(headline.GoToStop(question))
+		r.settle()
+		room := r.areas.Headline
+		r.Apply(headline.Predict(k))
+		r.Apply(headline.Next{}) // skips to the result
+		r.settle()
+
+		reason := r.find("caption/more/1", choice.Reply).Rect
+		note := r.node("caption/text").Rect
+		if r.areas.Headline != room {
+			r.t.Errorf("%q changes the caption's room from %v to %v", choice.Text, room, r.areas.Headline)
+		}
+		if reason.Y >= note.Y || note.Y+note.H > room.Y+room.H+1 {
+			r.t.Errorf("%q: got the reason at %v and the note at %v, want them in this order within %v", choice.Text, reason, note, room)
+		}
+	}
 }
 
 // rowTopics has, for the words of a note beside a row, the words by which a caption has the same topic.

@@ -152,8 +152,8 @@ func ownAnswer(question *script.Ask, choice int) string {
 	return "Your answer: " + script.Caption(question.Choices[choice].Text)
 }
 
-// addReply adds the verdict on a choice, which may be unanswered, and the reply to that choice. The course needs no
-// reply, because each of its questions leads to a note that gives the reason.
+// addReply adds the verdict on a choice, which may be unanswered, and the reply to that choice. In the course, only a
+// wrong choice gets its reply, because the note after each question already explains the right one.
 func (cs *Captions) addReply(c *Caption, asked, choice int) {
 	choices := cs.stops.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
@@ -171,7 +171,7 @@ func (cs *Captions) addReply(c *Caption, asked, choice int) {
 		c.Tone = widget.Wrong
 		reply = "You chose “" + script.Caption(choices[choice].Text) + "”. " + script.Caption(choices[choice].Reply)
 	}
-	if _, inCourse := cs.pos.lessonStyle(); !inCourse {
+	if _, inCourse := cs.pos.lessonStyle(); !inCourse || c.Tone == widget.Wrong {
 		c.More = []string{reply}
 	}
 }
