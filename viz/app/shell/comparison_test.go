@@ -175,3 +175,21 @@ func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 		}
 	}
 }
+
+func TestACountShowsEveryServerThatHasConfirmed(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, servers := range []int{3, 5, 9, 13} {
+			r := charted(t, size, fmt.Sprintf("servers %d\nlatency 10ms\nworkload none\nfor 2s\nat 0s timeout s1", servers), "1s", "Escape")
+			r.perform("append c1 x A via s1", "20ms")
+			r.Apply(pressCell{cell: scene.ThingCell(1, 2)})
+			r.Layout()
+			r.perform("100ms")
+			got := r.textsIn(r.find("card/comparison", fmt.Sprint(servers, " of ", servers)).Rect)
+			for id := range servers {
+				if want := fmt.Sprint("S", id+1); !slices.Contains(got, want) {
+					t.Errorf("%v: the count shows %q, want %s too", size, got, want)
+				}
+			}
+		}
+	}
+}

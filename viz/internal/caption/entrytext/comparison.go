@@ -46,7 +46,7 @@ type Side struct {
 	Term  raft.Term // for its colour; 0 is an empty cell
 }
 
-// Group has one slot for each server of a majority.
+// Group has one slot for each server of a majority, and one more for each further confirmation.
 type Group struct {
 	Heading
 	Slots  []raft.ID // None is an empty slot
@@ -265,11 +265,12 @@ func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
 		confirmed = slices.Insert(slices.Delete(confirmed, at, at+1), 0, count.Leader)
 	}
 
-	g := Group{Slots: make([]raft.ID, raft.Quorum(len(voters))), Leader: count.Leader, Term: count.Term}
+	majority := raft.Quorum(len(voters))
+	g := Group{Slots: make([]raft.ID, max(majority, len(confirmed))), Leader: count.Leader, Term: count.Term}
 	copy(g.Slots, confirmed)
 	share := fmt.Sprintf(" %d of %d", len(confirmed), len(voters))
 	g.Short = start.Short + share
-	g.Full = start.Full + share + either(len(confirmed) >= len(g.Slots), ", a majority", ", no majority")
+	g.Full = start.Full + share + either(len(confirmed) >= majority, ", a majority", ", no majority")
 	return g
 }
 

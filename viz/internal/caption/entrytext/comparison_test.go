@@ -208,7 +208,7 @@ func (a *auditor) checkWaiting(s *cluster.ServerView, e *raft.Entry, c *entrytex
 	}
 	for k, voters := range lists {
 		g, want := c.Groups[k], facts.Count(voters, confirms)
-		slotsFit := len(g.Slots) == len(voters)/2+1 && facts.Count(g.Slots, confirms) == min(want, len(g.Slots))
+		slotsFit := len(g.Slots) == max(len(voters)/2+1, want) && facts.Count(g.Slots, confirms) == want
 		signFits := (c.Signs != nil) == (e.Term != s.Raft.Term)
 		if !slotsFit || !signFits || !strings.Contains(g.Full, fmt.Sprint(want, " of ", len(voters))) {
 			a.Fatalf("event %d: got %q, want %d of %v for an entry of term %d", a.event.ID, c, want, voters, e.Term)

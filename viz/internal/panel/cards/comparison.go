@@ -29,9 +29,10 @@ const (
 type density uint8
 
 const (
-	roomy density = iota
-	tight         // with narrow bodies
-	terse         // also with the short headings
+	roomy   density = iota
+	tight           // with narrow bodies
+	terse           // also with the short headings
+	stacked         // also with the slots of a count in two rows
 )
 
 // strip is a drawing that is measured, but has no place yet. The zero strip draws nothing.
@@ -52,7 +53,7 @@ type column struct {
 // fitStrip returns the roomiest strip for a text that is at most as wide as room. It returns the zero strip if none
 // fits, or if the text has no drawing.
 func fitStrip(c widget.Surface, t *entrytext.Text, scale, room float32) *strip {
-	for density := roomy; density <= terse; density++ {
+	for density := roomy; density <= stacked; density++ {
 		s := &strip{c: c, scale: scale, density: density}
 		if t.Comparison != nil {
 			s.addComparison(t.Comparison)
@@ -77,7 +78,7 @@ func (s *strip) length(ifRoomy, otherwise float32) float32 {
 // add adds a column that has room for its heading and for a body of a width.
 func (s *strip) add(h entrytext.Heading, width float32, drawBody func(draw.Rect)) {
 	heading := h.Full
-	if s.density == terse {
+	if s.density >= terse {
 		heading = h.Short
 	}
 	width = max(width, text.Width(draw.Sans, leastType*s.scale, heading)+s.length(10, 3))
@@ -114,7 +115,7 @@ func (s *strip) addComparison(c *entrytext.Comparison) {
 	var none entrytext.Heading
 	th := s.c.Theme
 	for _, g := range c.Groups {
-		s.add(g.Heading, s.slotPitch()*float32(len(g.Slots)), func(r draw.Rect) { s.drawSlots(r, g) })
+		s.add(g.Heading, s.slotPitch()*float32(s.slotsPerRow(g)), func(r draw.Rect) { s.drawSlots(r, g) })
 		s.add(none, s.length(12, 3), nil)
 	}
 	for i, side := range c.Sides {
@@ -173,12 +174,28 @@ func (s *strip) drawSigns(r draw.Rect, signs []string) {
 
 func (s *strip) slotPitch() float32 { return s.length(50, 25) }
 
+func (s *strip) slotsPerRow(g entrytext.Group) int {
+	if s.density == stacked {
+		return (len(g.Slots) + 1) / 2
+	}
+	return len(g.Slots)
+}
+
 // drawSlots draws the servers that have confirmed an entry: the leader filled and a follower open, as in the cluster.
 func (s *strip) drawSlots(r draw.Rect, g entrytext.Group) {
 	th := s.c.Theme
-	widget.CutLeft(&r, (r.W-s.slotPitch()*float32(len(g.Slots)))/2)
-	for _, id := range g.Slots {
-		slot := widget.MiddleRow(widget.CutLeft(&r, s.slotPitch()), s.length(30, 25), 0).Inset(s.length(2, 1))
+	perRow := s.slotsPerRow(g)
+	widget.CutLeft(&r, (r.W-s.slotPitch()*float32(perRow))/2)
+	if perRow < len(g.Slots) {
+		r.H = r.H/2 + 1 // the margins of the slots may stick out
+	} else {
+		r = widget.MiddleRow(r, s.length(30, 25), 0)
+	}
+
+	for i, id := range g.Slots {
+		x := r.X + s.slotPitch()*float32(i%perRow)
+		y := r.Y + r.H*float32(i/perRow)
+		slot := draw.Rect{X: x, Y: y, W: s.slotPitch(), H: r.H}.Inset(s.length(2, 1))
 		switch id {
 		case raft.None:
 			s.c.List.DashedBox(slot, slot.H/2, 0, th.Dim, 1.25, 4, 3)
