@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -85,4 +86,27 @@ func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
 		}
 	}
 	r.find("pair/now", "Differences at 15.000 s")
+}
+
+func TestSpaceTimeLabelsARetryOnTheLaneOfItsClient(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		labels := 0
+		for seed := range slow.Count(3, 20) {
+			r := charted(t, size, fmt.Sprintf("seed %d\nworkload none\nfor 2s\nat 1s fire 5 x from A", seed), "1.2s", "#")
+			r.Apply(charts.SetWindow{From: 998e6, To: 1030e6})
+			for _, c := range r.shows("Escape").list.Cmds {
+				op, _, isRetry := strings.Cut(c.Text, " · try ")
+				if !isRetry {
+					continue
+				}
+				labels++
+				if bar := r.written(op); max(c.Center.Y-bar.Y, bar.Y-c.Center.Y) > 1 {
+					t.Errorf("%v, seed %d: %q is at %v, want it in line with its bar at %v", size, seed, c.Text, c.Center, bar)
+				}
+			}
+		}
+		if labels == 0 {
+			t.Errorf("%v: no retry has a label", size)
+		}
+	}
 }
