@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // olderEntries has two submatches, a list of nouns and a term. Both are empty if the sentence names no entry.
@@ -85,9 +86,20 @@ var logClaims = []claim{
 			isOld := func(e raft.Entry) bool { return e.Index == old.Index && e.Term == old.Term }
 			// The disk may not have the new entry yet, or may never have had the old one.
 			hadIt := slices.ContainsFunc(s.Overwritten, isOld) || slices.ContainsFunc(p.held[s.ID], isOld)
-			return hadIt && p.isRecent(delivered(p, 0, s.ID, func(a *raft.AppendEntries) bool {
+			return hadIt && len(p.rowWith(s, old)) <= 1 && p.isRecent(delivered(p, 0, s.ID, func(a *raft.AppendEntries) bool {
 				return a.PrevIndex < old.Index && old.Index <= a.PrevIndex+raft.Index(len(a.Entries))
 			}))
+		}},
+	{name: "removal of several", pattern: `S# removes # entries, including NOUN, to match the leader's log(. These entries were never committed)?`,
+		happened: func(p *player, m match) bool {
+			s, named := p.server(m.server(1)), p.subjectEntry(m[3])
+			if named == nil || has(s, named) {
+				return false
+			}
+			row := p.rowWith(s, named)
+			isCommitted := func(e raft.Entry) bool { return p.view.Ledger.CommittedTerm(e.Index) == e.Term }
+			canNeverCommit := len(row) > 0 && p.isSuperseded(&row[0]) && !slices.ContainsFunc(row, isCommitted)
+			return len(row) == m.number(2) && (m[4] == "" || canNeverCommit)
 		}},
 	{name: "removal", pattern: `S# removes the entries of its log from index # on`,
 		happened: func(p *player, m match) bool {
@@ -130,4 +142,14 @@ var snapshotClaims = []claim{
 			received := delivered(p, 0, m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(2) })
 			return received.ID != 0 && p.server(m.server(1)).Raft.Snapshot.Index >= m.index(2)
 		}},
+}
+
+// rowWith returns the entries that share a row below the logs with an entry that a server has lost, or nil.
+func (p *player) rowWith(s *cluster.ServerView, lost *raft.Entry) []raft.Entry {
+	for row := range facts.Overwrites(&p.view, s) {
+		if slices.ContainsFunc(row, func(e raft.Entry) bool { return e.Index == lost.Index && e.Term == lost.Term }) {
+			return row
+		}
+	}
+	return nil
 }

@@ -2,6 +2,7 @@ package voice_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 
 // A retry can reach the new leader before that has repaired the log of the old one.
 func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
+	losesF := regexp.MustCompile(`overwrites F|removes \d+ entries, including F`).MatchString
 	step := time.Duration(slow.Count(50, 10)) * time.Millisecond
 	for seed := range slow.Count(1, 2) {
 		for wait := 600 * time.Millisecond; wait < 700*time.Millisecond; wait += step {
@@ -22,10 +24,10 @@ func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
 			p.do(fmt.Sprintf("timeout s1; 100ms; fire 3 x from A; 100ms; partition s1 s2 c1 | s3 s4 s5; fire 3 x from F; %v; heal", wait))
 			p.play(time.Second, 0)
 			success := slices.IndexFunc(p.protocol, func(line string) bool { return strings.Contains(line, "F takes effect once") })
-			if success < 0 || !p.said("overwrites F") {
+			if success < 0 || !slices.ContainsFunc(p.protocol, losesF) {
 				p.fail("a part of the story of F is missing")
 			}
-			if strings.Contains(strings.Join(p.protocol[success:], "\n"), "overwrites F") {
+			if slices.ContainsFunc(p.protocol[success:], losesF) {
 				p.fail("the story ends with the loss of F")
 			}
 		}
@@ -178,5 +180,20 @@ func TestTwoLeadersOfOneTermAreNamed(t *testing.T) {
 	p.check()
 	if p.used["two leaders of one term"] == 0 {
 		p.fail("no sentence names both leaders")
+	}
+}
+
+func TestTheCaptionCountsTheRemovedEntries(t *testing.T) {
+	for seed, count := range []int{2, 3, 7, 12} {
+		p := newPlayer(t, fmt.Sprintf("seed %d\nclients 12\n%s", seed, figure2))
+		p.do("timeout s1; 100ms; isolate s1")
+		for client := range count {
+			p.do(fmt.Sprintf("append c%d x %c via s1", client+1, 'A'+client))
+		}
+		p.do("1s; heal")
+		p.play(time.Second, 0)
+		if want := fmt.Sprint("S1 removes ", count, " entries"); !p.said(want) {
+			p.fail("no caption says %q", want)
+		}
 	}
 }

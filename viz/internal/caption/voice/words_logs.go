@@ -156,21 +156,33 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 		before = s.Overwritten
 	}
 	t := topic{kind: topicOverwrite, index: n.Index, term: n.Term}
-	isReplaced := func(e raft.Entry) bool {
-		return e.Index >= n.Index && !facts.Stores(s, &e) && s.Raft.Entry(e.Index) != nil
-	}
+	isKept := func(e raft.Entry) bool { return e.Index < n.Index || facts.Stores(s, &e) }
+	isReplaced := func(e raft.Entry) bool { return !isKept(e) && s.Raft.Entry(e.Index) != nil }
 
 	// The user knows the operations, so one of them says more than the no-op before it.
 	i := slices.IndexFunc(before, func(e raft.Entry) bool { return isReplaced(e) && e.Kind == raft.EntryCommand })
 	if i < 0 {
 		i = slices.IndexFunc(before, isReplaced)
 	}
-	if i < 0 {
+
+	// before may be out of date, and the row below the logs shows only entries that reached the disk. So the caption
+	// gives a number only if the two agree.
+	count := len(slices.DeleteFunc(slices.Clone(before), isKept))
+	row, _ := facts.LatestOverwrite(run.View, s)
+	if len(row) > 0 && row[0].Index != n.Index {
+		row = nil
+	}
+	isSeveral := max(count, len(row)) > 1
+	if i < 0 || (isSeveral && count != len(row)) {
 		text := compose("%v removes the entries of its log from index %v on.", s.ID, n.Index)
 		return newsFact(rankMajor, t, text).aboutServer(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
 
 	old := entryNoun(&before[i])
+	if isSeveral {
+		text := compose("%v removes %v entries, including %v, to match the leader's log.", s.ID, count, old)
+		return tellRemovedEntries(run, t, text, &row[0]).aboutServer(s.ID).about(old)
+	}
 	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
 	plain := compose("%v.", overwrites)
 	// The sentence is about the entry, because a retry may have committed its operation at another index.
@@ -184,6 +196,20 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 		f = newsFact(rankMajor, t, plain).withTone(Warning)
 	}
 	return f.aboutServer(s.ID).about(old)
+}
+
+// tellRemovedEntries returns the fact of a follower that removes several entries at once, starting with first. It
+// adds to the sentence plain that they were never committed, if that is certain.
+func tellRemovedEntries(run *diagnosis.Run, t topic, plain phrase, first *raft.Entry) fact {
+	// Committing any of the entries would also have committed the first one (section 5.3).
+	committed := facts.CommittedTerm(run.View, first.Index)
+	switch {
+	case committed == first.Term:
+		return newsFact(rankMajor, t, plain).withTone(Violated)
+	case committed == 0 || !run.Verdict.Safety:
+		return newsFact(rankMajor, t, plain).withTone(Warning)
+	}
+	return newsFact(rankMajor, t, compose("%v These entries were never committed.", plain), plain).withTone(Warning)
 }
 
 // tellCompaction returns the fact of a server that compacts its log.
