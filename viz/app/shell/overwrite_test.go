@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
@@ -143,12 +145,13 @@ func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
 			}
 
 			written := strings.Join(r.textsIn(r.areas.Logs), "|")
-			if !strings.Contains(written, label) || !strings.Contains(written, "overwritten here") {
+			if !regexp.MustCompile(label).MatchString(written) || !strings.Contains(written, "removed here") {
 				t.Errorf("%v: the logs say %q, want %q and the legend of the corner", size, written, label)
 			}
 		}
-		check(afterOverwrite(t, size, 1), "4/7", "1/7", "S4 and S5 had", "1", "F")
-		check(afterOverwrite(t, size, 3), "5/7", "1/7", "S4 and S5 had", "1", "F")
+		const labelOfF = `S4 and S5 had|S4, S5\|[^|]*C1 retried` // only the retry may shorten it
+		check(afterOverwrite(t, size, 1), "4/7", "1/7", labelOfF, "1", "F")
+		check(afterOverwrite(t, size, 3), "5/7", "1/7", labelOfF, "1", "F")
 		check(lessonStop(t, size, "lesson-6", 5), "2/2", "5/2", "S2 and S3 had", "2", "v=a")
 	}
 }
@@ -312,4 +315,41 @@ func TestTwoFuturesShowTheEntryThatWillBeOverwritten(t *testing.T) {
 	if a, b := r.node("pair/A/cell/5/7").Rect, r.node("pair/B/cell/5/7").Rect; a.Y != b.Y || a.H != b.H {
 		t.Errorf("the rows of S5 are at %v and %v, want them aligned", a, b)
 	}
+}
+
+func TestTheRowNamesTheRetryAsSoonAsItIsCommitted(t *testing.T) {
+	outcome := regexp.MustCompile(`(C\d retried: )?now entry \d+`)
+	for seed := range uint64(slow.Count(3, 18)) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r, _ := afterPartition(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3])
+		lost := facts.CommandOf(r.server(4).Raft.Entry(7))
+		r.perform(fmt.Sprint(1000+random.IntN(2000), "ms"), "heal")
+
+		var want string
+		for range 40 {
+			r.perform("25ms")
+			r.endGlide()
+			for _, e := range r.view.Leader().Raft.Log {
+				isRetry := facts.CommandOf(&e).Op == lost.Op && r.view.Ledger.CommittedTerm(e.Index) == e.Term
+				if isRetry && want == "" && r.overwrittenNodes() != nil {
+					want = fmt.Sprint("C1 retried: now entry ", e.Index)
+				}
+			}
+			if got := outcome.FindString(strings.Join(r.textsIn(r.areas.Logs), "\n")); got != want {
+				t.Fatalf("seed %d at %v: the row ends with %q, want %q", seed, r.view.Now, got, want)
+			}
+		}
+		if want == "" {
+			t.Errorf("seed %d: the retry never commits", seed)
+		}
+		r.checkText("after the retry")
+	}
+}
+
+func TestACardSaysRemovedIfNoEntryFillsThePlace(t *testing.T) {
+	r := lessonStop(t, laptop, "lesson-4", 8)
+	r.click("overwritten/5/11")
+	r.find(cards.TextID, "was overwritten at index 11")
+	r.click("overwritten/5/12")
+	r.find(cards.TextID, "was removed at index 12")
 }

@@ -43,7 +43,7 @@ func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 			return strings.Contains(n.Value, "not known to be committed") || strings.Contains(n.Value, "beyond its commit index")
 		})
 		texts := r.textsIn(r.areas.Logs)
-		explained := slices.Contains(texts, "not known to be committed") || slices.Contains(texts, "does not know")
+		explained := slices.Contains(texts, "not known to be committed")
 		namesViolation := r.tree.Find("logs/violation") != nil // in the place of the legend
 		if hasDashes && !explained && !namesViolation {
 			r.t.Errorf("at %v, the logs in %v have dashed cells, but no legend", r.view.Now.Duration(), r.areas.Logs)

@@ -43,3 +43,22 @@ func CommandOf(e *raft.Entry) kv.Command {
 // IsOfClient reports whether a client of the run has sent a command. That is false for the zero command, and for an entry
 // that the scenario has put into the logs before the run.
 func IsOfClient(c *kv.Command) bool { return c.Client != 0 && c.Client != cluster.GivenClient }
+
+// WasRetried reports whether some notes show that a client has sent a request again. Two entries of one request
+// do not show that, because the network can also duplicate it. To follow a redirect is no retry.
+func WasRetried(notes []cluster.Note, client kv.ClientID, seq uint64) bool {
+	awaitsAnswer := false
+	for i := range notes {
+		n := &notes[i]
+		if n.Client != client || n.Seq != seq {
+			continue
+		}
+		if n.Says == cluster.SaysRequest && awaitsAnswer {
+			return true
+		}
+		if n.Says == cluster.SaysRequest || n.Says == cluster.SaysRedirect {
+			awaitsAnswer = n.Says == cluster.SaysRequest
+		}
+	}
+	return false
+}

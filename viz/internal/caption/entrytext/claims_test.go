@@ -54,11 +54,11 @@ var claims = map[string]func(c card, m []string) bool{
 		}
 		return has(c.server, c.entry) && slices.ContainsFunc(c.server.Raft.Log, differs)
 	},
-	`<name> was overwritten at index # on <s>`: func(c card, m []string) bool { return c.wasOverwritten(m[0], m[1]) && c.isRow(m[2]) },
-	`<name> was overwritten at index #(, and retried)?`: func(c card, m []string) bool {
+	`<name> was (?:overwritten|removed) at index # on <s>`: func(c card, m []string) bool { return c.wasOverwritten(m[0], m[1]) && c.isRow(m[2]) },
+	`<name> was (?:overwritten|removed) at index #(, and retried)?`: func(c card, m []string) bool {
 		return c.wasOverwritten(m[0], m[1]) && (m[2] == "" || c.hasRetried())
 	},
-	`<name> was overwritten at index #(, retried)?, and applied (?:once at index #|twice|\d+ times)`: func(c card, m []string) bool {
+	`<name> was (?:overwritten|removed) at index #(, retried)?, and applied (?:once at index #|twice|\d+ times)`: func(c card, m []string) bool {
 		return c.wasOverwritten(m[0], m[1]) && (m[2] == "" || c.hasRetried()) && c.wasApplied(m[3])
 	},
 	`<name> is in the log (twice|\d+ times|more than once), and was applied (?:once at index #|twice|\d+ times)`: func(c card, m []string) bool {
@@ -261,7 +261,9 @@ func (c card) names(name string, e *raft.Entry) bool {
 }
 
 func (c card) wasOverwritten(name, index string) bool {
-	return c.names(name, c.own) && number(index) == int(c.entry.index) && !has(c.server, c.entry)
+	placeIsEmpty := c.server.Raft.Last() < c.entry.index
+	verbFits := strings.Contains(c.text.Verdict, "was removed") == placeIsEmpty
+	return verbFits && c.names(name, c.own) && number(index) == int(c.entry.index) && !has(c.server, c.entry)
 }
 
 // isExcludedBy reports whether no log can have a rival together with the card's entry. term is that in the sentence

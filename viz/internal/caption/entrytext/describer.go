@@ -173,7 +173,7 @@ func (d *describer) copyName() string { return capitalize(d.copyNoun()) }
 // retries can put its write into the log twice. Servers apply the first copy, and their session tables skip the others.
 
 func (d *describer) wasRetried() bool {
-	return facts.IsOfClient(&d.command) && WasRetried(d.Notes, d.command.Client, d.command.Seq)
+	return facts.IsOfClient(&d.command) && facts.WasRetried(d.Notes, d.command.Client, d.command.Seq)
 }
 
 // applications returns the applied copies of the entry's write. It is empty if the write has not taken effect, or if the
@@ -262,7 +262,7 @@ func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
 		reason = cmp.Or(Caveat(d.View), d.reason(f))
 	}
 
-	verdict = fmt.Sprintf("%s was overwritten at index %d", capitalize(d.noun(d.entry)), index)
+	verdict = d.removal()
 	a := d.applications()
 	switch {
 	case len(a.copies) > 0 && d.wasRetried():
@@ -356,7 +356,14 @@ func (d *describer) stateInRow() string {
 }
 
 func (d *describer) overwrittenInRow() string {
-	return fmt.Sprintf("%s was overwritten at index %d on %s.", capitalize(d.noun(d.entry)), d.entry.Index, d.serverName())
+	return d.removal() + " on " + d.serverName() + "."
+}
+
+// removal begins a sentence about an entry that has left its server's log. A conflict also deletes all later entries,
+// so it says "overwritten" only if another entry has filled the place.
+func (d *describer) removal() string {
+	verb := either(d.entry.Index <= d.server.Raft.Last(), "overwritten", "removed")
+	return fmt.Sprintf("%s was %s at index %d", capitalize(d.noun(d.entry)), verb, d.entry.Index)
 }
 
 // reason returns the line below the verdict for a fate, or "".

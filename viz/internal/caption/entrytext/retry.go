@@ -10,25 +10,6 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// WasRetried reports whether some notes show that a client has sent a request again. Two entries of one request
-// do not show that, because the network can also duplicate it. To follow a redirect is no retry.
-func WasRetried(notes []cluster.Note, client kv.ClientID, seq uint64) bool {
-	awaitsAnswer := false
-	for i := range notes {
-		n := &notes[i]
-		if n.Client != client || n.Seq != seq {
-			continue
-		}
-		if n.Says == cluster.SaysRequest && awaitsAnswer {
-			return true
-		}
-		if n.Says == cluster.SaysRequest || n.Says == cluster.SaysRedirect {
-			awaitsAnswer = n.Says == cluster.SaysRequest
-		}
-	}
-	return false
-}
-
 // applications has the committed copies of one write, and tells which of them took effect.
 type applications struct {
 	// copies has the applied entries of the write, by index. The first one has taken effect.

@@ -64,6 +64,31 @@ func (g *group) isReplacedByNoOp(v *cluster.View) bool {
 	return len(g.entries) == 1
 }
 
+// committedCopy returns the execution of the group's only command, if a later leader has appended that command again
+// and it is committed. Otherwise it returns nil, and also after a violation, when a committed entry may be gone.
+func (g *group) committedCopy(v *cluster.View, entries *facts.Entries) *cluster.Execution {
+	var op facts.OpID
+	var term raft.Term
+	for i := range g.entries {
+		e := &g.entries[i]
+		if e.Kind == raft.EntryNoOp {
+			continue
+		}
+		id := entries.Decode(e).ID
+		if term != 0 && id != op {
+			return nil
+		}
+		op = id
+		term = e.Term
+	}
+
+	x := v.Service.Find(op.Client, op.Seq)
+	if x == nil || !facts.IsOfClient(&x.Command) || x.Term <= term || !v.Verdict.Safety {
+		return nil
+	}
+	return x
+}
+
 // hasSubject reports whether the caption is about one of the entries. A subject without a term means an overwrite
 // that begins at its index.
 func (g *group) hasSubject(subject *thing.Subject) bool {

@@ -49,7 +49,7 @@ func explain(o *Options, t *Table, s shape) string {
 	case s == solidCell && hasCommits:
 		return "server knows it is committed"
 	case s == dashedCell && hasCommits:
-		return "does not know"
+		return "not known to be committed"
 	case s == plainCell && o.Logs && o.Plain:
 		return "entry with its term"
 	case s == stub && o.omitsEntries():
@@ -57,7 +57,7 @@ func explain(o *Options, t *Table, s shape) string {
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
 	case s == redCorner && len(t.groups) > 0:
-		return "an entry was overwritten here"
+		return "an entry was removed here"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
 		return "committed, but skipped as a duplicate"
 	case s == belief:
