@@ -31,12 +31,18 @@ func (r *Ruler) RoomFor(card Card) float32 {
 	return max(r.Shown.SentenceHeight(), r.heightOf(card, ui.Node{}))
 }
 
-// heightOf returns the height of a card, without a toast and links.
+// rulesLink stands for the link beside a lesson's verdict, which can make the verdict wrap on a phone.
+var rulesLink = []ui.Button{{Label: "Rules", Kind: ui.Link}}
+
+// heightOf returns the height of a card, without a toast and without the links that come and go.
 func (r *Ruler) heightOf(card Card, notice ui.Node) float32 {
 	in := *r.Shown
 	in.Card = r.OnDevice(card)
 	in.Toast = Toast{}
 	in.Links = nil
+	if card.Replies && r.Narrow && r.Guide.InLesson() {
+		in.Links = rulesLink
+	}
 	in.Notice = notice
 	return in.Height(r.Surface, r.Width)
 }
