@@ -12,34 +12,34 @@ import (
 	"raftarium/raft"
 )
 
-// applies records which servers have applied a committed entry. Not each of them gets a line. If S5 is down at
-// first, the story has three:
+// applies tracks which servers have applied a committed entry. Not every server gets its own line. If S5 is down at
+// first, there are three:
 //
 //	applied on S1
 //	applied on all 4 servers that run
 //	stored and applied on S5
 type applies struct {
 	entry  *entryInfo // read-only
-	copies *copies    // read-only
+	copies *replicas  // read-only
 
-	on [script.MaxServers + 1]applyStage // by ID
+	on [script.MaxServers + 1]applyStage // indexed by ID
 
-	toldFirst bool // the first server has its line, which does not wait for the disk
-	toldAll   bool // all running servers have finished at some time, so each further one gets a line
+	toldFirst bool // the first apply has been reported; that line doesn't wait for the disk
+	toldAll   bool // all running servers have finished, so any latecomer gets its own line
 }
 
-// applyStage is the progress of a server with the entry. It never goes back.
+// applyStage is a server's progress in applying the entry. It never decreases.
 type applyStage uint8
 
 const (
 	notApplied applyStage = iota
-	// awaitsDisk means that the server has applied the entry while its disk still writes it. Its line waits,
-	// because "applied on all" before "stored on S5" reads like a mistake.
+	// awaitsDisk means that the server has applied the entry but is still writing it. Its line is held back, because
+	// "applied on all" before "stored on S5" would look like a mistake.
 	awaitsDisk
 	finished
 )
 
-// stageOf returns the present stage of a server, given that after the previous event.
+// stageOf returns a server's current stage, given its previous one.
 func (a *applies) stageOf(s *cluster.ServerView, old applyStage) applyStage {
 	held := a.copies.on[s.ID]
 	hasApplied := held.logged && s.Up && s.Raft.Applied >= a.entry.index
@@ -53,7 +53,7 @@ func (a *applies) stageOf(s *cluster.ServerView, old applyStage) applyStage {
 	return finished
 }
 
-// countRunning returns the number of running members that have finished, and that of the other running ones.
+// countRunning counts the running members that have and haven't finished.
 func (a *applies) countRunning(v *cluster.View) (done, behind int) {
 	for i := range v.Servers {
 		switch s := &v.Servers[i]; {
@@ -67,8 +67,8 @@ func (a *applies) countRunning(v *cluster.View) (done, behind int) {
 	return done, behind
 }
 
-// advanceStages updates the stage of each server after an event. It returns a server that has left notApplied, and
-// one that has reached finished. Each is the last of its kind, or nil. stored means that some server has left awaitsDisk.
+// advanceStages updates every server's stage after an event. starter is the last server found to have left notApplied,
+// and finisher the last to have reached finished; either may be nil. stored means that some server left awaitsDisk.
 func (a *applies) advanceStages(v *cluster.View) (starter, finisher *cluster.ServerView, stored bool) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -87,7 +87,7 @@ func (a *applies) advanceStages(v *cluster.View) (starter, finisher *cluster.Ser
 	return starter, finisher, stored
 }
 
-// watch adds at most one line for an event. before has the totals after the previous one.
+// watch adds at most one line for an event. before holds the totals as of the previous one.
 func (a *applies) watch(t *Teller, r *netsim.Record, before counters) {
 	starter, finisher, stored := a.advanceStages(&t.view)
 	isFirst := starter != nil && !a.toldFirst
@@ -116,13 +116,13 @@ func (a *applies) watch(t *Teller, r *netsim.Record, before counters) {
 	}
 }
 
-// counters has two totals of a run. Their growth in an event shows whether it has skipped entries as duplicates.
+// counters holds two running totals. Comparing them across an event shows whether it skipped any duplicates.
 type counters struct {
 	applied raft.Index // the highest index that any server has applied
-	skipped uint64     // the entries that the session table has kept from taking effect
+	skipped uint64     // entries skipped by the session table
 }
 
-// addResult adds the outcome of a write to the line of the first server that applies it.
+// addResult adds a write's outcome to the line about its first application.
 func (a *applies) addResult(t *Teller, l *Line, s *cluster.ServerView, before counters) {
 	t.completeView()
 	if !a.entry.Op.Kind.Writes() {
@@ -142,12 +142,12 @@ func (a *applies) addResult(t *Teller, l *Line, s *cluster.ServerView, before co
 	}
 }
 
-// explainDuplicate says whether the session table has skipped the entry at an index. first is the entry in which
-// its operation first took effect, or 0. before and v are the states before and after the event of the line.
+// explainDuplicate adds a detail saying whether the session table skipped the entry at index. first is the index where
+// its operation first took effect, or 0. before and v are the states before and after the line's event.
 func explainDuplicate(l *Line, index, first raft.Index, before counters, v *cluster.View) {
-	// The run counts skipped duplicates, but does not say which entries they are. Suppose that this event has applied
-	// three entries. If it has skipped three, this one is among them. If it has skipped none, this one was
-	// executed. Otherwise only the verdict helps: while ExactlyOnce holds, no duplicate has taken effect.
+	// The run counts skipped duplicates without identifying them. If this event skipped every entry that it applied,
+	// ours was skipped, and if it skipped none, ours was executed. In between, only the verdict helps: as long as
+	// ExactlyOnce holds, no duplicate has taken effect.
 	applied := uint64(v.Stats.Committed - before.applied)
 	skipped := v.Stats.DuplicatesSuppressed - before.skipped
 	repeatsWrite := func(x check.Violation) bool { return x.Event == l.Event && x.Property == check.ExactlyOnce }

@@ -12,21 +12,20 @@ import (
 const (
 	// ChainLength is the maximum number of causes in a chain.
 	ChainLength = 25
-	// ChainReach is the number of events to collect for a chain. It is larger than ChainLength, because
-	// equal events in a row count as one cause.
+	// ChainReach is the number of events to collect for a chain. It is larger than ChainLength, because consecutive
+	// identical events count as one cause.
 	ChainReach = 8 * ChainLength
-	// MarkReach is the maximum length of a run, in events, that is searched for the first effect
-	// of a disabled rule. The search copies the acting machine at each event.
+	// MarkReach is the longest run, in events, that is searched in full for a disabled rule's first effect. The search
+	// has to clone a machine at every event.
 	MarkReach = 20_000
 )
 
-// Marks contains, for each event, the disabled rules that would have changed it. A mark points the reader
-// to the event at which a missing rule has done its damage.
+// Marks maps events to the disabled rules that would have changed their outcome. A mark shows the reader where a
+// missing rule made a difference.
 type Marks map[netsim.EventID][]string
 
-// Mark returns the marks for the differences in a run: all of them, and the first one of each rule.
-// Rules that an action switches off count only if the configuration names none, because a hunt
-// switches off further rules to make the run smaller.
+// Mark converts a run's differences to marks, returning all of them and the first for each rule. If cfg disables any
+// rules, those disabled only by actions are ignored, because a hunt switches off extra rules when shrinking a run.
 func Mark(cfg script.Config, found []cluster.Difference) (all, first Marks) {
 	all, first = Marks{}, Marks{}
 	seen := map[string]bool{}
@@ -43,10 +42,10 @@ func Mark(cfg script.Config, found []cluster.Difference) (all, first Marks) {
 	return all, first
 }
 
-// Suspects selects the events to show for a violation whose chains have no mark: if a disabled rule
-// prevents an event, no chain leads through its effect. marked has the events with a mark up to the
-// violation, in order. Suspects returns those in first, the last one at the server of the violation,
-// and the last one of all. An early difference is often harmless.
+// Suspects selects the events to show when a violation's causal chains contain no mark. That happens if disabling a
+// rule prevented an event, since a missing event causes nothing. marked lists the marked events up to the violation, in
+// order. Suspects returns those in first and, because early differences are often harmless, the last one on the given
+// server and the last overall.
 func Suspects(marked []netsim.Record, first Marks, server raft.ID) (suspects []netsim.Record) {
 	lastAtServer := -1
 	for i := range marked {
@@ -62,15 +61,15 @@ func Suspects(marked []netsim.Record, first Marks, server raft.ID) (suspects []n
 	return suspects
 }
 
-// Cause is an event in a chain of causes, or several equal events in a row.
+// Cause is one link in a causal chain: an event, or a run of identical events.
 type Cause struct {
 	Records []netsim.Record // at least one
 	Text    string
 	Without []string // disabled rules that would have changed the event
 }
 
-// Chain describes records of which each caused the next. It keeps the newest ChainLength causes,
-// and reports whether earlier ones are missing.
+// Chain summarises a sequence of records, each of which caused the next. It keeps the latest ChainLength causes, and
+// reports whether earlier ones are missing.
 func Chain(records []netsim.Record, m Marks) (causes []Cause, cut bool) {
 	for i := 0; i < len(records); {
 		text := cluster.Describe(&records[i])

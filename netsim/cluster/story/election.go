@@ -14,18 +14,18 @@ import (
 	"raftarium/raft"
 )
 
-// election watches the candidates of a term, until no server leads the term or can still win it.
-type election struct {
+// electionWatcher follows a term's candidates until no server leads the term or can still win it.
+type electionWatcher struct {
 	term  raft.Term
-	role  [script.MaxServers + 1]raft.Role // by ID, in this term, of servers that run
+	role  [script.MaxServers + 1]raft.Role // indexed by ID; Follower if down or in another term
 	votes [script.MaxServers + 1][]string  // for each candidate, the votes that have reached it
 	won   bool                             // some server has led the term
 	ended bool
 }
 
-func (e *election) over() bool { return e.ended }
+func (e *electionWatcher) over() bool { return e.ended }
 
-func (e *election) observe(t *Teller, r *netsim.Record) {
+func (e *electionWatcher) observe(t *Teller, r *netsim.Record) {
 	e.tellMessage(t, r)
 
 	active := false // a server is a candidate or the leader in this term
@@ -52,8 +52,8 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 	}
 }
 
-// winnable reports whether enough voters have not left the term.
-func (e *election) winnable(v *cluster.View) bool {
+// winnable reports whether enough voters to elect a leader have yet to move past the term.
+func (e *electionWatcher) winnable(v *cluster.View) bool {
 	remaining := 0
 	for _, id := range v.Config.Voters {
 		if s := v.Server(id); s == nil || s.Raft.Term <= e.term {
@@ -67,8 +67,8 @@ func (e *election) winnable(v *cluster.View) bool {
 	return remaining >= raft.Quorum(len(v.Config.Voters))
 }
 
-// tellMessage tells of votes, refusals and their loss.
-func (e *election) tellMessage(t *Teller, r *netsim.Record) {
+// tellMessage reports votes, refusals and lost election messages.
+func (e *electionWatcher) tellMessage(t *Teller, r *netsim.Record) {
 	from, to := raft.ID(r.Peer), raft.ID(r.Node)
 	switch m := r.Payload.(type) {
 	case *raft.RequestVote:
@@ -92,7 +92,7 @@ func (e *election) tellMessage(t *Teller, r *netsim.Record) {
 	}
 }
 
-// refusal returns the reason against a vote that the state of a server shows, or "".
+// refusal returns why a server refused a vote, or "" if its state doesn't show why.
 func refusal(st *raft.Status, m *raft.RequestVote) string {
 	end := proof.Position{Index: st.Last(), Term: st.Snapshot.Term}
 	if last := st.Entry(end.Index); last != nil {
@@ -101,8 +101,9 @@ func refusal(st *raft.Status, m *raft.RequestVote) string {
 	return narration.Refusal(st, end, m, st.Without)
 }
 
-// tellRoleChange tells of a server's new role in this term. One that is down or in another term counts as a follower.
-func (e *election) tellRoleChange(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
+// tellRoleChange reports a server's new role in this term. A server that is down or in another term counts as a
+// follower.
+func (e *electionWatcher) tellRoleChange(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
 	name := words.Upper(s.ID)
 
 	// With a rule off, the leader of term 2 can adopt term 3 and stay leader. It then leaves term 2 without
@@ -124,7 +125,7 @@ func (e *election) tellRoleChange(t *Teller, r *netsim.Record, s *cluster.Server
 	}
 }
 
-func (e *election) tellWin(t *Teller, r *netsim.Record, winner raft.ID) {
+func (e *electionWatcher) tellWin(t *Teller, r *netsim.Record, winner raft.ID) {
 	l := t.tell(r, Elected, winner, fmt.Sprintf("%s wins term %d", words.Upper(winner), e.term))
 	if votes := e.votes[winner]; len(votes) > 0 {
 		l.Detail = "It has the votes of " + words.List(append([]string{"itself"}, votes...)) + "."
@@ -137,7 +138,7 @@ func (e *election) tellWin(t *Teller, r *netsim.Record, winner raft.ID) {
 }
 
 // withdrawalText says why a server is no longer a candidate or the leader of this term.
-func (e *election) withdrawalText(v *cluster.View, r *netsim.Record, s *cluster.ServerView, old raft.Role) string {
+func (e *electionWatcher) withdrawalText(v *cluster.View, r *netsim.Record, s *cluster.ServerView, old raft.Role) string {
 	switch {
 	case !s.Up:
 		return v.Playback.Transition(s.ID, r.At, false) // such as "crashes"
@@ -151,8 +152,8 @@ func (e *election) withdrawalText(v *cluster.View, r *netsim.Record, s *cluster.
 	return stepDownText(r)
 }
 
-// keepsRole reports whether a server that has just changed its term is a leader or a candidate
-// only because it did not step down: the event is a message that starts no election.
+// keepsRole reports whether a server that has just changed its term is a leader or a candidate only because it did not
+// step down: the event is a message that can't start an election.
 func keepsRole(r *netsim.Record, s *cluster.ServerView) bool {
 	switch m := r.Payload.(type) {
 	case *raft.TimeoutNow:
@@ -165,7 +166,7 @@ func keepsRole(r *netsim.Record, s *cluster.ServerView) bool {
 	return r.Kind == netsim.Delivery && s.Up && s.Raft.Role != raft.Follower
 }
 
-// candidacyCause returns the words for the event in which a server becomes a candidate.
+// candidacyCause describes what made a server a candidate, as in "times out and ".
 func candidacyCause(r *netsim.Record) string {
 	switch r.Payload.(type) {
 	case *raft.PreVoteReply:

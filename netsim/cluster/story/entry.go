@@ -11,26 +11,26 @@ import (
 	"raftarium/raft"
 )
 
-// entry watches one log entry from its proposal until all members have applied it, or until it is lost and no
-// log has it. After each event, it updates its three parts in order, and each part tells of its changes.
+// entry follows a log entry from its proposal until every member has applied it, or until it's lost and gone from every
+// log. After each event it updates copies, fate and applies, in that order, and reports what changed.
 type entry struct {
 	entryInfo
 
-	copies  copies  // which servers have the entry
-	fate    fate    // whether it is committed or lost
-	applies applies // which servers have applied it, once it is committed
+	copies  replicas // which servers have the entry
+	fate    fate     // whether it is committed or lost
+	applies applies  // which servers have applied it, once it is committed
 
-	before counters // after the previous event
-	over   bool     // there is nothing more to tell
+	before counters // totals as of the previous event
+	over   bool     // there is nothing more to report
 }
 
-// entryInfo describes the entry for its parts.
+// entryInfo identifies the entry being followed.
 type entryInfo struct {
 	index      raft.Index
 	term       raft.Term
 	data       []byte
-	kv.Command        // zero unless the entry has an operation of a client
-	label      string // begins each line if the story has several entries
+	kv.Command        // zero unless the entry holds a client operation
+	label      string // line prefix, used if the explanation covers several entries
 }
 
 // showLabel makes all further lines name the entry.
@@ -40,23 +40,23 @@ func (e *entry) showLabel() {
 	}
 }
 
-// mayBeReplacedBy reports whether the entry is uncommitted, and missing from the log of a leader.
+// mayBeReplacedBy reports whether the entry is uncommitted, and missing from the given leader's log.
 func (e *entry) mayBeReplacedBy(leader raft.ID) bool {
 	return !e.fate.committed && !e.copies.on[leader].logged
 }
 
-// tellProposal tells of a new entry in the log of a leader.
+// tellProposal reports a new entry in a leader's log, and returns its tracker.
 func tellProposal(t *Teller, r *netsim.Record, leader raft.ID, proposed raft.Entry) *entry {
-	t.completeView() // after an event, the view has only the clients and the status of each node
+	t.completeView() // only the clients and node statuses are up to date so far
 	e := &entry{entryInfo: entryInfo{index: proposed.Index, term: proposed.Term, data: proposed.Data}}
-	e.copies = copies{entry: &e.entryInfo, fate: &e.fate}
+	e.copies = replicas{entry: &e.entryInfo, fate: &e.fate}
 	e.applies = applies{entry: &e.entryInfo, copies: &e.copies}
 	e.before.skipped = t.view.Stats.DuplicatesSuppressed
 
-	// In a recording, a wrong follower can put an entry at an index where no leader has it.
+	// In a recording, a buggy follower can put an entry at an index where no leader has it.
 	s := t.view.Server(leader)
 	onFollower := t.view.Playback != nil && (s == nil || !leads(s))
-	if c, ok := command(&proposed); ok && !onFollower {
+	if c, ok := clientCommand(&proposed); ok && !onFollower {
 		e.Command = c
 	}
 
@@ -84,12 +84,12 @@ func (e *entry) explainProposal(v *cluster.View, l *Line, leader raft.ID, kind r
 		l.explain("It is a new configuration.")
 	case kind != raft.EntryCommand:
 		l.explain("It is the new leader's no-op: its commit also commits the entries of earlier terms.")
-	case e.Client == 0: // the command is no operation of a client
+	case e.Client == 0: // not a client operation
 		if c, _ := kv.DecodeCommand(e.data); c.Op.Kind == kv.Expire {
 			l.explain("It ends a session.")
 		}
 	case v.Playback.Lab():
-		// All copies of an entry share its data, so a recording finds its text by that address.
+		// All copies of an entry share the same data, so a recording keys the text by its address.
 		l.explain("Its command is " + v.Playback.Texts[&e.data[0]] + ".")
 	}
 
@@ -119,7 +119,7 @@ func (e *entry) observe(t *Teller, r *netsim.Record) {
 	e.before = counters{applied: stats.Committed, skipped: stats.DuplicatesSuppressed}
 }
 
-// isComplete reports whether no server can add a line to the story of the entry.
+// isComplete reports whether nothing more can happen to the entry.
 func (e *entry) isComplete(v *cluster.View) bool {
 	if e.fate.isOpen() {
 		return false
@@ -136,7 +136,7 @@ func (e *entry) isComplete(v *cluster.View) bool {
 
 		done := held.stored && e.applies.on[s.ID] != notApplied
 		lags := s.Standing != cluster.Outside && !done
-		mayReplace := v.Playback.Lab() && s.Raft.Snapshot.Index < e.index // wrong code replaces even applied entries
+		mayReplace := v.Playback.Lab() && s.Raft.Snapshot.Index < e.index // buggy code can overwrite even applied entries
 		if lags || mayReplace {
 			return false
 		}
@@ -144,7 +144,7 @@ func (e *entry) isComplete(v *cluster.View) bool {
 	return true
 }
 
-// tellLostMessage tells of lost messages that carry or acknowledge the entry.
+// tellLostMessage reports lost messages that carry or acknowledge the entry.
 func (e *entry) tellLostMessage(t *Teller, r *netsim.Record) {
 	from, to := raft.ID(r.Peer), raft.ID(r.Node)
 	switch m := r.Payload.(type) {
@@ -162,8 +162,8 @@ func (e *entry) tellLostMessage(t *Teller, r *netsim.Record) {
 	}
 }
 
-// fate is the outcome of an entry. A field that is set stays set. In a correct Raft, at most one is. But with a
-// rule off, a lost entry may still be committed.
+// fate is an entry's outcome. Its flags are never cleared. A correct Raft sets at most one, but with a rule off, a lost
+// entry may still be committed.
 type fate struct {
 	committed bool
 	lost      bool // it conflicts with a committed entry; servers in a minority may still store it
@@ -171,7 +171,7 @@ type fate struct {
 
 func (f fate) isOpen() bool { return !f.committed && !f.lost }
 
-// watchFate tells of the commit, or of another commit that excludes the entry. lastApplied is the highest index
+// watchFate reports the entry's commit, or a conflicting commit that rules it out. lastApplied is the highest index
 // that any server has applied.
 func (e *entry) watchFate(t *Teller, r *netsim.Record, lastApplied raft.Index) {
 	if e.fate.committed {
@@ -227,7 +227,7 @@ func commitCause(r *netsim.Record) string {
 	return ""
 }
 
-// whyLost describes a commit that excludes the entry, or returns "". server is None unless the reason names one.
+// whyLost describes a commit that rules out the entry, or returns "". server is None unless the reason names one.
 func (e *entry) whyLost(v *cluster.View, lastApplied raft.Index) (reason string, server raft.ID) {
 	for i := range v.Servers {
 		s := &v.Servers[i]

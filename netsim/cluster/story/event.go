@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	// eventReach is the distance, in events, within which the story of an event finds causes and effects.
+	// eventReach is how many events to search, in each direction, for an event's causes and effects.
 	eventReach = 4096
-	// The story has at most so many lines up to the event, and after it.
+	// Limits on the number of lines for causes (including the event itself) and for effects.
 	eventCauses  = 10
 	eventEffects = 8
 )
 
-// Commentary reports whether an event is a step that explains or checks a run, and has no effect on
-// the cluster. Its line may contain the answer to a question.
+// Commentary reports whether an event is a scenario step that only annotates or checks the run, without affecting the
+// cluster. Its text may reveal the answer to a question.
 func Commentary(r *netsim.Record) bool {
 	if r.Kind != cluster.KindAction {
 		return false
@@ -27,24 +27,24 @@ func Commentary(r *netsim.Record) bool {
 	return ok && (isWhen || script.Commentary(a))
 }
 
-// eventWatcher follows one event: its chain of causes, and the messages and saves that it causes. Each event
-// names only its own cause, so the watcher collects the earlier events until it reaches its subject.
+// eventWatcher explains one event: its causal chain, and the messages and saves that it triggers. Events link only to
+// their direct cause, so the watcher buffers earlier events until it reaches its subject.
 type eventWatcher struct {
 	event    netsim.EventID
-	nextNote int // the number of the first note of the narration that is unread
+	nextNote int // number of the first unread narration note
 
-	past []narrated // consecutive events up to the subject; nil afterwards
+	past []narratedEvent // consecutive events up to the subject; nil afterwards
 
-	// Messages are numbered in the order of sending. If 40 are sent before the event, and 42 after it, then
-	// the event has sent the messages 41 and 42.
+	// Total messages sent before and after the event. Messages are numbered consecutively, so totals of 40 and 42 mean
+	// that the event sent messages 41 and 42.
 	sentBefore, sentAfter uint64
 
-	effects int // the number of effects told so far
+	effects int // effects reported so far
 	done    bool
 }
 
-// narrated is an event with its last sentence in the narration.
-type narrated struct {
+// narratedEvent is an event plus the last sentence narrated for it.
+type narratedEvent struct {
 	netsim.Record
 	note string
 }
@@ -52,10 +52,10 @@ type narrated struct {
 func (w *eventWatcher) over() bool { return w.done }
 
 func (w *eventWatcher) observe(t *Teller, r *netsim.Record) {
-	e := narrated{Record: *r, note: w.takeNote(t)}
+	e := narratedEvent{Record: *r, note: w.takeNote(t)}
 	if r.Kind == kindInitialState && r.ID == 1 {
-		// A story that begins with the run sees no record of its start, but the start is a cause too.
-		e = narrated{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}
+		// A watcher that starts with the run never sees the start event, so synthesise it as a possible cause.
+		e = narratedEvent{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}
 	}
 
 	switch {
@@ -90,15 +90,15 @@ func (w *eventWatcher) takeNote(t *Teller) string {
 	return notes[len(notes)-1].Text
 }
 
-// remember keeps an event that may be a cause. The first record that a watcher gets is no real event.
-func (w *eventWatcher) remember(e narrated) {
+// remember buffers a possible cause, skipping the synthetic initial record.
+func (w *eventWatcher) remember(e narratedEvent) {
 	if e.Kind != kindInitialState && e.ID+eventReach > w.event {
 		w.past = append(w.past, e)
 	}
 }
 
-// isEffect reports whether the subject has caused a later event, or has sent its message. The two differ for a
-// message that waits for a disk: it leaves at the end of the write, but its cause is the earlier step.
+// isEffect reports whether the subject caused r or sent its message. These differ for a message that waits for the
+// disk: it's sent when the write finishes, but its cause is the earlier step.
 func (w *eventWatcher) isEffect(r *netsim.Record) bool {
 	isMessage := r.Kind == netsim.Delivery || r.Kind == netsim.Lost
 	sentByEvent := isMessage && uint64(r.Number) > w.sentBefore && uint64(r.Number) <= w.sentAfter
@@ -126,7 +126,7 @@ func (w *eventWatcher) tellCauses(t *Teller) {
 	w.past = nil
 }
 
-func (e *narrated) tell(t *Teller, prefix string) *Line {
+func (e *narratedEvent) tell(t *Teller, prefix string) *Line {
 	text := cluster.Describe(&e.Record)
 	if Commentary(&e.Record) {
 		text = "a comment of the scenario"

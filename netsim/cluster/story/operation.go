@@ -7,38 +7,38 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// operation watches the client's side of an operation: its tries and its answer. Most steps are messages. The
-// others, such as a timeout, show only as a change in the state of the client.
+// operation follows an operation from the client's side: its attempts and its result. Most steps are messages, but
+// some, such as timeouts, show up only as changes in the client's status.
 type operation struct {
 	client kv.ClientID
 	seq    uint64
 
-	// Only observe changes the fields below. The two flags stay set.
-	invoked  bool // the client has shown the operation, or has sent a request for it
-	answered bool // the client has a result, or has given up; no further line follows
+	// Only observe changes the fields below. The two flags are never cleared.
+	invoked  bool // the operation has appeared in the client's status or in a request
+	answered bool // the client got a result or gave up, so no more lines follow
 
-	since netsim.Time    // of the invocation, or unknownTime
-	last  kv.Outstanding // the last state that the client has shown; zero before the first
+	since netsim.Time    // invocation time, or unknownTime
+	last  kv.Outstanding // its most recent state in the client's status, or zero
 
-	// savedReplies is the run's count of replies from a session table, after the previous event. If it rises
-	// while a server handles a request, that request has got such a reply.
+	// savedReplies is the run's count of replies served from a session table, as of the previous event. If it increases
+	// while a server handles a request, that request got one.
 	savedReplies uint64
 }
 
 const unknownTime netsim.Time = -1
 
-// verbosity selects the steps of an operation that get lines.
+// verbosity selects which of an operation's steps are reported.
 type verbosity uint8
 
 const (
-	withoutTries verbosity = iota // the invocation, a saved reply and the answer
+	withoutTries verbosity = iota // only the invocation, cached replies and the result
 	withTries                     // also requests, refusals and timeouts
 )
 
 func (o *operation) is(c kv.ClientID, seq uint64) bool { return c == o.client && seq == o.seq }
 func (o *operation) waits() bool                       { return o.invoked && !o.answered }
 
-// outstanding returns the state of an operation for which a client waits.
+// outstanding returns the state of operation seq, and whether c is still waiting for it.
 func outstanding(c *cluster.ClientView, seq uint64) (kv.Outstanding, bool) {
 	if c == nil {
 		return kv.Outstanding{}, false
@@ -54,7 +54,7 @@ func outstanding(c *cluster.ClientView, seq uint64) (kv.Outstanding, bool) {
 	return kv.Outstanding{Op: c.Op, Seq: c.Seq, Try: c.Try, Server: c.Server, Resting: c.Resting}, c.Busy && c.Seq == seq
 }
 
-// observe tells of the steps of the operation in an event.
+// observe reports whatever happened to the operation in this event.
 func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 	if o.answered {
 		return
@@ -68,7 +68,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 
 	savedReplies := t.session.Stats().AnsweredFromSession
 	if m, ok := r.Payload.(*kv.Request); ok && o.is(m.Client, m.Seq) {
-		o.invoked = true // a foreign client may not show its operations
+		o.invoked = true // a third-party client might not list operations in its status
 		if savedReplies > o.savedReplies {
 			o.tellSavedReply(t, r)
 		} else if level == withTries {
@@ -90,13 +90,13 @@ func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 	case o.invoked && o.returnedInLab(&t.view, c):
 		o.tellReturn(t, r, c)
 		o.answered = true
-	case o.last.Try != 0: // the client has shown a request, and no longer does
+	case o.last.Try != 0: // the operation has disappeared from the client's status
 		o.tellNoResult(t, r)
 		o.answered = true
 	}
 }
 
-// observeReply tells of a reply to the operation that arrives or is lost, and reports whether it ends the operation.
+// observeReply adds a line for a delivered or lost reply, and reports whether it ended the operation.
 func (o *operation) observeReply(t *Teller, r *netsim.Record, level verbosity) (gotAnswer bool) {
 	m, ok := r.Payload.(*kv.Reply)
 	if !ok || !o.is(m.Client, m.Seq) {
@@ -109,13 +109,13 @@ func (o *operation) observeReply(t *Teller, r *netsim.Record, level verbosity) (
 	return isFinal && r.Kind != netsim.Lost
 }
 
-// returnedInLab reports whether the run is a recording of a student's lab, whose client has the result of the
-// operation. A lab has its own messages, so no reply shows that.
+// returnedInLab reports whether the operation has returned in a recording of a student's lab. Labs use their own
+// message types, so this can't be seen from a reply.
 func (o *operation) returnedInLab(v *cluster.View, c *cluster.ClientView) bool {
 	return v.Playback.Lab() && c != nil && c.Last.Seq == o.seq
 }
 
-// timedOut reports whether a timer has ended the wait for a reply, and not a pause between two tries.
+// timedOut reports whether r is a request timeout, as opposed to the end of a backoff.
 func timedOut(r *netsim.Record, before, now kv.Outstanding) bool {
 	awaitedReply := before.Try != 0 && !before.Resting
 	return awaitedReply && r.Kind == netsim.Timer && now.Try > before.Try

@@ -6,12 +6,11 @@ import (
 	"raftarium/netsim"
 )
 
-// This file has the watchers for an operation and for an entry. A Teller calls observe after each event, until
-// over reports true. Within an event, the lines have the order of the calls here: faults, the client's steps,
-// proposals, and then the progress of the entries.
+// This file defines the operation and entry watchers. Within one event, lines appear in the order of the calls here:
+// faults, the client's steps, proposals, and finally the entries' progress.
 
-// operationWatcher makes the story of an operation. It has one entry for each request that a leader proposes,
-// so a retry can add a second one, and a read may have none.
+// operationWatcher explains an operation. It tracks one entry per proposal, so a retry can add a second entry, and a
+// read may have none.
 type operationWatcher struct {
 	op      *operation
 	entries []*entry
@@ -51,19 +50,19 @@ func (w *operationWatcher) observe(t *Teller, r *netsim.Record) {
 	w.servers.remember(&t.view)
 }
 
-// entryWatcher makes the story of one entry. Before the proposal, it follows the tries of the client. Afterwards
-// it follows the entry, and tells only how the operation ends.
+// entryWatcher explains one entry. It follows the client's attempts until the entry is proposed. After that it follows
+// the entry, and reports only how the operation ends.
 type entryWatcher struct {
 	entry *entry     // nil before the proposal
 	op    *operation // never nil: see noOperation
-	// expected means that the entry is known to appear, so the story waits for it even after the client's
-	// answer. A request that the network has delayed can cause such an entry.
+	// expected means that the entry is known to appear, so keep waiting even after the client has its result. A delayed
+	// request can create such a late entry.
 	expected bool
 	retries  retries
 	servers  serverStates
 }
 
-// noOperation returns the operation of an entry for which no client waits, such as a no-op. It adds no lines.
+// noOperation returns a silent placeholder for an entry that no client is waiting for, such as a no-op.
 func noOperation() *operation { return &operation{answered: true} }
 
 func (w *entryWatcher) over() bool {
@@ -79,7 +78,7 @@ func (w *entryWatcher) observe(t *Teller, r *netsim.Record) {
 	} else {
 		w.observeAfterProposal(t, r)
 	}
-	if w.entry != nil { // also in the event of the proposal
+	if w.entry != nil { // including the event that proposed it
 		w.observeEntry(t, r)
 	}
 	w.servers.remember(&t.view)
@@ -102,7 +101,7 @@ func (w *entryWatcher) observeAfterProposal(t *Teller, r *netsim.Record) {
 	}
 	w.op.observe(t, r, withoutTries)
 
-	// A further entry of the operation matters only if its leader lacks the entry of this story.
+	// Another entry for the same operation matters only if its leader lacks ours.
 	for _, p := range w.servers.newProposals(&t.view, w.op) {
 		if w.entry.mayBeReplacedBy(p.leader) {
 			w.retries.tellProposal(t, r, w.op.client, p.leader, p.entry)
@@ -115,7 +114,7 @@ func (w *entryWatcher) observeEntry(t *Teller, r *netsim.Record) {
 		w.entry.observe(t, r)
 	}
 	if w.entry.fate.lost && !w.op.invoked {
-		w.op = noOperation() // the entry comes from the given logs of the scenario, so no answer will come
+		w.op = noOperation() // the scenario preloaded this entry, so no reply will come
 	}
 	w.retries.tellCommits(t, r)
 }

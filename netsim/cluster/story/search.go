@@ -7,25 +7,25 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// copyInterval is the number of events between two copies of the session in the search for an entry.
-const copyInterval = 8192
+// checkpointInterval is the number of events between an entrySearch's checkpoints.
+const checkpointInterval = 8192
 
-// search looks for an entry. The story begins earlier, with the operation in the entry, but only the entry
-// says which operation that is. So the search keeps copies of the session, to which it can return.
+// entrySearch runs forward until an entry appears. The explanation has to start earlier, at the entry's operation, but
+// that isn't known until the entry is found, so the search keeps checkpoints to rewind to.
 //
-// If the operation begins in event 16,000, and the entry appears in event 17,000, the copies are those of the
-// start and of the events 8,192 and 16,384. An entryWatcher then takes over at event 8,192.
-type search struct {
-	copies []*cluster.Session // the start, and the newest two
+// If the operation begins at event 16,000 and the entry appears at event 17,000, the checkpoints are at the start and
+// at events 8,192 and 16,384. An entryWatcher then takes over from event 8,192.
+type entrySearch struct {
+	checkpoints []*cluster.Session // the start, plus the latest two
 }
 
-// observe adds no line itself. When the entry appears, it replaces the search as the watcher of t.
-func (f *search) observe(t *Teller, r *netsim.Record) {
-	if r.Kind == kindInitialState || r.ID%copyInterval == 0 {
-		if len(f.copies) == 3 {
-			f.copies = slices.Delete(f.copies, 1, 2)
+// observe hands over to an entryWatcher once the entry appears.
+func (es *entrySearch) observe(t *Teller, r *netsim.Record) {
+	if r.Kind == kindInitialState || r.ID%checkpointInterval == 0 {
+		if len(es.checkpoints) == 3 {
+			es.checkpoints = slices.Delete(es.checkpoints, 1, 2)
 		}
-		f.copies = append(f.copies, t.cloneSession())
+		es.checkpoints = append(es.checkpoints, t.cloneSession())
 	}
 	_, found := t.about.entryIn(&t.view)
 	if found == nil {
@@ -33,24 +33,24 @@ func (f *search) observe(t *Teller, r *netsim.Record) {
 	}
 	t.about.Term = found.Term
 
-	c, hasOperation := command(found)
-	if !hasOperation { // the story begins with this event
+	c, hasOperation := clientCommand(found)
+	if !hasOperation { // no need to rewind
 		t.watcher = &entryWatcher{op: noOperation()}
 		t.watcher.observe(t, r)
 		return
 	}
-	start := f.copyBefore(Subject{Client: c.Client, Seq: c.Seq})
+	start := es.checkpointBefore(Subject{Client: c.Client, Seq: c.Seq})
 	t.watch(start, &entryWatcher{op: &operation{client: c.Client, seq: c.Seq}, expected: true})
 }
 
-func (f *search) over() bool { return false }
+func (es *entrySearch) over() bool { return false }
 
-// copyBefore returns the newest copy that is certain to precede an operation, or else the start.
-func (f *search) copyBefore(op Subject) *cluster.Session {
-	for _, s := range slices.Backward(f.copies[1:]) {
+// checkpointBefore returns the latest checkpoint that definitely precedes op, falling back to the first.
+func (es *entrySearch) checkpointBefore(op Subject) *cluster.Session {
+	for _, s := range slices.Backward(es.checkpoints[1:]) {
 		if op.Before(s) {
 			return s
 		}
 	}
-	return f.copies[0]
+	return es.checkpoints[0]
 }

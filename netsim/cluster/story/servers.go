@@ -11,8 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// serverStates has the state of each server after the previous event, by ID. A comparison with the present
-// view shows what an event has changed.
+// serverStates holds each server's state as of the previous event, indexed by ID, for comparison with the current view.
 type serverStates [script.MaxServers + 1]serverState
 
 // serverState is the part of a server's state that explains a delay.
@@ -37,7 +36,7 @@ func (before *serverStates) remember(v *cluster.View) {
 	}
 }
 
-// tellFaultsAndLeaders tells of the faults and the changes of leader in an event, because they explain a delay.
+// tellFaultsAndLeaders reports an event's faults and leader changes, since they can explain a delay.
 func (before *serverStates) tellFaultsAndLeaders(t *Teller, r *netsim.Record) {
 	if text := faultText(r); text != "" {
 		t.tell(r, Other, raft.None, text)
@@ -60,7 +59,7 @@ func (before *serverStates) tellFaultsAndLeaders(t *Teller, r *netsim.Record) {
 	}
 }
 
-// stepDownText returns the words for a server that gives up its role in an event.
+// stepDownText describes a server stepping down in event r.
 func stepDownText(r *netsim.Record) string {
 	if r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum {
 		return "steps down: it has not heard from a majority that can store entries"
@@ -73,7 +72,7 @@ type proposal struct {
 	entry  raft.Entry
 }
 
-// newProposals returns the entries of an operation that leaders have appended in the last event.
+// newProposals returns the entries for op that leaders appended in the last event.
 func (before *serverStates) newProposals(v *cluster.View, op *operation) (found []proposal) {
 	if !op.invoked {
 		return nil
@@ -85,7 +84,7 @@ func (before *serverStates) newProposals(v *cluster.View, op *operation) (found 
 		}
 		for at := before[s.ID].lastIndex + 1; at <= s.Raft.Last(); at++ {
 			e := s.Raft.Entry(at)
-			if c, ok := command(e); ok && op.is(c.Client, c.Seq) {
+			if c, ok := clientCommand(e); ok && op.is(c.Client, c.Seq) {
 				found = append(found, proposal{s.ID, *e})
 			}
 		}
@@ -93,8 +92,8 @@ func (before *serverStates) newProposals(v *cluster.View, op *operation) (found 
 	return found
 }
 
-// command returns the operation of a client in an entry.
-func command(e *raft.Entry) (kv.Command, bool) {
+// clientCommand decodes an entry, and reports whether it holds a client operation.
+func clientCommand(e *raft.Entry) (kv.Command, bool) {
 	if e == nil || e.Kind != raft.EntryCommand {
 		return kv.Command{}, false
 	}

@@ -1,7 +1,9 @@
-// Package story tells what happened to one log entry, to one operation of a client, in one
-// election, or before one violation: each step with its time and its event. It repeats the run,
-// which a clone or a scenario makes possible, and observes it from outside. So it works for every
-// Raft, and needs no record of the first run.
+// Package story explains, step by step, what happened to a log entry, a client operation or an election, or what led to
+// an event or violation.
+//
+// A [Subject] says what to explain, and a [Teller] produces the explanation (the "story") as a list of [Line] values.
+// It replays the run from a clone or a scenario and observes it from outside, so it works for any Raft and needs
+// nothing recorded during the original run. Start with teller.go.
 package story
 
 import (
@@ -16,24 +18,23 @@ import (
 	"raftarium/raft"
 )
 
-// Subject names the thing that a story is about. Exactly one of Index, Client, Elected,
-// Violation and Event is set.
+// Subject identifies what to explain. Exactly one of Index, Client, Elected, Violation and Event is set.
 type Subject struct {
-	// Index and Term name a log entry. With Term 0, it is the first entry at this index.
+	// Index and Term identify a log entry. A Term of 0 selects the first entry to appear at Index.
 	Index raft.Index
 	Term  raft.Term
-	// Client and Seq name an operation by its sequence number.
+	// Client and Seq identify an operation.
 	Client kv.ClientID
 	Seq    uint64
-	// Elected names the elections of a term.
+	// Elected selects a term's election.
 	Elected raft.Term
-	// Violation is the number of a violation in its run, from 1.
+	// Violation is a violation's number within its run, starting at 1.
 	Violation int
-	// Event names an event: the story has its causes and its direct effects.
+	// Event selects an event, whose causes and direct effects are explained.
 	Event netsim.EventID
 }
 
-// Title returns the heading of the story, such as "Explanation of entry 4".
+// Title returns a heading, such as "Explanation of entry 4".
 func (s Subject) Title() string {
 	switch {
 	case s.Violation != 0:
@@ -48,8 +49,8 @@ func (s Subject) Title() string {
 	return fmt.Sprintf("Explanation of entry %d", s.Index)
 }
 
-// Before reports whether a session is certain to be before the beginning of the story, so that a Teller
-// can start from it. For a violation it is always false, because its first cause may be the start of the run.
+// Before reports whether the session is definitely early enough for a Teller to start from. It's always false for a
+// violation, whose causes may go back to the start of the run.
 func (s Subject) Before(at *cluster.Session) bool {
 	if s.Violation != 0 {
 		return false
@@ -59,16 +60,16 @@ func (s Subject) Before(at *cluster.Session) bool {
 	}
 	var v cluster.View
 	at.View(&v)
-	return !s.begun(&v)
+	return !s.mayHaveBegun(&v)
 }
 
-// entryMargin is the number of entries before an entry from which its story looks for the first tries of
-// its operation.
+// entryMargin is how many entries early an entry's explanation starts, in order to catch its operation's first
+// attempts.
 const entryMargin = 256
 
-// highestUsed returns the highest sequence number that a client may have used. Each operation takes
-// one number, and one more if it registers a session.
-func highestUsed(c *cluster.ClientView) uint64 {
+// highestUsedSeq returns the highest sequence number that a client may have used. Each operation takes one number, and
+// one more if it registers a session.
+func highestUsedSeq(c *cluster.ClientView) uint64 {
 	n := uint64(c.Completed + len(c.Outstanding))
 	if c.Window > 1 {
 		return 2 * n
@@ -76,12 +77,12 @@ func highestUsed(c *cluster.ClientView) uint64 {
 	return n
 }
 
-// begun reports whether the subject may have appeared in the run.
-func (s Subject) begun(v *cluster.View) bool {
+// mayHaveBegun reports whether the subject may already have appeared in the run.
+func (s Subject) mayHaveBegun(v *cluster.View) bool {
 	if s.Client != 0 {
 		// With several outstanding operations, a later one may be complete and no longer shown.
 		c := v.Client(s.Client)
-		return c == nil || max(c.Seq, c.Last.Seq, c.Registration.Seq) >= s.Seq || highestUsed(c) >= s.Seq
+		return c == nil || max(c.Seq, c.Last.Seq, c.Registration.Seq) >= s.Seq || highestUsedSeq(c) >= s.Seq
 	}
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
@@ -96,7 +97,7 @@ func (s Subject) begun(v *cluster.View) bool {
 	return false
 }
 
-// String returns the text that [ParseSubject] reads, such as "entry:4".
+// String formats s in the syntax that [ParseSubject] accepts, such as "entry:4".
 func (s Subject) String() string {
 	switch {
 	case s.Violation != 0:
@@ -115,11 +116,11 @@ func (s Subject) String() string {
 
 const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, `event:120` for one event, or `violation:1` for the first violation"
 
-// ParseSubject reads a subject: "entry:4", "entry:4:2" (of term 2), "operation:c1:3" (the third
-// operation of C1), "term:5", "event:120" or "violation:1". Letter case does not matter.
+// ParseSubject parses a subject, ignoring case: "entry:4", "entry:4:2" (index 4, term 2), "operation:c1:3" (C1's
+// sequence number 3), "term:5", "event:120" or "violation:1".
 func ParseSubject(text string) (Subject, error) {
 	parts := strings.Split(strings.ToLower(strings.TrimSpace(text)), ":")
-	// number returns a part as a number, or 0 if it is none.
+	// number parses parts[i], returning 0 if it's missing or invalid.
 	number := func(i int) uint64 {
 		if i >= len(parts) {
 			return 0
@@ -131,7 +132,7 @@ func ParseSubject(text string) (Subject, error) {
 		return n
 	}
 
-	const maxNumber = 1 << 15 // of a violation or a client
+	const maxNumber = 1 << 15 // limit for violation and client numbers
 	var s Subject
 	switch {
 	case parts[0] == "entry" && len(parts) == 2, parts[0] == "entry" && len(parts) == 3 && number(2) > 0:
@@ -158,7 +159,7 @@ func ParseSubject(text string) (Subject, error) {
 	return s, nil
 }
 
-// entryIn returns the entry of a subject and a server that has it, or nil.
+// entryIn returns a server that has the subject's entry, and the entry itself, or nil for both.
 func (s Subject) entryIn(v *cluster.View) (*cluster.ServerView, *raft.Entry) {
 	for i := range v.Servers {
 		if e := v.Servers[i].Raft.Entry(s.Index); e != nil && (s.Term == 0 || e.Term == s.Term) {

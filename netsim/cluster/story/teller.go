@@ -12,18 +12,17 @@ import (
 	"raftarium/raft"
 )
 
-// Line is one step of a story.
+// Line is one step in an explanation.
 type Line struct {
 	At    netsim.Time
 	Event netsim.EventID
 	Kind  Kind
-	// Server took the step; None if no server did.
+	// Server is the server that took the step, or None.
 	Server raft.ID
 	Text   string
 	// Detail explains the consequence, if it is not obvious: "A majority has it, but ...".
 	Detail string
-	// Times is the number of equal steps that the line stands for, at least 1. At and Event belong
-	// to the first one.
+	// Times is how many identical steps the line represents, at least 1. At and Event refer to the first.
 	Times int
 	// Contradicted marks the event that a violation contradicts.
 	Contradicted bool
@@ -35,7 +34,7 @@ type Kind uint8
 // The kinds of steps.
 const (
 	Other     Kind = iota
-	Asked          // a step in the tries of a client
+	Asked          // part of a client's attempts
 	Stored         // a server has the entry on its disk
 	Dropped        // a server replaced the entry, or lost it
 	Stopped        // a server crashed or stepped down
@@ -45,60 +44,59 @@ const (
 	Applied        // a server applied the entry
 	Answered       // the client has its reply
 	Violated       // a checker found a violation
-	Departed       // the run departs from Raft: a disabled rule would have changed this cause of a violation
+	Departed       // a disabled rule would have changed this cause of a violation
 	Proposed       // a leader appended the entry to its log
 )
 
-// kindInitialState is the kind of a made-up record, which a watcher gets before the first real event.
-// It lets the watcher see the state in which it begins.
+// kindInitialState marks a synthetic record that lets a watcher see the initial state before the first real event.
 const kindInitialState = ^netsim.Kind(0)
 
-// Teller makes the story of a subject. It steps a session of its own, and shows each event to a watcher,
-// which adds lines. There is one watcher for each kind of subject: election, eventWatcher, entryWatcher and
-// operationWatcher. A violation needs several passes over the run, and has an inquiry instead.
+// Teller builds the explanation of a [Subject] by replaying its own session. Call [Teller.Work] until it returns true,
+// then read [Teller.Lines].
 type Teller struct {
 	session *cluster.Session
 	until   netsim.EventID // the last event to look at
 	about   Subject
-	view    cluster.View // after the last event, as far as [cluster.World.Refresh] updates it
+	view    cluster.View // the state after the last event; only partly updated, see completeView
 	lines   []Line
-	// firstRepeatable is the first line that a repetition may join. It follows the last proposal, so
-	// that each entry of an operation has its own lines.
+	// firstRepeatable is the first line that a repeat may be merged into. It advances with each proposal, so that each
+	// of an operation's entries gets its own lines.
 	firstRepeatable int
-	idle            bool // the run has no further event, unless an action causes one
+	idle            bool // step has run out of events
 
 	watcher watcher
-	inquiry *inquiry // in place of the watcher, for a violation
+	tracer  *violationTracer // used instead of watcher for a violation, which needs several passes
 }
 
-// watcher follows a subject through the events, and adds lines.
+// watcher follows a subject from event to event, adding lines to the Teller. Each kind of subject except a violation
+// has its own implementation.
 type watcher interface {
-	// observe looks at an event and at the state after it.
+	// observe is called after each event.
 	observe(t *Teller, r *netsim.Record)
-	// over reports whether the story is complete.
+	// over reports whether the explanation is complete.
 	over() bool
 }
 
-// New returns a Teller for the events after the present of s, up to the event until. It takes over
-// s, which must keep a trace: pass a clone. See also [Subject.Before].
+// New returns a Teller that covers the events from s's current position up to and including until. It takes ownership
+// of s, so pass a clone, which must keep a trace. See also [Subject.Before].
 func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 	t := &Teller{session: s, until: until, about: about}
 	switch {
 	case about.Violation != 0:
-		t.inquiry = newInquiry(s)
+		t.tracer = newViolationTracer(s)
 	case about.Event != 0:
 		t.watch(s, &eventWatcher{event: about.Event})
 	case about.Elected != 0:
-		t.watch(s, &election{term: about.Elected})
+		t.watch(s, &electionWatcher{term: about.Elected})
 	case about.Client != 0:
 		t.watch(s, newOperationWatcher(about))
 	default:
-		t.watch(s, &search{})
+		t.watch(s, &entrySearch{})
 	}
 	return t
 }
 
-// watch starts a watcher at the present of a session.
+// watch starts w at s's current position.
 func (t *Teller) watch(s *cluster.Session, w watcher) {
 	t.session = s
 	t.watcher = w
@@ -106,18 +104,18 @@ func (t *Teller) watch(s *cluster.Session, w watcher) {
 	w.observe(t, &netsim.Record{ID: s.Events(), At: s.Now(), Kind: kindInitialState})
 }
 
-// completeView updates all of t.view. That is too slow for each event, so call it before a line that needs more
-// than the clients and the status of the nodes, such as the configuration, a store or the links.
+// completeView refreshes all of t.view, which is too slow to do for every event. Call it before reading anything other
+// than the clients and node statuses, such as the configuration, stores or links.
 func (t *Teller) completeView() { t.session.View(&t.view) }
 
-// Lines returns the steps in the order of their events.
+// Lines returns the lines so far, in event order.
 func (t *Teller) Lines() []Line { return t.lines }
 
-// At returns the number of events up to which the Teller has come. After the end of Work, it is less than
-// the argument until of New only if the story is final: later events would add no line.
+// At returns the last event that the Teller has covered. Once Work is done, a result below the until passed to New
+// means that the explanation is final: later events would add nothing.
 func (t *Teller) At() netsim.EventID {
-	if q := t.inquiry; q != nil && q.violation.Event > 0 {
-		return q.violation.Event - 1
+	if vt := t.tracer; vt != nil && vt.violation.Event > 0 {
+		return vt.violation.Event - 1
 	}
 	if t.idle {
 		return t.until
@@ -125,7 +123,7 @@ func (t *Teller) At() netsim.EventID {
 	return t.session.Events()
 }
 
-// step returns the next event, or nil at the end.
+// step runs the next event and returns its record, or nil at the end.
 func (t *Teller) step() *netsim.Record {
 	for before := t.session.Events(); before < t.until && t.session.Step(); {
 		if t.session.Events() > before {
@@ -144,10 +142,10 @@ func (t *Teller) cloneSession() *cluster.Session {
 	return c
 }
 
-// Work continues for a number of events. It reports whether the story is complete.
+// Work processes up to the given number of events, and reports whether the explanation is complete.
 func (t *Teller) Work(events int) (done bool) {
-	if t.inquiry != nil {
-		return t.inquiry.work(t, events)
+	if t.tracer != nil {
+		return t.tracer.work(t, events)
 	}
 	for ; events > 0 && !t.watcher.over(); events-- {
 		r := t.step()
@@ -166,7 +164,8 @@ func (t *Teller) tell(r *netsim.Record, kind Kind, server raft.ID, text string) 
 	return &t.lines[len(t.lines)-1]
 }
 
-// tellOnce adds a line, unless an equal one was told since the last proposal. Then it returns that one.
+// tellOnce adds a line and returns nil. If the same text has appeared since the last proposal, it returns that line
+// instead.
 func (t *Teller) tellOnce(r *netsim.Record, kind Kind, server raft.ID, text string) (earlier *Line) {
 	if i := slices.IndexFunc(t.lines[t.firstRepeatable:], func(l Line) bool { return l.Text == text }); i >= 0 {
 		return &t.lines[t.firstRepeatable+i]
@@ -183,17 +182,17 @@ func (t *Teller) tellRepeated(r *netsim.Record, kind Kind, server raft.ID, text 
 	}
 }
 
-// lastTime returns the detail of a line with repetitions, because the line itself has the time of the first.
+// lastTime returns the Detail for a repeated line, whose own timestamp shows only the first occurrence.
 func lastTime(r *netsim.Record) string {
 	return "The last time is at " + words.InSeconds(r.At.Duration()) + "."
 }
 
 func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 
-// explain adds a sentence to the detail.
+// explain appends a sentence to Detail.
 func (l *Line) explain(sentence string) { l.Detail = strings.TrimSpace(l.Detail + " " + sentence) }
 
-// String returns the text of the line, with the number of repetitions.
+// String returns the line's text, followed by its repeat count if that is above 1.
 func (l *Line) String() string {
 	if l.Times > 1 {
 		return fmt.Sprintf("%s (%d times)", l.Text, l.Times)
@@ -201,7 +200,7 @@ func (l *Line) String() string {
 	return l.Text
 }
 
-// actor returns the server that handles an event. For an event of a client, it is the sender.
+// actor returns the server that handles an event or, if a client handles it, the server that sent the message.
 func actor(r *netsim.Record) raft.ID {
 	for _, n := range [2]netsim.NodeID{r.Node, r.Peer} {
 		if n > 0 && n <= script.MaxServers {

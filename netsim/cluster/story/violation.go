@@ -11,76 +11,75 @@ import (
 )
 
 const (
-	// causeWindow is the maximum distance, in events, between an event and the first cause of its chain.
+	// causeWindow is how many events back a causal chain can reach.
 	causeWindow = 1 << 15
-	// comparisonCost is the cost of an event that is compared with a rule on, in ordinary events.
+	// comparisonCost is the cost of rerunning an event with a rule switched on, relative to an ordinary event.
 	comparisonCost = 16
 )
 
-// inquiry makes the story of a violation. Its causes are known only once it has happened, so the inquiry goes
-// over the run up to three times. It can pause after any event.
-type inquiry struct {
+// violationTracer explains a violation. Its causes can be identified only in hindsight, so the tracer makes up to three
+// passes over the run. It can pause after any event.
+type violationTracer struct {
 	pass pass
 
-	// The results of the pass finding.
+	// Results of the finding pass.
 	violation       check.Violation
-	copies          []*cluster.Session // the start, and then one for each causeWindow
-	hasDisabledRule bool               // a rule is off in some part of the run, other than by a seeded bug
+	checkpoints     []*cluster.Session // the start, and then one every causeWindow events
+	hasDisabledRule bool               // some rule is off for part of the run, not counting a seeded bug
 
-	// The results of the pass collecting.
+	// Results of the collecting pass.
 	recent            eventRing
 	chain             []netsim.Record // leads to the violation
 	contradictedChain []netsim.Record // leads to the earlier event that the violation contradicts, if any
 
-	inChains map[netsim.EventID]bool // the events of both chains, during the pass marking
+	inChains map[netsim.EventID]bool // the events in either chain, for the marking pass
 }
 
 type pass uint8
 
-// The passes, in their order.
+// The passes, in order.
 const (
 	finding    pass = iota // runs up to the violation
-	collecting             // follows the causes of the violation
-	marking                // finds the events that a disabled rule would have changed; only if there is one
-	concluded              // the story is complete, and only inquiry.violation is kept
+	collecting             // traces the violation's causes
+	marking                // finds the events that a disabled rule would have changed; skipped if none is disabled
+	concluded              // finished; only the violation is kept
 )
 
-func newInquiry(s *cluster.Session) *inquiry {
-	return &inquiry{copies: []*cluster.Session{s.Clone()}, hasDisabledRule: len(s.Config().Without) > 0}
+func newViolationTracer(s *cluster.Session) *violationTracer {
+	return &violationTracer{checkpoints: []*cluster.Session{s.Clone()}, hasDisabledRule: len(s.Config().Without) > 0}
 }
 
-// work continues for a number of events. Each of find, collect and mark handles one event, and returns the pass
-// for the next.
-func (q *inquiry) work(t *Teller, events int) (done bool) {
-	for events > 0 && q.pass != concluded {
+// work implements Teller.Work. find, collect and mark each handle one event and return the pass to run next.
+func (vt *violationTracer) work(t *Teller, events int) (done bool) {
+	for events > 0 && vt.pass != concluded {
 		cost := 1
-		switch q.pass {
+		switch vt.pass {
 		case finding:
-			q.pass = q.find(t)
+			vt.pass = vt.find(t)
 		case collecting:
-			q.pass = q.collect(t)
+			vt.pass = vt.collect(t)
 		case marking:
-			q.pass, cost = q.mark(t)
+			vt.pass, cost = vt.mark(t)
 		}
 		events -= cost
 	}
-	if q.pass != concluded {
+	if vt.pass != concluded {
 		return false
 	}
-	*q = inquiry{pass: concluded, violation: q.violation} // frees the memory of the passes
+	*vt = violationTracer{pass: concluded, violation: vt.violation} // release the working memory
 	return true
 }
 
-func (q *inquiry) find(t *Teller) (next pass) {
-	wanted := t.about.Violation // counts from 1
+func (vt *violationTracer) find(t *Teller) (next pass) {
+	wanted := t.about.Violation // 1-based
 	list := t.session.Judge().Violations()
 	if len(list) < wanted {
 		if r := t.step(); r != nil {
 			if _, off := r.Payload.(script.Without); off {
-				q.hasDisabledRule = true
+				vt.hasDisabledRule = true
 			}
 			if r.ID%causeWindow == 0 {
-				q.copies = append(q.copies, t.cloneSession())
+				vt.checkpoints = append(vt.checkpoints, t.cloneSession())
 			}
 			return finding
 		}
@@ -90,14 +89,14 @@ func (q *inquiry) find(t *Teller) (next pass) {
 		return concluded // the run has no such violation
 	}
 
-	q.violation = list[wanted-1]
-	q.recent = make(eventRing, min(causeWindow, q.violation.Event+1))
-	q.rewind(t)
+	vt.violation = list[wanted-1]
+	vt.recent = make(eventRing, min(causeWindow, vt.violation.Event+1))
+	vt.rewind(t)
 	return collecting
 }
 
-// finalViolations includes the violations that only the last check of a run finds. It returns nil
-// unless the session is at the end of its scenario.
+// finalViolations returns all violations, including those that only the final check finds, or nil unless the session is
+// at the end of its scenario.
 func finalViolations(s *cluster.Session) []check.Violation {
 	end := netsim.Time(s.Config().For)
 	if s.Now() > end {
@@ -109,45 +108,45 @@ func finalViolations(s *cluster.Session) []check.Violation {
 	return s.Final().Violations
 }
 
-// rewind returns to a copy before all causes.
-func (q *inquiry) rewind(t *Teller) {
-	first := min(cmp.Or(q.violation.Against.Event, q.violation.Event), q.violation.Event)
-	i := len(q.copies) - 1
-	for i > 0 && q.copies[i].Events()+causeWindow > first {
+// rewind restarts from a checkpoint that precedes the whole causeWindow.
+func (vt *violationTracer) rewind(t *Teller) {
+	first := min(cmp.Or(vt.violation.Against.Event, vt.violation.Event), vt.violation.Event)
+	i := len(vt.checkpoints) - 1
+	for i > 0 && vt.checkpoints[i].Events()+causeWindow > first {
 		i--
 	}
-	t.session = q.copies[i].Clone()
+	t.session = vt.checkpoints[i].Clone()
 }
 
-// collect keeps the recent events, and follows their causes back from the two events of the violation.
-func (q *inquiry) collect(t *Teller) (next pass) {
+// collect buffers recent events, and traces the causes of both the violation and the event that it contradicts.
+func (vt *violationTracer) collect(t *Teller) (next pass) {
 	now := t.session.Events()
 	if r, ok := t.session.Trace(now); ok {
-		q.recent.add(r)
+		vt.recent.add(r)
 	}
-	if now == q.violation.Against.Event {
-		q.contradictedChain = q.recent.chainTo(now)
+	if now == vt.violation.Against.Event {
+		vt.contradictedChain = vt.recent.chainTo(now)
 	}
-	if now < q.violation.Event && t.step() != nil {
+	if now < vt.violation.Event && t.step() != nil {
 		return collecting
 	}
 
-	q.chain = q.recent.chainTo(q.violation.Event)
-	if !q.hasDisabledRule {
-		t.lines = q.lines(t.session)
+	vt.chain = vt.recent.chainTo(vt.violation.Event)
+	if !vt.hasDisabledRule {
+		t.lines = vt.lines(t.session)
 		return concluded
 	}
 
-	q.inChains = map[netsim.EventID]bool{}
-	for _, r := range slices.Concat(q.chain, q.contradictedChain) {
-		q.inChains[r.ID] = true
+	vt.inChains = map[netsim.EventID]bool{}
+	for _, r := range slices.Concat(vt.chain, vt.contradictedChain) {
+		vt.inChains[r.ID] = true
 	}
-	q.rewind(t)
-	t.session.Compare(q.compares)
+	vt.rewind(t)
+	t.session.Compare(vt.compares)
 	return marking
 }
 
-// eventRing keeps the newest events. In a ring of 100, event 205 overwrites event 105.
+// eventRing is a ring buffer of recent events, indexed by ID modulo its length.
 type eventRing []netsim.Record
 
 func (ring eventRing) add(r *netsim.Record) { ring[r.ID%netsim.EventID(len(ring))] = *r }
@@ -160,7 +159,7 @@ func (ring eventRing) get(id netsim.EventID) *netsim.Record {
 	return nil
 }
 
-// chainTo returns the chain of causes that ends with an event, the first cause first.
+// chainTo returns the causal chain that ends at event id, earliest first.
 func (ring eventRing) chainTo(id netsim.EventID) (chain []netsim.Record) {
 	for r := ring.get(id); r != nil && len(chain) < ChainReach; r = ring.get(r.Cause) {
 		chain = append(chain, *r)
@@ -169,19 +168,21 @@ func (ring eventRing) chainTo(id netsim.EventID) (chain []netsim.Record) {
 	return chain
 }
 
-// compares reports whether an event is compared with the disabled rules on.
-func (q *inquiry) compares(id netsim.EventID) bool { return q.comparesAllEvents() || q.inChains[id] }
+// compares reports whether to rerun an event with the disabled rules switched on.
+func (vt *violationTracer) compares(id netsim.EventID) bool {
+	return vt.comparesAllEvents() || vt.inChains[id]
+}
 
 // comparesAllEvents reports whether the run is so short that events outside the chains get marks too.
-func (q *inquiry) comparesAllEvents() bool { return q.violation.Event <= MarkReach }
+func (vt *violationTracer) comparesAllEvents() bool { return vt.violation.Event <= MarkReach }
 
-// mark repeats an event. The session records whether the disabled rules would have changed it.
-func (q *inquiry) mark(t *Teller) (next pass, cost int) {
-	if t.session.Events() >= q.violation.Event || t.step() == nil {
-		t.lines = q.lines(t.session)
+// mark replays one event, while the session records whether the disabled rules would have changed it.
+func (vt *violationTracer) mark(t *Teller) (next pass, cost int) {
+	if t.session.Events() >= vt.violation.Event || t.step() == nil {
+		t.lines = vt.lines(t.session)
 		return concluded, 1
 	}
-	if q.compares(t.session.Events()) {
+	if vt.compares(t.session.Events()) {
 		return marking, comparisonCost
 	}
 	return marking, 1

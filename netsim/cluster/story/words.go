@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// shortValue shortens a long value to its end, where appends are.
+// shortValue truncates a long value, keeping the end because that is where appends go.
 func shortValue(value string) string {
 	const maxRunes = 24
 	if r := []rune(value); len(r) > maxRunes {
@@ -27,8 +27,8 @@ func lossText(r *netsim.Record) string {
 	return "is lost"
 }
 
-// faultText describes an action that can delay an operation, or end its delay. It returns "" for other
-// events. Crashes and restarts are told from the states of the servers.
+// faultText describes an action that can delay an operation, or end its delay. It returns "" for other events. Crashes
+// and restarts are detected from the servers' states instead.
 func faultText(r *netsim.Record) string {
 	if r.Kind != cluster.KindAction {
 		return ""
@@ -46,7 +46,7 @@ func faultText(r *netsim.Record) string {
 	return ""
 }
 
-// absentServers names the servers that are down or paused, in sentences that follow another one.
+// absentServers lists the servers that are down or paused, as sentences with a leading space.
 func absentServers(v *cluster.View) (text string) {
 	var down, paused []string
 	for i := range v.Servers {

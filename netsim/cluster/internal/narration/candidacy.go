@@ -7,19 +7,19 @@ import (
 	"raftarium/raft"
 )
 
-// This file narrates the start of an election or a pre-vote, with its cause, and the servers that ignore it.
+// This file narrates why an election or pre-vote starts, and which servers ignore it.
 
-// timeoutHistory has the past of one server, as far as it explains an election timeout. The zero value is
-// the start of the run.
+// timeoutHistory remembers enough about one server to explain its election timeouts. The zero value is ready for a new
+// run.
 type timeoutHistory struct {
-	lastHeard   netsim.EventID // the last message of a leader that the server must follow
+	lastHeard   netsim.EventID // the last message from a leader whose term wasn't stale
 	silentSince netsim.Time    // the time of that message, or of the server's last step as leader if that is later
 
-	wasForced bool        // an action has made its election timer run out
-	forcedAt  netsim.Time // the last time that one did
+	wasForced bool        // an action has forced its election timer to expire
+	forcedAt  netsim.Time // when that last happened
 }
 
-// recordContact records that the server gets a message from a leader. That of a deposed leader doesn't count.
+// recordContact records that the server heard from a leader, unless that leader's term is stale.
 func (h *timeoutHistory) recordContact(w World, s Server, leaderTerm raft.Term) {
 	if leaderTerm >= s.Status.Term {
 		h.lastHeard = w.Events()
@@ -27,17 +27,17 @@ func (h *timeoutHistory) recordContact(w World, s Server, leaderTerm raft.Term) 
 	}
 }
 
-// recordLeading records a step as leader, because the server's own leadership isn't a silence.
+// recordLeading records a step as leader, since time spent leading doesn't count as silence.
 func (h *timeoutHistory) recordLeading(now netsim.Time) { h.silentSince = now }
 
-// recordForced records that an action makes the election timer run out.
+// recordForced records that an action forced an election timeout.
 func (h *timeoutHistory) recordForced(now netsim.Time) {
 	h.wasForced = true
 	h.forcedAt = now
 }
 
-// explain adds the reason for the election timeout of a note's server, which had a role and a
-// term. A faulty machine can time out as the leader, or without a silence of the leader.
+// explain fills in why note.Server timed out, given its role and term beforehand. A buggy machine can time out while
+// leading, or despite hearing from a leader.
 func (h *timeoutHistory) explain(w World, note *Note, role raft.Role, term raft.Term) {
 	heardSinceTimerWasSet := h.lastHeard > w.Event().Cause // the cause of a timeout is the event that set the timer
 	note.waited = w.Waited(note.Server)
@@ -52,15 +52,15 @@ func (h *timeoutHistory) explain(w World, note *Note, role raft.Role, term raft.
 	case heardSinceTimerWasSet:
 		note.Because = becauseTimeoutDespiteLeader
 	default:
-		// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
+		// The silence can outlast the timer, because a vote or restart resets the timer, and a pause delays it.
 		note.Because = BecauseNoLeader
 		note.waited = w.Now().Sub(h.silentSince)
 	}
 }
 
-// startsElection reports whether a server can start an election on a message, or on a timer if
-// the message is nil.
-func startsElection(message any) bool {
+// canStartElection reports whether receiving message can legitimately start an election. A nil message stands for a
+// timer.
+func canStartElection(message any) bool {
 	switch m := message.(type) {
 	case nil, *raft.TimeoutNow:
 		return true
@@ -70,7 +70,7 @@ func startsElection(message any) bool {
 	return false
 }
 
-// startsRecordedPreVote reports whether a server of a recording starts a pre-vote in the current event.
+// startsRecordedPreVote reports whether a recorded server starts a pre-vote in the current event.
 func startsRecordedPreVote(w World, s Server) bool {
 	ev := w.Event()
 	electionTimeout := ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection
@@ -106,7 +106,7 @@ func preVoteNote(w World, s Server, before *previousState, history *timeoutHisto
 	return note
 }
 
-// ignoredRequestNote narrates that a server ignores a vote request because of leader stickiness.
+// ignoredRequestNote describes a vote request that is ignored because of leader stickiness.
 func ignoredRequestNote(s Server, from raft.ID, request raft.Message) Note {
 	st := s.Status
 	_, isPreVote := request.(*raft.PreVote)
@@ -114,7 +114,7 @@ func ignoredRequestNote(s Server, from raft.ID, request raft.Message) Note {
 	switch {
 	case st.Role == raft.Leader:
 		note.Because = BecauseLeading
-	case st.Leader != raft.None: // it knows none after a restart or a forced timeout
+	case st.Leader != raft.None: // the leader is unknown after a restart or a forced timeout
 		note.Because = becauseLeaderHeard
 		note.heardLeader = st.Leader
 		note.Named.Add(script.Endpoint{Server: st.Leader})

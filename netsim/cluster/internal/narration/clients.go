@@ -6,8 +6,8 @@ import (
 	"raftarium/raft"
 )
 
-// explainRegistration completes the note of a new session. Its ID is the index of an entry only if
-// the service registers through the log.
+// explainRegistration completes the note for a new session. The session ID is a log index only if the service registers
+// through the log.
 func explainRegistration(w World, note *Note, session raft.Index) {
 	if anyRuleOff(w, rulename.RegisterThroughLog) {
 		note.Says = saysSessionGiven
@@ -18,11 +18,11 @@ func explainRegistration(w World, note *Note, session raft.Index) {
 	}
 }
 
-// explainRetry completes the note of a refusal after which the client retries.
+// explainRetry completes the note for a rejection that the client will retry.
 func explainRetry(w World, note *Note, r *kv.Reply) {
 	if r.Status != kv.NotLeader || r.Leader == raft.None {
 		note.Says = SaysRequestRefused
-		note.Because = reasonOfRefusal(r)
+		note.Because = refusalReason(r)
 		return
 	}
 	note.Says = SaysRedirect
@@ -32,7 +32,7 @@ func explainRetry(w World, note *Note, r *kv.Reply) {
 	}
 }
 
-func reasonOfRefusal(r *kv.Reply) Reason {
+func refusalReason(r *kv.Reply) Reason {
 	switch r.Status {
 	case kv.NotLeader:
 		return becauseNotLeader
@@ -42,9 +42,9 @@ func reasonOfRefusal(r *kv.Reply) Reason {
 	return becauseLostTrack
 }
 
-// waitsFor returns the outstanding operation with a sequence number, or nil. A machine that
-// leaves Outstanding empty has at most one.
-func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
+// findOutstanding returns the outstanding operation numbered seq, or nil. A client that leaves st.Outstanding empty has
+// at most one.
+func findOutstanding(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	if st.Registration.Seq == seq && seq != 0 {
 		return &st.Registration
 	}

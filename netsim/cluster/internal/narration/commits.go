@@ -6,17 +6,17 @@ import (
 	"raftarium/raft"
 )
 
-// commitNote narrates a leader's commit, and gives the reason for its last entry. If the commit index moves
-// from 4 to 7, only entry 7 commits by the rule of Figure 2. Entries 5 and 6 follow from log matching (§5.4.2).
+// commitNote describes a leader's commit, explaining only the last entry. If the commit index moves from 4 to 7, only
+// entry 7 commits by Figure 2's rule; entries 5 and 6 follow from Log Matching (§5.4.2).
 func commitNote(w World, s Server, before *previousState, volatile bool) Note {
 	st := s.Status
 	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
 	note.firstIndex = before.commit + 1
 	switch {
 	case volatile:
-		// These machines need not use their disks, so the disks show no reason.
+		// These machines needn't use their disks, so the disks can't explain the commit.
 	case st.ConfigIndex > before.applied && w.ConfigOnApply(s.ID):
-		// This node uses a configuration only after applying it, so an older one has decided.
+		// This node adopts a configuration only after applying it, so it committed under an older one.
 		note.Because = becausePreviousConfig
 	case len(before.joint.Outgoing) > 0:
 		// The commit may have ended joint consensus, but it needed both majorities.
@@ -27,8 +27,8 @@ func commitNote(w World, s Server, before *previousState, volatile bool) Note {
 	return note
 }
 
-// explainCommit adds the majority of config to the note of a commit. If there is none, the note only lists
-// the disks that have the entry.
+// explainCommit adds the acknowledging majority of config to a commit note. Failing that, it just lists the disks that
+// hold the entry.
 func explainCommit(w World, note *Note, s Server, config *raft.Config) {
 	if m, found := findMajority(w, s, config); found {
 		m.explain(note)
@@ -37,7 +37,7 @@ func explainCommit(w World, note *Note, s Server, config *raft.Config) {
 	}
 }
 
-// listDisks adds the disks that have the entry to the note of a commit.
+// listDisks adds the disks that hold the entry to a commit note.
 func listDisks(w World, note *Note) {
 	term := w.TermAt(note.Server, note.Index)
 	if term == 0 {
@@ -49,17 +49,16 @@ func listDisks(w World, note *Note) {
 	note.listServers(slices.DeleteFunc(w.Servers(), lacksEntry))
 }
 
-// CommitReason returns a clause that explains the entry at a leader's commit index, right after
-// the commit. It returns "" if the state of the server does not show the reason. With a seeded bug, the caller must
-// not show the clause.
+// CommitReason returns a clause explaining why a leader has just committed the entry at its commit index, or "" if its
+// state doesn't show why. The caller must not display it in a run with a seeded bug.
 //
-// Unlike commitNote, it lacks the state before the step. So it gives up if the
-// newest configuration is uncommitted, or if the node adopts configurations only when it applies them.
+// Unlike commitNote, it doesn't know the state before the step, so it gives up if the latest configuration is
+// uncommitted, or if the node adopts configurations on apply.
 func CommitReason(w World, s Server) string {
 	st := s.Status
 	configMayLag := st.ConfigIndex > 0 && w.ConfigOnApply(s.ID)
 	if st.Role != raft.Leader || st.ConfigIndex > st.Commit || configMayLag {
-		return "" // another configuration may have decided
+		return "" // a different configuration may have been in effect
 	}
 	m, found := findMajority(w, s, &st.Config)
 	if !found {
@@ -70,8 +69,8 @@ func CommitReason(w World, s Server) string {
 	return majorityClause(&note)
 }
 
-// majority has the servers whose acknowledgements commit an entry. outgoing has those of the old
-// voters during joint consensus, and is nil otherwise.
+// majority lists the servers whose acknowledgements committed an entry. outgoing lists the old voters among them during
+// joint consensus, and is nil otherwise.
 type majority struct{ voters, outgoing []raft.ID }
 
 // findMajority applies the commit rule to the entry at a leader's commit index.
@@ -88,7 +87,7 @@ func findMajority(w World, s Server, c *raft.Config) (m majority, found bool) {
 	return m, m.voters != nil && !lacksOldMajority
 }
 
-// explain makes the majority the reason in the note of a commit.
+// explain sets m as the reason in a commit note.
 func (m majority) explain(note *Note) {
 	note.Because = BecauseMajorityStored
 	note.listServers(m.voters)
@@ -99,8 +98,8 @@ func (m majority) explain(note *Note) {
 	}
 }
 
-// acknowledgers returns the voters of which a leader knows that they store the entry at its commit
-// index, or nil if they are no majority.
+// acknowledgers returns the voters that have stored and acknowledged the entry at the leader's commit index, or nil if
+// they aren't a majority.
 func acknowledgers(w World, s Server, voters []raft.ID) []raft.ID {
 	st := s.Status
 	ids := make([]raft.ID, 0, 8)

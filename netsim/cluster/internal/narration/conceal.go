@@ -2,18 +2,18 @@ package narration
 
 import "raftarium/raft"
 
-// conceal prepares a note for a run with a seeded bug, in which the user must find the missing rule. It removes
-// details that show a rule to be missing, and claims that hold only if a rule is on. It doesn't know which
-// rule is missing, so its omissions are no clue either.
+// conceal redacts a note for a run with a seeded bug, where the user has to find the missing rule. It removes details
+// that would reveal a missing rule, and claims that hold only if a rule is on. It doesn't know which rule is missing,
+// so the omissions themselves give nothing away.
 //
-// Each note except an action's passes through here. None is dropped, so a symptom such as saysTermIgnored still shows.
+// Every note except an action's passes through here. None is dropped, so symptoms such as saysTermIgnored still appear.
 func conceal(w World, note *Note) {
 	note.property = "" // the user must find the violated property too
 	note.staleVoter = raft.None
 	if note.config != nil {
 		note.config.bothMajorities = false
 	}
-	if note.Says == saysSessionRegistered { // the session's ID may not be the index of an entry
+	if note.Says == saysSessionRegistered { // the session ID might not be a log index
 		note.Says = saysSessionGiven
 		note.session.id = note.Index
 		note.Index = 0

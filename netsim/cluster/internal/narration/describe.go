@@ -40,7 +40,7 @@ func Describe(r *netsim.Record) string {
 	return r.Kind.String()
 }
 
-// describeTimer describes the expiry of a timer. owner is the name of its server or client.
+// describeTimer describes a timer expiring. owner names its server or client.
 func describeTimer(r *netsim.Record, owner string) string {
 	isClient := r.Node > script.MaxServers
 	_, isBackoff := r.Payload.(mark.Pause)
@@ -99,7 +99,7 @@ func DescribeMessage(payload any) string {
 	case *raft.AppendEntriesReply:
 		return describeAppendReply(m)
 	case *raft.InstallSnapshot:
-		if m.Size == 0 { // a recording has no data
+		if m.Size == 0 { // recordings omit the data
 			return fmt.Sprintf("the snapshot up to %d (term %d), term %d", m.LastIndex, m.LastTerm, m.Term)
 		}
 		return fmt.Sprintf("%s of the snapshot up to %d (term %d), bytes %d-%d of %d, term %d",
@@ -132,7 +132,7 @@ func DescribeMessage(payload any) string {
 	return strings.TrimPrefix(fmt.Sprintf("%T", payload), "*")
 }
 
-// OpText returns the long form of an operation. It escapes the characters that a terminal must not get.
+// OpText formats an operation in full, escaping characters that are unsafe for a terminal.
 func OpText(o kv.Op) string {
 	var memory [64]byte
 	return string(words.Escape(script.Visible).AppendOperation(memory[:0], &o))
@@ -145,7 +145,7 @@ func describeAppendReply(m *raft.AppendEntriesReply) string {
 		return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
 	case m.Round == mark.Recorded, lacksHint: // the reply gives no reason
 		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
-	case m.RefusesTerm() && m.Round != 0: // the round is the cause of a stale read
+	case m.RefusesTerm() && m.Round != 0: // show the round, because it can cause a stale read
 		return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
 	case m.RefusesTerm():
 		return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)

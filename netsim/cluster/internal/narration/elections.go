@@ -6,10 +6,10 @@ import (
 	"raftarium/raft"
 )
 
-// This file narrates changes of a server's role. s.Status is the state after a step, and "before" is the state
-// before it. The machine may be faulty, so a note gives only a reason that the event itself shows.
+// This file narrates role changes. s.Status is the state after a step, and before is the state preceding it. The
+// machine may be buggy, so a note gives a reason only if the event itself shows one.
 
-// roleNote narrates that a server takes on its current role, without a reason.
+// roleNote describes a server's new role, without giving a reason.
 func roleNote(s Server, before *previousState) Note {
 	term := s.Status.Term
 	switch {
@@ -23,11 +23,11 @@ func roleNote(s Server, before *previousState) Note {
 	return Note{Kind: NoteStepDown, Says: SaysLeaderStepsDown, Server: s.ID, Term: term}
 }
 
-// winNote narrates a won election.
+// winNote describes an election win.
 func winNote(w World, s Server, before *previousState) Note {
 	note := roleNote(s, before)
 	note.Because = becauseVotesReceived
-	if len(before.votes) > 0 { // for a machine that reports no votes, the last one would seem to be the only one
+	if len(before.votes) > 0 { // if the machine doesn't report votes, the last would look like the only one
 		note.listServers(votersFor(w, s, before.votes))
 	}
 
@@ -40,7 +40,7 @@ func winNote(w World, s Server, before *previousState) Note {
 	return note
 }
 
-// stepDownNote narrates that a leader or a candidate becomes a follower. The first reason that fits counts.
+// stepDownNote describes a leader or candidate becoming a follower, using the first reason that fits.
 func stepDownNote(w World, s Server, before *previousState) Note {
 	st := s.Status
 	message := received(w, s)
@@ -68,14 +68,14 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 	case message != nil && st.Leader == sender:
 		note.Because = BecauseLeaderFound
 		note.Peer = sender
-		note.messageTerm = leadersTerm(message, st.Term)
+		note.messageTerm = leaderMessageTerm(message, st.Term)
 	}
 	return note
 }
 
-// leadersTerm returns the term of a leader's message, which is lower than that of a server that
-// accepts stale appends. For other messages it returns own.
-func leadersTerm(message any, own raft.Term) raft.Term {
+// leaderMessageTerm returns the term in a leader's message, or own for any other message. The two differ if the server
+// accepts stale appends.
+func leaderMessageTerm(message any, own raft.Term) raft.Term {
 	switch m := message.(type) {
 	case *raft.AppendEntries:
 		return m.Term
@@ -85,8 +85,8 @@ func leadersTerm(message any, own raft.Term) raft.Term {
 	return own
 }
 
-// votersFor returns the voters that voted for s, before this event or in it. A candidate that is no
-// voter in its own configuration votes for itself too, but this vote does not count.
+// votersFor returns the voters that have voted for s, including in this event. A candidate's own vote doesn't count if
+// it isn't a voter in its configuration.
 func votersFor(w World, s Server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
 	if m, ok := received(w, s).(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {

@@ -6,7 +6,7 @@ import (
 	"raftarium/raft"
 )
 
-// Endpoints is a set of servers and clients. It is no slice, so that notes can be compared.
+// Endpoints is a set of servers and clients. It's a bitset rather than a slice, so that it's comparable.
 type Endpoints struct {
 	servers uint32                                // bit 0 stands for S1
 	clients [(script.MaxClients + 31) / 32]uint32 // bit 0 of the first element stands for C1
@@ -18,7 +18,6 @@ func (s *Endpoints) addServers(ids []raft.ID) {
 	}
 }
 
-// clientSet returns a set of clients.
 func clientSet(ids ...kv.ClientID) (s Endpoints) {
 	for _, id := range ids {
 		s.Add(script.Endpoint{Client: id})
@@ -38,7 +37,8 @@ func (s *Endpoints) Add(e script.Endpoint) {
 
 // Has reports whether the set contains a server or a client.
 func (s Endpoints) Has(e script.Endpoint) bool {
-	// Adding a member changes nothing. Neither does an invalid ID, which even leaves an empty set empty.
+	// e is a member if adding it changes nothing. That also holds for an invalid ID, so rule those out using an empty
+	// set.
 	with := s
 	with.Add(e)
 	var alone Endpoints
@@ -47,7 +47,7 @@ func (s Endpoints) Has(e script.Endpoint) bool {
 	return valid && with == s
 }
 
-// Servers returns the servers of the set, by increasing ID.
+// Servers returns the servers in the set, in ID order.
 func (s Endpoints) Servers() (ids []raft.ID) {
 	for id := raft.ID(1); id <= script.MaxServers; id++ {
 		if s.Has(script.Endpoint{Server: id}) {
@@ -57,7 +57,7 @@ func (s Endpoints) Servers() (ids []raft.ID) {
 	return ids
 }
 
-// Clients returns the clients of the set, by increasing ID.
+// Clients returns the clients in the set, in ID order.
 func (s Endpoints) Clients() (ids []kv.ClientID) {
 	for id := kv.ClientID(1); id <= script.MaxClients; id++ {
 		if s.Has(script.Endpoint{Client: id}) {

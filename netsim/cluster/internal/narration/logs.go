@@ -5,8 +5,8 @@ import (
 	"raftarium/raft"
 )
 
-// nextFor returns the next index of s for a follower, or 0 if s is not a leader.
-func nextFor(s Server, follower raft.ID) raft.Index {
+// nextIndexFor returns s's nextIndex for a follower, or 0 if s isn't a leader.
+func nextIndexFor(s Server, follower raft.ID) raft.Index {
 	if s.Status.Role == raft.Leader {
 		for i := range s.Status.Peers {
 			if p := s.Status.Peers[i]; p.ID == follower {
@@ -17,9 +17,9 @@ func nextFor(s Server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// appendRefusedNote narrates a refusal after which a leader has lowered its next index.
+// appendRefusedNote describes a rejection that made a leader lower its nextIndex.
 func appendRefusedNote(w World, s Server, from raft.ID, r *raft.AppendEntriesReply) Note {
-	next := nextFor(s, from)
+	next := nextIndexFor(s, from)
 	note := Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: next}
 	note.Because = appendRefusal(r, w.TermAt(s.ID, r.Index))
 	note.prevLogIndex = r.Index
@@ -28,10 +28,10 @@ func appendRefusedNote(w World, s Server, from raft.ID, r *raft.AppendEntriesRep
 	return note
 }
 
-// appendRefusal returns the reason for which a follower refused an AppendEntries. term is that of the
-// leader's entry at the same index, 0 if it has none.
+// appendRefusal returns why a follower rejected an AppendEntries. term is the leader's term at the rejected index, or 0
+// if it has no entry there.
 func appendRefusal(m *raft.AppendEntriesReply, term raft.Term) Reason {
-	// Another Raft may refuse an old term with the request's index. Then the entries can match.
+	// Other Rafts may echo the request's index when rejecting a stale term, in which case the entries can match.
 	entriesMatch := m.ConflictTerm != 0 && m.ConflictTerm == term
 	switch {
 	case m.Round == mark.Recorded:

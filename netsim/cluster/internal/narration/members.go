@@ -8,10 +8,10 @@ import (
 	"raftarium/raft"
 )
 
-// Stage is the state of a membership change.
+// Stage says how far a membership change has got.
 type Stage uint8
 
-// The stages.
+// The stages of a membership change.
 const (
 	AwaitsLeader Stage = iota
 	AwaitsJoin         // an earlier request must add its servers first
@@ -26,28 +26,28 @@ const (
 
 // Change describes a membership change.
 type Change struct {
-	Event  netsim.EventID // of its action
+	Event  netsim.EventID // the action that requested it
 	Noun   string         // such as "Adding"
 	IDs    []raft.ID
 	Stage  Stage
-	Reason string       // for Blocked, Impossible and TimedOut
-	Index  raft.Index   // for Appended
-	Config *raft.Config // for Completed
-	Leader raft.ID      // or None
-	Term   raft.Term    // of Leader
+	Reason string       // set for Blocked, Impossible and TimedOut
+	Index  raft.Index   // the entry's index, once Appended
+	Config *raft.Config // set for Completed
+	Leader raft.ID      // None if there is no leader
+	Term   raft.Term    // Leader's term
 }
 
-// changeDetails has the facts of a membership change that only the wording needs.
+// changeDetails holds the extra facts needed to word a membership change.
 type changeDetails struct {
 	noun  string
 	stage Stage
-	entry raft.Index // for Appended
+	entry raft.Index // see Change.Index
 }
 
 // configDetails is a copy of a configuration.
 type configDetails struct {
 	raft.Config
-	// bothMajorities means that the sentence may state the rule of joint consensus.
+	// bothMajorities means that the sentence may say that joint consensus needs both majorities.
 	bothMajorities bool
 }
 

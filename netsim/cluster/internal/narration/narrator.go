@@ -12,32 +12,32 @@ import (
 	"raftarium/raft"
 )
 
-// Narrator writes the narration of a run. Each of its methods for an event adds the notes about
-// this event, if there are any.
+// Narrator narrates a run. The world calls its methods as events happen, and each adds any notes that the event
+// deserves.
 //
-// A machine does not say what it has done. So the narrator compares the status of a server before and after
-// each step: the world calls Remember with the old status, and Status with the new one. For example, a
-// candidate that is now a leader has won its election. The calls for one message are:
+// Machines don't announce what they've done, so the narrator compares a server's status before and after each step: the
+// world passes the old status to Remember and the new one to Status. For example, a candidate that is now a leader has
+// won its election. One message leads to these calls:
 //
 //	Delivery             before the receiver handles it
 //	Save, Performed, …   for its effects
 //	Remember, Status     for each step that it causes
-//	Delivered            after all of them
+//	Delivered            at the end
 type Narrator struct {
 	w    World
 	run  Run
 	book Notebook
 
-	// The state of the current event.
-	previous previousState // from Remember to Status
-	oldNext  raft.Index    // from Delivery to Delivered: the receiver's next index for the sender (see nextFor)
-	action   int           // from ReserveAction to Action: the number of the reserved note
-	newest   Note          // the last note; a local variable would cost an allocation for each note
+	// Scratch state for the current event.
+	previous previousState // saved by Remember for Status
+	oldNext  raft.Index    // the receiver's nextIndex for the sender, saved by Delivery for Delivered
+	action   int           // the reserved note's number, saved by ReserveAction for Action
+	scratch  Note          // reused for each note, to avoid a heap allocation
 
-	// The past, as far as later notes need it.
-	changeTexts map[netsim.EventID]string // the last sentence about each membership change, by the event of its action
+	// History that later notes depend on.
+	changeTexts map[netsim.EventID]string // the last sentence about each membership change, keyed by Change.Event
 	refusals    voteRefusals
-	timeouts    [script.MaxServers + 1]timeoutHistory // by ID
+	timeouts    [script.MaxServers + 1]timeoutHistory // indexed by ID
 }
 
 // noReservation is the value of Narrator.action for an action that needs no note.
@@ -53,15 +53,15 @@ type previousState struct {
 	preVoting   bool
 	yielding    bool
 	votes       []raft.ID
-	joint       raft.Config // the configuration, if it has Outgoing
+	joint       raft.Config // the configuration, if it was joint
 }
 
-// New returns the narrator of a run that begins.
+// New returns a Narrator for a new run.
 func New(w World, run Run, book Notebook) *Narrator {
 	return &Narrator{w: w, run: run, book: book, changeTexts: map[netsim.EventID]string{}, refusals: voteRefusals{}}
 }
 
-// Clone returns a narrator in the same state for another world.
+// Clone returns a copy of n that observes w and writes to book.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 	return &Narrator{
 		w:           w,
@@ -75,26 +75,26 @@ func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 
 // add writes a note about the current event.
 func (n *Narrator) add(note Note) {
-	n.newest = note
-	n.newest.ID = n.w.Events()
-	n.newest.At = n.w.Now()
+	n.scratch = note
+	n.scratch.ID = n.w.Events()
+	n.scratch.At = n.w.Now()
 	if n.run.SeededBug {
-		conceal(n.w, &n.newest)
+		conceal(n.w, &n.scratch)
 	}
-	n.book.Write(&n.newest)
+	n.book.Write(&n.scratch)
 }
 
 // The run as a whole, and its actions.
 
-// Remark adds a given sentence. id may be None.
+// Remark adds text as a note, verbatim. id may be None.
 func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line: text}) }
 
-// Stop narrates that the world stopped a faulty machine.
+// Stop notes that the world stopped a faulty machine.
 func (n *Narrator) Stop(e script.Endpoint, reason string) {
 	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Line: reason})
 }
 
-// Overflow narrates that the network has reached its capacity.
+// Overflow notes that the network has reached its capacity.
 func (n *Narrator) Overflow(capacity int) {
 	note := Note{Says: saysNetworkFull}
 	note.capacity = capacity
@@ -114,7 +114,7 @@ func (n *Narrator) Violations(list []check.Violation) {
 	}
 }
 
-// ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
+// ReserveAction adds a placeholder note for an action, so that it precedes the notes about the action's effects.
 func (n *Narrator) ReserveAction() {
 	n.action = n.book.Next()
 	n.add(Note{Kind: NoteAction})
@@ -131,9 +131,9 @@ func (n *Narrator) Action(note Note) {
 	note.ID = n.w.Events()
 	note.At = n.w.Now()
 	note.Kind = NoteAction
-	n.newest = note
+	n.scratch = note
 	if n.action != noReservation {
-		n.book.Replace(n.action, &n.newest)
+		n.book.Replace(n.action, &n.scratch)
 	}
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
@@ -142,9 +142,9 @@ func (n *Narrator) Action(note Note) {
 	}
 }
 
-// The steps and the messages of Raft nodes.
+// Raft steps and messages.
 
-// Remember keeps a server's status before the world reads the new one.
+// Remember saves a server's old status, before the world fetches the new one.
 func (n *Narrator) Remember(st *raft.Status) {
 	previous := &n.previous
 	previous.applied = st.Applied
@@ -176,7 +176,7 @@ func (n *Narrator) Status(s Server) {
 	if leads && st.ConfigIndex > before.configIndex {
 		n.add(configNote(n.w, s))
 	}
-	newTerm := st.Term != before.term && st.Role != raft.Follower // that of a follower needs no note
+	newTerm := st.Term != before.term && st.Role != raft.Follower // a follower's term change isn't worth a note
 	if n.run.Recorded && startsRecordedPreVote(n.w, s) {
 		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
 	} else if st.Role != before.role || newTerm {
@@ -193,7 +193,7 @@ func (n *Narrator) Status(s Server) {
 
 	if led && leads && st.Commit > before.commit {
 		n.add(commitNote(n.w, s, before, n.run.Volatile))
-		n.book.PrecedeEffects(n.w.Events(), s.ID) // the applies of this step have their notes already
+		n.book.PrecedeEffects(n.w.Events(), s.ID) // this step's applies have already been narrated
 	}
 }
 
@@ -204,9 +204,9 @@ func (n *Narrator) noteRole(s Server, before *previousState) {
 	switch {
 	case n.run.Recorded: // a recording doesn't reveal the reason
 		n.add(roleNote(s, before))
-	case sameRole && st.Term > before.term && !startsElection(received(n.w, s)):
-		// A candidate keeps its role when it times out again. But a server that gets an AppendEntries of a
-		// higher term must step down (§5.1).
+	case sameRole && st.Term > before.term && !canStartElection(received(n.w, s)):
+		// A candidate keeps its role when it times out again, but a server that receives a higher term, say in an
+		// AppendEntries, must step down (§5.1).
 		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Candidate:
 		n.add(candidacyNote(n.w, s, before, &n.timeouts[s.ID]))
@@ -217,9 +217,9 @@ func (n *Narrator) noteRole(s Server, before *previousState) {
 	}
 }
 
-// Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
+// Delivery narrates votes, snapshot chunks and stale AppendEntries as they arrive.
 func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
-	n.oldNext = nextFor(s, from)
+	n.oldNext = nextIndexFor(s, from)
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if s.Status.Sticky && !m.Transfer {
@@ -250,14 +250,14 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	}
 }
 
-// Delivered follows Delivery when the server has handled the message. It keeps the reason for a refused vote, and
-// narrates a refused AppendEntries if it lowered the leader's next index. Other refusals are stale.
+// Delivered is called once the server has handled the message passed to Delivery. It saves the reason for a refused
+// vote, and narrates a rejected AppendEntries if it lowered the leader's nextIndex. Other rejections are stale.
 func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 	if s.Up {
-		n.refusals.keep(n.w, s, from, m)
+		n.refusals.record(n.w, s, from, m)
 	}
 	if r, ok := m.(*raft.AppendEntriesReply); ok && !r.Success {
-		if next := nextFor(s, from); next != 0 && next < n.oldNext {
+		if next := nextIndexFor(s, from); next != 0 && next < n.oldNext {
 			n.add(appendRefusedNote(n.w, s, from, r))
 		}
 	}
@@ -265,9 +265,9 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 
 // Disks and snapshots.
 
-// Save narrates a save that removes entries. last is the last index before it.
+// Save narrates a save that removes entries. last is the log's last index beforehand.
 func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
-	// The first save of a recorded process only repeats the disk at its start.
+	// A recorded process's first save just restates what was on its disk at startup.
 	repeatsDisk := sv.Seq == 1 && n.run.Real
 	if sv.From == 0 || sv.From > last || repeatsDisk {
 		return
@@ -280,7 +280,8 @@ func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 	n.add(note)
 }
 
-// Tear narrates a crash during a write of asked records, of which written are complete.
+// Tear narrates a crash during a write. asked is the number of records in the write, and written is how many were
+// completed.
 func (n *Narrator) Tear(id raft.ID, asked, written int) {
 	note := Note{Server: id}
 	switch {
@@ -304,8 +305,7 @@ func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 	n.add(note)
 }
 
-// Install narrates that a service restores its state from a snapshot. own means that this is the
-// snapshot on its disk.
+// Install notes that a service is restoring a snapshot. own means that it came from the server's own disk.
 func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 	note := Note{Server: s.ID, Index: snapshot.Index}
 	switch {
@@ -320,17 +320,17 @@ func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 	n.add(note)
 }
 
-// The operations of clients, and their sessions.
+// Client operations and sessions.
 
 // Request narrates a client's request or retry.
 func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Try: snd.Req.Try, Op: snd.Req.Op})
 }
 
-// Reply narrates a registration or a refusal. It ignores replies that the client no longer
-// waits for. st is the status of the client before the reply.
+// Reply narrates a registration or rejection, unless the client has stopped waiting for it. st is the client's status
+// before the reply.
 func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
-	call := waitsFor(st, r.Seq)
+	call := findOutstanding(st, r.Seq)
 	if call == nil {
 		return
 	}
@@ -354,11 +354,11 @@ func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv
 	n.add(note)
 }
 
-// LostReply narrates the loss of a result that a client waits for.
+// LostReply narrates the loss of a result that a client is waiting for.
 func (n *Narrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
 	kind, because := NoteClient, BecauseUnstated
 	if n.w.Event().Why() == netsim.LostDropped {
-		kind, because = NoteOther, BecauseDropped // a feed must not fold it into the tries of the operation
+		kind, because = NoteOther, BecauseDropped // so that the event log doesn't fold it in with the operation's retries
 	}
 	n.add(Note{Kind: kind, Says: SaysReplyLost, Because: because, Server: from, Client: r.Client, Seq: r.Seq, Op: op})
 }
@@ -375,18 +375,17 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 		note.tries = int(r.Tries)
 	}
 	if op.Kind == kv.CompareAndSwap {
-		note.result = resultOfSwap(r.Swapped)
+		note.result = swapResult(r.Swapped)
 	}
 	n.add(note)
 }
 
-// GivenUp narrates the end of an operation with "via" that has no result. refusal is nil after
-// a timeout.
+// GivenUp notes that a "via" operation ended without a result. refusal is nil if it timed out.
 func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
 	note := Note{Kind: NoteClient, Says: SaysGivenUp, Server: via, Client: c, Seq: seq, Op: op}
 	switch {
 	case refusal != nil:
-		note.Because = reasonOfRefusal(refusal)
+		note.Because = refusalReason(refusal)
 	case n.w.Event().Kind == netsim.Delivery: // it would retry in a new session
 		note.Because = becauseRefused
 	default:
@@ -395,8 +394,8 @@ func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, ref
 	n.add(note)
 }
 
-// AsksForRead narrates that a leader confirms its leadership for a read. joins means that
-// other reads already wait. service is the status of its service, which may be empty.
+// AsksForRead notes that a leader is confirming its leadership for a read. joins means that other reads are already
+// waiting. service is its service's status, which may be empty.
 func (n *Narrator) AsksForRead(s Server, joins bool, service *kv.ServerStatus) {
 	note := Note{Says: saysReadAsksMajority, Server: s.ID, Term: s.Status.Term}
 	if joins {
@@ -409,7 +408,7 @@ func (n *Narrator) AsksForRead(s Server, joins bool, service *kv.ServerStatus) {
 	n.add(note)
 }
 
-// Served narrates a Get that a server answers without the log. lease is the rest of its lease.
+// Served narrates a Get that bypassed the log. lease is the time left on the server's lease.
 func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
 	note := Note{Kind: NoteClient, Says: SaysRead, Server: s.ID, Term: s.Status.Term, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	request, ok := received(n.w, s).(*kv.Request)
@@ -426,8 +425,8 @@ func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
 	n.add(note)
 }
 
-// Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client
-// has given up some operation.
+// Performed narrates a suppressed duplicate or the end of a session. gaveUp means that the client has abandoned at
+// least one operation.
 func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	if p.Ended != 0 {
 		n.add(sessionEndNote(n.w, s, p))
@@ -442,7 +441,7 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	}
 }
 
-// FromSession narrates a repeated request that gets its reply from the session table.
+// FromSession narrates a duplicate request that is answered from the session table.
 func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	note.role = s.Status.Role
@@ -459,7 +458,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 
 // Transfer narrates the outcome of a leadership transfer.
 func (n *Narrator) Transfer(s Server, a *raft.Answer) {
-	// The status is still that before this event.
+	// s.Status still reflects the state before this event.
 	note := Note{Server: s.ID, Term: s.Status.Term}
 	switch a.Outcome {
 	case raft.Done:
@@ -478,8 +477,8 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	n.add(note)
 }
 
-// Change narrates the stage of a membership change, unless the sentence would repeat the last one.
-// open reports whether the change of an action is still pending.
+// Change narrates a membership change's stage, unless that would repeat the previous sentence. open reports whether the
+// change requested by a given event is still pending.
 func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
 	note.listServers(c.IDs)
@@ -497,7 +496,7 @@ func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	n.add(note)
 }
 
-// Left narrates that a removed server leaves the network.
+// Left notes that a removed server leaves the network.
 func (n *Narrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }
 
 // Expiry narrates a failed proposal to end a session. Performed narrates a successful

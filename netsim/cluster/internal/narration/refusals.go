@@ -8,22 +8,21 @@ import (
 	"raftarium/raft"
 )
 
-// Refusal returns a clause with the reason why a server has not granted a vote, or "" if its state
-// shows none. voter is its status directly after the request, and end the end of its log. off lists
-// the rules that are openly off.
+// Refusal returns a clause explaining why a server refused a vote, or "" if its state doesn't show why. voter is its
+// status right after the request, end is its last log position, and off lists the rules known to be switched off.
 func Refusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) string {
 	return refusalClause(explainRefusal(voter, end, m, off))
 }
 
-// voterState has the facts behind a refused vote.
+// voterState holds the facts behind a refused vote.
 type voterState struct {
 	term         raft.Term
 	vote         raft.ID
-	end          proof.Position // of the voter's log
+	end          proof.Position // the voter's last log position
 	candidateEnd proof.Position
 }
 
-// explainRefusal is Refusal without the wording.
+// explainRefusal is like Refusal, but returns the facts instead of text.
 func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) (Reason, *voterState) {
 	candidateEnd := proof.Position{Index: m.LastIndex, Term: m.LastTerm}
 	state := &voterState{term: voter.Term, vote: voter.Vote, end: end, candidateEnd: candidateEnd}
@@ -41,8 +40,8 @@ func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote,
 	return state.compareLogs(off), state
 }
 
-// compareLogs returns the way in which the voter's log is more up to date. It returns BecauseUnstated
-// if it is not, or if the servers do not compare logs.
+// compareLogs returns why the voter's log is more up to date, or BecauseUnstated if it isn't or if log comparison is
+// switched off.
 func (v *voterState) compareLogs(off []string) Reason {
 	switch {
 	case proof.VoteOn(v.end, v.candidateEnd, off).Granted:
@@ -53,13 +52,13 @@ func (v *voterState) compareLogs(off []string) Reason {
 	return becauseNewerLog
 }
 
-// voteRequest identifies the vote requests or the pre-votes of a candidate to a voter.
+// voteRequest identifies a candidate's vote or pre-vote requests to one voter.
 type voteRequest struct {
 	voter, candidate raft.ID
 	preVote          bool
 }
 
-// voteRefusal is the reason for the refusal of the last such request.
+// voteRefusal records why the latest such request was refused.
 type voteRefusal struct {
 	term    raft.Term
 	because Reason
@@ -69,9 +68,9 @@ type voteRefusal struct {
 // voteRefusals keeps each reason until the reply arrives, because the voter's state may have changed by then.
 type voteRefusals map[voteRequest]voteRefusal
 
-// keep records why a server would refuse the vote request that it has just handled. voteNote uses
-// the reason only if the reply turns out to be a refusal.
-func (v voteRefusals) keep(w World, s Server, from raft.ID, m raft.Message) {
+// record saves why a server would refuse the vote request that it has just handled. voteNote uses the reason only if
+// the reply turns out to be a refusal.
+func (v voteRefusals) record(w World, s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		// The reply to a stale request has a later term, so it must not replace an earlier reason.
@@ -86,7 +85,7 @@ func (v voteRefusals) keep(w World, s Server, from raft.ID, m raft.Message) {
 	}
 }
 
-// voteNote narrates the reply to a request of a term. A refusal gets the kept reason.
+// voteNote describes the reply to a vote request for term, attaching the saved reason if it's a refusal.
 func (v voteRefusals) voteNote(r voteRequest, term raft.Term, granted bool) Note {
 	note := Note{Says: SaysVote, Server: r.candidate, Peer: r.voter, Term: term}
 	note.nonBinding = r.preVote

@@ -6,19 +6,19 @@ import (
 	"raftarium/raft"
 )
 
-// The session table of a service remembers the last request of each client, so that a retry takes no effect
-// again. This file narrates the duplicates that the table detects, and the end of a session.
+// A service's session table remembers each client's last request, so that retries aren't executed twice. This file
+// narrates the duplicates that it catches, and sessions ending.
 
-// sessionDetails has the facts of a note about a session that only the wording needs.
+// sessionDetails holds the extra facts needed to word a note about a session.
 type sessionDetails struct {
 	id    raft.Index
-	owner kv.ClientID // of a session that ends
-	// client and seq name the request in the note's entry.
+	owner kv.ClientID // the client whose session is ending
+	// client and seq identify the request in the note's entry.
 	client kv.ClientID
 	seq    uint64
 }
 
-// sessionEndNote narrates that an entry ends or evicts a session.
+// sessionEndNote describes an entry that ends or evicts a session.
 func sessionEndNote(w World, s Server, p *kv.Performed) Note {
 	note := Note{Kind: NoteClient, Says: saysSessionEvicted, Server: s.ID, Index: p.Index, Named: clientSet(p.Client, p.EndedOf)}
 	note.session = sessionDetails{id: p.Ended, owner: p.EndedOf, client: p.Client}
@@ -33,13 +33,13 @@ func sessionEndNote(w World, s Server, p *kv.Performed) Note {
 	return note
 }
 
-// skippedNote narrates that the session table skips an entry.
+// skippedNote describes an entry that the session table skips.
 func skippedNote(w World, s Server, p *kv.Performed, gaveUp bool) Note {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Client: p.Client, Seq: p.Seq}
 	note.skippedIndex = p.Index
 
-	// The table skips every request that is not newer than the last one of its client. That proves an earlier
-	// execution only if the client goes on to its next request after such an execution, and never without one.
+	// The table skips any request that isn't newer than its client's last one. That implies an earlier execution only
+	// if the client never moves on until its current request has been executed.
 	first := w.FirstEntry(p.Client, p.Seq)
 	mayHaveMovedOn := gaveUp || anyRuleOff(w, rulename.OneSequenceNumber, rulename.AnswerAfterCommit, rulename.CheckAppliedEntry)
 	if first == p.Index || mayHaveMovedOn { // the operation may have had no effect
@@ -51,30 +51,30 @@ func skippedNote(w World, s Server, p *kv.Performed, gaveUp bool) Note {
 	return note
 }
 
-// opResult is the result of an executed operation, as far as a sentence needs it.
+// opResult summarises an executed operation's result for the wording.
 type opResult uint8
 
 const (
-	resultApplied     opResult = iota // it is no compare-and-swap
-	resultSwapped                     // a compare-and-swap has succeeded
-	resultNotSwapped                  // it has failed
+	resultApplied     opResult = iota // anything other than a compare-and-swap
+	resultSwapped                     // the compare-and-swap succeeded
+	resultNotSwapped                  // the compare-and-swap failed
 	resultUnknownSwap                 // the run no longer remembers its result
 )
 
-func resultOfSwap(swapped bool) opResult {
+func swapResult(swapped bool) opResult {
 	if swapped {
 		return resultSwapped
 	}
 	return resultNotSwapped
 }
 
-// firstResult returns the result of the first execution of an operation. entry is 0 if it is unknown.
+// firstResult returns the result of an operation's first execution. entry is its log index, or 0 if unknown.
 func firstResult(w World, c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
 	if kind != kv.CompareAndSwap {
 		return resultApplied
 	}
 	if swapped, known := w.Swapped(c, seq, entry); known {
-		return resultOfSwap(swapped)
+		return swapResult(swapped)
 	}
 	return resultUnknownSwap
 }

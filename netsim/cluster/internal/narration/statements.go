@@ -1,9 +1,9 @@
 package narration
 
-// Statement is the content of a note.
+// Statement identifies what a note says.
 type Statement uint8
 
-// The public statements, which package cluster describes.
+// The public statements, documented in package cluster.
 const (
 	SaysOther Statement = iota
 	SaysCommentary
@@ -43,7 +43,7 @@ const (
 	publicStatementCount
 )
 
-// The statements that only the wording tells apart.
+// Internal statements, which affect only the wording.
 const (
 	saysNetworkFull = publicStatementCount + iota
 	saysViolation
@@ -71,7 +71,7 @@ const (
 	saysSessionRegistered
 	saysSessionEnded
 	saysSessionEvicted
-	saysSessionMissing // an entry has a request of a session that has ended
+	saysSessionMissing // an entry's session has already ended
 	saysExpiryLost
 	saysExpiryRefused
 	saysReadAsksMajority
@@ -80,7 +80,7 @@ const (
 	statementCount
 )
 
-// Public returns the statement that package cluster shows: SaysOther for an unexported one.
+// Public returns s as package cluster exposes it, mapping internal statements to SaysOther.
 func (s Statement) Public() Statement {
 	if s >= publicStatementCount {
 		return SaysOther
@@ -91,7 +91,7 @@ func (s Statement) Public() Statement {
 // Reason is the reason that a note gives.
 type Reason uint8
 
-// The public reasons, which package cluster describes.
+// The public reasons, documented in package cluster.
 const (
 	BecauseUnstated Reason = iota
 	BecauseNoLeader
@@ -109,7 +109,7 @@ const (
 	publicReasonCount
 )
 
-// The reasons that only the wording tells apart.
+// Internal reasons, which affect only the wording.
 const (
 	// For an election.
 	becauseForcedTimeout = publicReasonCount + iota
@@ -134,7 +134,7 @@ const (
 
 	// For a commit.
 	becausePreviousConfig
-	becauseOnDisks // the commit rule does not explain it, or must not
+	becauseOnDisks // the commit rule doesn't explain it, or the reason is concealed
 
 	// For a refused AppendEntries.
 	becauseEarlierTerm
@@ -149,19 +149,19 @@ const (
 	becauseRefused
 	becauseSessionExpired
 
-	// For a decision of the session table.
+	// For a session table decision.
 	becauseLeastRecentlyUsed
 	becauseNotNewer // the table has this sequence number or a later one
 
-	// For a read without the log.
+	// For a read that bypasses the log.
 	becauseLease
 	becauseReadIndex
-	becauseUnconfirmed // the server has asked no other
+	becauseUnconfirmed // the server didn't consult any other
 
 	reasonCount
 )
 
-// Public returns the reason that package cluster shows: BecauseUnstated for an unexported one.
+// Public returns r as package cluster exposes it, mapping internal reasons to BecauseUnstated.
 func (r Reason) Public() Reason {
 	if r >= publicReasonCount {
 		return BecauseUnstated

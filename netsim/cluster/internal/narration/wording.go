@@ -8,7 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// Text returns the sentence of a note.
+// Text returns the note as a sentence.
 func (n *Note) Text() string { return wordings[n.Says](n) }
 
 // Brief returns the sentence without its reason or its details, or "" if it has no shorter form.
@@ -32,8 +32,8 @@ func (n *Note) Brief() string {
 	return ""
 }
 
-// wordings has the function that makes the sentence of each statement. The sentences of each
-// operation and each commit avoid package fmt, which would take a seventh of a narrated run.
+// wordings maps each statement to the function that formats it. Those that run for every operation and commit avoid
+// package fmt, which would take up a seventh of a narrated run's time.
 var wordings = [statementCount]func(*Note) string{
 	SaysOther:           lineText,
 	SaysCommentary:      lineText,
@@ -101,7 +101,7 @@ var wordings = [statementCount]func(*Note) string{
 	saysExpiryRefused:     expiryRefusedText,
 }
 
-// server, peer and client return the names of the fields Server, Peer and Client.
+// server, peer and client return display names for the corresponding fields.
 func (n *Note) server() string { return words.Name(n.Server) }
 func (n *Note) peer() string   { return words.Name(n.Peer) }
 func (n *Note) client() string { return "C" + words.Digits(n.Client) }

@@ -25,8 +25,7 @@ func candidacyText(n *Note) string {
 	return fmt.Sprintf("%s %s and asks for votes in term %d", n.server(), cause, n.Term)
 }
 
-// electionCause returns the predicate for the event that starts an election or a pre-vote, or ""
-// if it is unknown.
+// electionCause returns a verb phrase for what triggered an election or pre-vote, or "" if that is unknown.
 func electionCause(n *Note) string {
 	waited := n.waited.Milliseconds()
 	switch n.Because {
@@ -83,7 +82,7 @@ func refusalClause(because Reason, voter *voterState) string {
 	return ""
 }
 
-// newerLogReason says why the log of a voter, which ends at an index and a term, is more up to date than a candidate's.
+// newerLogReason explains why a voter's log, which ends at index and term, is more up to date than the candidate's.
 func newerLogReason(index raft.Index, term raft.Term, candidateIndex raft.Index, candidateTerm raft.Term) string {
 	switch {
 	case candidateIndex == 0:

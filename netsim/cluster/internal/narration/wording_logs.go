@@ -28,7 +28,7 @@ func commitText(n *Note) string {
 	return commitBrief(n) + earlier
 }
 
-// majorityClause returns the reason for a commit by the commit rule.
+// majorityClause explains a commit in terms of the commit rule.
 func majorityClause(n *Note) string {
 	if n.Because == BecauseJointMajorities {
 		return "it is from " + n.server() + "'s current term, and majorities of the old voters (" + words.Names(n.outgoing) +

@@ -6,7 +6,7 @@ import (
 	"raftarium/internal/words"
 )
 
-// briefStages has the short forms of the stages whose sentence can be long.
+// briefStages holds short forms for the stages whose sentences can be long.
 var briefStages = map[Stage]string{
 	Blocked: "has to wait", Uncertain: "is uncertain", Impossible: "fails", TimedOut: "has timed out", Completed: "is done",
 }
@@ -25,7 +25,7 @@ func changeText(n *Note) string { return changeSubject(n) + " " + stageText(n) }
 
 func changeSubject(n *Note) string { return n.change.noun + " " + words.Names(n.servers) }
 
-// stageText returns the predicate for the stage of a membership change.
+// stageText returns a verb phrase for a membership change's stage.
 func stageText(n *Note) string {
 	switch n.change.stage {
 	case AwaitsLeader:

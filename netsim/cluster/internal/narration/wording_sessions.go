@@ -21,7 +21,7 @@ func duplicateText(n *Note) string {
 	return fmt.Sprintf("%s answers %s from its session table: request number %d %s, and gets no new entry", who, n.client(), n.Seq, firstExecution(n))
 }
 
-// firstExecution returns the predicate for the first try of a duplicate: "took effect in entry 2".
+// firstExecution describes a duplicate's original execution, as in "took effect in entry 2".
 func firstExecution(n *Note) string {
 	if n.Index == 0 {
 		return resultVerb(n.result) + " before"

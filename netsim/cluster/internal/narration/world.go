@@ -1,14 +1,13 @@
-// Package narration turns the events of a run into sentences. It reads the run through [World], and
-// has no effect on it. A sentence states only facts that the narrator can observe, never the
-// expected effect of a rule, because the rule may be off.
+// Package narration turns a run's events into sentences. It reads the run through [World], and never affects it. A
+// sentence states only what was observed, never what a rule is supposed to do, because the rule may be switched off.
 //
-// A sentence is made in three steps:
+// Each sentence is built in three steps:
 //
-//  1. The [Narrator] (narrator.go) decides whether an event gets a [Note], and fills in its facts. Where a
-//     reason must be worked out, it calls a function in the file of the topic, such as stepDownNote in
-//     elections.go. These functions only read the world, and cannot write to the notebook.
-//  2. In a run with a seeded bug, conceal (conceal.go) removes the facts that would give the bug away.
-//  3. The files wording*.go make the text from the note's fields alone, so that the two cannot disagree.
+//  1. The [Narrator] (narrator.go) decides whether an event deserves a [Note], and fills in the facts. To work out a
+//     reason, it calls a helper in the relevant topic's file, such as stepDownNote in elections.go. Helpers only read
+//     the world, and can't write to the [Notebook].
+//  2. If the run has a seeded bug, conceal (conceal.go) strips the facts that would give it away.
+//  3. The wording*.go files generate the text purely from the note's fields, so the two can't disagree.
 package narration
 
 import (
@@ -26,14 +25,14 @@ type World interface {
 	Now() netsim.Time
 	// Events returns the ID of the current event.
 	Events() netsim.EventID
-	// Event returns the last event of the network. It is the current one, except during an action.
+	// Event returns the latest network event, which is the current event except during an action.
 	Event() *netsim.Event
-	// Without returns the rules that are openly off.
+	// Without returns the rules that the user knows are switched off, which excludes a seeded bug.
 	Without() []string
 	// Servers returns the servers on the network. The caller owns the slice.
 	Servers() []raft.ID
 	Server(raft.ID) Server
-	// Waited returns the duration of the timer that expired last on a server.
+	// Waited returns the duration of the server's most recently expired timer.
 	Waited(raft.ID) time.Duration
 	DiskFull(raft.ID) bool
 	// ConfigOnApply reports whether a node declares raft.ConfigOnApply.
@@ -42,12 +41,12 @@ type World interface {
 	LogEnd(raft.ID) proof.Position
 	// TermAt returns the term of an entry in a server's log, or 0 if there is none.
 	TermAt(raft.ID, raft.Index) raft.Term
-	// Stores reports whether the disk of a server has an entry. The ID may be invalid.
+	// Stores reports whether a server's disk holds the given entry. The ID may be invalid.
 	Stores(raft.ID, raft.Index, raft.Term) bool
-	// FirstEntry returns the entry in which an operation took effect, or 0.
+	// FirstEntry returns the index at which an operation took effect, or 0.
 	FirstEntry(c kv.ClientID, seq uint64) raft.Index
-	// Swapped returns the result of a compare-and-swap that was executed in an entry, if the run
-	// still remembers it.
+	// Swapped returns the result of a compare-and-swap that was executed in the given entry, if the run still remembers
+	// it.
 	Swapped(c kv.ClientID, seq uint64, entry raft.Index) (swapped, known bool)
 }
 
@@ -65,12 +64,12 @@ func timerExpires(w World, s Server, key raft.TimerKey) bool {
 	return ev.Kind == netsim.Timer && ev.Node == s.node() && raft.TimerKey(ev.Key) == key
 }
 
-// anyRuleOff reports whether one of the rules is openly off. It ignores the rule of a seeded bug: see conceal.
+// anyRuleOff reports whether any of the rules is switched off. It ignores a seeded bug; see conceal.
 func anyRuleOff(w World, rules ...string) bool {
 	return slices.ContainsFunc(w.Without(), func(off string) bool { return slices.Contains(rules, off) })
 }
 
-// Server is a server with its status after its last step. The status is read-only and has no log.
+// Server is a server and its status as of its last step. The status is read-only and omits the log.
 type Server struct {
 	Status *raft.Status
 	ID     raft.ID
@@ -79,10 +78,10 @@ type Server struct {
 
 func (s Server) node() netsim.NodeID { return netsim.NodeID(s.ID) }
 
-// Run has the properties of a run that never change.
+// Run holds a run's fixed properties.
 type Run struct {
-	SeededBug bool // no sentence may reveal its rule: see conceal
+	SeededBug bool // sentences must not reveal the missing rule; see conceal
 	Recorded  bool
-	Real      bool // it is the recording of real processes
+	Real      bool // the run was recorded from real processes
 	Volatile  bool // the machines need not use their disks
 }
