@@ -6,7 +6,7 @@ var basicQuestions = []Question{
 		Subject: aboutBasics,
 		Text:    "What is Raft?",
 		Answer: "Raft is a consensus algorithm: several servers agree on one log of commands, " +
-			"so that a service keeps working as long as a majority of them run and can reach each other.",
+			"so that a service keeps working as long as a majority of them are up and can reach each other.",
 		Scenario: "lesson-1",
 		keywords: "Raft consensus algorithm, protocol, introduction, overview, basics, beginner, problem that it solves",
 	},
@@ -14,7 +14,7 @@ var basicQuestions = []Question{
 		Subject: aboutBasics,
 		Text:    "What is a replicated state machine?",
 		Answer: "It is a deterministic program, such as a key-value store, that runs on several servers. " +
-			"Each server applies the same commands in the order of the log, so all go through the same states.",
+			"Each server applies the same commands in log order, so they all go through the same states.",
 		Scenario: "appends",
 		keywords: "state machine replication, RSM, SMR, deterministic, service",
 	},
@@ -51,8 +51,8 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutMajorities,
 		Text:    "What is a majority, and why is it enough?",
-		Answer: "A majority is more than half of all voting servers, whether they run or not. " +
-			"Any two majorities share a server, so two candidates cannot win the same term, and no election can bypass all servers that store a committed entry.",
+		Answer: "A majority is more than half of all voting servers, whether they are up or down. " +
+			"Any two majorities share a server, so two candidates cannot win the same term, and every winner needs a vote from a server that stores a given committed entry.",
 		Scenario: "lesson-1",
 		keywords: "quorum, overlap, intersect, wait for all servers, unanimous",
 	},
@@ -66,7 +66,7 @@ var basicQuestions = []Question{
 		Subject: aboutElections,
 		Text:    "How is a leader elected?",
 		Answer: "A follower whose election timer runs out raises its term, votes for itself, and sends RequestVote to the others. " +
-			"It wins with the votes of a majority, and gives up if it hears from a leader of the same or a later term.",
+			"It wins with votes from a majority, and gives up if it hears from a leader of the same or a later term.",
 		Scenario: "lesson-2",
 		keywords: "leader election, candidate, start an election, first leader",
 	},
@@ -80,7 +80,7 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutElections,
 		Text:    "How does a leader answer a RequestVote?",
-		Answer: "It refuses a request from its own or an earlier term, and steps down for a later term, in which it then votes like any follower. " +
+		Answer: "It refuses a request from its own or an earlier term; for a later term, it steps down and then votes like any follower. " +
 			"With leader stickiness, an extension, it ignores the request instead.",
 		Scenario: "term-and-vote",
 		keywords: "current leader receives a vote request",
@@ -120,7 +120,7 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutReplication,
 		Text:    "How does a follower learn that an entry is committed?",
-		Answer: "Each AppendEntries, also a heartbeat, carries the leader's commit index. " +
+		Answer: "Every AppendEntries, even a heartbeat, carries the leader's commit index. " +
 			"The follower raises its own commit index to that value, but not beyond the last entry that this request has shown to match.",
 		Scenario: "heartbeat-commits",
 		keywords: "leaderCommit, commitIndex, commit message, notify",
@@ -137,7 +137,7 @@ var basicQuestions = []Question{
 		Subject: aboutCrashes,
 		Text:    "What happens when a crashed server restarts?",
 		Answer: "It reads its term, its vote and its log from its disk, and starts as a follower. " +
-			"The leader then sends it the entries that it has missed.",
+			"The leader then sends it the entries it missed.",
 		Scenario: "rolling-restart",
 		keywords: "crash recovery",
 	},
@@ -161,7 +161,7 @@ var basicQuestions = []Question{
 		Subject: aboutCrashes,
 		Text:    "What if the leader commits an entry and crashes before the others know?",
 		Answer: "The entry is safe, because a majority stores it and only a server that has it can win an election. " +
-			"The new leader commits it again, together with the first entry of its own term.",
+			"The new leader commits it again, together with the first entry from its own term.",
 		Scenario: "election-restriction",
 		keywords: "followers have not learned the commit index",
 	},
@@ -176,7 +176,7 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutSafety,
 		Text:    "What is Leader Append-Only?",
-		Answer: "A leader never overwrites or deletes entries of its own log, apart from replacing applied ones with a snapshot. " +
+		Answer: "A leader never overwrites or deletes entries in its own log, apart from replacing applied ones with a snapshot. " +
 			"It can lose uncommitted entries only after it has become a follower.",
 		Scenario: "figure-7",
 		keywords: "Figure 3, safety property, guarantee, invariant",
@@ -193,7 +193,7 @@ var basicQuestions = []Question{
 		Subject: aboutSafety,
 		Text:    "What is Leader Completeness?",
 		Answer: "An entry that is committed in a term is in the log of every leader of a later term. " +
-			"This holds because each winner needs a vote from the majority that stored the entry, and a voter refuses a log that is less up to date than its own.",
+			"This holds because each winner needs a vote from the majority that stored the entry, and a voter refuses a candidate whose log is less up to date than its own.",
 		Scenario: "election-restriction",
 		keywords: "Figure 3, safety property, guarantee, invariant, new leader has all committed entries",
 	},

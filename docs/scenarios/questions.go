@@ -57,14 +57,14 @@ var furtherQuestions = []Question{
 	{
 		Subject:  aboutMajorities,
 		Text:     "Why do clusters have an odd number of servers?",
-		Answer:   "An even number is safe too, but tolerates no more failures than one server fewer: four servers need three for a majority.",
+		Answer:   "An even number is safe too, but the extra server doesn't help: four servers need three for a majority, so they tolerate one failure, just as three do.",
 		Scenario: "four-servers",
 		keywords: "even, cluster size, how many servers, 2f+1, three or five, two, four, six, seven, recommended, fault tolerance",
 	},
 	{
 		Subject: aboutElections,
 		Text:    "Why are timeouts random, and what if they are too short?",
-		Answer: "Random timeouts make repeated split votes unlikely, and a timeout that is not well above a round trip " +
+		Answer: "Random timeouts make repeated split votes unlikely. A timeout that is not well above a round trip " +
 			"causes needless or failing elections.",
 		Scenario: "lesson-2",
 		keywords: "election timeout, same fixed timeout, candidates at the same time, tie, choose the value, range, 150 300 ms, heartbeat interval, latency",
@@ -80,15 +80,15 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutElections,
 		Text:    "When do the term and votedFor change?",
-		Answer: "A candidate raises its term and votes for itself, a server that sees a later term adopts it and clears votedFor, " +
-			"and a server votes for at most one candidate in a term.",
+		Answer: "A candidate raises its term and votes for itself, and a server that sees a later term adopts it and clears votedFor. " +
+			"Granting a vote sets votedFor, to at most one candidate per term.",
 		Scenario: "term-and-vote",
 		keywords: "currentTerm, term number, increment, update, reset the vote, null, higher term, vote again",
 	},
 	{
 		Subject:  aboutPartitions,
 		Text:     "Can a partition lead to two leaders?",
-		Answer:   "Yes, but only in different terms, and the old leader cannot commit new entries, because a majority has left its term.",
+		Answer:   "Yes, but only in different terms. The old leader cannot commit new entries, because a majority has moved to a later term.",
 		Scenario: "lesson-3",
 		keywords: "split brain, both sides, at the same time, minority, believes that it leads, heals",
 	},
@@ -110,32 +110,32 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutReplication,
 		Text:    "What are prevLogIndex, nextIndex and matchIndex?",
-		Answer: "prevLogIndex is the index before the entries of an AppendEntries, nextIndex is the next entry that the leader will send " +
-			"to a follower, and matchIndex is the last entry that it knows to match there.",
+		Answer: "prevLogIndex is the index just before the entries in an AppendEntries. For each follower, nextIndex is " +
+			"the next entry that the leader will send, and matchIndex is the last entry known to match.",
 		Scenario: "lesson-11",
 		keywords: "prevLogTerm, previous index, consistency check, leader tracks the progress of each follower, fields, arrays, decrement",
 	},
 	{
 		Subject: aboutReplication,
 		Text:    "What is the difference between committed and applied?",
-		Answer: "A committed entry is final in the log of the cluster, and each server applies it to its own state machine later, " +
-			"in the order of the log.",
+		Answer: "A committed entry is final in the cluster's log. Each server applies it to its own state machine later, " +
+			"in log order.",
 		Scenario: "lesson-11",
 		keywords: "commitIndex, lastApplied, execute",
 	},
 	{
 		Subject: aboutReplication,
 		Text:    "When does a follower delete entries, and what do late messages do?",
-		Answer: "Apart from snapshots, a follower deletes an entry and all after it only if the leader sends another term for its index, " +
-			"so a late message with matching entries deletes nothing.",
+		Answer: "Apart from snapshots, a follower deletes an entry (and all after it) only if the leader sends one with the same index but a different term. " +
+			"A late message with matching entries deletes nothing.",
 		Scenario: "lesson-4",
 		keywords: "truncate the log, conflict, overwrite uncommitted entries, extra entries, old AppendEntries, delayed, out of order, duplicate RPC",
 	},
 	{
 		Subject: aboutReplication,
 		Text:    "Why can a leader not commit an old entry by counting its copies, and what is the no-op for?",
-		Answer: "A server with a later last term can still win and overwrite that entry, so a leader commits it only together with " +
-			"an entry of its own term, such as the no-op.",
+		Answer: "A server whose log ends in a later term can still win and overwrite that entry, so a leader commits it only together with " +
+			"an entry from its own term, such as the no-op.",
 		Scenario: "lesson-6",
 		keywords: "Figure 8, previous term, current term, replicated on a majority, new leader appends an empty entry, section 5.4.2",
 	},
@@ -150,7 +150,7 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutCrashes,
 		Text:    "Why is commitIndex not saved, and does a restart apply entries twice?",
-		Answer: "A leader finds the commit index again, and a restarted server applies its log to a state machine that starts empty " +
+		Answer: "The commit index can be learned again from a leader. A restarted server applies its log to a state machine that starts empty " +
 			"or from a snapshot, so each entry counts once.",
 		Scenario: "lesson-7",
 		keywords: "volatile, lastApplied, replay the log, reapply, reset to zero, rebuild, after a crash",
@@ -158,7 +158,7 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutCrashes,
 		Text:    "What does a snapshot contain?",
-		Answer: "It has the state machine with its session table, the index and the term of the last entry that it covers, " +
+		Answer: "It contains the state machine with its session table, the index and term of the last entry that it covers, " +
 			"and the membership at that index.",
 		Scenario: "lesson-12",
 		keywords: "log compaction, metadata, lastIncludedIndex, lastIncludedTerm",
@@ -166,8 +166,8 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutClients,
 		Text:    "What happens if a client asks a follower, and how does it find the leader?",
-		Answer: "The follower refuses and names the leader that it last heard from, " +
-			"and a client that gets no hint or no reply tries another server.",
+		Answer: "The follower refuses and names the leader that it last heard from. " +
+			"A client that gets no hint or no reply tries another server.",
 		Scenario: "find-leader",
 		keywords: "redirect, forward, send a request or write to the wrong server, not the leader, know which server is the leader, address",
 	},
@@ -182,15 +182,15 @@ var furtherQuestions = []Question{
 	{
 		Subject:  aboutClients,
 		Text:     "My write timed out. Can it still take effect?",
-		Answer:   "Yes, its entry may be committed already, be committed later, or be overwritten, and a timeout does not tell which.",
+		Answer:   "Yes. Its entry may already be committed, may commit later, or may be overwritten, and a timeout doesn't tell you which.",
 		Scenario: "late-write",
 		keywords: "client gave up, no reply from the leader, error, failed request succeeds anyway, unknown outcome, command lost, put returned a timeout, value is there",
 	},
 	{
 		Subject: aboutClients,
 		Text:    "May the leader answer a read from its own state?",
-		Answer: "Only if it has committed an entry of its own term, has applied all committed entries, " +
-			"and either holds a lease or has had a majority confirm its leadership in heartbeats sent after the read arrived.",
+		Answer: "Only if it has committed an entry from its own term and applied all committed entries. " +
+			"It must also hold a lease, or have a majority confirm its leadership by answering heartbeats sent after the read arrived.",
 		Scenario: "lesson-9",
 		keywords: "local read, read-only query, without the log, bypass, directly, ReadIndex, stale, linearizable, heartbeat round",
 	},
@@ -205,8 +205,8 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutClients,
 		Text:    "Why do leases depend on clocks?",
-		Answer: "A leader with a lease answers reads alone for as long as no other can be elected, " +
-			"and with a slow clock it trusts the lease after that time has passed, so its reads can be stale.",
+		Answer: "A leader with a lease answers reads alone for as long as no other leader can be elected. " +
+			"If its clock is slow, it trusts the lease for too long, so its reads can be stale.",
 		Scenario: "lease-broken",
 		keywords: "lease read, clock drift, pause, expire",
 	},
@@ -238,7 +238,7 @@ var furtherQuestions = []Question{
 		Subject: aboutMajorities,
 		Text:    "Does the majority shrink when servers fail?",
 		Answer: "No, a cluster of five always needs three, because a server cannot tell a crash from a partition. " +
-			"Only a change of membership alters that number, and it needs a majority itself.",
+			"Only a membership change alters that number, and it needs a majority itself.",
 		Scenario: "lesson-1",
 		keywords: "remaining, alive",
 	},
@@ -261,7 +261,7 @@ var furtherQuestions = []Question{
 	{
 		Subject: aboutCrashes,
 		Text:    "What if applying an entry fails on one server?",
-		Answer: "Raft assumes a deterministic state machine, so an error that follows from the command and the state is the same result on every server. " +
+		Answer: "Raft assumes a deterministic state machine, so an error caused by the command and the state is simply the command's result on every server. " +
 			"After a local failure, such as a full disk, the server must retry or stop, because skipping a committed entry would make its state differ.",
 		keywords: "state machine returns an error, apply throws, cannot execute a committed command, invalid command, roll back, nondeterministic, diverge",
 	},
@@ -277,7 +277,7 @@ var furtherQuestions = []Question{
 		Text:    "How does Raft differ from Paxos?",
 		Answer: "Raft and Multi-Paxos both let a leader replicate a log to a majority, and they tolerate the same failures. " +
 			"Raft elects only a server that has all committed entries and allows no holes in a log, " +
-			"while Paxos lets any server lead, which then learns the missing entries from a majority.",
+			"while Paxos lets any server lead, and then has it learn the missing entries from a majority.",
 		keywords: "other consensus algorithms, easier to understand",
 	},
 }

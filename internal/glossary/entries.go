@@ -12,21 +12,21 @@ var entries = []Entry{
 	{
 		Word:    "AppendEntries",
 		Chapter: "lesson-4",
-		Definition: "AppendEntries is the message with which the server in charge copies its list of commands to another server. " +
-			"The receiver accepts it only if its own list agrees up to the place where the new commands begin.",
+		Definition: "AppendEntries is the message that the leader uses to copy its log to another server. " +
+			"The receiver accepts it only if its own log matches up to the point where the new commands begin.",
 	},
 	{
 		Word:    "apply",
 		Forms:   []string{"applies", "applied", "applying"},
 		Chapter: "lesson-1",
-		Definition: "A server applies a command when it carries the command out on its own copy of the data. " +
+		Definition: "A server applies a command by carrying it out on its own copy of the data. " +
 			"It does so only once the command is final.",
 	},
 	{
 		Word:       "candidate",
 		Forms:      []string{"candidates"},
 		Chapter:    "lesson-2",
-		Definition: "A candidate is a server that wants to take charge, and has asked the other servers for their votes.",
+		Definition: "A candidate is a server that wants to become the leader and has asked the other servers for their votes.",
 	},
 	{
 		Word:    "client",
@@ -39,55 +39,55 @@ var entries = []Entry{
 		Word:       "cluster",
 		Forms:      []string{"clusters"},
 		Chapter:    "intro",
-		Definition: "A cluster is a group of servers that keep copies of the same data, and work together as one service.",
+		Definition: "A cluster is a group of servers that keep copies of the same data and work together as one service.",
 	},
 	{
 		Word:    "commit",
 		Forms:   []string{"commits", "committed", "committing", "commitment"},
 		Chapter: "lesson-1",
-		Definition: "A command is committed when it is final: no crash and no change of the server in charge can undo it. " +
-			"This needs copies on more than half of the servers, and the server in charge learns a little later that it is final.",
+		Definition: "A command is committed when it is final: no crash or change of leader can undo it. " +
+			"That takes copies on more than half of the servers, and the leader finds out a little later, from their replies.",
 	},
 	{
 		Word:    "commit index",
 		Forms:   []string{"commit indexes", "commit indices", "commitIndex"},
 		Chapter: "lesson-7",
-		Definition: "A server's commit index is the number of the last command that this server knows to be final. " +
+		Definition: "A server's commit index is the log position of the last command that it knows is final. " +
 			"All commands before it are final too.",
 	},
 	{
 		Word:    "election",
 		Forms:   []string{"elections", "elect", "elects", "elected", "vote", "votes", "voted", "votedFor"},
 		Chapter: "lesson-2",
-		Definition: "In an election, a server asks the others to put it in charge. " +
+		Definition: "In an election, a server asks the others to make it the leader. " +
 			"It wins if more than half of all servers vote for it.",
 	},
 	{
 		Word:    "election timeout",
 		Forms:   []string{"election timeouts", "election timer", "election timers"},
 		Chapter: "lesson-2",
-		Definition: "The election timeout is how long a server waits to hear from the server in charge before it tries to take over. " +
+		Definition: "The election timeout is how long a server waits to hear from the leader before it tries to take over. " +
 			"Each server picks this time at random.",
 	},
 	{
 		Word:    "entry",
 		Forms:   []string{"entries", "index", "indexes"},
 		Chapter: "intro",
-		Definition: "An entry is one item in a server's numbered list of commands, such as \"set x to 5\". " +
-			"Its number in that list is its index.",
+		Definition: "An entry is one item in a server's log, holding a command such as \"set x to 5\". " +
+			"Its position in the log is its index.",
 	},
 	{
 		Word:    "follower",
 		Forms:   []string{"followers"},
 		Chapter: "lesson-2",
-		Definition: "A follower is a server that is not in charge. " +
-			"It stores the commands that it is sent, and votes when another server wants to take charge.",
+		Definition: "A follower is a server that is neither the leader nor trying to become it. " +
+			"It stores the commands that the leader sends, and answers other servers' requests for its vote.",
 	},
 	{
 		Word:    "heartbeat",
 		Forms:   []string{"heartbeats"},
 		Chapter: "lesson-2",
-		Definition: "A heartbeat is a message that the server in charge sends regularly, to say that it is still there. " +
+		Definition: "A heartbeat is a message that the leader sends regularly to say that it is still there. " +
 			"When the heartbeats stop, another server tries to take over.",
 	},
 	{
@@ -100,21 +100,21 @@ var entries = []Entry{
 		Word:    "key-value store",
 		Forms:   []string{"key", "keys", "value", "values"},
 		Chapter: "intro",
-		Definition: "A key-value store is a simple database in which a name, such as x, is called a key, and the text stored under it is its value. " +
+		Definition: "A key-value store is a simple database that stores each piece of text (a value) under a name (its key), such as x. " +
 			"Here, every server has its own copy of it.",
 	},
 	{
 		Word:    "leader",
 		Forms:   []string{"leaders"},
 		Chapter: "intro",
-		Definition: "The leader is the server in charge. " +
-			"It decides the order of all commands, and copies them to the other servers.",
+		Definition: "The leader is the server that has been elected to handle requests. " +
+			"It decides the order of all commands and copies them to the other servers.",
 	},
 	{
 		Word:    "learner",
 		Forms:   []string{"learners"},
 		Chapter: "lesson-10",
-		Definition: "A learner is a server that receives copies of all commands, but has no say in any decision. " +
+		Definition: "A learner is a server that receives a copy of the log but has no say in any decision. " +
 			"A new server is a learner until it has caught up.",
 	},
 	{
@@ -143,7 +143,7 @@ var entries = []Entry{
 		Forms:   []string{"no-ops", "noop"},
 		Chapter: "lesson-6",
 		Definition: "A no-op is a command that does nothing. " +
-			"A server that has just taken charge begins with one, because commands left over from its predecessor can be confirmed only together with a command of its own.",
+			"A new leader adds one to its log, because it can make commands from earlier terms final only together with one from its own term.",
 	},
 	{
 		Word:    "partition",
@@ -156,14 +156,14 @@ var entries = []Entry{
 		Word:    "pre-vote",
 		Forms:   []string{"pre-votes", "PreVote"},
 		Chapter: "lesson-13",
-		Definition: "In a pre-vote, a server asks the others whether they would vote for it, before it really tries to take charge. " +
-			"So a server that cannot win disturbs nobody.",
+		Definition: "In a pre-vote, a server asks the others whether they would vote for it, before it starts a new term. " +
+			"That way, a server that can't win doesn't disturb the leader.",
 	},
 	{
 		Word:    "Raft",
 		Chapter: "intro",
-		Definition: "Raft is an algorithm with which several servers agree on one list of commands. " +
-			"With it, a service goes on working as long as more than half of its servers run and can reach each other.",
+		Definition: "Raft is an algorithm that lets several servers agree on one log of commands. " +
+			"A service built on it keeps working as long as more than half of its servers are up and can reach each other.",
 	},
 	{
 		Word:    "server",
@@ -177,21 +177,21 @@ var entries = []Entry{
 		Forms:   []string{"session tables"},
 		Chapter: "lesson-8",
 		Definition: "The session table is each server's record of the last request that it has carried out for each user of the service. " +
-			"With it, a request that arrives twice takes effect only once.",
+			"It ensures that a request that arrives twice takes effect only once.",
 	},
 	{
 		Word:    "snapshot",
 		Forms:   []string{"snapshots"},
 		Chapter: "lesson-12",
 		Definition: "A snapshot is a saved copy of a server's data. " +
-			"It lets the server delete the old commands that produced this data.",
+			"It lets the server delete the part of its log that produced that data.",
 	},
 	{
 		Word:    "split vote",
 		Forms:   []string{"split votes"},
 		Chapter: "lesson-2",
-		Definition: "A split vote happens when several servers try to take charge at once, and none gets more than half of the votes. " +
-			"They then wait for a random time, and try again.",
+		Definition: "A split vote happens when several servers try to become the leader at once, and none gets more than half of the votes. " +
+			"Each then waits for a random time and tries again.",
 	},
 	{
 		Word:    "state machine",
@@ -204,7 +204,7 @@ var entries = []Entry{
 		Word:    "term",
 		Forms:   []string{"terms", "currentTerm"},
 		Chapter: "lesson-3",
-		Definition: "A term is a numbered period in which at most one server is in charge. " +
-			"A server that tries to take charge moves on to the next number, so the numbers show which news is out of date.",
+		Definition: "A term is a numbered period with at most one leader. " +
+			"A server starts the next term when it tries to become the leader, so a lower term marks a message as out of date.",
 	},
 }

@@ -12,7 +12,7 @@ type Entry struct {
 	Word string
 	// Forms has the plurals, the inflections and the synonyms that mean the same.
 	Forms []string
-	// Definition has one or two sentences in everyday words. A reader needs no other entry to understand it.
+	// Definition is one or two sentences in everyday words. It may rely on the basic words leader, log and term.
 	Definition string
 	// Chapter names the lesson whose chapter of the book explains the word, such as "lesson-1".
 	Chapter string

@@ -24,11 +24,11 @@ var (
 	leaderHint = table.Add(raft.Rule{
 		Name: "leader-hint", Kind: raft.Cost, Site: "kv/client/client.go:followHint",
 		Defends: "tries per operation", Section: "§8; dissertation §6.2",
-		Summary: "After a refusal by a follower, a client asks the leader that the follower names.",
+		Summary: "When a follower refuses a request, the client asks the leader that the follower names.",
 	})
 	giveUpExpired = table.Add(raft.Rule{
 		Name: "give-up-expired", Kind: raft.Safety, Site: "kv/client/register.go:expired",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
-		Summary: "A client reports that the effect of an operation with an expired session is unknown, and never retries it in a new session.",
+		Summary: "If its session has expired, a client reports the operation's outcome as unknown, and never retries it in a new session.",
 	})
 )

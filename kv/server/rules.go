@@ -14,7 +14,7 @@ var (
 	sessionTable = table.Add(raft.Rule{
 		Name: "session-table", Kind: raft.Safety, Site: "kv/server/session.go:lookUp",
 		Defends: "exactly once", Section: "§8; dissertation §6.3",
-		Summary: "A server records the last operation of each client that took effect, and does not execute it again.",
+		Summary: "A server records each client's last executed operation, and never executes it again.",
 	})
 	dedupAtApply = table.Add(raft.Rule{
 		Name: "dedup-at-apply", Kind: raft.Safety, Site: "kv/server/server.go:execute",
@@ -29,12 +29,12 @@ var (
 	readsThroughLog = table.Add(raft.Rule{
 		Name: "reads-through-log", Kind: raft.Safety, Site: "kv/server/server.go:request",
 		Defends: "linearizability", Section: "§8; dissertation §6.4",
-		Summary: "A Get is a log entry like any other operation, so that a leader that was deposed without its knowledge cannot return stale data.",
+		Summary: "A Get is a log entry like any other operation, so a leader that doesn't know it was replaced can't return stale data.",
 	})
 	checkAppliedEntry = table.Add(raft.Rule{
 		Name: "check-applied-entry", Kind: raft.Safety, Site: "kv/server/server.go:trustsIndexAlone",
 		Defends: "acknowledged means durable", Section: "§8; dissertation §6.3",
-		Summary: "A server confirms a request only if the entry applied at its index is the one proposed for it, and gives the request up when it loses its leadership.",
+		Summary: "A server confirms a request only if the entry applied at its index is the one proposed for it, and abandons the request if it stops being the leader.",
 	})
 	sessionsInSnapshot = table.Add(raft.Rule{
 		Name: "sessions-in-snapshot", Kind: raft.Safety, Site: "kv/server/snapshot.go:appendSnapshot",
@@ -49,17 +49,17 @@ var (
 	registerThroughLog = table.Add(raft.Rule{
 		Name: "register-through-log", Kind: raft.Safety, Site: "kv/server/register.go:handleSessionRequest",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
-		Summary: "A log entry opens a session, so that all servers know it, and not only the one that received the request.",
+		Summary: "A session is opened through the log, so that all servers know about it, not just the one that received the request.",
 	})
 	expireThroughLog = table.Add(raft.Rule{
 		Name: "expire-through-log", Kind: raft.Safety, Site: "kv/server/register.go:markUsed",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
-		Summary: "The log determines which session ends, so that it is the same one on all servers.",
+		Summary: "The log determines which session expires, so that all servers drop the same one.",
 	})
 	keepAnswers = table.Add(raft.Rule{
 		Name: "keep-answers", Kind: raft.Safety, Site: "kv/server/window.go:recordInWindow",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
-		Summary: "For a client with several outstanding operations, the session table keeps all that took effect, from the lowest one that the client waits for; without the rule, only the last one.",
+		Summary: "For a client with several outstanding operations, the session table records every executed one from the oldest unanswered one onward; without the rule, it records only the last.",
 	})
 	keepSwapResult = table.Add(raft.Rule{
 		Name: "keep-swap-result", Kind: raft.Safety, Site: "kv/server/server.go:repeatedResult",

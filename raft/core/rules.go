@@ -28,7 +28,7 @@ var (
 	compareLastTerms = table.Add(raft.Rule{
 		Name: "compare-last-terms", Kind: raft.Safety, Site: "raft/core/election.go:isUpToDate",
 		Defends: "leader completeness", Section: "§5.4.1",
-		Summary: "The log whose last entry has the later term is more up to date, whatever the lengths of the logs.",
+		Summary: "The log whose last entry has the later term is more up to date, even if it is shorter.",
 	})
 	oneVotePerTerm = table.Add(raft.Rule{
 		Name: "one-vote-per-term", Kind: raft.Safety, Site: "raft/core/election.go:mayVoteFor",
@@ -43,7 +43,7 @@ var (
 	votesCountForTheirTerm = table.Add(raft.Rule{
 		Name: "votes-count-for-their-term", Kind: raft.Safety, Site: "raft/core/election.go:handleRequestVoteReply",
 		Defends: "election safety", Section: "§5.2",
-		Summary: "A candidate counts only votes of its current term.",
+		Summary: "A candidate counts only votes from its current term.",
 	})
 	majorityToWin = table.Add(raft.Rule{
 		Name: "majority-to-win", Kind: raft.Safety, Site: "raft/core/quorum.go:wins",
@@ -68,12 +68,12 @@ var (
 	staleAppendsKeepTimer = table.Add(raft.Rule{
 		Name: "stale-appends-keep-timer", Kind: raft.Liveness, Site: "raft/core/follower.go:handleAppendEntries",
 		Defends: "progress", Section: "§5.2",
-		Summary: "AppendEntries of an old term does not restart the election timer.",
+		Summary: "An AppendEntries from an old term doesn't restart the election timer.",
 	})
 	refuseStaleAppends = table.Add(raft.Rule{
 		Name: "refuse-stale-appends", Kind: raft.Safety, Site: "raft/core/follower.go:handleAppendEntries",
 		Defends: "acknowledged means durable", Section: "§5.1",
-		Summary: "A server rejects AppendEntries of an old term.",
+		Summary: "A server rejects an AppendEntries from an old term.",
 	})
 	appendConsistencyCheck = table.Add(raft.Rule{
 		Name: "append-consistency-check", Kind: raft.Safety, Site: "raft/core/follower.go:matchesPrevEntry",
@@ -93,27 +93,27 @@ var (
 	ignoreStaleReplies = table.Add(raft.Rule{
 		Name: "ignore-stale-replies", Kind: raft.Safety, Site: "raft/core/replication.go:handleAppendEntriesReply",
 		Defends: "match index is true", Section: "§5.1",
-		Summary: "A leader ignores replies to requests of an earlier term, and to probes that are no longer open.",
+		Summary: "A leader ignores replies to requests from an earlier term, and to probes that it is no longer waiting for.",
 	})
 	matchOnlyWhatWasSent = table.Add(raft.Rule{
 		Name: "match-only-what-was-sent", Kind: raft.Safety, Site: "raft/core/replication.go:handleSuccess",
 		Defends: "match index is true", Section: "§5.3",
-		Summary: "A successful reply acknowledges the entries of its request, not the leader's current log.",
+		Summary: "A successful reply acknowledges only the entries in its request, not the leader's whole current log.",
 	})
 	nextAboveMatch = table.Add(raft.Rule{
 		Name: "next-above-match", Kind: raft.Cost, Site: "raft/core/replication.go:handleRejection",
 		Defends: "next index is above match index", Section: "§5.3",
-		Summary: "A leader does not resend acknowledged entries because of a delayed rejection.",
+		Summary: "A delayed rejection never makes a leader resend acknowledged entries.",
 	})
 	fastBackup = table.Add(raft.Rule{
 		Name: "fast-backup", Kind: raft.Cost, Site: "raft/core/replication.go:backUp",
 		Defends: "catch-up in one round trip for each conflicting term", Section: "§5.3",
-		Summary: "After a rejection, the leader skips a whole term; without the rule, one entry.",
+		Summary: "After a rejection, the leader skips a whole term; without the rule, it goes back one entry.",
 	})
 	batching = table.Add(raft.Rule{
 		Name: "batching", Kind: raft.Cost, Site: "raft/core/replication.go:replicate",
 		Defends: "messages per commit", Section: "dissertation §10.2.2",
-		Summary: "One AppendEntries carries all waiting entries; without the rule, only one.",
+		Summary: "One AppendEntries carries all waiting entries; without the rule, it carries only one.",
 	})
 	gatherSmallAppends = table.Add(raft.Rule{
 		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/batch.go:waitsForBatch",
@@ -123,24 +123,24 @@ var (
 	majorityToCommit = table.Add(raft.Rule{
 		Name: "majority-to-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
 		Defends: "acknowledged means durable", Section: "§5.3",
-		Summary: "A leader commits an entry of its own term when a majority has acknowledged it; without the rule, half of the servers is enough.",
+		Summary: "A leader commits an entry from its own term when a majority has acknowledged it; without the rule, half of the servers is enough.",
 	})
 	currentTermCommit = table.Add(raft.Rule{
 		Name: "current-term-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
 		Defends: "leader completeness", Section: "§5.4.2",
-		Summary: "A leader counts replicas only for entries of its own term; earlier entries commit with them.",
+		Summary: "A leader counts replicas only for entries from its own term; earlier entries commit with them.",
 	})
 	leaderNoop = table.Add(raft.Rule{
 		// The kind is liveness, not cost: without a new proposal, entries of earlier
 		// leaders would stay uncommitted forever.
 		Name: "leader-noop", Kind: raft.Liveness, Site: "raft/core/election.go:becomeLeader",
 		Defends: "progress", Section: "§8",
-		Summary: "A leader starts its term with an empty entry, so that entries of earlier terms can commit.",
+		Summary: "A leader starts its term with an empty entry, so that entries from earlier terms can commit.",
 	})
 	leaderCountsOwnDisk = table.Add(raft.Rule{
 		Name: "leader-counts-own-disk", Kind: raft.Safety, Site: "raft/core/commit.go:ownMatch",
 		Defends: "acknowledged means durable", Section: "dissertation §10.2.1",
-		Summary: "A leader counts itself for an entry only when the entry is on its own disk.",
+		Summary: "A leader counts its own copy of an entry only once that copy is on disk.",
 	})
 	commitUpToLastNewEntry = table.Add(raft.Rule{
 		Name: "commit-up-to-last-new-entry", Kind: raft.Safety, Site: "raft/core/commit.go:followCommit",
@@ -165,19 +165,19 @@ var (
 	saveBeforeSend = table.Add(raft.Rule{
 		Name: "save-before-send", Kind: raft.Safety, Site: "raft/core/persist.go:afterSave",
 		Defends: "acknowledged means durable", Section: "Figure 2; dissertation §3.8",
-		Summary: "A server sends a message only when the state that the message reveals is durable.",
+		Summary: "A server sends a message only once the state that it depends on is durable.",
 	})
 	preVote = table.Add(raft.Rule{
 		Name: "pre-vote", Kind: raft.Cost, Site: "raft/core/prevote.go:usesPreVote",
 		Defends: "a server that comes back deposes nobody", Section: "dissertation §9.6",
-		Summary: "A server starts an election only after a majority has replied that it would vote for it.",
+		Summary: "A server starts an election only after a majority of servers say that they would vote for it.",
 	})
 	leaderStickiness = table.Add(raft.Rule{
 		// Leases depend on this rule. Without it, each read by lease costs a round of
 		// heartbeats.
 		Name: "leader-stickiness", Kind: raft.Cost, Site: "raft/core/contact.go:usesStickiness",
 		Defends: "nobody deposes a leader that is heard", Section: "§6; dissertation §4.2.3",
-		Summary: "A server ignores vote requests for the minimum election timeout after it heard from a leader.",
+		Summary: "A server ignores vote requests for the minimum election timeout after hearing from a leader.",
 	})
 	abstainAfterRestart = table.Add(raft.Rule{
 		Name: "abstain-after-restart", Kind: raft.Safety, Site: "raft/core/contact.go:abstainFromVoting",
@@ -187,7 +187,7 @@ var (
 	checkQuorum = table.Add(raft.Rule{
 		Name: "check-quorum", Kind: raft.Cost, Site: "raft/core/contact.go:checkQuorum",
 		Defends: "a leader without a quorum resigns within two election timeouts", Section: "dissertation §6.2",
-		Summary: "A leader that hears from no quorum for an election timeout steps down; without the rule, a leader that can send but not receive blocks the cluster.",
+		Summary: "A leader steps down if it doesn't hear from a quorum for an election timeout; without the rule, a leader that can send but not receive blocks the cluster.",
 	})
 	replyWhileWriting = table.Add(raft.Rule{
 		Name: "reply-while-writing", Kind: raft.Liveness, Site: "raft/core/follower.go:handleAppendEntries",
@@ -197,7 +197,7 @@ var (
 	yieldWhenStalled = table.Add(raft.Rule{
 		Name: "yield-when-stalled", Kind: raft.Liveness, Site: "raft/core/stall.go:mayYield",
 		Defends: "progress", Section: "extends dissertation §6.2", Needs: raft.NeedsSlowDisks,
-		Summary: "A leader that cannot commit because disks hang stops its heartbeats, so that a healthy majority can replace it.",
+		Summary: "A leader that cannot commit because of stalled disks stops its heartbeats, so that a healthy majority can replace it.",
 	})
 	noProposalsInTransfer = table.Add(raft.Rule{
 		Name: "no-proposals-in-transfer", Kind: raft.Cost, Site: "raft/core/replication.go:propose",
@@ -207,7 +207,7 @@ var (
 	transferAfterCatchUp = table.Add(raft.Rule{
 		Name: "transfer-after-catch-up", Kind: raft.Cost, Site: "raft/core/transfer.go:transferIfCaughtUp",
 		Defends: "a transfer takes one election", Section: "dissertation §3.10",
-		Summary: "A leader asks the target of a transfer to start an election only when their logs are equal, because the election could fail otherwise.",
+		Summary: "A leader asks a transfer's target to start an election only once their logs match, because the election could fail otherwise.",
 	})
 	giveUpTransfer = table.Add(raft.Rule{
 		Name: "give-up-transfer", Kind: raft.Liveness, Site: "raft/core/transfer.go:abortTransfer",
@@ -217,17 +217,17 @@ var (
 	confirmBeforeRead = table.Add(raft.Rule{
 		Name: "confirm-before-read", Kind: raft.Safety, Site: "raft/core/read.go:read",
 		Defends: "linearizability", Section: "§8", Needs: raft.NeedsReads,
-		Summary: "Before a leader answers a read, it confirms by a round of heartbeats or a lease that it still leads.",
+		Summary: "Before a leader answers a read, it uses a round of heartbeats or a lease to confirm that it still leads.",
 	})
 	refusalOmitsRound = table.Add(raft.Rule{
 		Name: "refusal-omits-round", Kind: raft.Safety, Site: "raft/core/follower.go:rejectTerm",
 		Defends: "linearizability", Section: "follows from §8", Needs: raft.NeedsReads,
-		Summary: "A refusal of a heartbeat of an old term does not repeat its round, because the sender may lead again and would take it for a confirmation.",
+		Summary: "When refusing a heartbeat from an old term, a server omits its round number, which a re-elected sender could mistake for a confirmation.",
 	})
 	readFromOwnTerm = table.Add(raft.Rule{
 		Name: "read-from-own-term", Kind: raft.Safety, Site: "raft/core/read.go:readIndex",
 		Defends: "linearizability", Section: "§8", Needs: raft.NeedsReads,
-		Summary: "A new leader answers a read only after it has applied all entries that its log held at its election, because any of them may be committed.",
+		Summary: "A new leader answers a read only after applying all the entries that it had when it was elected, because any of them may be committed.",
 	})
 	leaseFromSending = table.Add(raft.Rule{
 		Name: "lease-from-sending", Kind: raft.Safety, Site: "raft/core/read.go:extendLease",
@@ -237,17 +237,17 @@ var (
 	leaseShorterThanTimeout = table.Add(raft.Rule{
 		Name: "lease-shorter-than-timeout", Kind: raft.Safety, Site: "raft/core/read.go:leaseLength",
 		Defends: "linearizability", Section: "dissertation §6.4.1", Needs: raft.NeedsReads,
-		Summary: "A lease is shorter than the minimum election timeout, by the limit of clock drift; without the rule, it is as long as the maximum election timeout.",
+		Summary: "A lease is shorter than the minimum election timeout, to allow for clock drift; without the rule, it is as long as the maximum election timeout.",
 	})
 	transferEndsLease = table.Add(raft.Rule{
 		Name: "transfer-ends-lease", Kind: raft.Safety, Site: "raft/core/read.go:endLease",
 		Defends: "linearizability", Section: "dissertation §6.4.1", Needs: raft.NeedsReads,
-		Summary: "A leader that asked another server to start an election holds no further lease in its term.",
+		Summary: "Once a leader asks another server to start an election, it uses no lease for the rest of its term.",
 	})
 	boundBatches = table.Add(raft.Rule{
 		Name: "bound-batches", Kind: raft.Cost, Site: "raft/core/batch.go:batchEnd",
 		Defends: "bytes per message", Section: "dissertation §10.2.2", Needs: raft.NeedsLimits,
-		Summary: "The entries of one AppendEntries have a size limit in bytes; without the rule, only their number is limited.",
+		Summary: "The entries in one AppendEntries have a size limit in bytes; without the rule, only their number is limited.",
 	})
 	boundUncommitted = table.Add(raft.Rule{
 		Name: "bound-uncommitted", Kind: raft.Cost, Site: "raft/core/replication.go:uncommittedFull",
@@ -262,12 +262,12 @@ var (
 	repeatOnlyLostChunks = table.Add(raft.Rule{
 		Name: "repeat-only-lost-chunks", Kind: raft.Liveness, Site: "raft/core/replication.go:heartbeat",
 		Defends: "progress", Section: "follows from §7", Needs: raft.NeedsBandwidth,
-		Summary: "A leader repeats a chunk of a snapshot only when it is lost; without the rule, at each heartbeat, so that the copies fill a slow link.",
+		Summary: "A leader resends a snapshot chunk only if it was lost; without the rule, it resends at every heartbeat, which clogs a slow link.",
 	})
 	chunksInOrder = table.Add(raft.Rule{
 		Name: "chunks-in-order", Kind: raft.Safety, Site: "raft/core/snapshot.go:receiveChunk",
 		Defends: "state machine safety", Section: "§7", Needs: raft.NeedsSnapshots,
-		Summary: "A server adds a chunk only at its own position, and only to the snapshot that it belongs to.",
+		Summary: "A server adds a chunk only at the right offset, and only to the snapshot that it belongs to.",
 	})
 	refuseOlderSnapshot = table.Add(raft.Rule{
 		Name: "refuse-older-snapshot", Kind: raft.Safety, Site: "raft/core/snapshot.go:handleInstallSnapshot",
@@ -277,12 +277,12 @@ var (
 	snapshotKeepsLaterEntries = table.Add(raft.Rule{
 		Name: "snapshot-keeps-later-entries", Kind: raft.Safety, Site: "raft/core/snapshot.go:installSnapshot",
 		Defends: "acknowledged means durable", Section: "§7", Needs: raft.NeedsSnapshots,
-		Summary: "If the log contains the last entry of a snapshot, the entries after it stay.",
+		Summary: "If the log contains a snapshot's last entry, the server keeps the entries after it.",
 	})
 	compactedPrefixMatches = table.Add(raft.Rule{
 		Name: "compacted-prefix-matches", Kind: raft.Safety, Site: "raft/core/follower.go:countKnown",
 		Defends: "acknowledged means durable", Section: "§7", Needs: raft.NeedsSnapshots,
-		Summary: "Entries that a snapshot covers never conflict with those of a request.",
+		Summary: "Entries that a snapshot covers never conflict with the entries in a request.",
 	})
 	snapshotWithState = table.Add(raft.Rule{
 		Name: "snapshot-with-state", Kind: raft.Safety, Site: "raft/core/snapshot.go:snapshotToSave",
@@ -312,17 +312,17 @@ var (
 	oneChangeAtATime = table.Add(raft.Rule{
 		Name: "one-change-at-a-time", Kind: raft.Safety, Site: "raft/core/change.go:changeMembership",
 		Defends: "election safety", Section: "dissertation §4.1", Needs: raft.NeedsMembership,
-		Summary: "A leader starts no membership change while another one is not committed.",
+		Summary: "A leader starts a membership change only once the previous one is committed.",
 	})
 	changeInOwnTerm = table.Add(raft.Rule{
 		Name: "change-in-own-term", Kind: raft.Safety, Site: "raft/core/change.go:changeMembership",
 		Defends: "election safety", Section: "raft-dev, July 2015; mends dissertation §4.1", Needs: raft.NeedsMembership,
-		Summary: "A leader starts a membership change only after it has committed an entry of its term.",
+		Summary: "A leader starts a membership change only after it has committed an entry from its own term.",
 	})
 	learnersCatchUp = table.Add(raft.Rule{
 		Name: "learners-catch-up", Kind: raft.Cost, Site: "raft/core/change.go:staysAvailable",
 		Defends: "commits go on while a server is added", Section: "§6; dissertation §4.2.1", Needs: raft.NeedsMembership,
-		Summary: "A new server becomes a voter only after it has caught up as a learner, and no change costs the cluster its quorum.",
+		Summary: "A new server becomes a voter only after it has caught up as a learner, and no change may cost the cluster its quorum.",
 	})
 	onlyVotersStand = table.Add(raft.Rule{
 		Name: "only-voters-stand", Kind: raft.Cost, Site: "raft/core/membership.go:mayCampaign",
