@@ -73,9 +73,10 @@ var audiences = []struct {
 		{"CHANGELOG.md", "What changed in each version, and how to upgrade."},
 	}},
 	{title: "Contribute", documents: []document{
-		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
+		{"CONTRIBUTING.md", "Report a bug, run the tests and send a fix."},
 		{"docs/design.md", "The layers, one Append from start to finish, and the rules for all code."},
 		{"docs/contributing/packages.md", "The purpose of each Go package."},
+		{"docs/contributing/recipes.md", "The files and tests to touch for each kind of change."},
 		{"docs/contributing/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
 		{"docs/contributing/testing.md", "Which tests to run for a change, and their switches."},
 		{"docs/contributing/publishing.md", "How to publish the site and a release on GitHub."},

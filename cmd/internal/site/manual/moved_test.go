@@ -2,6 +2,7 @@ package manual
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,6 +33,14 @@ func realQuestions(s scenarios.Scenario) (stops []article.Stop, err error) {
 	return stops, err
 }
 
+// releasedInWholeBook returns the form that a page's anchor has in the whole book, if it appears there too.
+func releasedInWholeBook(pageName, anchor string) (string, bool) {
+	stem := strings.TrimSuffix(pageName, ".html")
+	isPart := slices.ContainsFunc(bookParts(), func(p part) bool { return p.stem == stem })
+	onlyOnItsPage := slices.Contains([]string{titleAnchor, "questions", "answers"}, anchor)
+	return anchorInWholeBook(stem, anchor), isPart && !onlyOnItsPage
+}
+
 func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 	list, err := os.ReadFile("testdata/released-anchors.txt")
 	if err != nil {
@@ -45,6 +54,7 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 		return article.Article{Stops: played[s.Name], Figures: make([]article.Figure, len(requests))}, err
 	}})
 
+	wholeBook := string(files[wholeBookPage])
 	for line := range strings.Lines(string(list)) {
 		if strings.HasPrefix(line, "#") {
 			continue
@@ -53,6 +63,9 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 		for anchor := range strings.FieldsSeq(anchors) {
 			if !strings.Contains(string(files[name]), ` id="`+anchor+`"`) {
 				t.Errorf("%s#%s is lost: add its new address to movedSections", name, anchor)
+			}
+			if inBook, found := releasedInWholeBook(name, anchor); found && !strings.Contains(wholeBook, ` id="`+inBook+`"`) {
+				t.Errorf("%s#%s is lost: add its new address to movedSections", wholeBookPage, inBook)
 			}
 		}
 	}

@@ -94,7 +94,7 @@ func rankOf(p *page) float64 {
 	switch p.Name {
 	case "glossary.html", "questions.html", "book.html":
 		return 1.25
-	case "contributing.html", "design.html", "packages.html", "testing.html", "publishing.html", "changelog.html":
+	case "contributing.html", "design.html", "packages.html", "recipes.html", "testing.html", "publishing.html", "changelog.html":
 		return 0.6
 	}
 	if _, isChapter := lessonOf(p); isChapter {
