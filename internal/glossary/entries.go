@@ -143,7 +143,7 @@ var entries = []Entry{
 		Forms:   []string{"no-ops", "noop"},
 		Chapter: "lesson-6",
 		Definition: "A no-op is a command that does nothing. " +
-			"A new leader adds one to its log, because it can make commands from earlier terms final only together with one from its own term.",
+			"A new leader adds one to its log, because it can confirm commands from earlier terms only together with one from its own term.",
 	},
 	{
 		Word:    "partition",
