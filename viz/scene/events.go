@@ -6,14 +6,14 @@ import (
 	"raftarium/viz/scene/internal/verdict"
 )
 
-// The narration is the event log, which lists the notable events of the run. A story is an explanation, which lists the
-// events that led to one result. The pill is the verdict of the checkers in the top bar.
+// In this package's names, Narration is the event log, Story is an explanation (the events that led to one result), and
+// Pill is the checkers' verdict in the top bar.
 
 // FeedLine is a line of the event log.
 type FeedLine = eventlog.Line
 
-// PlayheadHeight is the height of the mark of the playhead in a story, in points.
+// PlayheadHeight is the height of an explanation's playhead divider, in points.
 const PlayheadHeight = eventlog.PlayheadHeight
 
-// Defence returns the meaning of a property's violation and a hint for its inspection.
+// Defence explains what a violation of p means and how to investigate it.
 func Defence(p check.Property) string { return verdict.Defence(p) }

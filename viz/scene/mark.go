@@ -1,11 +1,10 @@
 package scene
 
-// Mark gives a blue frame to the things that an open card, or the current passage of the book, is about: servers,
-// clients, messages, cells and operations. An operation gets a frame in each cell that has or had a copy of it.
+// Mark outlines in blue the things that an open card or the current book passage refers to: servers, clients, messages,
+// cells and operations. An operation is outlined in every cell that holds or once held a copy of it.
 //
-// These frames replace the marks of Options.Subject. The Subject still determines the layout, so opening a card
-// moves nothing.
+// These outlines replace the marks for Options.Subject. The Subject still determines the layout, so opening a card
+// doesn't move anything.
 //
-// Mark is a function and not an exported field of Frame. Released programs can reach that type, so such a field
-// could never change again.
+// Mark isn't a field of Frame because released programs can reach that type, so the field could never change.
 func Mark(f *Frame, things []Thing) { f.marked = things }

@@ -5,14 +5,13 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// This file divides the main area between the picture of the cluster and the table of the logs. Lengths pass
-// through Pt, which applies the user's text size. The shares and the aspect ratio are not scaled.
+// Lengths in this file go through Pt, which applies the user's text size. Fractions and the aspect ratio aren't scaled.
 
-// Split divides an area between the cluster and the logs of n servers. The logs are at the right,
-// or below the cluster if the area is narrow or upright. With LogsFirst, the cluster keeps only the
-// room that it needs to stay legible. Hidden logs get no room.
+// Split divides area between the cluster view and the logs of n servers. The logs go on the right, or below the cluster
+// if the area is narrow or portrait. With LogsFirst, the cluster keeps only enough space to stay legible. Hidden logs
+// get no space.
 func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
-	const minAspect, minWidth = 1.2, 520 // of an area with the logs at the right
+	const minAspect, minWidth = 1.2, 520 // needed to put the logs on the right
 	if o.hidden().Logs() {
 		return area, draw.Rect{}
 	}
@@ -31,47 +30,47 @@ func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
 	return cluster, logs
 }
 
-// clusterWidth returns the cluster's part of a width that it shares with a gap and the logs.
-func (o *Options) clusterWidth(all, gap float32) float32 {
+// clusterWidth returns how much of the total width the cluster gets when the logs are beside it.
+func (o *Options) clusterWidth(total, gap float32) float32 {
 	const (
 		usualShare = 0.505
 		smallShare = 0.34 // with LogsFirst
-		legible    = 270  // the width that the cluster needs to stay legible
+		legible    = 270  // minimum width for a legible cluster
 	)
 	style := o.style()
-	w := (all - gap) * usualShare
+	w := (total - gap) * usualShare
 	if o.LogsFirst {
-		w = min(w, max(all*smallShare, style.Pt(legible)))
+		w = min(w, max(total*smallShare, style.Pt(legible)))
 	}
 	return plane.Truncate(w)
 }
 
-// logsHeight returns the part of a height that the logs of n servers get below the cluster.
-func (o *Options) logsHeight(all float32, n int) float32 {
-	const legibleCluster = 170 // the height that the cluster needs to stay legible
+// logsHeight returns how much of the total height the logs of n servers get when they're below the cluster.
+func (o *Options) logsHeight(total float32, n int) float32 {
+	const legibleCluster = 170 // minimum height for a legible cluster
 	const usualServers = 5
 	style := o.style()
-	// size has the heights of the logs' heading and of one row, at scale 1, and the logs' largest share of all.
+	// size holds unscaled heading and row heights, and the largest fraction of total that the logs may take.
 	type size struct{ heading, row, maxShare float32 }
 	table := func(s size) float32 {
-		return min(style.Pt(s.heading+s.row*float32(n)), all*s.maxShare)
+		return min(style.Pt(s.heading+s.row*float32(n)), total*s.maxShare)
 	}
 
-	// Each case below can only raise the height. With many servers, a share of 0.33 would make the usual rows lower
-	// than 17, and least then wins.
-	least := table(size{heading: 22, row: 17, maxShare: 0.5}) // legible logs matter more than a large cluster
+	// The cases below can only increase the height. minimum wins when there are so many servers that a 0.33 share would
+	// make the rows shorter than 17.
+	minimum := table(size{heading: 22, row: 17, maxShare: 0.5}) // legible logs matter more than a large cluster
 	usual := table(size{heading: 24, row: 44, maxShare: 0.33})
-	h := max(least, usual)
-	if o.Narrow && n <= usualServers { // with a line for the legend
+	h := max(minimum, usual)
+	if o.Narrow && n <= usualServers { // leave a line for the legend
 		h = max(h, table(size{heading: 40, row: 17, maxShare: 0.42}))
 	}
-	// A lesson for beginners hides the tools, which are the controls of free play. Its rows must be high enough for
-	// the word "term" in each cell.
+	// In beginner lessons, which hide the free-play controls, rows must be tall enough for the word "term" in each
+	// cell.
 	if o.hidden().Tools() {
 		h = max(h, table(size{heading: 48, row: 42, maxShare: 0.4}))
 	}
 	if o.LogsFirst {
-		h = max(h, min(table(size{heading: 24, row: 48, maxShare: 0.6}), all-style.Pt(legibleCluster)))
+		h = max(h, min(table(size{heading: 24, row: 48, maxShare: 0.6}), total-style.Pt(legibleCluster)))
 	}
 	return plane.Truncate(h)
 }

@@ -5,10 +5,10 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Symbol is a shape that has a meaning but no word, such as the arc of a timer.
+// Symbol is a meaningful but unlabelled shape, such as a timer's arc.
 type Symbol = canvas.Symbol
 
-// SymbolKind is the meaning of a Symbol.
+// SymbolKind says what a Symbol means.
 type SymbolKind = canvas.SymbolKind
 
 // The kinds of symbols.
@@ -26,5 +26,5 @@ const (
 	HiddenEntries = canvas.HiddenEntries
 )
 
-// SymbolAt returns the topmost symbol within a distance of p that was drawn since Begin, or the zero Symbol.
+// SymbolAt returns the topmost symbol drawn since Begin that is within reach of p, or the zero Symbol.
 func (s *Scratch) SymbolAt(p draw.Point, reach float32) Symbol { return s.canvas.SymbolAt(p, reach) }

@@ -8,24 +8,23 @@ import (
 	"raftarium/viz/scene/internal/logs"
 )
 
-// The logs show matchIndex, nextIndex and the session tables in a lesson that speaks of them. A scenario has no
-// keyword for that, so this file searches the texts that its author wrote.
+// The logs show matchIndex, nextIndex and session tables in lessons that mention them. Scenarios have no keyword for
+// this, so we search the author's text.
 
-// AboutProgress reports whether a scenario tells its reader of nextIndex or matchIndex. See
-// Options.Progress.
+// AboutProgress reports whether sc mentions nextIndex or matchIndex. See Options.Progress.
 func AboutProgress(sc *script.Scenario) bool {
 	return mentions(sc, "nextIndex") || mentions(sc, "matchIndex")
 }
 
-// AboutSessions reports whether a scenario tells its reader of the session table. See Options.Sessions.
+// AboutSessions reports whether sc mentions the session table. See Options.Sessions.
 func AboutSessions(sc *script.Scenario) bool { return mentions(sc, logs.SessionTitle) }
 
-// mentions reports whether a note, a question or a task in any future of a scenario contains a phrase.
+// mentions reports whether phrase appears in a note, question or task in any of sc's futures.
 func mentions(sc *script.Scenario, phrase string) bool {
 	hasPhrase := func(text string) bool { return strings.Contains(text, phrase) }
 	for _, future := range sc.Branches() {
 		for _, step := range future.Steps {
-			// Final skips the "when" conditions of a line, and returns the action at its end.
+			// Final strips any "when" conditions from the action.
 			if slices.ContainsFunc(textsOf(script.Final(step.Action)), hasPhrase) {
 				return true
 			}

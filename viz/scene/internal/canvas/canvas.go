@@ -1,4 +1,10 @@
-// Package canvas draws the texts, shapes and marks that all views share, and collects their nodes.
+// Package canvas provides the text, shape and highlighting primitives that all views share.
+//
+// Views draw through a [Canvas], which has two outputs. List receives shapes and text, and Tree receives a node for
+// each element that a screen reader or the keyboard can reach.
+//
+// Lengths are in points. An unscaled length must first go through [Style.Pt], which applies the user's text size. Font
+// sizes are passed unscaled.
 package canvas
 
 import (
@@ -15,16 +21,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Each view draws through a Canvas, which has two outputs. List gets the shapes and texts. Tree gets a node for
-// each element that a screen reader or the keyboard can reach.
-//
-// Lengths are in points. The views state most lengths "at scale 1", and pass them through Pt, which applies the
-// user's text size.
-//
-// The methods with go:noinline are called in very many places, and their copies would make the page larger.
+// The go:noinline methods have so many callers that inlining them would bloat the web build.
 
-// Canvas is the target of a view. Its owner sets the first fields before each view. The rest is memory that
-// successive frames reuse. A Canvas must not be copied.
+// Canvas is the surface that a view draws on. Its owner sets the fields from Style to Tree before each view, and the
+// rest are buffers reused between frames. A Canvas must not be copied.
 type Canvas struct {
 	Style
 	Marks
@@ -32,20 +32,20 @@ type Canvas struct {
 	List  *draw.List
 	Tree  *ui.Tree
 
-	Texts   viewtext.Builder // builds the texts of a frame, one at a time: finish a text before the next Begin
+	Texts   viewtext.Builder // builds one string at a time, so call End before the next Begin
 	Entries facts.Entries    // decodes log entries
-	Lines   []string         // the rows of the last text that was wrapped; the next one overwrites them
+	Lines   []string         // the most recently wrapped text; overwritten by the next wrap
 
-	room
-	record
+	reservations
+	hitMap
 	highlighted []facts.OpID // see FindHighlighted
 }
 
-// Style has the properties of the screen.
+// Style describes the user's display.
 type Style struct {
-	// Type is the size of the type: the scale of all text and of the shapes that depend on it. 0 counts as 1.
+	// Type is the scale factor for text and the shapes that depend on it. 0 means 1.
 	Type float32
-	// Narrow selects the layout of a phone. Touch enlarges hit areas.
+	// Narrow selects the phone layout. Touch enlarges hit areas.
 	Narrow, Touch bool
 }
 
@@ -59,13 +59,13 @@ func (s *Style) Pt(x float32) float32 {
 	return x
 }
 
-// The minimum side of a hit area, in points.
+// Minimum hit area sizes, in points.
 const (
 	MouseHit = 24
 	touchHit = 44
 )
 
-// MinHitSize returns the minimum side of a hit area, in points.
+// MinHitSize returns the minimum width and height of a hit area, in points.
 func (s *Style) MinHitSize() float32 {
 	if s.Touch {
 		return touchHit
@@ -73,33 +73,33 @@ func (s *Style) MinHitSize() float32 {
 	return MouseHit
 }
 
-// StrokeColor returns the colour of a term for thin shapes. On a light background it darkens bright
-// colours, so that a yellow ring is visible. Filled shapes use the original colour.
+// StrokeColor adapts a term colour for thin lines. On a light background it darkens bright colours, so that a yellow
+// ring stays visible. Filled shapes use the original colour.
 func (cv *Canvas) StrokeColor(c draw.Color) draw.Color {
 	const (
-		lightBackground = 0.5  // the luma from which a background counts as light
-		brightColor     = 0.48 // the luma above which a colour is darkened, the more the brighter it is
-		alpha           = 0xff // the mask of the opacity in 0xRRGGBBAA
+		lightBackground = 0.5  // minimum luma of a light background
+		brightColor     = 0.48 // colours are darkened by how far they exceed this luma
+		alpha           = 0xff // alpha mask for 0xRRGGBBAA
 	)
 	if luma(cv.Theme.Background) < lightBackground {
 		return c
 	}
-	dark := cv.Theme.Text&^alpha | c&alpha // the colour of text, with the opacity of c
+	dark := cv.Theme.Text&^alpha | c&alpha // the text colour with c's opacity
 	return c.Mix(dark, max(luma(c)-brightColor, 0)*0.75)
 }
 
-// luma returns the brightness of a colour (0xRRGGBBAA), from 0 to 1, with the weights of Rec. 709.
+// luma returns the Rec. 709 brightness of c (0xRRGGBBAA), from 0 to 1.
 func luma(c draw.Color) float32 {
 	return (0.2126*float32(c>>24) + 0.7152*float32(c>>16&0xff) + 0.0722*float32(c>>8&0xff)) / 255
 }
 
-// The font sizes at scale 1, which means before Pt applies the user's text size. No text has less than 12 pixels.
+// Unscaled font sizes. No text is smaller than 12 pixels.
 const (
 	Body  = 13
 	Small = 12
 )
 
-// Text draws one line at p. size is at scale 1.
+// Text draws one line at p. size is unscaled.
 //
 //go:noinline
 func (cv *Canvas) Text(p draw.Point, s string, font draw.Font, size float32, align draw.Align, c draw.Color) {
@@ -108,15 +108,15 @@ func (cv *Canvas) Text(p draw.Point, s string, font draw.Font, size float32, ali
 	}
 }
 
-// Width returns the width of s in points. size is at scale 1.
+// Width returns the width of s in points. size is unscaled.
 //
 //go:noinline
 func (cv *Canvas) Width(s string, font draw.Font, size float32) float32 {
 	return text.Width(font, cv.Pt(size), s)
 }
 
-// TextRect returns the rectangle of a line of text. p is at half its height, and at its left edge, its middle or its
-// right edge, as align says. w is the width in points, but size is at scale 1.
+// TextRect returns the bounds of a line of text that is vertically centred on p and aligned to it by align. The width w
+// is in points, but size is unscaled.
 func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw.Rect {
 	h := cv.Pt(size) * 1.25
 	switch align {
@@ -128,16 +128,15 @@ func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw
 	return draw.Rect{X: p.X, Y: p.Y - h/2, W: w, H: h}
 }
 
-// ShrunkSize returns the largest font size up to size at which s is at most w wide. It returns at least Small, even if
-// s does not fit then.
+// ShrunkSize reduces the font size until s fits in width w. It stops at Small, even if s still doesn't fit.
 func (cv *Canvas) ShrunkSize(s string, font draw.Font, size, w float32) float32 {
-	if wide := cv.Width(s, font, size); wide > w {
-		return max(float32(int(size*w/wide)), Small)
+	if width := cv.Width(s, font, size); width > w {
+		return max(float32(int(size*w/width)), Small)
 	}
 	return size
 }
 
-// FirstFitting returns the first of the texts that is at most w wide, or "".
+// FirstFitting returns the first non-empty string in texts that fits in width w, or "".
 func (cv *Canvas) FirstFitting(w float32, font draw.Font, size float32, texts ...string) string {
 	for _, s := range texts {
 		if s != "" && cv.Width(s, font, size) <= w {
@@ -147,18 +146,18 @@ func (cv *Canvas) FirstFitting(w float32, font draw.Font, size float32, texts ..
 	return ""
 }
 
-// DrawFirstFitting writes the first of the texts that fits into r, in the smallest font size.
+// DrawFirstFitting draws the first string that fits in r, centred and in the small font.
 func (cv *Canvas) DrawFirstFitting(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
 	cv.Text(r.Center(), cv.FirstFitting(r.W-cv.Pt(2), font, Small, texts...), font, Small, draw.Center, ink)
 }
 
-// MeasureOnly is the colour with which a wrapped text is only measured, and not drawn.
+// MeasureOnly is a colour that makes DrawWrapped measure text without drawing it.
 const MeasureOnly draw.Color = 0
 
-// DrawWrapped writes a text at the top of r, in at most maxLines lines, and returns its height. It shortens the last
-// line if the text is longer. maxLines must be at least 1, and c may be MeasureOnly. It overwrites cv.Lines.
+// DrawWrapped draws s word-wrapped at the top of r, truncated to maxLines lines, and returns its height. maxLines must
+// be at least 1, and c may be MeasureOnly. It overwrites cv.Lines.
 func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
-	const leading = 1.32 // the distance between two lines, as a multiple of the font size
+	const leading = 1.32 // line spacing, as a multiple of the font size
 	if s == "" {
 		return 0
 	}
@@ -177,8 +176,8 @@ func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float3
 	return height * float32(len(cv.Lines))
 }
 
-// Fit shortens s to the width w. It cuts after a word if possible and adds an ellipsis.
-// FitEnds, CutMiddle and ValueEnd remove other parts. For all four, the width is in points, and the font size at scale 1.
+// Fit truncates s to width w with an ellipsis, at a word boundary if possible. FitEnds, CutMiddle and ValueEnd elide
+// other parts of a string. In all four, widths are in points and font sizes are unscaled.
 func (cv *Canvas) Fit(s string, font draw.Font, size, w float32) string {
 	size = cv.Pt(size)
 	if n, _ := text.Fit(font, size, s, w); n == len(s) {
@@ -191,8 +190,7 @@ func (cv *Canvas) Fit(s string, font draw.Font, size, w float32) string {
 	return cv.Texts.Begin().Str(s[:text.WordEnd(s, n)]).Str(text.Ellipsis).End()
 }
 
-// FitEnds shortens s to the width w by cutting its middle, because similar names usually differ at
-// the end.
+// FitEnds shortens s to width w by eliding its middle, because similar names usually differ at the end.
 func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
 	if cv.Width(s, font, size) <= w {
 		return s
@@ -203,30 +201,29 @@ func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
 	return cv.Fit(s, font, size, w)
 }
 
-// CutMiddle replaces the middle of a text that is wider than w with an ellipsis. It returns "" if there is no room
-// for both ends.
+// CutMiddle replaces the middle of s, which must be wider than w, with an ellipsis. It returns "" if it can't fit both
+// ends.
 func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	const keptBytes = 4
-	end := viewtext.LastBytes(s, keptBytes)
-	room := w - cv.Width(end, font, size) - text.Advance(font, cv.Pt(size), '…')
-	begin, _ := text.Fit(font, cv.Pt(size), s, room)
-	// begin is the number of bytes of the start that fit. Give up if there are none, or if the two ends would meet, so
-	// that the ellipsis would stand for nothing.
-	if begin == 0 || begin+len(end) >= len(s) {
+	suffix := viewtext.LastBytes(s, keptBytes)
+	room := w - cv.Width(suffix, font, size) - text.Advance(font, cv.Pt(size), '…')
+	prefixLen, _ := text.Fit(font, cv.Pt(size), s, room)
+	// Give up if no prefix fits, or if the prefix and suffix meet and leave nothing to elide.
+	if prefixLen == 0 || prefixLen+len(suffix) >= len(s) {
 		return ""
 	}
-	return cv.Texts.Begin().Str(s[:begin]).Str(text.Ellipsis).Str(end).End()
+	return cv.Texts.Begin().Str(s[:prefixLen]).Str(text.Ellipsis).Str(suffix).End()
 }
 
-// ValueEnd returns the longest end of a value that fits into w in the small font. It keeps the end because an
-// Append changes the end.
+// ValueEnd returns the longest suffix of value that fits in width w in the small font. It keeps the end because that's
+// what an Append changes.
 func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 	size := cv.Pt(Small)
 	ellipsis := text.Advance(font, size, '…')
 
-	// Measure from the end backwards. The ellipsis needs room only if the whole value turns out not to fit.
+	// Measure backwards from the end. The ellipsis only needs space if the whole value doesn't fit.
 	var used float32
-	kept := len(value) // the start of the longest end that has room beside the ellipsis
+	kept := len(value) // start of the longest suffix that fits beside the ellipsis
 	for from := len(value); from > 0; {
 		r, n := utf8.DecodeLastRune(value[:from])
 		used += text.Advance(font, size, r)
@@ -241,37 +238,37 @@ func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 	return cv.Texts.Begin().Bytes(value).End()
 }
 
-// DrawCross draws the mark of a lost message or a cut link.
+// DrawCross draws the cross that marks a lost message or a cut link.
 func (cv *Canvas) DrawCross(p draw.Point, r float32, c draw.Color) {
 	draw.Cross(cv.List, p, r, max(r*0.42, 1.5), c)
 }
 
-// DrawTriangle draws a filled triangle that points along the unit vector d, with its middle at p. long is its length
-// along d, and wide the length of its base.
-func (cv *Canvas) DrawTriangle(p, d draw.Point, long, wide float32, c draw.Color) {
-	n := draw.Point{X: -d.Y * wide / 2, Y: d.X * wide / 2}
-	back := draw.Point{X: p.X - d.X*long/2, Y: p.Y - d.Y*long/2}
+// DrawTriangle draws a filled triangle centred on p and pointing along the unit vector d. length is measured along d,
+// and width across the base.
+func (cv *Canvas) DrawTriangle(p, d draw.Point, length, width float32, c draw.Color) {
+	n := draw.Point{X: -d.Y * width / 2, Y: d.X * width / 2}
+	back := draw.Point{X: p.X - d.X*length/2, Y: p.Y - d.Y*length/2}
 	cv.List.Polygon(c,
-		draw.Point{X: p.X + d.X*long/2, Y: p.Y + d.Y*long/2},
+		draw.Point{X: p.X + d.X*length/2, Y: p.Y + d.Y*length/2},
 		draw.Point{X: back.X + n.X, Y: back.Y + n.Y},
 		draw.Point{X: back.X - n.X, Y: back.Y - n.Y})
 }
 
-// DrawDiamond draws a filled diamond around p. long is half of its length along d, and wide half of its width.
-func (cv *Canvas) DrawDiamond(p, d draw.Point, long, wide float32, c draw.Color) {
-	n := draw.Point{X: -d.Y * wide, Y: d.X * wide}
+// DrawDiamond draws a filled diamond centred on p, with its length along the unit vector d.
+func (cv *Canvas) DrawDiamond(p, d draw.Point, halfLength, halfWidth float32, c draw.Color) {
+	n := draw.Point{X: -d.Y * halfWidth, Y: d.X * halfWidth}
 	cv.List.Polygon(c,
-		draw.Point{X: p.X + d.X*long, Y: p.Y + d.Y*long}, draw.Point{X: p.X + n.X, Y: p.Y + n.Y},
-		draw.Point{X: p.X - d.X*long, Y: p.Y - d.Y*long}, draw.Point{X: p.X - n.X, Y: p.Y - n.Y})
+		draw.Point{X: p.X + d.X*halfLength, Y: p.Y + d.Y*halfLength}, draw.Point{X: p.X + n.X, Y: p.Y + n.Y},
+		draw.Point{X: p.X - d.X*halfLength, Y: p.Y - d.Y*halfLength}, draw.Point{X: p.X - n.X, Y: p.Y - n.Y})
 }
 
-// DrawUprightDiamond draws a filled square that stands on a corner.
+// DrawUprightDiamond draws a filled square rotated by 45 degrees.
 func (cv *Canvas) DrawUprightDiamond(p draw.Point, r float32, c draw.Color) {
 	cv.DrawDiamond(p, draw.Point{X: 1}, r, r, c)
 }
 
-// DrawScrollThumb draws a scroll bar at the right edge of an area. height is that of the whole contents, and top is
-// the scroll position. It draws nothing if the contents fit.
+// DrawScrollThumb draws a scrollbar at the right edge of area, unless the content fits. height is the full content
+// height, and top is the scroll offset.
 func (cv *Canvas) DrawScrollThumb(area draw.Rect, top, height float32) {
 	const margin, minLength = 4, 24
 	if height <= area.H || area.H <= 0 {
@@ -283,13 +280,12 @@ func (cv *Canvas) DrawScrollThumb(area draw.Rect, top, height float32) {
 	cv.List.Rect(draw.Rect{X: area.X + area.W - 6, Y: y, W: 3, H: length}, 1.5, cv.Theme.Dim.Fade(0.5))
 }
 
-// FindHighlighted finds the operations to highlight: those of the thing under the pointer, or else those of the
-// selected thing. The selection does not count while Marked has things, which an open card or the book has framed. A
-// view that shows operations must call this method before Highlighted, HasHighlighted or DrawHighlight.
+// FindHighlighted selects the operations to highlight: those in the hovered thing or, failing that, the selected thing.
+// The selection is ignored while anything is Marked. A view that shows operations must call this before Highlighted,
+// HasHighlighted or DrawHighlight.
 //
-// One operation of a client appears in many places: in a message, in log cells, in a value and in a session. When
-// the user points at one of them, all get an outline, so that the user can follow the operation through the
-// cluster.
+// A client operation appears in many places: messages, log cells, values and sessions. Pointing at one outlines them
+// all, so the user can follow the operation through the cluster.
 func (cv *Canvas) FindHighlighted(v *cluster.View) {
 	cv.highlighted = cv.appendOperations(cv.highlighted[:0], v, cv.Hover)
 	if len(cv.highlighted) == 0 && !cv.HasMarked() {
@@ -297,7 +293,7 @@ func (cv *Canvas) FindHighlighted(v *cluster.View) {
 	}
 }
 
-// appendOperations appends the operations that a thing shows to list.
+// appendOperations appends the operations shown by t to list.
 func (cv *Canvas) appendOperations(list []facts.OpID, v *cluster.View, t thing.Thing) []facts.OpID {
 	switch {
 	case t.Kind == thing.Operation:
@@ -315,35 +311,34 @@ func (cv *Canvas) appendOperations(list []facts.OpID, v *cluster.View, t thing.T
 	return list
 }
 
-// Highlighted reports whether the user points at an operation.
+// Highlighted reports whether FindHighlighted selected op.
 func (cv *Canvas) Highlighted(op facts.OpID) bool {
-	// Client 0 is no operation, as in a no-op entry. The entries of a log that a scenario gives at its start belong to
-	// GivenClient, and are numbered by their index. Different entries can thus have the same OpID, so they are never
-	// highlighted.
+	// Client 0 means no operation, as in a no-op entry. A scenario's initial log entries belong to GivenClient and are
+	// numbered by index, so different entries can share an OpID. They're never highlighted.
 	return op.Client != 0 && op.Client != cluster.GivenClient && slices.Contains(cv.highlighted, op)
 }
 
 // HasHighlighted reports whether any operation is highlighted.
 func (cv *Canvas) HasHighlighted() bool { return slices.ContainsFunc(cv.highlighted, cv.Highlighted) }
 
-// DrawHighlight outlines r if it shows a highlighted operation. The outline has the colour of text,
-// because the accent resembles the colour of a term.
+// DrawHighlight outlines r if op is highlighted. It uses the text colour, because the accent looks too much like a term
+// colour.
 func (cv *Canvas) DrawHighlight(op facts.OpID, r draw.Rect, radius float32) {
 	if cv.Highlighted(op) {
 		cv.List.Box(r.Inset(-1), radius+1, 0, cv.Theme.Text, 2)
 	}
 }
 
-// DrawCauseRing draws a red ring with a badge around a round thing, if the thing is a cause of a violation.
+// DrawCauseRing draws a red ring and a badge around t if it helped cause a violation.
 func (cv *Canvas) DrawCauseRing(t thing.Thing, c draw.Point, r float32) {
 	if cv.IsCause(t) {
 		cv.List.Circle(c, r, 0, cv.Theme.Danger, 2.5)
-		const upperRight = 0.16 // of a full turn, clockwise from the top
+		const upperRight = 0.16 // in turns, clockwise from the top
 		cv.DrawCauseBadge(plane.Polar(c, r, upperRight), max(r*0.24, cv.Pt(8)))
 	}
 }
 
-// DrawCauseBox draws a red frame with a badge around a rectangular thing, if the thing is a cause of a violation.
+// DrawCauseBox is like DrawCauseRing, but for rectangular things.
 func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 	if cv.IsCause(t) {
 		cv.List.Box(r.Inset(-1.5), radius+1.5, 0, cv.Theme.Danger, 2.5)
@@ -351,19 +346,19 @@ func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 	}
 }
 
-// DrawCauseBadge draws a red diamond, the sign of a violation, with an exclamation mark.
+// DrawCauseBadge draws the violation badge, a red diamond with an exclamation mark.
 func (cv *Canvas) DrawCauseBadge(p draw.Point, r float32) {
 	th := cv.Theme
 	cv.DrawUprightDiamond(p, r+2, th.Background)
 	cv.DrawUprightDiamond(p, r, th.Danger)
 
-	// The stroke and the dot of the exclamation mark.
+	// The exclamation mark.
 	cv.List.Line(th.Background, r*0.24, draw.Point{X: p.X, Y: p.Y - r*0.52}, draw.Point{X: p.X, Y: p.Y + r*0.12})
 	cv.List.Circle(draw.Point{X: p.X, Y: p.Y + r*0.4}, r*0.14, th.Background, 0, 0)
 }
 
-// AddThing adds the node of a thing to the tree. n.Value is the description that a screen reader speaks after the
-// label, and AddThing extends it for a cause of a violation.
+// AddThing adds n to the tree as the node for t. If t helped cause a violation, it says so in n.Value, which screen
+// readers speak after the label.
 func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
 	if cv.IsCause(t) {
 		n.Value = cv.Texts.Begin().Str(n.Value).Str(", a cause of the violation").End()
@@ -372,7 +367,7 @@ func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
 	cv.Tree.Add(n)
 }
 
-// AddClient adds a client to the tree, with its state in words.
+// AddClient adds a tree node that describes the client's state.
 func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	t := &cv.Texts
 	me := thing.OfClient(c.ID)
@@ -384,7 +379,7 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	})
 }
 
-// AddInstant adds a node to the tree as a button that links to an instant.
+// AddInstant adds n to the tree as a button that jumps to the given position in the run.
 func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
 	cv.instants = append(cv.instants, instantNode{id: n.ID, to: to})
 	n.Role = ui.RoleButton
@@ -398,7 +393,7 @@ func (cv *Canvas) AddSymbol(s Symbol) {
 	cv.symbols = append(cv.symbols, s)
 }
 
-// DrawStar draws the star of a leader with the radius r, as a part of whole, which may be empty.
+// DrawStar draws a leader's star with radius r. whole is the symbol's Whole rectangle, and may be empty.
 func (cv *Canvas) DrawStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
 	draw.Star(cv.List, at, r, color)
 	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: plane.Square(at, r), Whole: whole})

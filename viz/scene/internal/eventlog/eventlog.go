@@ -1,4 +1,8 @@
-// Package eventlog draws lists of events: the event log, and the lines of an explanation.
+// Package eventlog draws the event log and the lines of an explanation.
+//
+// The event log ([DrawEvents]) lists a run's notable events, newest first. An explanation ([DrawStoryLine]) lists the
+// events that led to one result. In both, a line consists of a timestamp, a small icon called its mark, and text that
+// may wrap onto several rows.
 package eventlog
 
 import (
@@ -9,29 +13,25 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// The event log lists the notable events of the run, newest first (events.go). An explanation, called a story in
-// the code, lists the events that led to one result (story.go). In both lists, a line has a time, a small shape
-// called its mark, and a text that may wrap into several rows.
-
-// The sizes of a line, at scale 1.
+// Unscaled line metrics.
 const (
 	sidePadding = 12
-	rowHeight   = 17 // of one row of its words
-	linePadding = 7  // above and below together
+	rowHeight   = 17 // one row of wrapped text
+	linePadding = 7  // top and bottom combined
 	topPadding  = 3
-	markOffset  = 11 // from the middle of its mark to its words
+	markOffset  = 11 // from the mark's centre to the text
 )
 
-// wordsIndent returns the room for the time and the mark before the words of a line.
-func wordsIndent(cv *canvas.Canvas, clock string) float32 {
-	const usualClock = 38 // the least width for the time, so that the texts of most lines align
-	const markRoom = 34   // for the margin and the mark
-	return max(cv.Width(clock, draw.Sans, canvas.Small), cv.Pt(usualClock)) + cv.Pt(markRoom)
+// textIndent returns the width taken by the timestamp and mark before a line's text.
+func textIndent(cv *canvas.Canvas, clock string) float32 {
+	const minClockWidth = 38 // keeps most lines' text aligned
+	const markWidth = 34     // for the margin and the mark
+	return max(cv.Width(clock, draw.Sans, canvas.Small), cv.Pt(minClockWidth)) + cv.Pt(markWidth)
 }
 
-// withEvent appends the number of an event to its text, but only in a run with a seeded bug. The student needs
-// that number for the answer to the exercise.
-func withEvent(t *viewtext.Builder, v *cluster.View, s string, id netsim.EventID) string {
+// withEventNumber appends the event number to s if the run has a seeded bug, because students need that number to
+// answer the exercise.
+func withEventNumber(t *viewtext.Builder, v *cluster.View, s string, id netsim.EventID) string {
 	if v.Bug == "" {
 		return s
 	}

@@ -11,22 +11,19 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The event log has a line for each note, which is a notable event of the run, with the newest at the top. Related
-// notes, such as the retries of one request, are folded into one line that the user can open. The line at the
-// playhead is highlighted.
-//
-// The playhead is the instant of the run that the user sees. One line of the log may wrap into several rows of text.
+// The event log has a line for each note (a notable event), and highlights the line at the playhead. Related notes,
+// such as retries of one request, are folded into a single line that the user can expand.
 
 // Line is a line of the event log.
 type Line struct {
 	cluster.Note
-	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
-	// oldest of them, with the Try, the Op and the Text of their newest request.
+	// Folds is the number of notes folded into this line, or 0 for a single note. In a folded line, Note is the oldest
+	// note, but with Try, Op and Text taken from the newest request.
 	Folds int
-	Until netsim.Time // of the newest folded note
-	Title string      // the text for folded notes that are neither equal nor retries, or ""
-	Open  bool        // the user has opened this folded line, so its notes have lines of their own
-	Inner bool        // this is one of the notes of an open line
+	Until netsim.Time // time of the newest folded note
+	Title string      // summary of folded notes that are neither identical nor retries, or ""
+	Open  bool        // the fold is expanded, so its notes have their own lines
+	Inner bool        // this note is inside an expanded fold
 	Ahead bool        // the event is after the playhead
 }
 
@@ -36,23 +33,22 @@ func HeadHeight(style canvas.Style) float32 {
 	return max(style.Pt(usual), style.MinHitSize())
 }
 
-// MaxSkip returns the maximum number of newest lines that can be skipped while the others still fill the area.
+// MaxSkip returns the largest skip for which [DrawEvents] still fills area.
 func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) int {
 	ld := listDrawer{Canvas: cv, View: v}
-	room := area.H - HeadHeight(cv.Style)
-	// Fill the area with the oldest lines. The first i of them fit, and all newer ones can be skipped. At least one
-	// line remains, even if it is too high.
+	remaining := area.H - HeadHeight(cv.Style)
+	// Fill the area with the oldest lines; the rest can be skipped. Always keep one line, even if it's too tall.
 	for i := range lines {
-		room -= ld.layOut(area, &lines[i]).height
-		if room < 0 {
+		remaining -= ld.layOut(area, &lines[i]).height
+		if remaining < 0 {
 			return len(lines) - max(i, 1)
 		}
 	}
 	return 0
 }
 
-// DrawEvents lists the events of the run, newest first. lines are in order of time. skip is the scroll position:
-// the number of newest lines to omit. It returns the number of visible lines, whose nodes are the last in the tree.
+// DrawEvents draws the event log, newest first. lines must be in chronological order, and skip scrolls by omitting that
+// many of the newest. It returns the number of visible lines, whose nodes are the last in the tree.
 func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line, skip int) (shown int) {
 	ld := listDrawer{Canvas: cv, View: v}
 	ld.List.Clip(area)
@@ -70,8 +66,8 @@ func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line
 	for i := len(lines) - 1 - max(skip, 0); i >= 0; i-- {
 		l := ld.layOut(area, &lines[i])
 		if excess := y + l.height - area.Y - area.H; excess > 0 {
-			// Only the first visible line may be shortened; otherwise the list could be empty.
-			if shown > 0 || !ld.shorten(&l, excess) {
+			// Only the first visible line is truncated to fit, so that the list isn't left empty.
+			if shown > 0 || !ld.truncate(&l, excess) {
 				break
 			}
 		}
@@ -87,23 +83,23 @@ func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line
 	return shown
 }
 
-// lineLayout is the layout of a line of the event log. Its rows are in the Lines of the canvas.
+// lineLayout is a measured event log line. Its wrapped rows are in Canvas.Lines.
 type lineLayout struct {
-	clock, words string
-	until        string  // the end of a folded line, below its clock; or ""
-	left, width  float32 // of the words
-	height       float32
+	clock, text string
+	until       string  // a folded line's end time, shown below clock, or ""
+	left, width float32 // horizontal extent of the text
+	height      float32
 }
 
-// layOut measures a line, and leaves its wrapped rows in the Lines of the canvas. drawLine reads them there, so
-// draw a line before you measure the next one.
+// layOut measures a line and leaves its wrapped rows in Canvas.Lines for drawLine, so draw each line before measuring
+// the next.
 func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
-	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), words: lineWords(&ld.Texts, ld.View, n)}
-	l.left = area.X + wordsIndent(ld.Canvas, l.clock)
+	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), text: lineText(&ld.Texts, ld.View, n)}
+	l.left = area.X + textIndent(ld.Canvas, l.clock)
 	l.width = area.X + area.W - ld.Pt(sidePadding) - l.left
-	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.words, l.width)
+	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.text, l.width)
 	rows := max(len(ld.Lines), 1)
-	if n.Until > n.At { // a folded line that spans some time has its end in a second row
+	if n.Until > n.At { // show a fold's end time on a second row
 		l.until = ld.Texts.Begin().Str("to ").Clock(n.Until).End()
 		rows = max(rows, 2)
 	}
@@ -111,9 +107,8 @@ func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 	return l
 }
 
-// shorten drops the last rows of a line, so that it becomes at least excess points lower. It returns false if no
-// row would remain.
-func (ld *listDrawer) shorten(l *lineLayout, excess float32) bool {
+// truncate drops trailing rows to make l at least excess points shorter. It returns false if no rows would remain.
+func (ld *listDrawer) truncate(l *lineLayout, excess float32) bool {
 	// Round the number of rows up. The tolerance keeps an excess of exactly one row from costing two.
 	const rounding = 0.01
 	row := ld.Pt(rowHeight)
@@ -123,9 +118,9 @@ func (ld *listDrawer) shorten(l *lineLayout, excess float32) bool {
 		return false
 	}
 
-	// The last kept row gets all remaining words, so that Fit ends it with an ellipsis.
-	rest := l.words
-	for _, whole := range ld.Lines[:kept-1] { // each row is a substring of the words
+	// Put all the remaining text on the last row, so that Fit adds an ellipsis.
+	rest := l.text
+	for _, whole := range ld.Lines[:kept-1] { // each row is a substring of the text
 		rest = strings.TrimLeft(rest[len(whole):], " ")
 	}
 	ld.Lines = append(ld.Lines[:kept-1], ld.Fit(rest, draw.Sans, canvas.Body, l.width))
@@ -158,13 +153,13 @@ func (ld *listDrawer) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPla
 	}
 
 	node := ui.Node{ID: ld.Texts.Begin().Str("note/").Num(uint64(i)).End(), Role: ui.RoleButton, Focusable: true, Rect: r}
-	if n.Folds > 0 { // screen readers get only the label of a button that folds
-		node.Label = l.words
+	if n.Folds > 0 { // screen readers only get the label of an expandable button
+		node.Label = l.text
 		node.Value = strings.TrimSpace(l.clock + " " + l.until)
 		node.Fold = true
 		node.Selected = n.Open
 	} else {
-		node.Label, node.Value = l.clock, l.words
+		node.Label, node.Value = l.clock, l.text
 		node.Selected = n.Open || atPlayhead
 	}
 	ld.Tree.Add(node)

@@ -6,11 +6,8 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Each line of the event log has a small shape, its mark, between its time and its text. A line that folds several
-// notes has a chevron, and the notes of an open line share a vertical stroke. Any other line has a shape for the
-// kind of its event, such as a star for a new leader.
-
-// drawLineMark draws the mark of a line around p. r is the whole line.
+// drawLineMark draws a line's icon at p: a chevron for a fold, a vertical rule for notes inside an expanded fold, and
+// otherwise a shape for the kind of event. r bounds the whole line.
 func drawLineMark(cv *canvas.Canvas, n *Line, p draw.Point, r draw.Rect) {
 	switch {
 	case n.Open:
@@ -24,7 +21,7 @@ func drawLineMark(cv *canvas.Canvas, n *Line, p draw.Point, r draw.Rect) {
 	}
 }
 
-// drawNoteMark draws a small shape for the kind of a note, in the colour of its term.
+// drawNoteMark draws the icon for n's kind, such as a star in the term's colour for a new leader.
 func drawNoteMark(cv *canvas.Canvas, n *cluster.Note, p draw.Point) {
 	th := cv.Theme
 	r := cv.Pt(4.5)
@@ -46,7 +43,7 @@ func drawNoteMark(cv *canvas.Canvas, n *cluster.Note, p draw.Point) {
 		draw.Check(cv.List, p, r, th.OK)
 	case cluster.NoteClient:
 		cv.List.Box(draw.Rect{X: p.X - r*0.75, Y: p.Y - r*0.75, W: r * 1.5, H: r * 1.5}, r*0.35, 0, th.Dim, 1.5)
-	case cluster.NoteDuplicate: // two overlapping squares, like the icon for a copy
+	case cluster.NoteDuplicate: // two overlapping squares, like a copy icon
 		b := draw.Rect{X: p.X - r*0.95, Y: p.Y - r*0.95, W: r * 1.3, H: r * 1.3}
 		cv.List.Box(b, r*0.3, 0, th.OK, 1.25)
 		b.X += r * 0.6

@@ -13,14 +13,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A story is an explanation: the list of the events that led to a result, such as a committed entry or a
-// violation. Each line has its time, a dot on a vertical thread, a text, and perhaps a detail in smaller type. The
-// lines after the playhead are dim, and say how far ahead they are.
+// An explanation (see package story) lists the events that led to a result, such as a commit or a violation. Each line
+// has a timestamp, a dot on a vertical rule, its text and optional detail in smaller type. Lines after the playhead are
+// dimmed and say how far ahead they are.
 
-// PlayheadHeight is the height of the mark of the playhead in a story, in points.
+// PlayheadHeight is the height of an explanation's playhead divider, in points.
 const PlayheadHeight = 18
 
-// DrawPlayhead draws the line between the past and the future of a story.
+// DrawPlayhead draws the divider between an explanation's past and upcoming events.
 func DrawPlayhead(cv *canvas.Canvas, now netsim.Time, r draw.Rect) {
 	const margin, gap = 12, 8
 	y := r.Y + r.H/2
@@ -30,28 +30,27 @@ func DrawPlayhead(cv *canvas.Canvas, now netsim.Time, r draw.Rect) {
 	cv.List.Rect(draw.Rect{X: x, Y: y - 1, W: r.X + r.W - margin - x, H: 2}, 1, cv.Theme.Text)
 }
 
-// storyLayout is the layout of a line of a story. Its rows are in the Lines of the canvas: first those of the
-// text, then those of the detail.
+// storyLayout is a measured explanation line. Canvas.Lines holds its text rows, followed by its detail rows.
 type storyLayout struct {
-	clock, words string
-	ahead        string // the distance from the playhead, or "" for the past
+	clock, text  string
+	ahead        string // time until the event, or "" if it has happened
 	textRows     int
-	left, height float32 // in points; left is the distance of the text from the left edge of the line
+	left, height float32 // in points; left is the text's indent
 }
 
-// detailRow is the height of a row of small text in a story, at scale 1.
-const detailRow = 15
+// detailRowHeight is the unscaled height of a row of small text.
+const detailRowHeight = 15
 
-// layOutStory measures a line, and leaves its wrapped rows in the Lines of the canvas.
+// layOutStory measures line and leaves its wrapped rows in cv.Lines.
 func layOutStory(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) storyLayout {
-	l := storyLayout{clock: cv.Texts.Begin().Clock(line.At).End(), words: withEvent(&cv.Texts, v, line.String(), line.Event)}
-	l.left = wordsIndent(cv, l.clock)
-	room := width - cv.Pt(sidePadding) - l.left
-	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), l.words, room)
+	l := storyLayout{clock: cv.Texts.Begin().Clock(line.At).End(), text: withEventNumber(&cv.Texts, v, line.String(), line.Event)}
+	l.left = textIndent(cv, l.clock)
+	textWidth := width - cv.Pt(sidePadding) - l.left
+	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), l.text, textWidth)
 	l.textRows = len(cv.Lines)
 
 	if line.Detail != "" {
-		cv.Lines = text.AppendWrap(cv.Lines, draw.Sans, cv.Pt(canvas.Small), line.Detail, room)
+		cv.Lines = text.AppendWrap(cv.Lines, draw.Sans, cv.Pt(canvas.Small), line.Detail, textWidth)
 	}
 	// View.Events is the number of the last event before the playhead, so this line is still to come.
 	if line.Event > v.Events {
@@ -59,11 +58,11 @@ func layOutStory(cv *canvas.Canvas, v *cluster.View, width float32, line *story.
 		cv.Lines = append(cv.Lines, l.ahead)
 	}
 	detailRows := len(cv.Lines) - l.textRows
-	l.height = max(cv.Pt(float32(l.textRows*rowHeight+detailRows*detailRow+linePadding)), cv.MinHitSize())
+	l.height = max(cv.Pt(float32(l.textRows*rowHeight+detailRows*detailRowHeight+linePadding)), cv.MinHitSize())
 	return l
 }
 
-// fromNow describes the distance to an event after the playhead: "0.21 s from now".
+// fromNow formats the time until an upcoming event, such as "0.21 s from now".
 func fromNow(d time.Duration) string {
 	switch {
 	case d < time.Millisecond:
@@ -74,16 +73,14 @@ func fromNow(d time.Duration) string {
 	return strconv.FormatFloat(d.Seconds(), 'f', 2, 64) + " s from now"
 }
 
-// StoryLineHeight returns the height of a line in a story of the given width.
+// StoryLineHeight returns the height of line in an explanation of the given width.
 func StoryLineHeight(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) float32 {
 	return layOutStory(cv, v, width, line).height
 }
 
-// storyColors has the colours of a line of a story.
 type storyColors struct{ text, detail, dot, dotFill draw.Color }
 
-// colorsOf returns the colours for the kind of a line. ahead means that the line is after the playhead, which
-// makes its text dim and its dot hollow.
+// colorsOf picks colours by the line's kind. A line ahead of the playhead gets dim text and a hollow dot.
 func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 	c := storyColors{text: th.Text, detail: th.Warning, dot: th.Dim}
 	switch line.Kind {
@@ -93,7 +90,7 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 		c.dot, c.detail = th.OK, th.Dim
 	case story.Dropped, story.Stopped:
 		c.dot = th.Warning
-	case story.Departed: // a disabled rule of Raft would have changed this event
+	case story.Departed: // a disabled Raft rule would have changed this event
 		c.dot, c.text = th.Danger, th.Warning
 	case story.Violated:
 		c.dot, c.text = th.Danger, th.Danger
@@ -105,8 +102,8 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 	return c
 }
 
-// DrawStoryLine draws a line of a story, dimmed if it is after the playhead. It returns its time and
-// its words for screen readers.
+// DrawStoryLine draws one line of an explanation, dimmed if it's after the playhead. It returns the line's time and
+// text for screen readers.
 func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.Line) (clock, spoken string) {
 	l := layOutStory(cv, v, r.W, line)
 	c := colorsOf(cv.Theme, line, l.ahead != "")
@@ -122,10 +119,10 @@ func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.
 	}
 	for _, row := range cv.Lines[l.textRows:] {
 		cv.Text(at, row, draw.Sans, canvas.Small, draw.Left, c.detail)
-		at.Y += cv.Pt(detailRow)
+		at.Y += cv.Pt(detailRowHeight)
 	}
 
-	t := cv.Texts.Begin().Str(l.words)
+	t := cv.Texts.Begin().Str(l.text)
 	if line.Detail != "" {
 		t.Str(". ").Str(line.Detail)
 	}

@@ -10,28 +10,28 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// lineWords returns the text of a line of the event log. A line that folds several notes (Folds > 0) gets a
-// summary, such as "C1 tried 3 times to append A".
-func lineWords(t *viewtext.Builder, v *cluster.View, n *Line) string {
+// lineText returns the text for an event log line. A folded line gets a summary, such as "C1 tried 3 times to append
+// A".
+func lineText(t *viewtext.Builder, v *cluster.View, n *Line) string {
 	switch {
-	case n.Folds > 0 && n.Try > 0: // the retries of one request; Try is the number of the newest
+	case n.Folds > 0 && n.Try > 0: // retries of one request; Try is the latest attempt
 		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
 		if word := appendedWord(&n.Op); word != "" {
 			return t.Str(" to append ").Str(word).End()
 		}
 		return t.Str(": request number ").Num(n.Seq).End()
-	case n.Title != "": // folded notes with different texts, such as the votes of an election
+	case n.Title != "": // related notes, such as the votes in an election
 		return t.Begin().Str(n.Title).Str(" (").Num(uint64(n.Folds)).Str(" events)").End()
 	case n.Folds > 0: // folded notes with the same text
 		return t.Begin().Str(n.Text).Str(" (").Num(uint64(n.Folds)).Str(" times)").End()
 	case n.Ahead: // an event after the playhead
 		return t.Begin().Str("Next: ").Str(n.Text).End()
 	}
-	return withEvent(t, v, noteText(&n.Note), n.ID)
+	return withEventNumber(t, v, noteText(&n.Note), n.ID)
 }
 
-// noteText returns the text of a note for the event log. For an ordinary commit it returns the brief text, because
-// the reason, a majority of copies, is the same each time.
+// noteText returns n's text for the event log. Ordinary commits use the brief form, because the reason (a majority
+// stored the entry) is always the same.
 func noteText(n *cluster.Note) string {
 	if n.Because == cluster.BecauseMajorityStored || n.Because == cluster.BecauseJointMajorities {
 		return n.Brief
@@ -39,11 +39,11 @@ func noteText(n *cluster.Note) string {
 	return n.Text
 }
 
-// appendedWord returns the value of an Append if it is a short, visible word, and otherwise "".
+// appendedWord returns an Append's value if it's a short, printable word, or "" otherwise.
 func appendedWord(op *kv.Op) string {
-	const longest = 24
+	const maxLen = 24
 	word := strings.TrimRight(op.Value, " ")
-	readable := len(word) <= longest && !strings.Contains(word, " ") && script.Visible(word) == word
+	readable := len(word) <= maxLen && !strings.Contains(word, " ") && script.Visible(word) == word
 	if op.Kind != kv.Append || !readable {
 		return ""
 	}

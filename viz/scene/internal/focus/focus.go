@@ -1,4 +1,4 @@
-// Package focus describes how a lesson narrows the picture to the things that its notes speak of.
+// Package focus describes how a lesson narrows the display to what its notes talk about.
 package focus
 
 import (
@@ -6,43 +6,42 @@ import (
 	"raftarium/raft"
 )
 
-// Focus has the differences between the picture of a lesson and that of free play. The zero Focus has none.
+// Focus says how a lesson's display differs from free play. The zero value changes nothing.
 type Focus struct {
-	// Places, if not empty, has the place of each server on the ring. A partition then moves no server.
+	// Places, if not empty, pins each server to a slot on the ring, even during a partition.
 	Places map[raft.ID]int
-	// Unmentioned has the details that the picture leaves out.
+	// Unmentioned is the set of details to omit.
 	Unmentioned Details
-	// Cells, if not empty, has the log cells that get a frame. They replace the frame around the entry that the
-	// caption is about.
+	// Cells, if not empty, lists the log cells to outline instead of the entry that the caption is about.
 	Cells []Cells
-	// Since is the event of the previous stop, at which the lesson last paused, or 0. Entries that were
-	// overwritten before it leave the picture, unless they are the latest or the caption is about them.
+	// Since is the event at which the lesson last paused, or 0. Entries overwritten before then are hidden, unless
+	// they're the most recent or the caption is about them.
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
 }
 
-// Cells is a range of the entries in a server's log. It includes both ends.
+// Cells is an inclusive range of entries in a server's log.
 type Cells struct {
 	Server   raft.ID
 	From, To raft.Index
-	// Overwritten means the entries that the server has lost at these indexes, and not those that it has now.
+	// Overwritten selects the entries that the server lost at these indexes, rather than its current ones.
 	Overwritten bool
 }
 
-// Details is a set of details of the picture.
+// Details is a bitmask of optional display details.
 type Details uint8
 
 // The details that a lesson may leave out.
 const (
-	Logs       Details = 1 << iota // the whole table, whose room the cluster gets
-	Values                         // the column with the value of the key
+	Logs       Details = 1 << iota // the whole log table; the cluster takes over its space
+	Values                         // the column showing the key's value
 	Conflicts                      // the remark that an entry differs from the committed one; its outline stays
 	CommitRule                     // the remark that a leader needs an entry of its own term (section 5.4.2)
-	Votes                          // the tag "voted for S1" after S1 has won
+	Votes                          // the "voted for S1" tag after S1 has won
 
 	AllDetails = Logs | Values | Conflicts | CommitRule | Votes
 )
 
-// Shows reports whether the picture has a detail.
+// Shows reports whether detail d is displayed.
 func (f *Focus) Shows(d Details) bool { return f.Unmentioned&d == 0 }

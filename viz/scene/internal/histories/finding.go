@@ -15,17 +15,15 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// The heading of the view states what the linearizability checker found for the key: an order that explains all
-// results, a set of operations that contradict each other (the proof), or neither.
-
-// finding is the heading of the view.
+// finding is the view's heading. It states what the linearizability checker found: a valid order, a set of
+// contradictory operations, or neither.
 type finding struct {
 	title, detail string
 	color         draw.Color
 }
 
-// findingOf returns the heading. A verdict names the time up to which it holds, because it may differ from the
-// verdict in the top bar, which is about the time of the playhead.
+// findingOf builds the heading. Its verdict includes a time, because it may differ from the top bar's verdict, which
+// applies at the playhead.
 func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 	const keyBytes = 24
 	k, th := h.Key, cv.Theme
@@ -35,7 +33,7 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 	case len(k.Calls) == 0:
 		f := finding{title: "No operations yet", color: th.Dim}
 		f.detail = "Each Put, Append and Get of a key appears here as a bar, from its invocation to its return."
-		if v.Active == 0 { // the number of clients
+		if v.Active == 0 { // Active counts the clients
 			f.title = "This run has no clients"
 		}
 		return f
@@ -60,22 +58,21 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 
 	t.Str(" is linearizable up to ").Clock(h.knownUntil()).Str(" s")
 	f := finding{title: t.End(), detail: explainOrder(k), color: th.OK}
-	// A linearizable key must not look like a correct run if another checker has found a violation.
+	// Don't let a linearizable key suggest that the run is correct when another checker found a violation.
 	violations := v.Verdict.Violations
 	if len(violations) > 0 {
 		f.color = th.Warning
 	}
-	// A truncated history lacks its later operations, so it cannot show that no client has seen the damage.
-	if slices.ContainsFunc(violations, isDamage) && !k.Truncated {
+	// A truncated history is missing its later operations, so it can't prove that no client was affected.
+	if slices.ContainsFunc(violations, isSafetyViolation) && !k.Truncated {
 		f.detail = f.title + ". " + f.detail
 		f.title = "No client has seen the damage in key " + key + " yet"
 	}
 	return f
 }
 
-// isDamage reports whether a violation is one of safety. The other two properties only say that something took too
-// long.
-func isDamage(v check.Violation) bool {
+// isSafetyViolation excludes the two liveness properties, which only say that something took too long.
+func isSafetyViolation(v check.Violation) bool {
 	return v.Property != check.Progress && v.Property != check.ChangeEnds
 }
 
@@ -87,7 +84,7 @@ func itsOperations(k *check.KeyHistory) string {
 	return fmt.Sprintf("its %d operations", len(k.Calls))
 }
 
-// explainOrder returns the detail of the heading for a linearizable history.
+// explainOrder returns the heading's detail text for a linearizable history.
 func explainOrder(k *check.KeyHistory) string {
 	switch {
 	case k.Truncated:
@@ -99,9 +96,9 @@ func explainOrder(k *check.KeyHistory) string {
 	return "The numbered order explains " + itsOperations(k) + ". Each point lies between an invocation and its return."
 }
 
-// refutedAt returns the time from which the history is not linearizable: when the last result in the proof
-// returned. Only a Get and a CompareAndSwap have a result. If the proof is the failure at the end of a recording
-// (Adopted), each operation counts.
+// refutedAt returns when the history stopped being linearizable, which is when the last result in the proof was
+// returned. Only Get and CompareAndSwap have results, but every operation counts if the proof was adopted from a
+// recording's final failure.
 func (h *History) refutedAt() (at netsim.Time) {
 	for _, i := range h.Key.Proof {
 		o := h.Key.Operation(i)

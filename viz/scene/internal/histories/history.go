@@ -1,5 +1,13 @@
-// Package histories draws the operations on a key as bars, with their linearization or with the operations that
+// Package histories draws one key's operations as bars, showing either their linearization or the operations that
 // contradict each other.
+//
+// Each bar runs from an operation's invocation to its return. Every client has a row, or several if its operations
+// overlap. Start with [Draw], which takes a [History].
+//
+// A linearization is an order of the operations that explains all their results. Each operation takes effect at a point
+// within its bar, labelled with its rank (its 1-based position in that order), and a row at the bottom shows the key's
+// value between writes. If no such order exists, Key.Proof lists the contradictory operations, which are drawn in red
+// while the rest are faded.
 package histories
 
 import (
@@ -11,38 +19,37 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-// History is the input of the histories view. Reuse it for the next frame.
+// History is the input to the histories view. Reuse it between frames.
 type History struct {
 	Window plot.Window
-	// Key is the history up to the time End. It is nil while it is computed.
+	// Key is the key's history up to End, or nil while it's being computed.
 	Key *check.KeyHistory
 	End netsim.Time
-	// Top is the scroll position, if not all clients have room.
+	// Top is the scroll offset, for when the clients don't all fit.
 	Top float32
 	// Hover is the operation under the pointer. Open is the operation whose explanation is open.
 	Hover, Open story.Subject
-	// Client, if not 0, makes the operations of other clients faint.
+	// Client, if nonzero, fades other clients' operations.
 	Client kv.ClientID
 
-	// assignRows computes calls and rowClients once for each Key.
-	assignedFor *check.KeyHistory // the Key for which they were computed
+	// Row assignments, cached by assignRows.
+	assignedFor *check.KeyHistory // the Key that the cache is valid for
 	calls       []callRow         // parallel to Key.Calls
-	rowClients  []kv.ClientID     // the client of each row
+	rowClients  []kv.ClientID     // indexed by row
 
 	visible []int // the indexes of the calls that overlap the window
 }
 
-// callRow is the interval and the row of an operation.
+// callRow holds an operation's interval and row.
 type callRow struct {
-	from, to netsim.Time // without a result, to is after the end of any run
+	from, to netsim.Time // for a pending operation, to is beyond the end of any run
 	row      int
 }
 
-// maxRowsPerClient is the largest number of rows for one client.
 const maxRowsPerClient = 8
 
-// knownUntil returns the time up to which the checker has kept the operations. That is End, unless the checker has
-// kept only the first operations (Truncated). Then it is the invocation of the last one that it kept.
+// knownUntil returns the time at which the recorded history ends. That's End or, if the checker truncated the history,
+// the invocation time of the last operation it kept.
 func (h *History) knownUntil() netsim.Time {
 	if !h.Key.Truncated {
 		return h.End
@@ -51,16 +58,16 @@ func (h *History) knownUntil() netsim.Time {
 	return last
 }
 
-// assignRows gives each operation a row. A client gets as many rows as it has operations at once, up to
-// maxRowsPerClient. Further operations share its last row.
+// assignRows assigns each operation to a row. A client gets one row per concurrent operation, up to maxRowsPerClient,
+// and any extra operations share its last row.
 func (h *History) assignRows() {
 	if h.assignedFor == h.Key {
 		return
 	}
 	h.assignedFor = h.Key
 
-	// Number the rows within each client. A track is one row, and holds the time at which its last operation ends. Add
-	// returns a track that is free, and appends one if there is none. GivenClient is the highest client ID.
+	// Number each client's rows separately. Tracks.Add returns a free row, appending one if necessary. GivenClient is
+	// the highest client ID.
 	var tracks [cluster.GivenClient + 1]plot.Tracks // by client
 	h.calls = h.calls[:0]
 	for i := range h.Key.Calls {
@@ -68,7 +75,7 @@ func (h *History) assignRows() {
 		from, to := c.Interval()
 		t := &tracks[c.Client()]
 		h.calls = append(h.calls, callRow{from: from, to: to, row: min(t.Add(from, to), maxRowsPerClient-1)})
-		*t = (*t)[:min(len(*t), maxRowsPerClient)] // drop a track that Add has appended beyond the limit
+		*t = (*t)[:min(len(*t), maxRowsPerClient)] // drop any track added beyond the limit
 	}
 
 	// Stack the rows of all clients.

@@ -8,10 +8,8 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-// This file chooses the range of time that the view shows when it fits itself to the history.
-
-// Fitted returns a window with the operations that contradict each other (Key.Proof). Without a contradiction, it
-// returns one with a few operations around the time now. width is that of the view, in points at scale 1.
+// Fitted returns a window spanning the operations in Key.Proof or, without a proof, a few operations around now. width
+// is the view's unscaled width.
 func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 	chosen := h.Key.Proof
 	if chosen == nil {
@@ -27,12 +25,12 @@ func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 	return plot.Around(min(first, last), max(first, last))
 }
 
-// callsAround returns the indexes of as many consecutive operations as a width has room for. If possible, two
-// thirds of them begin before now.
+// callsAround returns the indexes of as many consecutive operations as fit in width. If possible, two thirds of them
+// start before now.
 func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
-	const pointsPerCall, fewest = 90, 3 // the width that one operation gets, at scale 1, and their least number
+	const widthPerCall, minCalls = 90, 3 // the width is unscaled
 	calls := h.Key.Calls
-	n := max(int(width/pointsPerCall), fewest)
+	n := max(int(width/widthPerCall), minCalls)
 	begun := sort.Search(len(calls), func(i int) bool {
 		from, _ := calls[i].Interval()
 		return from > now
@@ -41,18 +39,17 @@ func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
 	for i := first; i < min(first+n, len(calls)); i++ {
 		chosen = append(chosen, i)
 	}
-	// Only a history of more than two such windows is narrowed further.
+	// Zoom in further only if the history fills more than two such windows.
 	if len(calls) > 2*n {
 		return h.dropFarthest(chosen, now, width)
 	}
 	return chosen
 }
 
-// dropFarthest drops the chosen operation that is farthest from now, again and again, until the bar of median
-// length would be about leastWidth points wide. Otherwise long pauses between short operations would reduce the
-// bars to strokes.
+// dropFarthest repeatedly drops the chosen operation farthest from now, until the median bar would be about minBarWidth
+// points wide. Otherwise, long pauses between short operations would reduce the bars to slivers.
 func (h *History) dropFarthest(chosen []int, now netsim.Time, width float32) []int {
-	const fewest, leastWidth = 4, 20
+	const minCalls, minBarWidth = 4, 20
 	var lengths []netsim.Time
 	for _, i := range chosen {
 		from, to := h.Key.Calls[i].Interval()
@@ -60,14 +57,14 @@ func (h *History) dropFarthest(chosen []int, now netsim.Time, width float32) []i
 	}
 	slices.Sort(lengths)
 
-	for len(chosen) > fewest {
+	for len(chosen) > minCalls {
 		first, _ := h.Key.Calls[chosen[0]].Interval()
 		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
 		median := lengths[len(lengths)/2]
 		switch {
 		// The bar of median length would be median/(last-first)*width points wide. This form avoids the division.
 		// first and last are both invocations, and lengths still includes the dropped operations.
-		case float32(median)*width >= float32(last-first)*leastWidth:
+		case float32(median)*width >= float32(last-first)*minBarWidth:
 			return chosen
 		case now-first > last-now:
 			chosen = chosen[1:]

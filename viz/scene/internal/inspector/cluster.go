@@ -6,8 +6,8 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// describeCluster adds the rows that the inspector shows if nothing is selected: the leader, and the counters of
-// the run. A recording of another program has only the first section.
+// describeCluster adds the rows shown when nothing is selected: the leader and the run's counters. Recordings of other
+// programs only get the first section.
 func describeCluster(rows *table, v *cluster.View) {
 	t := rows.texts
 	rows.addHeading("CLUSTER")
@@ -38,7 +38,6 @@ func describeCluster(rows *table, v *cluster.View) {
 	rows.addNumber("events", v.Stats.Events)
 }
 
-// addOperationsSection adds the counters of the clients' operations.
 func addOperationsSection(rows *table, v *cluster.View) {
 	t, stats := rows.texts, &v.Stats
 	rows.addHeading("OPERATIONS DONE")
@@ -61,7 +60,7 @@ func addOperationsSection(rows *table, v *cluster.View) {
 	}
 }
 
-// addNetworkSection adds the counters of the messages, and the number of cut links.
+// addNetworkSection adds message counts and the number of cut links.
 func addNetworkSection(rows *table, v *cluster.View) {
 	t := rows.texts
 	rows.addHeading("NETWORK")

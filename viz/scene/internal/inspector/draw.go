@@ -7,14 +7,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// painter draws a layout, and doesn't change it. It leaves out a row that the edge of the area would cut.
+// painter draws a layout without modifying it. It skips rows that the area's edge would clip.
 type painter struct {
 	*canvas.Canvas
 	layout *layout
 	area   draw.Rect
 }
 
-// draw draws the rows that are visible at the scroll position top.
+// draw draws the rows visible at scroll offset top.
 func (p *painter) draw(top float32) {
 	l := p.layout
 	top = plane.Clamp(top, 0, max(l.height-p.area.H, 0))
@@ -34,8 +34,8 @@ func (p *painter) draw(top float32) {
 	p.List.Clip(draw.Rect{})
 }
 
-// visible reports whether the lines from top to bottom have room in the area. They may begin up to half a line above
-// it, but must not end below it.
+// visible reports whether the span from top to bottom fits in the area. It may start up to half a line above the area,
+// but must not end below it.
 func (p *painter) visible(top, bottom float32) bool {
 	return top > p.area.Y-p.Pt(lineHeight)/2 && bottom <= p.area.Y+p.area.H
 }
@@ -45,8 +45,8 @@ func (p *painter) drawHeading(i int, y float32) {
 	l := p.layout
 	b := &l.boxes[i]
 	line := p.Pt(lineHeight)
-	// y moves past the gap above the heading. bottom includes the next row, so that a heading never stands alone at
-	// the end of the panel.
+	// Skip the gap above the heading, and extend bottom over the next row so that a heading is never orphaned at the
+	// end of the panel.
 	bottom := y + b.height
 	y = bottom - line - p.Pt(belowHeading)
 	if i+1 < len(l.boxes) {
@@ -57,7 +57,7 @@ func (p *painter) drawHeading(i int, y float32) {
 	}
 	label := p.Fit(b.label, draw.SansBold, canvas.Small, l.w)
 	p.Text(draw.Point{X: l.x, Y: y + line/2}, label, draw.SansBold, canvas.Small, draw.Left, p.Theme.Dim)
-	if i > 0 { // the first heading is the label of the panel's own node
+	if i > 0 { // the first heading already labels the panel's node
 		rect := draw.Rect{X: l.x, Y: y, W: l.w, H: line}.Intersect(p.area)
 		p.Tree.Add(ui.Node{ID: p.rowID(i), Role: ui.RoleHeading, Label: b.label, Rect: rect})
 	}
@@ -71,15 +71,15 @@ func (p *painter) drawValue(i int, y float32) {
 		return
 	}
 	firstLine := y + b.margin + p.Pt(lineHeight)/2
-	label := p.Fit(b.label, draw.Sans, canvas.Small, l.labels-p.Pt(6))
+	label := p.Fit(b.label, draw.Sans, canvas.Small, l.labelWidth-p.Pt(6))
 	p.Text(draw.Point{X: l.x, Y: firstLine}, label, draw.Sans, canvas.Small, draw.Left, p.Theme.Dim)
 
-	color := b.color.in(p.Theme)
+	color := b.color.resolve(p.Theme)
 	if b.kind == linkRow && b.color == normal {
 		color = p.Theme.Accent
 	}
 	for k, line := range b.lines {
-		at := draw.Point{X: l.x + l.labels, Y: firstLine + float32(k)*p.Pt(wrappedLine)}
+		at := draw.Point{X: l.x + l.labelWidth, Y: firstLine + float32(k)*p.Pt(wrappedLine)}
 		p.Text(at, line, draw.Sans, canvas.Small, draw.Left, color)
 		if b.kind == linkRow {
 			underline := draw.Rect{X: at.X, Y: at.Y + p.Pt(7), W: p.Width(line, draw.Sans, canvas.Small), H: 1}

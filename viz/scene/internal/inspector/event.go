@@ -10,9 +10,8 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// addEventRow adds the number and a short description of the last event of the selected thing. The
-// number is the one in traces and in `raftarium bug answer`. Without an event the row shows a dash,
-// so that the other rows do not move.
+// addEventRow adds the number and a short description of event r. The number matches traces and `raftarium bug answer`.
+// If there's no event, the row shows a dash so that later rows don't shift.
 func addEventRow(rows *table, v *cluster.View, label string, r *netsim.Record) {
 	if r.ID == 0 {
 		rows.add(label, "")
@@ -37,19 +36,18 @@ func addEventRow(rows *table, v *cluster.View, label string, r *netsim.Record) {
 	rows.addLink(label, t.End(), normal, canvas.Instant{Event: r.ID, At: r.At})
 }
 
-// writeTimer describes an event in which a timer fired. It continues the text that the caller has begun in t.
+// writeTimer appends a description of a timer event to the string being built in t.
 //
-// CoversInternals is true only in a simulation, where r.Key identifies the timer. CoversTimerNames is also true in a
-// recording of real servers. Both are false in the recording of a student's lab, which does not say why a server
-// acted.
+// CoversInternals is true only in simulations, where r.Key identifies the timer. CoversTimerNames is also true in
+// recordings of real servers. Both are false in a recording of a student's lab, which doesn't say why a server acted.
 func writeTimer(t *viewtext.Builder, v *cluster.View, r *netsim.Record) {
-	ofClient := r.Node > script.MaxServers // the node IDs of clients follow those of servers
+	isClient := r.Node > script.MaxServers // client node IDs come after server IDs
 	switch {
-	case facts.CoversInternals(v) && ofClient:
+	case facts.CoversInternals(v) && isClient:
 		t.Str("retry timer")
 	case facts.CoversInternals(v):
 		t.Str(raft.TimerKey(r.Key).String()).Str(" timer")
-	case ofClient || facts.CoversTimerNames(v):
+	case isClient || facts.CoversTimerNames(v):
 		t.Str(cluster.Describe(r))
 	default:
 		t.Str("a timer or a call")

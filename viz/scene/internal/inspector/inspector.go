@@ -1,12 +1,12 @@
-// Package inspector describes the selected thing as a list of rows. It draws the panel with the details of a
-// server, a client, a message or a link, in three steps:
+// Package inspector draws the details panel for the selected server, client, message or link.
 //
-//  1. describe fills a table (rows.go) from the view. Each subject has a file of plain functions for this, such as
-//     server.go. They know nothing about sizes or the theme.
-//  2. A layout (layout.go) wraps and measures the rows.
-//  3. A painter (draw.go) draws the layout. Neither of the two sees the view.
+// [Draw] works in three steps:
+//   - describe fills a table (rows.go) from the cluster.View. Each subject has its own file of plain functions, such as
+//     server.go, which know nothing about sizes or the theme.
+//   - A layout (layout.go) wraps and measures the rows.
+//   - A painter (draw.go) draws the layout. Neither it nor the layout sees the View.
 //
-// To show another fact, call rows.add in the file for its subject. Rows appear in the order of these calls.
+// To show another fact, call rows.add in the subject's file. Rows appear in the order they're added.
 package inspector
 
 import (
@@ -17,22 +17,22 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// In has all that the inspector reads beside the view and the canvas.
+// In holds the inspector's inputs, other than the view and canvas.
 type In struct {
-	// Top is the scroll position, in points. It is limited to the end of the content.
+	// Top is the scroll offset in points. It's clamped to the content.
 	Top float32
-	// Event is the last event of the selected thing, or zero. For a message, it is the event of its loss.
+	// Event is the selected thing's latest event, or zero. For a message, it's the event in which it was lost.
 	Event netsim.Record
 }
 
-// Memory has storage that successive frames reuse, but no state. The zero Memory is ready for use.
+// Memory holds buffers reused between frames, but no state. The zero value is ready to use.
 type Memory struct {
 	rows   []row
 	layout layout
 }
 
-// Draw describes the selected thing, or the cluster if nothing is selected. It returns the height of the whole
-// content.
+// Draw shows details of the selected thing, or of the cluster if nothing is selected. It returns the full content
+// height.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In, mem *Memory) (height float32) {
 	t := table{rows: mem.rows[:0], texts: &cv.Texts, entries: &cv.Entries}
 	describe(&t, v, cv.Selected, &in.Event)
@@ -44,7 +44,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In, mem *Memory
 	return mem.layout.height
 }
 
-// describe adds the rows for the selected thing. They begin with a heading.
+// describe adds the rows for the selected thing, always starting with a heading.
 func describe(rows *table, v *cluster.View, sel thing.Thing, lastEvent *netsim.Record) {
 	switch sel.Kind {
 	case thing.Server, thing.Cell: // a log cell shows its server, because other panels describe its entry

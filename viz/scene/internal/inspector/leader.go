@@ -8,10 +8,10 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// This file has the rows about a leader: its followers, its uncommitted entries and its reads.
+// This file covers a leader's followers, uncommitted entries and reads.
 
-// addFollowersSection adds the matchIndex and nextIndex that the leader s has for each follower, and the state of
-// the replication. A follower that receives a snapshot gets a second row.
+// addFollowersSection adds leader s's matchIndex, nextIndex and replication state for each follower. A follower that is
+// receiving a snapshot gets a second row.
 func addFollowersSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 	var cuts facts.CutTable
 	cuts.Fill(v)
@@ -23,7 +23,7 @@ func addFollowersSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 		name := t.Begin().Server(p.ID).End()
 		follower := v.Server(p.ID)
 
-		// Each case ends this text with the first state that applies.
+		// The switch finishes this string with the first state that applies.
 		t.Begin().Str("matchIndex ").Num(uint64(p.Match)).Str(" · nextIndex ").Num(uint64(p.Next))
 		switch {
 		case follower != nil && !follower.Up:
@@ -62,8 +62,7 @@ func addUncommittedRow(rows *table, s *cluster.ServerView) {
 	rows.addColored("uncommitted", rows.texts.Begin().Num(uint64(n)).Str(" of ").Num(uint64(limit)).Str(" bytes").End(), color)
 }
 
-// addReadRows adds the rows about a leader's lease, and about the reads that wait until it has confirmed its
-// leadership (section 8).
+// addReadRows describes a leader's lease and any reads waiting for it to confirm its leadership (section 8).
 func addReadRows(rows *table, v *cluster.View, s *cluster.ServerView) {
 	t := rows.texts
 	if !facts.Leads(s) {

@@ -9,14 +9,14 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// describeLink adds the rows about both directions of a link, because each can be cut on its own.
+// describeLink describes both directions of a link, because they can be cut independently.
 func describeLink(rows *table, v *cluster.View, l thing.Thing) {
 	rows.addHeading(rows.texts.Begin().Str("LINK ").Endpoint(l.From).Str(" – ").Endpoint(l.To).End())
 	addDirectionRows(rows, v, l.From, l.To)
 	addDirectionRows(rows, v, l.To, l.From)
 }
 
-// addDirectionRows adds whether one direction of a link is cut, and the number of messages in flight on it.
+// addDirectionRows shows whether one direction of a link is cut, and how many messages are in flight.
 func addDirectionRows(rows *table, v *cluster.View, from, to script.Endpoint) {
 	t := rows.texts
 	label := t.Begin().Endpoint(from).Str(" to ").Endpoint(to).End()

@@ -5,8 +5,8 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// addMemberRows adds the rows about the latest configuration in a server's log. A server uses that configuration
-// at once, even before it is committed (section 6).
+// addMemberRows describes the latest configuration in s's log, which takes effect even before it's committed (section
+// 6).
 func addMemberRows(rows *table, s *cluster.ServerView) {
 	c, t := &s.Raft.Config, rows.texts
 	if len(c.Voters) == 0 { // the server has no configuration
@@ -15,7 +15,7 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	// Standing is the server's membership in the cluster's configuration, which may lag behind its own log. Promoted
 	// means that it is a learner there, but already a voter by its own log. Such a server gets no warning.
 	if s.Standing != cluster.Voter && !facts.Promoted(s) {
-		rows.addColored("membership", standingWords(s.Standing), warning)
+		rows.addColored("membership", standingText(s.Standing), warning)
 	}
 	rows.add("members", t.Begin().Config(c, "S").End())
 	if s.Raft.ConfigIndex > 0 { // 0 means that no log entry has set the configuration
@@ -27,8 +27,8 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	}
 }
 
-// standingWords describes the membership of a server that is not an ordinary voter.
-func standingWords(s cluster.Standing) string {
+// standingText describes a server that isn't an ordinary voter.
+func standingText(s cluster.Standing) string {
 	switch s {
 	case cluster.Learner:
 		return "learner: no vote yet"

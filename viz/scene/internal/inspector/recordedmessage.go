@@ -9,16 +9,14 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// A recording is a run of another program, such as a student's Raft, that raftarium only displays. It has just a
-// part of some messages. The inspector shows only that part, because the zeros in the other fields would look like
-// real values.
+// A recording is a run of another program, such as a student's Raft, that raftarium only displays. Some of its messages
+// are incomplete. The inspector omits the missing fields, because their zeros would look like real values.
 //
-// facts.CoversInternals is false in every recording. facts.CoversMessageFields is false only in the recording of a
-// lab, which is a student's own program. So every recording has only a part of a client's request, but only a lab also
-// lacks fields of the messages in the switch below.
+// Client requests are incomplete in every recording (facts.CoversInternals is false). The messages in the switch below
+// are only incomplete in recordings of a student's lab (facts.CoversMessageFields is false).
 
-// describeRecordedMessage adds the rows about a message of which a recording has only a part. For any other
-// message, it adds nothing and returns false.
+// describeRecordedMessage describes a partially recorded message. For any other message, it adds nothing and returns
+// false.
 func describeRecordedMessage(rows *table, v *cluster.View, m *cluster.MessageView) bool {
 	if q, ok := m.Payload.(*kv.Request); ok && !facts.CoversInternals(v) {
 		rows.add("type", "request of a client")
@@ -62,7 +60,6 @@ func addRecordedFields(rows *table, fields string) {
 	}
 }
 
-// addTypeAndTerm adds the first rows of a recorded message of Raft.
 func addTypeAndTerm(rows *table, name string, term raft.Term) {
 	rows.add("type", name)
 	rows.addNumber("term", uint64(term))

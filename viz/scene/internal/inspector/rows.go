@@ -16,9 +16,9 @@ import (
 type row struct {
 	kind  rowKind
 	label string
-	value string // of a valueRow or a linkRow
+	value string // unused in a headingRow
 	color valueColor
-	to    canvas.Instant // of a linkRow
+	to    canvas.Instant // a linkRow's target
 }
 
 type rowKind uint8
@@ -26,10 +26,10 @@ type rowKind uint8
 const (
 	headingRow rowKind = iota // begins a section; the first one also names the panel
 	valueRow
-	linkRow // a value that moves the playhead when it is pressed
+	linkRow // a value that moves the playhead when clicked
 )
 
-// valueColor is the meaning of a value's colour. The painter looks it up in the theme.
+// valueColor is a semantic colour, which the painter resolves against the theme.
 type valueColor uint8
 
 const (
@@ -40,16 +40,16 @@ const (
 	danger
 )
 
-func (c valueColor) in(th *ui.Theme) draw.Color {
+func (c valueColor) resolve(th *ui.Theme) draw.Color {
 	colors := [...]draw.Color{normal: th.Text, dim: th.Dim, good: th.OK, warning: th.Warning, danger: th.Danger}
 	return colors[c]
 }
 
-// table collects the rows about one thing. A row never changes after it has been added.
+// table collects the rows that describe one thing. Rows don't change once added.
 type table struct {
 	rows []row
-	// texts builds one text at a time, from Begin to End. Adding a row may begin a text, so end yours first. A function
-	// whose name starts with "write" only continues its caller's text.
+	// texts builds one string at a time, from Begin to End. Adding a row may use it too, so call End first. Functions
+	// named write* append to their caller's string.
 	texts   *viewtext.Builder
 	entries *facts.Entries // decodes log entries
 }
@@ -61,12 +61,12 @@ func (t *table) addHeading(label string) {
 // add adds a row with a label and a value. An empty value is shown as a dash.
 func (t *table) add(label, value string) { t.addColored(label, value, normal) }
 
-// addColored is like add, for a value with a colour.
+// addColored is like add, but colours the value.
 func (t *table) addColored(label, value string, c valueColor) {
 	t.rows = append(t.rows, row{kind: valueRow, label: label, value: cmp.Or(value, "–"), color: c})
 }
 
-// addLink adds a row whose value is a link to an instant of the run.
+// addLink adds a row whose value links to a position in the run.
 func (t *table) addLink(label, value string, c valueColor, to canvas.Instant) {
 	t.rows = append(t.rows, row{kind: linkRow, label: label, value: cmp.Or(value, "–"), color: c, to: to})
 }
@@ -75,14 +75,14 @@ func (t *table) addNumber(label string, n uint64) {
 	t.add(label, t.texts.Begin().Num(n).End())
 }
 
-// addTimer adds the remaining and the total time of a timer, if it is running.
+// addTimer adds a timer's remaining and total time, if it's running.
 func (t *table) addTimer(label string, timer cluster.TimerView) {
 	if timer.Running {
 		t.add(label, t.texts.Begin().Duration(timer.Left).Str(" of ").Duration(timer.Total).End())
 	}
 }
 
-// addEntry adds the index, the command and the term of a log entry.
+// addEntry adds a log entry's index, command and term.
 func (t *table) addEntry(e *raft.Entry) {
 	label := t.texts.Begin().Str("entry ").Num(uint64(e.Index)).End()
 	t.add(label, t.texts.Begin().Str(t.entries.Text(e)).Str(", term ").Num(uint64(e.Term)).End())
@@ -91,7 +91,7 @@ func (t *table) addEntry(e *raft.Entry) {
 // maxListed is the maximum length of a list in the inspector.
 const maxListed = 16
 
-// addOmittedCount ends a list of n elements with the number of those that it omits.
+// addOmittedCount adds an "and 3 more" row if a list of n items was truncated.
 func (t *table) addOmittedCount(n int) {
 	if n > maxListed {
 		t.add("", t.texts.Begin().Str("and ").Num(uint64(n-maxListed)).Str(" more").End())

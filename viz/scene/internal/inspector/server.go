@@ -9,12 +9,11 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// describeServer adds the rows about a server: the state that all servers have, a section for its role, and the
-// sections about its key-value service.
+// describeServer adds the state common to all servers, a section for s's role, and sections for its key-value service.
 func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEvent *netsim.Record) {
 	t := rows.texts
 	rows.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
-	if !facts.CoversInternals(v) { // the run is a recording of another program, and no simulation
+	if !facts.CoversInternals(v) { // a recording rather than a simulation
 		describeRecordedServer(rows, v, s, lastEvent)
 		return
 	}
@@ -39,7 +38,7 @@ func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEve
 	addSessionsSection(rows, s)
 }
 
-// addRoleSection adds the section about a running server's pre-vote, followers or votes. A follower has none.
+// addRoleSection describes a running server's pre-vote, followers or votes. It adds nothing for an ordinary follower.
 func addRoleSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 	switch {
 	case facts.InPreVote(s):
@@ -68,8 +67,8 @@ func addStateRows(rows *table, s *cluster.ServerView) {
 	rows.addNumber("lastApplied", uint64(r.Applied))
 }
 
-// describeRecordedServer describes a server of a recording, which has no running timers. A field that could
-// not be read stays empty.
+// describeRecordedServer describes a server in a recording, which has no running timers. Fields that couldn't be read
+// are left empty.
 func describeRecordedServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEvent *netsim.Record) {
 	t, r := rows.texts, &s.Raft
 	field := func(name, value string) {
@@ -79,7 +78,7 @@ func describeRecordedServer(rows *table, v *cluster.View, s *cluster.ServerView,
 		rows.add(name, value)
 	}
 
-	// A lab is a student's own program. raftarium infers its state from the names of its fields.
+	// In a student's lab program, raftarium infers the state from field names.
 	if !facts.HasExactState(v) {
 		rows.addColored("source", "inferred from your fields", dim)
 		rows.addNumber("me", uint64(s.ID-1)) // a lab numbers its servers from 0
@@ -88,7 +87,6 @@ func describeRecordedServer(rows *table, v *cluster.View, s *cluster.ServerView,
 	field("currentTerm", t.Begin().Num(uint64(r.Term)).End())
 	field("votedFor", t.Begin().Server(r.Vote).End())
 
-	// The text for the row "log".
 	t.Begin().Str("last ").Num(uint64(r.Last()))
 	if r.Snapshot.Index > 0 {
 		t.Str(" · snapshot to ").Num(uint64(r.Snapshot.Index))
@@ -107,8 +105,7 @@ func describeRecordedServer(rows *table, v *cluster.View, s *cluster.ServerView,
 	}
 }
 
-// addSnapshotRows adds the rows about a server's snapshot, the snapshot that it is receiving, and the size of its
-// log, which triggers the next snapshot.
+// addSnapshotRows describes s's snapshot, any incoming snapshot, and the log size that triggers the next one.
 func addSnapshotRows(rows *table, s *cluster.ServerView) {
 	t := rows.texts
 	if snap := &s.Raft.Snapshot; snap.Index > 0 {
@@ -125,8 +122,8 @@ func addSnapshotRows(rows *table, s *cluster.ServerView) {
 	}
 }
 
-// addQuorumRow lists the voters with which a server can communicate in both directions, including itself.
-// Other servers do not count for a quorum.
+// addQuorumRow lists the voters that s can reach in both directions, including itself. Non-voters don't count towards a
+// quorum.
 func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	if !s.Up {
 		return
@@ -143,8 +140,8 @@ func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 		}
 		voters++
 		// A paused server is up, but not running. The server itself counts even while it is paused.
-		answers := facts.IsRunning(o) && !cuts.CutEitherWay(s.ID, o.ID)
-		if answers || o.ID == s.ID {
+		reachable := facts.IsRunning(o) && !cuts.CutEitherWay(s.ID, o.ID)
+		if reachable || o.ID == s.ID {
 			t.Server(o.ID).Str(" ")
 			reached++
 		}
@@ -154,7 +151,7 @@ func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 		t.Str("nobody ")
 	}
 	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
-	// Quorum follows the server's own configuration, whereas the count above follows that of the cluster.
+	// s.Quorum uses the server's own configuration, whereas the count above uses the cluster's.
 	if s.Quorum {
 		rows.add("reaches", t.End())
 	} else {

@@ -5,9 +5,9 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// This file has the sections about the service on a server: the requests that wait, and the sessions.
+// This file covers a server's key-value service: pending requests and sessions.
 
-// addWaitingSection lists the requests that wait for their log entry.
+// addWaitingSection lists the requests waiting on their log entries.
 func addWaitingSection(rows *table, list []kv.Waiter) {
 	t := rows.texts
 	if len(list) == 0 {
@@ -22,7 +22,7 @@ func addWaitingSection(rows *table, list []kv.Waiter) {
 	rows.addOmittedCount(len(list))
 }
 
-// addReadersSection lists the Gets that wait for an answer and have no log entry.
+// addReadersSection lists the pending Gets that bypass the log.
 func addReadersSection(rows *table, list []kv.Reader) {
 	t := rows.texts
 	if len(list) == 0 {
@@ -56,8 +56,8 @@ func addSessionsSection(rows *table, s *cluster.ServerView) {
 	}
 	rows.addHeading(t.End())
 
-	// In a full table, the next registration ends the session that was used least recently. SessionLimit is 0 if
-	// clients do not register. That never equals the length here, because the list is not empty.
+	// When the table is full, the next registration evicts the least recently used session. SessionLimit is 0 if
+	// clients don't register, which never matches because the list isn't empty.
 	isFull := len(list) == s.KV.SessionLimit
 	oldest := leastRecentlyUsed(list)
 	for i := range min(len(list), maxListed) {
@@ -66,7 +66,7 @@ func addSessionsSection(rows *table, s *cluster.ServerView) {
 	rows.addOmittedCount(len(list))
 }
 
-// leastRecentlyUsed returns the index of the session whose last use is oldest.
+// leastRecentlyUsed returns an index into list.
 func leastRecentlyUsed(list []kv.Session) (oldest int) {
 	for i := range list {
 		if list[i].Used < list[oldest].Used {
@@ -76,12 +76,12 @@ func leastRecentlyUsed(list []kv.Session) (oldest int) {
 	return oldest
 }
 
-// addSessionRow adds the numbers of the requests that a session has applied. A client with one outstanding
-// operation has "done up to #7". One with several can have gaps, as in "done below #5, #6, #8": it has
-// acknowledged all replies below Lowest, and Kept and Seq are the later requests that took effect.
-func addSessionRow(rows *table, s *kv.Session, endsNext bool) {
-	// ID is the index of the log entry that registered the session, and Used that of the last entry that used it. Both
-	// are 0 if clients do not register.
+// addSessionRow shows which sequence numbers a session has applied. With one operation outstanding at a time, it reads
+// "done up to #7". With several there can be gaps, as in "done below #5, #6, #8": the client has acknowledged every
+// reply below Lowest, and Kept and Seq are later requests that took effect.
+func addSessionRow(rows *table, s *kv.Session, evictedNext bool) {
+	// ID and Used are the log indexes at which the session was registered and last used. Both are 0 if clients don't
+	// register.
 	t := rows.texts.Begin().Client(s.Client)
 	if s.ID != 0 {
 		t.Str(" · ").Num(uint64(s.ID))
@@ -107,7 +107,7 @@ func addSessionRow(rows *table, s *kv.Session, endsNext bool) {
 	if s.Used != 0 {
 		t.Str(" · used by ").Num(uint64(s.Used))
 	}
-	if endsNext {
+	if evictedNext {
 		rows.addColored(label, t.Str(" · ends next").End(), warning)
 	} else {
 		rows.add(label, t.End())
