@@ -172,7 +172,7 @@ func TestRefusalWithoutAHintBacksOff(t *testing.T) {
 func TestALostOperationIsAskedForElsewhereUnderTheSameNumber(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
-	r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.Lost}))
+	r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.Lost, Leader: 3})) // only NotLeader carries a hint
 	r.wantAsk(r.fire(), 2, 1, 2)
 }
 

@@ -75,8 +75,10 @@ func TestACheckpointIsRefusedWhereItDoesNotFit(t *testing.T) {
 	donor.apply(log...)
 	c := donor.s.(*machine).Checkpoint()
 	for name, r := range map[string]*rig{
-		"other rules": newRig(t, "session-table"),
-		"has applied": func() *rig { r := newRig(t); r.apply(log[0]); return r }(),
+		"other rules":         newRig(t, "session-table"),
+		"registered sessions": newSessionRig(t, 2),
+		"a log limit":         newLimitedRig(t, 1000),
+		"has applied":         func() *rig { r := newRig(t); r.apply(log[0]); return r }(),
 		"owes an answer in that part": func() *rig {
 			r := newRig(t)
 			r.accept(command(2, 1, put("b", "1")), 2, 1)
@@ -90,6 +92,7 @@ func TestACheckpointIsRefusedWhereItDoesNotFit(t *testing.T) {
 		}
 	}
 	donor.step(&kv.SetRules{Without: []string{"session-table"}})
+	donor.step(&kv.SetRules{Without: []string{"session-table"}}) // changes nothing more
 	if donor.s.(*machine).Checkpoint() != nil {
 		t.Error("a state under two sets of rules is a checkpoint")
 	}

@@ -18,6 +18,9 @@ func FuzzDecodedCommand(f *testing.F) {
 		f.Add(c.AppendTo(nil))
 	}
 	f.Add([]byte(""))
+	f.Add([]byte("\x01\x81\x00\x01\x00\x00"))     // a padded sequence number
+	f.Add([]byte("\x01\x01\x81\x00\x00\x00\x00")) // the session flag without a session or a window
+	f.Add([]byte("\x01\x01\x06\x00\x05\x00"))     // a swap whose value is cut short
 	for kind := range 256 {
 		f.Add([]byte{1, 1, byte(kind), 0, 0})
 	}

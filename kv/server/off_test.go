@@ -140,3 +140,20 @@ func TestWithoutRegisterThroughLogOneServerOpensTheSession(t *testing.T) {
 		t.Errorf("it proposes %+v, want nothing", out.Proposals)
 	}
 }
+
+func TestWithoutExpireThroughLogAnEntryIsNotAUse(t *testing.T) {
+	r := newSessionRig(t, 2, "expire-through-log")
+	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, in(1, command(1, 2, get("x")))))
+	if got := r.status().Sessions[0].Used; got != 1 {
+		t.Errorf("the session was last used at index %d, want 1", got)
+	}
+}
+
+func TestPutNeverReportsASwap(t *testing.T) {
+	r := newRig(t, "answer-after-commit", "keep-swap-result")
+	c := command(1, 1, put("x", ""))
+	got := r.answer(raft.Answer{Handle: r.propose(c).Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
+	r.wantReplies("accepted", got, kv.Reply{Client: 1, Seq: 1, Index: 1})
+	r.apply(entry(1, 1, c))
+	r.wantReplies("retry", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
+}

@@ -216,3 +216,9 @@ func TestAReplySaysThatALeaseJustifiedIt(t *testing.T) {
 	r.wantReplies("another mode without the log", replies(r.step(&kv.SetReads{Reads: kv.ReadsByLease})))
 	r.wantReplies("the answer", r.answer(done(read.Handle, 0, true)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByLease})
 }
+
+func TestAppliedEntriesDoNotAnswerAnUnconfirmedGet(t *testing.T) {
+	r := readingRig(t, kv.ReadsByIndex)
+	r.ask(command(1, 1, get("x")))
+	r.wantReplies("apply", replies(r.apply(entry(1, 1, command(2, 1, put("x", "a"))))))
+}

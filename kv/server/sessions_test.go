@@ -207,7 +207,9 @@ func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
 		}
 		r := newSessionRig(t, 2)
 		r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
-		r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)})
+		if out := r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)}); out.Refused != "" {
+			t.Fatal(out.Refused)
+		}
 		out := r.apply(r.accept(register(c.second), 4, 1))
 		r.wantReplies(c.name, replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
 		if ended := out.Performed[0].Ended; (ended == 0) != (c.want == 2) {
@@ -248,4 +250,11 @@ func TestACommandWithoutAWindowEndsTheEarlierOnes(t *testing.T) {
 	r.apply(entry(1, 1, from(1, command(1, 2, app("x", "b")))), entry(2, 1, command(1, 3, app("x", "c"))))
 	r.apply(entry(3, 1, from(1, command(1, 1, app("x", "a")))))
 	r.wantValue("x", "bc")
+}
+
+func TestRegisterIsAnOrdinaryOperationWithoutASessionLimit(t *testing.T) {
+	bothWays(t, "register-through-log", func(t *testing.T, r *rig, _ bool) {
+		r.apply(r.accept(registers(1, 1), 1, 1))
+		r.wantReplies("retry", replies(r.request(registers(1, 1))), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
+	})
 }

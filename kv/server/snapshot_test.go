@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"hash/crc32"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -45,6 +46,9 @@ func TestTheLogIsCompactedAtItsLimit(t *testing.T) {
 	}
 	if st := r.status(); st.LogLimit != 100 || st.LogBytes != each*(40%every) {
 		t.Errorf("%d of %d bytes, want %d", st.LogBytes, st.LogLimit, each*(40%every))
+	}
+	if got := newLimitedRig(t, each).fill(1, 1); len(got) != 1 {
+		t.Errorf("%d compactions exactly at the limit, want 1", len(got))
 	}
 	if got := newRig(t).step(&kv.Applied{Entries: []raft.Entry{e}}).Compacts; len(got) != 0 {
 		t.Errorf("without a limit: %+v", got)
@@ -100,7 +104,7 @@ func TestWaiterCoveredByASnapshotGetsLost(t *testing.T) {
 	a.fill(1, 5)
 	state := a.apply(entry(6, 1, command(1, 6, app("x", ".")))).Compacts[0].State
 	b := newRig(t)
-	b.accept(command(2, 1, put("y", "1")), 4, 1)
+	b.accept(command(2, 1, put("y", "1")), 6, 1)
 	b.accept(command(3, 1, put("z", "1")), 9, 1)
 	got := replies(b.step(&kv.Restored{Index: 6, State: state}))
 	b.wantReplies("after the snapshot", got, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
@@ -131,9 +135,14 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 	}
 	for _, tc := range []struct{ name, body, want string }{
 		{"another format", "\x05\x00\x00", "format 5"},
+		{"format zero", "\x00\x00\x00", "format 0"},
+		{"only a checksum", "", "4 bytes are too few"},
+		{"answer twice", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x02\x04\x01\x04\x01", "out of order"},
+		{"answers cut short before a nonce and results", "\x04\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
+		{"sessions out of order", "\x01\x00\x02\x02\x01\x01\x01\x01\x01", "session 1 follows session 2"},
 		{"results without a swap", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00", "short form"},
 		{"no result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00", "results of session 1"},
-		{"unknown result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x02", "results of session 1"},
+		{"unknown result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x02", "results of session 1 are not 1 byte"},
 		{"full for nothing", "\x02\x00\x00", "short form"},
 		{"answers cut short", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
 		{"answer below the lowest", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x02\x01", "out of order"},
@@ -144,7 +153,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"key cut short", "\x01\x01\x05x", "key 1 of 1 is cut short"},
 		{"value cut short", "\x01\x01\x01x\x05y", "the value of key \"x\" is cut short"},
 		{"keys twice", "\x01\x02\x01x\x00\x01x\x00\x00", "increasing order"},
-		{"session cut short", "\x01\x00\x01\x01\x80\x80", "3 canonical numbers"},
+		{"session cut short", "\x01\x00\x01\x01\x80\x80", "session 1 of 1 is not 3 canonical numbers"},
 		{"too many sessions", "\x01\x00\x7f", "127 sessions"},
 		{"nonce cut short", "\x03\x00\x01\x01\x01\x01\x01\x00\x00\x00\x05n", "nonce of session 1"},
 		{"answer without an index", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x04\x80", "two canonical numbers"},
@@ -205,4 +214,27 @@ func FuzzSnapshot(f *testing.F) {
 			t.Errorf("%x is written as %x: %v", b, got, err)
 		}
 	})
+}
+
+func TestSessionEncodingKeepsEachFieldOnItsOwn(t *testing.T) {
+	for _, want := range []session{
+		{key: 1<<32 - 1, client: 1<<32 - 1},
+		{key: 2, client: 1},
+		{key: 1, client: 1, lastUsed: 3},
+		{key: 1, client: 1, window: window{lowest: 3}},
+		{key: 1, client: 1, nonce: "n"},
+		{key: 1, client: 1, last: savedResult{seq: 1, swapped: true}},
+	} {
+		original := sessions{list: []session{want}}
+		b := original.appendState(nil)
+		got, _, err := readSessions(b, original.format())
+		if err != nil || !reflect.DeepEqual(got, original) {
+			t.Errorf("got %+v with error %v, want %+v", got, err, original)
+		}
+		for n := range b {
+			if _, _, err := readSessions(b[:n], original.format()); err == nil {
+				t.Errorf("the first %d bytes of %x are accepted, want an error", n, b)
+			}
+		}
+	}
 }

@@ -60,3 +60,22 @@ func TestInspectOverwritesAllOfAStatus(t *testing.T) {
 		t.Errorf("Inspect makes %v allocations for a used status, want 0, because each frame calls it", allocations)
 	}
 }
+
+func TestStateEncodingTellsSparseStatesApart(t *testing.T) {
+	seen := map[string]string{}
+	for name, s := range map[string]*machine{
+		"empty":          {},
+		"reads by index": {reads: pendingReads{mode: kv.ReadsByIndex}},
+		"a pending read": {reads: pendingReads{list: []reader{{confirmed: true}}}},
+		"a small log":    {logSize: logSize{limit: 1}},
+		"a larger log":   {logSize: logSize{limit: 2}},
+		"a waiting Get":  {waiting: waiters{{kind: kv.Get}}},
+		"a waiting Put":  {waiting: waiters{{kind: kv.Put}}},
+	} {
+		encoded := string(s.AppendState(nil))
+		if other, ok := seen[encoded]; ok {
+			t.Errorf("%q and %q are both encoded as %x, want different bytes", name, other, encoded)
+		}
+		seen[encoded] = name
+	}
+}

@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"raftarium/kv"
 )
 
 func TestAWindowKeepsExactlyTheAwaitedResults(t *testing.T) {
@@ -24,6 +26,28 @@ func TestAWindowKeepsExactlyTheAwaitedResults(t *testing.T) {
 			}
 			if !slices.Equal(s.kept, want) {
 				t.Fatalf("seed %d: the window keeps %v, want %v", seed, s.kept, want)
+			}
+		}
+	}
+}
+
+func TestEachOperationOfAWindowStartsOnce(t *testing.T) {
+	pending := from(1, command(1, 2, get("x")))
+	for name, other := range map[string]kv.Command{
+		"an earlier operation":            from(1, command(1, 1, get("x"))),
+		"a later operation":               from(2, command(1, 3, get("x"))),
+		"another client's equal number":   from(1, command(2, 2, get("x"))),
+		"another client's higher numbers": from(5, command(2, 5, get("x"))),
+	} {
+		for _, by := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex} {
+			r := readingRig(t, by)
+			var started []int
+			for _, c := range []kv.Command{pending, other, pending} {
+				out := r.request(c)
+				started = append(started, len(out.Proposals)+len(out.Reads))
+			}
+			if want := []int{1, 1, 0}; !slices.Equal(started, want) {
+				t.Errorf("%v: a Get, %s and a retry start %v operations, want %v", by, name, started, want)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/slow"
@@ -237,6 +238,68 @@ func TestKeysWithEqualPrefixesKeepTheirOrder(t *testing.T) {
 		for key, want := range m.model {
 			if got := clone.Get([]byte(key)); string(got) != want {
 				t.Fatalf("seed %d: the clone of the decoded store has %q at %q, want %q", seed, got, key, want)
+			}
+		}
+	}
+}
+
+func TestDecodeSaysWhatIsWrong(t *testing.T) {
+	for encoded, want := range map[string]string{
+		"":                       "number of keys",
+		"\x01\x05x":              "key 1 of 1 is cut short",
+		"\x01\x01x\x05y":         `the value of key "x" is cut short`,
+		"\x02\x01x\x00\x01x\x00": `key "x" follows "x"`,
+		"\x02\x01y\x00\x01x\x00": `key "x" follows "y"`,
+	} {
+		if _, _, err := Decode([]byte(encoded)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want an error that says %q", encoded, err, want)
+		}
+	}
+}
+
+func TestAppendToKeepsItsPrefixAndReservesSpace(t *testing.T) {
+	for _, size := range []int{1000, 2 << 20} {
+		var s Store
+		s.Put([]byte("k"), make([]byte, size))
+		b := s.AppendTo([]byte("prefix"), size)
+		if spare := cap(b) - len(b); spare < size || !bytes.HasPrefix(b, []byte("prefix")) {
+			t.Errorf("got %q... with %d spare bytes, want the prefix and at least %d", b[:6], spare, size)
+		}
+	}
+}
+
+func TestEmptyKeyCanBeCleared(t *testing.T) {
+	var m modelled
+	m.store.Put(nil, []byte("v"))
+	m.store.Put(nil, nil)
+	m.check(t)
+}
+
+func TestSharedStoresStayIndependent(t *testing.T) {
+	key := []byte("k")
+	for seed := range uint64(50) {
+		r := rand.New(rand.NewPCG(seed, 3))
+		var stores [3]Store
+		var want [3]string
+		for step := range 100 {
+			i := r.IntN(len(stores))
+			value := strings.Repeat([]string{"a", "b"}[r.IntN(2)], []int{1, 2, minShared}[r.IntN(3)])
+			switch r.IntN(8) {
+			case 0:
+				stores[i].Put(key, []byte(value))
+				want[i] = value
+			case 1, 2:
+				from := r.IntN(len(stores))
+				stores[i] = stores[from].Share()
+				want[i] = want[from]
+			default:
+				stores[i].Append(key, []byte(value))
+				want[i] += value
+			}
+			for k := range stores {
+				if got := stores[k].Get(key); string(got) != want[k] {
+					t.Fatalf("seed %d, step %d: store %d has %q, want %q", seed, step, k, got, want[k])
+				}
 			}
 		}
 	}
