@@ -270,7 +270,7 @@ var (
 		Summary: "A server adds a chunk only at its own position, and only to the snapshot that it belongs to.",
 	})
 	refuseOlderSnapshot = table.Add(raft.Rule{
-		Name: "refuse-older-snapshot", Kind: raft.Safety, Site: "raft/core/snapshot.go:handleInstallSnapshot",
+		Name: "refuse-older-snapshot", Kind: raft.Safety, Site: "raft/core/snapshot.go:isObsoleteSnapshot",
 		Defends: "state machine safety", Section: "§7", Needs: raft.NeedsSnapshots,
 		Summary: "A server does not install a snapshot whose entries it has already committed.",
 	})
