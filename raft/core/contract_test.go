@@ -2,6 +2,7 @@ package core_test
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -342,6 +343,8 @@ func TestALeaderSendsAnEmptySnapshot(t *testing.T) {
 func TestAFollowerThatReachesEachGoalLateStaysCaughtUp(t *testing.T) {
 	b := newBench(3)
 	n := b.elect(1)
+	b.intervals(n, 1)
+	b.beat(n)
 	b.propose(n, 1)
 	b.fire(n, raft.TimerQuorum) // the new goal is in flight
 	if p := n.st.Peers[0]; !p.CaughtUp {
@@ -380,5 +383,82 @@ func TestOnlyAppendsToAllFollowersPostponeTheHeartbeat(t *testing.T) {
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	if len(n.out.Sends) != 1 || timerOf(n, raft.TimerHeartbeat).Min != 0 {
 		t.Errorf("it sends %+v with the timers %+v, want one append and no new timer", n.out.Sends, n.out.Timers)
+	}
+}
+
+func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
+	b := newBench(3)
+	leader := b.elect(1)
+	b.transfer(leader, 2)
+	follower := b.nodes[2]
+	b.step(follower, &raft.SetRules{Without: []string{"give-up-transfer"}}) // its timer would restart
+	for _, c := range []struct {
+		n   *node
+		key raft.TimerKey
+	}{{leader, raft.TimerElection}, {follower, raft.TimerHeartbeat}, {follower, raft.TimerQuorum}, {follower, raft.TimerTransfer}} {
+		before := c.n.m.AppendState(nil)
+		b.step(c.n, &raft.TimerFired{Key: c.key})
+		if !bytes.Equal(c.n.m.AppendState(nil), before) || len(c.n.out.Timers) > 0 {
+			t.Errorf("%v reacts to timer %v with %+v, want no change", c.n.id, c.key, c.n.out)
+		}
+	}
+}
+
+func TestStatusDescribesEachKindOfFollower(t *testing.T) {
+	type view struct{ caughtUp, silent bool }
+	for _, c := range []struct {
+		name  string
+		reply *raft.AppendEntriesReply
+		want  view
+	}{
+		{"healthy", &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, view{caughtUp: true}},
+		{"lagging", &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1}, view{}},
+		{"hanging disk", &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2, ConflictIndex: 3}, view{}},
+		{"silent in this term", &raft.AppendEntriesReply{Index: 2}, view{silent: true}},
+	} {
+		b := newBench(3)
+		n := b.elect(1)
+		b.crash(b.nodes[2], 0)
+		b.propose(n, 1)
+		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: c.reply.Index})
+		for range 12 {
+			b.intervals(n, 1)
+			b.give(n, 3, c.reply)
+		}
+		p := n.st.Peers[1]
+		expect(t, c.name, view{p.CaughtUp, p.Silent}, c.want)
+	}
+}
+
+func TestFollowerThatOnlyRejectsDoesNotCountAsStalled(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	for range 12 {
+		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: 9})
+		b.fire(n, raft.TimerQuorum)
+		expect(t, "yielding", n.st.Yielding, false)
+	}
+}
+
+func TestFinishedSavesDoNotPileUp(t *testing.T) {
+	b, n := holding(3, nil, 1)
+	before := len(n.m.AppendState(nil))
+	for term := range raft.Term(50) {
+		b.give(n, 2, &raft.AppendEntries{Term: term})
+		b.flush(n)
+	}
+	expect(t, "size of the state", len(n.m.AppendState(nil)), before)
+}
+
+func TestAppendLogOmitsEntriesKeptForFollowers(t *testing.T) {
+	b := newBench(3)
+	b.crash(b.nodes[2], 0)
+	n := b.elect(1)
+	b.propose(n, 40)
+	b.settle()
+	for index := range n.last() {
+		b.compact(n, index)
+		got := slices.Concat(n.m.(*core.Node).AppendLog(nil)...)
+		expect(t, fmt.Sprint("log after a snapshot at ", index), got, n.st.Log)
 	}
 }

@@ -241,3 +241,30 @@ func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
 		}
 	}
 }
+
+func TestFullDiskDeposesOnlyALeaderWithAPendingWriteAndOtherVoters(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		size, proposals int
+		want            raft.Role
+	}{
+		{"a pending write", 2, 1, raft.Follower},
+		{"nothing to write", 2, 0, raft.Leader},
+		{"the only voter", 1, 1, raft.Leader},
+	} {
+		b := newBench(c.size)
+		n := b.elect(1)
+		b.propose(n, c.proposals)
+		b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
+		expect(t, c.name, n.st.Role, c.want)
+	}
+}
+
+func TestLeaderWithAFullDiskStillSendsEntries(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	b.propose(n, 1)
+	b.propose(n, 1)
+	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, DiskFull: true})
+	expect(t, "Save that the append waits for", n.out.Sends[0].After, 0)
+}

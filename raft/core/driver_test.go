@@ -63,6 +63,8 @@ type node struct {
 		round uint64
 	}
 	applied raft.Index
+
+	chunkTerm raft.Term // highest term of the snapshot chunks that it has received
 }
 
 // held is a message or another effect that waits for a Save.
@@ -210,6 +212,21 @@ func (b *bench) step(n *node, ev raft.Event) {
 		}
 	}
 	b.checkRole(n)
+	b.checkIncoming(n, ev)
+}
+
+// checkIncoming checks that a server keeps a partial snapshot only while it can still install it.
+func (b *bench) checkIncoming(n *node, ev raft.Event) {
+	if d, ok := ev.(*raft.Deliver); ok {
+		if m, ok := d.Msg.(*raft.InstallSnapshot); ok {
+			n.chunkTerm = max(n.chunkTerm, m.Term)
+		}
+	}
+	index := n.st.Incoming.Index
+	abandoned := n.chunkTerm < n.st.Term || index <= n.st.Commit
+	if index != 0 && abandoned && len(b.off) == 0 {
+		b.fail("%v keeps part of snapshot %d from term %d, in term %d with commit index %d", n.id, index, n.chunkTerm, n.st.Term, n.st.Commit)
+	}
 }
 
 // checkRole checks that a server has the timers and the status of its role, and nothing of a former one.
@@ -218,7 +235,16 @@ func (b *bench) checkRole(n *node) {
 		if !n.timers[raft.TimerQuorum] || n.timers[raft.TimerHeartbeat] == n.st.Yielding {
 			b.fail("%v leads with the timers %v, want one for the quorum, and one for heartbeats unless it yields", n.id, n.timers)
 		}
+		if n.timers[raft.TimerElection] {
+			b.fail("%v leads with an election timer", n.id)
+		}
 		return
+	}
+	if n.st.Role == raft.Candidate && n.st.Leader != raft.None {
+		b.fail("%v is a candidate, but names %v as its leader", n.id, n.st.Leader)
+	}
+	if n.st.Role == raft.Follower && len(n.st.Votes) > 0 {
+		b.fail("%v is a follower with the votes %v", n.id, n.st.Votes)
 	}
 	if !n.timers[raft.TimerElection] {
 		b.fail("%v is a %v without an election timer", n.id, n.st.Role)

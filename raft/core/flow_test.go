@@ -301,3 +301,51 @@ func TestHeartbeatsFillSilence(t *testing.T) {
 		t.Errorf("leases run, and the heartbeat is put off: %+v", n.out.Timers)
 	}
 }
+
+func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
+	for missed := range 80 {
+		b := limited(raft.Limits{Batch: 100})
+		b.group = 1 << 3
+		n := b.elect(1)
+		for range missed / 2 {
+			b.proposeBytes(n, 60)
+			b.settle()
+		}
+		if missed%2 == 1 {
+			b.proposeBytes(n, 60) // stays uncommitted
+		}
+		for index := raft.Index(1); index < n.last(); index++ {
+			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
+			for _, s := range n.out.Sends {
+				expect(t, "60-byte entries in an append", len(s.Msg.(*raft.AppendEntries).Entries), 1)
+			}
+		}
+	}
+}
+
+func TestAppendHasAtMost1024Entries(t *testing.T) {
+	b := newBench(2)
+	n := b.elect(1)
+	b.propose(n, 1025)
+	expect(t, "entries", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
+}
+
+func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	b.propose(n, 1)
+	b.propose(n, 1) // goes to each follower when it replies
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+	b.fire(n, raft.TimerHeartbeat)
+	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+	expect(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+}
+
+func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
+	b := newBench(3)
+	b.crash(b.nodes[2], 0)
+	n := b.elect(1)
+	b.propose(n, 1)
+	expect(t, "change", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
+	expect(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+}

@@ -50,3 +50,11 @@ func TestInspectOverwritesAllThatWasThere(t *testing.T) {
 		}
 	}
 }
+
+func TestInspectWithNoLogDropsTheOldLog(t *testing.T) {
+	st := raft.Status{NoLog: true, Log: make([]raft.Entry, 9)}
+	busy().Inspect(&st)
+	if st.Log != nil {
+		t.Errorf("the log is %v, want nil", st.Log)
+	}
+}

@@ -55,8 +55,14 @@ func TestMessagesDependOnlyOnState(t *testing.T) {
 			step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 9, PrevIndex: n, Entries: []raft.Entry{e}}})
 			n++
 		}
-		for prev := raft.Index(1); prev <= n; prev++ { // from an old leader, to be rejected
-			step(&raft.Deliver{From: 3, Msg: &raft.AppendEntries{Term: 8, PrevIndex: prev}})
+
+		// With the check back on, each probe is rejected, and its hint needs a search of the log.
+		step(&raft.SetRules{})
+		for prev := raft.Index(1); prev <= n; prev++ {
+			step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 9, PrevIndex: prev, PrevTerm: 8}})
+			if reply := outA.Sends[0].Msg.(*raft.AppendEntriesReply); reply.ConflictTerm == 0 {
+				t.Fatalf("seed %d: the reply is %+v, want a rejection with a conflicting term", seed, reply)
+			}
 		}
 	}
 }

@@ -2,6 +2,8 @@ package core_test
 
 import (
 	"fmt"
+	"reflect"
+	"testing"
 
 	"raftarium/raft"
 )
@@ -116,4 +118,26 @@ func farBehind(off ...string) *bench {
 		b.settle()
 	}
 	return b
+}
+
+// configEntry returns a log entry that sets the voters.
+func configEntry(index raft.Index, term raft.Term, voters ...raft.ID) raft.Entry {
+	c := raft.Config{Voters: voters}
+	return raft.Entry{Term: term, Index: index, Kind: raft.EntryConfig, Data: c.AppendTo(nil)}
+}
+
+// receivers returns the servers that n sent a message to in its last step.
+func receivers(n *node) []raft.ID {
+	var list []raft.ID
+	for _, s := range n.out.Sends {
+		list = append(list, s.To)
+	}
+	return list
+}
+
+func expect[T any](t *testing.T, what string, got, want T) {
+	t.Helper()
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("%s: got %+v, want %+v", what, got, want)
+	}
 }

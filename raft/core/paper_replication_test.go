@@ -2,6 +2,7 @@ package core_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"raftarium/raft"
@@ -239,6 +240,7 @@ func TestSection53ALateRefusalChangesNothing(t *testing.T) {
 	before := string(n.m.AppendState(nil))
 	for _, m := range []*raft.AppendEntriesReply{
 		{Term: 1, Index: 1, ConflictIndex: 1}, // acknowledged in the meantime
+		{Term: 1, Index: 3, ConflictIndex: 1}, // not sent yet
 		{Term: 1, Index: 4, ConflictIndex: 1}, // no such request
 		{Term: 0, Index: 2, ConflictIndex: 1}, // of an earlier term
 	} {
@@ -354,6 +356,7 @@ func TestSection53ARefusalSkipsAWholeTerm(t *testing.T) {
 		wants raft.AppendEntriesReply
 	}{
 		{9, 4, raft.AppendEntriesReply{Term: 4, Index: 9, ConflictIndex: 7}},
+		{9, 0, raft.AppendEntriesReply{Term: 4, Index: 9, ConflictIndex: 7}},
 		{5, 4, raft.AppendEntriesReply{Term: 4, Index: 5, ConflictTerm: 2, ConflictIndex: 3}},
 		{2, 4, raft.AppendEntriesReply{Term: 4, Index: 2, ConflictTerm: 1, ConflictIndex: 1}},
 	} {
@@ -373,5 +376,36 @@ func TestSection53ALeaderNeverOverwritesItsOwnLog(t *testing.T) {
 	b.give(n, 3, &raft.AppendEntries{Term: 1, Entries: entries(1, 1)})
 	if got := terms(n.st.Log); got != want {
 		t.Errorf("the log's terms went from %s to %s", want, got)
+	}
+}
+
+func TestRefusalOfAnOldTermDoesNotRepeatAProbe(t *testing.T) {
+	b := plain(3)
+	n := lead(b)
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1})
+	expect(t, "receivers", receivers(n), nil)
+}
+
+func TestLeaderContinuesAfterTheLastAcknowledgedEntry(t *testing.T) {
+	b, n := holding(3, []string{"batching"}, slices.Repeat([]raft.Term{1}, 20)...)
+	lead(b)
+	for _, index := range []raft.Index{1, 15} { // below the next index, then above it
+		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: index})
+		expect(t, "previous index", n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
+	}
+}
+
+func TestEachAppendCarriesTheLatestCommitIndex(t *testing.T) {
+	b := plain(5)
+	n := b.elect(1)
+	b.propose(n, 1)
+	b.flush(n)
+	b.propose(n, 1) // goes to each follower when it replies
+	for _, c := range []struct {
+		from   raft.ID
+		commit raft.Index
+	}{{2, 1}, {3, 2}} {
+		b.give(n, c.from, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+		expect(t, "commit index", n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
 	}
 }

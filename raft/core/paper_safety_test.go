@@ -10,20 +10,20 @@ import (
 
 func TestSection54ACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
 	b := plain(5)
-	b.elect(1)
-	b.propose(b.nodes[0], 3)
+	first := b.elect(1)
+	b.group = 1<<4 | 1<<5 // s4 and s5 miss the entries
+	b.propose(first, 3)
 	b.settle()
-	b.crash(b.nodes[0], 0)
+	expect(t, "commit index", first.st.Commit, 4)
+
+	// Of the remaining majority, only s3 has them.
+	b.crash(first, 0)
 	b.crash(b.nodes[1], 0)
-	b.elect(4)
-	b.start(b.nodes[0])
-	b.elect(3)
-	if l := b.leader(); l == nil || terms(l.st.Log)[:4] != "1111" {
-		t.Fatalf("leader %+v", l)
-	}
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
+	b.group = 0
+	expect(t, "s4 after its election", b.elect(4).st.Role, raft.Candidate)
+	expect(t, "s3 after its election", b.elect(3).st.Role, raft.Leader)
+	expect(t, "s3's log", terms(b.nodes[2].st.Log), "11113")
+	expect(t, "violation", b.violation, nil)
 }
 
 func TestSection541VotersRefuseALogThatIsLessUpToDate(t *testing.T) {
@@ -148,8 +148,9 @@ func TestSection8AProposalThatLosesItsLeaderIsReportedLostOnce(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	committed := b.propose(n, 2)
-	b.settle()
 	open := b.propose(n, 3)
+	b.flush(n)
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3})
 	b.give(n, 2, &raft.AppendEntries{Term: 2, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 2)})
 	b.give(n, 3, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 3)})
 	for _, h := range committed {

@@ -35,7 +35,8 @@ func TestSection8AReadWaitsForARoundOfHeartbeats(t *testing.T) {
 	}
 	round := sends[*raft.AppendEntries](n)[0].Msg.(*raft.AppendEntries).Round
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round})
-	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round}) // a repeated reply
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round})     // a repeated reply
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round - 1}) // a delayed one
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round - 1})
 	b.give(n, 4, &raft.AppendEntriesReply{Term: 0, Success: true, Index: 3, Round: round})
 	b.give(n, 5, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round + 1}) // no such round
@@ -305,4 +306,15 @@ func TestDissertation641WithoutStickinessThereAreNoLeases(t *testing.T) {
 	if n.st.Lease {
 		t.Error("switched off, the rule leaves the lease that rests on it")
 	}
+}
+
+func TestReadStartsNoRoundIfAHeartbeatAlreadyHas(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	first := b.read(n, false)
+	b.read(n, false)
+	b.fire(n, raft.TimerHeartbeat)
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 1})
+	b.served(t, first, 1)
+	expect(t, "receivers", receivers(n), nil)
 }

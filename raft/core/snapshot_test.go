@@ -484,3 +484,39 @@ func TestALargeSnapshotTakesABoundedNumberOfChunks(t *testing.T) {
 		}
 	}
 }
+
+func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
+	for _, off := range [][]string{nil, {"gather-small-appends"}} {
+		b := newBench(3, off...)
+		n := b.elect(1)
+		b.crash(b.nodes[1], 0)
+		for n.last() < n.st.Peers[0].Next {
+			b.propose(n, 1)
+			b.settle()
+		}
+		b.silence(n)
+		b.compact(n, n.last())
+		b.propose(n, 1)
+		expect(t, fmt.Sprint("s2 without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
+	}
+}
+
+func TestConsistencyCheckUsesTheSnapshotsLastTerm(t *testing.T) {
+	b := plain(3)
+	n := committed(b, 3)
+	b.compact(n, 2)
+	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
+	expect(t, "reply to another term at the snapshot's index", answer(n), "refused")
+	b.give(n, 3, &raft.AppendEntries{Term: 2, Entries: entries(1, 1, 2)})
+	expect(t, "last index after a conflict there", n.last(), 2)
+}
+
+func TestReplacedEntriesDoNotMakeASnapshotDurable(t *testing.T) {
+	b, n := holding(3, nil, 1, 1, 1, 1)
+	b.give(n, 3, &raft.AppendEntries{Term: 2}) // so that the reply needn't wait for the term
+	b.flush(n)
+	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 3, LastTerm: 2})
+	expect(t, "Save that the reply waits for", n.out.Sends[0].After, n.out.Saves[0].Seq)
+	b.flush(n)
+	expect(t, "last durable Save", n.st.DurableSave, n.seq)
+}

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"bytes"
 	"testing"
 
 	"raftarium/internal/testutil/statetest"
@@ -58,4 +59,12 @@ func TestStateEncodingCoversEachField(t *testing.T) {
 		"Node.shared": memory, "entryLog.ownsTail": memory, "entryLog.joined": memory,
 		"piece.prevIndex": memory, "len(entryLog.older)": memory, "len(piece.entries)": memory,
 	})
+}
+
+func TestStateEncodingTellsAdjacentFlagsApart(t *testing.T) {
+	a := Node{heardLeader: true}
+	b := Node{repliedEarly: true}
+	if got := a.AppendState(nil); bytes.Equal(got, b.AppendState(nil)) {
+		t.Errorf("both states are encoded as %x, want different bytes", got)
+	}
 }
