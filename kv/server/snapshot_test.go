@@ -158,7 +158,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"nonce cut short", "\x03\x00\x01\x01\x01\x01\x01\x00\x00\x00\x05n", "nonce of session 1"},
 		{"answer without an index", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x04\x80", "two canonical numbers"},
 		{"sessions twice", "\x01\x00\x02\x01\x01\x01\x01\x01\x01", "increasing order"},
-		{"large client", "\x01\x00\x01\xff\xff\xff\xff\x7f\x01\x01", "32 bits"},
+		{"large client", "\x01\x00\x01\x80\x80\x80\x80\x10\x01\x01", "32 bits"},
 		{"more behind", "\x01\x00\x00\x00", "unread bytes: 1"},
 	} {
 		if _, _, err := readSnapshot(sealed(tc.body)); err == nil || !strings.Contains(err.Error(), tc.want) {

@@ -43,7 +43,9 @@ func TestDissertation96OnlyAnswersToTheOpenQuestionCount(t *testing.T) {
 	}
 	b, n := holding(3, nil, 4)
 	b.step(n, &raft.SetRules{})
-	b.give(n, 3, &raft.PreVoteReply{Term: 4, Asked: 4, Granted: true})
+	for _, id := range ids(2, 3) {
+		b.give(n, id, &raft.PreVoteReply{Term: 4, Asked: 4, Granted: true})
+	}
 	if n.st.Role != raft.Follower {
 		t.Error("an answer that nothing had been asked for made it stand")
 	}
@@ -88,9 +90,8 @@ func TestDissertation96ARefusalTellsAHigherTerm(t *testing.T) {
 
 func TestDissertation96SingleServerSendsNoPreVote(t *testing.T) {
 	b := newBench(1)
-	if n := b.elect(1); n.st.Role != raft.Leader {
-		t.Errorf("the server is %v", n.st.Role)
-	}
+	expect(t, "role", stand(b).st.Role, raft.Leader)
+	expect(t, "messages", len(b.net), 0)
 }
 
 func TestDissertation96RejoiningServerDoesNotDeposeTheLeader(t *testing.T) {

@@ -365,6 +365,10 @@ func TestSection53ARefusalSkipsAWholeTerm(t *testing.T) {
 			t.Errorf("prev %d of term %d: %+v, want %+v", c.prev, c.term, got, c.wants)
 		}
 	}
+
+	lead(b)
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 5, Index: 6, ConflictTerm: 1, ConflictIndex: 1})
+	expect(t, "a leader's next index after the hint", n.st.Peers[0].Next, 3)
 }
 
 func TestSection53ALeaderNeverOverwritesItsOwnLog(t *testing.T) {
@@ -373,7 +377,7 @@ func TestSection53ALeaderNeverOverwritesItsOwnLog(t *testing.T) {
 	b.propose(n, 2)
 	want := terms(n.st.Log)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 3, ConflictIndex: 1})
-	b.give(n, 3, &raft.AppendEntries{Term: 1, Entries: entries(1, 1)})
+	b.give(n, 3, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 1)})
 	if got := terms(n.st.Log); got != want {
 		t.Errorf("the log's terms went from %s to %s", want, got)
 	}

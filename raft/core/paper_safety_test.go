@@ -152,7 +152,8 @@ func TestSection8AProposalThatLosesItsLeaderIsReportedLostOnce(t *testing.T) {
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3})
 	b.give(n, 2, &raft.AppendEntries{Term: 2, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 2)})
-	b.give(n, 3, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 3)})
+	lead(b)
+	b.give(n, 3, &raft.AppendEntries{Term: 4, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 4)})
 	for _, h := range committed {
 		if a := b.answers[h]; len(a) != 1 || a[0].Outcome != raft.Accepted {
 			t.Errorf("committed proposal %d: %+v", h, a)

@@ -179,6 +179,11 @@ func TestDissertation641ALeaseCountsFromTheTimeOfSending(t *testing.T) {
 	if n.st.Lease {
 		t.Error("late answers made a lease")
 	}
+
+	b.read(n, true)
+	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 2})
+	expect(t, "lease after a reply in time", n.st.Lease, true)
+	expect(t, "timers that the reply restarts", leaseTimers(n), nil)
 }
 
 func TestDissertation641HeartbeatsRenewALease(t *testing.T) {

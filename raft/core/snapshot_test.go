@@ -168,6 +168,7 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 
 func TestSection7ASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
+	b.deliver(0, true) // the first chunk arrives twice
 	var seen []envelope
 	for round := 0; far.applied == 0; round++ {
 		if round > 200 {
@@ -259,6 +260,7 @@ func TestSection7ASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
 		b.fire(leader, raft.TimerHeartbeat)
 		b.settle()
 	}
+	expect(t, "installed snapshot", far.st.Snapshot.Index, 4)
 	if far.applied != 5 || b.violation != nil {
 		t.Errorf("applied %d, %v", far.applied, b.violation)
 	}
@@ -366,6 +368,9 @@ func TestSection7ALateAppendBehindASnapshotIsAcknowledged(t *testing.T) {
 		if !ok || !m.Success || m.Index != c.last {
 			t.Errorf("behind %d: %+v", c.prev, n.out.Sends[0].Msg)
 		}
+		if n.last() < 5 {
+			t.Errorf("behind %d: the log ends at %d, want it to keep index 5", c.prev, n.last())
+		}
 	}
 	if n.last() != 6 || b.violation != nil {
 		t.Errorf("last index %d, %v", n.last(), b.violation)
@@ -436,6 +441,7 @@ func fullWindow(t *testing.T, window int, off ...string) {
 	if p := n.st.Peers[1]; p.State != raft.PeerReplicate || p.InFlight != window || p.Next > n.st.Commit {
 		t.Fatalf("s1 sees s3 as %+v", p)
 	}
+	b.silence(n) // otherwise the leader keeps the entries for s3
 	b.compact(n, n.st.Commit)
 	b.flush(n)
 	b.propose(n, 1)
