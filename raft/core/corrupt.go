@@ -2,11 +2,11 @@ package core
 
 import "raftarium/raft"
 
-// CorruptProgress overwrites a leader's matchIndex and nextIndex for a follower. It simulates a
-// fault of memory, which Raft does not tolerate, and is only for simulations. It limits both
-// indices to the leader's log, and has no effect on a server that does not lead.
+// CorruptProgress overwrites a leader's matchIndex and nextIndex for a follower, clamping
+// both to the leader's log. It simulates memory corruption, which Raft doesn't tolerate, so
+// use it only in simulations. It does nothing unless this server is the leader.
 func (n *Node) CorruptProgress(follower raft.ID, match, next raft.Index) {
-	at, member := n.place(follower)
+	at, member := n.slot(follower)
 	if n.role != raft.Leader || !member || at == n.self {
 		return
 	}

@@ -8,8 +8,8 @@ import (
 	"raftarium/raft"
 )
 
-// Clone returns a server with the same state and behavior. It is cheap, because both
-// share the memory of the entries.
+// Clone returns an independent copy of the server. It's cheap, because the two share their
+// immutable log entries.
 func (n *Node) Clone() raft.Machine {
 	c := *n
 	c.log = n.log.clone()
@@ -23,8 +23,8 @@ func (n *Node) Clone() raft.Machine {
 	return &c
 }
 
-// AppendState appends all state of the server: each number as a varint, and each list
-// after its length.
+// AppendState appends an encoding of the server's state to b, using varints and
+// length-prefixed lists.
 func (n *Node) AppendState(b []byte) []byte {
 	num := func(v uint64) { b = binary.AppendUvarint(b, v) }
 	flag := func(v bool) {
@@ -35,7 +35,7 @@ func (n *Node) AppendState(b []byte) []byte {
 		}
 	}
 	num(uint64(n.id))
-	// The places and the sets of voters follow from the configurations.
+	// Slots and voter sets are derived from the configurations.
 	num(uint64(len(n.configs)))
 	for i := range n.configs {
 		num(uint64(n.configs[i].index))
@@ -139,7 +139,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.reads.lastAtElection))
 	num(n.reads.round)
 	num(n.reads.confirmed)
-	flag(n.reads.measuresLeases)
+	flag(n.reads.tracksLeases)
 	flag(n.reads.leasesRevoked)
 	for _, round := range n.reads.leaseRounds {
 		num(round)
@@ -169,7 +169,6 @@ func appendSnapshot(b []byte, s *raft.Snapshot) []byte {
 	return append(b, s.Data...)
 }
 
-// inspectSnapshot overwrites *st with the description of s, which may be nil.
 func inspectSnapshot(st *raft.SnapshotStatus, s *raft.Snapshot) {
 	if s == nil {
 		*st = raft.SnapshotStatus{}
@@ -178,8 +177,8 @@ func inspectSnapshot(st *raft.SnapshotStatus, s *raft.Snapshot) {
 	*st = raft.SnapshotStatus{Index: s.Index, Term: s.Term, Size: len(s.Data)}
 }
 
-// Inspect overwrites *st. The checkers call it after every step. So it writes each field
-// in place, and rare state costs time only when there is some.
+// Inspect overwrites *st with the server's status. The checkers call it after every step,
+// so it writes fields in place and skips rarely used state when it's empty.
 func (n *Node) Inspect(st *raft.Status) {
 	st.ID = n.id
 	st.Role = n.role
@@ -200,7 +199,7 @@ func (n *Node) Inspect(st *raft.Status) {
 
 	st.Uncommitted = n.uncommitted
 	st.UncommittedLimit = n.limits.Uncommitted
-	st.Window = window
+	st.Window = maxInFlight
 	st.Transferee = n.transfer.to
 	st.Yielding = n.isYielding()
 
@@ -237,7 +236,7 @@ func (n *Node) inspectLeader(st *raft.Status) {
 	st.LeaseEnds, st.Lease = n.lease()
 }
 
-// inspectOptional adds the state that is empty most of the time.
+// inspectOptional fills in the fields that are usually empty.
 func (n *Node) inspectOptional(st *raft.Status) {
 	if n.id == raft.None {
 		st.Quorum = 0
@@ -251,7 +250,7 @@ func (n *Node) inspectOptional(st *raft.Status) {
 	st.Without = append(st.Without, n.namesOff...)
 }
 
-// configInForce returns the configuration in force, or an empty one before the start.
+// configInForce returns an empty configuration if the server hasn't started.
 func (n *Node) configInForce() *configAt {
 	if k := len(n.configs) - 1; k >= 0 && n.configs[k].index == n.configIndex {
 		return &n.configs[k]
@@ -281,7 +280,7 @@ func (n *Node) inspectVotes(st *raft.Status) {
 
 func (n *Node) inspectPeers(st *raft.Status) {
 	peers := n.peers
-	servers := n.servers[:len(peers)] // the equal length saves a bounds check
+	servers := n.servers[:len(peers)] // avoids a bounds check
 	list, k := slices.Grow(st.Peers, len(peers))[:len(peers)], 0
 	for i := range peers {
 		if i == n.self {
@@ -305,8 +304,8 @@ func (n *Node) inspectPeers(st *raft.Status) {
 	st.Peers = list[:k]
 }
 
-// AppendLog appends the entries of Status.Log in pieces, without copying them. The pieces are
-// read-only and never change.
+// AppendLog appends the entries of Status.Log to pieces as a series of slices, without
+// copying them. The slices are immutable.
 func (n *Node) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
 	for p := range n.log.after(n.log.base) {
 		pieces = append(pieces, p)

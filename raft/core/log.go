@@ -8,64 +8,64 @@ import (
 	"raftarium/raft"
 )
 
-// maxIndex is the limit of a snapshot's index. No log reaches it.
+// maxIndex is the highest index accepted in an InstallSnapshot. No real log reaches it.
 const maxIndex raft.Index = 1 << 62
 
-// entryLog contains the entries after a snapshot, which covers all entries up to base.
+// entryLog holds the entries that follow the snapshot, which ends at index base.
 //
-// The log consists of pieces that never move in memory: copying a single growing slice
-// would be the largest cost of a commit. A leader writes new entries into pieces that it
-// allocates. A follower keeps received entries in the memory of the message. Entries that
-// arrive in order from one leader extend the last piece.
+// The log is stored in segments that never move, because regrowing a single slice would
+// dominate the cost of a commit. A leader allocates segments for its new entries. A
+// follower keeps the slices it receives, and extends its last segment when they're adjacent
+// in memory.
 //
-// Messages, Saves, Applies and clones refer to the same memory. So each element is
-// written only once. Only the log that allocated a piece may write after its end: a clone
-// may not, and the log itself may not after a truncation.
+// Messages, Saves, Applies and clones all alias this memory, so each element is written
+// only once. Only the log that allocated a segment may write past its end. A clone doesn't
+// inherit that right, and truncation revokes it.
 type entryLog struct {
 	base     raft.Index
-	baseTerm raft.Term // of the entry at base; 0 if base is 0
+	baseTerm raft.Term // term at base, or 0 if base is 0
 
-	// compactedUpTo is the last index that has left the memory. It is at most base. The
-	// snapshot covers the entries between the two, but a leader keeps them for followers
-	// that lag a little. These would otherwise need the whole snapshot.
+	// compactedUpTo is the last index dropped from memory, and never exceeds base. A leader
+	// keeps the entries between the two for slightly lagging followers, which would
+	// otherwise need the whole snapshot.
 	compactedUpTo raft.Index
-	compactedTerm raft.Term // of the entry at compactedUpTo
+	compactedTerm raft.Term // term at compactedUpTo
 
-	older    []piece // pieces before tail, none of them empty
-	tail     piece   // the last piece, empty only if the log is
-	ownsTail bool    // this log may write to the spare capacity of tail
-	joined   []raft.Entry
+	older    []segment    // segments before tail, none of them empty
+	tail     segment      // the last segment, empty only if the log is
+	ownsTail bool         // this log may write to tail's spare capacity
+	joined   []raft.Entry // cache for whole
 }
 
-// piece is a part of the log in contiguous memory.
-type piece struct {
+// segment is a run of entries in contiguous memory.
+type segment struct {
 	prevIndex raft.Index // the index before entries[0]
 	entries   []raft.Entry
 }
 
-// end returns the last index of a piece.
-func (p *piece) end() raft.Index { return p.prevIndex + raft.Index(len(p.entries)) }
+// end returns the segment's last index.
+func (s *segment) end() raft.Index { return s.prevIndex + raft.Index(len(s.entries)) }
 
-// from returns the entries of a piece from index i on. The piece must contain i.
-func (p *piece) from(i raft.Index) []raft.Entry { return p.entries[i-p.prevIndex-1:] }
+// from returns the segment's entries from index i onwards.
+func (s *segment) from(i raft.Index) []raft.Entry { return s.entries[i-s.prevIndex-1:] }
 
-// The capacity of a leader's pieces, in entries. Each new piece has twice the capacity of
-// the previous one, within these limits.
+// Each segment that a leader allocates holds twice as many entries as the previous one,
+// within these limits.
 const (
-	minPiece = 32
-	maxPiece = 512
+	minSegment = 32
+	maxSegment = 512
 )
 
-// newLog returns a log of the entries after base. It copies them into several pieces, so
-// that compaction can free some of them. It omits all entries after a gap.
+// newLog builds a log from the entries after base, stopping at the first gap. It copies
+// them into several segments so that compaction can free them separately.
 func newLog(base raft.Index, term raft.Term, entries []raft.Entry) entryLog {
 	n := 0
 	for n < len(entries) && entries[n].Index == base+raft.Index(n+1) {
 		n++
 	}
-	l := entryLog{base: base, baseTerm: term, compactedUpTo: base, compactedTerm: term, tail: piece{prevIndex: base}}
-	for part := range slices.Chunk(entries[:n], maxPiece) {
-		l.beginPiece(slices.Clone(part))
+	l := entryLog{base: base, baseTerm: term, compactedUpTo: base, compactedTerm: term, tail: segment{prevIndex: base}}
+	for part := range slices.Chunk(entries[:n], maxSegment) {
+		l.beginSegment(slices.Clone(part))
 	}
 	return l
 }
@@ -84,7 +84,7 @@ func (l *entryLog) term(i raft.Index) raft.Term {
 	return l.earlierTerm(i)
 }
 
-// earlierTerm implements term for entries before the last piece.
+// earlierTerm is term's slow path, for indices outside the tail.
 func (l *entryLog) earlierTerm(i raft.Index) raft.Term {
 	switch {
 	case i == l.base:
@@ -94,25 +94,24 @@ func (l *entryLog) earlierTerm(i raft.Index) raft.Term {
 	case i < l.compactedUpTo || i > l.last():
 		return 0
 	}
-	return l.piece(i).from(i)[0].Term
+	return l.segment(i).from(i)[0].Term
 }
 
-// piece returns the piece that contains the entry at i. The log must have this entry.
-func (l *entryLog) piece(i raft.Index) *piece {
+// segment returns the segment containing index i, which must be in memory.
+func (l *entryLog) segment(i raft.Index) *segment {
 	if i > l.tail.prevIndex {
 		return &l.tail
 	}
 	return &l.older[sort.Search(len(l.older), func(k int) bool { return l.older[k].end() >= i })]
 }
 
-// between returns the entries from lo to hi, both inclusive, and none if hi < lo. lo must
-// be above compactedUpTo, and hi at most last. The caller may keep the result, but not write to
-// it.
+// between returns the entries from lo to hi inclusive, or nil if hi < lo. It requires
+// lo > compactedUpTo and hi <= last. The caller may keep the result but must not modify it.
 func (l *entryLog) between(lo, hi raft.Index) []raft.Entry { return slices.Clip(l.toSend(lo, hi)) }
 
-// toSend is like between, for a message to a follower. The slice keeps its spare
-// capacity, so that the follower can detect that later entries follow in the same memory
-// (see append). Only the log that allocated this memory writes to it.
+// toSend is like between, but leaves the slice its spare capacity, which lets a follower
+// detect that later entries are adjacent in memory (see append). The follower must not
+// write to that capacity.
 func (l *entryLog) toSend(lo, hi raft.Index) []raft.Entry {
 	if hi < lo {
 		return nil
@@ -123,16 +122,16 @@ func (l *entryLog) toSend(lo, hi raft.Index) []raft.Entry {
 	return l.join(lo, hi)
 }
 
-// join implements toSend for a range that begins before the last piece. It copies the
-// entries only if the range spans several pieces.
+// join is toSend's slow path, for a range that starts before the tail. It copies only if
+// the range spans several segments.
 func (l *entryLog) join(lo, hi raft.Index) []raft.Entry {
 	n := int(hi - lo + 1)
-	if part := l.piece(lo).from(lo); n <= len(part) {
+	if part := l.segment(lo).from(lo); n <= len(part) {
 		return part[:n]
 	}
 	joined := make([]raft.Entry, 0, n)
 	for len(joined) < n {
-		part := l.piece(lo).from(lo)
+		part := l.segment(lo).from(lo)
 		part = part[:min(len(part), n-len(joined))]
 		joined = append(joined, part...)
 		lo += raft.Index(len(part))
@@ -140,8 +139,8 @@ func (l *entryLog) join(lo, hi raft.Index) []raft.Entry {
 	return joined
 }
 
-// after yields the entries after index i in order, one piece at a time. i is at least
-// compactedUpTo.
+// after yields the entries after index i, one segment at a time. It requires
+// i >= compactedUpTo.
 func (l *entryLog) after(i raft.Index) iter.Seq[[]raft.Entry] {
 	return func(yield func([]raft.Entry) bool) {
 		for k := range l.older {
@@ -155,8 +154,8 @@ func (l *entryLog) after(i raft.Index) iter.Seq[[]raft.Entry] {
 	}
 }
 
-// whole returns all entries in one read-only slice. It keeps a joined copy, so that the
-// next call copies only the new entries.
+// whole returns the entries after base as one read-only slice. It caches any copy it makes,
+// so the next call copies only new entries.
 func (l *entryLog) whole() []raft.Entry {
 	if l.tail.prevIndex <= l.base {
 		return slices.Clip(l.tail.from(l.base + 1))
@@ -167,9 +166,9 @@ func (l *entryLog) whole() []raft.Entry {
 	return slices.Clip(l.joined)
 }
 
-// compact records that a snapshot covers the entries up to i, and removes those up to
-// upTo from memory. upTo lies between l.compactedUpTo and i. i may be after the end of
-// the log.
+// compact records that a snapshot covers the log through index i, which may be past its
+// end. It drops the entries through upTo from memory, and requires
+// compactedUpTo <= upTo <= i.
 func (l *entryLog) compact(i, upTo raft.Index) {
 	if upTo >= l.last() {
 		*l = newLog(i, l.term(i), nil)
@@ -188,11 +187,11 @@ func (l *entryLog) compact(i, upTo raft.Index) {
 	}
 }
 
-// lowestWithinSize returns the lowest index, but at least lowest, for which the entries after it up to
-// i take at most size bytes.
+// lowestWithinSize returns the smallest index k >= lowest such that entries k+1 through i
+// hold at most size bytes of data.
 func (l *entryLog) lowestWithinSize(lowest, i raft.Index, size int) raft.Index {
 	for i > lowest {
-		p := l.piece(i)
+		p := l.segment(i)
 		for ; i > max(lowest, p.prevIndex); i-- {
 			if size -= len(p.from(i)[0].Data); size < 0 {
 				return i
@@ -202,47 +201,46 @@ func (l *entryLog) lowestWithinSize(lowest, i raft.Index, size int) raft.Index {
 	return i
 }
 
-// dropUpTo removes the entries up to i from a piece. Their memory is freed with the whole
-// piece.
-func (p *piece) dropUpTo(i raft.Index) {
-	if i > p.prevIndex {
-		*p = piece{i, p.from(i + 1)}
+// dropUpTo removes the entries through index i. Their memory is freed only with the whole
+// segment.
+func (s *segment) dropUpTo(i raft.Index) {
+	if i > s.prevIndex {
+		*s = segment{i, s.from(i + 1)}
 	}
 }
 
-// append adds entries at the end. It does not copy them, so other servers may share them.
+// append adds entries without copying them, so other servers may share them.
 func (l *entryLog) append(e ...raft.Entry) {
 	if len(e) == 0 {
 		return
 	}
 	t := l.tail.entries
 	if n := len(t); n > 0 && n+len(e) <= cap(t) && &t[:n+1][n] == &e[0] {
-		l.tail.entries = t[:n+len(e)] // they follow the last entry in the same memory
+		l.tail.entries = t[:n+len(e)] // e is adjacent to the tail in memory
 		return
 	}
-	l.beginPiece(e)
+	l.beginSegment(e)
 	l.ownsTail = false
 }
 
-// beginPiece starts a new last piece with these entries.
-func (l *entryLog) beginPiece(entries []raft.Entry) {
+// beginSegment makes entries the new tail.
+func (l *entryLog) beginSegment(entries []raft.Entry) {
 	before := l.last()
 	if len(l.tail.entries) > 0 {
 		l.older = append(l.older, l.tail)
 	}
-	l.tail = piece{before, entries}
+	l.tail = segment{before, entries}
 }
 
-// appendEmpty appends an empty entry and returns a pointer to it. The caller fills it in
-// immediately.
+// appendEmpty appends a zero entry, which the caller must fill in immediately.
 func (l *entryLog) appendEmpty() *raft.Entry {
 	n := len(l.tail.entries)
-	if room := cap(l.tail.entries); !l.ownsTail || n == room {
-		size := minPiece
+	if capacity := cap(l.tail.entries); !l.ownsTail || n == capacity {
+		size := minSegment
 		if l.ownsTail {
-			size = min(max(2*room, minPiece), maxPiece)
+			size = min(max(2*capacity, minSegment), maxSegment)
 		}
-		l.beginPiece(make([]raft.Entry, 0, size))
+		l.beginSegment(make([]raft.Entry, 0, size))
 		l.ownsTail, n = true, 0
 	}
 	l.tail.entries = l.tail.entries[:n+1]
@@ -266,8 +264,8 @@ func (l *entryLog) truncate(from raft.Index) {
 	}
 }
 
-// hasEntry reports whether the entry at i has this term. It also knows the last entry that
-// the snapshot covers.
+// hasEntry reports whether the entry at i has the given term. It returns false for indices
+// before base.
 func (l *entryLog) hasEntry(i raft.Index, term raft.Term) bool {
 	return i >= l.base && i <= l.last() && l.term(i) == term
 }
@@ -286,17 +284,17 @@ func (l *entryLog) lastOfTerm(t raft.Term) raft.Index {
 	return i
 }
 
-// search returns the first index for whose term late is true, or the index after the log.
-// The binary search relies on terms that never decrease along a log. This can fail if a
-// rule is switched off. Even then the result depends only on the entries, not on the
-// pieces.
-func (l *entryLog) search(late func(raft.Term) bool) raft.Index {
+// search returns the first index after base whose term satisfies pred, or last+1. It's a
+// binary search, so it assumes that terms never decrease along the log. Switching off a
+// rule can break that, but even then the result depends only on the entries, not on how
+// they're segmented.
+func (l *entryLog) search(pred func(raft.Term) bool) raft.Index {
 	first := l.base + 1
-	return first + raft.Index(sort.Search(l.len(), func(k int) bool { return late(l.term(first + raft.Index(k))) }))
+	return first + raft.Index(sort.Search(l.len(), func(k int) bool { return pred(l.term(first + raft.Index(k))) }))
 }
 
-// bytesOf returns the size of the commands in these entries.
-func bytesOf(entries []raft.Entry) int {
+// dataSize returns the total bytes of data in entries.
+func dataSize(entries []raft.Entry) int {
 	sum := 0
 	for i := range entries {
 		sum += len(entries[i].Data)
@@ -304,20 +302,21 @@ func bytesOf(entries []raft.Entry) int {
 	return sum
 }
 
-// clone returns a log with the same entries. It writes new ones to memory of its own.
+// clone returns a log that shares the existing entries, but allocates its own memory for
+// new ones.
 func (l *entryLog) clone() entryLog {
 	c := *l
-	c.older, c.joined = slices.Clip(l.older), nil // a kept clone must not keep the joined copy alive
+	c.older, c.joined = slices.Clip(l.older), nil // a long-lived clone must not pin the cache
 	c.ownsTail = false
 	return c
 }
 
-// bytesAfter returns the size of the commands after index i.
+// bytesAfter returns the total bytes of data after index i.
 func (l *entryLog) bytesAfter(i raft.Index) int {
 	sum := 0
 	for i < l.last() {
-		part := l.piece(i + 1).from(i + 1)
-		sum += bytesOf(part)
+		part := l.segment(i + 1).from(i + 1)
+		sum += dataSize(part)
 		i += raft.Index(len(part))
 	}
 	return sum

@@ -6,8 +6,7 @@ type queue[T any] struct {
 	head  int // position of the oldest item
 }
 
-// all returns the items in the queue, the oldest first. The result is valid until the
-// next push.
+// all returns the items, oldest first. The result is valid until the next push.
 func (q *queue[T]) all() []T { return q.items[q.head:] }
 
 func (q *queue[T]) push(v T) {

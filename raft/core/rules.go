@@ -4,8 +4,7 @@ import "raftarium/raft"
 
 var table = raft.RuleTable{Layer: "raft"}
 
-// Rules returns the rules of this Raft that can be switched off. The caller owns the
-// slice.
+// Rules returns the rules that can be switched off. The caller owns the slice.
 func Rules() []raft.Rule { return table.Rules() }
 
 // on reports whether a rule is in force.
@@ -17,8 +16,7 @@ func (n *Node) setRules(without []string) {
 	n.namesOff = table.AppendOff(nil, n.rulesOff)
 }
 
-// The rules. The code checks each one only at its Site, which a test of package raft
-// verifies.
+// Each rule is checked only at its Site. A test in package raft enforces this.
 var (
 	electionRestriction = table.Add(raft.Rule{
 		Name: "election-restriction", Kind: raft.Safety, Site: "raft/core/election.go:isUpToDate",

@@ -2,16 +2,17 @@ package core
 
 import "raftarium/raft"
 
-// Slow and hanging disks. The paper knows only servers that work and servers that stop. A
-// server with a bad disk does neither: it sends messages, but stores entries late or never.
+// Slow and stalled disks. In the paper, a server either works or stops. A server with a bad
+// disk does neither: it sends messages, but stores entries late or never.
 //
 // A slow disk must not depose a leader, because an election needs two writes and may never
-// succeed. So followers reply while they write. A hanging disk must not keep a leader in
-// office, because other servers may be able to commit. So a leader without a quorum of
-// working disks yields: it stays leader, but lets the election timers of its followers expire.
+// succeed. Followers therefore reply while they're still writing. But a stalled disk must
+// not keep a leader in place when other servers could commit, so a leader without a quorum
+// of working disks yields: it remains leader, but goes silent and lets its followers'
+// election timers expire.
 
 const (
-	// stallChecks is the number of quorum checks after which a write counts as hanging.
+	// stallChecks is the number of quorum checks after which a write counts as stalled.
 	stallChecks = 10
 	// yieldChecks is the number of quorum intervals for which a leader yields. All election
 	// timers expire in the first one.
@@ -25,12 +26,12 @@ func (a *writeAge) begin()        { *a = max(*a, 1) }
 func (a *writeAge) grow()         { *a = min(*a+1, stallChecks) }
 func (a *writeAge) stalled() bool { return *a == stallChecks }
 
-// replyEarly answers an accepted AppendEntries without waiting for the write in progress.
-// The log matches the leader's up to lastNew.
+// replyEarly replies to an accepted AppendEntries without waiting for the write in
+// progress. The log matches the leader's through lastNew.
 //
-// The reply obeys Figure 2, because it reveals only durable state. It acknowledges no
-// entry that a crash can lose. It also waits for the term, because it confirms reads and
-// leases: after a restart, only a server that knows of a term abstains from voting.
+// This obeys Figure 2, because the reply acknowledges no entry that a crash could lose. It
+// does wait until the term is durable, since it confirms reads and leases, and a restarted
+// server abstains from voting only if it has a saved term.
 func (n *Node) replyEarly(leader raft.ID, lastNew raft.Index, round uint64, out *raft.Effects) {
 	out.SendAppendEntriesReply(leader, n.afterState(), raft.AppendEntriesReply{
 		Term: n.term, Success: true, Index: min(lastNew, n.disk.durableUpTo), Round: round,
@@ -38,15 +39,14 @@ func (n *Node) replyEarly(leader raft.ID, lastNew raft.Index, round uint64, out 
 	})
 }
 
-// isEarlyReply reports whether a reply comes from replyEarly.
 func isEarlyReply(m *raft.AppendEntriesReply) bool { return m.Success && m.ConflictIndex != 0 }
 
-// canStore reports whether a leader expects the server at a place to store new entries.
-func (n *Node) canStore(place int) bool {
-	if place == n.self {
+// canStore reports whether the leader expects the server in slot to store new entries.
+func (n *Node) canStore(slot int) bool {
+	if slot == n.self {
 		return !n.disk.writeAge.stalled()
 	}
-	return n.peers[place].canStore()
+	return n.peers[slot].canStore()
 }
 
 // quorumCanStore reports whether a leader expects to commit new entries.
@@ -60,16 +60,16 @@ func (n *Node) quorumCanStore() bool {
 	return n.isQuorum(set)
 }
 
-// mayYield reports whether leaders yield at all. Pre-vote and stickiness ensure that only a
-// majority without the leader starts an election. Otherwise a single follower would depose
-// it, and the slow disks might never elect another one.
+// mayYield reports whether yielding is enabled. It needs pre-vote and stickiness, which
+// ensure that an election starts only if a majority excluding the leader agrees. Otherwise
+// one follower could depose the leader, and the slow disks might never elect another.
 func (n *Node) mayYield() bool {
 	return n.on(yieldWhenStalled) && n.usesPreVote() && n.usesStickiness()
 }
 
-// yield makes a leader send nothing to its followers, if the other servers can be a quorum.
-// To them, this is the same as lost messages, so it is safe. The leader's lease expires,
-// because only a new round of heartbeats extends it.
+// yield silences the leader, provided that the other servers can form a quorum. This is
+// safe because it looks like message loss to them. Any lease expires, since only heartbeats
+// renew it.
 func (n *Node) yield(out *raft.Effects) {
 	if n.mayYield() && n.isQuorum(n.otherServers()) {
 		n.yieldsLeft = yieldChecks
@@ -77,12 +77,12 @@ func (n *Node) yield(out *raft.Effects) {
 	}
 }
 
-// isYielding reports whether this leader sends nothing, so that another server can replace it.
 func (n *Node) isYielding() bool { return n.yieldsLeft > 0 }
 
-// keepYielding replaces the quorum check, because no replies are due. In the end, the leader
-// resumes even if the disks seem to hang: a follower may have restarted, or its
-// acknowledgement may be lost. If they still hang, the next check makes it yield again.
+// keepYielding replaces the quorum check while yielding, when no replies are expected. The
+// leader eventually resumes even if the disks still seem stalled, because a follower may
+// have restarted or its acknowledgement may have been lost. If they really are stalled, it
+// yields again at the next check.
 func (n *Node) keepYielding(out *raft.Effects) {
 	n.setQuorumTimer(out)
 	n.yieldsLeft--
@@ -91,22 +91,22 @@ func (n *Node) keepYielding(out *raft.Effects) {
 	}
 }
 
-// resume makes a leader send again. Its followers get a whole interval for their replies.
+// resume stops yielding, and gives the followers a full quorum interval to reply.
 func (n *Node) resume(out *raft.Effects) {
 	n.yieldsLeft = 0
 	n.setQuorumTimer(out)
 	n.heartbeat(out)
 }
 
-// skipsPreVote reports whether a follower ignores a message of a pre-vote because of a slow write.
+// skipsPreVote reports whether to ignore a pre-vote request or reply because of a slow write.
 //
-// During the write, it cannot store a vote in time. Stalled followers would depose a leader that
-// yields, and could not replace it.
+// During the write, the follower couldn't save a vote in time. Stalled followers would
+// depose a yielding leader without being able to replace it.
 //
-// At the end of the write, its acknowledgement leaves, and a leader that yields may resume. If all
-// disks are slow, the writes end together, and a pre-vote could succeed before the heartbeats
-// arrive. So the follower waits for its leader once more. No event reports the end of a quiet
-// Save: the first pre-vote after it starts the wait.
+// When the write ends, the follower's acknowledgement goes out and the leader may resume.
+// But if all disks are slow, their writes end together, and a pre-vote could succeed before
+// the heartbeats arrive. The follower therefore restarts its timers once. It isn't told
+// when a quiet Save ends, so it does this at the first pre-vote message afterwards.
 func (n *Node) skipsPreVote(ev *raft.Deliver, out *raft.Effects) bool {
 	slowWrite := ev.DiskSlow || n.repliedEarly
 	if !slowWrite || !isPreVote(ev.Msg) || !n.mayYield() {
@@ -120,7 +120,6 @@ func (n *Node) skipsPreVote(ev *raft.Deliver, out *raft.Effects) bool {
 	return true
 }
 
-// isPreVote reports whether a message is the request or the reply of a pre-vote.
 func isPreVote(m raft.Message) bool {
 	switch m.(type) {
 	case *raft.PreVote, *raft.PreVoteReply:

@@ -30,7 +30,7 @@ func TestCloneCopiesEachField(t *testing.T) {
 			"Node.namesOff":      "a change of the rules replaces the list",
 			"earlyChunk.data":    "is the memory of a message",
 			"sharing.lastAppend": "is a message",
-			"piece.entries":      "each entry is written once, and only the owner of the tail writes after its end",
+			"segment.entries":    "each entry is written once, and only the owner of the tail writes after its end",
 		},
 		AppendOnly: statetest.Reasons{
 			"Node.configs":          "a truncation clips the list",
@@ -57,7 +57,7 @@ func TestStateEncodingCoversEachField(t *testing.T) {
 		"Node.namesOff":   "follows from rulesOff",
 
 		"Node.shared": memory, "entryLog.ownsTail": memory, "entryLog.joined": memory,
-		"piece.prevIndex": memory, "len(entryLog.older)": memory, "len(piece.entries)": memory,
+		"segment.prevIndex": memory, "len(entryLog.older)": memory, "len(segment.entries)": memory,
 	})
 }
 
