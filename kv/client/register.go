@@ -5,9 +5,9 @@ import (
 	"raftarium/raft"
 )
 
-// Servers that limit their session table require a client to register a session before its
-// first operation, and again after that session has expired (dissertation 6.3). The
-// registration is a call, with the same retries as any other.
+// If the servers limit their session table, a client must register a session before its
+// first operation, and again after that session expires (dissertation 6.3). Registration is
+// retried like any other call.
 
 // session is the client's registered session.
 type session struct {
@@ -20,7 +20,6 @@ type session struct {
 // missing reports whether operations must wait for a registration.
 func (s *session) missing() bool { return s.required && s.id == 0 }
 
-// registerIfNeeded requests a missing session, unless a registration is outstanding.
 func (c *machine) registerIfNeeded(out *kv.ClientEffects) {
 	if !c.session.missing() || c.session.registration.outstanding {
 		return
@@ -43,21 +42,21 @@ func (c *machine) isSessionReply(k *call, r *kv.Reply) bool {
 	return r.Status == kv.Expired && c.session.required
 }
 
-// handleSessionReply handles such a reply. Like a result, it counts from any server.
+// handleSessionReply accepts a registration result or an expiry from any server.
 func (c *machine) handleSessionReply(k *call, from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 	if r.Status == kv.Expired {
 		c.expired(k, from, out)
 		return
 	}
 	c.endCall(k, from, out)
-	c.registered(r.Index, out)
+	c.handleRegistered(r.Index, out)
 }
 
-// registered records a new session, and sends the operations that waited for it.
-func (c *machine) registered(id raft.Index, out *kv.ClientEffects) {
+// handleRegistered records the new session and sends the operations that were waiting for it.
+func (c *machine) handleRegistered(id raft.Index, out *kv.ClientEffects) {
 	c.session.id = id
 	if c.session.missing() {
-		return // a faulty server has named no session
+		return // a faulty server replied without a session ID
 	}
 	for i := range c.calls {
 		if k := &c.calls[i]; k.outstanding && !k.sent() {
@@ -67,11 +66,11 @@ func (c *machine) registered(id raft.Index, out *kv.ClientEffects) {
 	}
 }
 
-// expired handles the end of an operation's session. An earlier request may have taken
-// effect, and a retry in another session could execute the operation again. So the client
-// gives the operation up and reports this. Other operations of the session continue until
-// they receive the same reply. If a new session exists by then, it stays. Otherwise the
-// next operation registers one.
+// expired gives up on an operation whose session has expired, and reports that its outcome
+// is unknown. An earlier attempt may have taken effect, so retrying in a new session could
+// execute it twice. The session's other operations continue until they get their own
+// replies. If the client has a newer session by then, it keeps it; otherwise the next
+// operation registers one.
 func (c *machine) expired(k *call, from raft.ID, out *kv.ClientEffects) {
 	if k.session == c.session.id {
 		c.session.id = 0
@@ -81,13 +80,13 @@ func (c *machine) expired(k *call, from raft.ID, out *kv.ClientEffects) {
 		return
 	}
 	c.endCall(k, from, out)
-	out.Done = append(out.Done, kv.Result{Seq: k.seq, Tries: k.try, Expired: true})
+	out.Done = append(out.Done, kv.Result{Seq: k.seq, Tries: k.attempts, Expired: true})
 }
 
 // retryInNewSession is the mistake that the rule giveUpExpired prevents.
 func (c *machine) retryInNewSession(k *call, out *kv.ClientEffects) {
 	if c.session.missing() {
-		k.try = 0
+		k.attempts = 0
 		k.backoff.stop()
 		c.cancelTimer(k, out)
 		c.registerIfNeeded(out)

@@ -4,12 +4,10 @@ import "raftarium/raft"
 
 var table = raft.RuleTable{Layer: "kv client"}
 
-// Rules returns the rules of the client that can be switched off. The caller owns the
-// slice.
+// Rules returns the client rules that can be switched off. The caller owns the slice.
 func Rules() []raft.Rule { return table.Rules() }
 
-// The rules. The code checks each one only at its Site, which a test of package raft
-// verifies.
+// Each rule is checked only at its Site. A test in package raft enforces this.
 var (
 	oneSequenceNumber = table.Add(raft.Rule{
 		Name: "one-sequence-number", Kind: raft.Safety, Site: "kv/client/client.go:retry",

@@ -7,14 +7,14 @@ import (
 	"raftarium/raft"
 )
 
-// serverList has the servers that a client may ask, and its guess of the leader.
+// serverList holds the known servers and the client's guess at the leader.
 type serverList struct {
-	ids       []raft.ID // in increasing order; immutable, because clones share it
-	leaderPos int       // position of the supposed leader in ids
+	ids       []raft.ID // sorted; immutable, because clones share it
+	leaderPos int       // the presumed leader's position in ids
 }
 
-// newServerList returns the first list of a client. Different clients start at different
-// servers, so that not all of them begin at a crashed one.
+// newServerList spreads clients' first guesses across the servers, so that they don't all
+// start at a crashed one.
 func newServerList(ids []raft.ID, client kv.ClientID) serverList {
 	l := serverList{ids: slices.Clone(ids)}
 	if len(ids) > 0 && client > 0 {
@@ -23,7 +23,7 @@ func newServerList(ids []raft.ID, client kv.ClientID) serverList {
 	return l
 }
 
-// leader returns the supposed leader, or raft.None if the list is empty.
+// leader returns the presumed leader, or raft.None if the list is empty.
 func (l *serverList) leader() raft.ID {
 	if len(l.ids) == 0 {
 		return raft.None
@@ -31,15 +31,15 @@ func (l *serverList) leader() raft.ID {
 	return l.ids[l.leaderPos]
 }
 
-// setLeader makes a server the supposed leader, if it is in the list.
+// setLeader makes id the presumed leader, if it's in the list.
 func (l *serverList) setLeader(id raft.ID) {
 	if at := slices.Index(l.ids, id); at >= 0 {
 		l.leaderPos = at
 	}
 }
 
-// skip advances the supposed leader past the given servers. It returns false if there is
-// no other server.
+// skip advances the presumed leader until it isn't one of ids. It returns false if there is
+// no such server.
 func (l *serverList) skip(ids []raft.ID) bool {
 	for range l.ids {
 		if !slices.Contains(ids, l.leader()) {
@@ -50,8 +50,8 @@ func (l *serverList) skip(ids []raft.ID) bool {
 	return false
 }
 
-// replace replaces the servers. The supposed leader stays the same if it is still in the
-// list. Otherwise the next server takes its place.
+// replace installs a new sorted list. If the presumed leader is no longer in it, the next
+// server takes its place.
 func (l *serverList) replace(ids []raft.ID) {
 	at, _ := slices.BinarySearch(ids, l.leader())
 	if at == len(ids) {

@@ -9,7 +9,6 @@ import (
 	"raftarium/raft"
 )
 
-// start resets the machine.
 func (c *machine) start(ev *kv.ClientStart) {
 	*c = machine{
 		id:      ev.ID,
@@ -21,15 +20,15 @@ func (c *machine) start(ev *kv.ClientStart) {
 	}
 }
 
-// Clone returns a machine with the same state and behavior. See [kv.Client].
+// Clone returns an independent copy of the client. See [kv.Client].
 func (c *machine) Clone() kv.Client {
 	d := *c
 	d.calls = slices.Clone(c.calls)
 	return &d
 }
 
-// AppendState appends a canonical encoding of the state: numbers as varints,
-// lists and strings after their length.
+// AppendState appends a canonical encoding of the state, using varints and length-prefixed
+// lists and strings.
 func (c *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(c.id))
 	b = appendIDs(b, c.servers.ids)
@@ -59,7 +58,7 @@ func (k *call) appendState(b []byte) []byte {
 	}
 	b = binary.AppendUvarint(b, k.seq)
 	b = binary.AppendUvarint(b, uint64(k.session))
-	b = binary.AppendUvarint(b, uint64(k.try))
+	b = binary.AppendUvarint(b, uint64(k.attempts))
 	b = binary.AppendUvarint(b, uint64(k.receiver))
 	b = binary.AppendUvarint(b, uint64(k.redirects))
 	b = binary.AppendUvarint(b, uint64(k.backoff.busyRefusals))
@@ -99,24 +98,24 @@ func (c *machine) Inspect(st *kv.ClientStatus) {
 	if c.session.registration.outstanding {
 		st.Registration = c.session.registration.status()
 	}
-	now := c.calls[0].status() // without an outstanding operation, the last one
+	current := c.calls[0].status() // an idle client shows its first call's last operation
 	if len(list) > 0 {
-		now = list[0]
+		current = list[0]
 	}
 	st.Busy = len(list) > 0
-	st.Op = now.Op
-	st.Seq = now.Seq
-	st.Try = now.Try
-	st.Server = now.Server
-	st.Resting = now.Resting
-	st.Refused = now.Refused
+	st.Op = current.Op
+	st.Seq = current.Seq
+	st.Try = current.Try
+	st.Server = current.Server
+	st.Resting = current.Resting
+	st.Refused = current.Refused
 }
 
 func (k *call) status() kv.Outstanding {
 	st := kv.Outstanding{
-		Op: k.op, Seq: k.seq, Try: k.try, Server: k.receiver, Session: k.session, Resting: k.backoff.active, Refused: k.backoff.leaderBusy,
+		Op: k.op, Seq: k.seq, Try: k.attempts, Server: k.receiver, Session: k.session, Resting: k.backoff.active, Refused: k.backoff.leaderBusy,
 	}
-	if k.outstanding && k.try == 0 {
+	if k.outstanding && k.attempts == 0 {
 		st.Server = raft.None
 	}
 	return st

@@ -5,7 +5,7 @@ import "raftarium/kv"
 // A client's window is the number of operations that may be outstanding at once
 // (dissertation 6.3). Each has its own call and timer, and is retried on its own.
 
-// newWindow returns the calls of a window. The position of each is the key of its timer.
+// newWindow allocates the calls, using each one's position as its timer key.
 func newWindow(size int) []call {
 	calls := make([]call, max(size, 1))
 	for i := range calls {
@@ -14,7 +14,7 @@ func newWindow(size int) []call {
 	return calls
 }
 
-// freeCall returns a call for a new operation, or nil if the window is full.
+// freeCall returns an unused call, or nil if the window is full.
 func (c *machine) freeCall() *call {
 	for i := range c.calls {
 		if k := &c.calls[i]; !k.outstanding {
@@ -24,20 +24,20 @@ func (c *machine) freeCall() *call {
 	return nil
 }
 
-// callOfReply returns the call that waits for a reply, or nil.
-func (c *machine) callOfReply(r *kv.Reply) *call {
+// callForReply returns the call that is waiting for r, or nil.
+func (c *machine) callForReply(r *kv.Reply) *call {
 	if r.Client != c.id {
 		return nil
 	}
 	return c.findSent(func(k *call) bool { return k.seq == r.Seq })
 }
 
-// callOfTimer returns the call that waits for a timer, or nil.
-func (c *machine) callOfTimer(key int) *call {
+// callForTimer returns the call that is waiting for the given timer, or nil.
+func (c *machine) callForTimer(key int) *call {
 	return c.findSent(func(k *call) bool { return k.timerKey == key })
 }
 
-// findSent returns the matching operation or registration among those that are sent, or nil.
+// findSent returns the first sent call that matches, including the registration, or nil.
 func (c *machine) findSent(matches func(*call) bool) *call {
 	for i := range c.calls {
 		if k := &c.calls[i]; k.sent() && matches(k) {
@@ -50,12 +50,12 @@ func (c *machine) findSent(matches func(*call) bool) *call {
 	return nil
 }
 
-// sent reports whether a call is outstanding, and does not wait for a session.
-func (k *call) sent() bool { return k.outstanding && k.try > 0 }
+// sent reports whether k is outstanding and no longer waiting for a session.
+func (k *call) sent() bool { return k.outstanding && k.attempts > 0 }
 
-// lowestOutstanding returns the lowest sequence number that the client waits for, so that
-// servers can forget the results of all lower ones. With a window of 1, it returns 0, which
-// stands for the number of the request.
+// lowestOutstanding returns the lowest sequence number still awaited, so that servers can
+// discard earlier results. With a window of 1 it returns 0, meaning the request's own
+// number.
 func (c *machine) lowestOutstanding(k *call) uint64 {
 	if len(c.calls) == 1 {
 		return 0

@@ -5,12 +5,11 @@ import (
 	"raftarium/raft"
 )
 
-// A restarted server applies its whole log again. It can instead take over the result
-// from another server of the cluster, because equal logs lead to equal states. Only the
-// simulation does this, and no run depends on it. It stays because a long run with crashes
-// takes 2.8 times as long without it.
+// A restarted server normally replays its whole log. Since identical logs produce identical
+// states, the simulation lets it copy another server's state instead. This never changes a
+// run, but a long run with crashes takes 2.8 times as long without it.
 
-// checkpoint is the state after the log entry at index applied.
+// checkpoint is the replicated state as of index applied.
 type checkpoint struct {
 	applied  raft.Index
 	rules    raft.RuleSet
@@ -18,8 +17,8 @@ type checkpoint struct {
 	sessions sessions
 }
 
-// Checkpoint returns the current state for Resume. It returns nil if that state does not
-// result from the log and the current rules alone, or if the service compacts its log,
+// Checkpoint returns the current state for Resume. It returns nil if that state isn't
+// determined by the log and the current rules alone, or if the service compacts its log,
 // which makes restarts cheap anyway.
 func (s *machine) Checkpoint() any {
 	if !s.usesCheckpoints() {
@@ -28,9 +27,9 @@ func (s *machine) Checkpoint() any {
 	return &checkpoint{s.applied, s.rules, s.store.Share(), s.sessions.clone()}
 }
 
-// Resume adopts a checkpoint instead of applying the log from index 1. It changes nothing
-// and returns false if this server has already applied entries, has other rules or
-// settings, or has a pending request in that part of the log.
+// Resume adopts a checkpoint instead of replaying the log. It returns false and changes
+// nothing if this server has already applied entries, has different rules or settings, or
+// has a pending request that the checkpoint might cover.
 func (s *machine) Resume(from any) bool {
 	c, ok := from.(*checkpoint)
 	if !ok || !s.usesCheckpoints() {

@@ -8,31 +8,31 @@ import (
 	"raftarium/raft"
 )
 
-// Reads without a log entry (section 8; dissertation, 6.4). The server asks the consensus
-// node for an index. Once the state includes that index, the server may answer, even if
-// another server leads by then. Such a Get is not in the session table, because it can be
-// repeated.
+// Reads that bypass the log (section 8; dissertation, 6.4). The server asks the consensus
+// node for a read index. Once it has applied that index it may reply, even if it's no
+// longer the leader. These Gets aren't recorded in the session table, because repeating
+// them is harmless.
 
-// pendingReads holds the read mode and the pending Gets without a log entry.
+// pendingReads holds the read mode and the pending Gets that bypass the log.
 type pendingReads struct {
 	mode kv.Reads
-	list []reader // by increasing handle
+	list []reader // sorted by handle
 }
 
-// reader is a Get that waits for the node's answer, and then for its index.
+// reader is a Get waiting for its read index, and then for that index to be applied.
 type reader struct {
 	handle raft.Handle
 	client kv.ClientID
 	seq    uint64
 	key    string
 
-	// The last two fields are valid only if the node has confirmed the read.
+	// lease and index are valid only once the node has confirmed the read.
 	confirmed bool
-	lease     bool       // a lease justified the answer
-	index     raft.Index // the server must apply it before it replies
+	lease     bool       // the node relied on a lease
+	index     raft.Index // must be applied before replying
 }
 
-// read requests an index for a Get from the node.
+// read asks the node for a Get's read index.
 func (s *machine) read(req *kv.Request, out *kv.ServerEffects) {
 	s.lastHandle++
 	s.reads.list = append(s.reads.list, reader{
@@ -43,12 +43,11 @@ func (s *machine) read(req *kv.Request, out *kv.ServerEffects) {
 	})
 }
 
-// setReads changes the read mode. After a change to ReadsByLog, Gets without an answer
-// from the node are refused, because the node may never answer. Their clients retry, now
-// by the log.
-func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
-	s.reads.mode = by
-	if by != kv.ReadsByLog {
+// setReads changes the read mode. Switching to ReadsByLog refuses all unconfirmed Gets,
+// because the node may never answer them. Their retries then go through the log.
+func (s *machine) setReads(mode kv.Reads, out *kv.ServerEffects) {
+	s.reads.mode = mode
+	if mode != kv.ReadsByLog {
 		return
 	}
 	s.reads.list = slices.DeleteFunc(s.reads.list, func(q reader) bool {
@@ -59,14 +58,16 @@ func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
 	})
 }
 
-// admit compares a request with the pending Gets of its client. It returns false if the server should ignore
-// the request. Otherwise it drops the Gets that the request replaces. If Get 5 of a client without a window is pending:
+// admit checks req against its client's pending Gets. It returns false if req should be
+// ignored, and otherwise drops the Gets that req supersedes. Suppose Get 5 is pending for a
+// client without a window:
 //
-//	request 4   is an old copy, and is ignored
-//	request 5   is a retry: it is ignored until the Get is confirmed, and replaces it after that
-//	request 6   replaces the Get, for which the client no longer waits
+//	request 4   is a stale copy, and is ignored
+//	request 5   is a retry: ignored until the Get is confirmed, then replaces it
+//	request 6   replaces the Get, which the client is no longer waiting for
 //
-// A confirmed Get starts again because its leader may be deposed, and its log may never reach the index.
+// A confirmed Get starts over because this server may have been deposed, and its log may
+// never reach the read index.
 func (r *pendingReads) admit(req *kv.Request) bool {
 	if slices.ContainsFunc(r.list, func(q reader) bool { return q.makesRedundant(req) }) {
 		return false
@@ -85,9 +86,8 @@ func (q *reader) isReplacedBy(req *kv.Request) bool {
 	return q.client == req.Client && (q.seq == req.Seq || q.seq < lowestAwaited(req.Lowest, req.Seq))
 }
 
-// readAnswered handles the node's answer to a read. It returns false if no Get waits for
-// it. All refusals lead to the same reply, because a read has no effect that could be in
-// doubt.
+// readAnswered returns false unless a is the answer to a pending Get. Every refusal becomes
+// NotLeader rather than Lost, because a read has no effect to be unsure about.
 func (s *machine) readAnswered(a *raft.Answer, out *kv.ServerEffects) bool {
 	r := &s.reads
 	i := slices.IndexFunc(r.list, func(q reader) bool { return q.handle == a.Handle })

@@ -4,12 +4,10 @@ import "raftarium/raft"
 
 var table = raft.RuleTable{Layer: "kv server"}
 
-// Rules returns the rules of the server that can be switched off. The caller owns the
-// slice.
+// Rules returns the server rules that can be switched off. The caller owns the slice.
 func Rules() []raft.Rule { return table.Rules() }
 
-// The rules. The code checks each one only at its Site, which a test of package raft
-// verifies.
+// Each rule is checked only at its Site. A test in package raft enforces this.
 var (
 	sessionTable = table.Add(raft.Rule{
 		Name: "session-table", Kind: raft.Safety, Site: "kv/server/session.go:lookUp",

@@ -8,7 +8,6 @@ import (
 	"raftarium/raft"
 )
 
-// start resets the machine.
 func (s *machine) start(ev *kv.ServerStart) {
 	*s = machine{
 		id: ev.ID, rules: table.Without(ev.Without), logSize: logSize{limit: max(ev.LogLimit, 0)},
@@ -23,7 +22,7 @@ func (s *machine) setRules(without []string) {
 	s.rules = rules
 }
 
-// Clone returns a machine with the same state and behavior. See [kv.Server].
+// Clone returns an independent copy of the server. See [kv.Server].
 func (s *machine) Clone() kv.Server {
 	c := *s
 	c.store = s.store.Clone()
@@ -34,8 +33,8 @@ func (s *machine) Clone() kv.Server {
 	return &c
 }
 
-// AppendState appends a canonical encoding of the state: the fields in their order,
-// numbers as varints, lists and strings after their length.
+// AppendState appends a canonical encoding of the state, using varints and length-prefixed
+// lists and strings.
 func (s *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(s.id))
 	b = s.rules.AppendState(b)
@@ -99,8 +98,7 @@ func (t *sessions) clone() sessions {
 	return c
 }
 
-// inspect appends the sessions to a list. It reuses the memory of old elements after its
-// end.
+// inspect appends each session's status, reusing any Kept slices in to's spare capacity.
 func (t *sessions) inspect(to []kv.Session) []kv.Session {
 	for i := range t.list {
 		s := &t.list[i]
@@ -111,16 +109,16 @@ func (t *sessions) inspect(to []kv.Session) []kv.Session {
 		for _, a := range s.kept {
 			kept = append(kept, a.seq)
 		}
-		one := kv.Session{Client: s.client, Seq: s.last.seq, Used: s.lastUsed, Lowest: s.lowest, Kept: kept}
+		status := kv.Session{Client: s.client, Seq: s.last.seq, Used: s.lastUsed, Lowest: s.lowest, Kept: kept}
 		if t.limit > 0 {
-			one.ID = raft.Index(s.key)
+			status.ID = raft.Index(s.key)
 		}
-		to = append(to, one)
+		to = append(to, status)
 	}
 	return to
 }
 
-// report tells the driver the effect of the command at index, for checkers and for display.
+// report tells the driver what the command at index did, for the checkers and the display.
 func (r *result) report(c *decodedCommand, index raft.Index, out *kv.ServerEffects) {
 	p := out.NewPerformed()
 	p.Index = index
@@ -131,5 +129,5 @@ func (r *result) report(c *decodedCommand, index raft.Index, out *kv.ServerEffec
 	p.Expired = r.expired
 	p.Swapped = r.swapped
 	p.Ended = r.ended
-	p.EndedOf = r.endedOf
+	p.EndedOf = r.endedClient
 }

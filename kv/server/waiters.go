@@ -7,25 +7,24 @@ import (
 	"raftarium/raft"
 )
 
-// Requests between their proposal and their reply. A request moves from machine.proposed to
-// machine.waiting when the consensus node accepts it.
+// A request starts in machine.proposed, moves to machine.waiting when the consensus node
+// accepts it, and leaves when it gets a reply or is superseded.
 
-// waiter is a request without a reply yet.
+// waiter is a proposed request awaiting its reply.
 type waiter struct {
 	handle raft.Handle
 	client kv.ClientID
 	kind   kv.Kind
 	seq    uint64
 	key    string
-	old    string     // of a CompareAndSwap
+	old    string     // a CompareAndSwap's expected value
 	index  raft.Index // 0 until accepted
 	term   raft.Term
 }
 
-// waiters is an ordered list of requests.
 type waiters []waiter
 
-// find returns the position of the waiter with a handle, or -1.
+// find returns the position of the waiter with handle h, or -1.
 func (l waiters) find(h raft.Handle) int {
 	for i := range l {
 		if l[i].handle == h {
@@ -42,10 +41,11 @@ func (l *waiters) take(i int) waiter {
 	return w
 }
 
-// anyUpTo reports whether the first request waits for this index or a lower one.
+// anyUpTo reports whether a request is waiting for index or an earlier one. l must be
+// sorted by index.
 func (l waiters) anyUpTo(index raft.Index) bool { return len(l) > 0 && l[0].index <= index }
 
-// accepted lets a request wait until the entry at its index is applied.
+// accepted queues w until the entry at its index is applied.
 func (s *machine) accepted(w waiter, a *raft.Answer, out *kv.ServerEffects) {
 	w.index = a.Index
 	w.term = a.Term
@@ -71,8 +71,8 @@ func (s *machine) accepted(w waiter, a *raft.Answer, out *kv.ServerEffects) {
 	s.waiting = slices.Insert(s.waiting, i, w)
 }
 
-// skipEntry handles an applied entry without a valid command. A request that waited for its
-// index has lost its place in the log.
+// skipEntry handles an applied entry that has no valid command. Any request waiting for its
+// index has been overwritten.
 func (s *machine) skipEntry(index raft.Index, out *kv.ServerEffects) {
 	for s.waiting.anyUpTo(index) {
 		w := s.waiting.take(0)
@@ -85,8 +85,8 @@ func (s *machine) skipEntry(index raft.Index, out *kv.ServerEffects) {
 }
 
 // replyToProposed replies to a request whose operation was applied before the node answered
-// its proposal. This happens if the entry came from another leader, or if the node
-// reports in this order.
+// its proposal. This happens if the entry came from another leader, or if the node reports
+// the commit first.
 func (s *machine) replyToProposed(e *raft.Entry, c *decodedCommand, res result, out *kv.ServerEffects) {
 	for i := range s.proposed {
 		if w := &s.proposed[i]; w.client == c.client && w.seq == c.seq {
@@ -97,8 +97,8 @@ func (s *machine) replyToProposed(e *raft.Entry, c *decodedCommand, res result, 
 	}
 }
 
-// admit drops older requests of the client, which it no longer waits for. It returns
-// false if this request or a newer one is already in progress.
+// admit drops the client's superseded requests. It returns false if req is already in
+// progress, or is itself superseded.
 func (s *machine) admit(req *kv.Request) bool {
 	if len(s.reads.list) > 0 && !s.reads.admit(req) {
 		return false
@@ -120,19 +120,19 @@ func (s *machine) admit(req *kv.Request) bool {
 	return true
 }
 
-// refusal returns the reply to a request whose proposal the node has not accepted.
+// refusal translates the node's refusal into a reply to the client.
 func (w *waiter) refusal(a *raft.Answer) kv.Reply {
 	switch {
 	case a.Outcome == raft.Busy && a.Leader == raft.None:
 		return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Busy}
 	case a.Outcome == raft.Busy, a.Outcome == raft.NotLeader:
-		// A Busy node names a server while it transfers its leadership there.
+		// During a leadership transfer, a Busy answer names the target.
 		return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.NotLeader, Leader: a.Leader}
 	}
 	return w.lostReply()
 }
 
-// lostReply returns the reply that w's entry may have been overwritten.
+// lostReply tells the client that its entry may have been overwritten.
 func (w *waiter) lostReply() kv.Reply {
 	return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Lost}
 }

@@ -9,23 +9,23 @@ import (
 	"raftarium/kv/internal/varint"
 )
 
-// AppendTo appends the number of keys, and then each key with its value in increasing order. Each
-// follows its length, and all numbers are varints. So a store with k = "ab" is 1, 1, 'k', 2, 'a', 'b'.
+// AppendTo appends the key count, followed by the length-prefixed keys and values in key
+// order. All numbers are varints, so a store with k = "ab" encodes as 1, 1, 'k', 2, 'a',
+// 'b'.
 //
-// It allocates once, with room for spare more bytes.
+// It grows b at most once, leaving capacity for spare more bytes.
 func (s *Store) AppendTo(b []byte, spare int) []byte {
 	keys, size := s.measure()
 	b = grow(b, binary.MaxVarintLen64+size+spare)
 
 	b = binary.AppendUvarint(b, uint64(keys))
-	// Each key is visited once: as bytes if it is in the tree, or else as a recent entry.
 	appendFromTree := func(key, value []byte) { b = appendEntry(b, key, value) }
 	appendRecent := func(e *entry) { b = appendEntry(b, e.key, e.value) }
 	s.each(appendFromTree, appendRecent)
 	return b
 }
 
-// measure returns the number of keys, and the bytes of their encoded entries.
+// measure returns the number of entries and their encoded size in bytes.
 func (s *Store) measure() (keys, size int) {
 	count := func(keyLength, valueLength int) {
 		keys++
@@ -38,8 +38,9 @@ func (s *Store) measure() (keys, size int) {
 	return keys, size
 }
 
-// grow is slices.Grow, but uses make for a large size. slices.Grow clears new memory without a pause, and a
-// garbage collection that waits for it stops all goroutines. make can be interrupted.
+// grow is like slices.Grow, but uses make for large sizes. slices.Grow can't be preempted
+// while it zeroes memory, so a garbage collection waiting for it would stop all goroutines.
+// make can be preempted.
 func grow(b []byte, size int) []byte {
 	const large = 1 << 20
 	if size > large && size > cap(b) {
@@ -48,18 +49,19 @@ func grow(b []byte, size int) []byte {
 	return slices.Grow(b, size)
 }
 
-// encodedSize returns the size of n bytes with their length, which takes one byte for each 7 bits.
+// encodedSize returns the size of n bytes plus their varint length prefix.
 func encodedSize(n int) int { return (bits.Len(uint(n|1))+6)/7 + n }
 
-// Decode reads the result of AppendTo from the start of b. The store may share the memory
-// of b, and does not write to it.
+// Decode reads AppendTo's output from the start of b. The store may alias b but never
+// modifies it.
 func Decode(b []byte) (s Store, rest []byte, err error) {
 	n, entries, err := varint.Count(b, "keys", 2)
 	if err != nil {
 		return Store{}, nil, err
 	}
 
-	// A small store has only recent entries. A large one goes into the tree, whose blocks have this encoding too.
+	// A small store has only recent entries. A large one goes into the tree, whose blocks
+	// have this encoding too.
 	isSmall := n <= maxRecent
 	rest = entries
 	var previous []byte

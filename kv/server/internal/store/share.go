@@ -8,25 +8,25 @@ import (
 // minShared is the length, in bytes, above which Share shares a value.
 const minShared = 256
 
-// sharedValue is a long value that the stores of several servers share. It contains the longest
-// version among them. Each store uses the prefix that results from its own log.
+// sharedValue is a long value shared by several servers' stores. It holds the longest
+// version, and each store uses the prefix that its own log has produced.
 type sharedValue struct{ all []byte }
 
-// appended returns the prefix of n bytes, extended by value. It returns nil if another
-// store has appended something else at this position.
-func (t *sharedValue) appended(n int, value []byte) []byte {
+// appended returns the first n bytes followed by value, or nil if another store has already
+// appended something different there.
+func (v *sharedValue) appended(n int, value []byte) []byte {
 	end := n + len(value)
 	switch {
-	case n == len(t.all):
-		t.all = append(t.all, value...)
-	case end > len(t.all) || !bytes.Equal(t.all[n:end], value):
+	case n == len(v.all):
+		v.all = append(v.all, value...)
+	case end > len(v.all) || !bytes.Equal(v.all[n:end], value):
 		return nil
 	}
-	return t.all[:end:end]
+	return v.all[:end:end]
 }
 
-// Share returns a store with the same values for another server of the cluster. From then
-// on, both stores extend long values in shared memory.
+// Share is like Clone, but from then on both stores append to their long, recently written
+// values in shared buffers. They must not be used concurrently.
 func (s *Store) Share() Store {
 	for i := range s.recent {
 		if c := s.recent[i]; c.shared == nil && len(c.value) > minShared {
@@ -40,13 +40,13 @@ func (s *Store) Share() Store {
 	return c
 }
 
-// appendShared appends to a shared value. It returns false if this store must continue
-// with a copy.
-func (c *entry) appendShared(value []byte) bool {
-	if all := c.shared.appended(len(c.value), value); all != nil {
-		c.value = all
+// appendShared appends to a shared value. If the stores have diverged, it stops sharing and
+// returns false without appending.
+func (e *entry) appendShared(value []byte) bool {
+	if all := e.shared.appended(len(e.value), value); all != nil {
+		e.value = all
 		return true
 	}
-	c.value, c.shared = slices.Clip(c.value), nil
+	e.value, e.shared = slices.Clip(e.value), nil
 	return false
 }

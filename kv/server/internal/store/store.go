@@ -1,4 +1,5 @@
-// Package store holds the keys and values of a server. It knows no clients, sessions or logs.
+// Package store holds the keys and values of a server. It knows nothing about clients,
+// sessions or logs. Start with [Store].
 package store
 
 import (
@@ -9,39 +10,40 @@ import (
 	"raftarium/kv"
 )
 
-// Store is a sorted map from keys to values. An empty value equals a missing key, and the
-// zero Store is empty.
+// Store is a sorted map from keys to values. An empty value is the same as a missing key,
+// and the zero Store is empty.
 //
-// A store keeps the values that it gets, and returns them without a copy, so both are
-// immutable. It writes only to spare capacity that it has allocated itself.
+// Values are stored and returned without copying, so callers must not modify them. The
+// store writes only to spare capacity that it allocated itself.
 //
-// The last written keys are in a map, which is all that a simulation usually needs. The
-// others are in a tree that clones share. So a real server can clone a million keys for a
+// Recently written keys live in a map, which is usually all that a simulation needs. The
+// rest live in a copy-on-write tree, so a real server can clone a million keys for a
 // snapshot without missing a heartbeat.
 type Store struct {
 	size   int               // the sum of entrySize over all keys
-	recent []*entry          // by increasing key; at most maxRecent
-	byKey  map[string]*entry // the same entries
-	tree   tree              // a recent key overrides its entry here
+	recent []*entry          // sorted by key; at most maxRecent
+	byKey  map[string]*entry // indexes recent
+	tree   tree              // older entries, shadowed by recent ones
 }
 
 // maxRecent limits the number of entries that Clone copies.
 const maxRecent = 1024
 
-// minGrowth is the least room that Append adds to a value, in bytes. A short value would
-// otherwise be copied for almost every Append.
+// minGrowth is the minimum number of bytes by which Append grows a buffer. Otherwise almost
+// every Append would copy a short value.
 const minGrowth = 32
 
-// entry is a recently written key with its value.
+// entry is a recently written key and its value.
 //
-// Others may hold the bytes of value, so these never change. Only the spare capacity belongs to the entry, and
-// set and view cut it off from each slice that enters or leaves. If Get has returned "ab", an Append
-// may write "c" right behind these bytes, but the caller's slice can neither see nor overwrite it.
+// Callers may alias value's bytes, so those never change. The entry owns only the spare
+// capacity, which set and view clip from every slice that enters or leaves. If Get returned
+// "ab", Append may write "c" right after those bytes, but the caller's slice can neither
+// see nor overwrite it.
 type entry struct {
 	key   string
 	value []byte
-	// shared is usually nil. Otherwise value is a prefix of a buffer that the stores of several servers
-	// extend together, and only appendShared may append to it. See Share.
+	// shared is usually nil. Otherwise value is a prefix of a buffer that the stores of
+	// several servers extend together, and only appendShared may append to it. See Share.
 	shared *sharedValue
 }
 
@@ -60,24 +62,23 @@ func (s *Store) Get(key []byte) []byte {
 	return s.tree.get(string(key))
 }
 
-// Equals reports whether key has this value.
+// Equals reports whether key has the given value.
 func (s *Store) Equals(key, value []byte) bool { return bytes.Equal(s.Get(key), value) }
 
 // Put sets the value of key.
 func (s *Store) Put(key, value []byte) {
-	e := s.forWriting(key)
+	e := s.writableEntry(key)
 	s.size += entrySize(key, value) - entrySize(key, e.value)
 	e.set(value)
 	if len(value) == 0 {
-		e.set(nil) // even an empty slice keeps its log entry in memory
+		e.set(nil) // even an empty slice would pin its log entry in memory
 		s.tree.delete(e.key)
 	}
 }
 
-// Append appends to the value of key. Its average cost is proportional to the length of
-// value.
+// Append appends to key's value, in amortised time proportional to len(value).
 func (s *Store) Append(key, value []byte) {
-	e := s.forWriting(key)
+	e := s.writableEntry(key)
 	if len(e.value) == 0 {
 		e.set(value)
 		s.size += entrySize(key, value)
@@ -94,7 +95,7 @@ func (s *Store) Append(key, value []byte) {
 	e.value = append(e.value, value...)
 }
 
-// Size returns the bytes of all keys and values.
+// Size returns the total bytes of all keys and values.
 func (s *Store) Size() int { return s.size }
 
 // Clone returns an independent store with the same content.
@@ -109,7 +110,7 @@ func (s *Store) Clone() Store {
 	return c
 }
 
-// entrySize returns the part of Size that a key and its value take.
+// entrySize returns an entry's contribution to Size.
 func entrySize(key, value []byte) int {
 	if len(value) == 0 {
 		return 0
@@ -117,8 +118,8 @@ func entrySize(key, value []byte) int {
 	return len(key) + len(value)
 }
 
-// forWriting returns the recent entry of key. It adds one if there is none.
-func (s *Store) forWriting(key []byte) *entry {
+// writableEntry returns key's recent entry, creating it if necessary.
+func (s *Store) writableEntry(key []byte) *entry {
 	if e := s.byKey[string(key)]; e != nil {
 		return e
 	}
@@ -132,7 +133,6 @@ func (s *Store) forWriting(key []byte) *entry {
 	return e
 }
 
-// insert adds a recent entry at a position of the list.
 func (s *Store) insert(at int, e *entry) {
 	if s.byKey == nil {
 		s.byKey = map[string]*entry{}
@@ -141,8 +141,8 @@ func (s *Store) insert(at int, e *entry) {
 	s.recent = slices.Insert(s.recent, at, e)
 }
 
-// flush moves all recent keys into the tree. It copies their values, because a small value must
-// not keep a chunk of the log or a whole snapshot in memory.
+// flush moves all recent entries into the tree. It copies the values, so that a small one
+// can't pin part of the log or a whole snapshot in memory.
 func (s *Store) flush() {
 	s.tree.merge(slices.DeleteFunc(s.recent, func(e *entry) bool { return len(e.value) == 0 }))
 	clear(s.byKey)
@@ -150,10 +150,10 @@ func (s *Store) flush() {
 	s.recent = s.recent[:0]
 }
 
-// each visits the entries of the tree and the recent ones, in increasing order of keys. It
-// skips empty values: whether such a key is still in memory depends on the flushes and
-// restores of this server, and equal states must have equal encodings.
-// It has two callbacks, because a conversion between the two types of keys would allocate.
+// each visits all entries in key order. It skips empty values, because equal states must
+// have equal encodings, and whether such a key is still in memory depends on when this
+// server flushed or restored. There are two callbacks because converting between the key
+// types would allocate.
 func (s *Store) each(visitTree func(key, value []byte), visitRecent func(*entry)) {
 	recent := s.recent
 	nextRecent := func() {
@@ -177,8 +177,8 @@ func (s *Store) each(visitTree func(key, value []byte), visitRecent func(*entry)
 	}
 }
 
-// Inspect appends each key with its value, in increasing order of keys. It reuses the keys
-// of old elements after the end of the list.
+// Inspect appends all keys and values in key order, reusing matching key strings in to's
+// spare capacity.
 func (s *Store) Inspect(to []kv.KeyValue) []kv.KeyValue {
 	s.each(func(key, value []byte) {
 		to = slices.Grow(to, 1)[:len(to)+1]

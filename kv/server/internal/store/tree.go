@@ -9,17 +9,18 @@ import (
 	"raftarium/kv/internal/varint"
 )
 
-// tree is a sorted map whose clones share their memory until they write. It packs
-// neighboring entries into blocks, so that a small entry needs no allocation of its own.
+// tree is a copy-on-write sorted map. It packs neighbouring entries into blocks, so that
+// small entries don't need their own allocations.
 //
-// A block is an immutable sequence of entries (see appendEntry) by increasing key. It has at
-// most blockSize bytes, or else one entry. The B-tree has each block under its first key.
+// A block is an immutable sequence of encoded entries (see appendEntry) in key order. Only
+// a single-entry block may exceed blockSize bytes. The B-tree indexes blocks by their first
+// key.
 type tree struct{ blocks *btree.Map[string, []byte] }
 
 // blockSize balances the bytes that a write copies against the number of blocks.
 const blockSize = 1024
 
-// appendEntry appends a key and its value, each after its length.
+// appendEntry appends a length-prefixed key and value.
 func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {
 	b = append(binary.AppendUvarint(b, uint64(len(key))), key...)
 	return append(binary.AppendUvarint(b, uint64(len(value))), value...)
@@ -27,7 +28,7 @@ func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {
 
 // firstEntry splits off the first entry of a block. For an empty block, all results are empty.
 func firstEntry(block []byte) (key, value, rest []byte) {
-	if len(block) > 0 && block[0] < 0x80 { // fast path for lengths of one byte
+	if len(block) > 0 && block[0] < 0x80 { // fast path for one-byte lengths
 		if at := 1 + int(block[0]); block[at] < 0x80 {
 			end := at + 1 + int(block[at])
 			return block[1:at], block[at+1 : end : end], block[end:]
@@ -71,24 +72,26 @@ func (t *tree) get(key string) []byte {
 	return nil
 }
 
-// merge copies entries into the tree. They must be in increasing order of keys.
+// merge copies entries, which must be sorted by key, into the tree.
 func (t *tree) merge(recent []*entry) {
-	var merged []byte // add copies it, so all rounds use the same memory
+	var merged []byte // reusable, because add copies it
 	for len(recent) > 0 {
 		key := recent[0].key
 		first, block := t.floor(key)
 		if len(block) > blockSize && first != key {
-			block = nil // a large entry is not copied for its neighbor
+			block = nil // don't copy a large entry just to add a neighbour
 		}
 		merged, recent = mergeBlock(merged[:0], block, recent)
 		t.add(merged)
 	}
 }
 
-// mergeBlock appends a copy of a block to merged, in which some of the recent entries are added or replaced. It takes
-// the first one, and those up to the block's last key. It returns the others, because they may belong to a later block.
+// mergeBlock merges recent entries into a copy of block, which it appends to merged. It
+// takes the first entry, plus any up to the block's last key, and returns the rest because
+// they may belong in a later block.
 //
-// The block b d f and the recent keys c D g, where D has a new value for d, give b c D f, and leave g.
+// For example, merging c D g into b d f, where D is a new value for d, gives b c D f and
+// leaves g.
 func mergeBlock(merged, block []byte, recent []*entry) (result []byte, left []*entry) {
 	for i, e := range recent {
 		before, rest := seek(block, e.key)
@@ -106,7 +109,6 @@ func mergeBlock(merged, block []byte, recent []*entry) (result []byte, left []*e
 	return append(merged, block...), nil
 }
 
-// delete removes a key, if the tree has it.
 func (t *tree) delete(key string) {
 	first, block := t.floor(key)
 	before, rest := seek(block, key)
@@ -116,12 +118,14 @@ func (t *tree) delete(key string) {
 	}
 }
 
-// add copies sorted entries into blocks of similar size. The first one may replace a block.
+// add copies sorted entries into blocks of similar size. The first may replace an existing
+// block.
 func (t *tree) add(entries []byte) {
 	if t.blocks == nil {
 		t.blocks = new(btree.Map[string, []byte])
 	}
-	// 1,100 bytes become two blocks of about 550. A full block would split again at its next write.
+	// 1,100 bytes become two blocks of about 550. A full block would split again at its
+	// next write.
 	blocks := len(entries)/(blockSize+1) + 1
 	goal := len(entries) / blocks
 	for len(entries) > 0 {
@@ -132,8 +136,9 @@ func (t *tree) add(entries []byte) {
 	}
 }
 
-// nextBlockSize returns the bytes of the entries that form the next block. If not all fit, it takes the first
-// entry, and further ones until the block reaches the goal or would exceed blockSize.
+// nextBlockSize returns how many bytes of entries go into the next block. Unless they all
+// fit, it takes at least one entry, and stops on reaching goal or before exceeding
+// blockSize.
 func nextBlockSize(entries []byte, goal int) (size int) {
 	if len(entries) <= blockSize {
 		return len(entries)
@@ -149,7 +154,7 @@ func nextBlockSize(entries []byte, goal int) (size int) {
 	return size
 }
 
-// each calls visit for each key with its value, in increasing order of keys.
+// each visits the entries in key order.
 func (t *tree) each(visit func(key, value []byte)) {
 	if t.blocks == nil {
 		return
