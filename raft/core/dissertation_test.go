@@ -43,7 +43,9 @@ func TestDissertation96OnlyAnswersToTheOpenQuestionCount(t *testing.T) {
 	}
 	b, n := holding(3, nil, 4)
 	b.step(n, &raft.SetRules{})
-	b.give(n, 3, &raft.PreVoteReply{Term: 4, Asked: 4, Granted: true})
+	for _, id := range ids(2, 3) {
+		b.give(n, id, &raft.PreVoteReply{Term: 4, Asked: 4, Granted: true})
+	}
 	if n.st.Role != raft.Follower {
 		t.Error("an answer that nothing had been asked for made it stand")
 	}
@@ -88,9 +90,8 @@ func TestDissertation96ARefusalTellsAHigherTerm(t *testing.T) {
 
 func TestDissertation96SingleServerSendsNoPreVote(t *testing.T) {
 	b := newBench(1)
-	if n := b.elect(1); n.st.Role != raft.Leader {
-		t.Errorf("the server is %v", n.st.Role)
-	}
+	expect(t, "role", stand(b).st.Role, raft.Leader)
+	expect(t, "messages", len(b.net), 0)
 }
 
 func TestDissertation96RejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
@@ -240,4 +241,31 @@ func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
 			t.Errorf("%+v: S1 is %v", c, n.st.Role)
 		}
 	}
+}
+
+func TestFullDiskDeposesOnlyALeaderWithAPendingWriteAndOtherVoters(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		size, proposals int
+		want            raft.Role
+	}{
+		{"a pending write", 2, 1, raft.Follower},
+		{"nothing to write", 2, 0, raft.Leader},
+		{"the only voter", 1, 1, raft.Leader},
+	} {
+		b := newBench(c.size)
+		n := b.elect(1)
+		b.propose(n, c.proposals)
+		b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
+		expect(t, c.name, n.st.Role, c.want)
+	}
+}
+
+func TestLeaderWithAFullDiskStillSendsEntries(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	b.propose(n, 1)
+	b.propose(n, 1)
+	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, DiskFull: true})
+	expect(t, "Save that the append waits for", n.out.Sends[0].After, 0)
 }

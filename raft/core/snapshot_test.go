@@ -168,6 +168,7 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 
 func TestSection7ASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
+	b.deliver(0, true) // the first chunk arrives twice
 	var seen []envelope
 	for round := 0; far.applied == 0; round++ {
 		if round > 200 {
@@ -259,6 +260,7 @@ func TestSection7ASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
 		b.fire(leader, raft.TimerHeartbeat)
 		b.settle()
 	}
+	expect(t, "installed snapshot", far.st.Snapshot.Index, 4)
 	if far.applied != 5 || b.violation != nil {
 		t.Errorf("applied %d, %v", far.applied, b.violation)
 	}
@@ -366,6 +368,9 @@ func TestSection7ALateAppendBehindASnapshotIsAcknowledged(t *testing.T) {
 		if !ok || !m.Success || m.Index != c.last {
 			t.Errorf("behind %d: %+v", c.prev, n.out.Sends[0].Msg)
 		}
+		if n.last() < 5 {
+			t.Errorf("behind %d: the log ends at %d, want it to keep index 5", c.prev, n.last())
+		}
 	}
 	if n.last() != 6 || b.violation != nil {
 		t.Errorf("last index %d, %v", n.last(), b.violation)
@@ -436,6 +441,7 @@ func fullWindow(t *testing.T, window int, off ...string) {
 	if p := n.st.Peers[1]; p.State != raft.PeerReplicate || p.InFlight != window || p.Next > n.st.Commit {
 		t.Fatalf("s1 sees s3 as %+v", p)
 	}
+	b.silence(n) // otherwise the leader keeps the entries for s3
 	b.compact(n, n.st.Commit)
 	b.flush(n)
 	b.propose(n, 1)
@@ -483,4 +489,40 @@ func TestALargeSnapshotTakesABoundedNumberOfChunks(t *testing.T) {
 			t.Errorf("of %d bytes the first chunk has %d, want %d", size, got, want)
 		}
 	}
+}
+
+func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
+	for _, off := range [][]string{nil, {"gather-small-appends"}} {
+		b := newBench(3, off...)
+		n := b.elect(1)
+		b.crash(b.nodes[1], 0)
+		for n.last() < n.st.Peers[0].Next {
+			b.propose(n, 1)
+			b.settle()
+		}
+		b.silence(n)
+		b.compact(n, n.last())
+		b.propose(n, 1)
+		expect(t, fmt.Sprint("s2 without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
+	}
+}
+
+func TestConsistencyCheckUsesTheSnapshotsLastTerm(t *testing.T) {
+	b := plain(3)
+	n := committed(b, 3)
+	b.compact(n, 2)
+	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
+	expect(t, "reply to another term at the snapshot's index", answer(n), "refused")
+	b.give(n, 3, &raft.AppendEntries{Term: 2, Entries: entries(1, 1, 2)})
+	expect(t, "last index after a conflict there", n.last(), 2)
+}
+
+func TestReplacedEntriesDoNotMakeASnapshotDurable(t *testing.T) {
+	b, n := holding(3, nil, 1, 1, 1, 1)
+	b.give(n, 3, &raft.AppendEntries{Term: 2}) // so that the reply needn't wait for the term
+	b.flush(n)
+	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 3, LastTerm: 2})
+	expect(t, "Save that the reply waits for", n.out.Sends[0].After, n.out.Saves[0].Seq)
+	b.flush(n)
+	expect(t, "last durable Save", n.st.DurableSave, n.seq)
 }
