@@ -14,9 +14,9 @@ import (
 var assumptionVerbs = []verb{fault(planWipe), fault(planForget), fault(planCorrupt)}
 
 func planWipe(sys *system, a script.Wipe) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, anyServer)
+	ids, err := resolveTargets(sys, a.Servers, anyServer)
 	return func(w *World) string {
-		w.each(ids, func(s *server) {
+		w.forEachTarget(ids, func(s *server) {
 			s.disk = disk{}
 			w.loseData(s, actionText("%s lost its disk", "%s lost their disks", ids, ""))
 		})
@@ -38,7 +38,7 @@ func planForget(sys *system, a script.Forget) (actionFunc, error) {
 	}, nil
 }
 
-// corruptible is a node whose record of a follower can be overwritten.
+// corruptible is a node whose matchIndex and nextIndex for a follower can be overwritten.
 type corruptible interface {
 	CorruptProgress(follower raft.ID, match, next raft.Index)
 }

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// diskVerbs are the actions on the disks of servers.
+// diskVerbs are the actions on the servers' disks.
 var diskVerbs = []verb{degradation(planDisk), degradation(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
 
 func planDisk(_ *system, a script.Disk) (actionFunc, error) {
@@ -20,17 +20,17 @@ func planDisk(_ *system, a script.Disk) (actionFunc, error) {
 }
 
 func planSlowDisk(sys *system, a script.SlowDisk) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, anyServer)
+	ids, err := resolveTargets(sys, a.Servers, anyServer)
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
+		w.forEachTarget(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
 		return fmt.Sprintf("A durable write on %s takes %v", words.Names(ids), a.Write)
 	}, err
 }
 
 func planTear(sys *system, a script.Tear) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, mustBeUp)
+	ids, err := resolveTargets(sys, a.Servers, mustBeUp)
 	return func(w *World) string {
-		w.each(ids, func(s *server) {
+		w.forEachTarget(ids, func(s *server) {
 			records, intact := w.tearWrite(s)
 			w.obs.writeTorn(s.id, records, intact)
 		})
@@ -42,17 +42,17 @@ func planTear(sys *system, a script.Tear) (actionFunc, error) {
 }
 
 func planFill(sys *system, a script.Fill) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string { return require(!sys.sim.Full(s.node), "has a full disk already") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!sys.sim.Full(s.node), "has a full disk already") })
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
+		w.forEachTarget(ids, func(s *server) { w.sim.SetFull(s.node, true) })
 		return actionText("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
 	}, err
 }
 
 func planFree(sys *system, a script.Free) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string { return require(sys.sim.Full(s.node), "has room on its disk") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(sys.sim.Full(s.node), "has room on its disk") })
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })
+		w.forEachTarget(ids, func(s *server) { w.sim.SetFull(s.node, false) })
 		return actionText("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")
 	}, err
 }

@@ -18,7 +18,7 @@ var linkVerbs = []verb{
 
 func planPartition(_ *system, a script.Partition) (actionFunc, error) {
 	return func(w *World) string {
-		w.obs.actsOn(w.servers.ids()) // the unnamed ones form a group too
+		w.obs.actsOn(w.servers.ids()) // unnamed servers form a group too
 		partition(&w.system, a.Groups)
 		return "A partition " + partitionText(a.Groups, w.servers.ids())
 	}, nil
@@ -27,7 +27,7 @@ func planPartition(_ *system, a script.Partition) (actionFunc, error) {
 // partition cuts the links between groups and restores those within them. Unnamed servers form
 // one more group. Unnamed clients keep their links.
 func partition(sys *system, groups [][]script.Endpoint) {
-	group := map[netsim.NodeID]int{} // from 1 on, so that unnamed nodes have 0
+	group := map[netsim.NodeID]int{} // 1-based, so unnamed nodes fall in group 0
 	for g, members := range groups {
 		for _, e := range members {
 			group[nodeOf(e)] = g + 1
@@ -59,8 +59,7 @@ func cutBothWays(sim *netsim.Sim, a, b netsim.NodeID, cut bool) {
 	sim.Cut(b, a, cut)
 }
 
-// partitionText returns the predicate for a partition of the given servers, such as "cuts S1 and S2
-// from S3". It overwrites servers.
+// partitionText describes a partition as a verb phrase, such as "cuts S1 and S2 from S3". It may overwrite servers.
 func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	parts := make([]string, len(groups))
 	for i, g := range groups {
@@ -86,7 +85,7 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 }
 
 func planIsolate(sys *system, a script.Isolate) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, anyServer)
+	ids, err := resolveTargets(sys, a.Servers, anyServer)
 	if err == nil && len(ids) == len(sys.servers.ids()) {
 		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", words.Names(ids))
 	}
@@ -108,8 +107,8 @@ func planBridge(_ *system, a script.Bridge) (actionFunc, error) {
 	}, nil
 }
 
-// bridge divides the other servers into two halves that reach each other only through one server. It
-// restores all other links between servers.
+// bridge splits the other servers into two halves that are connected only through server id. It restores all other
+// links between servers.
 func bridge(sys *system, id raft.ID) {
 	others := slices.DeleteFunc(sys.servers.ids(), func(o raft.ID) bool { return o == id })
 	half := (len(others) + 1) / 2

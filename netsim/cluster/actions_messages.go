@@ -26,9 +26,9 @@ func planDrop(sys *system, a script.Drop) (actionFunc, error) {
 	}, nil
 }
 
-// messageChecksum identifies a message in flight in any run, or is 0 if there is none. The number of a
-// message is not enough: with other code or earlier actions, a saved "drop" would hit another message of that
-// number. The checksum has at most five digits, to keep the web address of a run short.
+// messageChecksum returns a checksum that identifies an in-flight message across runs, or 0 if there is no such
+// message. The message number alone isn't enough: with different code or earlier actions, a saved "drop" would hit
+// another message with that number. The checksum has at most five digits, to keep URLs short.
 func messageChecksum(sim *netsim.Sim, number netsim.EventID) uint32 {
 	for f := range sim.Flights {
 		if f.Number == number {
@@ -39,7 +39,7 @@ func messageChecksum(sim *netsim.Sim, number netsim.EventID) uint32 {
 	return 0
 }
 
-// unpinned undoes Pin, which must not change the digest or the trace of a run.
+// unpinned undoes Pin, because pinning must not change a run's digest or trace.
 func unpinned(a script.Action) script.Action {
 	if drop, ok := a.(script.Drop); ok {
 		return script.Drop{Message: drop.Message}

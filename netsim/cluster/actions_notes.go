@@ -2,7 +2,7 @@ package cluster
 
 import "raftarium/netsim/cluster/script"
 
-// noteVerbs are the actions that add a user's sentence to the narration, or stage a lesson.
+// noteVerbs are the actions that add a user's text to the narration or control a lesson's presentation.
 var noteVerbs = []verb{nonFault(planNote), nonFault(planAsk), nonFault(planHide), nonFault(planPress)}
 
 func planNote(_ *system, a script.Note) (actionFunc, error) {

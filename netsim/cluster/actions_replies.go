@@ -11,12 +11,12 @@ import (
 	"raftarium/raft"
 )
 
-// The action "lose reply" shows why a service needs sessions (§8). The cluster executes an operation, but the
-// client never gets the result, and so it retries. The action loses only a reply that would complete an
-// operation, and never a redirect or another refusal.
+// The "lose reply" action shows why a service needs sessions (§8): the cluster executes an operation, but the client
+// never gets the result, so it retries. The action only drops a reply that would complete an operation, never a
+// redirect or other refusal.
 //
 // If such a reply is in flight, the action drops it. Otherwise the action waits in system.repliesToLose, and
-// World.loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
+// World.loseReply drops the next one sent. The observer then tracks the retry; see LostReply.
 
 func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
 	return func(w *World) string {
@@ -34,7 +34,7 @@ func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
 	}, nil
 }
 
-// firstReplyInFlight returns the reply that would arrive first, among those to which an action applies.
+// firstReplyInFlight returns the reply matching a that is due to arrive first.
 func firstReplyInFlight(sys *system, a script.LoseReply) (first netsim.Flight, found bool) {
 	for _, f := range sys.sim.InFlight(nil) {
 		r, isReply := f.Payload.(*kv.Reply)

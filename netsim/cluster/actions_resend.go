@@ -6,8 +6,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// planResend lets the network deliver old messages of a link again. Raft must tolerate this, because
-// a network may duplicate a message and delay the copy for any time (§5.1).
+// planResend makes the network redeliver a link's old messages. Raft must tolerate this, because a network may
+// duplicate a message and delay the copy indefinitely (§5.1).
 func planResend(sys *system, a script.Resend) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
 	if !sys.sim.HasSent(from, to) {

@@ -10,16 +10,16 @@ import (
 	"raftarium/raft"
 )
 
-// serverVerbs are the actions on the processes, timers and clocks of servers.
+// serverVerbs are the actions on the servers' processes, timers and clocks.
 var serverVerbs = []verb{
 	degradation(planCrash), fault(planRestart).withFormerMembers(), fault(planPause), fault(planResume),
 	fault(planTimeout), fault(planTransfer), fault(planClock),
 }
 
 func planCrash(sys *system, a script.Crash) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, mustBeUp)
+	ids, err := resolveTargets(sys, a.Servers, mustBeUp)
 	return func(w *World) string {
-		w.each(ids, w.crash)
+		w.forEachTarget(ids, w.crash)
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), false)
 		}
@@ -27,13 +27,13 @@ func planCrash(sys *system, a script.Crash) (actionFunc, error) {
 	}, err
 }
 
-func mustBeUp(s *server) string { return require(s.up, "is down already: restart it first") }
+func mustBeUp(s *server) string { return reasonUnless(s.up, "is down already: restart it first") }
 
 func planRestart(sys *system, a script.Restart) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string { return require(!s.up, "is up already: crash it first") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!s.up, "is up already: crash it first") })
 	return func(w *World) string {
 		anyRejoins := false
-		w.each(ids, func(s *server) {
+		w.forEachTarget(ids, func(s *server) {
 			anyRejoins = anyRejoins || s.offNetwork
 			s.offNetwork = false
 			w.obs.restarting(s)
@@ -50,24 +50,24 @@ func planRestart(sys *system, a script.Restart) (actionFunc, error) {
 }
 
 func planPause(sys *system, a script.Pause) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string {
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string {
 		return cmp.Or(
-			require(s.up, "is down: a crashed server cannot be paused"),
-			require(!sys.sim.Paused(s.node), "is paused already: resume it first"))
+			reasonUnless(s.up, "is down: a crashed server cannot be paused"),
+			reasonUnless(!sys.sim.Paused(s.node), "is paused already: resume it first"))
 	})
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.Pause(s.node) })
+		w.forEachTarget(ids, func(s *server) { w.sim.Pause(s.node) })
 		return actionText("%s is paused", "%s are paused", ids, "Every server is down or paused already")
 	}, err
 }
 
 func planResume(sys *system, a script.Resume) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string { return require(sys.sim.Paused(s.node), "is not paused") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(sys.sim.Paused(s.node), "is not paused") })
 	return func(w *World) string {
-		w.each(ids, func(s *server) {
+		w.forEachTarget(ids, func(s *server) {
 			defer w.recoverServer(s)
 			w.sim.Resume(s.node)
-			if s.reportedSave < s.durable { // its disk has continued during the pause
+			if s.reportedSave < s.durable { // the disk kept writing during the pause
 				w.reportSaved(s)
 			}
 		})
@@ -76,12 +76,12 @@ func planResume(sys *system, a script.Resume) (actionFunc, error) {
 }
 
 func planTimeout(sys *system, a script.Timeout) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, func(s *server) string {
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string {
 		_, _, running := sys.sim.TimerLeft(s.node, int(raft.TimerElection))
-		return require(running && !sys.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
+		return reasonUnless(running && !sys.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
 	})
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
+		w.forEachTarget(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
 		if len(ids) == 0 {
 			return "No server has a running election timer"
 		}
@@ -97,12 +97,12 @@ func planTransfer(sys *system, a script.Transfer) (actionFunc, error) {
 		leader.transferTerm = leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return words.Name(leader.id) + " is asked to transfer leadership to " + words.Name(a.To)
-	}, refuseTransfer(sys, a.To)
+	}, checkTransfer(sys, a.To)
 }
 
-// refuseTransfer returns an error if leadership cannot be transferred to a server now. An
-// unreachable target is valid; the leader aborts that transfer.
-func refuseTransfer(sys *system, to raft.ID) error {
+// checkTransfer returns an error if leadership can't be transferred to the given server now. An unreachable target is
+// allowed; the leader will abort the transfer.
+func checkTransfer(sys *system, to raft.ID) error {
 	leader := sys.servers.leader()
 	target := &sys.servers[to-1]
 	switch {
@@ -125,9 +125,9 @@ func refuseTransfer(sys *system, to raft.ID) error {
 }
 
 func planClock(sys *system, a script.Clock) (actionFunc, error) {
-	ids, err := targets(sys, a.Servers, anyServer)
+	ids, err := resolveTargets(sys, a.Servers, anyServer)
 	return func(w *World) string {
-		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
+		w.forEachTarget(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
 		clocks := words.ByCount(len(ids), "The clock of ", "The clocks of ") + words.Names(ids) + words.ByCount(len(ids), " runs", " run")
 		switch {
 		case a.Drift == 0:

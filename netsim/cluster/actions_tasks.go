@@ -2,7 +2,7 @@ package cluster
 
 import "raftarium/netsim/cluster/script"
 
-// taskVerbs are the actions that describe a task in turns. Package lecture reads them from the journal.
+// taskVerbs are the actions that describe a turn-based task. Package lecture reads them from the journal.
 var taskVerbs = []verb{
 	nonFault(planTaskLine[script.Move]).withFormerMembers(),
 	nonFault(planTaskLine[script.Turn]),
@@ -13,7 +13,7 @@ var taskVerbs = []verb{
 	nonFault(planTaskLine[script.Moment]),
 }
 
-// planTaskLine plans a line of a task. It changes nothing in the world, and only has to be in the journal.
+// planTaskLine plans one line of a task description, which has no effect beyond appearing in the journal.
 func planTaskLine[A script.Action](_ *system, a A) (actionFunc, error) {
 	return func(w *World) string {
 		w.obs.omitNarration()

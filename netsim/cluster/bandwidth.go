@@ -7,11 +7,11 @@ import (
 	"raftarium/raft"
 )
 
-// Links between servers with a limited bandwidth. The size of a message is that of its encoding.
-// World.sendLimited and World.receiveLimited handle their messages.
+// This file supports bandwidth-limited links between servers, on which a message's size is its encoded length. See also
+// World.sendLimited and World.receiveLimited.
 
-// batchLimitOf returns the limit of one append, or 0 for the default. On a slow link it is the amount
-// that takes half a heartbeat interval, so that appends do not starve heartbeats.
+// batchLimitOf returns the size limit for one append, or 0 for the default. On a slow link, the limit is what can be
+// sent in half a heartbeat interval, so that appends don't starve heartbeats.
 func batchLimitOf(cfg *script.Config) int {
 	batch := raft.DefaultLimits.Batch
 	needed := cfg.Bandwidth.Time(batch)
@@ -22,7 +22,7 @@ func batchLimitOf(cfg *script.Config) int {
 	return max(int(time.Duration(batch)*allowed/needed), 1)
 }
 
-// carriesData reports whether a message has entries or a part of a snapshot.
+// carriesData reports whether m contains entries or a snapshot chunk.
 func carriesData(m raft.Message) bool {
 	if a, ok := m.(*raft.AppendEntries); ok {
 		return len(a.Entries) > 0

@@ -6,13 +6,12 @@ import (
 	"raftarium/raft"
 )
 
-// changeKind describes one kind of membership change.
 type changeKind struct {
 	noun    string   // its name in the narration
-	cancels []string // verbs whose waiting requests for the same servers it cancels
-	// addsVoters and removesVoters select the reasons for which the change may have to wait.
+	cancels []string // verbs whose waiting requests for the same servers are cancelled
+	// addsVoters and removesVoters determine which blockers can apply to the change.
 	addsVoters, removesVoters bool
-	// edit changes a configuration for one server. It returns "", or the reason why it cannot.
+	// edit applies the change to c for one server. It returns "" on success, or else the reason for failure.
 	edit func(c *raft.Config, id raft.ID) string
 }
 
@@ -33,7 +32,7 @@ var promoting = changeKind{
 			c.Learners = except(c.Learners, id)
 			c.Voters = append(c.Voters, id)
 		}
-		return require(standing(c, id) == Voter, "is not a learner")
+		return reasonUnless(standing(c, id) == Voter, "is not a learner")
 	},
 }
 
@@ -44,7 +43,7 @@ var demoting = changeKind{
 			c.Voters = except(c.Voters, id)
 			c.Learners = append(c.Learners, id)
 		}
-		return require(standing(c, id) == Learner, "is not a member")
+		return reasonUnless(standing(c, id) == Learner, "is not a member")
 	},
 }
 
@@ -57,7 +56,7 @@ var removing = changeKind{
 	},
 }
 
-// except returns a copy of a list without the given servers.
+// except returns a copy of list without ids.
 func except(list []raft.ID, ids ...raft.ID) []raft.ID {
 	return slices.DeleteFunc(slices.Clone(list), func(id raft.ID) bool { return slices.Contains(ids, id) })
 }

@@ -12,60 +12,60 @@ import (
 	"raftarium/raft"
 )
 
-// changeState is the state of a changeRequest. It never goes back.
+// changeState is the state of a changeRequest. It only moves forward.
 type changeState uint8
 
 const (
-	changePending   changeState = iota // the operator makes attempts
-	changeSucceeded                    // a leader has reported success; the end of this event closes it
-	changeClosed                       // it is completed, impossible, rejected, cancelled or out of attempts
+	changePending   changeState = iota // the operator is still trying
+	changeSucceeded                    // a leader reported success; closed at the end of this event
+	changeClosed                       // completed, impossible, rejected, cancelled or out of attempts
 )
 
-// changeRequest is a change of membership that an action has asked for. While it is pending, each attempt has up to
+// changeRequest is a membership change requested by an action. While it is pending, each attempt goes through up to
 // three stages:
 //
-//	           handle   appended   it ends with
-//	waiting    0        false      a retry that finds a leader
-//	asked      set      false      the answer Accepted
-//	appended   set      true       the answer Done
+//	           handle   appended   ends when
+//	waiting    0        false      a retry finds a leader
+//	asked      set      false      the node answers Accepted
+//	appended   set      true       the node answers Done
 //
-// A refusal, the answer Lost or a new leader takes it back to waiting.
+// A refusal, a Lost answer or a new leader sends it back to waiting.
 type changeRequest struct {
 	// The change.
 	kind   *changeKind // adding, promoting, demoting or removing
 	action script.Action
-	ids    []raft.ID // its servers; immutable
+	ids    []raft.ID // the servers affected; immutable
 	joint  bool
 	force  bool
-	at     netsim.Time    // of the action
-	event  netsim.EventID // of the action
+	at     netsim.Time    // the action's time
+	event  netsim.EventID // the action's event
 
 	// The last attempt.
-	tries    int          // attempts so far
+	attempts int
 	handle   raft.Handle  // 0 unless the attempt awaits an answer
-	leader   raft.ID      // the server that received it
-	term     raft.Term    // the term of that leader
+	leader   raft.ID      // the server that was asked
+	term     raft.Term    // that leader's term
 	want     raft.Config  // the requested configuration; immutable
-	since    raft.Index   // the highest index that was committed when the leader received it
+	since    raft.Index   // highest committed index when the leader was asked
 	appended bool         // its entry is in the leader's log
-	index    raft.Index   // of that entry
-	refusal  raft.Outcome // of the last refusal
+	index    raft.Index   // that entry's index
+	refusal  raft.Outcome // the most recent refusal
 
 	// The result.
 	state         changeState
-	timeoutReason string // "" unless it was closed for lack of attempts
+	timeoutReason string // "" unless the request ran out of attempts
 }
 
 func (r *changeRequest) isOpen() bool { return r.state != changeClosed }
 
-// awaitsAnswerOf reports whether a leader has received the request in its present term, and owes its last answer.
+// awaitsAnswerOf reports whether leader received the request in its current term and has yet to give its final answer.
 func (r *changeRequest) awaitsAnswerOf(leader *server) bool {
 	return r.handle != 0 && r.leader == leader.id && r.term == leader.status.Term
 }
 
-// yieldTo gives up the servers for which a newer request asks the contrary, unless the change is in the log already.
-// For example, "remove s4" turns a waiting "add s4 s5" into "add s5".
-func (r *changeRequest) yieldTo(newer *changeRequest) {
+// cancelConflicts drops the servers for which a newer request asks the opposite, unless r is already in the log. For
+// example, "remove s4" turns a waiting "add s4 s5" into "add s5".
+func (r *changeRequest) cancelConflicts(newer *changeRequest) {
 	contrary := slices.Contains(newer.kind.cancels, r.action.Verb())
 	if contrary && !r.appended && r.isOpen() {
 		r.ids = except(r.ids, newer.ids...)
@@ -81,17 +81,17 @@ func (r *changeRequest) endAttempt() {
 	r.appended = false
 }
 
-func (r *changeRequest) names(id raft.ID) bool { return slices.Contains(r.ids, id) }
+func (r *changeRequest) includes(id raft.ID) bool { return slices.Contains(r.ids, id) }
 
-// appendState appends all of the request that affects later steps.
+// appendState encodes the parts of the request that affect later steps.
 func (r *changeRequest) appendState(b []byte) []byte {
-	const end = 0 // of a list: no letter, ID or number of a flag is 0
+	const end = 0 // list terminator; no letter, ID or flag number is 0
 	b = append(append(b, r.action.Verb()...), end)
 	for _, id := range r.ids {
 		b = append(b, byte(id))
 	}
 	b = append(b, end)
-	for _, v := range [...]uint64{uint64(r.tries), uint64(r.handle), uint64(r.leader), uint64(r.term)} {
+	for _, v := range [...]uint64{uint64(r.attempts), uint64(r.handle), uint64(r.leader), uint64(r.term)} {
 		b = binary.AppendUvarint(b, v)
 	}
 	for i, isSet := range [...]bool{r.joint, r.appended, r.force} {
@@ -102,9 +102,9 @@ func (r *changeRequest) appendState(b []byte) []byte {
 	return append(b, end)
 }
 
-// apply returns the configuration after the change, or the reason why there is none.
-func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
-	next = raft.Config{Voters: slices.Clone(now.Voters), Learners: slices.Clone(now.Learners)}
+// apply returns the configuration that results from the change, or the reason why the change is impossible.
+func (r *changeRequest) apply(current *raft.Config) (next raft.Config, why string) {
+	next = raft.Config{Voters: slices.Clone(current.Voters), Learners: slices.Clone(current.Learners)}
 	for _, id := range r.ids {
 		if why := r.kind.edit(&next, id); why != "" {
 			return next, words.Name(id) + " " + why
@@ -112,10 +112,9 @@ func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	}
 	slices.Sort(next.Voters)
 	slices.Sort(next.Learners)
-	return next, require(next.Check() == nil, "no voter would remain")
+	return next, reasonUnless(next.Check() == nil, "no voter would remain")
 }
 
-// hasSameVotersAndLearners reports whether two configurations have the same voters and learners.
 func hasSameVotersAndLearners(a, b *raft.Config) bool {
 	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Learners, b.Learners)
 }
@@ -136,7 +135,7 @@ func (r *changeRequest) ask(leader *server, handle raft.Handle, committed raft.I
 	}
 }
 
-// handleAnswer handles a node's answer to the present attempt.
+// handleAnswer handles a node's answer to the current attempt.
 func (r *changeRequest) handleAnswer(obs *observer, s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
@@ -146,7 +145,7 @@ func (r *changeRequest) handleAnswer(obs *observer, s *server, a *raft.Answer) {
 	case raft.Done:
 		r.endAttempt()
 		if r.isOpen() {
-			r.state = changeSucceeded // finishChanges closes it, so that the narration has the commit first
+			r.state = changeSucceeded // finishChanges closes it, so that the commit is narrated first
 		}
 	case raft.Lost:
 		r.endAttempt()
@@ -162,8 +161,8 @@ func (r *changeRequest) handleAnswer(obs *observer, s *server, a *raft.Answer) {
 
 // giveUp closes a request that has used all its attempts. leader may be nil.
 func (r *changeRequest) giveUp(sys *system, obs *observer, leader *server) {
-	why := changeObstacle(sys, leader, r)
-	r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, why)
+	why := changeBlocker(sys, leader, r)
+	r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorRetryInterval*operatorMaxAttempts, why)
 	sys.judge.ChangeGivenUp(r.at, why)
 	r.close(obs, nil, narration.TimedOut)
 }

@@ -6,16 +6,15 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// clientList has the clients of a run by ID-1, including those that are no longer active.
+// clientList holds a run's clients, including inactive ones, indexed by ID-1.
 type clientList []client
 
-// has reports whether a client exists. A foreign machine may name any ID, even one that
-// overflows a 32-bit int.
+// has reports whether a client exists. A machine under test may name any ID, even one that overflows a 32-bit int.
 func (clients clientList) has(id kv.ClientID) bool {
 	return id >= 1 && uint64(id) <= uint64(len(clients))
 }
 
-// at returns the client at a node of the network.
+// at returns the client at network node n.
 func (clients clientList) at(n netsim.NodeID) *client { return &clients[n-script.MaxServers-1] }
 
 // completedBy returns the outstanding operation that a reply would complete, or nil.
@@ -29,7 +28,7 @@ func (clients clientList) completedBy(r *kv.Reply) *operation {
 	return nil
 }
 
-// byID returns a client. One that does not exist yet has done nothing.
+// byID returns the client with the given ID, or a blank client if it doesn't exist yet.
 func (clients clientList) byID(id kv.ClientID) *client {
 	if !clients.has(id) {
 		return &client{id: id}

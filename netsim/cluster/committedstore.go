@@ -8,13 +8,13 @@ import (
 	"raftarium/raft"
 )
 
-// A fact about the value of a key refers to the store after all committed entries. The world reads it from the server
-// that was the first to apply the last entry, and keeps it if that server crashes.
+// Facts about a key's value refer to the store after all committed entries. The world reads that store from the first
+// server to apply the last entry, and saves it if that server crashes.
 
-// newestStore locates the store that has applied all committed entries. The judge's model cannot
-// replace it: a service that lacks a rule has other values.
-type newestStore struct {
-	server raft.ID       // the first server that applied the last entry; None after its crash
+// committedStore locates the store that has applied all committed entries. The checkers' model is no substitute,
+// because a service with a rule missing may hold different values.
+type committedStore struct {
+	server raft.ID       // first to apply the last entry; None once it crashes
 	keys   []kv.KeyValue // its store at the crash; read-only
 	cache  storeCache
 }
@@ -25,16 +25,16 @@ type storeCache struct {
 	keys      []kv.KeyValue // sorted by key
 }
 
-// clone returns a copy without the cache, which refers to the memory of a service.
-func (store *newestStore) clone() newestStore {
-	return newestStore{server: store.server, keys: store.keys}
+// clone returns a copy without the cache, which points into a service's memory.
+func (store *committedStore) clone() committedStore {
+	return committedStore{server: store.server, keys: store.keys}
 }
 
-// moveTo records the server that is the first to have applied a further entry.
-func (store *newestStore) moveTo(id raft.ID) { store.server = id }
+// moveTo records that server id was the first to apply a new entry.
+func (store *committedStore) moveTo(id raft.ID) { store.server = id }
 
 // committedKeys returns the store after all committed entries.
-func (store *newestStore) committedKeys(sys *system) []kv.KeyValue {
+func (store *committedStore) committedKeys(sys *system) []kv.KeyValue {
 	if store.server == raft.None {
 		return store.keys
 	}
@@ -49,8 +49,8 @@ func (store *newestStore) committedKeys(sys *system) []kv.KeyValue {
 	return store.cache.keys
 }
 
-// rescue keeps the committed values before a server crashes.
-func (store *newestStore) rescue(sys *system, s *server) {
+// saveBeforeCrash saves the committed values if they live on s, which is about to crash.
+func (store *committedStore) saveBeforeCrash(sys *system, s *server) {
 	if store.server == s.id {
 		store.keys = store.committedKeys(sys)
 		store.server = raft.None
@@ -58,7 +58,7 @@ func (store *newestStore) rescue(sys *system, s *server) {
 }
 
 // value returns the value of a key after all committed entries, or nil.
-func (store *newestStore) value(sys *system, key string) []byte {
+func (store *committedStore) value(sys *system, key string) []byte {
 	keys := store.committedKeys(sys)
 	i, found := slices.BinarySearchFunc(keys, key, func(k kv.KeyValue, key string) int { return strings.Compare(k.Key, key) })
 	if found {

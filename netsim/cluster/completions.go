@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Completion is a finished operation of a client.
+// Completion is a finished client operation.
 type Completion struct {
 	Client  kv.ClientID
 	Op      kv.Op
@@ -20,7 +20,7 @@ type Completion struct {
 // completions keeps finished operations until World.TakeCompleted fetches them.
 type completions struct {
 	list     []Completion
-	keepsAll bool // see Options.Completions; otherwise it keeps only the latest operations that actions have started
+	keepsAll bool // see Options.Completions; if false, only recent operations started by actions are kept
 }
 
 func (c *completions) wants(call *operation) bool { return c.keepsAll || call.byAction }
@@ -32,7 +32,7 @@ func (c *completions) add(done *Completion) {
 	c.list = append(c.list, *done)
 }
 
-// take empties the list. The result is valid until the next add.
+// take returns the list and empties it. The result is valid until the next add.
 func (c *completions) take() []Completion {
 	done := c.list
 	c.list = c.list[:0]

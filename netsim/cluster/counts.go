@@ -8,26 +8,26 @@ import (
 	"raftarium/raft"
 )
 
-// Count is a leader's count of the confirmations for an entry. Like a [RequestDecision], it keeps the facts apart from the
-// answer, so the count of a faulty leader may have too few servers for a committed entry.
+// Count is a leader's tally of the acknowledgements for an entry. Like [RequestDecision], it keeps the facts separate
+// from the outcome, so a faulty leader's Count may show an entry committed with too few servers.
 type Count struct {
 	Leader  raft.ID
-	Term    raft.Term // of the leader
+	Term    raft.Term // the leader's term
 	Index   raft.Index
-	LogTerm raft.Term // of the entry
-	// Voters and Outgoing are those of the leader's configuration. They are read-only.
+	LogTerm raft.Term // the entry's term
+	// Voters and Outgoing come from the leader's configuration. They are read-only.
 	Voters, Outgoing []raft.ID
 	// Committed means that the leader's commit index has reached the entry.
 	Committed bool
 
-	confirmed uint64 // the bit 1<<ID for each server
+	confirmed uint64 // bitmask, with bit 1<<ID per server
 }
 
-// Confirmed reports whether a server counts: the leader if its disk has the entry, and a follower if its matchIndex
-// has reached it. So a copy whose reply is in flight does not count.
+// Confirmed reports whether server id counts towards the majority. The leader counts once the entry is on its disk, and
+// a follower once its matchIndex reaches the entry, so a follower whose reply is still in flight doesn't count.
 func (c *Count) Confirmed(id raft.ID) bool { return c.confirmed&(1<<id) != 0 }
 
-// canCount reports whether the status of a leader shows the count of an entry.
+// canCount reports whether the leader's status is enough to compute the Count for index.
 func canCount(sys *system, leader *server, index raft.Index) bool {
 	st := &leader.status
 	voters := cmp.Or(len(st.Config.Voters), sys.cfg.Servers)
@@ -37,24 +37,24 @@ func canCount(sys *system, leader *server, index raft.Index) bool {
 		return false
 	}
 
-	// A committed entry may have had other voters than the present ones. If a Raft uses a configuration only after
-	// applying it, that holds even for the entries after the change.
+	// An entry may have been committed under different voters. If the node adopts configurations only when it applies
+	// them, that's true even of entries after the change.
 	votersChanged := st.ConfigIndex > index || (leader.usesConfigOnApply() && st.ConfigIndex > 0)
 	return index > st.Commit || !votersChanged
 }
 
-// countNow returns the present count of an entry for which canCount holds.
+// countNow returns the current Count for index. canCount must be true.
 func countNow(sys *system, s *server, index raft.Index) Count {
 	st := &s.status
 	c := Count{Leader: s.id, Term: st.Term, Index: index, Committed: index <= st.Commit}
 	c.LogTerm = sys.termInMemory(s, index)
 	c.Voters = slices.Clone(st.Config.Voters)
 	c.Outgoing = slices.Clone(st.Config.Outgoing)
-	if len(c.Voters) == 0 { // this Raft has no changes of membership
+	if len(c.Voters) == 0 { // this Raft doesn't support membership changes
 		c.Voters = script.FirstServers(sys.cfg.Servers)
 	}
 
-	// The Raft of an early exercise saves nothing, so its own copy always counts.
+	// In the early exercises Raft saves nothing, so the leader's own copy always counts.
 	if !sys.code.needsDisks() || s.disk.has(index, c.LogTerm) {
 		c.confirmed = 1 << s.id
 	}

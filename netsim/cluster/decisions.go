@@ -5,50 +5,51 @@ import (
 	"raftarium/raft"
 )
 
-// RequestDecision has the facts that a server compares when it gets a request, and its answer. The two have separate
-// sources: the facts are the request and the server's state just before it, and the answer is the reply.
-// So the decision of a faulty server shows its mistake.
+// RequestDecision holds the facts that a server compares when it receives a request, and what it decided. The facts
+// come from the request and the server's state just before it, while the outcome comes from the reply, so a faulty
+// server's mistake shows up as a mismatch.
 type RequestDecision struct {
-	// Event is the arrival of the request, and so the Cause of its reply. It is 0 for a request in flight.
+	// Event is the request's arrival, which is also the reply's Cause. It is 0 while the request is in flight.
 	Event   netsim.EventID
-	Request netsim.EventID   // the ID of the message
+	Request netsim.EventID   // the message's ID
 	Kind    raft.MessageKind // RequestVote, PreVote, AppendEntries or InstallSnapshot
 
 	From, Server  raft.ID   // the sender and the receiver
-	Term, OwnTerm raft.Term // of the request, and of the receiver
+	Term, OwnTerm raft.Term // the request's term and the receiver's term
 
-	// Index and LogTerm name the sender's entry: the last one of a candidate, or the previous one of an
-	// AppendEntries. OwnIndex and OwnLogTerm name the last entry of a voter, or the follower's entry at Index.
-	// The term of a missing entry is 0. All four are 0 for an InstallSnapshot.
+	// Index and LogTerm identify the sender's entry: a candidate's last entry, or the previous entry in an
+	// AppendEntries. OwnIndex and OwnLogTerm identify the voter's last entry, or the follower's entry at Index. A
+	// missing entry has term 0. All four are 0 for an InstallSnapshot.
 	Index, OwnIndex     raft.Index
 	LogTerm, OwnLogTerm raft.Term
 	// Compacted means that the follower's snapshot covers Index. OwnLogTerm is then 0.
 	Compacted bool
 
-	// OtherVote is the server other than the candidate for which the voter has voted in Term, or None.
+	// OtherVote is the rival candidate that the voter already voted for in Term, or None.
 	OtherVote raft.ID
-	// Sticky means that the voter says that it ignores such a request: see [raft.Status].
+	// Sticky means that, by its own status, the voter ignores such requests; see [raft.Status].
 	Sticky bool
 
-	// Replied means that the server has replied in the step that handled the request, and Yes that this reply
-	// grants the vote or accepts the request. Unmatched means that the reply may belong to another request.
+	// Replied means that the server replied in the step that handled the request. Yes means that the reply granted the
+	// vote or accepted the request. Unmatched means that the reply may belong to a different request.
 	Replied, Yes, Unmatched bool
 }
 
-// decisionsKept bounds the memory of each clone of a world.
+// decisionsKept limits the memory that each cloned world spends on decisions.
 const decisionsKept = 256
 
-// decisions is a ring of the latest decisions of a run. The ring has no pointers, so it keeps no message alive.
+// decisions is a ring buffer of a run's latest decisions. Its elements contain no pointers, so they keep no messages
+// alive.
 type decisions struct {
-	ring  []RequestDecision // decision n of the run, from 0, is at n%decisionsKept
-	count int
-	open  raft.Message // the request of the newest decision, until its receiver has made its step
+	ring    []RequestDecision // decision n, counting from 0, is at n%decisionsKept
+	count   int
+	pending raft.Message // the newest decision's request, until the receiver has stepped
 }
 
-// at returns a decision by its age. The newest has the age 0.
+// at returns the decision of the given age, where 0 is the newest.
 func (ds *decisions) at(age int) *RequestDecision { return &ds.ring[(ds.count-1-age)%decisionsKept] }
 
-// begin adds the decision about the request that is arriving. Its facts must be read before the server's step.
+// begin starts a decision for an arriving request. Call it before the server's step changes the facts.
 func (ds *decisions) begin(sys *system, s *server, from raft.ID, request raft.Message) {
 	if len(ds.ring) < decisionsKept {
 		ds.ring = append(ds.ring, RequestDecision{})
@@ -58,31 +59,32 @@ func (ds *decisions) begin(sys *system, s *server, from raft.ID, request raft.Me
 	d := ds.at(0)
 	*d = RequestDecision{Event: sys.event, Request: sys.currentEvent.Number, From: from}
 	d.readFacts(sys, s, request)
-	ds.open = request
+	ds.pending = request
 }
 
-// end adds the answer in a server's step to the open decision, which must exist, and returns that decision. It returns
-// nil if the step has not handled the request.
+// end completes the pending decision, which must exist, with the reply among sends, and returns it. It returns nil if
+// this step didn't handle the request.
 func (ds *decisions) end(event netsim.EventID, id raft.ID, sends []raft.Send) *RequestDecision {
-	request := ds.open
-	ds.open = nil
+	request := ds.pending
+	ds.pending = nil
 
 	d := ds.at(0)
 	if d.Event != event || d.Server != id {
-		return nil // the receiver was stopped in its step, and this is a later one
+		return nil // the receiver was stopped mid-step, and this is a later step
 	}
 	d.readAnswer(request, sends)
 	return d
 }
 
-// hasReply reports whether a message with the given payload is certain to be the reply of a decision.
+// hasReply reports whether m is definitely the reply to d's request.
 func (d *RequestDecision) hasReply(m *MessageView, payload raft.Message) bool {
 	_, fitsKind := answerIn(payload, d.Kind)
 	sentBack := m.Cause == d.Event && m.To.Server == d.From
 	return fitsKind && sentBack && d.Replied && !d.Unmatched
 }
 
-// needsDecision reports whether a message is a request whose facts are known. A recording may lack the logs.
+// needsDecision reports whether m is a request that we record decisions for. Recordings are excluded because they may
+// lack the logs.
 func needsDecision(sys *system, m raft.Message) bool {
 	switch m.(type) {
 	case *raft.AppendEntries, *raft.RequestVote, *raft.PreVote, *raft.InstallSnapshot:
@@ -91,7 +93,7 @@ func needsDecision(sys *system, m raft.Message) bool {
 	return false
 }
 
-// readFacts adds a request and the present state of its receiver to a decision that has only its sender.
+// readFacts fills in a fresh decision from the request and the receiver's current state. d.From must be set.
 func (d *RequestDecision) readFacts(sys *system, s *server, request raft.Message) {
 	st := &s.status
 	d.Kind = request.Kind()
@@ -124,7 +126,7 @@ func (d *RequestDecision) readFacts(sys *system, s *server, request raft.Message
 	}
 }
 
-// readAnswer sets Replied, Yes and Unmatched from the messages that a server has sent when it handled a request.
+// readAnswer sets Replied, Yes and Unmatched from the messages that the server sent while handling request.
 func (d *RequestDecision) readAnswer(request raft.Message, sends []raft.Send) {
 	for i := range sends {
 		send := &sends[i]
@@ -133,13 +135,13 @@ func (d *RequestDecision) readAnswer(request raft.Message, sends []raft.Send) {
 			continue
 		}
 		contradictsEarlier := d.Replied && d.Yes != yes
-		d.Unmatched = d.Unmatched || contradictsEarlier || !echoes(send.Msg, request)
+		d.Unmatched = d.Unmatched || contradictsEarlier || !replyMatchesRequest(send.Msg, request)
 		d.Replied = true
 		d.Yes = yes
 	}
 }
 
-// answerIn returns the answer in a message. isReply is false if its type does not answer that kind of request.
+// answerIn reports whether m is a positive reply. isReply is false if m is the wrong type for that kind of request.
 func answerIn(m raft.Message, request raft.MessageKind) (yes, isReply bool) {
 	switch m := m.(type) {
 	case *raft.AppendEntriesReply:
@@ -154,9 +156,9 @@ func answerIn(m raft.Message, request raft.MessageKind) (yes, isReply bool) {
 	return false, false
 }
 
-// echoes reports whether the index in a reply fits its request. Another Raft may keep a reply back, and send it when
-// the next request arrives. Only the replies to an AppendEntries have an index by which to tell.
-func echoes(reply, request raft.Message) bool {
+// replyMatchesRequest reports whether the reply's index is consistent with the request. Other Raft implementations may
+// hold a reply back until the next request arrives. Only AppendEntries replies carry an index that can reveal this.
+func replyMatchesRequest(reply, request raft.Message) bool {
 	m, isAppend := request.(*raft.AppendEntries)
 	r, hasIndex := reply.(*raft.AppendEntriesReply)
 	if !isAppend || !hasIndex {

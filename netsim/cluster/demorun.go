@@ -24,8 +24,8 @@ type demoRun struct {
 	steps       []script.Step
 	nextCaption []string // sentences for the next caption
 
-	// failed is set for good when an action is refused, or a required condition does not come true. No further time
-	// passes then, so a caller can go on, and check it once at the end.
+	// failed is set permanently when an action is refused or a required condition isn't met. Time then stands still, so
+	// callers can carry on and check it once at the end.
 	failed bool
 }
 
@@ -37,7 +37,7 @@ func (run *demoRun) act(a script.Action) {
 	}
 }
 
-// do is act for the line of an action.
+// do formats an action line, parses it and calls act.
 func (run *demoRun) do(format string, args ...any) {
 	a, err := script.ParseAction(fmt.Sprintf(format, args...))
 	if err != nil {
@@ -53,14 +53,14 @@ func (run *demoRun) addToCaption(format string, args ...any) {
 
 func (run *demoRun) captionSoFar() string { return strings.Join(run.nextCaption, " ") }
 
-// endCaption adds a caption, which begins with the sentences of addToCaption since the last one.
+// endCaption adds a final sentence to those collected by addToCaption, and emits them as one note.
 func (run *demoRun) endCaption(format string, args ...any) {
 	run.addToCaption(format, args...)
 	run.act(script.Note{Text: run.captionSoFar()})
 	run.nextCaption = nil
 }
 
-// runUntil runs until a condition holds, for a limited time, and reports whether it holds.
+// runUntil runs until holds returns true, for at most limit, and reports whether it did.
 func (run *demoRun) runUntil(limit time.Duration, holds func() bool) bool {
 	end := run.session.Now().Add(limit)
 	for !holds() {
@@ -71,7 +71,7 @@ func (run *demoRun) runUntil(limit time.Duration, holds func() bool) bool {
 	return true
 }
 
-// step makes the next event happen, unless the time, the budget or the run has ended.
+// step runs the next event. It returns false if the run has failed, or the time or event budget is used up.
 func (run *demoRun) step(end netsim.Time) bool {
 	if run.failed || *run.budget <= 0 {
 		return false
@@ -84,7 +84,7 @@ func (run *demoRun) step(end netsim.Time) bool {
 	return true
 }
 
-// runUntilOrFail is runUntil for a condition without which the demonstration fails.
+// runUntilOrFail is like runUntil, but sets failed if the condition isn't met.
 func (run *demoRun) runUntilOrFail(limit time.Duration, holds func() bool) {
 	if !run.runUntil(limit, holds) {
 		run.failed = true
@@ -95,16 +95,16 @@ func (run *demoRun) wait(length time.Duration) {
 	run.runUntil(length, func() bool { return false })
 }
 
-// roundTrip is the longest time for a request and its reply.
+// roundTrip returns the worst-case time for a request and its reply.
 func (run *demoRun) roundTrip() time.Duration {
 	return 2 * (run.session.sim.MaxLatency() + run.session.sim.MaxDisk())
 }
 
-func (run *demoRun) serversThat(meets func(*server) bool) []raft.ID {
+func (run *demoRun) serversWhere(meets func(*server) bool) []raft.ID {
 	return slices.DeleteFunc(run.session.servers.ids(), func(id raft.ID) bool { return !meets(run.session.servers.byID(id)) })
 }
 
-// joinIDs returns servers as the arguments of an action.
+// joinIDs formats server IDs as action arguments.
 func joinIDs(ids []raft.ID, separator string) string {
 	words := make([]string, len(ids))
 	for i, id := range ids {
@@ -113,9 +113,10 @@ func joinIDs(ids []raft.ID, separator string) string {
 	return strings.Join(words, separator)
 }
 
-// applyVerb applies a verb to the servers that meet a condition. one and many are formats for their names.
+// applyVerb applies verb to the servers that satisfy meets. one and many are the caption's singular and plural format
+// strings.
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
-	if ids := run.serversThat(meets); len(ids) > 0 {
+	if ids := run.serversWhere(meets); len(ids) > 0 {
 		run.do("%s %s", verb, joinIDs(ids, " "))
 		run.addToCaption(words.ByCount(len(ids), one, many), words.Names(ids))
 	}
@@ -136,13 +137,13 @@ func (run *demoRun) cutLinks() {
 	}
 }
 
-// connectOnly connects the servers of a group, and isolates each of the others.
+// connectOnly connects the servers in group and isolates all others.
 func (run *demoRun) connectOnly(group []raft.ID) {
 	var parts []string
 	if len(group) > 0 {
 		parts = append(parts, joinIDs(group, " "))
 	}
-	for _, id := range run.serversThat(func(s *server) bool { return !slices.Contains(group, s.id) }) {
+	for _, id := range run.serversWhere(func(s *server) bool { return !slices.Contains(group, s.id) }) {
 		parts = append(parts, id.String())
 	}
 	if len(parts) > 1 {
@@ -152,7 +153,7 @@ func (run *demoRun) connectOnly(group []raft.ID) {
 	}
 }
 
-// isReproducible reports whether the steps, as the plan of a scenario, give the same run.
+// isReproducible reports whether replaying the recorded steps as a plan gives the same run.
 func (run *demoRun) isReproducible(from *Session, faults []script.Step) bool {
 	s := from.Checkpoint()
 	s.plan.ahead, _ = Plan(run.steps, faults)
@@ -161,15 +162,15 @@ func (run *demoRun) isReproducible(from *Session, faults []script.Step) bool {
 	return s.Digest() == run.session.Digest()
 }
 
-// demo returns the steps so far as a Demo. earlierStops is the number of the session's stops before them.
+// demo returns the steps so far as a Demo, leaving out the session's first earlierStops stops.
 func (run *demoRun) demo(title string, earlierStops int) *Demo {
 	s := run.session
 	sc := s.Scenario()
 	length := s.Now().Duration()
 	if sc.Config.Loss == 0 {
-		sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond // it ends just after the last step
+		sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond // end just after the last step
 	} else {
-		// A run ends its random loss at HealAt(For), which is at least half of this length. So the loss lasts for all steps.
+		// Random loss ends at HealAt(For), which is at least half of this length, so the loss lasts through every step.
 		sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound)
 	}
 	return &Demo{Title: title, Steps: run.steps, Stops: s.Stops()[earlierStops:], Scenario: sc, Digest: s.Digest()}

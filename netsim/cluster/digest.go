@@ -7,11 +7,11 @@ import (
 	"raftarium/raft"
 )
 
-// The digest of a message is a 64-bit hash of its contents. For speed, the most frequent types
-// are hashed field by field: in WebAssembly, encoding them took a tenth of a run. The others are
-// encoded first. Small fields are shifted into one word, which saves steps of the hash.
+// A message's digest is a 64-bit hash of its contents. The most frequent types are hashed field by field, because
+// encoding them took a tenth of the run time in WebAssembly. Other types are encoded first. Small fields are packed
+// into one word to save hash rounds.
 //
-// The latency and the loss of a message depend on its digest. So a change here changes all saved runs.
+// A message's latency and loss depend on its digest, so any change here changes all saved runs.
 
 // The initial hash value for each type.
 const (
@@ -24,11 +24,11 @@ const (
 // digester computes the digests and sizes of messages without allocating. Its zero value is ready for use.
 type digester struct {
 	buf              []byte
-	lastAppend       *raft.AppendEntries // cache of toSend
+	lastAppend       *raft.AppendEntries // cache for ofMessageCached
 	lastAppendDigest uint64
 }
 
-// encode returns the encoding of a message. It is valid until the next call of any method.
+// encode returns m's encoding, which is valid until the next call to any of d's methods.
 func (d *digester) encode(m raft.Message) []byte {
 	d.buf = m.AppendTo(d.buf[:0])
 	return d.buf
@@ -47,7 +47,6 @@ func (d *digester) of(payload any) uint64 {
 	return 0
 }
 
-// ofMessage returns the digest of a Raft message.
 func (d *digester) ofMessage(m raft.Message) uint64 {
 	switch m := m.(type) {
 	case *raft.AppendEntries:
@@ -60,9 +59,9 @@ func (d *digester) ofMessage(m raft.Message) uint64 {
 	return netsim.Digest(d.encode(m))
 }
 
-// toSend is like ofMessage, but caches the last AppendEntries, which often goes to
-// several servers. Messages are immutable, so equal pointers mean equal contents.
-func (d *digester) toSend(m raft.Message) uint64 {
+// ofMessageCached is like ofMessage, but caches the last AppendEntries, which often goes to several servers. Messages
+// are immutable, so equal pointers mean equal contents.
+func (d *digester) ofMessageCached(m raft.Message) uint64 {
 	a, ok := m.(*raft.AppendEntries)
 	if !ok {
 		return d.ofMessage(m)
@@ -90,7 +89,7 @@ func digestRequest(m *kv.Request) uint64 {
 	h := netsim.Fold(netsim.Fold(initialRequest, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(netsim.Fold(h, uint64(m.Session)), m.Lowest)
 	h = netsim.Fold(h, uint64(m.Try)<<8|uint64(m.Op.Kind))
-	if m.Op.Old != "" { // only a CompareAndSwap has it
+	if m.Op.Old != "" { // set only for CompareAndSwap
 		h = foldString(h, m.Op.Old)
 	}
 	return foldString(foldString(h, m.Op.Key), m.Op.Value)
@@ -102,21 +101,20 @@ func digestReply(m *kv.Reply) uint64 {
 	return netsim.Fold(netsim.Fold(h, uint64(m.Index)), netsim.Digest(m.Value))
 }
 
-// foldEvent mixes an event into the digest of a run. The small fields share a word with a large one, which
-// saves steps of the hash.
+// foldEvent mixes an event into the run's digest. Small fields share a word with a large one, to save hash rounds.
 func foldEvent(h uint64, at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, content uint64) uint64 {
 	h = netsim.Fold(h, uint64(at)^uint64(kind)<<56)
 	return netsim.Fold(h, content^uint64(node)<<48^uint64(peer)<<40)
 }
 
-// foldViolation mixes a violation into the digest of a run. It omits the text, so that better words keep the digest.
+// foldViolation mixes a violation into the run's digest. It omits the text, so that rewording doesn't change digests.
 func foldViolation(h uint64, v *check.Violation) uint64 {
 	h = netsim.Fold(h, uint64(v.At))
 	h = netsim.Fold(h, uint64(v.Event)<<8^uint64(v.Server))
 	return foldString(h, string(v.Property))
 }
 
-// foldString mixes a string into a digest, its length included.
+// foldString mixes s and its length into h.
 func foldString(h uint64, s string) uint64 {
 	word := uint64(len(s))
 	for i := range len(s) {
@@ -129,7 +127,6 @@ func foldString(h uint64, s string) uint64 {
 	return netsim.Fold(h, word)
 }
 
-// bit returns 1 for true, and 0 for false.
 func bit(v bool) uint64 {
 	if v {
 		return 1

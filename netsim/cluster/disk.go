@@ -21,11 +21,11 @@ func (d *disk) base() raft.Index {
 // last returns the index of the last entry, or base if the log is empty.
 func (d *disk) last() raft.Index { return d.base() + raft.Index(d.log.len()) }
 
-// position returns the position in d.log for an index after the snapshot. After a snapshot of index 5, index 6 has the
-// position 0.
+// position converts a log index beyond the snapshot to an offset in d.log. With a snapshot at index 5, index 6 is at
+// offset 0.
 func (d *disk) position(i raft.Index) int { return int(i - d.base() - 1) }
 
-// entry is the entry at an index, nil if there is none.
+// entry returns the entry at index i, or nil.
 func (d *disk) entry(i raft.Index) *raft.Entry {
 	if i <= d.base() || i > d.last() {
 		return nil
@@ -33,7 +33,7 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 	return d.log.at(d.position(i))
 }
 
-// has reports whether the log has an entry, or the snapshot covers its index.
+// has reports whether the log holds the given entry or the snapshot covers its index.
 func (d *disk) has(i raft.Index, term raft.Term) bool {
 	if i <= d.base() {
 		return true
@@ -56,7 +56,7 @@ func (d *disk) store(pool *chunkPool, sv *raft.Save) {
 	}
 }
 
-// storeSnapshot replaces the snapshot. The entries after it stay, unless it is older than the previous one.
+// storeSnapshot replaces the snapshot. Later entries are kept, unless the new snapshot is older than the previous one.
 func (d *disk) storeSnapshot(snapshot *raft.Snapshot) {
 	if d.base() <= snapshot.Index && snapshot.Index < d.last() {
 		d.log = d.log.from(d.position(snapshot.Index + 1))

@@ -7,27 +7,26 @@ import (
 	"raftarium/raft"
 )
 
-// chunkLength is how many entries a chunk of a disk's log holds. It is small, because each short run and
-// each conflict in a log needs a new chunk.
+// chunkLength is the number of entries per chunk. It is small because every short run and every log conflict allocates
+// a new chunk.
 const chunkLength = 128
 
-// diskLog is the log on a disk. It consists of chunks, because copying a growing slice would
-// dominate its cost.
+// diskLog is the log on a disk. It is stored in chunks, because copying a growing slice would dominate its cost.
 //
-// The logs of a cluster are mostly equal, so they share their chunks. The first disk that stores an entry
-// writes it into a chunk, and the others find it there and only increase their length. A written entry never
-// changes. A log that needs another entry in its place continues in a copy of the chunk: see fork.
+// A cluster's logs are mostly identical, so they share chunks. The first disk to store an entry writes it into a chunk;
+// the others find it there and just increase their length. A written entry never changes, so a log that needs a
+// different entry in that slot copies the chunk; see fork.
 //
-// The methods count the entries of a log from 0. Example: after a snapshot of index 200, entry 0 has the index 201. It
-// is at place 72 of the chunk with the number 1, which is chunks[0]. Entry 56 is at place 0 of chunks[1].
+// The methods number entries from 0. For example, after a snapshot at index 200, entry 0 has index 201 and sits in slot
+// 72 of chunk number 1, which is chunks[0]. Entry 56 is in slot 0 of chunks[1].
 type diskLog struct {
-	base   raft.Index   // of the snapshot before it
+	base   raft.Index   // last index covered by the snapshot
 	n      int          // number of entries
 	chunks []*diskChunk // this log owns the slice, but may share the chunks
 }
 
-// diskChunk has the places for chunkLength consecutive entries. Chunk 0 is for the indexes 1 to 128, chunk 1
-// for 129 to 256, and so on. A log that begins after a snapshot may leave the first places empty.
+// diskChunk has slots for chunkLength consecutive entries. Chunk 0 covers indexes 1 to 128, chunk 1 covers 129 to 256,
+// and so on. A log that starts after a snapshot may leave the first slots empty.
 type diskChunk struct {
 	pool    *chunkPool // identifies the world that may append to this chunk
 	number  raft.Index
@@ -42,7 +41,7 @@ func (c *diskChunk) add(e *raft.Entry) {
 
 // chunkPool holds the newest chunks of a world, so that its disks can share them.
 type chunkPool struct {
-	chunks    [16]*diskChunk // by their numbers, modulo the length
+	chunks    [16]*diskChunk // indexed by chunk number modulo the length
 	sharedLog sharedLog
 }
 
@@ -56,17 +55,16 @@ func (pool *chunkPool) dropUpTo(i raft.Index) {
 	}
 }
 
-// chunk returns the shared chunk with a number if a log can continue at a place in it, and
-// otherwise a new chunk.
-func (pool *chunkPool) chunk(number raft.Index, place int) *diskChunk {
+// chunk returns the shared chunk with the given number if a log can continue at slot in it, or else a new chunk.
+func (pool *chunkPool) chunk(number raft.Index, slot int) *diskChunk {
 	c := pool.chunks[number%raft.Index(len(pool.chunks))]
-	if c != nil && c.number == number && c.from <= place && place <= c.n {
+	if c != nil && c.number == number && c.from <= slot && slot <= c.n {
 		return c
 	}
-	return pool.add(&diskChunk{number: number, from: place, n: place})
+	return pool.add(&diskChunk{number: number, from: slot, n: slot})
 }
 
-// add gives a new chunk its memory, and makes it the shared one for its number.
+// add allocates c's entries and makes it the shared chunk for its number.
 func (pool *chunkPool) add(c *diskChunk) *diskChunk {
 	c.pool = pool
 	c.entries = make([]raft.Entry, chunkLength)
@@ -83,24 +81,24 @@ func (pool *chunkPool) fork(c *diskChunk, start, end int) *diskChunk {
 
 func (l *diskLog) len() int { return l.n }
 
-// append adds copies of the entries at the end. pool is that of the log's world.
+// append copies entries to the end of the log. pool must belong to the log's world.
 func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	for i := range entries {
-		place := l.place(l.n)
-		if place == 0 || l.n == 0 {
-			l.chunks = append(l.chunks, pool.chunk(l.chunkNumber(l.n), place))
+		slot := l.slot(l.n)
+		if slot == 0 || l.n == 0 {
+			l.chunks = append(l.chunks, pool.chunk(l.chunkNumber(l.n), slot))
 		}
 
 		e := &entries[i]
 		c := l.chunks[len(l.chunks)-1]
 		switch {
-		case c.pool == pool && place == c.n: // the place is free
+		case c.pool == pool && slot == c.n: // the slot is free
 			c.add(e)
-		case c.pool == pool && place < c.n && sameEntry(&c.entries[place], e):
+		case c.pool == pool && slot < c.n && sameEntry(&c.entries[slot], e):
 			// Another disk has stored this entry already.
-		default: // the place has another entry, or the chunk belongs to another world
-			firstPlace := max(place-l.n, 0) // of this log in the chunk
-			own := pool.fork(c, firstPlace, place)
+		default: // the slot holds a different entry, or another world owns the chunk
+			firstSlot := max(slot-l.n, 0) // where this log starts in the chunk
+			own := pool.fork(c, firstSlot, slot)
 			own.add(e)
 			l.chunks[len(l.chunks)-1] = own
 		}
@@ -108,12 +106,11 @@ func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	}
 }
 
-// sameEntry reports whether two entries are equal.
 func sameEntry(a, b *raft.Entry) bool {
 	return a.Term == b.Term && a.Index == b.Index && a.Kind == b.Kind && bytes.Equal(a.Data, b.Data)
 }
 
-// truncate leaves the first n entries.
+// truncate keeps only the first n entries.
 func (l *diskLog) truncate(n int) {
 	if n >= l.n {
 		return
@@ -129,11 +126,11 @@ func (l *diskLog) truncate(n int) {
 // chunkNumber returns the number of the chunk for entry n.
 func (l *diskLog) chunkNumber(n int) raft.Index { return (l.base + raft.Index(n)) / chunkLength }
 
-// chunkIndex returns the position of that chunk in l.chunks.
+// chunkIndex returns the index in l.chunks of entry n's chunk.
 func (l *diskLog) chunkIndex(n int) int { return int(l.chunkNumber(n) - l.chunkNumber(0)) }
 
-// place returns the position of entry n in its chunk.
-func (l *diskLog) place(n int) int { return int((l.base + raft.Index(n)) % chunkLength) }
+// slot returns entry n's offset within its chunk.
+func (l *diskLog) slot(n int) int { return int((l.base + raft.Index(n)) % chunkLength) }
 
 // from returns the log without its first n entries. It releases only whole chunks.
 func (l *diskLog) from(n int) diskLog {
@@ -143,12 +140,12 @@ func (l *diskLog) from(n int) diskLog {
 	return diskLog{l.base + raft.Index(n), l.n - n, slices.Clone(l.chunks[l.chunkIndex(n):])}
 }
 
-// clone returns a log of the same entries, for another world.
+// clone returns a copy for another world that shares the chunks.
 func (l *diskLog) clone() diskLog { return diskLog{l.base, l.n, slices.Clone(l.chunks)} }
 
 // at returns entry n, counted from 0.
 func (l *diskLog) at(n int) *raft.Entry {
-	return &l.chunks[l.chunkIndex(n)].entries[l.place(n)]
+	return &l.chunks[l.chunkIndex(n)].entries[l.slot(n)]
 }
 
 // all returns a copy of all entries without spare capacity, or nil if there are none.
@@ -163,13 +160,13 @@ func (l *diskLog) all() []raft.Entry {
 	return all
 }
 
-// AppendLog implements piecewiseLog, with one piece for each chunk.
-func (l *diskLog) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
+// AppendLog implements segmentedLog, with one segment per chunk.
+func (l *diskLog) AppendLog(segments [][]raft.Entry) [][]raft.Entry {
 	for n := 0; n < l.n; {
-		restOfChunk := l.chunks[l.chunkIndex(n)].entries[l.place(n):]
+		restOfChunk := l.chunks[l.chunkIndex(n)].entries[l.slot(n):]
 		length := min(len(restOfChunk), l.n-n)
-		pieces = append(pieces, restOfChunk[:length])
+		segments = append(segments, restOfChunk[:length])
 		n += length
 	}
-	return pieces
+	return segments
 }

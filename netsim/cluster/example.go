@@ -5,14 +5,14 @@ import (
 	"raftarium/raft"
 )
 
-// This file finds the example behind the answer Yes. It prefers one in which the servers that are down stay down, and
-// one that can become a future of the run.
+// This file finds the example that supports a Yes. It prefers examples in which crashed servers stay down, and which
+// can be replayed as a future of the run.
 
 // exampleGoal describes the example that a question needs.
 type exampleGoal struct {
 	title        string
 	play         attemptFunc // steers a copy of the run towards the goal
-	needsRestart bool        // a proof shows that there is no example unless some server restarts
+	needsRestart bool        // provably impossible unless some server restarts
 }
 
 // attemptFunc plays one attempt. If it reaches its goal, reason says why that was possible.
@@ -21,10 +21,10 @@ type attemptFunc func(*exampleSearch) (reason string, reached bool)
 // example is an attempt that has reached its goal.
 type example struct {
 	search *exampleSearch // the attempt, with its candidate and its votes
-	demo   *Demo          // nil if the attempt works only without the random faults of the run
+	demo   *Demo          // nil if the attempt only works without the run's random faults
 
 	// These are zero if all servers are up.
-	down      []raft.ID // the servers that are down at the time of the question
+	down      []raft.ID // servers that were down when the question was asked
 	whileDown Decision  // whether the goal can be reached if they stay down
 }
 
@@ -57,8 +57,8 @@ func (goal exampleGoal) findWithout(s *Session, stayDown []raft.ID) *example {
 		return nil
 	}
 
-	// Random faults belong to every future of a run, so a Demo must work in spite of them. A user sees only a
-	// replay of its steps, so that replay must give the same run as the search.
+	// Random faults occur in every future of a run, so a Demo must work despite them. The user only sees a replay of
+	// its steps, which must therefore match the search exactly.
 	faults := s.randomFaultsAhead()
 	if search := goal.search(s, faults, stayDown); search != nil && search.isReproducible(s, faults) {
 		return &example{search: search, demo: search.demo(goal.title, len(s.Stops()))}

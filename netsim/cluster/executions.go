@@ -28,21 +28,21 @@ func (e *Execution) Wrote() bool {
 	return e.Op.Kind.Writes() && !e.Skipped && (e.Op.Kind != kv.CompareAndSwap || e.Swapped)
 }
 
-// Doubled reports whether a write took effect again.
+// Doubled reports whether this was a repeated write that wasn't skipped.
 func (e *Execution) Doubled() bool { return e.First != 0 && !e.Skipped }
 
-// ServiceView tells which operations made the values of the service. It needs Options.Narrate.
+// ServiceView shows which operations produced the service's values. It requires Options.Narrate.
 type ServiceView struct {
-	// Executions has at least the last 256 commands, by increasing index. Repeats is the same
-	// for commands whose First is set.
+	// Executions lists at least the last 256 commands, in index order. Repeats does the same for commands whose First
+	// is set.
 	Executions, Repeats []*Execution
-	// Duplicate is the latest duplicate of a write.
+	// Duplicate is the most recent duplicate write.
 	Duplicate DuplicateView
 
-	hasSwaps bool // a CompareAndSwap was executed; spares other runs a search for each reply
+	hasSwaps bool // a CompareAndSwap was executed; if not, AnswersSwap skips its search
 }
 
-// DuplicateView is a duplicate at a server.
+// DuplicateView describes a duplicate write that reached a server.
 type DuplicateView struct {
 	At     netsim.Time
 	Server raft.ID
@@ -52,7 +52,7 @@ type DuplicateView struct {
 	Answered bool
 }
 
-// executionsKept is small, because each kept clone of a world holds up to twice as many.
+// executionsKept is small because every retained clone holds up to twice this many.
 const executionsKept = 256
 
 // clone returns a copy that shares the lists, which only grow.
@@ -72,14 +72,14 @@ func (v *ServiceView) Find(client kv.ClientID, seq uint64) *Execution {
 	return nil
 }
 
-// executions records how the services have treated the latest commands. Clones and views share its lists.
+// executions records how the services handled recent commands. Clones and views share its lists.
 type executions struct {
 	service    ServiceView
-	deviations [script.MaxServers][]*Execution // by ID-1: see ServerView.Outcome
+	deviations [script.MaxServers][]*Execution // indexed by ID-1; see ServerView.Outcome
 }
 
-// keepFirst records a command if s is the first server to apply it. entries are those that it is applying.
-func (x *executions) keepFirst(sys *system, s *server, p *kv.Performed, entries []raft.Entry) {
+// recordFirst records a command if s is the first server to apply it. entries is the batch being applied.
+func (x *executions) recordFirst(sys *system, s *server, p *kv.Performed, entries []raft.Entry) {
 	if p.Index <= sys.committed || len(entries) == 0 {
 		return
 	}
@@ -90,7 +90,7 @@ func (x *executions) keepFirst(sys *system, s *server, p *kv.Performed, entries 
 	entry := &entries[position]
 	command, err := kv.DecodeCommand(entry.Data)
 	if err != nil {
-		return // another service has its own encoding
+		return // the service may use its own encoding
 	}
 
 	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Swapped: p.Swapped}
@@ -100,7 +100,7 @@ func (x *executions) keepFirst(sys *system, s *server, p *kv.Performed, entries 
 		return
 	}
 
-	// The judge also recognizes a retry with a new sequence number.
+	// The checkers recognise a retry even if it has a new sequence number.
 	if first := sys.judge.FirstEntry(e.Client, e.Seq); first != 0 && first < e.Index {
 		e.First = first
 		x.service.Repeats = appendRecent(x.service.Repeats, e)
@@ -108,9 +108,9 @@ func (x *executions) keepFirst(sys *system, s *server, p *kv.Performed, entries 
 	}
 }
 
-// keepDeviation records that a server treats a repeated entry differently from the first server that has
-// applied it. That happens if their session tables differ.
-func (x *executions) keepDeviation(s *server, p *kv.Performed) {
+// recordDeviation notes when s handles a repeated entry differently from the first server that applied it, which
+// happens if their session tables differ.
+func (x *executions) recordDeviation(s *server, p *kv.Performed) {
 	i, found := slices.BinarySearchFunc(x.service.Repeats, p.Index, byIndex)
 	skipped := p.Duplicate || p.Expired
 	if !found || x.service.Repeats[i].Skipped == skipped {
@@ -121,11 +121,11 @@ func (x *executions) keepDeviation(s *server, p *kv.Performed) {
 	x.deviations[s.id-1] = appendRecent(slices.Clip(x.deviations[s.id-1]), &own) // clones share the list
 }
 
-// forget drops the deviations of a server that restarts, because it applies its entries anew.
+// forget drops a restarting server's deviations, because it will reapply its entries.
 func (x *executions) forget(id raft.ID) { x.deviations[id-1] = nil }
 
-// keepAnswer records a reply from the session table.
-func (x *executions) keepAnswer(s *server, r *kv.Reply, now netsim.Time) {
+// recordCachedReply records a reply served from the session table.
+func (x *executions) recordCachedReply(s *server, r *kv.Reply, now netsim.Time) {
 	if e := x.service.Find(r.Client, r.Seq); e != nil {
 		x.service.Duplicate = DuplicateView{At: now, Server: s.id, Of: e, Answered: true}
 	}
@@ -133,8 +133,8 @@ func (x *executions) keepAnswer(s *server, r *kv.Reply, now netsim.Time) {
 
 func byIndex(e *Execution, index raft.Index) int { return cmp.Compare(e.Index, index) }
 
-// appendRecent appends to a list that keeps at least the last executionsKept elements. It drops older ones
-// by a copy, because clones and views share the list.
+// appendRecent appends e, keeping at least the last executionsKept elements. It evicts older elements by copying the
+// list, because clones and views share it.
 func appendRecent(list []*Execution, e *Execution) []*Execution {
 	if len(list) == 2*executionsKept {
 		list = slices.Clone(list[executionsKept:])

@@ -14,13 +14,14 @@ import (
 	"raftarium/raft"
 )
 
-// These texts say how things really are, for example after "expect s1 leads" has failed: "S1 is a follower in term 3".
+// This file describes the actual state behind a fact. If "expect s1 leads" fails, for example, it says "S1 is a
+// follower in term 3".
 
-// maxShownInFact limits the terms of a log and the characters of a value in a description.
+// maxShownInFact is the number of log terms or value characters after which a description is truncated.
 const maxShownInFact = 60
 
 // stateText describes the part of the state that a fact is about.
-func stateText(sys *system, store *newestStore, f *script.Fact) string {
+func stateText(sys *system, store *committedStore, f *script.Fact) string {
 	switch f.Kind {
 	case script.FactLeaders, script.FactLeadersInTerm:
 		return leadersText(sys.servers)
@@ -32,7 +33,7 @@ func stateText(sys *system, store *newestStore, f *script.Fact) string {
 		}
 		return fmt.Sprintf("no entry %d is committed", f.N)
 	case script.FactCopies, script.FactTwice:
-		logs, repeating := writesOf(sys.servers, f.Value)
+		logs, repeating := countWrites(sys.servers, f.Value)
 		return fmt.Sprintf("the write is in %d of the logs, and more than once in %d", logs, repeating)
 	case script.FactApplied:
 		return actionText("%s has that value", "%s have that value", serversWithValue(sys.servers, f.Key, f.Value), "no running server has that value")

@@ -12,22 +12,22 @@ import (
 // If each message causes several others, a run never ends and exhausts memory. But many messages
 // in flight do not prove a bug: high latency, short timeouts and duplicates also cause them.
 const (
-	// crowdedEvents is the number of pending events above which the messages of each node are counted.
-	// Most runs with 25 servers and high latency stay below it.
-	crowdedEvents = 1 << 17
-	// maxFloodMessages is the limit of one node's messages within a time window: see limitFlood.
+	// floodWatchThreshold is the number of pending events above which we start counting each node's messages. Most runs
+	// stay below it, even with 25 servers and high latency.
+	floodWatchThreshold = 1 << 17
+	// maxFloodMessages is the most messages that one node may send per time window; see limitFlood.
 	maxFloodMessages = 1 << 16
-	// networkCapacity is the capacity of the network. Further messages are lost.
+	// networkCapacity is the number of pending events beyond which Raft messages are dropped.
 	networkCapacity = 1 << 20
 )
 
-// floodCounter counts the messages that a node sends into a crowded network within a window of time.
+// floodCounter counts the messages that a node sends into a crowded network per time window.
 type floodCounter struct {
 	messages int
 	since    netsim.Time
 }
 
-// count adds a message, and returns the number in the present window.
+// count adds a message and returns the current window's total.
 func (f *floodCounter) count(now netsim.Time, window time.Duration) int {
 	if f.messages == 0 || now.Sub(f.since) >= window {
 		*f = floodCounter{since: now}
@@ -36,8 +36,8 @@ func (f *floodCounter) count(now netsim.Time, window time.Duration) int {
 	return f.messages
 }
 
-// describeFlood returns a clause with the most frequent kind and receiver among a server's messages in
-// flight, or "" if it has none.
+// describeFlood returns a clause naming the most frequent kind and receiver among s's in-flight messages, or "" if
+// there are none.
 func describeFlood(sim *netsim.Sim, s *server) string {
 	type class struct {
 		kind raft.MessageKind

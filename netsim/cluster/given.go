@@ -8,7 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// GivenClient is the client of the commands in given logs. It takes no part in the run.
+// GivenClient is the client ID used for the commands in a scenario's given (initial) logs. It takes no part in the run.
 const GivenClient kv.ClientID = script.MaxClients + 1
 
 // givenEntries returns the entries of a given log. Each appends its term to the key x, so that a

@@ -6,11 +6,11 @@ import (
 	"raftarium/raft"
 )
 
-// The memory of a run grows with its log and the judge's records. An interactive run ends before
-// memory runs out, because the interface is in the same process. The size is an estimate that
-// depends only on the run, so the run ends at the same event on every computer.
+// A run's memory use grows with its log and the checkers' records. An interactive run must end before memory runs out,
+// because it shares a process with the interface. The size is estimated from the run alone, so the run ends at the same
+// event on every computer.
 
-// memoryLimit is the limit of a run's memory, in bytes, 0 if there is none.
+// memoryLimit returns the run's memory limit in bytes, or 0 for none.
 func (o *Options) memoryLimit() int {
 	switch {
 	case o.Memory > 0:
@@ -28,11 +28,11 @@ const (
 	// viewEntryBytes is its additional size in the view of one server.
 	entryBytes     = 112
 	viewEntryBytes = 64
-	// commandCopies is the number of places that hold the bytes of a command.
+	// commandCopies is how many copies of each command are kept.
 	commandCopies = 2
 )
 
-// estimateMemory estimates the memory that the run takes, in bytes.
+// estimateMemory estimates the run's memory use in bytes.
 func estimateMemory(sys *system, hasViews bool) int {
 	judgeBytes, commandBytes, valueBytes := sys.judge.Size()
 	longestLog := 0
@@ -45,7 +45,7 @@ func estimateMemory(sys *system, hasViews bool) int {
 		bytesPerEntry += viewEntryBytes * len(sys.servers)
 	}
 	if committed := int(sys.committed); longestLog < committed {
-		commandBytes = commandBytes / committed * longestLog // a snapshot stands for the others
+		commandBytes = commandBytes / committed * longestLog // the rest were compacted
 	}
 	return judgeBytes + longestLog*bytesPerEntry + commandBytes*commandCopies + valueBytes*2*len(sys.servers)
 }
@@ -53,9 +53,9 @@ func estimateMemory(sys *system, hasViews bool) int {
 // memoryBudget decides when a run takes too much memory.
 type memoryBudget struct {
 	limit     int        // in bytes, or 0 for none
-	hasViews  bool       // the run is narrated, so a view has its logs too
+	hasViews  bool       // the run is narrated, so a view also holds the logs
 	nextCheck raft.Index // commit index of the next estimate
-	exhausted bool       // the run has ended; it stays set
+	exhausted bool       // the run has ended; never reset
 }
 
 func (m *memoryBudget) isDue(committed raft.Index) bool { return committed >= m.nextCheck }
@@ -70,5 +70,5 @@ func (m *memoryBudget) check(sys *system) (ranOut bool) {
 	return m.exhausted
 }
 
-// ErrFull is the cause of the error of [World.Full].
+// ErrFull is wrapped by the error that [World.Full] returns.
 var ErrFull = errors.New("the run has ended")

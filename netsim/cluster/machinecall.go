@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// callMachine calls a method of a machine. It returns a description of its panic, or "".
+// callMachine runs call, which invokes the named machine method. It returns a description of any panic, or "".
 func callMachine(method string, call func()) (failure string) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -16,11 +16,11 @@ func callMachine(method string, call func()) (failure string) {
 	return ""
 }
 
-// appendFramed appends the state of a machine with its length in front.
+// appendFramed appends a machine's state with a length prefix.
 func appendFramed(b []byte, m interface{ AppendState([]byte) []byte }) []byte {
 	const lengthSize = 4
 	start := len(b)
-	b = append(b, 0, 0, 0, 0) // room for the length
+	b = append(b, 0, 0, 0, 0) // placeholder for the length
 	state := b
 	failure := callMachine("AppendState", func() { state = m.AppendState(b) })
 	if failure != "" {

@@ -9,25 +9,23 @@ import (
 	"raftarium/raft"
 )
 
-// notesKept bounds the narration.
 const notesKept = 4096
 
-// notebook keeps the newest sentences of the narration. It implements narration.Notebook.
+// notebook keeps the most recent notes of the narration. It implements narration.Notebook.
 //
-// Notes are numbered from 0, and keep their numbers when older ones are dropped: list[i] has the number dropped+i.
+// Notes are numbered from 0 and keep their numbers when older ones are dropped, so list[i] is note dropped+i.
 //
-// A world is cloned only between two events, so a clone shares only the notes of past events. These never change.
-// PrecedeEffects, DropLast and Replace write in place, and so must be used only for notes of the current event.
+// Worlds are cloned only between events, so clones share only the notes of past events, which never change.
+// PrecedeEffects, DropLast and Replace write in place, so use them only on the current event's notes.
 type notebook struct {
-	// A clone's list has no spare capacity, so only the original appends in the shared memory.
+	// A clone's list has no spare capacity, so only the original appends to the shared memory.
 	list    []Note
 	shared  bool // another world reads list: do not move its elements
-	dropped int  // notes that are no longer kept
+	dropped int  // number of notes evicted
 	copied  int  // notes copied since the notebook was made or cloned; only tests read it
 }
 
-// clone returns a notebook with the same notes for another world, whose first note copies
-// them.
+// clone returns a copy-on-write notebook for another world.
 func (n *notebook) clone() notebook {
 	n.shared = true
 	c := *n
@@ -56,7 +54,7 @@ func (n *notebook) Write(note *narration.Note) {
 	n.list = append(n.list, publicNote(note))
 }
 
-// dropOldest drops a quarter of the notes.
+// dropOldest evicts the oldest quarter of the notes.
 func (n *notebook) dropOldest() {
 	memory := n.list[:0]
 	if n.shared {
@@ -65,7 +63,7 @@ func (n *notebook) dropOldest() {
 	n.dropInto(memory, notesKept/4)
 }
 
-// dropInto drops the oldest count notes, and moves the others into an empty list that no other world reads.
+// dropInto drops the oldest count notes and moves the rest into memory, an empty slice that no other world reads.
 func (n *notebook) dropInto(memory []Note, count int) {
 	n.list = append(memory, n.list[count:]...)
 	n.shared = false
@@ -76,7 +74,7 @@ func (n *notebook) dropInto(memory []Note, count int) {
 // Next returns the number of the next note.
 func (n *notebook) Next() int { return n.dropped + len(n.list) }
 
-// Since returns the kept notes from the given number on.
+// Since returns the retained notes, starting at number from.
 func (n *notebook) Since(from int) []Note {
 	if from >= n.Next() {
 		return nil
@@ -84,8 +82,9 @@ func (n *notebook) Since(from int) []Note {
 	return n.list[max(from-n.dropped, 0):]
 }
 
-// PrecedeEffects moves the newest note before the other notes about its server in this event. The
-// world reads a server's status after its service has applied the entries that it committed.
+// PrecedeEffects moves the newest note ahead of this event's other notes about server id, stopping at a commit or an
+// election win. This is needed because the world reads a server's status only after its service has applied the newly
+// committed entries.
 func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 	for i := len(n.list) - 1; i > 0; i-- {
 		earlier := &n.list[i-1]
@@ -97,10 +96,10 @@ func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 	}
 }
 
-// DropLast removes the newest note, which must be of the current event.
+// DropLast removes the newest note, which must belong to the current event.
 func (n *notebook) DropLast() { n.list = n.list[:len(n.list)-1] }
 
-// Replace replaces a note of the current event, if it is kept.
+// Replace overwrites one of the current event's notes, unless it has been evicted.
 func (n *notebook) Replace(number int, note *narration.Note) {
 	if i := number - n.dropped; i >= 0 {
 		n.list[i] = publicNote(note)

@@ -12,16 +12,16 @@ import (
 // Overwrite is a save that replaced or removed entries on a server's disk.
 type Overwrite struct {
 	Event netsim.EventID
-	From  raft.Index // of the first such entry
+	From  raft.Index // index of the first such entry
 }
 
 // overwrites records the entries that one server has replaced or removed on its disk.
 type overwrites struct {
 	entries overwritten
-	last    Overwrite // the save that added to them last, or zero
+	last    Overwrite // the last save that added to entries, or zero
 }
 
-// record handles a save that the disk does not have yet.
+// record notes what sv overwrites. Call it before sv is stored on d.
 func (o *overwrites) record(event netsim.EventID, d *disk, sv *raft.Save) {
 	if onlyAppends := sv.Snapshot == nil && sv.From > d.last(); onlyAppends {
 		return
@@ -33,7 +33,6 @@ func (o *overwrites) record(event netsim.EventID, d *disk, sv *raft.Save) {
 	}
 }
 
-// dropAfter forgets the entries after an index.
 func (o *overwrites) dropAfter(index raft.Index) {
 	kept, _ := o.entries.find(index + 1)
 	o.entries = o.entries[:kept]
@@ -42,15 +41,15 @@ func (o *overwrites) dropAfter(index raft.Index) {
 	}
 }
 
-// overwritten has the entries that a server replaced or removed, by index. Clones share it, so a
-// change makes a new list.
+// overwritten lists the entries that a server replaced or removed, in index order. Clones share it, so it is copied on
+// write.
 type overwritten []raft.Entry
 
 // overwrittenKept bounds the list; it keeps the highest indices.
 const overwrittenKept = 1024
 
-// after returns the list after a save on a disk that does not have the save yet, and the first
-// index that the save overwrites, or 0.
+// after returns the list updated for sv, and the first index that sv overwrites, or 0. sv must not have been stored on
+// d yet.
 func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.Index) {
 	for i := sv.From; i > 0 && i <= d.last(); i++ {
 		old := d.entry(i)
@@ -83,7 +82,8 @@ func (o overwritten) find(index raft.Index) (at int, found bool) {
 	return slices.BinarySearchFunc(o, index, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
 }
 
-// overwriting returns the entries at the end of a disk that pending saves replace or remove. st has the log in memory.
+// overwriting returns the entries at the end of d that pending saves will replace or remove. st holds the in-memory
+// log.
 func overwriting(d *disk, pending []raft.Save, st *raft.Status) (list []raft.Entry) {
 	from := d.last() + 1
 	for i := range pending {

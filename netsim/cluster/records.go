@@ -6,35 +6,34 @@ import (
 	"raftarium/netsim"
 )
 
-// recordsInChunk is the number of records in a chunk.
-const recordsInChunk = 256
+const recordsPerChunk = 256
 
-// maxRecords limits the records of a run.
 const maxRecords = 1 << 24
 
-// records is the trace: a ring buffer with the records of the newest events. Chunk 0 has the events 1 to 256, chunk 1
-// the next 256, and so on. A world shares the chunks with its clones, so a clone is cheap.
+// records is the trace: a ring buffer of the most recent events. Chunk 0 holds events 1 to 256, chunk 1 the next 256,
+// and so on. A world shares its chunks with its clones, which keeps cloning cheap.
 //
-// Example: a world is cloned after event 300. Both read the chunks 0 and 1, so neither may reuse their memory. The
-// original goes on writing in chunk 1, because the clone reads only its first 44 records. The clone has only borrowed
-// that chunk, and copies these 44 records before it writes its own event 301.
+// Suppose a world is cloned after event 300. Both worlds read chunks 0 and 1, so neither may recycle them. The original
+// keeps appending to chunk 1, because the clone reads only its first 44 records. The clone has merely borrowed that
+// chunk, and copies those records before writing its own event 301.
 type records struct {
 	ring  []recordChunk  // see slot; it grows as needed
 	limit int            // number of records that are kept, a power of two
-	last  netsim.EventID // of the newest record
+	last  netsim.EventID // ID of the newest record
 	from  netsim.EventID // earlier records were dropped
 
-	// current is the chunk for the next record. Both fields mean nothing if that record begins a new chunk.
-	current  *[recordsInChunk]netsim.Record
-	borrowed bool // another world writes its next records in current
+	// current is the chunk that receives the next record. It and borrowed are meaningless if that record starts a new
+	// chunk.
+	current  *[recordsPerChunk]netsim.Record
+	borrowed bool // another world appends to current
 
 	copied int // records that this world copied from others; only tests read it
 }
 
-// recordChunk is a place in the ring.
+// recordChunk is one slot of the ring.
 type recordChunk struct {
-	at     *[recordsInChunk]netsim.Record
-	shared bool // another world reads it: do not use it again for new records
+	records *[recordsPerChunk]netsim.Record
+	shared  bool // another world reads it, so it can't be recycled
 }
 
 // newRecords returns an empty list that keeps limit records, rounded up to a power of two and
@@ -47,17 +46,17 @@ func newRecords(limit int) records {
 	return records{limit: size}
 }
 
-// slot returns the position of a chunk in the ring. The ring has one chunk more than limit records fill, because the
-// newest chunk may be almost empty.
+// slot returns a chunk's index in the ring. The ring has one more chunk than limit requires, because the newest chunk
+// may be almost empty.
 func (r *records) slot(chunk netsim.EventID) int {
-	slots := (r.limit+recordsInChunk-1)/recordsInChunk + 1
+	slots := (r.limit+recordsPerChunk-1)/recordsPerChunk + 1
 	return int(chunk) % slots
 }
 
-// next returns the place of the next record. The caller writes all of its fields: it may hold
-// an old record. The pointer is valid until the next call.
+// next returns the storage for the next record. It may hold an old record, so the caller must set every field. The
+// pointer is valid until the next call.
 func (r *records) next() *netsim.Record {
-	i := r.last % recordsInChunk
+	i := r.last % recordsPerChunk
 	if i == 0 || r.borrowed {
 		r.ownChunk()
 	}
@@ -67,20 +66,20 @@ func (r *records) next() *netsim.Record {
 
 // ownChunk sets current to a chunk in which this world may write its next record.
 func (r *records) ownChunk() {
-	k := r.slot(r.last / recordsInChunk)
+	k := r.slot(r.last / recordsPerChunk)
 	if k >= len(r.ring) {
 		r.ring = append(r.ring, make([]recordChunk, k+1-len(r.ring))...)
 	}
 
 	// Reuse the memory of the oldest records if nobody else reads them. A borrowed chunk is always shared.
 	chunk := &r.ring[k]
-	if chunk.at == nil || chunk.shared {
-		*chunk = recordChunk{at: new([recordsInChunk]netsim.Record)}
+	if chunk.records == nil || chunk.shared {
+		*chunk = recordChunk{records: new([recordsPerChunk]netsim.Record)}
 	}
-	if written := r.last % recordsInChunk; written > 0 && r.borrowed {
-		r.copied += copy(chunk.at[:written], r.current[:written])
+	if written := r.last % recordsPerChunk; written > 0 && r.borrowed {
+		r.copied += copy(chunk.records[:written], r.current[:written])
 	}
-	r.current = chunk.at
+	r.current = chunk.records
 	r.borrowed = false
 }
 
@@ -90,8 +89,8 @@ func (r *records) get(id netsim.EventID) (*netsim.Record, bool) {
 	if id == 0 || id > r.last || id < r.from || r.last-id >= netsim.EventID(r.limit) {
 		return nil, false
 	}
-	c := r.ring[r.slot((id-1)/recordsInChunk)].at
-	return &c[(id-1)%recordsInChunk], true
+	c := r.ring[r.slot((id-1)/recordsPerChunk)].records
+	return &c[(id-1)%recordsPerChunk], true
 }
 
 // keep drops all but the newest n records, and the chunks that hold none of those.
@@ -101,23 +100,23 @@ func (r *records) keep(n int) {
 	}
 	r.from = max(r.from, r.last+1-netsim.EventID(n))
 	ring := make([]recordChunk, len(r.ring))
-	for k := (r.from - 1) / recordsInChunk; k*recordsInChunk < r.last; k++ {
+	for k := (r.from - 1) / recordsPerChunk; k*recordsPerChunk < r.last; k++ {
 		i := r.slot(k)
 		ring[i] = r.ring[i]
 	}
 	r.ring = ring
 }
 
-// emptied returns a list that continues the numbers of r, without its records and its memory.
+// emptied returns an empty trace that continues r's numbering but shares none of its memory.
 func (r *records) emptied() records {
 	empty := records{limit: r.limit, last: r.last, from: r.last + 1}
-	if withinChunk := r.last%recordsInChunk != 0; withinChunk {
+	if withinChunk := r.last%recordsPerChunk != 0; withinChunk {
 		empty.ownChunk()
 	}
 	return empty
 }
 
-// clone returns a list of the same records for another world.
+// clone returns a copy-on-write trace for another world.
 func (r *records) clone() records {
 	for i := range r.ring {
 		r.ring[i].shared = true

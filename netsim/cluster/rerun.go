@@ -10,20 +10,20 @@ import (
 	"raftarium/raft"
 )
 
-// To find the steps in which a switched-off rule matters, the world runs a comparison machine: a copy of
-// a machine in which that rule is on again. Both handle the same event. If their effects or states differ,
-// the rule made the difference. Options.Twins and Options.Compare ask for this.
+// To find the steps in which a disabled rule matters, the world runs a comparison machine: a copy of a machine with
+// that rule switched back on. Both handle the same event, and any difference in their effects or state is due to the
+// rule. Options.Twins and Options.Compare enable this.
 //
-// A rule is off either because the user has said so (rules.without), or in secret, as a seeded bug (rules.bug).
+// A rule is switched off either openly by the user (rules.without) or secretly by a seeded bug (rules.bug).
 
-// ruleRerun has the settings and the results of these second runs of a step.
+// ruleRerun holds the settings and results of these comparisons.
 type ruleRerun struct {
-	twins   bool                      // each step is compared with that of a machine without the seeded bug
+	twins   bool                      // compare every step with a machine that lacks the seeded bug
 	selects func(netsim.EventID) bool // see Options.Compare
 
 	departures  []netsim.EventID // see World.Departures
 	differences []Difference     // see World.Differences
-	states      [2][]byte        // the memory of sameState
+	states      [2][]byte        // buffers for sameState
 }
 
 func (r *ruleRerun) clone() ruleRerun {
@@ -48,7 +48,7 @@ func (r *ruleRerun) comparedRules(sys *system, ev any) []string {
 	return nil
 }
 
-// record records that a machine differs from its comparison machine for a rule in the current event.
+// record notes that rule made a difference in the current event.
 func (r *ruleRerun) record(sys *system, rule string) {
 	if rule == sys.rules.bug {
 		if n := len(r.departures); n == 0 || r.departures[n-1] != sys.event {
@@ -57,7 +57,7 @@ func (r *ruleRerun) record(sys *system, rule string) {
 		return
 	}
 
-	// An event can have several steps. It has at most one difference for each rule, so those are the last ones.
+	// An event can span several steps, but gets at most one difference per rule, so only the tail can hold a duplicate.
 	d := Difference{Event: sys.event, Rule: rule}
 	recent := r.differences[max(0, len(r.differences)-len(sys.rules.without)):]
 	if !slices.Contains(recent, d) {
@@ -72,8 +72,8 @@ type machine[M, Event, Effects any] interface {
 	AppendState([]byte) []byte
 }
 
-// stepAndCompare steps m and its comparison machines, and records the differences. create makes a new machine of that
-// kind, and setRules the event that tells it which rules are off.
+// stepAndCompare steps m and its comparison machines, and records any differences. create returns a new machine of the
+// same kind, and setRules builds the event that tells it which rules are off.
 func stepAndCompare[M machine[M, Event, Effects], Event, Effects any](
 	r *ruleRerun, sys *system, m M, ev Event, out *Effects,
 	create func() M, setRules func(off []string) Event, sameEffects func(a, b *Effects) bool,
@@ -121,7 +121,7 @@ func startWithout(ev any, off []string) any {
 	return nil
 }
 
-// stepRaft steps a node and its comparison machines. A Raft without rules has none: its clones may be slow.
+// stepRaft steps a node and its comparison machines. A Raft without rules isn't compared, since cloning it may be slow.
 func (r *ruleRerun) stepRaft(sys *system, m raft.Machine, ev raft.Event, out *raft.Effects) {
 	if len(sys.code.Raft.Rules) == 0 {
 		m.Step(ev, out)
@@ -141,14 +141,16 @@ func (r *ruleRerun) stepClient(sys *system, m kv.Client, ev kv.ClientEvent, out 
 	stepAndCompare(r, sys, m, ev, out, sys.code.Client.New, setRules, sameClientEffects)
 }
 
-// sameState reports whether two machines are in the same state. A state has the whole log, so this reuses its memory.
+// sameState reports whether two machines are in the same state. It reuses its buffers, because a state includes the
+// whole log.
 func (r *ruleRerun) sameState(a, b interface{ AppendState([]byte) []byte }) bool {
 	r.states[0] = a.AppendState(r.states[0][:0])
 	r.states[1] = b.AppendState(r.states[1][:0])
 	return bytes.Equal(r.states[0], r.states[1])
 }
 
-// sameRaftEffects and the next two functions name each list, because effects also hold reused memory.
+// sameRaftEffects and the next two functions compare field by field, because the effect structs also hold scratch
+// memory.
 func sameRaftEffects(a, b *raft.Effects) bool {
 	return equalEffects(a.Saves, b.Saves) &&
 		equalEffects(a.Timers, b.Timers) &&
@@ -166,13 +168,12 @@ func sameClientEffects(a, b *kv.ClientEffects) bool {
 	return equalEffects(a.Timers, b.Timers) && equalEffects(a.Sends, b.Sends) && equalEffects(a.Done, b.Done)
 }
 
-// sameSend reports whether two sends are equal. It compares their messages by their encodings.
+// sameSend compares two sends, using their messages' encodings.
 func sameSend(a, b raft.Send) bool {
 	return a.After == b.After && a.To == b.To && a.Msg.Kind() == b.Msg.Kind() &&
 		bytes.Equal(a.Msg.AppendTo(nil), b.Msg.AppendTo(nil))
 }
 
-// equalEffects reports whether two lists of effects are deeply equal.
 func equalEffects[T any](a, b []T) bool {
 	return slices.EqualFunc(a, b, func(x, y T) bool { return reflect.DeepEqual(x, y) })
 }

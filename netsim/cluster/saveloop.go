@@ -8,28 +8,28 @@ import (
 	"raftarium/raft"
 )
 
-// Messages and timers always take time, but a disk may take none. If a node then requests another Save at each
-// Saved, the virtual time stands still, and the run never ends.
+// Messages and timers always take time, but disk writes may take none. If a node then responds to every Saved with
+// another Save, virtual time stands still and the run never ends.
 //
-// A correct node can have a long chain of Saves too, because it may write or apply a backlog entry by entry. The
-// contents of the Saves do not tell the two apart. But a backlog exists before the chain begins, so the limit of
-// a chain follows from the logs at that moment. If the longest log has 3,000 entries, it is 31,000 Saves.
+// A correct node can also produce a long chain of Saves, by writing or applying a backlog entry by entry, and the
+// Saves' contents don't distinguish the two cases. But a backlog must exist before the chain begins, so we derive the
+// limit from the logs at that point. If the longest log has 3,000 entries, the limit is 31,000 Saves.
 const (
 	maxSavesWithoutEntries = 1000
 	maxSavesPerEntry       = 10
 )
 
-// saveLoop is the chain of Saves that a node has requested in reply to Saved, all at one instant.
+// saveLoop tracks a chain of Saves that a node requests in response to Saved, with no time passing.
 type saveLoop struct {
-	saves uint64 // if it is 0, there is no chain, and the other fields mean nothing
+	saves uint64 // 0 if there is no chain, making the other fields meaningless
 	limit uint64
 
 	at        netsim.Time
-	lastIndex raft.Index // of the node's log when the chain began
+	lastIndex raft.Index // the node's last index when the chain began
 }
 
-// count counts the Saves that a node has requested in reply to one Saved. It returns an error if the node exceeds
-// the limit, and must be stopped.
+// count adds the Saves requested in response to one Saved. It returns an error if the node exceeds the limit and must
+// be stopped.
 func (loop *saveLoop) count(sys *system, s *server, saves uint64) error {
 	if now := sys.sim.Now(); loop.saves == 0 || loop.at != now {
 		limit := maxSavesWithoutEntries + maxSavesPerEntry*uint64(largestBacklog(sys.servers))
@@ -46,8 +46,8 @@ func (loop *saveLoop) count(sys *system, s *server, saves uint64) error {
 		"The last Save has %s", loop.saves, saveContents(last))
 }
 
-// largestBacklog returns the length of the longest log. The entries of stopped chains do not count, or each such
-// chain would multiply the limit of the next one.
+// largestBacklog returns the length of the longest log. It excludes entries added by aborted chains, or each chain
+// would multiply the next one's limit.
 func largestBacklog(servers serverList) raft.Index {
 	var longest, looped raft.Index
 	for i := range servers {
@@ -58,7 +58,7 @@ func largestBacklog(servers serverList) raft.Index {
 	return longest - min(looped, longest)
 }
 
-// saveContents returns "term 2, a vote for S1 and no entries".
+// saveContents describes a save, as in "term 2, a vote for S1 and no entries".
 func saveContents(sv *raft.Save) string {
 	text := fmt.Sprintf("term %d, no vote", sv.State.Term)
 	if sv.State.Vote != raft.None {

@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// domainSchedule separates the random numbers of the schedule from all others.
+// domainSchedule keeps the schedule's random numbers independent of all others.
 const domainSchedule = netsim.DomainUser + 1
 
 // The purposes of the random numbers for one fault. Each number is a hash of its purpose, so the order of
@@ -19,21 +19,20 @@ const (
 	forLength  = 1
 	forVariant = 2
 	forCount   = 3
-	forDetail  = 4  // such as the kind of a disk's fault, or the size of a drift
-	forAmount  = 5  // the time of a slow write, or the sign of a drift
-	forServers = 16 // and the following numbers, one for each try
+	forDetail  = 4  // such as the kind of disk fault or the amount of drift
+	forAmount  = 5  // a slow write's duration, or the drift's sign
+	forServers = 16 // and upwards, one per attempt
 	forLinks   = 32 // likewise, with 64 numbers for each link
 )
 
-// HealAt returns the time at which random faults and loss end. The last fifth of a run, and at
-// least 2 s, has none.
+// HealAt returns the time at which random faults and message loss end in a run of the given length. The last fifth of
+// the run, and at least the last 2 s, is free of both.
 func HealAt(length time.Duration) time.Duration {
 	return max(length-max(length/5, ProgressBound), 0)
 }
 
-// Schedule returns the steps for the random faults of a configuration, and for the healing at
-// the end. They depend only on the configuration. A run with loss is healed even without faults.
-// The schedule is empty for a run with neither, or without an end.
+// Schedule returns the steps that inject cfg's random faults and heal them at the end. They depend only on cfg. Message
+// loss is healed even if there are no faults. The schedule is empty if the run has neither, or has no set length.
 func Schedule(cfg script.Config) []script.Step {
 	faultless := len(cfg.Faults) == 0 && cfg.Loss == 0
 	if cfg.For <= 0 || faultless {
@@ -66,8 +65,8 @@ func Schedule(cfg script.Config) []script.Step {
 	return steps
 }
 
-// drawFamily draws the faults of one family, such as crashes, up to the time end. position is that of the
-// family in Config.Faults. Faults alternate with short periods without one.
+// drawFamily draws one family of faults, such as crashes, up to time end. position is the family's index in
+// Config.Faults. Short gaps separate the faults.
 func drawFamily(cfg script.Config, f script.Fault, position uint64, end netsim.Time) []script.Step {
 	var steps []script.Step
 	var at netsim.Time
@@ -100,7 +99,7 @@ func (draw faultDraw) below(purpose uint64, n int) int {
 	return int(netsim.Below(draw(purpose), uint64(n)))
 }
 
-// distinct returns n different servers of a cluster. It uses the purposes from first on.
+// distinct draws n different servers, using consecutive purposes starting at first.
 func (draw faultDraw) distinct(first uint64, n, servers int) []raft.ID {
 	var ids []raft.ID
 	for purpose := first; len(ids) < n; purpose++ {
@@ -112,13 +111,13 @@ func (draw faultDraw) distinct(first uint64, n, servers int) []raft.ID {
 	return ids
 }
 
-// upToHalf returns at least one server of a cluster, and at most half of them, rounded up.
+// upToHalf draws between one server and half the cluster, rounded up.
 func (draw faultDraw) upToHalf(servers int) script.Target {
 	n := 1 + draw.below(forCount, (servers+1)/2)
 	return script.Target{IDs: draw.distinct(forServers, n, servers)}
 }
 
-// leaderOrUpToHalf returns the leader in a third of all cases, and otherwise the result of upToHalf.
+// leaderOrUpToHalf picks the leader a third of the time, and otherwise calls upToHalf.
 func (draw faultDraw) leaderOrUpToHalf(servers int) script.Target {
 	if draw.below(forVariant, 3) == 0 {
 		return script.Target{Leader: true}

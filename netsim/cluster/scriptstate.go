@@ -8,13 +8,13 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Stop is a note or a question of a run. A lecture pauses there.
+// Stop is a note or question in a run, at which a lecture pauses.
 type Stop struct {
 	Event     netsim.EventID // equals World.Events directly after it
 	At        netsim.Time
-	Text      string       // the note or the question, through script.Caption
+	Text      string       // the note or question, formatted by script.Caption
 	Ask       *script.Ask  // nil for a note; read-only
-	Triggered bool         // it is the action of a "when"
+	Triggered bool         // a "when" triggered it
 	Hidden    script.Parts // see View.Hidden
 }
 
@@ -27,14 +27,14 @@ type Expectation struct {
 	Actual string // see World.Holds
 }
 
-// Trigger is a "when" of a run.
+// Trigger is the state of a "when", an action that waits for a fact to hold.
 type Trigger struct {
 	When  script.When
 	Since netsim.Time // when it was armed
-	// Event and At are those of the triggered action. Event is 0 before that.
+	// Event and At say when the trigger fired. Event is 0 until then.
 	Event netsim.EventID
 	At    netsim.Time
-	Err   error // the reason why the action was refused, or nil
+	Err   error // why the action was refused, or nil
 
 	cause netsim.EventID // the event after which the fact held
 }
@@ -47,7 +47,7 @@ type scriptState struct {
 	armed        []Trigger      // the fact has not held yet
 	ready        []Trigger      // the fact has held: these actions are the next events
 	triggered    []Trigger      // the action was performed or refused
-	cause        netsim.EventID // of the current action if a "when" triggered it, else 0
+	cause        netsim.EventID // the event that triggered the current action, or 0
 	hidden       script.Parts
 }
 
@@ -92,8 +92,8 @@ func (state *scriptState) arm(t Trigger, holds bool) {
 	}
 }
 
-// checkTriggers finds the facts that hold after an event. Their actions follow in the order of arming,
-// even if one of them undoes the fact of another.
+// checkTriggers marks the triggers whose facts now hold as ready. They fire in the order they were armed, even if one's
+// action undoes another's fact.
 func (state *scriptState) checkTriggers(sys *system, facts *factReader) {
 	// Usually no fact holds, and the list needs no copy.
 	first := 0

@@ -5,17 +5,16 @@ import (
 	"raftarium/raft"
 )
 
-// serverList has the servers of a run by ID-1, including those that have left. If S7 joins a cluster of five, S6
-// gets a placeholder, whose id is raft.None.
+// serverList holds a run's servers, including those that have left, indexed by ID-1. If S7 joins a five-server cluster,
+// S6 gets a placeholder whose id is raft.None.
 type serverList []server
 
-// has reports whether there is a server with that ID.
 func (servers serverList) has(id raft.ID) bool {
-	// IDs begin at 1. They are unsigned, so raft.None wraps around to a position beyond the list.
+	// IDs are unsigned and start at 1, so raft.None-1 wraps around and fails the bounds check.
 	return id-1 < raft.ID(len(servers)) && servers[id-1].id != raft.None
 }
 
-// byID returns a server. One that never joined is down and has no log.
+// byID returns the server with the given ID. A server that never joined appears down, with no log.
 func (servers serverList) byID(id raft.ID) *server {
 	if id < 1 || uint64(id) > uint64(len(servers)) {
 		return &server{id: id, offNetwork: true}
@@ -87,7 +86,7 @@ func (servers serverList) mostUpToDate() (best *server) {
 	return best
 }
 
-// isMoreUpToDate reports whether one log is more up to date than another (section 5.4.1).
+// isMoreUpToDate reports whether a's log is more up to date than b's (§5.4.1).
 func isMoreUpToDate(a, b *raft.Status) bool {
 	if lastTerm(a) != lastTerm(b) {
 		return lastTerm(a) > lastTerm(b)

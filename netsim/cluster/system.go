@@ -9,9 +9,9 @@ import (
 	"raftarium/raft"
 )
 
-// system is the present state of the simulated cluster: the part of a World that its other parts may read. Its methods
-// are queries. Only the World steps, starts and stops machines, so code that gets a system can't cause any of that.
-// It may report to the judge. Only the helpers of an actionFunc may change the network; the compiler can't check this.
+// system is the current state of the simulated cluster: the part of a World that its components may read. Its methods
+// are all queries, so code that receives a system can't step, start or stop machines, though it may report to the
+// checkers. Only an actionFunc's helpers may change the network, which the compiler can't enforce.
 type system struct {
 	// The settings, which do not change during a run.
 	code Code
@@ -23,7 +23,7 @@ type system struct {
 	operator operator
 
 	// The state that actions have set.
-	activeClients int // they have the IDs from 1 to this number
+	activeClients int // clients 1 to activeClients are active
 	rules         switches
 	load          script.Load
 	reads         kv.Reads           // how Gets are answered from now on
@@ -31,16 +31,15 @@ type system struct {
 	repliesToLose []script.LoseReply // these actions wait for a reply; shared with clones
 
 	event           netsim.EventID // number of the last event
-	currentEvent    netsim.Event   // the network's event in progress; it means nothing between two events
+	currentEvent    netsim.Event   // the network event in progress; meaningless between events
 	committed       raft.Index     // highest index that any server has applied
-	lastKnownConfig raft.Config    // of the leader or the most up-to-date server at the last change
+	lastKnownConfig raft.Config    // taken from the leader or most up-to-date server at the last change
 
 	judge          *check.Judge
-	pastViolations int // number of the judge's violations when the last event ended
+	pastViolations int // number of violations when the last event ended
 }
 
-// config returns the leader's configuration. Without a leader, it returns the last known one of
-// the server with the most up-to-date log.
+// config returns the leader's configuration, falling back to lastKnownConfig.
 func (sys *system) config() *raft.Config {
 	if l := sys.servers.leader(); l != nil && len(l.status.Config.Voters) > 0 {
 		return &l.status.Config
@@ -48,22 +47,22 @@ func (sys *system) config() *raft.Config {
 	return &sys.lastKnownConfig
 }
 
-// termAt returns the term of the entry at an index of a server's log, or 0 if there is none.
+// termAt returns the term of entry i in s's log, or 0 if there is none.
 func (sys *system) termAt(s *server, i raft.Index) raft.Term {
 	if term := sys.judge.TermAt(s.id, i); term != 0 {
 		return term
 	}
-	if e := s.statusWithLog().Entry(i); e != nil { // it has not asked to save the entry
+	if e := s.statusWithLog().Entry(i); e != nil { // the node hasn't asked to save the entry
 		return e.Term
 	}
 	return 0
 }
 
-// termInMemory returns the term of an entry in the log that a running server uses, or 0 if that ends earlier.
-// Asking the node can take linear time, so the judge's copy stands in for that log where it is reliable.
+// termInMemory returns the term of entry i in a running server's in-memory log, or 0 if the log ends earlier. Asking
+// the node can take linear time, so it uses the checkers' copy when that is reliable.
 func (sys *system) termInMemory(s *server, i raft.Index) raft.Term {
 	logIsAtHand := len(s.status.Log) > 0
-	if !logIsAtHand && sys.savesShowLogs() {
+	if !logIsAtHand && sys.savesMatchLogs() {
 		if term := sys.judge.TermAt(s.id, i); term != 0 {
 			return term
 		}
@@ -74,12 +73,12 @@ func (sys *system) termInMemory(s *server, i raft.Index) raft.Term {
 	return 0
 }
 
-// logEnd returns the last entry of a log, or that of the snapshot if the log is empty.
+// logEnd returns the index and term of s's last entry, or of its snapshot if the log is empty.
 func (sys *system) logEnd(s *server) proof.Position {
 	// Reading a shared log takes linear time. A node with such a log saves each entry as it appends it, so
 	// its disk has the last entry if no save is pending.
 	lastOnDisk := s.disk.entry(s.disk.last())
-	diskIsCurrent := s.sharesLog && len(s.saves) == 0 && sys.savesShowLogs()
+	diskIsCurrent := s.sharesLog && len(s.saves) == 0 && sys.savesMatchLogs()
 	if diskIsCurrent && lastOnDisk != nil {
 		return proof.Position{Index: lastOnDisk.Index, Term: lastOnDisk.Term}
 	}
@@ -92,23 +91,23 @@ func (sys *system) logEnd(s *server) proof.Position {
 	return proof.Position{Index: st.Snapshot.Index, Term: st.Snapshot.Term}
 }
 
-// savesShowLogs reports whether the logs can be read from the saves of the nodes. A faulty node may not save its log,
-// and the judge does not keep the terms of logs that break Log Matching.
-func (sys *system) savesShowLogs() bool {
+// savesMatchLogs reports whether the nodes' saves can be trusted to reflect their logs. A faulty node might not save
+// its log, and the checkers don't keep the terms of logs that break Log Matching.
+func (sys *system) savesMatchLogs() bool {
 	return sys.rules.wasOff == "" && sys.rules.bug == "" && sys.pastViolations == 0
 }
 
-// window returns the limit of outstanding operations for each client.
+// window returns the maximum number of outstanding operations per client.
 func (sys *system) window() int { return max(sys.cfg.Window, 1) }
 
-// allowsPauses reports whether the clients may pause. A client that declares rules must keep the usual
-// bounds, because these guard package kv/client. A recording has no timers.
+// allowsPauses reports whether clients may pause between retries. A client that declares rules is held to the usual
+// bounds, because they guard package kv/client. A recording has no timers.
 func (sys *system) allowsPauses() bool {
 	return len(sys.code.Client.Rules) == 0 && sys.code.Playback == nil
 }
 
-// logOf returns the log of a server: in memory or, if it is down, on disk. A snapshot stands for
-// the committed entries that it covers.
+// logOf returns s's in-memory log, or the log on disk if it is down. For indexes covered by a snapshot, termAt returns
+// the committed entry's term.
 func (sys *system) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
 	last, entry := entriesOf(s)
 	return last, func(i raft.Index) raft.Term {
@@ -119,7 +118,7 @@ func (sys *system) logOf(s *server) (last raft.Index, termAt func(raft.Index) ra
 	}
 }
 
-// currentLog returns the log in memory or, if the server is down, on disk.
+// currentLog wraps logOf as a proof.Log.
 func (sys *system) currentLog(s *server) proof.Log {
 	last, termAt := sys.logOf(s)
 	return proof.Log{Last: last, TermAt: termAt}
@@ -130,7 +129,7 @@ func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&serv
 
 // proofCluster describes the world for package proof. The result is valid until the next event.
 func (sys *system) proofCluster() *proof.Cluster {
-	// A proof asks for each log many times.
+	// Cache the logs, because a proof asks for each many times.
 	logs := map[raft.ID]proof.Log{}
 	logOf := func(id raft.ID) proof.Log {
 		if _, known := logs[id]; !known {

@@ -7,10 +7,10 @@ import (
 	"raftarium/raft"
 )
 
-// A torn write is a crash in the middle of a write, as in a power failure. A write can contain several saves,
-// each as one record with a checksum. The records before the first damaged one survive: see World.tearWrite.
+// A torn write is a crash in the middle of a write, as in a power failure. A write can contain several saves, each as
+// one record with a checksum. The records before the first corrupt one survive: see World.tearWrite.
 
-// domainTear separates the random numbers of torn writes from all others.
+// domainTear keeps the random numbers for torn writes independent of all others.
 const domainTear = netsim.DomainUser + 2
 
 // intactRecords simulates a power failure. It encodes saves as records, overwrites a random tail
@@ -21,9 +21,9 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 		file = appendRecord(file, &saves[i])
 	}
 
-	// The damage begins at end.
+	// Corrupt everything from end onwards.
 	end := uint64(len(file))
-	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // in one of four cases, the write completes
+	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // one write in four completes
 		end = netsim.Below(netsim.Mix(draw, 2), end)
 	}
 	for i := end; i < uint64(len(file)); i++ {
@@ -42,11 +42,9 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 	}
 }
 
-// recordHeaderSize is the size of a record's header: the length of the body, and its checksum, which
-// is never 0.
+// recordHeaderSize covers the body's length and its checksum, which is never 0.
 const recordHeaderSize = 4 + 8
 
-// appendRecord appends a save as a record.
 func appendRecord(file []byte, sv *raft.Save) []byte {
 	start := len(file)
 	file = append(file, make([]byte, recordHeaderSize)...)

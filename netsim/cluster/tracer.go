@@ -7,26 +7,26 @@ import (
 
 const defaultTrace = 1 << 12 // see Options.Trace
 
-// tracer makes the record of each event, for the trace and for Options.Observe.
+// tracer builds each event's record, for the trace and for Options.Observe.
 type tracer struct {
-	records  records
-	keeps    bool                 // the run has a trace
-	observe  func(*netsim.Record) // may be nil
-	active   bool                 // one of these two needs the records
-	untraced netsim.Record        // reused memory, for a run without a trace
+	records    records
+	keepsTrace bool
+	observe    func(*netsim.Record) // may be nil
+	active     bool                 // keepsTrace or observe is set
+	untraced   netsim.Record        // scratch record for runs without a trace
 }
 
 func newTracer(trace records, keeps bool, observe func(*netsim.Record)) tracer {
-	return tracer{records: trace, keeps: keeps, observe: observe, active: keeps || observe != nil}
+	return tracer{records: trace, keepsTrace: keeps, observe: observe, active: keeps || observe != nil}
 }
 
-// clone returns the tracer for a clone of the world, which has no Options.Observe.
-func (t *tracer) clone() tracer { return newTracer(t.records.clone(), t.keeps, nil) }
+// clone returns the tracer for a cloned world, which doesn't inherit Options.Observe.
+func (t *tracer) clone() tracer { return newTracer(t.records.clone(), t.keepsTrace, nil) }
 
 // record adds an event to the trace, and passes it to Options.Observe.
 func (t *tracer) record(sys *system, ev *netsim.Event) {
 	r := &t.untraced
-	if t.keeps {
+	if t.keepsTrace {
 		r = t.records.next()
 	}
 	// Assign each field, because the compiler would build and then copy a literal.

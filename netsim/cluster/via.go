@@ -2,12 +2,12 @@ package cluster
 
 import "raftarium/raft"
 
-// An operation with "via", as in "put c1 x A via s2", has one request, which goes to that server. The
-// world enforces this, so that it works with every client machine: it redirects the first request and
-// withholds a retry. If a machine sends a request to several servers in one step, only the first copy counts.
+// A "via" operation, such as "put c1 x A via s2", sends a single request to the named server. The world enforces this
+// so that it works with any client machine: it redirects the first request and withholds retries. If a machine sends a
+// request to several servers in one step, only the first copy counts.
 //
-// After a timeout or a refusal, the world ends the machine's call with a made-up reply. The judge never sees
-// that result, so the operation stays open in the history. See World.sendRequests and World.giveUp.
+// After a timeout or refusal, the world ends the machine's call with a fake reply. The checkers never see that result,
+// so the operation stays open in the history. See World.sendRequests and World.giveUp.
 
 // route is the state of an operation with "via". It is zero for other operations.
 //
@@ -21,7 +21,7 @@ type route struct {
 	via     raft.ID // the receiver of the request
 	chosen  raft.ID // the receiver that the machine chose last; None before the request
 	givenUp bool
-	sent    uint64 // sequence number of the request; a faulty retry has another
+	sent    uint64 // the request's sequence number; a faulty retry may use another
 }
 
 func (r *route) hasSent() bool { return r.chosen != raft.None }

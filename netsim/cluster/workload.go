@@ -10,14 +10,14 @@ import (
 
 // The workload is the stream of random operations that clients start without any action.
 
-// domainWorkload separates the random numbers of the workload from all others.
+// domainWorkload keeps the workload's random numbers independent of all others.
 const domainWorkload = netsim.DomainUser
 
 // valuesPerBatch is the number of values that share one allocation.
 const valuesPerBatch = 64
 
-// workloadSource counts a client's operations of the workload, and makes their values. Operation 7 of
-// client 3 has the value "3.7 ". All values are unique, so the result of a Get identifies the writes.
+// workloadSource counts a client's workload operations and generates their values. Client 3's seventh operation has the
+// value "3.7 ". Values are unique, so a Get's result identifies the writes it saw.
 type workloadSource struct {
 	count uint64 // number of operations so far
 
@@ -36,7 +36,7 @@ func (s *workloadSource) value(id kv.ClientID) string {
 	return s.batch[s.valueEnds[k]:s.valueEnds[k+1]]
 }
 
-// makeBatch makes the values of the client's operations from the latest one on.
+// makeBatch generates a batch of values, starting with the latest operation's.
 func (s *workloadSource) makeBatch(id kv.ClientID) {
 	b := make([]byte, 0, valuesPerBatch*16)
 	for i := range uint64(valuesPerBatch) {
@@ -56,7 +56,7 @@ func hasWorkloadFor(sys *system, c *client) bool {
 	return !switchedOff && int(c.id) <= sys.activeClients
 }
 
-// drawOperation writes the client's next operation of the workload to op.
+// drawOperation fills in op with c's next random operation.
 func drawOperation(sys *system, c *client, op *kv.Op) {
 	const (
 		forKey  = 1
@@ -77,8 +77,7 @@ func drawOperation(sys *system, c *client, op *kv.Op) {
 	}
 }
 
-// KeyName is the name of the workload's i-th key, from 0: x, y, z, a to w, and
-// then k26, k27 and so on.
+// KeyName returns the workload's i-th key, counting from 0: x, y, z, a to w, then k26, k27 and so on.
 func KeyName(i int) string {
 	const letters = "xyzabcdefghijklmnopqrstuvw"
 	if i < len(letters) {

@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// This file starts, stops and steps the machines of clients, and follows each operation from its start to its result.
+// This file starts, stops and steps client machines, and tracks each operation from invocation to result.
 
 // setClients sets the number of active clients. An inactive client completes its outstanding
 // operations and keeps its session.
@@ -30,7 +30,7 @@ func (w *World) setClients(n int) {
 
 func (w *World) startClient(c *client) {
 	defer w.recoverClient(c)
-	c.m = w.code.Client.New()
+	c.machine = w.code.Client.New()
 	w.stepClient(c, &kv.ClientStart{
 		ID:       c.id,
 		Servers:  w.servers.ids(),
@@ -38,7 +38,7 @@ func (w *World) startClient(c *client) {
 		Without:  w.rules.allOff(),
 		Sessions: w.cfg.Sessions > 0,
 		Window:   w.window(),
-		Nonce:    "1", // an ID has only one client in a run
+		Nonce:    "1", // client IDs are never reused within a run
 	})
 }
 
@@ -49,7 +49,7 @@ func (w *World) failClient(c *client, format string, args ...any) {
 	w.report(check.Contract, raft.None, fmt.Sprintf("C%d: %s", c.id, text))
 
 	c.failed = text
-	c.m = nil
+	c.machine = nil
 	c.queue = nil
 	w.sim.Crash(c.node)
 	w.obs.machineStopped(c.node, text)
@@ -63,14 +63,14 @@ func (w *World) recoverClient(c *client) {
 	}
 }
 
-// runClient calls driveClient and recovers from a panic of the machine.
+// runClient is driveClient with panic recovery.
 func (w *World) runClient(c *client, ev kv.ClientEvent) {
 	defer w.recoverClient(c)
 	w.driveClient(c, ev)
 }
 
-// driveClient passes an event to a client machine, then starts its next operations. The caller
-// must recover from a panic of the machine.
+// driveClient passes an event to a client machine, then starts its next operations. The caller must recover if the
+// machine panics.
 func (w *World) driveClient(c *client, ev kv.ClientEvent) {
 	if c.failed == "" {
 		w.stepClient(c, ev)
@@ -78,17 +78,17 @@ func (w *World) driveClient(c *client, ev kv.ClientEvent) {
 	}
 }
 
-// stepClient makes one step of a client machine, and carries out its effects.
+// stepClient steps a client machine and carries out its effects.
 func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	out := &w.clientOut
 	out.Reset()
 	switch {
 	case w.rerun.active():
-		w.rerun.stepClient(&w.system, c.m, ev, out)
+		w.rerun.stepClient(&w.system, c.machine, ev, out)
 	case w.code.Playback != nil:
 		w.stepClientPlayer(c, ev)
 	default:
-		c.m.Step(ev, out)
+		c.machine.Step(ev, out)
 	}
 
 	fired, _ := ev.(*kv.ClientTimerFired)
@@ -109,8 +109,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	}
 }
 
-// setClientTimers sets and cancels the timers of a step. It reports false if one of them is invalid
-// and the client was stopped for it.
+// setClientTimers sets and cancels a step's timers. If one is invalid, it stops the client and returns false.
 func (w *World) setClientTimers(c *client, out *kv.ClientEffects) bool {
 	for i := range out.Timers {
 		t := &out.Timers[i]
@@ -142,12 +141,12 @@ func (w *World) setClientTimers(c *client, out *kv.ClientEffects) bool {
 	return true
 }
 
-// sendRequests sends the requests of a step. timedOut says that a timeout caused the step.
+// sendRequests sends a step's requests. timedOut means that a timeout caused the step.
 //
-// pause is the longest unusual pause that a request has ended: see endSilence. withheld reports that an
-// operation with "via" was not allowed another try, so that the client must give it up: see via.go.
+// pause is the longest unusual pause that these requests ended; see endSilence. withheld means that a "via" operation's
+// retry was suppressed, so the client must abandon it; see via.go.
 func (w *World) sendRequests(c *client, sends []kv.ClientSend, timedOut bool) (pause time.Duration, withheld bool) {
-	var routed []*operation // the operations with "via" that have had a request in this step
+	var routed []*operation // "via" operations already handled in this step
 	for i := range sends {
 		snd := &sends[i]
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
@@ -161,7 +160,7 @@ func (w *World) sendRequests(c *client, sends []kv.ClientSend, timedOut bool) (p
 
 		if o != nil && o.via != raft.None {
 			if slices.Contains(routed, o) {
-				continue // a copy for another server is no retry
+				continue // a copy for another server isn't a retry
 			}
 			routed = append(routed, o)
 			if o.hasSent() {
@@ -180,7 +179,7 @@ func (w *World) sendRequests(c *client, sends []kv.ClientSend, timedOut bool) (p
 	return pause, withheld
 }
 
-// invoke gives a client the operation of an action. busy means that its window is full, so the operation has to wait.
+// invoke hands an action's operation to c. busy means that c's window is full, so the operation has to wait.
 func (w *World) invoke(c *client, op kv.Op, via raft.ID) (busy bool) {
 	busy = len(c.outstanding) >= w.window()
 	w.obs.invoking(c, op, busy)
@@ -196,7 +195,7 @@ func (w *World) wakeClients() {
 	}
 }
 
-// wakeClient calls startOperations and recovers from a panic of the machine.
+// wakeClient is startOperations with panic recovery.
 func (w *World) wakeClient(c *client) {
 	defer w.recoverClient(c)
 	w.startOperations(c)
@@ -205,8 +204,8 @@ func (w *World) wakeClient(c *client) {
 // maxOpsPerEvent bounds how many operations a client may finish within one event.
 const maxOpsPerEvent = 1000
 
-// startOperations starts operations until the client's window is full. Those of actions come before
-// those of the workload. The caller must recover from a panic of the machine.
+// startOperations starts operations until c's window is full, taking queued actions before the workload. The caller
+// must recover if the machine panics.
 func (w *World) startOperations(c *client) {
 	for round := 0; len(c.outstanding) < w.window() && c.failed == ""; round++ {
 		if round == maxOpsPerEvent {
@@ -235,7 +234,7 @@ func (w *World) startOperations(c *client) {
 	}
 }
 
-// finishOperation passes a client's result to the judge and the observer.
+// finishOperation passes a client's result to the checkers and the observer.
 func (w *World) finishOperation(c *client, r *kv.Result) {
 	o, ok := c.takeFinished(r.Seq, w.window())
 	if !ok {
@@ -255,16 +254,16 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 	w.obs.returned(c, &o, r)
 }
 
-// endRefused ends a refused operation with "via". The machine does not get the reply, because it would retry.
+// endRefused abandons a refused "via" operation. The machine never sees the refusal, because it would retry.
 func (w *World) endRefused(c *client, refusal *kv.Reply) {
-	c.routed(refusal.Seq).givenUp = true
+	c.viaOperation(refusal.Seq).givenUp = true
 	w.giveUp(c, refusal)
 	w.startOperations(c)
 }
 
 // giveUp ends the operations that a client must not retry. refusal is nil after a timeout.
 func (w *World) giveUp(c *client, refusal *kv.Reply) {
-	// A faulty machine may answer the made-up reply with another retry, for which stepClient calls giveUp again.
+	// A faulty machine may respond to the fake reply with another retry, which re-enters giveUp.
 	if c.givingUp {
 		return
 	}
@@ -272,8 +271,8 @@ func (w *World) giveUp(c *client, refusal *kv.Reply) {
 	for _, o := range slices.Clone(c.outstanding) { // each step removes its operation from the list
 		if o.givenUp && c.failed == "" {
 			w.obs.gaveUp(c, &o, refusal)
-			madeUp := &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}
-			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: madeUp})
+			fake := &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}
+			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: fake})
 		}
 	}
 	c.givingUp = false

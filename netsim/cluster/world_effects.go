@@ -10,13 +10,13 @@ import (
 	"raftarium/raft"
 )
 
-// carryOut carries out the effects of a node's step, and reads its new status. An effect that breaks the
-// contract stops the server, and the remaining effects are lost.
+// carryOutEffects carries out the effects of a node's step, then reads its new status. An effect that breaks the
+// contract stops the server and discards the remaining effects.
 //
-// The parts of carryOut are not inlined. In Go's WebAssembly output, the cost of a jump grows
-// with the size of its function, and engines optimise large functions late. The module has no
-// profile for the compiler, because it would inline the rare cases again.
-func (w *World) carryOut(s *server) {
+// The helpers are deliberately not inlined. In Go's WebAssembly output, jumps cost more in larger functions, and
+// engines optimise large functions late. The module doesn't use profile-guided optimisation, which would inline the
+// rare cases again.
+func (w *World) carryOutEffects(s *server) {
 	out := &w.raftOut
 	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndSetTimers(s, out) {
 		return
@@ -32,8 +32,7 @@ func (w *World) carryOut(s *server) {
 	}
 }
 
-// saveAndSetTimers asks for the saves and sets the timers of a step. It reports false if one
-// of them is impossible and the server was stopped for it.
+// saveAndSetTimers starts a step's saves and sets its timers. If one is invalid, it stops the server and returns false.
 //
 //go:noinline
 func (w *World) saveAndSetTimers(s *server, out *raft.Effects) bool {
@@ -50,14 +49,13 @@ func (w *World) saveAndSetTimers(s *server, out *raft.Effects) bool {
 	return true
 }
 
-// minTimer is the shortest timeout. Timers of length 0 could fire forever at one instant.
+// minTimer is the shortest timeout allowed. Zero-length timers could fire forever without time advancing.
 const minTimer = time.Microsecond
 
 // isValidTimeout reports whether a machine may ask for a timer within this range.
 func isValidTimeout(r netsim.Range) bool { return r.Min >= 0 && r.Max >= r.Min && r.Max >= minTimer }
 
-// setTimer sets or cancels a timer. It reports false if that is impossible and
-// the server was stopped for it.
+// setTimer sets or cancels a timer. If t is invalid, it stops the server and returns false.
 func (w *World) setTimer(s *server, t *raft.Timer) bool {
 	if t.Cancel {
 		w.sim.CancelTimer(s.node, int(t.Key))
@@ -92,7 +90,7 @@ func (w *World) passToService(s *server, out *raft.Effects) bool {
 	}
 	for i := range applies {
 		a := &applies[i]
-		// Entries must not overtake those that wait already.
+		// Entries must not overtake those already waiting.
 		if s.up && a.After <= s.durable && len(s.heldApplies) == 0 {
 			w.apply(s, a.Snapshot, a.Entries)
 			continue
@@ -126,9 +124,8 @@ func (w *World) checkSaveRequested(s *server, after raft.SaveSeq) bool {
 	return s.up
 }
 
-// sendAll sends the messages of a step, at once or when their save is durable. It
-// reports false if one of them cannot be sent, and the server was stopped for it or is
-// down already.
+// sendAll sends a step's messages, or holds them until their save is durable. It returns false if the server is down or
+// has to be stopped for an invalid message.
 //
 //go:noinline
 func (w *World) sendAll(s *server, out *raft.Effects) bool {
@@ -152,8 +149,7 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 	return true
 }
 
-// refuseSend stops a server for a message that cannot be sent, if it is not down
-// already.
+// refuseSend stops a server for sending an invalid message, unless it is already down.
 func (w *World) refuseSend(s *server, snd *raft.Send) {
 	if !w.checkSaveRequested(s, snd.After) {
 		return
@@ -165,9 +161,9 @@ func (w *World) refuseSend(s *server, snd *raft.Send) {
 	w.fail(s, "sends a %s to %s, which is not another server of the cluster", snd.Msg.Kind(), snd.To)
 }
 
-// send shows a node's message to the judge, and puts it on the network.
+// send reports a node's message to the checkers and puts it on the network.
 func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	if w.sim.Pending() > crowdedEvents && !w.limitFlood(s) {
+	if w.sim.Pending() > floodWatchThreshold && !w.limitFlood(s) {
 		return
 	}
 	w.judge.Sent(s.id, to, m)
@@ -175,16 +171,16 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 		w.sendLimited(s, to, m, cause)
 		return
 	}
-	w.sim.Send(s.node, serverNode(to), m, w.digests.toSend(m), cause)
+	w.sim.Send(s.node, serverNode(to), m, w.digests.ofMessageCached(m), cause)
 }
 
-// sendLimited puts a message into the queue of its link.
+// sendLimited queues a message on a bandwidth-limited link.
 func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	digest := w.digests.toSend(m)
+	digest := w.digests.ofMessageCached(m)
 	oldMaxLatency := w.sim.MaxLatency()
 	size := len(w.digests.encode(m))
 	w.sim.SendSized(s.node, serverNode(to), m, digest, size, cause)
-	if w.sim.MaxLatency() != oldMaxLatency { // the largest message counts for the timing requirement
+	if w.sim.MaxLatency() != oldMaxLatency { // the timing requirement depends on the largest message
 		w.progress.update(&w.system)
 	}
 }
@@ -236,14 +232,14 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 
 	s.saves = extendByOne(s.saves)
 	s.saves[len(s.saves)-1] = *sv
-	if !w.code.Playback.Real() { // a recording of real servers says itself when the write ends
+	if !w.code.Playback.Real() { // in a real recording, the recording says when the write ends
 		w.sim.Write(s.node, uint64(sv.Seq), w.event)
 	}
 	return true
 }
 
-// checkSave returns an error if a save breaks the contract. Its text follows the name of the server. base and last are
-// the results of logAfterSnapshot.
+// checkSave returns an error, worded to follow the server's name, if sv breaks the contract. base and last come from
+// logAfterSnapshot.
 func checkSave(code *Code, s *server, sv *raft.Save, base, last raft.Index) error {
 	switch {
 	case sv.Seq != s.lastSave+1:
@@ -268,10 +264,10 @@ func checkSave(code *Code, s *server, sv *raft.Save, base, last raft.Index) erro
 	return nil
 }
 
-// makeDurable makes saves durable, up to seq.
+// makeDurable completes the pending saves up to and including seq.
 func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
 	n := 0
-	quiet := true // the node needs no event Saved for any of these saves
+	quiet := true // none of these saves needs a Saved event
 	for n < len(s.saves) && s.saves[n].Seq <= seq {
 		w.store(s, &s.saves[n])
 		quiet = quiet && s.saves[n].Quiet
@@ -292,8 +288,7 @@ func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
 	}
 }
 
-// store carries out a save and adds it to the digest. It omits the entries' data, which the
-// digests of messages cover.
+// store carries out a save and adds it to the digest. It omits the entries' data, which the message digests cover.
 //
 // Each shift packs two small numbers into one word, to save a Fold. Stored runs depend on the digest, so this formula
 // must not change.
@@ -311,8 +306,8 @@ func (w *World) store(s *server, sv *raft.Save) {
 	s.disk.store(w.chunkPool, sv)
 }
 
-// reportSaved releases the effects that waited for the disk, and informs the node. The caller must
-// recover from a panic of the machine.
+// reportSaved releases the effects that waited for the disk, and informs the node. The caller must recover if the
+// machine panics.
 func (w *World) reportSaved(s *server) {
 	s.reportedSave = s.durable
 	w.releaseEffects(s)
@@ -330,11 +325,11 @@ func (w *World) reportSaved(s *server) {
 	}
 }
 
-// releaseEffects carries out the effects whose saves are durable. If one of them stops the server, the
-// rest is lost.
+// releaseEffects carries out the held effects whose saves are now durable. If one stops the server, the rest are
+// discarded.
 //
-// A stop empties the three lists of held effects, so each loop must expect that. Nothing is added to them meanwhile,
-// because the node makes no step before passToNode.
+// Stopping the server empties all three lists of held effects, so each loop must allow for that. The lists can't grow
+// in the meantime, because the node doesn't step until passToNode.
 func (w *World) releaseEffects(s *server) {
 	if len(s.heldApplies) > 0 {
 		w.releaseApplies(s)
@@ -343,7 +338,7 @@ func (w *World) releaseEffects(s *server) {
 		w.releaseAnswers(s)
 	}
 
-	waiting := 0 // these messages move to the front of the list
+	waiting := 0 // messages still held, compacted to the front
 	for i := 0; s.up && i < len(s.heldSends); i++ {
 		if held := &s.heldSends[i]; held.After <= s.durable {
 			w.send(s, held.To, held.Msg, held.cause)
@@ -358,7 +353,7 @@ func (w *World) releaseEffects(s *server) {
 	w.passToNode(s)
 }
 
-// releaseApplies applies held entries in their order, up to the first ones that must still wait.
+// releaseApplies applies held entries in order, stopping at the first batch that must still wait.
 func (w *World) releaseApplies(s *server) {
 	released := 0
 	for _, held := range s.heldApplies {

@@ -10,12 +10,12 @@ import (
 	"raftarium/raft"
 )
 
-// stepPlayer is the step of a node in a recording. As after any step, the caller then carries out the effects in out.
-// But the recording, and not the simulation, decides when a message arrives and when a write ends. So stepPlayer
-// carries out these effects itself, and removes them from out.
+// stepPlayer steps a node in a recording. As usual, the caller then carries out the effects in out. But the recording,
+// not the simulation, decides when messages arrive and writes complete, so stepPlayer handles those effects itself and
+// removes them from out.
 func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	switch ev.(type) {
-	case *raft.Saved: // the end of a pause reports even quiet saves, and the recording has no step for that
+	case *raft.Saved: // resuming reports even quiet saves, which have no recorded step
 		return
 	case *raft.Start:
 		s.raft = w.code.Playback.Start(s.id, w.sim.Now())
@@ -28,10 +28,10 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	out.Sends = out.Sends[:0]
 
 	if remarks.Synced > s.durable {
-		// The write that ends now may include the saves of this step, so they must be requested first. If the
-		// step has Save 7 and Synced is 7, the caller would request that save only after it had become durable.
+		// The completing write may include this step's saves, so request them first. Otherwise, given Save 7 and Synced
+		// 7, the caller would request the save after it had become durable.
 		if valid := w.saveAndSetTimers(s, out); !valid {
-			return // the server has been stopped for a save or a timer that breaks the contract
+			return // an invalid save or timer stopped the server
 		}
 		out.Saves = out.Saves[:0]
 		out.Timers = out.Timers[:0]
@@ -44,8 +44,8 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	w.reportRemarks(s, &remarks)
 }
 
-// sendRecorded puts messages on the network with their recorded latencies and losses. copies has the positions of
-// those that the network has duplicated, in increasing order.
+// sendRecorded sends messages with their recorded latencies and losses. copies holds the ascending indexes of the
+// network duplicates.
 func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies []int) {
 	for i, snd := range sends {
 		to := serverNode(snd.To)
@@ -60,7 +60,7 @@ func (w *World) sendRecorded(s *server, player Player, sends []raft.Send, copies
 	}
 }
 
-// reportRemarks passes the texts of a recorded step to the narration, and its failure to the judge.
+// reportRemarks passes a recorded step's notes and evidence to the narration, and any failure to the checkers.
 func (w *World) reportRemarks(s *server, remarks *Remarks) {
 	for _, text := range remarks.Notes {
 		w.obs.remarked(s.id, text)
@@ -76,13 +76,13 @@ func (w *World) reportRemarks(s *server, remarks *Remarks) {
 	}
 }
 
-// stepClientPlayer is the step of a client in a recording.
+// stepClientPlayer steps a client in a recording.
 func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	if _, unrecorded := ev.(*kv.SetServers); unrecorded {
 		return
 	}
-	c.m.Step(ev, &w.clientOut)
-	step := c.m.(ClientPlayer).Played()
+	c.machine.Step(ev, &w.clientOut)
+	step := c.machine.(ClientPlayer).Played()
 
 	if call := step.Call; call != nil {
 		c.outstanding = append(c.outstanding, operation{op: call.Op, seq: call.Seq, since: w.sim.Now()})
@@ -106,7 +106,6 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	}
 }
 
-// sendRecordedReply sends a reply of a server in a recording.
 func (w *World) sendRecordedReply(s *server, t *Transit) {
 	r := t.Payload.(*kv.Reply)
 	_, isRequest := w.currentEvent.Payload.(*kv.Request)

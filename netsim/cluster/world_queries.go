@@ -39,9 +39,8 @@ func (w *World) Stats() Stats {
 	return s
 }
 
-// Notes returns the narration from the given note on, and the number of the next note. Notes are
-// numbered from 0 over the whole run; only the newest ones are kept. The slice is valid until the
-// next event.
+// Notes returns the narration starting at note number from, along with the next note's number. Notes are numbered from
+// 0 over the whole run, but only the newest are kept. The slice is valid until the next event.
 func (w *World) Notes(from int) ([]Note, int) {
 	if w.obs.narrator == nil {
 		return nil, 0
@@ -52,10 +51,9 @@ func (w *World) Notes(from int) ([]Note, int) {
 // Trace returns the record of an event, if it is still kept.
 func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.tracer.records.get(id) }
 
-// Causes returns the chain of events that led to an event, the first cause first
-// and the event itself last, as far back as the trace reaches. A chain ends at an
-// action, at the start of the run, or where the trace begins (see
-// Options.Trace). At most limit events are returned: the newest ones.
+// Causes returns the chain of events that led to event id, oldest first and ending with the event itself. The chain
+// goes back to an action, the start of the run, or the start of the trace (see Options.Trace). Only the newest limit
+// events are returned.
 func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 	var chain []netsim.Record
 	for id != 0 && len(chain) < limit {
@@ -70,9 +68,8 @@ func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 	return chain
 }
 
-// KeepLast drops the trace and the narration of all but the given number of last events. Use it
-// on clones that are kept for a return to their time: they hold less memory then. For the
-// events before, clone an earlier one of them and run it up to this time.
+// KeepLast trims the trace and narration to the given number of recent events. Use it to save memory in clones that are
+// kept for time travel. To recover earlier events, replay from an earlier clone.
 func (w *World) KeepLast(events int) {
 	events = max(events, 0)
 	w.obs.tracer.records.keep(events)
@@ -81,24 +78,23 @@ func (w *World) KeepLast(events int) {
 	}
 }
 
-// TakeCompleted returns the operations that completed since the last call. Without
-// Options.Completions, these are only the last 100 that actions started. The slice is valid
-// until the next event.
+// TakeCompleted returns the operations that completed since the last call. Without Options.Completions, it returns only
+// the last 100 started by actions. The slice is valid until the next event.
 func (w *World) TakeCompleted() []Completion { return w.obs.completions.take() }
 
-// Transitions counts the changes of role and term on all servers. A caller that samples views misses
-// no such change if it takes one whenever this number grows.
+// Transitions counts the role and term changes on all servers. A caller that takes a view whenever this number grows
+// won't miss any of them.
 func (w *World) Transitions() uint64 { return w.obs.transitions }
 
-// LongestPause returns the longest timer that a client has set in this run, if it exceeds the timeout
-// of [kv.DefaultClientTiming] by more than a quarter, and otherwise 0. It ignores a client that declares
-// rules, like that of package kv/client. The bounds of progress depend on the time between requests, and
-// not on this value: see [check.Judge.LongestRetryPause].
+// LongestPause returns the longest timer that any client has set in this run, or 0 if none exceeded the
+// [kv.DefaultClientTiming] timeout by more than a quarter. It ignores clients that declare rules, such as kv/client.
+// The progress bounds depend on the time between requests rather than on this value; see
+// [check.Judge.LongestRetryPause].
 func (w *World) LongestPause() time.Duration { return w.longestPause }
 
-// CommitReason returns a clause that explains the entry at a leader's commit index, right after
-// the commit: "it is from S1's current term, and a majority (S1 and S3) has acknowledged it". It
-// returns "" if the state of the server does not show that reason.
+// CommitReason returns a clause explaining why the leader just committed the entry at its commit index, such as "it is
+// from S1's current term, and a majority (S1 and S3) has acknowledged it". It returns "" if the server's state doesn't
+// support that explanation.
 func (w *World) CommitReason(leader raft.ID) string {
 	if !w.servers.has(leader) || w.rules.bug != "" {
 		return ""
@@ -106,16 +102,16 @@ func (w *World) CommitReason(leader raft.ID) string {
 	return narration.CommitReason(w.obs.forNarrator(), w.servers[leader-1].forNarration())
 }
 
-// Refresh updates a view of the state before the last event, r. It is much cheaper than View,
-// because it may update only the clients and, of the servers, the fields Up and Raft.
+// Refresh updates v, which must show the state just before the latest event, r. It is much cheaper than View, but is
+// only guaranteed to update the clients and the servers' Up and Raft fields.
 func (w *World) Refresh(v *View, r *netsim.Record) {
 	if r.Kind == KindAction || len(v.Changes) > 0 || !w.viewFiller().refreshNode(v, r.Node) {
 		w.View(v)
 	}
 }
 
-// OnDisk returns the term of the entry that a server's disk has at an index, or 0 for none.
-// compacted reports that the snapshot on the disk covers the index.
+// OnDisk returns the term of entry i on server id's disk, or 0 if there is none. compacted reports whether the disk's
+// snapshot covers i.
 func (w *World) OnDisk(id raft.ID, i raft.Index) (term raft.Term, compacted bool) {
 	if id == raft.None || int(id) > len(w.servers) {
 		return 0, false
@@ -134,7 +130,7 @@ type Glance struct {
 	Role       raft.Role
 	Term       raft.Term
 	Commit     raft.Index
-	// Stored and StoredTerm name the last entry on its disk. The term is 0 if a snapshot covers it.
+	// Stored and StoredTerm identify the last entry on its disk. The term is 0 if a snapshot covers it.
 	Stored     raft.Index
 	StoredTerm raft.Term
 }
@@ -150,9 +146,9 @@ func (w *World) Glance(id raft.ID) Glance {
 	return g
 }
 
-// EarliestTimeout returns the time at which a server's election timer has run for the minimum election
-// timeout, by the server's clock. A forced timeout before it breaks the assumption of leases. Without
-// a running timer, the result is the present time.
+// EarliestTimeout returns the time at which a server's election timer will have run for the minimum election timeout,
+// by its own clock. Forcing a timeout any earlier breaks the assumption behind leases. If the timer isn't running, it
+// returns the current time.
 func (w *World) EarliestTimeout(id raft.ID) netsim.Time {
 	if w.Glance(id).Away {
 		return w.Now()
@@ -180,13 +176,13 @@ func (w *World) Isolated(id raft.ID) bool {
 	return true
 }
 
-// InFlight appends the messages in flight to buf, by increasing number.
+// InFlight appends the messages in flight to buf, sorted by number.
 func (w *World) InFlight(buf []netsim.Flight) []netsim.Flight { return w.sim.InFlight(buf) }
 
-// KeepCompletions sets Options.Completions for the next events.
+// KeepCompletions enables Options.Completions from now on.
 func (w *World) KeepCompletions() { w.obs.completions.keepAll() }
 
-// Outstanding appends the operations without a result to buf. Of their results, only Seq is set.
+// Outstanding appends the operations still awaiting a result to buf. Only Seq is set in each Result.
 func (w *World) Outstanding(buf []Completion) []Completion {
 	for i := range w.clients {
 		for _, o := range w.clients[i].outstanding {
@@ -225,17 +221,16 @@ func (w *World) Waiting() (list []script.When) {
 	return list
 }
 
-// Triggers returns each "when" so far: the triggered ones in the order of their actions, then
-// the waiting ones.
+// Triggers returns every "when" so far: first those that have fired, in firing order, then those still waiting.
 func (w *World) Triggers() []Trigger {
 	return slices.Concat(w.scriptState.triggered, w.scriptState.ready, w.scriptState.armed)
 }
 
-// Stops returns the notes and questions so far, with any Options. The slice is read-only.
+// Stops returns the notes and questions so far, regardless of Options. The slice is read-only.
 func (w *World) Stops() []Stop { return slices.Clip(w.scriptState.stops) }
 
-// LosesReply reports whether an action has yet to lose its reply. That is so while it waits for a reply,
-// and while the dropped reply is still on its way to the point of its loss.
+// LosesReply reports whether a reply is still to be lost: either a "lose reply" action is waiting for one, or a dropped
+// reply is in flight and hasn't yet vanished.
 func (w *World) LosesReply() bool {
 	for f := range w.sim.Flights {
 		r, isReply := f.Payload.(*kv.Reply)
@@ -246,7 +241,7 @@ func (w *World) LosesReply() bool {
 	return len(w.repliesToLose) > 0
 }
 
-// LostReply returns the last result that "lose reply" or "drop" kept from a client that retries.
+// LostReply describes the last result that "lose reply" or "drop" withheld from a retrying client.
 func (w *World) LostReply() LostReply {
 	lost := w.obs.retries.lost
 	if lost.Event != 0 {
@@ -256,17 +251,15 @@ func (w *World) LostReply() LostReply {
 	return lost
 }
 
-// Unfinished returns the changes of membership that the leader did not carry out: those
-// given up, and those that still wait.
+// Unfinished returns the membership changes that timed out or are still waiting for the leader to accept them.
 func (w *World) Unfinished() []Skipped { return w.operator.unfinished(&w.system) }
 
-// Obstacle names a present fault or setting that can keep a correct cluster from serving its
-// clients, or returns "". The judge then requires no progress, or allows more time.
+// Obstacle describes a current fault or setting that could keep a correct cluster from serving its clients, or returns
+// "". While there is one, the checkers require no progress or allow more time.
 func (w *World) Obstacle() string { return w.progress.monitor.Obstacle(w.progress.describe(&w.system)) }
 
-// Full returns an error if the run has ended because it takes as much memory as
-// Options.Memory allows. Then no event happens any more, and an action is refused with this
-// error. It is nil as long as the run can go on.
+// Full returns an error wrapping [ErrFull] if the run has ended by reaching the Options.Memory limit, and nil
+// otherwise. After that, no more events happen and actions are refused with this error.
 func (w *World) Full() error {
 	if !w.memory.exhausted {
 		return nil
@@ -274,21 +267,20 @@ func (w *World) Full() error {
 	return fmt.Errorf("%w: %s. Start a new one; with `snapshot 100000` the log stays short", ErrFull, w.FullReason())
 }
 
-// FullReason returns the clause that follows ErrFull in the error of Full, without its advice.
+// FullReason returns the explanation in Full's error, without the ErrFull prefix or the advice.
 func (w *World) FullReason() string {
 	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.memory.limit>>20)
 }
 
-// Evidence returns the evidence for the failure of a recording so far. The slice is read-only.
+// Evidence returns the evidence so far for a recording's failure. The slice is read-only.
 func (w *World) Evidence() []Note { return w.evidence }
 
-// Compare replaces Options.Compare for the next events.
+// Compare replaces Options.Compare from now on.
 func (w *World) Compare(in func(netsim.EventID) bool) { w.rerun.selects = in }
 
 // Departures returns the events, in order, in which the seeded bug changed a machine's
 // behaviour. It needs Options.Twins. The slice is read-only.
 func (w *World) Departures() []netsim.EventID { return w.rerun.departures }
 
-// Differences returns the results of Options.Compare, in order of events. The slice is
-// read-only.
+// Differences returns the results of Options.Compare, in event order. The slice is read-only.
 func (w *World) Differences() []Difference { return w.rerun.differences }

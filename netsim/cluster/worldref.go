@@ -1,9 +1,9 @@
 package cluster
 
-// worldRef points to a world, but reflect.DeepEqual does not follow it. Users compare the views of two runs in that
-// way, and equal runs may have different worlds, for example because a world has functions.
+// worldRef is a pointer to a world that reflect.DeepEqual doesn't follow. Users compare views with DeepEqual, and the
+// worlds of identical runs may compare unequal, for example because they contain functions.
 //
-// The slice is empty, and the pointer is its spare capacity. DeepEqual compares slices only up to their length.
+// The slice is empty and hides the pointer in its spare capacity, where DeepEqual doesn't look.
 type worldRef []*World
 
 func (r *worldRef) set(w *World) {

@@ -1,15 +1,13 @@
-// Package secondnode is a second Raft that uses only package raft. It implements Figure 2 of the
-// paper, the no-op entry of §8 and the information about conflicts at the end of §5.3, and nothing
-// else. It shows that the contract is independent of raftarium's own Raft, and that the tests and
-// checkers work with every implementation.
+// Package secondnode is a second Raft implementation that depends only on package raft. It implements just Figure 2 of
+// the paper, the no-op entry from §8, and the conflict hints from the end of §5.3. It shows that the contract, tests
+// and checkers don't depend on raftarium's own Raft.
 //
-// The code prefers simplicity to speed. A step ends with one Save of all changes, and all messages,
-// applied entries and answers of the step wait for it. A leader sends each follower all entries
-// from nextIndex on until the follower has acknowledged them. There are no rule switches, no
-// pipelining, no batching and no reads without a log entry: a service that requests such a read
-// gets no answer.
+// The code prefers simplicity to speed. Each step saves all its changes in one Save, which its messages, applied
+// entries and answers wait for. A leader keeps sending each follower everything from nextIndex onwards until it is
+// acknowledged. There are no rule switches, pipelining or batching, and no reads that bypass the log: a service that
+// requests one gets no answer.
 //
-//	node.go       the state of a server, and the handling of events
+//	node.go       server state and event handling; start at Step
 //	election.go   leader election, §5.2 and §5.4.1
 //	replicate.go  log replication and commitment, §5.3 and §5.4.2
 //	inspect.go    copying, comparing and inspecting a server

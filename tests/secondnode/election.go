@@ -6,8 +6,8 @@ import (
 	"raftarium/raft"
 )
 
-// stand starts an election (rules for candidates, Figure 2).
-func (n *node) stand(out *raft.Effects) {
+// startElection follows the rules for candidates in Figure 2.
+func (n *node) startElection(out *raft.Effects) {
 	if n.role == raft.Leader {
 		return
 	}
@@ -17,17 +17,17 @@ func (n *node) stand(out *raft.Effects) {
 	n.resetElectionTimer(out)
 	for _, id := range n.servers {
 		if id != n.id {
-			out.SendRequestVote(id, 0, raft.RequestVote{Term: n.state.Term, LastIndex: n.last(), LastTerm: n.termAt(n.last())})
+			out.SendRequestVote(id, 0, raft.RequestVote{Term: n.state.Term, LastIndex: n.lastIndex(), LastTerm: n.termAt(n.lastIndex())})
 		}
 	}
 }
 
-// saved counts the server's own vote, which is now on disk. Without this wait, a server that is
-// alone in its cluster could crash and lead the same term again.
+// saved handles a completed write. A candidate counts its own vote only once that is on disk; otherwise a lone server
+// could crash and lead the same term again.
 func (n *node) saved(seq raft.SaveSeq, out *raft.Effects) {
 	n.durable = seq
 	if n.role == raft.Candidate && n.durable == n.saves {
-		n.vote(n.id, out)
+		n.countVote(n.id, out)
 	}
 	n.advanceCommit()
 }
@@ -35,8 +35,8 @@ func (n *node) saved(seq raft.SaveSeq, out *raft.Effects) {
 // requestVote handles RequestVote (receiver implementation, Figure 2).
 func (n *node) requestVote(from raft.ID, m *raft.RequestVote, out *raft.Effects) {
 	// "At least as up-to-date as receiver's log" (§5.4.1).
-	lastTerm := n.termAt(n.last())
-	upToDate := m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.last()
+	lastTerm := n.termAt(n.lastIndex())
+	upToDate := m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.lastIndex()
 	granted := m.Term == n.state.Term && (n.state.Vote == raft.None || n.state.Vote == from) && upToDate
 	if granted {
 		if n.state.Vote != from {
@@ -49,12 +49,12 @@ func (n *node) requestVote(from raft.ID, m *raft.RequestVote, out *raft.Effects)
 
 func (n *node) requestVoteReply(from raft.ID, m *raft.RequestVoteReply, out *raft.Effects) {
 	if n.role == raft.Candidate && m.Term == n.state.Term && m.Granted {
-		n.vote(from, out)
+		n.countVote(from, out)
 	}
 }
 
-// vote counts a vote of this term. With the votes of a majority, the candidate becomes leader.
-func (n *node) vote(from raft.ID, out *raft.Effects) {
+// countVote records a vote in this term, and makes the candidate leader once it has a majority.
+func (n *node) countVote(from raft.ID, out *raft.Effects) {
 	n.votes[slices.Index(n.servers, from)] = true
 	count := 0
 	for _, v := range n.votes {
@@ -69,10 +69,10 @@ func (n *node) vote(from raft.ID, out *raft.Effects) {
 	n.next = make([]raft.Index, len(n.servers))
 	n.match = make([]raft.Index, len(n.servers))
 	for i := range n.next {
-		n.next[i] = n.last() + 1
+		n.next[i] = n.lastIndex() + 1
 	}
 	out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerElection, Cancel: true})
-	// An entry of the leader's own term allows earlier entries to be committed (§8).
-	n.add(raft.EntryNoOp, nil)
+	// An entry from the leader's own term allows earlier entries to be committed (§8).
+	n.appendNew(raft.EntryNoOp, nil)
 	n.heartbeat(out)
 }

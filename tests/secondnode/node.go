@@ -6,7 +6,7 @@ import (
 	"raftarium/raft"
 )
 
-// Implementation returns this Raft implementation to the simulation.
+// Implementation returns this Raft for use in a simulation.
 func Implementation() raft.Implementation {
 	return raft.Implementation{Name: "second", New: func() raft.Machine { return new(node) }}
 }
@@ -14,12 +14,12 @@ func Implementation() raft.Implementation {
 // node is a server as described in Figure 2.
 type node struct {
 	id      raft.ID
-	servers []raft.ID // all servers, sorted by ID; never written
+	servers []raft.ID // all servers, sorted by ID; read-only
 	timing  raft.Timing
 
 	// Persistent state.
 	state raft.HardState
-	log   []raft.Entry // log[0] has index 1; entries are never overwritten
+	log   []raft.Entry // log[0] has index 1; elements are never modified in place
 
 	// Volatile state on all servers.
 	role    raft.Role
@@ -27,24 +27,23 @@ type node struct {
 	commit  raft.Index
 	applied raft.Index
 
-	// Volatile state on candidates and leaders, by position in servers.
+	// Volatile state on candidates and leaders, indexed like servers.
 	votes []bool
 	next  []raft.Index
 	match []raft.Index
 
-	// The state of the disk: the unsaved changes, the last requested Save, the last durable Save,
-	// and for each entry the Save that wrote it.
+	// Disk state: unsaved changes, the last Save requested, the last durable Save, and the Save that wrote each entry.
 	changed     bool
 	changedFrom raft.Index // the first changed entry, 0 if there is none
 	saves       raft.SaveSeq
 	durable     raft.SaveSeq
 	savedBy     []raft.SaveSeq
 
-	// waiting contains the accepted proposals that are not applied yet, by index.
-	waiting []waiting
+	// pending lists the accepted proposals not yet applied, in index order.
+	pending []pendingProposal
 }
 
-type waiting struct {
+type pendingProposal struct {
 	handle raft.Handle
 	index  raft.Index
 }
@@ -60,7 +59,7 @@ func (n *node) Step(ev raft.Event, out *raft.Effects) {
 		if ev.Key == raft.TimerHeartbeat {
 			n.heartbeat(out)
 		} else {
-			n.stand(out)
+			n.startElection(out)
 		}
 	case *raft.Saved:
 		n.saved(ev.Seq, out)
@@ -81,7 +80,7 @@ func (n *node) start(ev *raft.Start, out *raft.Effects) {
 
 func (n *node) deliver(from raft.ID, m raft.Message, out *raft.Effects) {
 	if m.MessageTerm() > n.state.Term {
-		n.follow(m.MessageTerm(), raft.None, out)
+		n.becomeFollower(m.MessageTerm(), raft.None, out)
 	}
 	switch m := m.(type) {
 	case *raft.RequestVote:
@@ -95,19 +94,19 @@ func (n *node) deliver(from raft.ID, m raft.Message, out *raft.Effects) {
 	}
 }
 
-// follow makes the server a follower in a term ("If RPC request or response
-// contains term T > currentTerm", Figure 2).
-func (n *node) follow(term raft.Term, leader raft.ID, out *raft.Effects) {
+// becomeFollower makes the server a follower in term ("If RPC request or response contains term T > currentTerm",
+// Figure 2).
+func (n *node) becomeFollower(term raft.Term, leader raft.ID, out *raft.Effects) {
 	if term > n.state.Term {
 		n.state, n.changed = raft.HardState{Term: term}, true
 	}
 	if n.role == raft.Leader {
 		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
 		n.resetElectionTimer(out)
-		for _, w := range n.waiting {
+		for _, w := range n.pending {
 			out.Answers = append(out.Answers, raft.Answer{Handle: w.handle, Outcome: raft.Lost, Leader: leader})
 		}
-		n.waiting = nil
+		n.pending = nil
 	}
 	n.role, n.leader = raft.Follower, leader
 }
@@ -123,8 +122,8 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	for _, p := range proposals {
 		a := raft.Answer{Handle: p.Handle, Outcome: raft.NotLeader, Leader: n.leader}
 		if n.role == raft.Leader {
-			a = raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: n.add(raft.EntryCommand, p.Data), Term: n.state.Term}
-			n.waiting = append(n.waiting, waiting{p.Handle, a.Index})
+			a = raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: n.appendNew(raft.EntryCommand, p.Data), Term: n.state.Term}
+			n.pending = append(n.pending, pendingProposal{p.Handle, a.Index})
 		}
 		out.Answers = append(out.Answers, a)
 	}
@@ -138,19 +137,19 @@ func (n *node) apply(out *raft.Effects) {
 	if n.commit > n.applied {
 		out.Applies = append(out.Applies, raft.Apply{Entries: n.log[n.applied:n.commit:n.commit]})
 		n.applied = n.commit
-		n.waiting = slices.DeleteFunc(n.waiting, func(w waiting) bool { return w.index <= n.applied })
+		n.pending = slices.DeleteFunc(n.pending, func(w pendingProposal) bool { return w.index <= n.applied })
 	}
 }
 
-// save requests one write of all changes, and makes all other effects wait for all writes so far
-// ("Updated on stable storage before responding").
+// save requests a single write for all changes, and makes all other effects wait for all writes so far ("Updated on
+// stable storage before responding").
 func (n *node) save(out *raft.Effects) {
 	if n.changed || n.changedFrom != 0 {
 		n.saves++
 		s := raft.Save{Seq: n.saves, State: n.state, From: n.changedFrom}
 		if s.From != 0 {
 			s.Entries = n.log[s.From-1 : len(n.log) : len(n.log)]
-			for i := s.From - 1; i < n.last(); i++ {
+			for i := s.From - 1; i < n.lastIndex(); i++ {
 				n.savedBy[i] = n.saves
 			}
 		}
@@ -168,8 +167,7 @@ func (n *node) save(out *raft.Effects) {
 	}
 }
 
-// last returns the index of the last entry.
-func (n *node) last() raft.Index { return raft.Index(len(n.log)) }
+func (n *node) lastIndex() raft.Index { return raft.Index(len(n.log)) }
 
 // termAt returns the term of the entry at i, or 0 for index 0.
 func (n *node) termAt(i raft.Index) raft.Term {
@@ -179,10 +177,10 @@ func (n *node) termAt(i raft.Index) raft.Term {
 	return n.log[i-1].Term
 }
 
-// put appends entries.
-func (n *node) put(entries ...raft.Entry) {
+// appendToLog appends entries and marks them as unsaved.
+func (n *node) appendToLog(entries ...raft.Entry) {
 	if n.changedFrom == 0 {
-		n.changedFrom = n.last() + 1
+		n.changedFrom = n.lastIndex() + 1
 	}
 	n.log = append(n.log, entries...)
 	n.savedBy = append(n.savedBy, make([]raft.SaveSeq, len(entries))...)
@@ -190,8 +188,7 @@ func (n *node) put(entries ...raft.Entry) {
 
 // truncate removes the entries from index i on.
 func (n *node) truncate(i raft.Index) {
-	// Messages and clones still use the removed entries. Clip makes the next append allocate new
-	// memory.
+	// Messages and clones may still refer to the removed entries, so force the next append to reallocate.
 	n.log = slices.Clip(n.log[:i-1])
 	n.savedBy = n.savedBy[:i-1]
 	if n.changedFrom == 0 || n.changedFrom > i {

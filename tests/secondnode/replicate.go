@@ -6,10 +6,10 @@ import (
 	"raftarium/raft"
 )
 
-// add appends an entry of the present term to the leader's log and returns its index.
-func (n *node) add(kind raft.EntryKind, data []byte) raft.Index {
-	n.put(raft.Entry{Term: n.state.Term, Index: n.last() + 1, Kind: kind, Data: data})
-	return n.last()
+// appendNew appends a current-term entry to the leader's log and returns its index.
+func (n *node) appendNew(kind raft.EntryKind, data []byte) raft.Index {
+	n.appendToLog(raft.Entry{Term: n.state.Term, Index: n.lastIndex() + 1, Kind: kind, Data: data})
+	return n.lastIndex()
 }
 
 // heartbeat sends AppendEntries to all followers and sets the timer for the next heartbeat.
@@ -41,15 +41,15 @@ func (n *node) sendTo(i int, out *raft.Effects) {
 
 // appendEntries handles AppendEntries (receiver implementation, Figure 2).
 func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	// The refusal of an old term has nothing from the request: its sender may lead this term by now.
+	// When rejecting a stale term, echo nothing from the request: its sender may be this term's leader by now.
 	reply := raft.AppendEntriesReply{Term: n.state.Term}
 	if m.Term == n.state.Term {
 		reply.Index = m.PrevIndex
-		n.follow(m.Term, from, out)
+		n.becomeFollower(m.Term, from, out)
 		n.resetElectionTimer(out)
 		switch {
-		case m.PrevIndex > n.last():
-			reply.ConflictIndex = n.last() + 1
+		case m.PrevIndex > n.lastIndex():
+			reply.ConflictIndex = n.lastIndex() + 1
 		case n.termAt(m.PrevIndex) != m.PrevTerm:
 			reply.ConflictTerm, reply.ConflictIndex = n.conflict(m.PrevIndex)
 		default:
@@ -60,15 +60,15 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effe
 	out.SendAppendEntriesReply(from, 0, reply)
 }
 
-// accept adds the entries of a leader whose log matches up to PrevIndex (steps 3 to 5 of the
-// receiver implementation, Figure 2).
+// accept stores the entries from a leader whose log matches up to PrevIndex (steps 3 to 5 of the receiver
+// implementation, Figure 2).
 func (n *node) accept(m *raft.AppendEntries) {
 	for i, e := range m.Entries {
-		if e.Index <= n.last() && n.termAt(e.Index) != e.Term {
+		if e.Index <= n.lastIndex() && n.termAt(e.Index) != e.Term {
 			n.truncate(e.Index)
 		}
-		if e.Index > n.last() {
-			n.put(m.Entries[i:]...)
+		if e.Index > n.lastIndex() {
+			n.appendToLog(m.Entries[i:]...)
 			break
 		}
 	}
@@ -94,7 +94,7 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 	}
 	i := slices.Index(n.servers, from)
 	if !m.Success {
-		if m.Index == n.next[i]-1 { // otherwise it answers an earlier attempt
+		if m.Index == n.next[i]-1 { // otherwise the reply is stale
 			n.next[i] = max(n.match[i]+1, min(m.ConflictIndex, m.Index))
 			n.sendTo(i, out)
 		}
@@ -105,13 +105,13 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 	n.advanceCommit()
 }
 
-// advanceCommit commits the last entry of the present term that a majority has, and all entries
-// before it ("If there exists an N", Figure 2; §5.4.2).
+// advanceCommit commits the last current-term entry that a majority has, and all entries before it ("If there exists an
+// N", Figure 2; §5.4.2).
 func (n *node) advanceCommit() {
 	if n.role != raft.Leader {
 		return
 	}
-	for i := n.last(); i > n.commit && n.termAt(i) == n.state.Term; i-- {
+	for i := n.lastIndex(); i > n.commit && n.termAt(i) == n.state.Term; i-- {
 		count := 0
 		for k, id := range n.servers {
 			if n.match[k] >= i || id == n.id && n.savedBy[i-1] <= n.durable {

@@ -13,8 +13,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Client is a client of a [Cluster]. It has one operation in flight, or as many as the setting
-// "window" allows. Further operations wait in the order of their start.
+// Client is a client of a [Cluster]. It has one operation in flight at a time, or as many as the "window" setting
+// allows. Further operations are queued in order.
 type Client struct {
 	cluster          *Cluster
 	id               kv.ClientID
@@ -23,14 +23,14 @@ type Client struct {
 
 var _ kv.Swapper = (*Client)(nil)
 
-// Client adds a client that reaches all servers. A cluster has at most 100.
+// Client adds a client that can reach every server. A cluster has at most 100 clients.
 func (c *Cluster) Client() (*Client, error) {
 	defer c.lock()()
 	n := max(c.lastClient, c.currentView().Active) + 1
 	ck := &Client{cluster: c, id: kv.ClientID(n)}
 	err := c.do(fmt.Sprintf("clients %d", n))
 	if errors.Is(err, errConcurrent) {
-		// A caller that drops this error gets it again from each operation, instead of a nil pointer.
+		// A caller that ignores this error gets it again from every operation, instead of a nil dereference.
 		return ck, err
 	}
 	if err != nil {
@@ -40,7 +40,7 @@ func (c *Cluster) Client() (*Client, error) {
 	return ck, nil
 }
 
-// String returns the name of the client in actions, such as "c1".
+// String returns the client's name in actions, such as "c1".
 func (ck *Client) String() string { return ck.id.String() }
 
 // Put sets the value of key. [Call.Wait] describes its errors.
@@ -49,7 +49,7 @@ func (ck *Client) Put(ctx context.Context, key, value string) error {
 	return err
 }
 
-// Append adds value to the end of the value of key. [Call.Wait] describes its errors.
+// Append appends value to key's current value. [Call.Wait] describes its errors.
 func (ck *Client) Append(ctx context.Context, key, value string) error {
 	_, err := ck.do(ctx, kv.Op{Kind: kv.Append, Key: key, Value: value})
 	return err
@@ -71,21 +71,21 @@ func (ck *Client) CompareAndSwap(ctx context.Context, key, old, new string) (swa
 	return call.Swapped(), err
 }
 
-// StartPut starts a Put and returns at once. The operation proceeds whenever time passes,
-// concurrently with those of other clients.
+// StartPut starts a Put and returns immediately. The operation proceeds whenever time passes, concurrently with other
+// clients' operations.
 func (ck *Client) StartPut(key, value string) *Call {
 	return ck.start(kv.Op{Kind: kv.Put, Key: key, Value: value})
 }
 
-// StartAppend starts an Append and returns at once.
+// StartAppend starts an Append and returns immediately.
 func (ck *Client) StartAppend(key, value string) *Call {
 	return ck.start(kv.Op{Kind: kv.Append, Key: key, Value: value})
 }
 
-// StartGet starts a Get and returns at once.
+// StartGet starts a Get and returns immediately.
 func (ck *Client) StartGet(key string) *Call { return ck.start(kv.Op{Kind: kv.Get, Key: key}) }
 
-// StartCompareAndSwap starts a CompareAndSwap and returns at once. [Call.Swapped] has its result.
+// StartCompareAndSwap starts a CompareAndSwap and returns immediately. [Call.Swapped] reports its result.
 func (ck *Client) StartCompareAndSwap(key, old, new string) *Call {
 	return ck.start(kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: new})
 }
@@ -101,13 +101,13 @@ func (ck *Client) start(op kv.Op) *Call {
 	defer ck.cluster.lock()()
 	call := &Call{client: ck, op: op}
 	ck.queued = append(ck.queued, call)
-	ck.send()
+	ck.sendQueued()
 	return call
 }
 
-// send passes queued operations to the world while the window has room. The world has a queue too,
-// but cannot withdraw an operation from it.
-func (ck *Client) send() {
+// sendQueued passes queued operations to the world until the window is full. We keep our own queue because operations
+// can't be withdrawn from the world's.
+func (ck *Client) sendQueued() {
 	c := ck.cluster
 	for len(ck.queued) > 0 && len(ck.inFlight) < c.config.Window {
 		call := ck.queued[0]
@@ -122,13 +122,13 @@ func (ck *Client) send() {
 	}
 }
 
-// completed ends the call of an operation. Operations of a load or an action have none.
-func (c *Cluster) completed(done *cluster.Completion) {
+// onCompleted finishes the Call for an operation. Operations started by a workload or action have no Call.
+func (c *Cluster) onCompleted(done *cluster.Completion) {
 	ck := c.clients[done.Client]
 	if ck == nil {
 		return
 	}
-	// Of equal operations, the latest one that was sent by the time of the invocation is meant.
+	// Among identical operations, match the last one sent at or before the invocation.
 	for i, call := range slices.Backward(ck.inFlight) {
 		if call.op == done.Op && call.sentAt <= done.Invoked {
 			call.done, call.value, call.swapped = true, string(done.Result.Value), done.Result.Swapped
@@ -136,7 +136,7 @@ func (c *Cluster) completed(done *cluster.Completion) {
 				call.err = errors.New("the session expired before the reply")
 			}
 			ck.inFlight = slices.Delete(ck.inFlight, i, i+1)
-			ck.send()
+			ck.sendQueued()
 			return
 		}
 	}
@@ -153,18 +153,18 @@ type Call struct {
 	err        error
 }
 
-// Done reports whether the operation has its result or its final error. No time passes.
+// Done reports whether the operation has succeeded or permanently failed. No time passes.
 func (call *Call) Done() bool { return call.done }
 
-// Swapped reports whether the operation is a CompareAndSwap that is done, and has set the value.
+// Swapped reports whether the operation is a completed CompareAndSwap that set the value.
 func (call *Call) Swapped() bool { return call.swapped }
 
-// Wait lets time pass until the operation is done, and returns the value of a Get. It fails after
-// the [Timeout], at the end of ctx, at a violation, or if the client's session expires.
+// Wait lets time pass until the operation is done and, for a Get, returns the value. It fails if the [Timeout] elapses,
+// ctx is done, a property is violated, or the client's session expires.
 //
-// The error of a write wraps [kv.ErrMaybe] if the operation was sent. After a timeout
-// or the end of ctx, the client continues to retry, and Wait can be called again. An operation
-// that is still queued is withdrawn, and never takes effect.
+// If a write was already sent, its error wraps [kv.ErrMaybe]. After a timeout or cancellation, the client keeps
+// retrying, and Wait can be called again. An operation that is still queued is withdrawn instead, and never takes
+// effect.
 func (call *Call) Wait(ctx context.Context) (string, error) {
 	ck := call.client
 	defer ck.cluster.lock()()

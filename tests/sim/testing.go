@@ -15,7 +15,7 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// TB contains the methods of testing.TB that [Test] needs.
+// TB is the subset of testing.TB that [Test] needs.
 type TB interface {
 	Helper()
 	Name() string
@@ -26,17 +26,17 @@ type TB interface {
 	Fatalf(format string, args ...any)
 }
 
-// TestCluster is a cluster whose methods end the test at the first error. To examine an error, call
-// the method of the embedded Cluster. [TestClient] and [TestCall] work in the same way.
+// TestCluster is a cluster whose methods fail the test at the first error. To examine an error instead, call the
+// embedded Cluster's method. [TestClient] and [TestCall] work the same way.
 type TestCluster struct {
 	*Cluster
 	t     TB
 	fatal string // the error that ended the test
 }
 
-// Test starts a cluster as [New] does, and logs its seed. The environment variable RAFTARIUM_SEED
-// replaces the default seed. At the end of the test, all checkers run. If the test has failed for
-// any reason, Test saves the run and logs the command that opens it on the stage.
+// Test starts a cluster like [New] and logs its seed. The RAFTARIUM_SEED environment variable overrides the default
+// seed. All checkers run when the test ends. If it failed for any reason, Test saves the run and logs the command that
+// opens it in the visualizer.
 func Test(t TB, options ...Option) *TestCluster {
 	t.Helper()
 	if text := os.Getenv("RAFTARIUM_SEED"); text != "" {
@@ -55,7 +55,7 @@ func Test(t TB, options ...Option) *TestCluster {
 	return c
 }
 
-// logFaults logs the end of the random faults, because it also ends the faults of the test.
+// logFaults logs when the random faults end, because that also heals the test's own faults.
 func (c *TestCluster) logFaults() {
 	c.t.Helper()
 	schedule := cluster.Schedule(c.config)
@@ -93,7 +93,7 @@ func (c *TestCluster) finish() {
 		return
 	}
 	program, hint := "raftarium", ""
-	if c.custom {
+	if c.customCode {
 		program, hint = "PROGRAM", "PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
@@ -110,17 +110,20 @@ func (c *TestCluster) Do(format string, args ...any) {
 // an earlier partition of the servers. Clients outside the group keep their links.
 func (c *TestCluster) Partition(group ...fmt.Stringer) {
 	c.t.Helper()
-	c.Do("partition %s", names(group))
+	c.Do("partition %s", formatIDs(group))
 }
 
 // Heal restores all links.
 func (c *TestCluster) Heal() { c.t.Helper(); c.Do("heal") }
 
 // Crash stops servers. They lose all data that is not on disk.
-func (c *TestCluster) Crash(servers ...raft.ID) { c.t.Helper(); c.Do("crash %s", names(servers)) }
+func (c *TestCluster) Crash(servers ...raft.ID) { c.t.Helper(); c.Do("crash %s", formatIDs(servers)) }
 
 // Restart starts crashed servers from their disks.
-func (c *TestCluster) Restart(servers ...raft.ID) { c.t.Helper(); c.Do("restart %s", names(servers)) }
+func (c *TestCluster) Restart(servers ...raft.ID) {
+	c.t.Helper()
+	c.Do("restart %s", formatIDs(servers))
+}
 
 // Wait lets d of virtual time pass.
 func (c *TestCluster) Wait(d time.Duration) {
@@ -150,7 +153,7 @@ func (c *TestCluster) Client() *TestClient {
 	return &TestClient{ck, c}
 }
 
-// TestClient is a client whose methods end the test at the first error.
+// TestClient is a client whose methods fail the test at the first error.
 type TestClient struct {
 	*Client
 	c *TestCluster
@@ -159,7 +162,7 @@ type TestClient struct {
 // Put sets the value of key.
 func (ck *TestClient) Put(key, value string) { ck.c.t.Helper(); ck.StartPut(key, value).Wait() }
 
-// Append adds value to the end of the value of key.
+// Append appends value to key's current value.
 func (ck *TestClient) Append(key, value string) { ck.c.t.Helper(); ck.StartAppend(key, value).Wait() }
 
 // Get returns the value of key, or "" if there is none.
@@ -173,31 +176,31 @@ func (ck *TestClient) CompareAndSwap(key, old, new string) bool {
 	return call.Swapped()
 }
 
-// StartPut starts a Put and returns at once. See [Client.StartPut].
+// StartPut starts a Put and returns immediately. See [Client.StartPut].
 func (ck *TestClient) StartPut(key, value string) *TestCall {
 	return &TestCall{ck.Client.StartPut(key, value), ck.c}
 }
 
-// StartAppend starts an Append and returns at once.
+// StartAppend starts an Append and returns immediately.
 func (ck *TestClient) StartAppend(key, value string) *TestCall {
 	return &TestCall{ck.Client.StartAppend(key, value), ck.c}
 }
 
-// StartGet starts a Get and returns at once.
+// StartGet starts a Get and returns immediately.
 func (ck *TestClient) StartGet(key string) *TestCall { return &TestCall{ck.Client.StartGet(key), ck.c} }
 
-// StartCompareAndSwap starts a CompareAndSwap and returns at once. [Call.Swapped] has its result.
+// StartCompareAndSwap starts a CompareAndSwap and returns immediately. [Call.Swapped] reports its result.
 func (ck *TestClient) StartCompareAndSwap(key, old, new string) *TestCall {
 	return &TestCall{ck.Client.StartCompareAndSwap(key, old, new), ck.c}
 }
 
-// TestCall is an operation whose error ends the test.
+// TestCall is an operation that fails the test on error.
 type TestCall struct {
 	*Call
 	c *TestCluster
 }
 
-// Wait lets time pass until the operation is done, and returns the value of a Get.
+// Wait lets time pass until the operation is done and, for a Get, returns the value.
 func (call *TestCall) Wait() string {
 	call.c.t.Helper()
 	value, err := call.Call.Wait(context.Background())

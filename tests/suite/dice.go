@@ -6,17 +6,17 @@ import (
 	"raftarium/netsim"
 )
 
-// The domains of the suite's random numbers, which are separate from those of the simulation.
+// These domains keep the suite's random numbers independent of the simulation's.
 const (
 	domainMix netsim.Domain = netsim.DomainUser + 100 + iota
 	domainPartition
 	domainChoice
 )
 
-// dice makes the random choices of a test.
+// dice is a test's deterministic random number stream.
 type dice struct {
 	seed  uint64
-	draws uint64 // so far
+	draws uint64 // number of draws so far
 }
 
 func (d *dice) draw(domain netsim.Domain) uint64 {
@@ -27,7 +27,7 @@ func (d *dice) draw(domain netsim.Domain) uint64 {
 // below returns a random number from 0 to n-1.
 func (d *dice) below(n int) int { return int(netsim.Below(d.draw(domainChoice), uint64(n))) }
 
-// upTo returns a random time shorter than limit.
+// upTo returns a random duration shorter than limit.
 func (d *dice) upTo(limit time.Duration) time.Duration {
 	return time.Duration(d.below(int(limit/time.Microsecond))) * time.Microsecond
 }

@@ -2,7 +2,7 @@ package suite
 
 import "time"
 
-// initialElection is the test of [InitialElection].
+// initialElection implements [InitialElection].
 func initialElection(r *run) {
 	r.oneLeader()
 	// Some followers may not know about the leader yet.
@@ -19,15 +19,14 @@ func initialElection(r *run) {
 	r.oneLeader()
 }
 
-// reElection is the test of [ReElection]. It also checks that no server is elected without a
-// majority.
+// reElection implements [ReElection]. It also checks that no server is elected without a majority.
 func reElection(r *run) {
 	first := r.oneLeader()
 	r.disconnect(first)
 	r.oneLeader()
 	r.connect(first)
 	second := r.oneLeader()
-	other := r.after(second, 1)
+	other := r.serverAfter(second, 1)
 	r.disconnect(second, other)
 	r.wait(2 * electionTimeout)
 	r.expectNoLeader()
@@ -37,7 +36,7 @@ func reElection(r *run) {
 	r.oneLeader()
 }
 
-// manyElections is the test of [ManyElections].
+// manyElections implements [ManyElections].
 func manyElections(r *run) {
 	r.oneLeader()
 	for range 10 {

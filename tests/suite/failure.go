@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Failure describes a failed test with all data that are necessary to repeat it.
+// Failure describes a failed test, with everything needed to reproduce it.
 type Failure struct {
 	Test       *Test
 	Seed       uint64
@@ -17,19 +17,19 @@ type Failure struct {
 	// Scenario is the run up to the failure, with every action at its exact position.
 	Scenario *script.Scenario
 
-	part string // the scenario line of the part that failed, empty if the test has one part
+	part string // title of the part that failed; empty for a single-part test
 }
 
-// Replay returns the command that repeats the failure: the test with this name in the package under
-// test.
+// Replay returns the `go test` command that reproduces the failure, assuming that the package under test has a test of
+// the same name.
 func (f *Failure) Replay() string {
-	return fmt.Sprintf("go test %s -run '^%s$' -seed %d -seeds 1 -v", here(), f.Test.Name, f.Seed)
+	return fmt.Sprintf("go test %s -run '^%s$' -seed %d -seeds 1 -v", packageUnderTest(), f.Test.Name, f.Seed)
 }
 
 // Unwrap returns the cause of the failure.
 func (f *Failure) Unwrap() error { return f.Why }
 
-// Error describes the failure, the violations, and how to repeat the run.
+// Error describes the failure, including its seed and violations.
 func (f *Failure) Error() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s, seed %d: ", f.Test.What, f.Seed)

@@ -5,24 +5,24 @@ import (
 	"raftarium/raft"
 )
 
-// inspector reads the present state of the servers. It lets no time pass.
+// inspector reads the servers' current state without advancing time.
 type inspector struct {
 	session *cluster.Session
 	off     *disconnected // read-only
 	view    cluster.View
 }
 
-// look returns a view of the cluster. It is valid until the next call.
-func (in *inspector) look() *cluster.View {
+// currentView returns a view of the cluster. It is valid until the next call.
+func (in *inspector) currentView() *cluster.View {
 	in.session.View(&in.view)
 	return &in.view
 }
 
-func (in *inspector) up(id raft.ID) bool { return in.look().Servers[id-1].Up }
+func (in *inspector) up(id raft.ID) bool { return in.currentView().Servers[id-1].Up }
 
 // reachable iterates over the servers that are up and connected.
 func (in *inspector) reachable(yield func(*cluster.ServerView) bool) {
-	v := in.look()
+	v := in.currentView()
 	for i := range v.Servers {
 		if s := &v.Servers[i]; s.Up && !in.off[s.ID] && !yield(s) {
 			return
@@ -30,16 +30,16 @@ func (in *inspector) reachable(yield func(*cluster.ServerView) bool) {
 	}
 }
 
-// leader returns the leader with the highest term.
+// leader returns the leader with the highest term, failing the test if there is none.
 func (in *inspector) leader() raft.ID {
-	l := in.look().Leader()
+	l := in.currentView().Leader()
 	if l == nil {
 		failf("nobody leads")
 	}
 	return l.ID
 }
 
-// term returns the common term of all connected servers.
+// term returns the reachable servers' term, failing the test if they disagree.
 func (in *inspector) term() raft.Term {
 	term, first := raft.Term(0), raft.None
 	for s := range in.reachable {
@@ -53,9 +53,9 @@ func (in *inspector) term() raft.Term {
 	return term
 }
 
-// applied returns the highest applied index of a running server.
+// applied returns the highest index that any running server has applied.
 func (in *inspector) applied() raft.Index {
-	v, last := in.look(), raft.Index(0)
+	v, last := in.currentView(), raft.Index(0)
 	for i := range v.Servers {
 		if s := &v.Servers[i]; s.Up {
 			last = max(last, s.Raft.Applied)
@@ -64,9 +64,9 @@ func (in *inspector) applied() raft.Index {
 	return last
 }
 
-// appliedBy returns the number of servers that have applied an index.
+// appliedBy counts the running servers that have applied index i.
 func (in *inspector) appliedBy(i raft.Index) int {
-	v, n := in.look(), 0
+	v, n := in.currentView(), 0
 	for k := range v.Servers {
 		if s := &v.Servers[k]; s.Up && s.Raft.Applied >= i {
 			n++
@@ -84,7 +84,7 @@ func (in *inspector) expectNoLeader() {
 	}
 }
 
-// expectSnapshots checks that every server has a snapshot.
+// expectSnapshots checks that every reachable server has a snapshot.
 func (in *inspector) expectSnapshots() {
 	for s := range in.reachable {
 		if s.Raft.Snapshot.Index == 0 {

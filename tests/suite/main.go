@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// Main runs the tests of a package that makes many runs, and ends the process. Most of a run's
-// memory stays in use until its end, so less frequent garbage collections save a fifth of the time.
-// GOGC in the environment has priority.
+// Main runs a package's tests and exits; call it from TestMain in packages that simulate many runs. Most of a run's
+// memory stays live until the run ends, so Main collects garbage less often, which saves a fifth of the time. Setting
+// GOGC overrides this.
 func Main(m *testing.M) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(800)

@@ -83,7 +83,7 @@ func TestScenarioLinesOfTheCourse(t *testing.T) {
 		if test.Name == "TestOnePartition" {
 			continue
 		}
-		if got := scenarioLine(test.What); got != want[test.Name] {
+		if got := titleLine(test.What); got != want[test.Name] {
 			t.Errorf("%s prints %q, want %q", test.Name, got, want[test.Name])
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"raftarium/raft"
 )
 
-// persist1 is the test of [Persist1].
+// persist1 implements [Persist1].
 func persist1(r *run) {
 	u := r.users[0]
 	r.commit(u, 3)
@@ -15,25 +15,25 @@ func persist1(r *run) {
 	r.reboot(first)
 	r.commit(u, 3)
 	second := r.oneLeader()
-	third := r.after(second, 1)
+	third := r.serverAfter(second, 1)
 	for _, id := range []raft.ID{second, third} {
 		r.disconnect(id)
 		index := r.commit(u, 2)
 		r.reboot(id)
 		r.connect(id)
-		r.appliedEverywhere(index, 3, agreement)
+		r.awaitApplied(index, 3, commitTimeout)
 	}
 	r.commit(u, 3)
 	r.healAndVerify()
 }
 
-// persist2 is the test of [Persist2].
+// persist2 implements [Persist2].
 func persist2(r *run) {
 	u := r.users[0]
 	for range 5 {
 		r.commit(u, 5)
 		leader := r.oneLeader()
-		s := func(k int) raft.ID { return r.after(leader, k) }
+		s := func(k int) raft.ID { return r.serverAfter(leader, k) }
 		r.disconnect(s(1), s(2))
 		r.commit(u, 3)
 		r.disconnect(s(0), s(3), s(4))
@@ -49,12 +49,12 @@ func persist2(r *run) {
 	r.healAndVerify()
 }
 
-// persist3 is the test of [Persist3].
+// persist3 implements [Persist3].
 func persist3(r *run) {
 	u := r.users[0]
 	r.commit(u, 3)
 	leader := r.oneLeader()
-	partner, away := r.after(leader, 1), r.after(leader, 2)
+	partner, away := r.serverAfter(leader, 1), r.serverAfter(leader, 2)
 	r.disconnect(away)
 	r.commit(u, 2)
 	r.crash(leader, partner)
@@ -66,13 +66,13 @@ func persist3(r *run) {
 	r.healAndVerify()
 }
 
-// figure8 is the test of [Figure8].
+// figure8 implements [Figure8].
 func figure8(r *run) {
 	r.startLoad()
 	up := r.test.Servers
 	for range 1000 {
 		leader := raft.None
-		if l := r.look().Leader(); l != nil {
+		if l := r.currentView().Leader(); l != nil {
 			leader = l.ID
 		}
 		r.randomPause()
@@ -90,7 +90,7 @@ func figure8(r *run) {
 	r.healAndVerify()
 }
 
-// figure8Unreliable is the test of [Figure8Unreliable].
+// figure8Unreliable implements [Figure8Unreliable].
 func figure8Unreliable(r *run) {
 	r.startLoad()
 	connected := r.test.Servers
@@ -99,7 +99,7 @@ func figure8Unreliable(r *run) {
 			r.do(longReordering)
 		}
 		leader := raft.None
-		if l := r.look().Leader(); l != nil && !r.off[l.ID] {
+		if l := r.currentView().Leader(); l != nil && !r.off[l.ID] {
 			leader = l.ID
 		}
 		r.randomPause()
@@ -114,8 +114,7 @@ func figure8Unreliable(r *run) {
 			}
 		}
 	}
-	// The course delays only replies, and does not stop. This test also delays requests, so it
-	// stops here.
+	// The course delays only replies, and keeps doing so. We also delay requests, so we stop here.
 	r.do(script.Reorder{})
 	r.healAndVerify()
 }
@@ -145,13 +144,13 @@ func churn(r *run) {
 	r.healAndVerify()
 }
 
-// unreliableAgree is the test of [UnreliableAgree].
+// unreliableAgree implements [UnreliableAgree].
 func unreliableAgree(r *run) {
 	for range 50 {
 		for _, u := range r.users {
 			u.startAppend("")
 		}
-		r.await(agreement, r.users...)
+		r.await(commitTimeout, r.users...)
 	}
 	r.healAndVerify()
 }

@@ -11,21 +11,22 @@ import (
 
 const (
 	rounds = 3 // in a generic test
-	// round is the working time of the clients in each round of the generic test.
-	round = 5 * time.Second
-	// electionTimeout is the course's limit for an election.
+	// roundLength is how long the clients work in each round of the generic test.
+	roundLength = 5 * time.Second
+	// electionTimeout is the time that the course allows for an election.
 	electionTimeout = time.Second
-	// rest is the time at the end of a round that the course's test takes in addition to its
-	// pauses.
-	rest = 800 * time.Millisecond
+	// roundOverhead is the extra time that the course's test takes at the end of a round, beyond its pauses.
+	roundOverhead = 800 * time.Millisecond
 )
 
 var allServers = script.Target{All: true}
 
-// Generic returns t with the scenario of ten of the twelve tests. In each of three rounds, new
-// clients append to their own keys and read them, under the faults that t selects. Afterwards each
-// key must have each Append exactly once, in order.
-func Generic(t Test) Test { return t.with(generic, rounds*(round+t.faultTime()+rest)) }
+// Generic returns t set up with the scenario that ten of the twelve service tests use. In each of three rounds, new
+// clients append to their own keys and read them, under the faults that t selects. Each key must then contain every
+// Append exactly once, in order.
+func Generic(t Test) Test {
+	return t.withScenario(generic, rounds*(roundLength+t.faultTime()+roundOverhead))
+}
 
 func generic(r *run) {
 	reader := r.newUsers(1)[0]
@@ -33,12 +34,12 @@ func generic(r *run) {
 		users := r.newUsers(r.test.Clients)
 		for _, u := range users {
 			u.key = strconv.Itoa(u.number)
-			u.next = (*user).mix
+			u.next = (*user).nextMixedOp
 			u.begin(kv.Put, u.key, "")
 		}
 		r.injectFaults(users)
 		r.await(opTimeout, users...)
-		r.wait(rest)
+		r.wait(roundOverhead)
 		r.expectShortLogs()
 		for _, u := range users {
 			got := reader.get(u.key)
@@ -52,9 +53,9 @@ func generic(r *run) {
 	}
 }
 
-// OneKey returns t with a scenario in which all clients append concurrently to one key. The value
-// must have each Append exactly once, in the order of its client.
-func OneKey(t Test) Test { return t.with(oneKey, 4*time.Second) }
+// OneKey returns t with a scenario in which all clients append concurrently to one key. The value must contain every
+// Append exactly once, in each client's order.
+func OneKey(t Test) Test { return t.withScenario(oneKey, 4*time.Second) }
 
 func oneKey(r *run) {
 	const key, each = "k", 10
@@ -68,7 +69,7 @@ func oneKey(r *run) {
 				return
 			}
 			u.appends++
-			u.begin(kv.Append, key, appended(u.number, u.appends-1))
+			u.begin(kv.Append, key, appendValue(u.number, u.appends-1))
 		}
 		u.next(u)
 	}
@@ -80,7 +81,7 @@ func oneKey(r *run) {
 			u.failAppends(got, "the appends of %s: %w", u.id, err)
 		}
 		for j := range each {
-			length += len(appended(u.number, j))
+			length += len(appendValue(u.number, j))
 		}
 	}
 	if length != len(got) && !r.hasRepeatedWrite() {
@@ -95,10 +96,9 @@ const (
 	afterHeal  = "Completion after heal"
 )
 
-// OnePartition returns t with a scenario that isolates the leader in the largest minority. The
-// majority must continue, and the minority must not. The waiting operations must complete after the
-// heal.
-func OnePartition(t Test) Test { return t.with(onePartition, 5*time.Second) }
+// OnePartition returns t with a scenario that isolates the leader in the largest possible minority. The majority must
+// make progress and the minority must not. Blocked operations must complete once the network heals.
+func OnePartition(t Test) Test { return t.withScenario(onePartition, 5*time.Second) }
 
 func onePartition(r *run) {
 	const key = "1"
@@ -112,7 +112,7 @@ func onePartition(r *run) {
 	leader := r.leader()
 	minority := []raft.ID{leader}
 	for 2*(len(minority)+1) < r.test.Servers {
-		minority = append(minority, r.after(leader, len(minority)))
+		minority = append(minority, r.serverAfter(leader, len(minority)))
 	}
 	r.split(minority, []*user{minorPut, minorGet}, major)
 	major.put(key, "14")

@@ -8,15 +8,14 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// longReordering delays two of three round trips by a long time. The course delays only replies;
-// here requests are delayed too.
+// longReordering adds a long delay to two out of three round trips. Unlike the course, it delays requests as well as
+// replies.
 var longReordering = script.Reorder{
 	Ratio: netsim.Percent(42), Detour: netsim.Range{Min: 200 * time.Millisecond, Max: 2200 * time.Millisecond},
 }
 
-// RaftTests returns the course's tests of Raft alone, in its order: elections, agreement,
-// persistence. The course passes commands directly to a server. Here they are requests of the
-// users.
+// RaftTests returns the Raft-only tests in the course's order: elections, agreement, persistence. Where the course
+// passes commands directly to a server, these tests send client requests.
 func RaftTests() []Test {
 	tests := []Test{
 		{Name: "TestInitialElection", What: "initial election", Servers: 3, play: initialElection},
@@ -43,30 +42,30 @@ func RaftTests() []Test {
 		{Name: "TestReliableChurn", What: "churn", Clients: 3, play: churn},
 		{Name: "TestUnreliableChurn", What: "unreliable churn", Clients: 3, Unreliable: true, play: churn},
 	}
-	forRaft(tests)
+	prepareRaftTests(tests)
 	return tests
 }
 
-// RaftSnapshotTests returns the course's tests of snapshots in Raft alone.
+// RaftSnapshotTests returns the course's Raft-only snapshot tests.
 func RaftSnapshotTests() []Test {
 	tests := []Test{
-		{Name: "TestSnapshotBasic", What: "snapshots basic", play: install(false, false)},
-		{Name: "TestSnapshotInstall", What: "install snapshots (disconnect)", play: install(true, false)},
-		{Name: "TestSnapshotInstallUnreliable", What: "install snapshots (disconnect+unreliable)", Unreliable: true, play: install(true, false)},
-		{Name: "TestSnapshotInstallCrash", What: "install snapshots (crash)", play: install(false, true)},
-		{Name: "TestSnapshotInstallUnCrash", What: "install snapshots (unreliable+crash)", Unreliable: true, play: install(false, true)},
+		{Name: "TestSnapshotBasic", What: "snapshots basic", play: installSnapshotTest(false, false)},
+		{Name: "TestSnapshotInstall", What: "install snapshots (disconnect)", play: installSnapshotTest(true, false)},
+		{Name: "TestSnapshotInstallUnreliable", What: "install snapshots (disconnect+unreliable)", Unreliable: true, play: installSnapshotTest(true, false)},
+		{Name: "TestSnapshotInstallCrash", What: "install snapshots (crash)", play: installSnapshotTest(false, true)},
+		{Name: "TestSnapshotInstallUnCrash", What: "install snapshots (unreliable+crash)", Unreliable: true, play: installSnapshotTest(false, true)},
 		{Name: "TestSnapshotAllCrash", What: "crash and restart all servers", play: allCrash},
 		{Name: "TestSnapshotInit", What: "snapshot initialization after crash", play: snapshotInit},
 	}
 	for i := range tests {
 		tests[i].Servers, tests[i].Snapshot = 3, installLimit
 	}
-	forRaft(tests)
+	prepareRaftTests(tests)
 	return tests
 }
 
-// forRaft completes the tests of Raft alone.
-func forRaft(tests []Test) {
+// prepareRaftTests gives Raft-only tests their users and default settings.
+func prepareRaftTests(tests []Test) {
 	for i := range tests {
 		t := &tests[i]
 		if t.Clients == 0 {
@@ -74,10 +73,10 @@ func forRaft(tests []Test) {
 		}
 		t.play = withUsers(t.play)
 	}
-	complete(tests)
+	applyDefaults(tests)
 }
 
-// withUsers returns a test that first adds the users, each with its own key.
+// withUsers wraps play so that it first adds the users, each with its own key.
 func withUsers(play func(*run)) func(*run) {
 	return func(r *run) {
 		users := r.newUsers(r.test.Clients)

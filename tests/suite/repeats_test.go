@@ -47,7 +47,7 @@ func TestAWriteMayTakeEffectTwiceButMustTakeEffect(t *testing.T) {
 	}{
 		"correct":           {unchanged, ""},
 		"Gets have nothing": {func([]byte) []byte { return nil }, "must take effect"},
-		"an Append is lost": {func(value []byte) []byte { return bytes.ReplaceAll(value, []byte(appended(2, 7)), nil) }, "must take effect"},
+		"an Append is lost": {func(value []byte) []byte { return bytes.ReplaceAll(value, []byte(appendValue(2, 7)), nil) }, "must take effect"},
 	} {
 		for seed := range uint64(slow.Count(3, 30)) {
 			_, err := test.Run(repeating(c.edit), seed+1)
@@ -71,7 +71,7 @@ func TestOnlyARepeatedPutExcusesAnOldValue(t *testing.T) {
 		r.do(script.Resend{From: script.Endpoint{Client: writer.id}, To: script.Endpoint{Server: r.leader()}})
 		r.wait(time.Second)
 		appender.failAppends(appender.get("k"), "the Append is missing")
-		appender.expect("k", "old"+appended(appender.number, 0))
+		appender.expect("k", "old"+appendValue(appender.number, 0))
 	}
 	test := Test{Servers: 3, play: play}
 	if _, err := test.Run(repeating(unchanged), 1); err != nil {

@@ -34,7 +34,7 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 		},
 		"the test finds the stall": {
 			without: []string{"leader-noop"},
-			then:    func(r *run, index raft.Index) { r.appliedEverywhere(index, 3, time.Millisecond) },
+			then:    func(r *run, index raft.Index) { r.awaitApplied(index, 3, time.Millisecond) },
 			says:    "is applied by 0 servers", blames: true,
 		},
 		"the failure is no stall": {
@@ -43,7 +43,7 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 			says:    "without a majority",
 		},
 		"the leader has an entry of its term": {
-			then: func(r *run, index raft.Index) { r.appliedEverywhere(index+100, 3, time.Millisecond) },
+			then: func(r *run, index raft.Index) { r.awaitApplied(index+100, 3, time.Millisecond) },
 			says: "is applied by 0 servers",
 		},
 	} {

@@ -9,8 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// speed checks that each of many successive operations takes much less time than a heartbeat
-// interval.
+// speed checks that sequential Puts take less than a heartbeat interval on average.
 func speed(r *run) {
 	const puts, most = 1000, 33 * time.Millisecond
 	u := r.newUsers(1)[0]
@@ -25,35 +24,34 @@ func speed(r *run) {
 	u.expect("x", "x 0 "+strconv.Itoa(puts-1)+" y")
 }
 
-// linearizable lets clients perform random operations on a hundred keys. The checkers judge the
-// results.
+// linearizable has clients perform random operations on a hundred keys, and leaves the results to the checkers.
 func linearizable(r *run) {
 	const keys = 100
 	users := r.newUsers(r.test.Clients)
-	anything := func(u *user) {
+	randomOp := func(u *user) {
 		if u.stop {
 			return
 		}
-		u.mixed++
-		d := netsim.Draw(r.s.Config().Seed, domainMix, uint64(u.id), u.mixed, 1)
+		u.randomOps++
+		d := netsim.Draw(r.s.Config().Seed, domainMix, uint64(u.id), u.randomOps, 1)
 		kind := [...]kv.Kind{kv.Get, kv.Get, kv.Append, kv.Append, kv.Put}[netsim.Below(netsim.Mix(d, 1), 5)]
 		value := ""
 		if kind != kv.Get {
-			value = appended(u.number, int(u.mixed))
+			value = appendValue(u.number, int(u.randomOps))
 		}
 		u.begin(kind, "k"+strconv.FormatUint(netsim.Below(netsim.Mix(d, 2), keys), 10), value)
 	}
 	for _, u := range users {
-		u.next = anything
+		u.next = randomOp
 	}
 	for range rounds {
 		for _, u := range users {
 			u.stop = false
-			anything(u)
+			randomOp(u)
 		}
 		r.injectFaults(users)
 		r.await(opTimeout, users...)
-		r.wait(rest)
+		r.wait(roundOverhead)
 		r.expectShortLogs()
 	}
 }
@@ -70,7 +68,7 @@ func snapshotRPC(r *run) {
 	r.wait(electionTimeout)
 	u.put("b", "B")
 	r.expectShortLogs()
-	// The outdated server forms a majority with an up-to-date one.
+	// The lagging server forms a majority with an up-to-date one.
 	r.disconnect(2)
 	r.connect(3)
 	for _, p := range [...]string{"c", "d"} {
@@ -79,7 +77,7 @@ func snapshotRPC(r *run) {
 	for _, p := range [...][2]string{{"a", "A"}, {"b", "B"}, {"1", "1"}, {"49", "49"}} {
 		u.expect(p[0], p[1])
 	}
-	if r.seen.chunks == 0 {
+	if r.traffic.chunks == 0 {
 		failf("%s was not sent a snapshot", raft.ID(3))
 	}
 	r.connect(2)

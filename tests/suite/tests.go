@@ -11,30 +11,29 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// Test is a test of the course.
+// Test describes one of the course's tests.
 type Test struct {
 	Name string // the name of the Go test, such as "TestBasic"
-	What string // the scenario line of the course
+	What string // the title that the course prints
 	// Servers and Clients are the numbers of servers and clients. A generic test starts Clients new
 	// clients in each of its three rounds.
 	Servers, Clients int
 	Unreliable       bool // messages are delayed, lost and reordered
-	Crash            bool // all servers stop at the end of each round
+	Crash            bool // all servers crash at the end of each round
 	Partitions       bool // partitions form repeatedly
-	Snapshot         int  // the log size in bytes at which servers compact the log; 0 is never
-	// Without names rules to disable, to find out whether the test detects that.
+	Snapshot         int  // log size in bytes that triggers compaction; 0 means never
+	// Without lists rules to disable, to see whether the test notices.
 	Without []string
 
-	// Least is the shortest virtual time of the test: at least as much as the course's test takes
-	// in real time.
+	// Least is the test's minimum virtual duration, at least as long as the course's test takes in real time.
 	Least time.Duration
 
 	play func(*run)
-	// Opened, if set, receives the session before the test begins. It must not change it.
+	// Opened, if set, is called before the test begins. It must not modify the session.
 	Opened func(*cluster.Session)
 }
 
-// Tests returns the twelve tests of the service, in the order of the course.
+// Tests returns the twelve service tests, in the course's order.
 func Tests() []Test {
 	return []Test{
 		Generic(Test{Name: "TestBasic", What: "One client", Clients: 1}),
@@ -71,13 +70,12 @@ func ServiceTests() []Test {
 			Unreliable: true, Crash: true, Partitions: true, play: linearizable,
 		},
 	}
-	complete(tests)
+	applyDefaults(tests)
 	return tests
 }
 
-// SnapshotTests returns the course's tests of the service with snapshots, with its log limit of
-// 1,000 bytes. The first five are the generic test: without faults, over an unreliable network,
-// with crashes, with partitions, and with all of them.
+// SnapshotTests returns the course's service tests with snapshots, using its 1,000-byte log limit. The first five are
+// the generic test: without faults, over an unreliable network, with crashes, with partitions, and with all of them.
 func SnapshotTests() []Test {
 	tests := []Test{
 		{Name: "TestSnapshot", What: "snapshots, many clients"},
@@ -105,32 +103,32 @@ func SnapshotTests() []Test {
 			tests[i].Clients = 5
 		}
 	}
-	complete(tests)
+	applyDefaults(tests)
 	return tests
 }
 
-// snapshotLimit is the course's limit for the log, in bytes.
+// snapshotLimit is the course's log size limit, in bytes.
 const snapshotLimit = 1000
 
-// complete sets the fields that have default values.
-func complete(tests []Test) {
+// applyDefaults fills in each test's default scenario and server count.
+func applyDefaults(tests []Test) {
 	for i, t := range tests {
 		if t.play == nil {
 			tests[i] = Generic(t)
 		} else {
-			tests[i] = t.with(t.play, t.Least)
+			tests[i] = t.withScenario(t.play, t.Least)
 		}
 	}
 }
 
-// with returns t with a scenario and its shortest duration. The default is five servers.
-func (t Test) with(play func(*run), least time.Duration) Test {
+// withScenario returns t with the given scenario and minimum duration. Servers defaults to five.
+func (t Test) withScenario(play func(*run), least time.Duration) Test {
 	t.play, t.Least, t.Servers = play, least, cmp.Or(t.Servers, 5)
 	return t
 }
 
-// faultTime returns the time that the faults of a round take in addition to its work: a pause before
-// the first partition and one after the heal, and a pause while all servers are crashed.
+// faultTime returns the time that faults add to a round: a pause before the first partition, one after healing, and one
+// while all servers are down.
 func (t *Test) faultTime() time.Duration {
 	var d time.Duration
 	if t.Partitions {
@@ -152,24 +150,23 @@ func Named(name string) (Test, bool) {
 	return Test{}, false
 }
 
-// Result contains the figures of a test that passed.
+// Result holds the statistics for a test that passed.
 type Result struct {
 	Virtual    time.Duration // duration in virtual time
-	Operations uint64        // completed operations of all clients
+	Operations uint64        // completed by all clients
 	Messages   uint64        // sent by servers and clients
 	Elections  uint64
 	Events     uint64
 	Digest     uint64 // digest of all events
 }
 
-// Run runs the test with the given code. The error is a *Failure, unless the code is unsuitable for
-// a run.
+// Run runs the test with the given code and seed. Any error is a *Failure, unless the run couldn't be started.
 func (t *Test) Run(code cluster.Code, seed uint64) (Result, error) {
 	res, _, err := t.run(code, seed)
 	return res, err
 }
 
-// run is Run, and also returns the parts that passed, even before a failure.
+// run is like Run, but also returns the parts that passed, even if a later part failed.
 func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	cfg := driver.Config(t.Servers, seed)
 	cfg.Without = t.Without
@@ -178,14 +175,14 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 		cfg.Latency = netsim.Range{Min: time.Millisecond, Max: 27 * time.Millisecond}
 	}
 	r := &run{test: t, atLeastOnce: code.AtLeastOnce}
-	s, err := cluster.Open(r.watchPuts(code), &script.Scenario{Config: cfg}, cluster.Options{Trace: -1, Completions: true, Observe: r.seen.observe})
+	s, err := cluster.Open(r.watchPuts(code), &script.Scenario{Config: cfg}, cluster.Options{Trace: -1, Completions: true, Observe: r.traffic.observe})
 	if err != nil {
 		return Result{}, nil, err
 	}
 	if t.Opened != nil {
 		t.Opened(s)
 	}
-	r.s = driver.Run{Session: s, Check: r.judged, Completed: r.returned}
+	r.s = driver.Run{Session: s, Check: r.checkViolations, Completed: r.onCompleted}
 	r.dice = dice{seed: s.Config().Seed}
 	r.parts = parts{session: s}
 	r.inspector = inspector{session: s, off: &r.off}

@@ -5,8 +5,7 @@ import (
 	"raftarium/raft"
 )
 
-// traffic contains statistics about the messages between servers. Messages count when they arrive
-// or are lost.
+// traffic counts the messages between servers, as they arrive or are lost.
 type traffic struct {
 	requests int // all messages except replies
 	bytes    int // in the canonical encoding

@@ -17,25 +17,25 @@ const opTimeout = 30 * time.Second
 
 // user sends operations through a client and knows their expected results.
 type user struct {
-	run     *run
-	id      kv.ClientID
-	number  int // the number within its group, from 0
-	busy    bool
-	op      kv.Op      // the outstanding operation, or the last one
-	got     []byte     // the result of the last Get
-	index   raft.Index // the log index of the last completed operation
-	place   raft.ID    // the servers that it can reach: the connected ones, a single disconnected one, or none
-	written []byte     // all values that startAppend appended
+	run        *run
+	id         kv.ClientID
+	number     int // index within its group
+	busy       bool
+	op         kv.Op      // the outstanding operation, or the last one
+	got        []byte     // the result of the last Get
+	index      raft.Index // the log index of the last completed operation
+	attachedTo raft.ID    // the disconnected server it is attached to, nowhere, or None; see attachUsers
+	written    []byte     // all values that startAppend appended
 	// next, if set, is called after each completed operation and may start another one.
 	next func(*user)
 
-	key     string
-	want    []byte // the expected value of the key, according to the user's own operations
-	appends int
-	mixed   uint64 // number of operations of the mix so far
-	stop    bool   // start no further operation
+	key       string
+	want      []byte // the expected value of the key, according to the user's own operations
+	appends   int
+	randomOps uint64 // number of random operations so far
+	stop      bool   // start no more operations
 
-	replacedAppends int // number of its Appends that began before the last Put of the key was applied
+	replacedAppends int // Appends started before the key's last Put was applied
 }
 
 // begin starts an operation.
@@ -44,15 +44,15 @@ func (u *user) begin(kind kv.Kind, key, value string) {
 	u.run.do(script.Do{Client: u.id, Op: u.op})
 }
 
-// startAppend starts to append the user's next value, followed by padding.
+// startAppend starts appending the user's next value, followed by padding.
 func (u *user) startAppend(padding string) {
-	value := appended(u.number, u.appends) + padding
+	value := appendValue(u.number, u.appends) + padding
 	u.appends++
 	u.written = append(u.written, value...)
 	u.begin(kv.Append, u.key, value)
 }
 
-// put performs a Put and waits for its completion.
+// put performs a Put and waits for it to complete.
 func (u *user) put(key, value string) {
 	u.begin(kv.Put, key, value)
 	u.run.await(opTimeout, u)
@@ -65,16 +65,16 @@ func (u *user) get(key string) []byte {
 	return u.got
 }
 
-// expect reads a key and compares its value.
+// expect reads key and checks its value.
 func (u *user) expect(key, want string) {
 	if got := u.get(key); string(got) != want && !u.run.isRepeatedPut(key, got) {
 		failf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
 	}
 }
 
-// mix is the load of the generic test: Appends and Gets with equal probability, on a key that only
-// this user writes. Each Get must return all values that were written so far.
-func (u *user) mix() {
+// nextMixedOp generates the generic test's workload: equally likely Appends and Gets on a key that only this user
+// writes. Each Get must return everything written so far.
+func (u *user) nextMixedOp() {
 	switch u.op.Kind {
 	case kv.Append:
 		u.want = append(u.want, u.op.Value...)
@@ -86,18 +86,18 @@ func (u *user) mix() {
 	if u.stop {
 		return
 	}
-	u.mixed++
-	if netsim.Draw(u.run.s.Config().Seed, domainMix, uint64(u.id), u.mixed, 0)>>63 == 0 {
+	u.randomOps++
+	if netsim.Draw(u.run.s.Config().Seed, domainMix, uint64(u.id), u.randomOps, 0)>>63 == 0 {
 		u.begin(kv.Get, u.key, "")
 		return
 	}
-	value := appended(u.number, u.appends)
+	value := appendValue(u.number, u.appends)
 	u.appends++
 	u.begin(kv.Append, u.key, value)
 }
 
-// appended returns the j-th value that client number i appends.
-func appended(i, j int) string {
+// appendValue returns the j-th value that client number i appends.
+func appendValue(i, j int) string {
 	b := append(make([]byte, 0, 24), "x "...)
 	b = strconv.AppendInt(b, int64(i), 10)
 	b = append(b, ' ')
@@ -110,7 +110,7 @@ func appended(i, j int) string {
 func checkAppends(value []byte, i, appends int) error {
 	at := 0
 	for j := range appends {
-		want := []byte(appended(i, j))
+		want := []byte(appendValue(i, j))
 		k := bytes.Index(value[at:], want)
 		switch {
 		case k < 0 && bytes.Contains(value, want):
@@ -125,7 +125,7 @@ func checkAppends(value []byte, i, appends int) error {
 	return nil
 }
 
-// shorten returns both ends of a long value.
+// shorten elides the middle of a long value.
 func shorten(v []byte) string {
 	const end = 60
 	if len(v) <= 2*end+20 {
@@ -134,15 +134,15 @@ func shorten(v []byte) string {
 	return fmt.Sprintf("%s...(%d bytes)...%s", v[:end], len(v)-2*end, v[len(v)-end:])
 }
 
-// failAppends ends the test because a value does not have exactly the user's Appends. After a repeated write,
-// it does so only if one of them is missing.
+// failAppends fails the test because value doesn't contain exactly the user's Appends. After a repeated write, it fails
+// only if an Append is missing or out of order.
 func (u *user) failAppends(value []byte, format string, args ...any) {
 	if !u.run.hasRepeatedWrite() {
 		failf(format, args...)
 	}
 	rest := value
 	for j := u.replacedAppends; j < u.appends; j++ {
-		want := appended(u.number, j)
+		want := appendValue(u.number, j)
 		var found bool
 		if _, rest, found = bytes.Cut(rest, []byte(want)); !found {
 			failf("%s has appended %q to %s, but a later Get returns %q: a write may take effect twice, but it must take effect, and in the order of its client",

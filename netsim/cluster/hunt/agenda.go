@@ -9,13 +9,13 @@ import (
 	"raftarium/raft"
 )
 
-// agenda says when the driver makes its next moves. There are two sources of moves. A planned move follows
-// from an earlier one, as a restart follows a crash. A random move comes from the pool of the run.
+// agenda schedules the driver's moves, which come from two sources. A planned move follows from an earlier move, as a
+// restart follows a crash. A random move is drawn from the run's pool.
 //
-// For example, a random move at 10ms crashes S1, and plans its restart for 50ms. If the delay to the next
-// random move is 5ms, that comes at about 15ms. With the policy beforeNextMove, it comes at about 55ms.
+// Suppose a random move at 10ms crashes S1 and plans its restart for 50ms. With a 5ms delay, the next random move comes
+// at about 15ms, or at about 55ms under the beforeNextMove policy.
 type agenda struct {
-	plannedMoves []plannedMove // by time, and then in the order of their planning
+	plannedMoves []plannedMove // sorted by time, then by insertion order
 
 	nextMove netsim.Time    // time of the next random move
 	lastMove netsim.EventID // the event at which the wait for nextMove began
@@ -25,7 +25,6 @@ type agenda struct {
 	quietUntil netsim.Time // end of a sequence that must not be disturbed
 }
 
-// plannedMove is a move with its time and its server.
 type plannedMove struct {
 	at     netsim.Time
 	move   move
@@ -40,14 +39,14 @@ func (a *agenda) upcoming() (at netsim.Time, isPlanned bool) {
 	return a.nextMove, false
 }
 
-// plan adds a move after all others of its time.
+// plan inserts m after any other moves planned for the same time.
 func (a *agenda) plan(m plannedMove) {
 	i := sort.Search(len(a.plannedMoves), func(i int) bool { return a.plannedMoves[i].at > m.at })
 	a.plannedMoves = slices.Insert(a.plannedMoves, i, m)
 }
 
-// tick is the resolution of the driver's times. It is below all latencies and durable writes, so a
-// reaction to an event comes before the event's consequences.
+// tick is the driver's time resolution. It is shorter than any latency or non-zero write time, so the driver reacts to
+// an event before its consequences unfold.
 const tick = netsim.Time(100 * time.Microsecond)
 
 // ticks rounds a duration down to whole ticks.

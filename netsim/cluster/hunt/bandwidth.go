@@ -8,8 +8,8 @@ import (
 	"raftarium/raft"
 )
 
-// drawBandwidthRun draws a run in which servers return far behind, and need a snapshot of many chunks. A
-// chunk occupies its link for longer than a heartbeat interval.
+// drawBandwidthRun draws a run in which servers come back far behind and need a snapshot with many chunks, each of
+// which occupies the link for longer than a heartbeat interval.
 func drawBandwidthRun(d *dice, cfg *setup) (t timeline) {
 	cfg.Timing = raft.Timing{Heartbeat: 10 * time.Millisecond, ElectionMin: 250 * time.Millisecond, ElectionMax: 500 * time.Millisecond}
 	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: pick(d, time.Millisecond, 3*time.Millisecond)}
@@ -28,7 +28,7 @@ func drawBandwidthRun(d *dice, cfg *setup) (t timeline) {
 	t.addAt(0, script.Crash{Servers: sortedTarget(minority...)})
 	t.addAt(restartAt, script.Restart{Servers: sortedTarget(minority...)})
 
-	// Something else may happen while the snapshot is on its way.
+	// Sometimes disturb the cluster while the snapshot is in flight.
 	during := restartAt + d.between(0, time.Second)
 	switch d.below(4) {
 	case 0:

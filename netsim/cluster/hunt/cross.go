@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// drawCross returns the subject of one run of a subject that crosses others. It has the name of s, and
-// the settings and the moves of two subjects. Where their settings conflict, the second one wins.
+// drawCross picks two subjects from s.crosses and combines their settings and moves under s's name. Where the settings
+// conflict, the second subject wins.
 func (s *subject) drawCross(d *dice, o *Options) *subject {
 	var candidates []*subject
 	for _, name := range s.crosses {
@@ -34,7 +34,7 @@ func (s *subject) drawCross(d *dice, o *Options) *subject {
 		reactiveFaults: max(first.reactiveFaults, second.reactiveFaults),
 		slow:           pick(d, first.slow, second.slow),
 	}
-	cross.moves = append(cross.moves, together(first.moves, second.moves), together(second.moves, first.moves))
+	cross.moves = append(cross.moves, overlapMoves(first.moves, second.moves), overlapMoves(second.moves, first.moves))
 	cross.extras = append(cross.extras, transferDuringChange)
 	if s.recovers {
 		cross.moves = append(cross.moves, recoverMajority, interruptElections, interruptElections, interruptChange)
@@ -42,22 +42,22 @@ func (s *subject) drawCross(d *dice, o *Options) *subject {
 	return cross
 }
 
-// together returns a move that makes one move of each list around the same server. The second one
-// begins while the messages of the first are in flight.
-func together(first, second []move) move {
+// overlapMoves returns a move that applies one move from each list to the same server. The second begins while the
+// first move's messages are still in flight.
+func overlapMoves(first, second []move) move {
 	return func(d *driver, id raft.ID) {
 		pick(d.dice, first...)(d, id)
 		d.after(d.between(0, 2*(d.cfg.Latency.Max+d.cfg.Disk)), pick(d.dice, second...), id)
 	}
 }
 
-// transferDuringChange hands the leadership to a server whose membership is changing.
+// transferDuringChange transfers leadership to a server during a membership change.
 func transferDuringChange(d *driver, id raft.ID) {
 	handOver := func(d *driver, id raft.ID) { d.act(script.Transfer{To: id}) }
-	together([]move{changeMembers}, []move{handOver})(d, id)
+	overlapMoves([]move{changeMembers}, []move{handOver})(d, id)
 }
 
-// inOrder returns a function that calls those of some functions that are not nil.
+// inOrder returns a function that calls each non-nil step in turn.
 func inOrder(steps ...func(*driver)) func(*driver) {
 	return func(d *driver) {
 		for _, step := range steps {

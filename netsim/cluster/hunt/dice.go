@@ -6,18 +6,18 @@ import (
 	"raftarium/netsim"
 )
 
-// domain separates the random numbers of a hunt from all others.
+// domain keeps a hunt's random numbers independent of all others.
 const domain = netsim.DomainUser + 3
 
-// dice is a stream of random numbers. Each is a hash of the seed, the stream and the number of the draw.
+// dice is a deterministic random number stream. Each number is a hash of the seed, the stream ID and the draw count.
 type dice struct {
 	seed   uint64
-	draws  uint64 // so far
-	stream uint64 // separates sequences with equal seeds
+	draws  uint64 // number of draws so far
+	stream uint64 // distinguishes streams with the same seed
 }
 
-// substream returns a separate stream for a name and a number. It draws nothing from d, so the use of one
-// substream changes neither d nor another substream.
+// substream derives an independent stream from a name and a number. It draws nothing from d, so using it affects
+// neither d nor any other substream.
 func (d *dice) substream(name string, number int) *dice {
 	named := netsim.Mix(netsim.Digest([]byte(name)), d.stream)
 	return &dice{seed: d.seed, stream: netsim.Mix(named, uint64(number))}
@@ -39,5 +39,5 @@ func (d *dice) between(lo, hi time.Duration) time.Duration {
 	return lo + time.Duration(d.below(int((hi-lo)/time.Microsecond)+1))*time.Microsecond
 }
 
-// pick draws one of its arguments. One that is listed twice is twice as likely.
+// pick returns one of its arguments at random. List a value twice to make it twice as likely.
 func pick[T any](d *dice, of ...T) T { return of[d.below(len(of))] }

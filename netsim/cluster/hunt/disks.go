@@ -7,28 +7,29 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// This file draws long runs in which some disks become slow or hang, and are never repaired. The cluster
-// must still serve its clients. Only code with the feature raft.NeedsSlowDisks gets such runs. Their minority
-// is never empty, so the majority has at least two servers.
+// This file draws long runs in which some disks become slow or hang permanently, and the cluster must still serve its
+// clients. Only code that supports raft.NeedsSlowDisks gets these runs. The minority is never empty, so the majority
+// has at least two servers.
 //
-// Times are multiples of the longest election timeout, because these runs scale their timeouts. The division
-// comes after at least four timeouts. With the earliest one and a timeout of 300ms, a run with a bad minority has:
+// These runs scale their timeouts, so times are multiples of the longest election timeout. The division comes after at
+// least four timeouts. With the earliest division and a 300ms timeout, badMinority produces:
 //
 //	300ms to 600ms   some disks become slow for a while (optional)
-//	900ms to 1.2s    the disks of the minority go bad
+//	900ms to 1.2s    the minority's disks go bad
 //	1.2s             the division: from here on, the majority is healthy
 //
-// The odds only mix the variants, but exams rely on the run of each seed. So keep the draws and their order.
+// The probabilities serve only to mix the variants, but exams rely on each seed's run, so don't change or reorder the
+// draws.
 
 const (
-	// badDiskTimeouts is the number of election timeouts by which these runs are longer: a leader
-	// takes a while to tell a hanging disk from a slow one.
+	// badDiskTimeouts is how many extra election timeouts these runs last, because a leader takes a while to tell a
+	// hung disk from a slow one.
 	badDiskTimeouts = 30
 	// hangingWrite is a write time that outlasts any run.
 	hangingWrite = 1000 * time.Hour
 )
 
-// badMinority gives at least one server of the minority a bad disk. The majority must go on without it.
+// badMinority gives at least one minority server a bad disk. The majority must carry on without it.
 func badMinority(d *dice, cfg *setup, div *division) (t timeline) {
 	if cfg.readsByLease() { // leases forbid the forced timeout that otherwise chooses the first leader
 		afterFirstElection := cfg.electionTimeouts(3)
@@ -51,8 +52,8 @@ func badMinority(d *dice, cfg *setup, div *division) (t timeline) {
 	return t
 }
 
-// badDisk lets the disk of a server hang or become slow, shortly before the division. A third of these servers
-// also crash and restart.
+// badDisk makes a server's disk hang or slow down shortly before the division. A third of the time, the server also
+// crashes and restarts.
 func badDisk(d *dice, cfg *setup, server script.Target, divisionAt time.Duration) (t timeline) {
 	badFrom := divisionAt - cfg.upToTimeouts(d, 1)
 	slowWrite := d.between(cfg.Timing.Heartbeat, cfg.electionTimeouts(20))
@@ -63,7 +64,7 @@ func badDisk(d *dice, cfg *setup, server script.Target, divisionAt time.Duration
 	case 0: // it returns far behind, and must store many entries or a snapshot
 		t.addAt(cfg.upToTimeouts(d, 1), script.Crash{Servers: server})
 		t.addAt(badFrom, script.Restart{Servers: server})
-	case 1: // it loses a write during which it has replied
+	case 1: // it loses a write that was in progress while it replied
 		crashAt := badFrom + cfg.upToTimeouts(d, 12)
 		t.addAt(crashAt, script.Crash{Servers: server})
 		t.addAt(crashAt+cfg.upToTimeouts(d, 1), script.Restart{Servers: server})
@@ -80,16 +81,16 @@ func temporarySlowDisks(d *dice, cfg *setup, divisionAt time.Duration) (t timeli
 		t.addAt(at, script.SlowDisk{Servers: server, Write: write})
 	}
 
-	// The repair resets all disks, so it must come before the first fault of badDisk.
+	// The repair resets every disk, so it must come before badDisk's first fault.
 	earliestBadDisk := divisionAt - cfg.electionTimeouts(1)
 	t.addAt(earliestBadDisk-time.Microsecond, script.Disk{Write: cfg.Disk})
 	return t
 }
 
-// slowQuorum makes so many disks slow that each commit needs a slow follower, whichever server
-// leads. No election can succeed then, so the cluster serves only while it keeps its leader.
+// slowQuorum makes so many disks slow that each commit needs a slow follower, whichever server leads. No election can
+// succeed then, so the cluster stays available only while it keeps its leader.
 func slowQuorum(d *dice, cfg *setup, div *division) (t timeline) {
-	// Each server of the minority is slow or down. At least two of the majority are slow, because one may lead.
+	// Every minority server is slow or down. At least two majority servers are slow, because one may be the leader.
 	slowInMajority := 2 + d.below(len(div.majority)-1)
 	slow := slices.Clone(div.majority[:slowInMajority])
 	for _, id := range div.minority {
@@ -101,7 +102,7 @@ func slowQuorum(d *dice, cfg *setup, div *division) (t timeline) {
 	}
 
 	at := div.at + cfg.electionTimeouts(12)                              // there must be a leader by then, even after many split votes
-	write := d.between(cfg.electionTimeouts(2), cfg.electionTimeouts(4)) // a vote takes longer to store than its candidate waits
+	write := d.between(cfg.electionTimeouts(2), cfg.electionTimeouts(4)) // saving a vote takes longer than the candidate will wait
 	t.addAt(at, script.SlowDisk{Servers: sortedTarget(slow...), Write: write})
 	return t
 }

@@ -10,10 +10,10 @@ import (
 	"raftarium/raft"
 )
 
-// This file draws the recovery at the end of a long run, in which a healthy majority must make progress.
-// The times of an ending count from the start of the recovery. Exams rely on them, as they do on the draws.
+// This file draws the recovery at the end of a long run, during which a healthy majority must make progress. Times are
+// relative to the start of the recovery. Exams rely on these times as well as on the draws.
 
-// ending is a difficulty during the recovery, which a correct Raft overcomes.
+// ending is a complication during the recovery that a correct Raft overcomes.
 type ending int
 
 const (
@@ -22,10 +22,10 @@ const (
 	abortedTransfer
 	idleLeaderCrash
 	splitVotes
-	promotion // the ending of each run that has changed the membership
+	promotion // used after membership changes
 )
 
-// endings lists each random ending as often as its share of the runs. Exams rely on the order.
+// endings lists the random endings, repeated according to their weights. Exams rely on the order.
 var endings = []ending{
 	onePossibleLeader, onePossibleLeader, onePossibleLeader,
 	abortedTransfer, abortedTransfer,
@@ -95,18 +95,18 @@ func repairEverything(cfg *setup, suspendedRules []string) (t timeline) {
 
 const oldLeaderLatency = 3 * time.Second
 
-// delayLeaderAndRecover draws a recovery during which the messages of a deposed leader still arrive. Its
-// timeline starts oldLeaderLatency before the recovery. If the recovery begins at 7s:
+// delayLeaderAndRecover draws a recovery during which a deposed leader's messages are still arriving. Its timeline
+// starts oldLeaderLatency before the recovery. If the recovery begins at 7s:
 //
 //	4s      the faults end early
-//	4.01s   a server times out, and becomes the old leader
-//	4.06s   its messages begin to take 3s, so the others soon elect a new leader
+//	4.01s   a server times out and becomes the old leader
+//	4.06s   its messages start taking 3s, so the others soon elect a new leader
 //	7s      the new leader crashes, and only the old leader's heartbeats arrive
 func delayLeaderAndRecover(d *dice, cfg *setup, suspendedRules []string, membershipChanged bool) (t timeline) {
 	// Unlike repairEverything, this leaves duplication, reordering and the suspended rules as they are.
 	t.add(
 		script.Heal{}, script.Loss{}, script.Disk{Write: cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
-		// This differs from the recovery's latency, because only a change resets single links.
+		// This must differ from the recovery's latency, because only a change resets per-link latencies.
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
 	)
@@ -128,7 +128,7 @@ func delayLeaderAndRecover(d *dice, cfg *setup, suspendedRules []string, members
 	return t
 }
 
-// timeOutTogether lets all servers of the majority time out together.
+// timeOutTogether makes every server in the majority time out at once.
 func timeOutTogether(d *dice, cfg *setup, minority []raft.ID) (t timeline) {
 	majority := only(cfg.serversExcept(minority...)...)
 	if d.oneIn(2) { // restart them first, because a leader has no election timer
@@ -139,8 +139,8 @@ func timeOutTogether(d *dice, cfg *setup, minority []raft.ID) (t timeline) {
 	return t
 }
 
-// leaveOnePossibleLeader leaves a majority in which only one server has the newest entries and can win. Its
-// clock is slow. The failing elections of the others must not keep resetting its timer.
+// leaveOnePossibleLeader leaves a majority in which only one server has the newest entries and can win. Its clock is
+// slow. The others' failed elections must not keep resetting its timer.
 func leaveOnePossibleLeader(d *dice, cfg *setup) (t timeline) {
 	if cfg.Servers < 3 || cfg.readsByLease() {
 		return t
@@ -154,7 +154,7 @@ func leaveOnePossibleLeader(d *dice, cfg *setup) (t timeline) {
 	t.wait(60 * time.Millisecond)
 	t.add(script.Isolate{Servers: only(oldLeader, upToDate)})
 
-	// The leader and further servers crash, so that a bare majority remains.
+	// The leader and enough other servers crash to leave a bare majority.
 	t.wait(d.between(10*time.Millisecond, 50*time.Millisecond))
 	crashed := only(oldLeader)
 	for id := upToDate; len(crashed.IDs) < cfg.largestMinority(); {

@@ -9,13 +9,13 @@ import (
 	"raftarium/raft"
 )
 
-// fault draws the steps of one fault of a long run, and usually its repair. The fault strikes at time 0, and
-// the caller moves it to its place. It must not change cfg.
+// fault draws the steps for one fault in a long run, usually including its repair. The fault strikes at time 0, and the
+// caller shifts it into place. It must not modify cfg.
 //
-// The end of the faults can cut a repair off, so add the repair of a new fault to both lists in ending.go.
+// The fault phase may end before the repair, so also add any new kind of repair to both lists in ending.go.
 type fault func(d *dice, cfg *setup) timeline
 
-// timeoutFault lets one or two servers start an election.
+// timeoutFault makes one or two servers start an election.
 func timeoutFault(d *dice, cfg *setup) (t timeline) {
 	t.add(script.Timeout{Servers: cfg.oneOrTwoServers(d)})
 	return t
@@ -42,7 +42,7 @@ func tornWriteFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// partitionFault makes two groups. Clients go with one of them, or reach both.
+// partitionFault splits the servers into two groups. Each client joins one group or keeps its links.
 func partitionFault(d *dice, cfg *setup) (t timeline) {
 	var groups [2][]script.Endpoint
 	for id := range cfg.Servers {
@@ -82,7 +82,7 @@ func oneWayCutFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// bridgeFault divides the servers into two groups, which only one server connects.
+// bridgeFault splits the servers into two groups connected by a single server.
 func bridgeFault(d *dice, cfg *setup) (t timeline) {
 	if cfg.Servers >= 3 {
 		t.add(script.Bridge{Server: cfg.randomServer(d)})
@@ -114,7 +114,7 @@ func lateMessageFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// slowDiskFault slows disks down, and sometimes crashes them before they have written.
+// slowDiskFault slows down some disks, and sometimes crashes their servers before the writes complete.
 func slowDiskFault(d *dice, cfg *setup) (t timeline) {
 	servers := cfg.randomTarget(d)
 	slow := d.between(5*time.Millisecond, cfg.Timing.ElectionMin)
@@ -143,7 +143,7 @@ func fullDiskFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// clockFault lets some clocks run too fast or too slow for a while.
+// clockFault makes some clocks run too fast or too slow for a while.
 func clockFault(d *dice, cfg *setup) (t timeline) {
 	maxPercent := 30
 	if cfg.readsByLease() {
@@ -158,7 +158,7 @@ func clockFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// burstFault lets several clients write to one key at once.
+// burstFault makes several clients write to one key at once.
 func burstFault(d *dice, cfg *setup) (t timeline) {
 	if cfg.Clients > 0 {
 		t.add(script.Fire{N: 1 + d.below(cfg.Clients), Key: "x"})

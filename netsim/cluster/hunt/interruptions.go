@@ -5,11 +5,11 @@ import (
 	"raftarium/raft"
 )
 
-// These moves of a short run start a recovery in the middle of a snapshot, an election or a change of
-// membership. d.after plans their later parts, and d.keepQuietFor keeps random moves away until those are done.
+// These short-run moves start a recovery in the middle of a snapshot transfer, election or membership change. d.after
+// schedules their later stages, and d.keepQuietFor holds off random moves until then.
 
-// restartDuringSnapshot restarts a follower that has just received a chunk, and ends all other faults. The
-// follower has lost its part of the snapshot, so the same leader must notice that and begin again.
+// restartDuringSnapshot restarts a follower that has just received a chunk, and ends all other faults. The follower has
+// lost its partial snapshot, so the same leader must notice that and begin again.
 func restartDuringSnapshot(d *driver, id raft.ID) {
 	if d.violated() {
 		return
@@ -19,7 +19,7 @@ func restartDuringSnapshot(d *driver, id raft.ID) {
 	d.requireService()
 }
 
-// restartAtChunks makes [restartDuringSnapshot] a reaction to some chunks.
+// restartAtChunks registers [restartDuringSnapshot] as a reaction to snapshot chunks.
 func restartAtChunks(d *driver) {
 	const percent = 20
 	d.reactor.add(gotKind(raft.KindInstallSnapshot), restartDuringSnapshot, percent)
@@ -33,7 +33,7 @@ func interruptElections(d *driver, _ raft.ID) {
 	d.act(script.Isolate{Servers: only(leader)})
 	write(d, leader)
 
-	// The followers refuse a candidate until they have missed their leader for the minimum timeout.
+	// Followers reject candidates until they haven't heard from the leader for the minimum timeout.
 	candidate := d.otherServer(leader)
 	hop := d.hopTime()
 	elapsed := max(d.session.EarliestTimeout(candidate).Sub(d.session.Now()), 0) + hop
@@ -45,8 +45,8 @@ func interruptElections(d *driver, _ raft.ID) {
 	d.keepQuietFor(elapsed)
 }
 
-// interruptChange adds a learner, changes the membership again while some servers are cut off, and
-// recovers at some point of that change. The servers then often disagree on the configuration.
+// interruptChange adds a learner, changes the membership again while some servers are cut off, and recovers partway
+// through that change. The servers then often disagree on the configuration.
 func interruptChange(d *driver, _ raft.ID) {
 	if !d.options.supports(raft.NeedsMembership) || d.readsByLease() {
 		return

@@ -6,17 +6,18 @@ import (
 	"strings"
 )
 
-// kind is a kind of fault. It takes all its random numbers from streams with its name, so it does not
-// shift those of another kind. Exams list the names, so a name never changes.
-type kind struct {
+// faultKind is a named kind of fault. It draws only from substreams derived from its name, so it doesn't disturb other
+// kinds' random numbers. Exams list the names, so they must never change.
+type faultKind struct {
 	name string
-	// fault draws one fault of a long run. It may be nil.
+	// fault draws one fault for a long run. It may be nil.
 	fault fault
-	// sequence is repeated in a long run that has no other faults. Its waits give its length. It may be nil.
+	// sequence is repeated throughout a long run with no other faults. Its length is the sum of its waits. It may be
+	// nil.
 	sequence fault
-	// rare puts the fault into fewer long runs, in which it is twice as frequent as another one.
+	// rare makes the fault appear in fewer long runs, but twice as often as other faults when it does.
 	rare bool
-	// moves are for the short runs of the subject "mixed".
+	// moves are used by the "mixed" subject's short runs.
 	moves []move
 }
 
@@ -28,8 +29,8 @@ const (
 	lockKind      = "lock"
 )
 
-// kinds lists all kinds of faults. After a change, renew the table of tests/tools/seeds.
-var kinds = []kind{
+// faultKinds lists every kind of fault. After changing it, regenerate the table in tests/tools/seeds.
+var faultKinds = []faultKind{
 	{name: "timeouts", fault: timeoutFault},
 	{name: "crashes", fault: crashFault, moves: []move{crash, restartAtOnce, restartAll}},
 	{name: "torn-writes", fault: tornWriteFault, moves: []move{tear}},
@@ -57,29 +58,29 @@ var kinds = []kind{
 	{name: bandwidthKind},
 }
 
-// usesKind reports whether the hunt draws a kind of fault.
+// usesKind reports whether the named kind of fault is enabled.
 func (o *Options) usesKind(name string) bool { return o.Kinds == nil || slices.Contains(o.Kinds, name) }
 
-// kindsWith returns the kinds of the hunt that have a certain part.
-func (o *Options) kindsWith(part func(*kind) bool) []*kind {
-	var list []*kind
-	for i := range kinds {
-		if k := &kinds[i]; o.usesKind(k.name) && part(k) {
+// kindsWith returns the enabled kinds that satisfy keep.
+func (o *Options) kindsWith(keep func(*faultKind) bool) []*faultKind {
+	var list []*faultKind
+	for i := range faultKinds {
+		if k := &faultKinds[i]; o.usesKind(k.name) && keep(k) {
 			list = append(list, k)
 		}
 	}
 	return list
 }
 
-func (k *kind) hasFault() bool    { return k.fault != nil }
-func (k *kind) hasSequence() bool { return k.sequence != nil }
-func (k *kind) hasMoves() bool    { return len(k.moves) > 0 }
+func (k *faultKind) hasFault() bool    { return k.fault != nil }
+func (k *faultKind) hasSequence() bool { return k.sequence != nil }
+func (k *faultKind) hasMoves() bool    { return len(k.moves) > 0 }
 
-// lottery draws one of some kinds, and returns it with its stream for this round. Each kind draws a
-// ticket, and the highest wins. So a further kind wins some rounds and leaves the others unchanged,
-// whereas an index into a longer list would change nearly all. Without kinds, the winner is nil.
-// It uses only substreams, and so draws nothing from d.
-func (d *dice) lottery(among []*kind, round int) (winner *kind, stream *dice) {
+// lottery picks one of the given kinds, or nil if there are none, and returns it with its stream for this round. As in
+// rendezvous hashing, each kind draws a ticket and the highest wins. A new kind thus wins some rounds and leaves the
+// rest unchanged, whereas indexing into a longer list would change nearly all of them. lottery uses only substreams, so
+// it draws nothing from d.
+func (d *dice) lottery(among []*faultKind, round int) (winner *faultKind, stream *dice) {
 	var highest uint64
 	for _, k := range among {
 		own := d.substream(k.name, round)
@@ -99,14 +100,14 @@ func (d *dice) lottery(among []*kind, round int) (winner *kind, stream *dice) {
 // The rounds in which the kinds draw. Each has its own streams.
 const (
 	presenceRound   = iota // whether a kind occurs in the run
-	soloRound              // the kind of a run that has only one
-	firstFaultRound        // the kind of each fault, from the first on
+	soloRound              // which kind a single-kind run uses
+	firstFaultRound        // and upwards: the kind of each successive fault
 )
 
 // checkNames returns an error if the options name a kind or a subject that does not exist.
 func (o *Options) checkNames() error {
 	var known []string
-	for _, k := range kinds {
+	for _, k := range faultKinds {
 		known = append(known, k.name)
 	}
 	if err := checkKnown("Kinds", o.Kinds, known); err != nil {

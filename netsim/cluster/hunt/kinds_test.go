@@ -112,7 +112,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 
 	for halves, place := range []string{"first", "in the middle", "last"} {
 		t.Run(place, func(t *testing.T) {
-			insert(t, &kinds, len(kinds)*halves/2, kind{name: "marker", fault: markerFault, sequence: markerFault, moves: []move{markerMove}})
+			insert(t, &faultKinds, len(faultKinds)*halves/2, faultKind{name: "marker", fault: markerFault, sequence: markerFault, moves: []move{markerMove}})
 			unnamed := Default(builtin.Code())
 			if !slices.ContainsFunc(longRunsOf(unnamed), hasMarker) || !slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker) {
 				t.Error("a hunt without names lacks the new kind in its long runs or in its short runs")
@@ -135,7 +135,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 func TestFurtherKindOnlyReplacesSomeFaults(t *testing.T) {
 	o := Default(builtin.Code())
 	before := longRunsOf(o)
-	insert(t, &kinds, 0, kind{name: "marker", fault: markerFault})
+	insert(t, &faultKinds, 0, faultKind{name: "marker", fault: markerFault})
 
 	changed := 0
 	for seed, old := range before {

@@ -11,23 +11,23 @@ import (
 	"raftarium/raft"
 )
 
-// A run with lasting faults keeps one majority healthy and connected, and never repairs the other
-// servers or their links. A repair would hide a stall that only the repair ends.
+// A run with lasting faults keeps one majority healthy and connected, and never repairs the other servers or their
+// links, since a repair could end a stall and so hide it.
 //
-// Times in this file count from the start of the run. The odds only mix the variants, but exams rely on
-// the run of each seed. So keep the draws and their order.
+// Times in this file are relative to the start of the run. The probabilities serve only to mix the variants, but exams
+// rely on each seed's run, so don't change or reorder the draws.
 
-// division says which servers have lasting faults, and from when on. Each server is in one of the lists.
+// division splits the servers into a permanently faulty minority and a healthy majority.
 type division struct {
 	minority []raft.ID // the faulty servers; none in a cluster of one or two
 	majority []raft.ID
-	at       time.Duration // the lasting faults are in place, and each client must be served in the rest of the run
+	at       time.Duration // from this time on, the faults are in place and every client must be served
 }
 
-// servers returns all servers, the minority first. The very first is meant to be the first leader.
+// servers returns all servers, minority first. The first in the list is the intended first leader.
 func (div *division) servers() []raft.ID { return slices.Concat(div.minority, div.majority) }
 
-// drawLastingRun draws a run of lastingShape or badDisksShape.
+// drawLastingRun draws a lastingShape or badDisksShape run.
 func drawLastingRun(d *dice, cfg *setup, o *Options, shape runShape) (t timeline) {
 	drawLastingSettings(d, cfg, o)
 	rest := timeToServeClients(cfg)
@@ -41,7 +41,7 @@ func drawLastingRun(d *dice, cfg *setup, o *Options, shape runShape) (t timeline
 	t.addAt(0, script.Timeout{Servers: only(div.servers()[0])})
 
 	hasBadDisks := shape == badDisksShape && o.hasElectionExtensions()
-	canJudgeSlowQuorum := cfg.Timing == raft.DefaultTiming // otherwise the bound for progress outlasts the run
+	canJudgeSlowQuorum := cfg.Timing == raft.DefaultTiming // otherwise the progress deadline falls after the run ends
 	switch {
 	case len(div.minority) == 0:
 		t.include(0, unrepairedFaults(d, cfg, div))
@@ -55,19 +55,19 @@ func drawLastingRun(d *dice, cfg *setup, o *Options, shape runShape) (t timeline
 			t.include(0, unrepairedFaults(d, cfg, div))
 		}
 		t.include(0, cutMinority(d, cfg, div, o))
-		t.include(0, damageMinority(d, cfg, div))
+		t.include(0, impairMinority(d, cfg, div))
 	}
 	return t
 }
 
-// timeToServeClients returns the time that the run needs after the division. It must exceed the checkers' bound
-// for a client, or a stall would go unnoticed. A longer time only costs events. With the default timeouts and
-// 5 servers, its parts cover those of that bound (clientBounds in package liveness):
+// timeToServeClients returns how long the run must continue after the division. This must exceed the checkers' deadline
+// for a client (clientBounds in package liveness), or a stall would go unnoticed; a longer time only costs events. With
+// the default timeouts and 5 servers, the components compare as follows:
 //
-//	                      here                the bound
-//	elections             16 timeouts, 4.8s   10 timeouts, 3s
-//	search for a leader   2.5s                2.25s
-//	round trips           forOperations       12 or more, which may also use the 6 spare timeouts
+//	                   here                the deadline
+//	elections          16 timeouts, 4.8s   10 timeouts, 3s
+//	finding a leader   2.5s                2.25s
+//	round trips        forOperations       12 or more, which may also use the 6 spare timeouts
 func timeToServeClients(cfg *setup) time.Duration {
 	forElections := cfg.electionTimeouts(16)
 	forSearch := time.Duration(cfg.Servers) * 500 * time.Millisecond
@@ -95,7 +95,7 @@ func cutMinority(d *dice, cfg *setup, div *division, o *Options) (t timeline) {
 	const isolation, randomCuts, leaderNeedsMinority = 0, 1, 2
 	variant := pick(d, isolation, isolation, randomCuts, leaderNeedsMinority, leaderNeedsMinority, leaderNeedsMinority)
 	if !o.hasElectionExtensions() {
-		// A faulty server that reaches the majority could hold it up for ever, even with correct code.
+		// A faulty server that reaches the majority could stall it forever, even with correct code.
 		variant = isolation
 	}
 
@@ -115,11 +115,11 @@ func cutMinority(d *dice, cfg *setup, div *division, o *Options) (t timeline) {
 	return t
 }
 
-// damageMinority gives some of the servers a fault of their own, and cuts some off from a client.
-func damageMinority(d *dice, cfg *setup, div *division) (t timeline) {
+// impairMinority gives some minority servers a fault of their own, and cuts some off from a client.
+func impairMinority(d *dice, cfg *setup, div *division) (t timeline) {
 	for _, id := range div.minority {
 		if d.oneIn(2) {
-			t.include(0, damageServer(d, cfg, id, div.at))
+			t.include(0, impairServer(d, cfg, id, div.at))
 		}
 		if cfg.Clients > 0 && d.oneIn(3) {
 			t.addAt(div.at, cutLink(d, endpoint(id), script.Endpoint{Client: kv.ClientID(1 + d.below(cfg.Clients))})...)
@@ -128,17 +128,17 @@ func damageMinority(d *dice, cfg *setup, div *division) (t timeline) {
 	return t
 }
 
-// drawLastingSettings draws slow links, long timeouts and few sessions, within the range in which each
-// client must be served. The timeout of clients is fixed, so slow links cause many retries.
+// drawLastingSettings draws slow links, long timeouts and few sessions, within the range in which each client must be
+// served. The client timeout is fixed, so slow links cause many retries.
 func drawLastingSettings(d *dice, cfg *setup, o *Options) {
 	scale := pick[time.Duration](d, 1, 1, 2, 5, 20, 30)
 	cfg.Timing.Heartbeat *= scale
 	cfg.Timing.ElectionMin *= scale
 	cfg.Timing.ElectionMax *= scale
 
-	// The shortest election timeout has room for this many messages in a row for each server of a quorum, which
-	// counts as at least 3. Slower links would split votes too often. With 300 ms, 3 servers and 5 messages for
-	// each, a message takes up to 20 ms.
+	// The shortest election timeout allows this many consecutive messages per quorum member, counting at least 3
+	// members. Slower links would split votes too often. With 300 ms, 3 servers and 5 messages each, a message takes up
+	// to 20 ms.
 	messagesPerVoter := pick(d, 2, 2, 5, 20)
 	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections
 		messagesPerVoter = 10
@@ -146,7 +146,7 @@ func drawLastingSettings(d *dice, cfg *setup, o *Options) {
 	messagesPerTimeout := messagesPerVoter * max(raft.Quorum(cfg.Servers), 3)
 	cfg.Latency.Max = (cfg.Timing.ElectionMin / time.Duration(messagesPerTimeout)).Truncate(100 * time.Microsecond)
 
-	const wideSpread, narrowSpread = 1, 4 // the least latency, in fifths of the greatest
+	const wideSpread, narrowSpread = 1, 4 // minimum latency, in fifths of the maximum
 	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](d, wideSpread, narrowSpread)
 	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4) // a save adds little to a round trip
 	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
@@ -158,8 +158,8 @@ func drawLastingSettings(d *dice, cfg *setup, o *Options) {
 	}
 }
 
-// unrepairedFaults draws faults of all servers. At their end, it repairs only the majority and
-// the links of the clients to it.
+// unrepairedFaults draws faults on any of the servers. At the division, it repairs only the majority and the clients'
+// links to it.
 func unrepairedFaults(d *dice, cfg *setup, div *division) (t timeline) {
 	faults := []fault{
 		timeoutFault, crashFault, tornWriteFault, partitionFault, oneWayCutFault,
@@ -185,9 +185,8 @@ func unrepairedFaults(d *dice, cfg *setup, div *division) (t timeline) {
 	return t
 }
 
-// bareQuorum cuts links of the first server, so that it has a quorum only with the next ones in
-// div.servers, which include all faulty servers. With the list 4 5 1 2 3, S4 loses its links to S2 and S3, so it
-// needs both S5 and S1.
+// bareQuorum cuts the first server's links so that its only quorum is with the next servers in div.servers, which
+// include all the faulty ones. Given the order 4 5 1 2 3, S4 loses its links to S2 and S3, so it needs both S5 and S1.
 func bareQuorum(d *dice, div *division) (t timeline) {
 	ids := div.servers()
 	for _, id := range ids[raft.Quorum(len(ids)):] {
@@ -196,7 +195,7 @@ func bareQuorum(d *dice, div *division) (t timeline) {
 	return t
 }
 
-// cutLink draws the cut of a link in one direction or in both. It returns no action if the ends are equal.
+// cutLink draws a one-way or two-way cut between a and b. It returns nil if they are the same.
 func cutLink(d *dice, a, b script.Endpoint) []script.Action {
 	if d.oneIn(2) {
 		a, b = b, a
@@ -207,8 +206,8 @@ func cutLink(d *dice, a, b script.Endpoint) []script.Action {
 	return []script.Action{script.Cut{From: a, To: b, OneWay: d.oneIn(2)}}
 }
 
-// damageServer gives a server a fault, shortly before the links are cut.
-func damageServer(d *dice, cfg *setup, id raft.ID, divisionAt time.Duration) (t timeline) {
+// impairServer gives a server a fault, shortly before the links are cut.
+func impairServer(d *dice, cfg *setup, id raft.ID, divisionAt time.Duration) (t timeline) {
 	servers := only(id)
 	at := divisionAt - cfg.upToTimeouts(d, 1)
 	switch d.below(6) {

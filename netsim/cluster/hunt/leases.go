@@ -8,8 +8,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// breaksLeases reports whether a run reads by lease, and forces a named server to time out before the
-// minimum election timeout has passed. Correct code can then return a stale value.
+// breaksLeases reports whether a run with lease reads forces a named server to time out before the minimum election
+// timeout. Even correct code can then return a stale value.
 func breaksLeases(code cluster.Code, sc *script.Scenario) bool {
 	if sc.Config.Reads != kv.ReadsByLease {
 		return false

@@ -7,8 +7,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// competeForLock lets the clients take and release a lock until end, beside their workload.
-// A few other operations use its key too.
+// competeForLock has the clients take and release a lock until end, alongside their workload. A few other operations
+// use the lock's key too.
 func competeForLock(d *dice, cfg *setup, end time.Duration) (t timeline) {
 	const key = "lock"
 	for at := time.Duration(0); at < end; at += d.between(0, 150*time.Millisecond) {

@@ -7,9 +7,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file draws the membership changes of long runs. Such a run adds and removes two extra servers,
-// the newcomers. A server joins as a learner (Add), and then becomes a voter (Promote). The steps are
-// drawn before the run starts, so they may not fit its configuration. The run then skips them.
+// This file draws membership changes for long runs, which add and remove two extra servers called the newcomers. A
+// server joins as a learner (Add) and then becomes a voter (Promote). The steps are drawn in advance, so some may not
+// suit the actual configuration, and the run skips those.
 
 // membershipFault adds, promotes or removes servers.
 func membershipFault(d *dice, cfg *setup) (t timeline) {
@@ -32,9 +32,9 @@ func membershipFault(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// changeDuringPartition is a sequence in which the membership changes while the network is divided. Each
-// of its four variants tempts a wrong Raft to act with a majority of the wrong configuration. It needs
-// five servers, and is an ordinary change otherwise.
+// changeDuringPartition is a sequence that changes the membership while the network is partitioned. Each of its four
+// variants tempts a buggy Raft to use a majority of the wrong configuration. It requires five servers, and otherwise
+// falls back to membershipFault.
 func changeDuringPartition(d *dice, cfg *setup) (t timeline) {
 	newcomers := cfg.newcomers()
 	if cfg.Servers != 5 || newcomers == nil {
@@ -77,8 +77,8 @@ func changeDuringPartition(d *dice, cfg *setup) (t timeline) {
 	return t
 }
 
-// memberRoles has the servers of the variants of changeDuringPartition. At their start, A to E are the
-// voters, A leads, and F and G are learners.
+// memberRoles names the servers in changeDuringPartition's variants. Initially A to E are voters, A is the leader, and
+// F and G are learners.
 type memberRoles struct {
 	a, b, c, d, e raft.ID
 	f, g          raft.ID
@@ -110,8 +110,8 @@ func removeTwoInTurn(d *dice, hop time.Duration, r memberRoles) (t timeline) {
 	return t
 }
 
-// crashDuringPromotion lets A promote F, and crash when only B has that entry. B then starts an election
-// among B, C and D. They are a majority of the five old voters, but not of the six in B's log.
+// crashDuringPromotion has A promote F and crash when only B has that entry. B then starts an election among B, C and
+// D. They are a majority of the five old voters, but not of the six in B's log.
 func crashDuringPromotion(d *dice, hop time.Duration, r memberRoles) (t timeline) {
 	t.add(partition([]raft.ID{r.a, r.b}, []raft.ID{r.c, r.d, r.e}, []raft.ID{r.f, r.g}))
 	t.add(script.Promote{Servers: only(r.f)})
@@ -125,9 +125,9 @@ func crashDuringPromotion(d *dice, hop time.Duration, r memberRoles) (t timeline
 	return t
 }
 
-// changeInTwoTerms asks two leaders for different changes of the same six voters: A promotes G, and its
-// successor B removes A. Then A, E, F and G are four of A's seven voters, and B, C and D are three of B's
-// five. To prevent this, a new leader must commit an entry of its own term before it begins a change.
+// changeInTwoTerms asks two leaders for different changes to the same six voters: A promotes G, and its successor B
+// removes A. Then A, E, F and G are four of A's seven voters, and B, C and D are three of B's five. To prevent this, a
+// new leader must commit an entry of its own term before it begins a change.
 func changeInTwoTerms(d *dice, hop time.Duration, r memberRoles) (t timeline) {
 	t.add(script.Promote{Servers: only(r.f)})
 

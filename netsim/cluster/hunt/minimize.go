@@ -11,14 +11,14 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Effort limits a minimization, in simulated events. A time limit would make the result depend
-// on the computer.
+// Effort is the budget for minimising a run, in simulated events. A time limit would make the result depend on the
+// computer.
 type Effort uint64
 
-// DefaultEffort takes some ten seconds.
+// DefaultEffort takes roughly ten seconds.
 const DefaultEffort Effort = 12_000_000
 
-// Minimal is the result of a minimization.
+// Minimal is the smallest failing run that a search has found.
 type Minimal struct {
 	Scenario *script.Scenario
 	// First is the first violation in Scenario.
@@ -28,18 +28,18 @@ type Minimal struct {
 	Exhausted bool
 }
 
-// Minimize reduces a failing run while the property remains the first one violated. It removes
-// faults, servers, clients and time, simplifies the network, and rounds times. The result can be
-// replayed from a file. If tell is not nil, Minimize calls it for each smaller run and every few
-// runs in between, and stops when it returns false.
+// Minimize shrinks a failing run while property remains the first to be violated. It removes faults, servers, clients
+// and time, simplifies the network, and rounds times. The result can be replayed from a file. The progress callback
+// tell, if not nil, is called for each smaller run and every few runs in between, and can return false to stop the
+// search.
 //
-// Minimize avoids failures that correct code has too. A stall gains no [cluster.World.Obstacle], such
-// as default timeouts on slow links. If the run passes with the rules that its header switches off,
-// so does a reduced stall. A run with leases gains no early timeout.
+// Minimize avoids failures that correct code would also have. It won't introduce a new [cluster.World.Obstacle] into a
+// stall, such as default timeouts on slow links, or an early timeout into a run with leases. If the original run passes
+// once the rules that its header disables are back on, so does the shrunken stall.
 //
-// An error means that the run as it is given does not violate the property first.
+// It returns an error if property isn't the first to be violated in the original run.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
-	test := failureTest{code: code, property: property, givenBreaksLeases: breaksLeases(code, sc)}
+	test := failureTest{code: code, property: property, originalBreaksLeases: breaksLeases(code, sc)}
 	m, ok := minimize(sc, test.run, effort, tell)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not violate %s first", sc.Config.Seed, property)
@@ -47,13 +47,13 @@ func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, e
 	return m, nil
 }
 
-// failureTest decides whether a scenario fails in the same way as the one that was given to Minimize.
+// failureTest decides whether a scenario fails in the same way as the original.
 type failureTest struct {
-	code              cluster.Code
-	property          check.Property
-	givenBreaksLeases bool
-	// stalls compares a stall with that of the given scenario. minimize runs that scenario first, and stalls
-	// is nil until then. It stays nil if the property is not about progress.
+	code                 cluster.Code
+	property             check.Property
+	originalBreaksLeases bool
+	// stalls compares each stall with the original. It is nil until minimize has run the original scenario, which it
+	// does first, and stays nil unless the property concerns progress.
 	stalls *stallFilter
 }
 
@@ -68,7 +68,7 @@ func (t *failureTest) run(sc *script.Scenario) (first check.Violation, events ui
 	switch {
 	case !violated || first.Property != t.property:
 		return first, events, false
-	case !t.givenBreaksLeases && breaksLeases(t.code, sc): // correct code could fail too
+	case !t.originalBreaksLeases && breaksLeases(t.code, sc): // correct code could fail too
 		return first, events, false
 	case !isStall(t.property):
 		return first, events, true
@@ -80,8 +80,8 @@ func (t *failureTest) run(sc *script.Scenario) (first check.Violation, events ui
 	return first, events + controlEvents, fails
 }
 
-// Judge runs a scenario and reports whether it still fails, with the time of the failure and the
-// number of events. It must not modify the scenario.
+// Judge is a custom failure test for [MinimizeFor]. It runs a scenario, which it must not modify, and returns the time
+// of the failure, the number of events, and whether the run failed.
 type Judge func(sc *script.Scenario) (at netsim.Time, events uint64, wrong bool)
 
 // MinimizeFor is like Minimize, but the function wrong decides whether a run fails. In the
@@ -97,15 +97,15 @@ func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Mini
 	return m, nil
 }
 
-// minimize reduces a run while it fails. It reports whether the original run fails.
-func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation, uint64, bool), effort Effort, tell func(Minimal) bool) (Minimal, bool) {
-	m := minimizer{fails: fails, effortLeft: int64(effort), tell: tell}
+// minimize shrinks a run for as long as it keeps failing. It reports whether the original run fails.
+func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation, uint64, bool), effort Effort, onProgress func(Minimal) bool) (Minimal, bool) {
+	m := minimizer{fails: fails, effortLeft: int64(effort), onProgress: onProgress}
 	m.best.Scenario = clone(sc)
 	if !m.try(m.best.Scenario) {
 		return m.best, false
 	}
-	// Each reduction below changes the best run, and keeps the change if the run still fails. One can make
-	// another possible, so they repeat until a whole round gains nothing.
+	// Each reduction modifies the best run and keeps the change if the run still fails. One reduction can enable
+	// another, so repeat until a whole round gains nothing.
 	m.shorten()
 	m.keepLastSteps()
 	for before := -1; before != m.size() && m.effortLeft > 0; {
@@ -114,8 +114,8 @@ func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation
 		m.dropSteps()
 		m.fewerClients()
 		m.fewerServers()
-		m.simplerNetwork()
-		m.fewerNames()
+		m.simplifySettings()
+		m.weakenSteps()
 		m.shortenGaps()
 		m.roundTimes()
 		if before == m.size() {
@@ -132,7 +132,7 @@ type minimizer struct {
 	fails      func(*script.Scenario) (check.Violation, uint64, bool)
 	effortLeft int64 // in events; the search ends when it is 0 or less
 	best       Minimal
-	tell       func(Minimal) bool // reports progress: see Minimize
+	onProgress func(Minimal) bool // progress callback; see Minimize
 }
 
 func (m *minimizer) steps() []script.Step { return m.best.Scenario.Steps }
@@ -163,7 +163,7 @@ func (m *minimizer) try(sc *script.Scenario) bool {
 		m.best.Scenario, m.best.First = sc, first
 	}
 	reportIsDue := ok || m.best.Runs%16 == 0
-	if m.tell != nil && reportIsDue && !m.tell(m.best) {
+	if m.onProgress != nil && reportIsDue && !m.onProgress(m.best) {
 		m.effortLeft = 0 // the caller has ended the search
 	}
 	return ok
@@ -183,8 +183,9 @@ func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
 	return v, len(list) > 0
 }
 
-// change tries the best run with a change, and reports whether it still fails. It is then the new best run.
-func (m *minimizer) change(f func(*script.Scenario)) bool {
+// tryChange applies f to a copy of the best run and reports whether the copy still fails, in which case it becomes the
+// new best.
+func (m *minimizer) tryChange(f func(*script.Scenario)) bool {
 	if m.effortLeft <= 0 {
 		return false
 	}
@@ -193,13 +194,13 @@ func (m *minimizer) change(f func(*script.Scenario)) bool {
 	return m.try(sc)
 }
 
-// reseeds is the number of other seeds that changeWithSeeds tries.
+// reseeds is the number of alternative seeds that tryChangeWithSeeds tries.
 const reseeds = 12
 
-// changeWithSeeds is like change, but also tries other seeds, because a smaller scenario often fails
-// only with another seed.
-func (m *minimizer) changeWithSeeds(f func(*script.Scenario)) bool {
-	if m.change(f) {
+// tryChangeWithSeeds is like tryChange, but also tries other seeds, because a smaller scenario often fails only with a
+// different seed.
+func (m *minimizer) tryChangeWithSeeds(f func(*script.Scenario)) bool {
+	if m.tryChange(f) {
 		return true
 	}
 	for seed := range uint64(reseeds) {
@@ -207,7 +208,7 @@ func (m *minimizer) changeWithSeeds(f func(*script.Scenario)) bool {
 			f(sc)
 			sc.Config.Seed = seed + 1
 		}
-		if m.change(withOtherSeed) {
+		if m.tryChange(withOtherSeed) {
 			return true
 		}
 	}

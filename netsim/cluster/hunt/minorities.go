@@ -5,12 +5,12 @@ import (
 	"raftarium/raft"
 )
 
-// Moves that cut off or stop a group of servers, without which the others are still a majority.
+// These moves cut off a group of servers small enough that the rest still form a majority.
 
 // isolateMinority cuts a server off, together with some others.
 func isolateMinority(d *driver, id raft.ID) { d.separate(d.drawMinority(id, raft.None)...) }
 
-// deposeWithMinority is like depose, but some servers stay with the old leader, and go on answering it.
+// deposeWithMinority is like depose, but some servers stay with the old leader and keep replying to it.
 func deposeWithMinority(d *driver, id raft.ID) {
 	leader := d.newestLeader()
 	id = d.avoiding(leader, id)
@@ -34,7 +34,7 @@ func changeWithoutMinority(d *driver, id raft.ID) {
 	}
 	before := d.session.Events()
 	d.act(script.Promote{Servers: only(id), Force: true})
-	if d.session.Events() == before { // the session has refused, because the server is no learner
+	if d.session.Events() == before { // refused, because the server isn't a learner
 		changeMembers(d, id)
 	}
 }

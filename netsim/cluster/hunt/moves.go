@@ -11,8 +11,8 @@ import (
 	"raftarium/raft"
 )
 
-// move performs a few actions around one server. It does nothing if the code or the state of the
-// cluster does not allow them.
+// move performs a few actions involving server id. It does nothing if the code or the cluster's state doesn't allow
+// them.
 type move func(d *driver, id raft.ID)
 
 // extraServers is the number of servers that can join a short run.
@@ -20,29 +20,29 @@ const extraServers = 2
 
 // repairAll ends the faults that do not end by themselves.
 func repairAll(d *driver, _ raft.ID) {
-	for _, repair := range d.openRepairs {
+	for _, repair := range d.pendingRepairs {
 		d.act(repair)
 	}
-	d.openRepairs = nil
+	d.pendingRepairs = nil
 }
 
 // Old messages.
 
-// resendTo repeats the messages that a server got from the other servers, or from a client.
+// resendTo replays messages that a server received from other servers or from a client.
 func resendTo(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(peer, endpoint(id))
 	}
 }
 
-// resendFrom repeats the messages that a server sent to the other servers, or to a client.
+// resendFrom replays messages that a server sent to other servers or to a client.
 func resendFrom(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(endpoint(id), peer)
 	}
 }
 
-// resendBothWays repeats the messages on some links of a server, in both directions.
+// resendBothWays replays the messages on some of a server's links, in both directions.
 func resendBothWays(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(peer, endpoint(id))
@@ -50,11 +50,11 @@ func resendBothWays(d *driver, id raft.ID) {
 	}
 }
 
-// resendOneLink repeats the messages that a server got from one other server.
+// resendOneLink replays messages that a server received from one other server.
 func resendOneLink(d *driver, id raft.ID) { d.resend(endpoint(d.otherServer(id)), endpoint(id)) }
 
-// resendWithoutLeader repeats the messages to a follower while the leader is cut off, so that the
-// leader cannot correct their effect.
+// resendWithoutLeader replays old messages to a follower while the leader is cut off, so that the leader cannot correct
+// their effect.
 func resendWithoutLeader(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
 	d.separate(leader)
@@ -63,8 +63,8 @@ func resendWithoutLeader(d *driver, _ raft.ID) {
 
 // Elections.
 
-// timeOut lets a server start an election. A lease assumes that no timer expires before the minimum
-// election timeout, so with leases the move waits for that time.
+// timeOut makes a server start an election. A lease assumes that no timer expires before the minimum election timeout,
+// so with leases the move waits for that time.
 func timeOut(d *driver, id raft.ID) {
 	if wait := d.timeoutDelay(id); wait > 0 {
 		d.after(wait, timeOutIfAllowed, id)
@@ -79,8 +79,8 @@ func timeOutIfAllowed(d *driver, id raft.ID) {
 	}
 }
 
-// replaceLeader cuts the leader off, and lets a follower time out as early as it may. Another random
-// move comes in between, and the next one only after the election.
+// replaceLeader cuts the leader off and makes a follower time out as early as allowed. It throws in one extra move, and
+// holds off further random moves until the election.
 func replaceLeader(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
 	d.separate(leader)
@@ -91,7 +91,7 @@ func replaceLeader(d *driver, _ raft.ID) {
 	d.keepQuietFor(d.timeoutDelay(successor))
 }
 
-// campaign lets a follower start an election that reaches only a bare majority.
+// campaign makes a follower start an election that reaches only a bare majority.
 func campaign(d *driver, id raft.ID) {
 	if d.glances[id-1].Role == raft.Leader {
 		id = d.otherServer(id)
@@ -107,8 +107,8 @@ func campaign(d *driver, id raft.ID) {
 	}
 }
 
-// transfer hands the leadership over, often to a former leader: only a server that leads twice can
-// mistake the replies of its first term.
+// transfer hands leadership over, often to a former leader, because only a server that leads twice can mistake replies
+// from its earlier term for current ones.
 func transfer(d *driver, id raft.ID) {
 	if len(d.watcher.leaders) > 0 && d.oneIn(2) {
 		id = pick(d.dice, d.watcher.leaders...)
@@ -117,8 +117,8 @@ func transfer(d *driver, id raft.ID) {
 	d.act(script.Transfer{To: id})
 }
 
-// depose replaces the leader without its knowledge: it is isolated just after it has asked its
-// successor to take over. An election by timeouts would leave it little time before it resigns.
+// depose replaces the leader without its knowledge, by isolating it just after it asks a successor to take over. If we
+// waited for an election timeout instead, the old leader would have little time left before stepping down.
 func depose(d *driver, id raft.ID) {
 	leader := d.newestLeader()
 	before := d.session.Events()
@@ -128,7 +128,7 @@ func depose(d *driver, id raft.ID) {
 	}
 }
 
-// Faults of the network.
+// Network faults.
 
 func isolate(d *driver, id raft.ID) {
 	d.act(script.Isolate{Servers: only(id)})
@@ -171,8 +171,8 @@ func leaveBehind(d *driver, id raft.ID) {
 	d.after(elapsed, func(d *driver, _ raft.ID) { d.act(script.Heal{}) }, id)
 }
 
-// leaveFarBehind lets a follower miss a value of many chunks. The follower is down for so long that the
-// leader no longer keeps entries for it, so it needs a snapshot when it returns.
+// leaveFarBehind makes a follower miss a value that spans many chunks. The follower is down for so long that the leader
+// no longer keeps entries for it, so it needs a snapshot when it returns.
 func leaveFarBehind(d *driver, id raft.ID) {
 	id = d.avoiding(d.newestLeader(), id)
 	d.act(script.Crash{Servers: only(id)})
@@ -186,7 +186,7 @@ func leaveFarBehind(d *driver, id raft.ID) {
 	d.keepQuietFor(absence + 2*d.cfg.Timing.Heartbeat)
 }
 
-// slowLinks delays the messages on most links of a server.
+// slowLinks delays messages on some of a server's links.
 func slowLinks(d *driver, id raft.ID) {
 	extra := pick(d.dice, d.delay(), d.between(0, d.cfg.Timing.Heartbeat))
 	slow := netsim.Exactly(d.cfg.Latency.Max + extra)
@@ -198,7 +198,7 @@ func slowLinks(d *driver, id raft.ID) {
 
 func loseReply(d *driver, _ raft.ID) { d.act(script.LoseReply{}) }
 
-// Faults of servers.
+// Server faults.
 
 func crash(d *driver, id raft.ID) {
 	d.act(script.Crash{Servers: only(id)})
@@ -210,14 +210,14 @@ func restartAtOnce(d *driver, id raft.ID) {
 	d.act(script.Restart{Servers: only(id)})
 }
 
-// restartAndTimeOut restarts a server, which then starts an election as early as it may.
+// restartAndTimeOut restarts a server, which then starts an election as early as allowed.
 func restartAndTimeOut(d *driver, id raft.ID) {
 	restartAtOnce(d, id)
 	timeOut(d, id)
 	d.keepQuietFor(d.timeoutDelay(id))
 }
 
-// restartAll leaves the cluster with nothing but its disks.
+// restartAll crashes and restarts every server, so that only the disks survive.
 func restartAll(d *driver, _ raft.ID) {
 	if !d.options.Upright {
 		d.act(script.Crash{Servers: all})
@@ -240,7 +240,7 @@ func slowDisk(d *driver, id raft.ID) {
 	d.repairLater(script.SlowDisk{Servers: only(id), Write: d.cfg.Disk})
 }
 
-// Changes of membership.
+// Membership changes.
 
 // changeMembers adds, promotes, demotes or removes servers.
 func changeMembers(d *driver, id raft.ID) {
@@ -317,11 +317,11 @@ func changeWhileIsolated(d *driver, _ raft.ID) {
 	}
 }
 
-// Operations of clients. All use one key, so that each read checks each write.
+// shortKey is the key for the following client operations. They share it so that every read checks every write.
 
 const shortKey = "x"
 
-// write starts a Put or an Append. If the server leads, it gets the only request.
+// write starts a Put or an Append, sent via server id if that is a leader.
 func write(d *driver, id raft.ID) {
 	op := kv.Op{Kind: pick(d.dice, kv.Put, kv.Append), Key: shortKey, Value: d.newValue()}
 	if d.glances[id-1].Role != raft.Leader {
@@ -330,10 +330,10 @@ func write(d *driver, id raft.ID) {
 	d.invoke(op, id)
 }
 
-// writeMany fills the log, so that servers make snapshots and followers fall behind.
+// writeMany fills the log, so that servers take snapshots and followers fall behind.
 func writeMany(d *driver, _ raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: shortKey}) }
 
-// read starts a Get. If the server leads, it gets the only request.
+// read starts a Get, sent via server id if that is a leader.
 func read(d *driver, id raft.ID) {
 	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
@@ -341,18 +341,18 @@ func read(d *driver, id raft.ID) {
 	d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id)
 }
 
-// readHere sends a read to a server in any role, because it may lead when the request arrives.
+// readHere sends a read to server id whatever its role, because it may be leader by the time the request arrives.
 func readHere(d *driver, id raft.ID) { d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id) }
 
 func readAtOldestLeader(d *driver, _ raft.ID) { read(d, d.oldestLeader()) }
 
-// writeLarge writes a value that alone causes a snapshot.
+// writeLarge writes a value big enough to cause a snapshot by itself.
 func writeLarge(d *driver, _ raft.ID) {
 	value := d.newValue() + strings.Repeat("a", d.cfg.Snapshot)
 	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: value}, raft.None)
 }
 
-// fillWindow lets an idle client start as many writes as it may have in flight.
+// fillWindow has an idle client start as many writes as its window allows.
 func fillWindow(d *driver, _ raft.ID) {
 	client := d.anyClient()
 	if d.session.Busy(client) {
@@ -373,5 +373,5 @@ func swap(d *driver, _ raft.ID) {
 	}
 }
 
-// expire ends the session of a client.
+// expire ends a random client's session.
 func expire(d *driver, _ raft.ID) { d.act(script.Expire{Client: d.anyClient()}) }

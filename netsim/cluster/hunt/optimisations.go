@@ -7,9 +7,9 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// optimisations tracks the rules of Options.Spared in a usual long run, which switches some off because they
-// can hide a bug. A rule is in at most one list. If it is in neither, it is off for the whole run.
-// The methods return the actions that make their change.
+// optimisations tracks the Options.Spared rules in a usual long run, which switches some of them off because they can
+// hide bugs. A rule is in at most one list; if it is in neither, it is off for the whole run. Each method returns the
+// actions that apply its change.
 type optimisations struct {
 	on        []string
 	suspended []string // off until the recovery
@@ -30,7 +30,7 @@ func (r *optimisations) suspend(selects func(rule string) bool) []script.Action 
 	return actions
 }
 
-// dropElectionExtensions switches those rules off for the whole run. They make elections rare, and neither
+// dropElectionExtensions switches the electionExtensions off for the whole run. They make elections rare, and neither
 // safety nor progress may depend on them.
 func (r *optimisations) dropElectionExtensions() []script.Action {
 	if r.leases {

@@ -12,10 +12,10 @@ import (
 	"raftarium/raft"
 )
 
-// Options has the settings that all runs of a hunt share.
+// Options holds the settings shared by all runs in a hunt.
 type Options struct {
 	Servers, Clients int           // as in script.Config
-	For              time.Duration // length of a run; one with lasting faults may need longer
+	For              time.Duration // length of a long run; lasting faults may extend it
 	Without          []string      // rules that are switched off
 	// Spared lists optimisations, such as batching, that some runs switch off until the recovery. They
 	// are rules of kind Cost, so safety must not depend on them.
@@ -26,19 +26,18 @@ type Options struct {
 	// Leaseless disables reads by lease. Runs with leases have milder faults, so they are wasted
 	// on code without leases.
 	Leaseless bool
-	// Upright keeps all servers up: no run has a crash. It is for machines without persistence.
+	// Upright disables crashes, for machines that don't persist their state.
 	Upright bool
 	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have one to
 	// five, and at most Servers.
 	ExactServers bool
 	// MaxEvents ends the long run of [Try] after this many events. 0 means no limit.
 	MaxEvents uint64
-	// RetriedWrites makes clients retry every write until it has a result. Otherwise they give some up.
+	// RetriedWrites makes clients retry every write until it has a result. Otherwise they abandon some writes.
 	RetriedWrites bool
-	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/reference/hunts.md.
-	// nil means all, including those of later versions. A hunt that names both keeps its runs when a
-	// kind or a subject is added. Each long run draws its network and its recovery in any case. [Try]
-	// refuses an unknown name.
+	// Kinds selects the kinds of faults by name, and Subjects the short runs' subjects; see docs/reference/hunts.md.
+	// nil means all, including any added by later versions, so set both to keep a hunt's runs stable. Every long run
+	// draws its network and recovery regardless. [Try] rejects unknown names.
 	Kinds, Subjects []string
 }
 
@@ -78,7 +77,7 @@ func (o *Options) restrict(cfg *script.Config) {
 // Default returns the default options for an implementation.
 func Default(code cluster.Code) Options {
 	defaults := script.DefaultConfig()
-	// A Raft's rules of reads include those of leases.
+	// A Raft that declares read rules is assumed to support leases.
 	isReadRule := func(r raft.Rule) bool { return r.Needs == raft.NeedsReads && isRaftRule(code, r) }
 	return Options{
 		Servers: defaults.Servers, Clients: defaults.Clients, For: 10 * time.Second,
@@ -93,8 +92,8 @@ func Default(code cluster.Code) Options {
 func featuresOf(code cluster.Code) []raft.Feature {
 	features := slices.Clone(code.Features)
 	for _, r := range code.Rules() {
-		// Only sessions are the service's own feature. For example, its rule for snapshots does not show
-		// that the Raft below it has them.
+		// Sessions are the only feature that the service provides alone. A service rule about snapshots, say, doesn't
+		// prove that the underlying Raft supports them.
 		provesFeature := r.Needs != "" && (isRaftRule(code, r) || r.Needs == raft.NeedsSessions)
 		if provesFeature && !slices.Contains(features, r.Needs) {
 			features = append(features, r.Needs)
@@ -106,12 +105,12 @@ func featuresOf(code cluster.Code) []raft.Feature {
 	return features
 }
 
-// isRaftRule reports whether a rule belongs to the Raft, and not to the key-value service.
+// isRaftRule reports whether r belongs to Raft rather than to the key-value service.
 func isRaftRule(code cluster.Code, r raft.Rule) bool {
 	return slices.ContainsFunc(code.Raft.Rules, func(own raft.Rule) bool { return own.Name == r.Name })
 }
 
-// optimisationsOf returns the rules for Options.Spared. Those for membership and for size limits stay on.
+// optimisationsOf returns the rules for Options.Spared. Membership and size-limit rules stay on.
 func optimisationsOf(code cluster.Code) (names []string) {
 	for _, r := range code.Rules() {
 		if r.Kind == raft.Cost && r.Needs != raft.NeedsMembership && r.Needs != raft.NeedsLimits {
@@ -129,7 +128,7 @@ func (o *Options) optionalRules() []string {
 // electionExtensions lists the election rules that extend Figure 2 of the paper.
 var electionExtensions = []string{rulename.LeaderStickiness, rulename.CheckQuorum, rulename.PreVote}
 
-// hasElectionExtensions reports whether the code has all of these rules, and they are on.
+// hasElectionExtensions reports whether all electionExtensions are implemented and enabled.
 func (o *Options) hasElectionExtensions() bool {
 	on := o.optionalRules()
 	isOff := func(rule string) bool { return !slices.Contains(on, rule) }

@@ -2,39 +2,39 @@ package hunt
 
 import "raftarium/raft"
 
-// A short run reacts to some moments, such as an election, with a move. Chance enters twice. Before the run,
-// reactor.draw chooses a few reactions, such as "after 60% of the elections, isolate the winner". During the
-// run, driver.react draws at each election whether it is one of those 60%.
+// A short run reacts to some triggers, such as elections, with a move. Randomness enters twice. Before the run,
+// reactor.draw chooses a few reactions, such as "after 60% of elections, isolate the winner". During the run,
+// driver.react decides whether each election is among those 60%.
 //
-// The odds only mix the variants, but exams rely on the run of each seed. So keep the draws and their order.
+// The probabilities serve only to mix the variants, but exams rely on each seed's run, so don't change or reorder the
+// draws.
 
-// reaction is a move that follows a moment, with a probability. It gets the server of the moment.
+// reaction is a move that is applied, with some probability, to the server where a trigger occurred.
 type reaction struct {
 	move    move
 	percent int
 }
 
-// maxReactions limits the reactions of a run, because one reaction can cause the moment of another.
+// maxReactions limits the reactions per run, because one reaction can trigger another.
 const maxReactions = 80
 
-// always is the percentage of a reaction that follows each of its moments.
+// always is the percentage for a reaction that fires every time.
 const always = 100
 
-// reactor holds the reactions of a run.
+// reactor holds a run's reactions, indexed by trigger.
 type reactor struct {
-	reactions     [momentCount][]reaction // fixed before the first move
-	reactionsLeft int                     // counts down from maxReactions
+	reactions     [triggerCount][]reaction // fixed before the first move
+	reactionsLeft int                      // counts down from maxReactions
 }
 
-func (r *reactor) add(m moment, response move, percent int) {
-	if m.frequent() { // it would soon use up maxReactions
+func (r *reactor) add(t trigger, response move, percent int) {
+	if t.frequent() { // it would soon use up maxReactions
 		percent /= 10
 	}
-	r.reactions[m] = append(r.reactions[m], reaction{response, percent})
+	r.reactions[t] = append(r.reactions[t], reaction{response, percent})
 }
 
-// draw chooses the reactions of a run. Each run has only some, so that they do not disturb
-// each other.
+// draw chooses a run's reactions. Each run gets only a few, so that they don't interfere with each other.
 func (r *reactor) draw(d *dice, s *subject, movePool []move, readsByLease bool) {
 	if d.below(100) < s.resendPercent {
 		r.drawResends(d)
@@ -44,29 +44,29 @@ func (r *reactor) draw(d *dice, s *subject, movePool []move, readsByLease bool) 
 
 	// A stall needs servers that disagree, as they do in the middle of an election or a commit.
 	if s.recovers {
-		m := pick(d, elected, becameCandidate, enteredTerm, committed, anyMoment(d))
+		t := pick(d, elected, becameCandidate, enteredTerm, committed, anyTrigger(d))
 		percent := pick(d, 20, 50)
-		r.add(m, recoverMajority, percent)
+		r.add(t, recoverMajority, percent)
 	}
 }
 
-// drawResends repeats old messages at most of the rare moments, and at about one or two of the others.
+// drawResends adds reactions that replay old messages, for most rare triggers and about one or two of the others.
 func (r *reactor) drawResends(d *dice) {
-	for m := range momentCount {
+	for t := range triggerCount {
 		switch {
-		case m.rare() && !d.oneIn(4):
-			r.add(m, resendBothWays, always)
+		case t.rare() && !d.oneIn(4):
+			r.add(t, resendBothWays, always)
 		case d.oneIn(12):
 			resend := pick[move](d, resendTo, resendFrom)
 			percent := pick(d, 20, 50, always)
-			r.add(m, resend, percent)
+			r.add(t, resend, percent)
 		}
 	}
 }
 
-// drawOperations lets clients read and write when a server is most likely to answer wrongly.
+// drawOperations has clients read and write just when a server is most likely to reply wrongly.
 func (r *reactor) drawOperations(d *dice, s *subject, readsByLease bool) {
-	// A run shows a stale read only if a client writes at a new leader, and another one then reads.
+	// A stale read shows up only if one client writes to a new leader and another then reads.
 	if seeksStaleRead := readsByLease || !d.oneIn(4); seeksStaleRead {
 		r.add(elected, write, always)
 		r.add(acknowledgedWrite, readAtOldestLeader, always)
@@ -74,30 +74,30 @@ func (r *reactor) drawOperations(d *dice, s *subject, readsByLease bool) {
 	if readsByLease { // a leader may start its lease only with the first read
 		r.add(elected, read, always)
 	}
-	for _, m := range s.probed {
+	for _, t := range s.probed {
 		if d.oneIn(2) {
-			r.add(m, pick[move](d, readHere, readHere, write), always)
+			r.add(t, pick[move](d, readHere, readHere, write), always)
 		}
 	}
 }
 
-// drawReactiveFaults lets faults strike a server, mostly when it knows something that the others do not yet.
+// drawReactiveFaults adds faults that mostly strike a server when it knows something that the others don't yet.
 func (r *reactor) drawReactiveFaults(d *dice, s *subject, movePool []move) {
 	faults := []move{isolate, isolate, atOldestLeader(isolate), pick(d, movePool...), restartAtOnce}
 	if s.repairs != byMove { // otherwise all servers would soon be down
 		faults = append(faults, crash, tear)
 	}
 	for range d.below(s.reactiveFaults + 1) {
-		m := pick(d, elected, elected, committed, gotWrite, anyMoment(d), anyMoment(d))
+		t := pick(d, elected, elected, committed, gotWrite, anyTrigger(d), anyTrigger(d))
 		fault := pick(d, faults...)
 		percent := pick(d, 30, 60, always)
-		r.add(m, fault, percent)
+		r.add(t, fault, percent)
 	}
 }
 
-func anyMoment(d *dice) moment { return moment(d.below(int(momentCount))) }
+func anyTrigger(d *dice) trigger { return trigger(d.below(int(triggerCount))) }
 
-// atOldestLeader directs a move at the oldest leader, instead of the server of the moment.
+// atOldestLeader redirects a move from the trigger's server to the oldest leader.
 func atOldestLeader(m move) move {
 	return func(d *driver, _ raft.ID) { m(d, d.oldestLeader()) }
 }

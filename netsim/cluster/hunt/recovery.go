@@ -11,19 +11,19 @@ import (
 	"raftarium/raft"
 )
 
-// A short run judges progress by waiting. The driver only makes a majority healthy, starts a write and lets
-// time pass. If the cluster is stuck, the checkers report that by the same bounds as in any other run.
+// A short run checks progress by waiting. The driver simply heals a majority, starts a write and lets time pass. If the
+// cluster is stuck, the checkers report it using the same deadlines as in any other run.
 
-// The limits of the wait for a recovery. The time covers the client bound of package liveness, which
-// is the longest one. The number of events bounds the cost of code that sends many messages.
+// Limits on waiting for a recovery. The time covers package liveness's longest deadline, the one for clients. The event
+// limit caps the cost of code that sends many messages.
 const (
 	maxRecoveryTime   = 7 * time.Second
 	maxRecoveryEvents = 20_000
 )
 
-// recoverMajority ends all faults at one instant, except that a minority is down, often with the given
-// server. It then waits until the cluster serves a client. A long run cannot test this after a change
-// of membership, because its steps are drawn before the configuration is known.
+// recoverMajority ends all faults at once, then crashes a minority, often including server id, and waits until the
+// cluster serves a client. A long run can't test this after a membership change, because its steps are drawn before the
+// configuration is known.
 //
 // A correct cluster recovers within about a hundred events, so a run has time for several recoveries.
 func recoverMajority(d *driver, id raft.ID) {
@@ -31,7 +31,7 @@ func recoverMajority(d *driver, id raft.ID) {
 		return
 	}
 	d.endAllFaults()
-	if d.oneIn(2) { // a leader then no longer tells the others its term or its commit index
+	if d.oneIn(2) { // leave no leader to tell the others its term or commit index
 		restartAll(d, id)
 	}
 	down := d.drawMinority(pick(d.dice, id, id, d.newestContender()), raft.None)
@@ -41,11 +41,11 @@ func recoverMajority(d *driver, id raft.ID) {
 	d.requireService()
 }
 
-// requireService starts an operation and waits for the recovery. The servers that are down return afterwards.
+// requireService starts an operation and waits for the recovery. Crashed servers restart afterwards.
 func (d *driver) requireService() {
 	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: d.newValue()}, raft.None)
 
-	// The events of the wait plan reactions as usual. Cancel them, and do not count them against the run's limit.
+	// Events during the wait schedule reactions as usual. Cancel those, and don't count them against the run's limit.
 	reactionsLeft := d.reactor.reactionsLeft
 	d.awaitRecovery()
 	d.agenda.plannedMoves = nil
@@ -59,7 +59,7 @@ func (d *driver) requireService() {
 // endAllFaults restores the servers, the rules and the network, and drops all planned moves.
 func (d *driver) endAllFaults() {
 	d.agenda.plannedMoves = nil
-	d.openRepairs = nil
+	d.pendingRepairs = nil
 	repairs := []script.Action{script.Heal{}, script.Resume{Servers: all}, script.Restart{Servers: all}}
 	for _, repair := range repairs {
 		if !d.session.Ignores(repair) {
@@ -75,11 +75,11 @@ func (d *driver) endAllFaults() {
 	}
 }
 
-// recoveryLatencies are used in turn. The action "latency" resets slow single links only if it changes the
-// latency of the network, so each recovery needs another value than the one before.
+// recoveryLatencies are used alternately. The "latency" action resets per-link latencies only if the network's latency
+// changes, so consecutive recoveries need different values.
 var recoveryLatencies = [...]time.Duration{1100 * time.Microsecond, time.Millisecond}
 
-// resetDelays makes all links and disks fast again. It updates d.cfg, from which later moves take their times.
+// resetDelays makes all links and disks fast again. It updates d.cfg, which later moves use for their timing.
 func (d *driver) resetDelays() {
 	d.cfg.Latency = netsim.Exactly(recoveryLatencies[d.recoveries%len(recoveryLatencies)])
 	d.recoveries++
@@ -92,11 +92,11 @@ func (d *driver) resetDelays() {
 	}
 }
 
-// awaitRecovery lets time pass until the cluster has recovered, a property is violated, or the checkers
-// require no progress, for example because a pending change has cost the majority.
+// awaitRecovery lets time pass until the cluster recovers, a property is violated, or the checkers stop requiring
+// progress, for example because a pending change has left no majority.
 //
-// It gives up after maxRecoveryTime, unless a client then pauses before a retry, because the checkers postpone
-// their verdict during a pause. If a pause lasts from 6s to 9s of the wait, it gives up one ProgressBound after about 9s.
+// It gives up after maxRecoveryTime, unless a client is then pausing before a retry, which postpones the checkers'
+// verdict. If a pause lasts from 6s to 9s into the wait, it gives up at about 9s plus ProgressBound.
 func (d *driver) awaitRecovery() {
 	usualEnd := d.session.Now().Add(maxRecoveryTime)
 	end := usualEnd
@@ -115,8 +115,7 @@ func (d *driver) awaitRecovery() {
 	}
 }
 
-// hasRecovered reports whether all clients have their results, and all running members have the commit
-// index of a leader.
+// hasRecovered reports whether all clients are idle and every running member has reached the leader's commit index.
 func (d *driver) hasRecovered() bool {
 	for client := range kv.ClientID(d.cfg.Clients) {
 		if d.session.Busy(client + 1) {

@@ -8,9 +8,9 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Each reduction in this file proposes smaller scenarios to minimizer.change, which runs a changed copy of the
-// best scenario. If the copy still fails, it becomes the best one. So m.steps() may be a new, shorter list
-// after each call of change, changeWithSeeds or shorten, and loops must read it again.
+// Each reduction in this file proposes smaller scenarios to minimizer.tryChange, which adopts any that still fail.
+// m.steps() may therefore be a new, shorter list after every call to tryChange, tryChangeWithSeeds or shorten, and
+// loops must reread it.
 
 // keepLastSteps tries to keep only the last few steps and to move them earlier, because most early faults
 // do not contribute to the failure. It keeps the steps at time 0, which set up the run.
@@ -20,14 +20,14 @@ func (m *minimizer) keepLastSteps() {
 		if setup+keep >= len(m.steps()) {
 			return
 		}
-		if m.changeWithSeeds(func(sc *script.Scenario) { dropMiddleSteps(sc, setup, keep) }) {
+		if m.tryChangeWithSeeds(func(sc *script.Scenario) { dropMiddleSteps(sc, setup, keep) }) {
 			m.shorten()
 			return
 		}
 	}
 }
 
-// dropMiddleSteps keeps only so many steps at the start and at the end, and moves the latter earlier.
+// dropMiddleSteps keeps only the first atStart and last atEnd steps, and moves the latter earlier.
 func dropMiddleSteps(sc *script.Scenario, atStart, atEnd int) {
 	sc.Steps = append(sc.Steps[:atStart], sc.Steps[len(sc.Steps)-atEnd:]...)
 	if atEnd == 0 {
@@ -51,21 +51,20 @@ func (m *minimizer) shorten() {
 		if end >= m.best.Scenario.Config.For {
 			continue
 		}
-		m.change(func(sc *script.Scenario) {
+		m.tryChange(func(sc *script.Scenario) {
 			sc.Config.For = end
 			sc.Steps = slices.DeleteFunc(sc.Steps, func(st script.Step) bool { return st.At.Duration() >= end })
 		})
 	}
 }
 
-// fewSteps is the number of steps up to which dropSteps also tries other seeds.
-const fewSteps = 50
+// maxStepsToReseed is the scenario length up to which dropSteps also tries other seeds.
+const maxStepsToReseed = 50
 
-// dropSteps is delta debugging over the steps: it leaves out ever smaller parts of
-// them, until no single one can be left out.
+// dropSteps applies delta debugging to the steps: it removes ever smaller blocks until no single step can be removed.
 func (m *minimizer) dropSteps() {
 	for size := (len(m.steps()) + 1) / 2; size > 0; {
-		dropped := m.dropParts(size)
+		dropped := m.dropBlocks(size)
 		size = min(size, len(m.steps()))
 		if size == 1 && dropped {
 			continue // a step that was needed before may now be superfluous
@@ -74,15 +73,14 @@ func (m *minimizer) dropSteps() {
 	}
 }
 
-// dropParts tries to leave out each part of a size, and reports whether it could drop any. With 7 steps and
-// size 3, it tries steps[4:7], steps[1:4] and steps[0:1]. It starts at the end, because later steps affect
-// fewer events.
-func (m *minimizer) dropParts(size int) (dropped bool) {
+// dropBlocks tries removing each block of size steps, and reports whether it removed any. With 7 steps and size 3, it
+// tries steps[4:7], steps[1:4] and steps[0:1]. It works backwards, because later steps affect fewer events.
+func (m *minimizer) dropBlocks(size int) (dropped bool) {
 	for end := len(m.steps()); end > 0 && m.effortLeft > 0; {
 		from := max(end-size, 0)
-		try := m.change
-		if len(m.steps()) <= fewSteps {
-			try = m.changeWithSeeds
+		try := m.tryChange
+		if len(m.steps()) <= maxStepsToReseed {
+			try = m.tryChangeWithSeeds
 		}
 		if try(func(sc *script.Scenario) { sc.Steps = slices.Delete(sc.Steps, from, end) }) {
 			dropped = true
@@ -93,14 +91,14 @@ func (m *minimizer) dropParts(size int) (dropped bool) {
 	return dropped
 }
 
-// pairSteps is the number of steps up to which dropPair tries all pairs.
-const pairSteps = 20
+// maxStepsForPairs is the scenario length up to which dropPair tries all pairs.
+const maxStepsForPairs = 20
 
-// dropPair leaves out two steps that cancel each other, such as a crash and its restart, or a transfer
-// of leadership and the one back. Neither can go alone.
+// dropPair removes two steps that cancel out and can't be removed separately, such as a crash and its restart, or a
+// leadership transfer and its reversal.
 func (m *minimizer) dropPair() {
 	n := len(m.steps())
-	if n > pairSteps {
+	if n > maxStepsForPairs {
 		return
 	}
 	for second := range n {
@@ -109,7 +107,7 @@ func (m *minimizer) dropPair() {
 				sc.Steps = slices.Delete(sc.Steps, second, second+1)
 				sc.Steps = slices.Delete(sc.Steps, first, first+1)
 			}
-			if m.change(dropBoth) {
+			if m.tryChange(dropBoth) {
 				return
 			}
 		}
@@ -118,7 +116,7 @@ func (m *minimizer) dropPair() {
 
 func (m *minimizer) fewerClients() {
 	for n := range m.best.Scenario.Config.Clients {
-		if m.changeWithSeeds(func(sc *script.Scenario) { withClients(sc, n) }) {
+		if m.tryChangeWithSeeds(func(sc *script.Scenario) { withClients(sc, n) }) {
 			m.shorten()
 			return
 		}
@@ -127,15 +125,15 @@ func (m *minimizer) fewerClients() {
 
 func (m *minimizer) fewerServers() {
 	for n := 2; n < m.best.Scenario.Config.Servers; n++ {
-		if m.changeWithSeeds(func(sc *script.Scenario) { withServers(sc, n) }) {
+		if m.tryChangeWithSeeds(func(sc *script.Scenario) { withServers(sc, n) }) {
 			m.shorten()
 			return
 		}
 	}
 }
 
-// simplerNetwork tries the default or the simplest value for each setting.
-func (m *minimizer) simplerNetwork() {
+// simplifySettings tries the default or simplest value for each setting.
+func (m *minimizer) simplifySettings() {
 	defaults := script.DefaultConfig()
 	simplerSettings := []struct{ name, value string }{
 		{"loss", "0%"}, {"duplicate", "0%"}, {"reorder", "0%"}, {"latency", "1ms"}, {"latency", defaults.Value("latency")}, {"disk", defaults.Value("disk")},
@@ -154,23 +152,23 @@ func (m *minimizer) simplerNetwork() {
 		if next.Set(simpler.name, simpler.value) != nil || next.Value(simpler.name) == current {
 			continue
 		}
-		if m.changeWithSeeds(func(sc *script.Scenario) { _ = sc.Config.Set(simpler.name, simpler.value) }) {
+		if m.tryChangeWithSeeds(func(sc *script.Scenario) { _ = sc.Config.Set(simpler.name, simpler.value) }) {
 			m.shorten()
 		}
 	}
 }
 
-// fewerNames removes servers and clients from the arguments of steps.
-func (m *minimizer) fewerNames() {
-	for i := range m.steps() { // their number stays the same
+// weakenSteps removes servers and clients from the steps' arguments.
+func (m *minimizer) weakenSteps() {
+	for i := range m.steps() { // the step count doesn't change
 		m.weakenStep(i)
 	}
 }
 
-// weakenStep replaces the action of a step with ever smaller ones, such as "crash s1 s2" with "crash s2".
+// weakenStep repeatedly shrinks step i's action, for example from "crash s1 s2" to "crash s2".
 func (m *minimizer) weakenStep(i int) {
 	for _, a := range script.Smaller(m.steps()[i].Action) {
-		if m.change(func(sc *script.Scenario) { sc.Steps[i].Action = a }) {
+		if m.tryChange(func(sc *script.Scenario) { sc.Steps[i].Action = a }) {
 			m.weakenStep(i)
 			return
 		}
@@ -194,7 +192,7 @@ func (m *minimizer) shortenGaps() {
 					sc.Steps[k].At -= by
 				}
 			}
-			if m.changeWithSeeds(moveEarlier) {
+			if m.tryChangeWithSeeds(moveEarlier) {
 				m.shorten()
 				break
 			}
@@ -212,19 +210,19 @@ func (m *minimizer) roundTimes() {
 		}
 
 		n := len(m.steps())
-		if m.changeWithSeeds(func(sc *script.Scenario) { roundSteps(sc, 0, n, unit) }) {
+		if m.tryChangeWithSeeds(func(sc *script.Scenario) { roundSteps(sc, 0, n, unit) }) {
 			m.shorten()
 			return
 		}
 		for i := range n {
 			if unrounded(m.steps()[i]) {
-				m.change(func(sc *script.Scenario) { roundSteps(sc, i, i+1, unit) })
+				m.tryChange(func(sc *script.Scenario) { roundSteps(sc, i, i+1, unit) })
 			}
 		}
 	}
 }
 
-// roundSteps rounds the times of sc.Steps[from:to] to a unit. No step passes its neighbours.
+// roundSteps rounds the times of sc.Steps[from:to] to multiples of unit, clamped so that the steps stay in order.
 func roundSteps(sc *script.Scenario, from, to int, unit netsim.Time) {
 	for i := from; i < to; i++ {
 		at := (sc.Steps[i].At + unit/2) / unit * unit

@@ -23,7 +23,7 @@ type Result struct {
 // Failed reports whether a property was violated. Undecided linearizability is not a failure.
 func (r *Result) Failed() bool { return !r.Verdict.OK() }
 
-// First is the violation that was seen first; ok is false if there is none.
+// First returns the first violation found. ok is false if there is none.
 func (r *Result) First() (v check.Violation, ok bool) {
 	if len(r.Verdict.Violations) == 0 {
 		return v, false
@@ -42,14 +42,14 @@ func (r *Result) Properties() []check.Property {
 	return list
 }
 
-// Run runs a scenario to its end and judges it, as `raftarium run` does. It returns an error if
-// the scenario or the code is invalid.
+// Run runs a scenario to its end and checks it, as `raftarium run` does. It returns an error if the scenario or the
+// code is invalid.
 func Run(code cluster.Code, sc *script.Scenario) (Result, error) { return runWithin(code, sc, 0) }
 
 // unlimited is more events than any run has.
 const unlimited = 1 << 62
 
-// runWithin is like Run, but ends after a number of events, unless that is 0.
+// runWithin is like Run, but stops after the given number of events; 0 means no limit.
 func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {

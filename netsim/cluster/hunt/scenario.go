@@ -16,7 +16,7 @@ func Recovery(length time.Duration) time.Duration {
 	return min(max(length/4, cluster.ProgressBound+time.Second), length)
 }
 
-// Scenario returns the run for a seed. All of its faults are explicit steps.
+// Scenario returns the long run for a seed, with every fault as an explicit step.
 func Scenario(o Options, seed uint64) *script.Scenario {
 	d := &dice{seed: seed}
 	cfg := &setup{Config: drawConfig(d, &o), supportsMembership: o.supports(raft.NeedsMembership)}
@@ -59,11 +59,11 @@ const (
 	bandwidthShape                 // a snapshot must cross slow links
 )
 
-// shapeOf returns the shape of a seed's long run. The first case that fits counts, so a new one belongs at
-// the end. The divisors are primes, so that the usual numbers of shards get equal shares.
+// shapeOf returns the shape of a seed's long run. The first matching case wins, so add new cases at the end. The
+// divisors are prime so that each shape spreads evenly over typical shard counts.
 func shapeOf(o *Options, seed uint64) runShape {
 	lastingSeed := seed%7 == 0
-	canLimitBandwidth := o.supports(raft.NeedsBandwidth) && o.supports(raft.NeedsSnapshots) && o.Servers >= 3 // one is down
+	canLimitBandwidth := o.supports(raft.NeedsBandwidth) && o.supports(raft.NeedsSnapshots) && o.Servers >= 3 // one server will be down
 	canLock := o.supports(raft.NeedsCompareAndSwap) && o.Clients > 0
 	switch {
 	case lastingSeed && o.usesKind(lastingKind):

@@ -8,17 +8,17 @@ import (
 	"raftarium/raft"
 )
 
-// A single random fault rarely reaches the state in which a certain rule of Raft matters. The sequences
-// in this file aim at such states with several faults, timed in hops. A hop is one message and one
-// durable write. Counted from the timeout of a candidate, the usual course is:
+// A single random fault rarely reaches the state in which a particular Raft rule matters. The sequences in this file
+// aim for such states with several faults, timed in hops. A hop is one message plus one durable write. After a
+// candidate times out, the usual timing is:
 //
-//	2 hops   it has the votes, and leads
+//	2 hops   it has the votes and becomes leader
 //	3 hops   its first entry is on the followers
-//	4 hops   it has their replies, and commits
+//	4 hops   it has their replies and commits
 //
-// The steps are drawn before the run, so they cannot wait for these events. A wait is therefore a random
-// range around the expected time, and some repetitions hit the right instant. Exams rely on the run of each
-// seed, so keep the draws and their order.
+// The steps are drawn before the run, so they can't wait for these events. Instead each wait is randomised around the
+// expected time, and some repetitions get it right. Exams rely on each seed's run, so don't change or reorder the
+// draws.
 
 // The waits after a forced timeout, in hops.
 const (
@@ -30,10 +30,9 @@ const (
 // healAll heals the network and starts all servers.
 var healAll = []script.Action{script.Heal{}, script.Restart{Servers: all}, script.Resume{Servers: all}}
 
-// figure8 is the sequence of Figure 8 in the paper, with random servers. S1 replicates entries to
-// S2 only, and crashes. S5 wins and crashes with an entry that no other server has. S1 restarts,
-// wins and replicates its old entries. It crashes before a majority stores an entry of its new
-// term, and S5 restarts.
+// figure8 re-enacts Figure 8 of the paper, with random servers. S1 replicates entries to S2 only, and crashes. S5 wins
+// and crashes with an entry that no other server has. S1 restarts, wins and replicates its old entries. It crashes
+// before a majority stores an entry of its new term, and S5 restarts.
 func figure8(d *dice, cfg *setup) (t timeline) {
 	if cfg.Servers < 5 {
 		return timeline{steps: shortTerms(d, cfg).steps} // without its waits, so that repetitions overlap
@@ -111,7 +110,7 @@ func lateReplies(d *dice, cfg *setup) (t timeline) {
 	writeTime := d.between(4*hop, 10*hop)
 	t.add(script.SlowDisk{Servers: only(b), Write: writeTime})
 	t.add(script.Fire{N: cfg.Clients, Key: "x"})
-	t.wait(4 * hop)                   // B writes now
+	t.wait(4 * hop)                   // B is now writing
 	slow := d.between(20*hop, 60*hop) // usually enough for the two elections below
 	t.add(script.Latency{From: endpoint(a), To: endpoint(b), Range: netsim.Exactly(slow)})
 	repliesArrive := t.now + slow
@@ -145,7 +144,7 @@ func lateVotes(d *dice, cfg *setup) (t timeline) {
 	rival := cfg.serverAfter(candidate)
 	slow := d.between(2*cfg.Latency.Max, 4*cfg.Latency.Max+cfg.Timing.ElectionMin)
 
-	// The links become slow while the requests for votes are in flight.
+	// The links become slow while the vote requests are in flight.
 	t.add(script.Timeout{Servers: only(candidate)})
 	t.wait(d.between(0, cfg.Latency.Max))
 	t.add(cfg.latencyOf(candidate, netsim.Range{Min: cfg.Latency.Max, Max: slow})...)
@@ -178,7 +177,7 @@ func shortTerms(d *dice, cfg *setup) (t timeline) {
 			t.add(script.Crash{Servers: currentLeader})
 		}
 
-		// B starts an election. The wait ends before its win, or up to a few round trips after it.
+		// B starts an election. The wait ends either before it wins or up to a few round trips later.
 		t.add(script.Heal{})
 		t.addAt(t.now+time.Microsecond, script.Timeout{Servers: only(b)})
 		t.wait(d.between(hop, 8*hop))

@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// With these functions, a subject changes the settings that driver.drawSettings has drawn.
+// Subjects use these functions to adjust the settings from driver.drawSettings.
 
 func threeOrFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 3, 5) }
 
@@ -41,7 +41,7 @@ func readByIndexAmongMany(d *driver) {
 	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond)
 }
 
-// readByLease makes elections quick, so that one can end while a lease that is too long still runs.
+// readByLease enables lease reads and makes elections fast enough to finish while an overlong lease is still running.
 func readByLease(d *driver) {
 	d.cfg.Reads = kv.ReadsByLease
 	d.cfg.Latency = netsim.Exactly(time.Millisecond)
@@ -54,7 +54,7 @@ func snapshotOften(d *driver) {
 	reorderMessages(d)
 }
 
-// spreadChunks lets the chunks of a snapshot arrive at different times, so that a fault can fall between them.
+// spreadChunks makes snapshot chunks arrive at different times, so that a fault can fall between them.
 func spreadChunks(d *driver) {
 	d.cfg.Snapshot = script.MinSnapshot
 	d.cfg.Latency.Max += pick(d.dice, 4*time.Millisecond, 10*time.Millisecond)
@@ -67,7 +67,7 @@ func reorderMessages(d *driver) {
 	}
 }
 
-// smallSessions draws limits that a few operations reach.
+// smallSessions draws limits low enough for a few operations to reach.
 func smallSessions(d *driver) {
 	d.cfg.Snapshot = pick(d.dice, 0, script.MinSnapshot, script.MinSnapshot)
 	d.cfg.Window = 1 + d.below(4)
@@ -85,7 +85,7 @@ func mixSettings(d *driver) {
 
 // The following settings are actions, so that [Minimize] can remove them.
 
-// disableOptimisations switches some rules of the kind Cost off, most often those that make elections rare.
+// disableOptimisations switches off some raft.Cost rules, most often those that make elections rare.
 func disableOptimisations(d *driver) {
 	var rules []string
 	withoutExtensions := !d.oneIn(4)
@@ -123,8 +123,8 @@ func addDisorder(d *driver) {
 	}
 }
 
-// driftClocks lets the clocks of some runs differ as much as leases allow: with errors of 4.7 %, none
-// runs 10 % faster than another.
+// driftClocks, in half of the runs, makes the clocks drift as much as leases allow: at ±4.7%, none runs 10% faster than
+// another.
 func driftClocks(d *driver) {
 	if d.oneIn(2) {
 		return

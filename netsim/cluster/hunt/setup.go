@@ -34,15 +34,16 @@ func (cfg *setup) hopTime() time.Duration {
 // largestMinority returns the number of servers that the cluster can lose.
 func (cfg *setup) largestMinority() int { return cfg.Servers - raft.Quorum(cfg.Servers) }
 
-// serverAfter returns the server with the next ID. S1 follows the last one.
+// serverAfter returns the server with the next ID, wrapping around to S1.
 func (cfg *setup) serverAfter(id raft.ID) raft.ID { return id%raft.ID(cfg.Servers) + 1 }
 
-// serversExcept returns all other servers, by increasing ID.
+// serversExcept returns the servers not in ids, in ID order.
 func (cfg *setup) serversExcept(ids ...raft.ID) []raft.ID {
 	return slices.DeleteFunc(script.FirstServers(cfg.Servers), func(id raft.ID) bool { return slices.Contains(ids, id) })
 }
 
-// newcomers returns the two extra servers, or nil if the code or the size of the cluster allows none.
+// newcomers returns the two extra servers, or nil if the code doesn't support membership changes or the cluster is too
+// large.
 func (cfg *setup) newcomers() []raft.ID {
 	n := raft.ID(cfg.Servers)
 	if !cfg.supportsMembership || n+2 > script.MaxServers {
@@ -76,7 +77,6 @@ func (cfg *setup) faultDuration(d *dice) time.Duration {
 	)
 }
 
-// randomServer returns a random server.
 func (cfg *setup) randomServer(d *dice) raft.ID { return raft.ID(1 + d.below(cfg.Servers)) }
 
 // randomTarget draws the leader, or one or two servers.
@@ -95,7 +95,6 @@ func (cfg *setup) oneOrTwoServers(d *dice) script.Target {
 	return servers
 }
 
-// shuffledServers returns the servers in random order.
 func (cfg *setup) shuffledServers(d *dice) []raft.ID {
 	ids := make([]raft.ID, cfg.Servers)
 	for i := range ids {
@@ -109,7 +108,7 @@ func (cfg *setup) shuffledServers(d *dice) []raft.ID {
 // maxUsualLength is the length above which runs avoid expensive settings.
 const maxUsualLength = 10 * time.Second
 
-// drawConfig draws the workload, the network, the disks and the settings of the service for a long run.
+// drawConfig draws a long run's workload, network, disk and service settings.
 func drawConfig(d *dice, o *Options) script.Config {
 	cfg := script.DefaultConfig()
 	cfg.Seed = d.seed
@@ -144,7 +143,7 @@ func drawNetworkAndDisks(d *dice, cfg *script.Config) {
 	}
 }
 
-// drawService draws the kind of reads, and limits that are so small that the workload of cfg reaches them.
+// drawService draws the read method, and limits small enough for cfg's workload to reach.
 func drawService(d *dice, cfg *script.Config) {
 	if d.oneIn(2) {
 		cfg.Snapshot = pick(d, script.MinSnapshot, 200, 500, 2000)
@@ -169,7 +168,7 @@ func avoidExpensiveSettings(cfg *script.Config) {
 	cfg.Latency.Min = max(cfg.Latency.Min, 500*time.Microsecond)
 	cfg.Latency.Max = max(cfg.Latency.Max, cfg.Latency.Min)
 
-	// A growing store in small chunks takes longer to send than the bound for progress allows.
+	// Sending an ever-growing store in small chunks would exceed the progress deadline.
 	if cfg.Snapshot != 0 {
 		cfg.Workload = script.Mixed
 	}

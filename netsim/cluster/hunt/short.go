@@ -7,28 +7,27 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// ShortRuns is the number of short runs of each seed in a hunt with all subjects. Together they take
-// about as long as its long run.
+// ShortRuns is the number of short runs per seed when all subjects are enabled. Together they take about as long as the
+// long run.
 const ShortRuns = 33
 
-// Trial is the outcome of all runs of one seed.
+// Trial is the outcome of all the runs for one seed.
 type Trial struct {
-	// Result is that of the run that failed, or else that of the long run. Its Seed is always the seed
-	// of the trial.
+	// Result describes the run that failed, or the long run if none did. Its Seed is always the trial's seed.
 	Result
-	// Scenario replays the run of Result.
+	// Scenario replays that run.
 	Scenario *script.Scenario
 	// Short reports that Result belongs to a short run.
 	Short bool
-	// ShortRuns is the number of short runs that were made.
+	// ShortRuns is the number of short runs performed.
 	ShortRuns int
-	// AllEvents is the number of events of all runs.
+	// AllEvents is the total number of events across all runs.
 	AllEvents uint64
 }
 
-// Try makes the runs of a seed until one fails, as `raftarium hunt` does: first the long run of
-// [Scenario], and then up to [ShortRuns] short ones, each on one or two subjects. The long run
-// and the subjects "recovery" and "chunks" judge progress. Try returns an error if the options or the code are invalid.
+// Try performs a seed's runs until one fails, as `raftarium hunt` does: first the long run from [Scenario], then up to
+// [ShortRuns] short runs, each on one or two subjects. Progress is checked in the long run and for the subjects
+// "recovery" and "chunks". Try returns an error if the options or code are invalid.
 func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	if err := o.checkNames(); err != nil {
 		return Trial{}, err
@@ -69,8 +68,8 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	return t, nil
 }
 
-// confirmFinding turns a finished short run into a scenario that fails when it is replayed from a file. It
-// returns nil if the run shows no fault of the code. The caller fills in ShortRuns and AllEvents.
+// confirmFinding turns a finished short run into a scenario that fails when it is replayed from a file. It returns nil
+// if the run reveals no bug. The caller fills in ShortRuns and AllEvents.
 func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint64, run int) (*Trial, error) {
 	if !hasFinding(s) || isSlowElection(code, s) {
 		return nil, nil
@@ -90,7 +89,7 @@ func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint
 	if !failed {
 		return nil, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
 	}
-	// A replay always judges progress. If the short run did not, a stall may come first and hide the finding.
+	// A replay always checks progress. If the short run did not, a stall may come first and hide the finding.
 	if isStall(first.Property) && !subjectOf(o, shortSeed(seed, run)).recovers {
 		return nil, nil
 	}
@@ -101,19 +100,18 @@ func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint
 // maxShortRuns is the number of seeds that each seed reserves for its short runs.
 const maxShortRuns = 100
 
-// shortSeed returns the seed of a short run. It is readable in a file: run 7 of seed 42 has the seed 4207.
+// shortSeed derives a short run's seed in a way that people can read: run 7 of seed 42 gets seed 4207.
 func shortSeed(seed uint64, run int) uint64 { return seed*maxShortRuns + uint64(run) }
 
-// hasFinding reports whether a finished short run violates a property. That can be progress only if
-// its subject recovers.
+// hasFinding reports whether a finished short run violates a property. Progress counts only if subject.recovers is set.
 func hasFinding(s *cluster.Session) bool { return len(s.Final().Violations) > 0 }
 
 // variants is the number of variants that shortestVariant tries.
 const variants = 300
 
-// shortestVariant returns the variant of a failed short run that violates the same property after the
-// fewest events. [Minimize] alone often keeps dozens of steps: they contribute nothing but the timing
-// of a later election, and a step cannot follow an election to its new time as the driver does.
+// shortestVariant returns the variant of a failed short run that violates the same property in the fewest events.
+// [Minimize] alone often keeps dozens of steps that only affect the timing of a later election, because fixed steps,
+// unlike the driver, can't adapt when the election moves.
 func shortestVariant(code cluster.Code, o *Options, best *cluster.Session) (*cluster.Session, error) {
 	seed, property := best.Config().Seed, best.Final().Violations[0].Property
 	for variant := uint64(1); variant <= variants; variant++ {
@@ -132,9 +130,9 @@ func shortestVariant(code cluster.Code, o *Options, best *cluster.Session) (*clu
 // scenarioOf returns the scenario that replays a finished short run.
 func scenarioOf(s *cluster.Session) *script.Scenario {
 	sc := s.Scenario()
-	sc.Config.For = max(s.Now(), tick).Duration() // 0 would set no end
+	sc.Config.For = max(s.Now(), tick).Duration() // 0 would mean no end
 	for i := range sc.Steps {
-		sc.Steps[i].Event = 0 // the driver acts before all events of an instant, as a plain step does
+		sc.Steps[i].Event = 0 // like an unnumbered step, the driver acts before all simultaneous events
 	}
 	return sc
 }

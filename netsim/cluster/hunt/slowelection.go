@@ -10,13 +10,14 @@ import (
 	"raftarium/raft"
 )
 
-// slowElectionTime is the further time in which a cluster may end a stall by an election.
+// slowElectionTime is the extra time that a cluster gets to end a stall by electing a leader.
 const slowElectionTime = 20 * time.Second
 
-// isSlowElection reports whether a finished short run has the one stall that a correct Raft can have: it
-// lacks pre-vote, the membership has changed, nobody leads, and it commits again if it goes on. Example: S3
-// has missed the promotion of S2, so it raises its term again and again without asking S2. S2 needs the vote
-// of S3, and gets it only if it times out twice while S3 does not. With pre-vote, S3 would keep its term.
+// isSlowElection reports whether a finished short run shows the one stall that a correct Raft can have: there is no
+// pre-vote, the membership has changed, nobody leads, and commits resume if the run continues.
+//
+// Suppose S3 missed S2's promotion, so it keeps raising its term without asking S2. S2 needs S3's vote, and only gets
+// it by timing out twice before S3 does. With pre-vote, S3 would keep its term.
 func isSlowElection(code cluster.Code, s *cluster.Session) bool {
 	stalledAt, hasLeader := highestCommit(s)
 	membershipChanged := s.Judge().Reconfigured() > 0

@@ -6,39 +6,38 @@ import (
 	"raftarium/raft"
 )
 
-// subject narrows a short run to one part of the algorithm. A rare state needs several moves in the
-// right order, and each further kind of move makes that order less likely.
+// subject narrows a short run to one part of the algorithm. A rare state needs several moves in the right order, and
+// each additional kind of move makes that order less likely.
 type subject struct {
 	name  string
-	share int // its number of runs in each seed
-	// applies reports whether the code has this part. nil means that all code has it.
+	share int // number of runs per seed
+	// applies reports whether the code implements this part. nil means always.
 	applies func(*Options) bool
-	// configure changes the settings of [driver.drawSettings].
+	// configure adjusts the settings from [driver.drawSettings].
 	configure func(*driver)
 	// prepare acts before the first move. It may be nil.
 	prepare func(*driver)
-	// moves occur in every run, and each of extras in a third of the runs. A move that is listed
-	// twice is twice as likely.
+	// The move pool always includes moves, and includes each of extras in a third of the runs. List a move twice to
+	// make it twice as likely.
 	moves, extras []move
-	// mixesKinds adds the moves of the hunt's kinds of faults, like extras.
+	// mixesKinds treats the moves of every enabled faultKind as extras too.
 	mixesKinds bool
-	// repairs says when the faults of a run end.
-	repairs repairPolicy
-	// resendPercent is the percentage of runs that react to some moments with old messages.
+	repairs    repairPolicy
+	// resendPercent is the percentage of runs that react to some triggers by replaying old messages.
 	resendPercent int
-	// reactiveFaults is the highest number of moments at which a fault strikes, such as each election.
+	// reactiveFaults is the maximum number of triggers, such as elections, that get a fault as a reaction.
 	reactiveFaults int
-	// probed lists moments at which a client may ask the server at once, before its state has settled.
-	probed []moment
+	// probed lists the triggers on which a client may contact the server immediately, before its state has settled.
+	probed []trigger
 	// slow spaces the moves by about a timeout instead of a few messages.
 	slow bool
-	// crosses names other subjects. Each run draws two of them, and has the settings and the moves of both.
+	// crosses names other subjects. Each run picks two of them and combines their settings and moves.
 	crosses []string
-	// recovers judges progress, and ends the run with [recoverMajority].
+	// recovers enables progress checks and ends the run with [recoverMajority].
 	recovers bool
 }
 
-// repairPolicy says when the faults of a run end.
+// repairPolicy determines when a run's faults are repaired.
 type repairPolicy int
 
 const (
@@ -47,9 +46,9 @@ const (
 	byMove                             // a fault lasts until another move undoes it
 )
 
-// subjects lists the subjects of the short runs. A change of a subject changes the grades of the exams
-// that name it, so add a subject at the end instead. Then renew the table of tests/tools/seeds, which also
-// prints the time that each rule takes.
+// subjects lists the subjects for short runs. Changing one changes the grades of exams that name it, so add a new
+// subject at the end instead. Then regenerate the table with tests/tools/seeds, which also prints how long each rule
+// takes.
 var subjects = []subject{
 	{
 		name:          "leaders",
@@ -126,7 +125,7 @@ var subjects = []subject{
 		resendPercent: 50,
 	},
 	{
-		// This one finds the bugs between two subjects.
+		// This finds bugs that fall between two subjects.
 		name:           "mixed",
 		share:          2,
 		configure:      mixSettings,
@@ -137,18 +136,18 @@ var subjects = []subject{
 		resendPercent:  75,
 	},
 	{
-		// A majority of one needs no message, and a majority of two needs each one. Code often has
-		// shortcuts for these sizes, which larger clusters never take.
+		// A majority of one needs no messages, and a majority of two needs every message. Code often has shortcuts for
+		// these sizes, which larger clusters never take.
 		name:          "edges",
 		share:         3,
 		configure:     fewestServers,
 		moves:         []move{write, write, read, read, shrink, grow, split, restartAndTimeOut, restartAll},
 		extras:        []move{shrink, grow, timeOut, transfer, crash, tear, pause, slowDisk, writeLarge, swap},
-		probed:        []moment{elected, becameCandidate, enteredTerm, restarted, committed},
+		probed:        []trigger{elected, becameCandidate, enteredTerm, restarted, committed},
 		resendPercent: 25,
 	},
 	{
-		// A leader that still has some followers may take them for a majority, above all if they are learners.
+		// A leader that still has some followers may mistake them for a majority, especially if they are learners.
 		name:           "minorities",
 		share:          1,
 		configure:      readByIndexAmongMany,
@@ -172,7 +171,7 @@ var subjects = []subject{
 		recovers: true,
 	},
 	{
-		// Any later election would end a transfer that is stuck, so the run judges progress at once.
+		// Any later election would end a stuck snapshot transfer, so the run checks progress immediately.
 		name:      "chunks",
 		share:     1,
 		applies:   needs(raft.NeedsSnapshots),
@@ -184,17 +183,17 @@ var subjects = []subject{
 	},
 }
 
-// crossable lists the subjects that "pairs" and "recovery" draw from. A further name would change their
-// runs. "mixed" is a cross already, and "elections" would give most runs leases, which rule out other moves.
+// crossable lists the subjects that "pairs" and "recovery" pick from. Adding a name would change their runs. "mixed" is
+// already a combination, and "elections" would give most runs leases, which rule out other moves.
 var crossable = []string{"leaders", "logs", "leases", "snapshots", "membership", "sessions", "edges", "minorities"}
 
-// needs returns the function applies for a subject that is about a feature.
+// needs returns a subject.applies function that requires feature f.
 func needs(f raft.Feature) func(*Options) bool {
 	return func(o *Options) bool { return o.supports(f) }
 }
 
-// turns returns the subjects of the hunt, each as often as its share says.
-func (o *Options) turns() []*subject {
+// subjectRotation returns the enabled subjects, each repeated according to its share.
+func (o *Options) subjectRotation() []*subject {
 	var turns []*subject
 	for i := range subjects {
 		if s := &subjects[i]; o.Subjects == nil || slices.Contains(o.Subjects, s.name) {
@@ -204,22 +203,22 @@ func (o *Options) turns() []*subject {
 	return turns
 }
 
-// canRun reports whether the code has the part that a subject is about.
+// canRun reports whether subject s applies to the code.
 func (o *Options) canRun(s *subject) bool { return s.applies == nil || s.applies(o) }
 
-// shortRuns returns the number of short runs of each seed.
+// shortRuns returns the number of short runs per seed.
 func (o *Options) shortRuns() int {
-	turns := o.turns()
+	turns := o.subjectRotation()
 	if !slices.ContainsFunc(turns, o.canRun) {
 		return 0
 	}
 	return len(turns)
 }
 
-// subjectOf returns the subject of a short run, by the seed from [shortSeed]. The subjects take turns.
-// If one does not apply to the code, another gets its turn. The hunt must have short runs.
+// subjectOf returns the subject for a seed from [shortSeed]. Subjects take turns, and a random substitute stands in for
+// any that doesn't apply to the code. The hunt must have short runs.
 func subjectOf(o *Options, seed uint64) *subject {
-	turns := o.turns()
+	turns := o.subjectRotation()
 	run := int(seed % maxShortRuns)
 	if s := turns[run%len(turns)]; o.canRun(s) {
 		return s
@@ -229,18 +228,18 @@ func subjectOf(o *Options, seed uint64) *subject {
 	return pick(d.substream("substitute", 0), substitutes...)
 }
 
-// drawMoves returns the moves of one run.
+// drawMoves draws one run's move pool.
 func (s *subject) drawMoves(d *dice, o *Options) []move {
 	moves := slices.Concat(s.moves, drawExtras(d, s.extras))
 	if s.mixesKinds {
-		for _, k := range o.kindsWith((*kind).hasMoves) {
+		for _, k := range o.kindsWith((*faultKind).hasMoves) {
 			moves = append(moves, drawExtras(d.substream(k.name, presenceRound), k.moves)...)
 		}
 	}
 	return moves
 }
 
-// drawExtras returns about a third of some moves.
+// drawExtras keeps each move with probability 1/3.
 func drawExtras(d *dice, moves []move) []move {
 	var drawn []move
 	for _, m := range moves {

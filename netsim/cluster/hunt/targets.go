@@ -7,14 +7,14 @@ import (
 	"raftarium/raft"
 )
 
-// targets chooses the servers for the moves of a short run.
+// targets chooses the servers that a short run's moves act on.
 type targets struct {
 	dice    *dice
 	session *cluster.Session
-	glances []cluster.Glance // the servers at the last call of watcher.watch, by ID-1
+	glances []cluster.Glance // server states as of the last watcher.watch, indexed by ID-1
 }
 
-// target draws the server of a move. Half of the moves concern a leader.
+// target draws a server for a move, aiming for a leader half of the time.
 func (t *targets) target() raft.ID {
 	if t.dice.oneIn(2) {
 		return pick(t.dice, t.oldestLeader, t.newestLeader)()
@@ -22,7 +22,7 @@ func (t *targets) target() raft.ID {
 	return t.anyServer()
 }
 
-// anyServer draws a server that is on the network. After eight draws without one, it returns S1.
+// anyServer draws a server that is on the network, falling back to S1 after eight misses.
 func (t *targets) anyServer() raft.ID {
 	for range 8 {
 		if id := raft.ID(1 + t.dice.below(len(t.glances))); !t.session.Glance(id).Away {
@@ -32,7 +32,7 @@ func (t *targets) anyServer() raft.ID {
 	return 1
 }
 
-// otherServer draws a server other than the given one, if there is one.
+// otherServer draws a server other than id. It gives up and returns id after eight retries.
 func (t *targets) otherServer(id raft.ID) raft.ID {
 	other := t.anyServer()
 	for try := 0; other == id && try < 8; try++ {
@@ -85,12 +85,12 @@ func (t *targets) newestContender() raft.ID {
 	return newest
 }
 
-// drawMinority draws a group of servers without which the others are still a majority. It tries the server preferred
-// first, and never takes the server excluded. It tries each other one with a probability of two thirds, and takes it
-// if the rest is still a majority. So it can always take a learner. Both arguments may be None.
+// drawMinority draws a group of servers whose absence still leaves a majority. It considers preferred first, skips
+// excluded, and considers every other server with probability 2/3. A server is taken if the rest remain a majority, so
+// learners always qualify. Either argument may be None.
 func (t *targets) drawMinority(preferred, excluded raft.ID) []raft.ID {
 	var order []raft.ID // the servers to try, shuffled
-	var rest uint32     // the servers outside the group: see serverBit
+	var rest uint32     // bitmask of the servers outside the group
 	for id := raft.ID(1); int(id) <= len(t.glances); id++ {
 		if t.session.Glance(id).Away {
 			continue
@@ -115,5 +115,5 @@ func (t *targets) drawMinority(preferred, excluded raft.ID) []raft.ID {
 	return minority
 }
 
-// serverBit returns the bit of a server in the judge's sets.
+// serverBit returns id's bit in the bitmasks that check.Judge uses.
 func serverBit(id raft.ID) uint32 { return 1 << (id - 1) }

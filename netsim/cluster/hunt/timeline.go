@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// timeline is a piece of a long run: one fault, one phase, or the whole run. Its times count from its own
-// start, so a fault needn't know when it strikes. The zero value is empty. This crash lasts from 2s to 2.3s:
+// timeline is a segment of a long run: one fault, one phase or the whole run. Its times are relative to its own start,
+// so a fault needn't know when it will strike. The zero value is empty. This crash lasts from 2s to 2.3s:
 //
 //	var fault, run timeline
 //	fault.add(script.Crash{Servers: all})
@@ -18,17 +18,17 @@ import (
 //	fault.add(script.Restart{Servers: all})
 //	run.include(2*time.Second, fault)
 type timeline struct {
-	steps []script.Step // in any order of time; those of one instant run in this order
+	steps []script.Step // unsorted; simultaneous steps run in this order
 	now   time.Duration // the sum of all waits, and so the length of a sequence; addAt and include leave it alone
 }
 
-// wait lets time pass before the next call of add.
+// wait advances the time used by add.
 func (t *timeline) wait(d time.Duration) { t.now += d }
 
 // add adds actions at t.now.
 func (t *timeline) add(actions ...script.Action) { t.addAt(t.now, actions...) }
 
-// addAt adds actions at a time that counts from the start of t.
+// addAt adds actions at the given offset from the start of t.
 func (t *timeline) addAt(at time.Duration, actions ...script.Action) {
 	for _, a := range actions {
 		t.steps = append(t.steps, script.Step{At: netsim.Time(at), Action: a})
@@ -41,20 +41,20 @@ func (t *timeline) campaign(servers script.Target) {
 	t.addAt(t.now+time.Microsecond, script.Timeout{Servers: servers})
 }
 
-// include adds the steps of a piece that starts at the given time. It doesn't wait for the piece.
-func (t *timeline) include(start time.Duration, piece timeline) {
-	for _, step := range piece.steps {
+// include adds segment's steps, shifted to begin at start. It doesn't advance t.now.
+func (t *timeline) include(start time.Duration, segment timeline) {
+	for _, step := range segment.steps {
 		t.addAt(start+step.At.Duration(), step.Action)
 	}
 }
 
-// before returns a copy of the steps before a time. A fault that lasts longer loses its repair.
+// before returns a copy of the steps earlier than end. A fault that lasts longer loses its repair.
 func (t *timeline) before(end time.Duration) timeline {
 	isLate := func(step script.Step) bool { return step.At.Duration() >= end }
 	return timeline{steps: slices.DeleteFunc(slices.Clone(t.steps), isLate)}
 }
 
-// changesMembership reports whether a step asks for a membership change.
+// changesMembership reports whether any step asks for a membership change.
 func (t *timeline) changesMembership() bool {
 	for _, step := range t.steps {
 		switch step.Action.(type) {
@@ -65,10 +65,10 @@ func (t *timeline) changesMembership() bool {
 	return false
 }
 
-// The targets of actions that name no server.
+// Targets that don't name specific servers.
 var (
 	all           = script.Target{All: true}
-	currentLeader = script.Target{Leader: true} // at the time of the action
+	currentLeader = script.Target{Leader: true} // resolved when the action runs
 )
 
 // only returns the target with these servers, in this order.

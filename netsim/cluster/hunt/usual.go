@@ -13,8 +13,8 @@ import (
 // recoveryStart returns the time at which the recovery of a usual run begins.
 func recoveryStart(cfg *setup) time.Duration { return cfg.For - Recovery(cfg.For) }
 
-// drawUsualRun draws the usual long run. One of 10s has dense faults for 7s, and then a recovery of 3s in
-// which a majority must make progress.
+// drawUsualRun draws the usual long run. A 10s run has 7s of dense faults, followed by a 3s recovery in which a
+// majority must make progress.
 func drawUsualRun(d *dice, cfg *setup, o *Options) (t timeline) {
 	if d.oneIn(2) { // many elections, and messages that outlive terms
 		cfg.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 60 * time.Millisecond, ElectionMax: 160 * time.Millisecond}
@@ -43,7 +43,7 @@ func drawUsualRun(d *dice, cfg *setup, o *Options) (t timeline) {
 	}
 	t.include(0, faults.before(faultsEnd))
 
-	membershipChanged := faults.changesMembership() // a change after faultsEnd counts too, or some seeds would get another ending
+	membershipChanged := faults.changesMembership() // changes after faultsEnd must count too, or some seeds' endings would change
 	if delaysLeader {
 		t.include(faultsEnd, delayLeaderAndRecover(d, cfg, rules.suspended, membershipChanged))
 	} else {
@@ -58,8 +58,8 @@ func disableSomeRules(d *dice, rules *optimisations) (actions []script.Action) {
 		actions = rules.suspend(func(string) bool { return d.oneIn(2) })
 	}
 
-	// Appends overtake each other only if the leader sends them at once. This draw is
-	// independent of the dice, so it does not shift the other draws of a seed.
+	// Appends can overtake each other only if the leader sends them immediately. This draw bypasses the dice so that it
+	// doesn't shift the seed's other draws.
 	if sendsAtOnce := netsim.Draw(d.seed, domain, 0, 0, 0)%2 == 0; sendsAtOnce {
 		actions = append(actions, rules.suspend(func(rule string) bool { return rule == rulename.GatherSmallAppends })...)
 	}
@@ -71,29 +71,29 @@ func disableSomeRules(d *dice, rules *optimisations) (actions []script.Action) {
 
 // faultMix says which faults a usual run has.
 type faultMix struct {
-	kinds    []*kind
-	meanGap  time.Duration // from one of their faults to the next
-	repeated *kind         // if not nil, its sequence replaces these faults in a run without leases
-	stream   *dice         // of repeated
+	kinds    []*faultKind
+	meanGap  time.Duration // mean time between faults
+	repeated *faultKind    // if not nil, its sequence replaces these faults in a run without leases
+	stream   *dice         // the random stream for repeated
 }
 
 func drawFaultMix(d *dice, o *Options) (mix faultMix) {
-	candidates := o.kindsWith((*kind).hasFault)
-	mix.kinds = presentKinds(d, candidates)
+	candidates := o.kindsWith((*faultKind).hasFault)
+	mix.kinds = drawKinds(d, candidates)
 	mix.meanGap = pick(d, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
 	switch d.below(8) {
 	case 0: // one kind alone, undisturbed
 		if solo, _ := d.lottery(candidates, soloRound); solo != nil {
-			return faultMix{kinds: []*kind{solo}, meanGap: 400 * time.Millisecond}
+			return faultMix{kinds: []*faultKind{solo}, meanGap: 400 * time.Millisecond}
 		}
 	case 1, 2:
-		mix.repeated, mix.stream = d.lottery(o.kindsWith((*kind).hasSequence), soloRound)
+		mix.repeated, mix.stream = d.lottery(o.kindsWith((*faultKind).hasSequence), soloRound)
 	}
 	return mix
 }
 
-// scatterFaults draws overlapping faults that begin before end. Their times come from d, and all else from
-// the streams of the kinds.
+// scatterFaults draws overlapping faults that begin before end. Their times come from d, and everything else from each
+// kind's own stream.
 func scatterFaults(d *dice, cfg *setup, mix faultMix, end time.Duration) (t timeline) {
 	round := firstFaultRound
 	for at := d.between(100*time.Millisecond, 500*time.Millisecond); at < end; at += d.between(5*time.Millisecond, 2*mix.meanGap) {
@@ -112,16 +112,16 @@ func scatterFaults(d *dice, cfg *setup, mix faultMix, end time.Duration) (t time
 	return t
 }
 
-// The percentages of the long runs in which a kind occurs. Each run has only some kinds, so that
-// bugs that need many faults of one kind also appear.
+// The percentage of long runs that include a given kind. Each run uses only some kinds, so that bugs requiring many
+// faults of one kind can show up too.
 const (
 	usualPercent = 50
 	rarePercent  = 15
 )
 
-// presentKinds draws the kinds that occur in a run. If it draws none, it returns all.
-func presentKinds(d *dice, candidates []*kind) []*kind {
-	var present []*kind
+// drawKinds draws the kinds that occur in a run. If it draws none, it returns all.
+func drawKinds(d *dice, candidates []*faultKind) []*faultKind {
+	var present []*faultKind
 	for _, k := range candidates {
 		percent := usualPercent
 		if k.rare {
@@ -141,8 +141,8 @@ func presentKinds(d *dice, candidates []*kind) []*kind {
 // unlikely.
 var batchingRules = []string{rulename.Batching, rulename.GatherSmallAppends}
 
-// prepareForSequences changes cfg and rules for a run that repeats a sequence, and returns the actions for its
-// start. Sequences need a predictable network, elections as in Figure 2, and one entry in each message.
+// prepareForSequences adjusts cfg and rules for a run that repeats a sequence, and returns the run's initial actions.
+// Sequences need a predictable network, plain Figure 2 elections, and one entry per message.
 func prepareForSequences(d *dice, cfg *setup, rules *optimisations) []script.Action {
 	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Duration(2+d.below(3)) * time.Millisecond}
 	cfg.Disk = 200 * time.Microsecond
@@ -155,7 +155,7 @@ func prepareForSequences(d *dice, cfg *setup, rules *optimisations) []script.Act
 	return append([]script.Action{script.Loss{}}, without...)
 }
 
-// repeatSequence draws repetitions of a sequence that begin before end. Each follows the last wait of the previous one.
+// repeatSequence repeats a sequence until end, starting each repetition shortly after the previous one's last wait.
 func repeatSequence(d *dice, cfg *setup, sequence fault, end time.Duration) (t timeline) {
 	for at := 300 * time.Millisecond; at < end; {
 		repetition := sequence(d, cfg)

@@ -10,13 +10,13 @@ import (
 	"raftarium/raft"
 )
 
-// moment is a kind of event after which a server may take an old message for a current one, or is
-// open to a fault. Old messages at random times find some fifty times fewer bugs.
-type moment int
+// trigger is a kind of event that leaves a server vulnerable to a fault, or liable to mistake an old message for a
+// current one. Replaying old messages at random times instead finds about fifty times fewer bugs.
+type trigger int
 
 const (
-	elected   moment = iota
-	reelected        // follows elected, if the server has led before
+	elected   trigger = iota
+	reelected         // follows elected, if the server has led before
 	becameCandidate
 	enteredTerm
 	restarted
@@ -24,40 +24,40 @@ const (
 	gotRead
 	gotWrite
 	askedWhileDeposed // follows gotRead or gotWrite at a leader that has a successor
-	acknowledgedWrite // a client has received the result of a write from the server
-	// gotMessage is the first of the moments at which a server gets a Raft message, one for each kind.
+	acknowledgedWrite // a client received a write's result from the server
+	// gotMessage starts a range of triggers, one for receiving each kind of Raft message.
 	gotMessage
 
-	// momentCount is the number of moments.
-	momentCount = gotMessage + moment(raft.KindInstallSnapshotReply)
+	triggerCount = gotMessage + trigger(raft.KindInstallSnapshotReply)
 )
 
-// gotKind returns the moment at which a server gets a Raft message of a kind.
-func gotKind(k raft.MessageKind) moment { return gotMessage + moment(k-raft.KindRequestVote) }
+// gotKind returns the trigger for receiving a Raft message of kind k.
+func gotKind(k raft.MessageKind) trigger { return gotMessage + trigger(k-raft.KindRequestVote) }
 
-// frequent reports whether a moment occurs many times in each term.
-func (m moment) frequent() bool {
-	return m == committed || m == gotKind(raft.KindAppendEntries) || m == gotKind(raft.KindAppendEntriesReply)
+// frequent reports whether the trigger occurs many times per term.
+func (t trigger) frequent() bool {
+	return t == committed || t == gotKind(raft.KindAppendEntries) || t == gotKind(raft.KindAppendEntriesReply)
 }
 
-// rare reports whether a moment needs several moves first. Most runs resend there, so as not to waste it.
-func (m moment) rare() bool {
-	snapshot := m == gotKind(raft.KindInstallSnapshot) || m == gotKind(raft.KindInstallSnapshotReply)
-	return m == reelected || m == askedWhileDeposed || snapshot
+// rare reports whether the trigger takes several moves to reach. Most runs resend messages on it, so as not to waste
+// the opportunity.
+func (t trigger) rare() bool {
+	snapshot := t == gotKind(raft.KindInstallSnapshot) || t == gotKind(raft.KindInstallSnapshotReply)
+	return t == reelected || t == askedWhileDeposed || snapshot
 }
 
-// watcher recognizes moments. watch must follow each event.
+// watcher detects triggers. Call watch after every event.
 type watcher struct {
 	session *cluster.Session
 	servers *targets // watch updates their glances
 
 	event   netsim.Record    // the last event; the session writes it
 	leaders []raft.ID        // the winners of all elections so far
-	resends []netsim.EventID // the actions that resent messages; the arrival of such a copy is no moment
+	resends []netsim.EventID // the resend actions, whose copies don't count as message triggers
 }
 
-// watch finds the moments of the last event, and calls react for each.
-func (w *watcher) watch(react func(moment, raft.ID)) {
+// watch calls react for each trigger in the last event.
+func (w *watcher) watch(react func(trigger, raft.ID)) {
 	e := &w.event
 	switch {
 	case e.Kind == cluster.KindAction: // it may have changed any server
@@ -85,8 +85,8 @@ func (w *watcher) watch(react func(moment, raft.ID)) {
 	}
 }
 
-// watchRequest finds the moments in the arrival of a client's request.
-func (w *watcher) watchRequest(r *kv.Request, id raft.ID, react func(moment, raft.ID)) {
+// watchRequest detects the triggers in a client request's arrival.
+func (w *watcher) watchRequest(r *kv.Request, id raft.ID, react func(trigger, raft.ID)) {
 	if r.Op.Kind == kv.Get {
 		react(gotRead, id)
 	} else {
@@ -97,8 +97,8 @@ func (w *watcher) watchRequest(r *kv.Request, id raft.ID, react func(moment, raf
 	}
 }
 
-// watchServer finds the moments in the change of a server's state.
-func (w *watcher) watchServer(id raft.ID, react func(moment, raft.ID)) {
+// watchServer detects the triggers in a server's change of state.
+func (w *watcher) watchServer(id raft.ID, react func(trigger, raft.ID)) {
 	before, now := w.servers.glances[id-1], w.session.Glance(id)
 	w.servers.glances[id-1] = now
 	changed := now.Role != before.Role || now.Term != before.Term

@@ -94,7 +94,7 @@ func BenchmarkFullSpeed(b *testing.B) {
 		runtime.GC()
 		journal += measure(func() {
 			r := open(b, benchRun)
-			r.health.giveUpCheckpoints("no checkpoints")
+			r.health.disableCheckpoints("no checkpoints")
 			play(r, benchLength)
 		})
 		runtime.GC()
@@ -149,7 +149,7 @@ func branched(t testing.TB, length netsim.Time, futures int) *Run {
 // release drops all checkpoints and returns the number of bytes that only they held.
 func release(r *Run) int {
 	before := reachable()
-	r.health.giveUpCheckpoints("released")
+	r.health.disableCheckpoints("released")
 	defer runtime.KeepAlive(r)
 	return before - reachable()
 }

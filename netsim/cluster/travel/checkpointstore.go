@@ -9,14 +9,14 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// checkpointBytes is the budget of a new run.
-const checkpointBytes = 52 << 20
+// defaultCheckpointBudget is a new run's memory budget for checkpoints, in bytes.
+const defaultCheckpointBudget = 52 << 20
 
-// lastingEvery is the number of events between lasting checkpoints, before any is dropped.
+// lastingEvery is the number of events between lasting checkpoints, before any are evicted.
 const lastingEvery = 4096
 
-// The user often steps back from the target of a seek, so the playhead leaves checkpoints on its way, and more
-// of them towards the end. A seek from the lasting checkpoint at event 4096 to event 7000 leaves:
+// Users often step back after a seek, so the playhead leaves checkpoints along the way, more densely near the target. A
+// seek from the lasting checkpoint at event 4096 to event 7000 leaves:
 //
 //	5120 6144        every nearEvery events, within nearEvents or nearTime of the target
 //	6400 6656 6912   every stepEvery events, within nearEvery events of the target
@@ -26,35 +26,34 @@ const (
 	nearEvents = 2 * lastingEvery
 	nearTime   = 5 * time.Second
 
-	// nearCount limits the number of nearby checkpoints.
-	nearCount = 12
+	maxNearby = 12
 	// playheadRange is the distance from the playhead, in events, within which a checkpoint may soon be needed.
-	playheadRange = nearCount * lastingEvery
+	playheadRange = maxNearby * lastingEvery
 )
 
-// checkpointStore keeps the checkpoints of a run. A seek replays the events after the nearest one, so any of
-// them may be dropped to save memory, which only makes seeks slower. There are two kinds.
+// checkpointStore caches a run's checkpoints, which are either lasting or nearby. A seek replays from the nearest
+// earlier checkpoint, so evicting any of them only makes seeks slower.
 type checkpointStore struct {
 	tree     *tree   // read-only
 	playhead *cursor // read-only; the checkpoints near it are the most valuable
 	budget   int     // in bytes
 
-	// A lasting checkpoint is taken when an event is first computed, and belongs to the future that stores
-	// this event. So each list begins after the fork of its future. It is in the order of the events.
+	// A lasting checkpoint is taken when an event is first computed, and belongs to the future that stores the event.
+	// Each list therefore starts after its future's fork, and is sorted by event.
 	lasting map[*Future][]*checkpoint
-	// A nearby checkpoint is taken by the playhead, so that the next step back is fast. They all belong to
-	// the current future, and are in the order in which they were taken.
+	// Nearby checkpoints are taken by the playhead to make stepping back fast. They all belong to the current future,
+	// and are kept in the order they were taken.
 	nearby []*checkpoint
 }
 
 func newCheckpointStore(t *tree, playhead *cursor) *checkpointStore {
-	return &checkpointStore{tree: t, playhead: playhead, budget: checkpointBytes, lasting: map[*Future][]*checkpoint{}}
+	return &checkpointStore{tree: t, playhead: playhead, budget: defaultCheckpointBudget, lasting: map[*Future][]*checkpoint{}}
 }
 
-// latest returns the last checkpoint of a future for which ok is true, or nil. ok must be
-// true up to some event, and false from there on.
+// latest returns f's last checkpoint for which ok is true, or nil. ok must be true up to some event, and false from
+// there on.
 func (s *checkpointStore) latest(f *Future, ok func(*cluster.Session) bool) (best *checkpoint) {
-	lastShared := allEvents // the checkpoints of an ancestor count only up to the fork
+	lastShared := allEvents // an ancestor's checkpoints count only up to the fork
 	for holder := f.nearestForked(); holder != nil && best == nil; holder = holder.parent {
 		list := s.lasting[holder]
 		tooLate := func(i int) bool { return list[i].event() > lastShared || !ok(list[i].session) }
@@ -83,28 +82,28 @@ func (s *checkpointStore) latestTime(t netsim.Time) netsim.Time {
 	return 0
 }
 
-// isCheckpointEvent reports whether an event on the way to t may get a lasting or a nearby checkpoint.
-// It runs for each event, so it tests only the spacing.
+// isCheckpointEvent reports whether an event on the way to t is eligible for a checkpoint. It runs for every event, so
+// it checks only the spacing.
 func isCheckpointEvent(event netsim.EventID, t *target) bool {
 	closeToTarget := event%stepEvery == 0 && t.purpose == seeking && t.Events-event < nearEvery
 	return closeToTarget || event%nearEvery == 0
 }
 
-// wantsLasting reports whether such an event of a cursor gets a lasting checkpoint. It does only if the future
-// has none that late. Otherwise the cursor is a replay, which has its own copy of all entries since its start.
-// Its checkpoints would keep that copy alive, so they are only nearby ones.
+// wantsLasting reports whether c's eligible event should get a lasting checkpoint, which requires that the future has
+// none this late. Otherwise c is replaying, and has its own copy of every entry since it started. Checkpoints would
+// keep that copy alive, so a replay only gets nearby ones.
 func (s *checkpointStore) wantsLasting(c *cursor) bool {
 	event := c.session.Events()
 	newest := newestOf(s.lasting[c.future.owner(event)])
 	return event%lastingEvery == 0 && (newest == nil || newest.event() < event)
 }
 
-// wantsNearby reports whether such an event of a cursor, on its way to t, gets a nearby checkpoint.
+// wantsNearby reports whether c's eligible event, on the way to t, should get a nearby checkpoint.
 func (s *checkpointStore) wantsNearby(c *cursor, t *target) bool {
 	event := c.session.Events()
 	due := false
 	switch t.purpose {
-	case playing: // only stand in for dropped lasting checkpoints
+	case playing: // only to stand in for evicted lasting checkpoints
 		due = event%lastingEvery == 0
 	case seeking:
 		due = event+nearEvents > t.Events || t.At.Sub(c.session.Now()) < nearTime
@@ -123,20 +122,20 @@ func (s *checkpointStore) addLasting(f *Future, c *checkpoint) {
 	s.trim()
 }
 
-// addNearby adds a checkpoint of the playhead, and drops the oldest ones if they are too many or too large.
+// addNearby adds a nearby checkpoint, evicting the oldest ones if there are too many or they use too much memory.
 func (s *checkpointStore) addNearby(c *checkpoint) {
 	s.nearby = append(s.nearby, c)
-	for len(s.nearby) > 1 && (len(s.nearby) > nearCount || checkpointMemory(s.nearby) > s.budget/8) {
+	for len(s.nearby) > 1 && (len(s.nearby) > maxNearby || checkpointMemory(s.nearby) > s.budget/8) {
 		s.nearby = slices.Delete(s.nearby, 0, 1)
 	}
 	s.trim()
 }
 
-// trim drops lasting checkpoints until the others fit the budget.
+// trim evicts lasting checkpoints until the rest fit the budget.
 func (s *checkpointStore) trim() {
 	t := newTrimmer(s.tree.futures, s.lasting, s.playhead)
 	for {
-		holder, i := t.nextToDrop(s.budget, checkpointMemory(s.nearby))
+		holder, i := t.nextToEvict(s.budget, checkpointMemory(s.nearby))
 		if holder == nil {
 			return
 		}
@@ -144,7 +143,7 @@ func (s *checkpointStore) trim() {
 	}
 }
 
-// handOver gives the checkpoints of a future up to the event lastShared to its heir, and drops the others.
+// handOver gives heir old's checkpoints up to event lastShared, and drops the rest.
 func (s *checkpointStore) handOver(old, heir *Future, lastShared netsim.EventID) {
 	shared := slices.DeleteFunc(s.lasting[old], func(c *checkpoint) bool { return c.event() > lastShared })
 	s.lasting[heir] = append(shared, s.lasting[heir]...)
@@ -154,7 +153,7 @@ func (s *checkpointStore) handOver(old, heir *Future, lastShared netsim.EventID)
 // dropFuture drops the lasting checkpoints of a deleted future.
 func (s *checkpointStore) dropFuture(f *Future) { delete(s.lasting, f) }
 
-// dropDistant drops the nearby checkpoints that the playhead has left behind.
+// dropDistant evicts the nearby checkpoints that are now far from the playhead.
 func (s *checkpointStore) dropDistant() {
 	playhead := s.playhead.session.Events()
 	s.nearby = slices.DeleteFunc(s.nearby, func(c *checkpoint) bool { return distance(c.event(), playhead) > playheadRange })

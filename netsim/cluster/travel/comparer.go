@@ -13,12 +13,12 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Comparison describes the differences between two futures.
+// Comparison describes the differences between two futures. Parting is their fork point.
 type Comparison struct {
-	A       string `json:"a"` // name
+	A       string `json:"a"` // A and B are the futures' names
 	B       string `json:"b"`
 	Parting Moment `json:"parting"`
-	// First is the first event that differs, or nil if there is none up to the later end.
+	// First is the first event that differs, or nil if there is none before the longer future ends.
 	First *Difference `json:"first"`
 	// Differences compares the states at time At.
 	At          netsim.Time  `json:"at_ns"`
@@ -34,19 +34,19 @@ type Difference struct {
 
 const none = "none"
 
-// compareEvents limits the new events of a comparison, which the user cannot interrupt.
+// compareEvents limits the new events that a comparison computes, because the user can't interrupt it.
 const compareEvents = 1_000_000
 
 var errTooFar = fmt.Errorf("the comparison needs more than %d new events: go to an earlier time, or play both futures up to here", compareEvents)
 
-// comparer carries out one comparison, with cursors of its own. The forks of both futures must be known.
+// comparer performs one comparison using private cursors. Both futures' forks must be known.
 type comparer struct {
 	engine  *engine
-	futures []*Future // for their numbers in errors
-	budget  int       // the new events that it may still compute
+	futures []*Future // used to number futures in errors
+	budget  int       // new events left to compute
 }
 
-// fillIn adds First and Differences to a comparison of two futures that has all other fields.
+// fillIn sets First and Differences in an otherwise complete result.
 func (c *comparer) fillIn(result Comparison, a, b *Future) (Comparison, error) {
 	inA, err := c.factsAt(a, result.At)
 	if err != nil {
@@ -71,14 +71,14 @@ func (c *comparer) fillIn(result Comparison, a, b *Future) (Comparison, error) {
 	return result, nil
 }
 
-// privateCursor returns a cursor of its own at a computed moment of a future.
+// privateCursor returns a new cursor at an already computed position in f.
 func (c *comparer) privateCursor(f *Future, t target) *cursor {
 	private := c.engine.nearestCursor(nil, f, &t)
 	c.engine.move(private, &t, new(unlimited))
 	return private
 }
 
-// factsAt returns the facts of a future after all events up to a time.
+// factsAt returns f's facts after all events up to time t.
 func (c *comparer) factsAt(f *Future, t netsim.Time) (map[string]string, error) {
 	s := c.privateCursor(f, target{Moment: Moment{f.end.Events, min(t, f.end.At)}}).session
 	for reached := false; !reached; { // AdvanceWithin stops at each violation
@@ -95,10 +95,10 @@ func (c *comparer) factsAt(f *Future, t netsim.Time) (map[string]string, error) 
 	return facts(s), nil
 }
 
-// firstDifference steps two futures from their parting until they differ. That is the next
-// event, unless the step at the parting is skipped.
-func (c *comparer) firstDifference(a, b *Future, parting Moment) *Difference {
-	start := eventTarget(parting.Events)
+// firstDifference steps two futures from their fork point until they differ. That happens at the very next event,
+// unless the step at the fork point is skipped.
+func (c *comparer) firstDifference(a, b *Future, forkPoint Moment) *Difference {
+	start := eventTarget(forkPoint.Events)
 	ca, cb := c.privateCursor(a, start), c.privateCursor(b, start)
 	for end := max(a.Until(), b.Until()); ca.session.Now() <= end && c.budget > 0; {
 		event := ca.session.Events() + 1
@@ -116,8 +116,7 @@ func (c *comparer) firstDifference(a, b *Future, parting Moment) *Difference {
 	return nil
 }
 
-// describeEvent returns the time of the cursor's last event and a sentence about it, if the event has
-// this number.
+// describeEvent formats the time and description of c's last event, or returns none if that isn't the given event.
 func describeEvent(c *cursor, event netsim.EventID) string {
 	if c.session.Events() != event {
 		return none
@@ -131,8 +130,7 @@ func describeEvent(c *cursor, event netsim.EventID) string {
 	return fmt.Sprintf("%v: %s", c.session.Now(), text)
 }
 
-// facts returns the compared facts of a state. The values of keys are those of the running
-// server that has applied the most.
+// facts returns the facts to compare, by name. Key values come from the running server that has applied the most.
 func facts(s *cluster.Session) map[string]string {
 	var v cluster.View
 	s.View(&v)

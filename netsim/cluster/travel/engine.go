@@ -2,10 +2,10 @@ package travel
 
 import "raftarium/netsim/cluster"
 
-// engine creates cursors and moves them forward, on behalf of the playhead and of all background work. On the
-// way it stores new events in their futures, checks replayed ones, settles pending forks and takes checkpoints.
+// engine creates cursors and moves them forward for the playhead and all background work. Along the way it stores new
+// events in their futures, verifies replayed events, resolves pending forks and takes checkpoints.
 //
-// Each event and each skipped step takes one from the caller's budget. The clock moves for free.
+// Each event or skipped step costs one unit of the caller's budget. Moving the clock is free.
 type engine struct {
 	setup       *setup
 	tree        *tree
@@ -17,20 +17,20 @@ type engine struct {
 	cloneTested bool // testClone has run
 }
 
-// outcome is the reason why a cursor has stopped. After missed and damaged, it must be replaced.
+// outcome says why a cursor stopped. After overshot or untrusted, the cursor must be replaced.
 type outcome uint8
 
 const (
-	arrived outcome = iota
-	paused          // by the budget or a violation
-	missed          // the target does not exist, and the cursor has gone too far in finding that out
-	damaged         // a machine's Clone has proved unusable, and the cursor is a clone or has one
+	arrived   outcome = iota
+	paused            // by the budget or a violation
+	overshot          // the target doesn't exist, and the cursor went too far in finding out
+	untrusted         // a machine's Clone proved unusable, and the cursor is or has a clone
 )
 
 // restoreEvents is the number of events that take about as long as restoring a checkpoint.
 const restoreEvents = 256
 
-// nearestCursor returns the cursor with the shortest way to a target in f: c, which may be nil, or a new one.
+// nearestCursor returns the cursor that can reach target t in f soonest: either c, which may be nil, or a new one.
 func (e *engine) nearestCursor(c *cursor, f *Future, t *target) *cursor {
 	from := e.checkpoints.latest(f, t.allows)
 	if c != nil && c.future == f && e.health.trusts(c) && c.canReach(t) {
@@ -42,7 +42,7 @@ func (e *engine) nearestCursor(c *cursor, f *Future, t *target) *cursor {
 	return e.restore(f, from)
 }
 
-// restore returns a cursor at a checkpoint, or at the start if from is nil or a wrong copy.
+// restore returns a cursor at checkpoint from, or at the start of the run if from is nil or clones incorrectly.
 func (e *engine) restore(f *Future, from *checkpoint) *cursor {
 	plan := e.playhead.plan
 	if f != e.playhead.future {
@@ -59,13 +59,13 @@ func (e *engine) restore(f *Future, from *checkpoint) *cursor {
 	}
 	s, err := e.setup.newSession()
 	if err != nil {
-		panic(err) // Open has succeeded with the same arguments
+		panic(err) // Open already succeeded with the same arguments
 	}
 	return newCursor(s, f, plan)
 }
 
-// move brings a cursor to a target, and reports whether it has arrived. It restarts the cursor from an earlier
-// instant if necessary. If the target does not exist, move changes t to the nearest instant, for the next call.
+// move advances c towards t, restarting it from an earlier position if necessary, and reports whether it arrived. If
+// the target doesn't exist, move updates t to the nearest position for later calls.
 func (e *engine) move(c *cursor, t *target, budget *int) bool {
 	t.Moment = e.setup.clampToRun(t.Moment)
 	for {
@@ -73,15 +73,15 @@ func (e *engine) move(c *cursor, t *target, budget *int) bool {
 		if result == arrived || result == paused {
 			return result == arrived
 		}
-		if result == missed {
-			*t = t.corrected(c.moment())
+		if result == overshot {
+			*t = t.corrected(c.position())
 		}
 		*c = *e.nearestCursor(nil, c.future, t)
 	}
 }
 
-// drive makes one attempt of move, and does not change t. If the cursor computes new events, its future then
-// ends at the cursor. One that must be replaced extends the future only if notes would otherwise be lost.
+// drive makes a single attempt for move, without changing t. If c computes new events, its future's end advances to c.
+// A cursor that must be replaced extends the future only if notes would otherwise be lost.
 func (e *engine) drive(c *cursor, t *target, budget *int) outcome {
 	result := e.computeEvents(c, t, budget)
 	if result == arrived || result == paused || len(e.observer.notes) > 0 {
@@ -90,7 +90,7 @@ func (e *engine) drive(c *cursor, t *target, budget *int) outcome {
 	return result
 }
 
-// computeEvents is the loop of drive. Each round either settles the forks at the cursor, or approaches the target.
+// computeEvents is drive's main loop. Each iteration either resolves the forks at the cursor or approaches the target.
 // Forks come first, because they decide which future stores the next event.
 func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 	s := c.session
@@ -106,7 +106,7 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 			return paused
 		}
 
-		// The target, a step or a fork may come before the next event. Wait moves the clock, and passes no event.
+		// The target, a step or a fork may come before the next event. Wait moves the clock without passing any event.
 		if !needsEvents || len(s.Ahead()) > 0 || len(unforked) > 0 {
 			s.Wait(min(t.At, nextForkTime(s, unforked)))
 		}
@@ -120,8 +120,8 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 		switch made {
 		case nothingLeft:
 			return arrived
-		case noSuchEvent: // the search for it has consumed the timers of paused servers ahead of the clock
-			return missed
+		case noSuchEvent: // looking for it consumed paused servers' timers ahead of the clock
+			return overshot
 		}
 		*budget--
 		if made == skippedStep {
@@ -131,30 +131,30 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 		isNotable := e.storeEvent(c, t, made)
 		switch { // the reasons to replace the cursor come first
 		case s.Events() > t.Events:
-			return missed
+			return overshot
 		case !e.health.trusts(c):
-			return damaged
+			return untrusted
 		case isNotable && t.stopsIfNotable(s.Events()):
 			return arrived
 		case t.purpose == playing && len(s.Judge().Violations()) > oldViolations:
 			return paused
 		}
 	}
-	return damaged
+	return untrusted
 }
 
-// forkAtCursor attaches the result of dueForks at the moment of the cursor.
+// forkAtCursor attaches the futures returned by dueForks at c's position.
 func (e *engine) forkAtCursor(c *cursor, due []*Future) {
 	for _, f := range due {
 		parent := f.nearestForked()
-		e.observer.advanceEnd(parent, c) // a fork must not lie after the end of the parent
-		f.branchAt(parent, c.moment())
-		e.observer.advanceEnd(f, c) // f ends there already, so this only tells Options.Observe of it
+		e.observer.advanceEnd(parent, c) // a fork must not lie beyond the parent's end
+		f.branchAt(parent, c.position())
+		e.observer.advanceEnd(f, c) // f already ends here, so this only notifies Options.Observe
 	}
 }
 
-// storeEvent stores the event that a cursor has just made on its way to t, and may take a checkpoint.
-// Both can reveal a wrong Clone, after which the run no longer trusts the cursor.
+// storeEvent stores the event that c just computed on its way to t, and may take a checkpoint. Either can expose a
+// faulty Clone, after which c is no longer trusted.
 func (e *engine) storeEvent(c *cursor, t *target, made approachResult) (isNotable bool) {
 	m := e.markEvent(c)
 	e.observer.afterEvent(c, made == significantEvent)
@@ -169,15 +169,15 @@ func (e *engine) storeEvent(c *cursor, t *target, made approachResult) (isNotabl
 	return m&markNotable != 0
 }
 
-// storeStart stores event 1, which a new session has computed by itself, like any new event.
+// storeStart stores event 1, which a session computes when it is opened.
 func (e *engine) storeStart(c *cursor) {
 	c.nextNote = 0 // its notes are new too
 	e.markEvent(c)
 	e.observer.advanceEnd(c.future, c)
 }
 
-// storeAction appends the last event of a cursor, an action, to f, and puts the cursor into f. f must end just
-// before that event, and its steps must include the action.
+// storeAction appends c's last event, an action, to f and moves c into f. f must end just before that event, and its
+// steps must include the action.
 func (e *engine) storeAction(c *cursor, f *Future) {
 	isNewFuture := f != c.future
 	taken := c.session.Taken() + 1 // the session has counted only the steps of its old plan
@@ -191,8 +191,7 @@ func (e *engine) storeAction(c *cursor, f *Future) {
 	e.checkpoints.trim()
 }
 
-// markEvent handles the event that a cursor has just computed. It adds the mark of a new event to
-// its future, and compares that of a known one.
+// markEvent computes the mark for c's last event. It stores the mark if the event is new, and verifies it otherwise.
 func (e *engine) markEvent(c *cursor) mark {
 	notes := c.finishEvent()
 	m := newMark(c.session.Digest(), notes)
@@ -206,7 +205,7 @@ func (e *engine) markEvent(c *cursor) mark {
 	case *owner.markOf(event) != m:
 		e.health.blameMismatch(event, c.touchedByClone() || owner.dependsOnClone(event))
 		if !c.touchedByClone() {
-			*owner.markOf(event) = m // this cursor continues, so its events count from now on
+			*owner.markOf(event) = m // this cursor carries on, so its events are now the reference
 		}
 	}
 	return m
@@ -226,7 +225,7 @@ func (e *engine) takeCheckpoint(c *cursor, t *target) {
 	c.hasClones = true
 	cp := newCheckpoint(c, e.health.timedClone)
 	switch {
-	case !e.health.allowsClones(): // this clone was too slow, so the run has just given up all checkpoints
+	case !e.health.allowsClones(): // this clone was too slow, so checkpoints were just disabled
 	case lasting:
 		e.checkpoints.addLasting(c.future, cp)
 	default:
@@ -234,9 +233,9 @@ func (e *engine) takeCheckpoint(c *cursor, t *target) {
 	}
 }
 
-// detachFromCheckpoints is for a cursor that has started a new future. The checkpoints that it has left in the
-// old one share their logs with its session. If it continued to fill those logs, they would keep the new
-// future's entries in memory. So it continues on a clone, but only after Clone has been tested.
+// detachFromCheckpoints is called when c starts a new future. The checkpoints it left in the old future share their
+// logs with its session, so appending to those logs would pin the new future's entries in memory. c therefore continues
+// on a clone, provided that Clone has been tested.
 func (e *engine) detachFromCheckpoints(c *cursor) {
 	c.trail = newTrail(c.session.Events())
 	if c.hasClones && e.cloneTested {
@@ -245,8 +244,8 @@ func (e *engine) detachFromCheckpoints(c *cursor) {
 	}
 }
 
-// testClone replays some events from the first checkpoint, once. So a wrong Clone shows before a clone
-// computes new events, which have no marks to compare with.
+// testClone replays some events from the first checkpoint, once per run. This exposes a faulty Clone before a clone
+// computes new events, which have no marks to check against.
 func (e *engine) testClone(f *Future) {
 	if e.cloneTested {
 		return
@@ -259,7 +258,7 @@ func (e *engine) testClone(f *Future) {
 
 	c := e.restore(f, first)
 	if !c.isClone {
-		return // restore has found a wrong fingerprint, and has called wrongClone
+		return // restore found a fingerprint mismatch and called wrongClone
 	}
 	t := eventTarget(min(first.event()+nearEvery, f.End().Events))
 	e.drive(c, &t, new(unlimited)) // calls blameMismatch for an event that differs

@@ -9,26 +9,25 @@ import (
 )
 
 const (
-	// compareUntil is the last event at which the whole state of a clone is compared with its
-	// original. The cost grows with the logs; later clones are checked by their events only.
+	// compareUntil is the last event at which a clone's whole state is compared with the original's. The cost grows
+	// with the logs, so later clones are checked only by their events.
 	compareUntil = 4 * lastingEvery
 	// cloneTestEvent is the event after which engine.testClone runs. The first checkpoint is then nearEvery events old.
 	cloneTestEvent = lastingEvery + nearEvery
 
-	// A Clone works by replay if slowClones checkpoints in a row each take more than slowClone,
-	// plus slowPerEvent for each event of the run. A copy of all logs is several times faster.
+	// We assume that Clone works by replaying if slowClones consecutive checkpoints each take longer than slowClone
+	// plus slowPerEvent per event so far. Copying all the logs is several times faster than that.
 	slowClones   = 3
 	slowClone    = 5 * time.Millisecond
 	slowPerEvent = 20 * time.Nanosecond
 )
 
-// health knows the defects of the machines that affect time travel.
+// health tracks machine defects that affect time travel.
 //
-// The machines may be a student's, so time travel cannot trust them. It detects a Clone that is wrong or
-// slow, and a machine that is not deterministic. In each case it gives up all checkpoints, and
-// [Run.Trouble] tells the user why.
+// The machines may be a student's, so they can't be trusted. On detecting a wrong or slow Clone, or a nondeterministic
+// machine, health disables all checkpoints, and [Run.Trouble] tells the user why.
 type health struct {
-	checkpoints *checkpointStore     // emptied at each defect
+	checkpoints *checkpointStore     // cleared when a defect is found
 	clock       func() time.Duration // see Options.Clock
 
 	trouble  string         // the message for the user; once it is set, the run has no checkpoints
@@ -41,7 +40,7 @@ func (h *health) allowsClones() bool { return h.trouble == "" }
 // trusts reports whether a cursor may continue.
 func (h *health) trusts(c *cursor) bool { return h.allowsClones() || !c.touchedByClone() }
 
-func (h *health) giveUpCheckpoints(trouble string) {
+func (h *health) disableCheckpoints(trouble string) {
 	h.trouble = trouble
 	h.checkpoints.dropAll()
 }
@@ -50,14 +49,14 @@ const replaysJournal = ". Time travel now replays the journal from the start, wh
 
 func (h *health) wrongClone(event netsim.EventID) {
 	const text = "A machine's Clone returns a wrong copy: it differs from the original at event %d"
-	h.giveUpCheckpoints(fmt.Sprintf(text+replaysJournal, event))
+	h.disableCheckpoints(fmt.Sprintf(text+replaysJournal, event))
 }
 
-// blameMismatch names the defect behind a replayed event that differs from its first computation.
+// blameMismatch diagnoses why a replayed event differs from the original.
 //
-// If a clone took part in either computation, Clone is only a suspect, so a known defect stands. A mismatch
-// without clones is a proof. For example, a machine reads the wall clock, and a replay from a checkpoint differs.
-// Clone gets the blame, and the run replays from the start. That differs too, which corrects the message.
+// If a clone took part in either computation, Clone is only a suspect, so any existing diagnosis stands. A mismatch
+// without clones proves nondeterminism. Suppose a machine reads the wall clock, so a replay from a checkpoint differs.
+// Clone gets the blame, and the run replays from the start. That differs too, which corrects the diagnosis.
 func (h *health) blameMismatch(event netsim.EventID, cloneTookPart bool) {
 	isEarliest := h.diverged == 0 || event < h.diverged
 	switch {
@@ -65,7 +64,7 @@ func (h *health) blameMismatch(event netsim.EventID, cloneTookPart bool) {
 		h.wrongClone(event)
 	case !cloneTookPart && isEarliest:
 		h.diverged = event
-		h.giveUpCheckpoints(fmt.Sprintf("A machine is not deterministic: the replay diverged at event %d. "+
+		h.disableCheckpoints(fmt.Sprintf("A machine is not deterministic: the replay diverged at event %d. "+
 			"Look for map order, the wall clock, random numbers and global variables.", event))
 	}
 }
@@ -84,13 +83,13 @@ func (h *health) timedClone(s *cluster.Session) *cluster.Session {
 
 	h.slow++
 	if h.slow == slowClones {
-		h.giveUpCheckpoints("A machine's Clone is too slow for checkpoints: " +
+		h.disableCheckpoints("A machine's Clone is too slow for checkpoints: " +
 			"it seems to replay its events instead of copying its state" + replaysJournal)
 	}
 	return c
 }
 
-// fingerprint returns a hash that is equal for a session and a correct clone.
+// fingerprint returns a hash that a correct clone shares with its original.
 func fingerprint(s *cluster.Session) uint64 {
 	if s.Events() > compareUntil {
 		return s.Digest()

@@ -2,8 +2,8 @@ package travel
 
 import "raftarium/netsim/cluster"
 
-// mark describes an event in two bytes: two flags, and 14 bits of the digest after it. Digests
-// are chained, so a difference that one mark misses shows in the next.
+// mark summarises an event in two bytes: two flags, and 14 bits of the digest after it. Digests are chained, so a
+// difference that one mark misses shows up in later marks.
 type mark uint16
 
 const (
@@ -12,7 +12,7 @@ const (
 	markFlags   = markNoted | markNotable
 )
 
-// newMark returns the mark of an event that has these notes, and leaves its session with this digest.
+// newMark returns the mark for an event, given its notes and the session's digest afterwards.
 func newMark(digest uint64, notes []cluster.Note) mark {
 	m := mark(digest^digest>>48) &^ markFlags
 	for i := range notes {

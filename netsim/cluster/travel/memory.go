@@ -8,6 +8,6 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// Memory returns the default of cluster.Options.Memory for a [Run], in bytes. It is at most a quarter
-// of the memory limit of the process, because views, checkpoints and replays need the rest.
+// Memory returns a [Run]'s default cluster.Options.Memory, in bytes. It is at most a quarter of the process's memory
+// limit, because views, checkpoints and replays need the rest.
 func Memory() int { return int(min(cluster.DefaultMemory, debug.SetMemoryLimit(-1)/4+1)) }

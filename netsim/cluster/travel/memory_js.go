@@ -2,5 +2,5 @@ package travel
 
 import "raftarium/netsim/cluster"
 
-// Memory returns the default of cluster.Options.Memory for a [Run], in bytes.
+// Memory returns a [Run]'s default cluster.Options.Memory, in bytes.
 func Memory() int { return cluster.DefaultMemory }

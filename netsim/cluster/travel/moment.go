@@ -2,20 +2,20 @@ package travel
 
 import "raftarium/netsim"
 
-// Moment is the state after a number of events, with the clock at a time before or at the next
-// event. The start of a run is event 1.
+// Moment is a position in a run: the number of events so far, and a time no later than the next event. The start of a
+// run is event 1.
 type Moment struct {
 	Events netsim.EventID `json:"events"`
 	At     netsim.Time    `json:"at_ns"`
 }
 
-// afterAllEventsAt returns the moment after all events up to the time t, however many they are.
+// afterAllEventsAt returns the position after all events up to time t, however many there are.
 func afterAllEventsAt(t netsim.Time) Moment { return Moment{allEvents, t} }
 
-// isTimeOnly reports whether m comes from afterAllEventsAt, and so has no real number of events.
+// isTimeOnly reports whether m comes from afterAllEventsAt, and so has no real event count.
 func (m Moment) isTimeOnly() bool { return m.Events == allEvents }
 
-// Before reports whether m is earlier than another moment of the same future.
+// Before reports whether m precedes o, which must be in the same future.
 func (m Moment) Before(o Moment) bool {
 	if m.Events != o.Events {
 		return m.Events < o.Events
@@ -23,7 +23,7 @@ func (m Moment) Before(o Moment) bool {
 	return m.At < o.At
 }
 
-// earlierInTime is like Before, but compares the times first. So it also orders moments of different futures.
+// earlierInTime is like Before, but compares times first, so it can also order positions in different futures.
 func (m Moment) earlierInTime(o Moment) bool {
 	if m.At != o.At {
 		return m.At < o.At
@@ -31,19 +31,19 @@ func (m Moment) earlierInTime(o Moment) bool {
 	return m.Events < o.Events
 }
 
-// atMost limits both the events and the time of m.
+// atMost clamps m's event count and time to limit.
 func (m Moment) atMost(limit Moment) Moment {
 	return Moment{min(m.Events, limit.Events), min(m.At, limit.At)}
 }
 
-// counterpart translates a moment into another future, which shares the events up to parting, and ends at end.
-// Later event numbers mean nothing there, so only the time counts. With the parting {40, 2s} and the end {90, 5s}:
+// counterpart maps m into another future, which shares the events up to forkPoint and ends at end. Beyond the fork
+// point, event numbers don't carry over, so only the time counts. With fork point {40, 2s} and end {90, 5s}:
 //
-//	{30, 1s}   stays
-//	{60, 3s}   becomes the moment after all events at 3s
-//	{80, 6s}   becomes the end
-func counterpart(m, parting, end Moment) Moment {
-	if isShared := m.At <= parting.At && m.Before(parting); !isShared {
+//	{30, 1s}   is unchanged
+//	{60, 3s}   becomes the position after all events at 3s
+//	{80, 6s}   becomes end
+func counterpart(m, forkPoint, end Moment) Moment {
+	if isShared := m.At <= forkPoint.At && m.Before(forkPoint); !isShared {
 		m = afterAllEventsAt(m.At)
 	}
 	if end.earlierInTime(m) {

@@ -5,19 +5,21 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// ReplayUnit is a number of events. A new Replay begins at the start, or after a multiple of it.
+// ReplayUnit is the alignment of replays, in events. A new Replay begins at the start of the run or at a multiple of
+// ReplayUnit.
 const ReplayUnit = nearEvery
 
-// Replay is a private session that follows a future. Its owner moves it. In a recording, it must not
-// pass the end of the future.
+// Replay is a private session that follows a future, and that the caller advances. In a recording, it must not go past
+// the future's end.
 type Replay struct {
 	*cluster.Session
 	future  *Future
-	steps   []script.Step // of the future when the replay began
+	steps   []script.Step // the future's steps when the replay began
 	isClone bool
 }
 
-// follows reports whether the replay has the present steps of f. An action replaces their list.
+// follows reports whether the replay still has f's current steps. Comparing addresses is enough, because every action
+// replaces the slice.
 func (p *Replay) follows(f *Future) bool {
 	if p.future != f || len(p.steps) != len(f.steps) {
 		return false

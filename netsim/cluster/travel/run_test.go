@@ -52,7 +52,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	}
 	must(t, r.Delete(old))
 	equal(t, "current", r.Current(), next)
-	equal(t, "second deletion", r.Delete(old), errUnknown)
+	equal(t, "second deletion", r.Delete(old), errUnknownFuture)
 }
 
 func TestRandomDrawsAreTheSameInANewFuture(t *testing.T) {

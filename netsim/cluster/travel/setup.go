@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// setup has the inputs that all futures of a run share. It never changes.
+// setup holds the immutable inputs that all of a run's futures share.
 type setup struct {
 	code      cluster.Code
 	base      script.Scenario // without steps
@@ -30,7 +30,7 @@ func (s *setup) newSession() (*cluster.Session, error) {
 
 func (s *setup) isRecording() bool { return s.recording != Moment{} }
 
-// clampToRun returns m, or the last moment that the machines can compute if that is earlier.
+// clampToRun clamps m to the last position that the machines can compute.
 func (s *setup) clampToRun(m Moment) Moment {
 	m.At = min(m.At, lastTime)
 	if s.isRecording() {
@@ -39,7 +39,7 @@ func (s *setup) clampToRun(m Moment) Moment {
 	return m
 }
 
-// initialGoal returns the goal of a future from a file, or nil if its end is not stated.
+// initialGoal returns the goal for a loaded future, or nil if the file doesn't state its end.
 func (s *setup) initialGoal(saved script.Future) *Moment {
 	end := Moment{saved.Events, saved.Until}
 	if s.isRecording() {

@@ -7,10 +7,10 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// This file names a partition that replaces another one.
+// This file describes, for a future's name, a partition that replaces another.
 
-// partitionBefore returns the last action before a step that has divided the network, unless the
-// network has healed since. Otherwise it returns nil. st points into steps.
+// partitionBefore returns the last action before st that divided the network, or nil if there is none or the network
+// has since healed. st must point into steps.
 func partitionBefore(st *script.Step, steps []script.Step) (last script.Action) {
 	for i := 0; i < len(steps) && &steps[i] != st; i++ {
 		switch a := steps[i].Action; {
@@ -40,7 +40,7 @@ func changeOfSides(before script.Action, after script.Partition) (subject, parti
 	return words.Upper(movers[0]), "changed sides"
 }
 
-// agreeWithout reports whether two partitions group the endpoints alike, apart from one.
+// agreeWithout reports whether p and q group the endpoints identically, ignoring except.
 func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, except script.Endpoint) bool {
 	// The partitions may number their groups differently, so match the groups one to one.
 	groupInQ, groupInP := map[int]int{}, map[int]int{}
@@ -61,7 +61,7 @@ func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, except scr
 	return true
 }
 
-// groupOf returns the position of an endpoint's group, or -1 if the partition does not name it.
+// groupOf returns the index of e's group, or -1 if p doesn't name e.
 func groupOf(p script.Partition, e script.Endpoint) int {
 	return slices.IndexFunc(p.Groups, func(g []script.Endpoint) bool { return slices.Contains(g, e) })
 }

@@ -1,7 +1,7 @@
 package travel
 
-// surveyor computes futures in the background, with a cursor of its own. A future that needs such work
-// has a pending fork or a goal: the moment up to which it is to be computed.
+// surveyor computes futures in the background, using its own cursor. A future needs this work if it has a pending fork
+// or a goal.
 type surveyor struct {
 	engine *engine
 	cursor *cursor // kept between calls; nil until it is needed
@@ -10,7 +10,7 @@ type surveyor struct {
 // reset must be called when a future is deleted, or its steps change. It also frees memory.
 func (s *surveyor) reset() { s.cursor = nil }
 
-// complete computes a future up to its fork and its goal. It reports whether the budget sufficed.
+// complete computes f up to its fork and goal. It returns false if the budget runs out.
 func (s *surveyor) complete(f *Future, budget *int) bool {
 	if !s.reachFork(f, budget) {
 		return false
@@ -24,8 +24,8 @@ func (s *surveyor) complete(f *Future, budget *int) bool {
 	return true
 }
 
-// reachFork computes a future up to its fork, and reports whether the budget sufficed. The fork of a future
-// from a file becomes known when any cursor gets there.
+// reachFork computes f up to its fork, which becomes known when any cursor gets there. It returns false if the budget
+// runs out.
 func (s *surveyor) reachFork(f *Future, budget *int) bool {
 	if f.forkIsKnown() {
 		return true
@@ -40,7 +40,7 @@ func (s *surveyor) reachFork(f *Future, budget *int) bool {
 	return true
 }
 
-// moveTo moves the background cursor to a target in f, and reports whether the budget sufficed.
+// moveTo moves the background cursor to target t in f. It returns false if the budget runs out.
 func (s *surveyor) moveTo(f *Future, t target, budget *int) bool {
 	s.cursor = s.engine.nearestCursor(s.cursor, f, &t)
 	return s.engine.move(s.cursor, &t, budget)

@@ -10,13 +10,12 @@ const (
 	// allEvents and lastTime are beyond any run. See afterAllEventsAt.
 	allEvents = ^netsim.EventID(0) >> 1
 	lastTime  = netsim.Time(script.MaxDuration)
-	// unlimited is a budget of events that never runs out.
+	// unlimited is an event budget that never runs out.
 	unlimited = int(^uint(0) >> 1)
 )
 
-// target is the destination of a cursor: the last instant that exceeds neither the events nor the time
-// of the moment. atEvent, stopAtFork and notable make the cursor stop earlier.
-// If event 40 is at 1s, and event 41 at 3s:
+// target is a cursor's destination: the last position that exceeds neither Events nor At. atEvent, stopAtFork and
+// notable make the cursor stop earlier. If event 40 is at 1s and event 41 at 3s:
 //
 //	{40, 2s}                stops at {40, 2s}
 //	{40, 2s} with atEvent   stops at {40, 1s}
@@ -43,13 +42,13 @@ func eventTarget(n netsim.EventID) target {
 	return target{Moment: Moment{min(max(n, 1), allEvents), lastTime}, atEvent: true}
 }
 
-// momentTarget returns the target at a moment, which may be out of range.
-func momentTarget(m Moment) target {
+// positionTarget returns the target at m, clamped to the valid range.
+func positionTarget(m Moment) target {
 	return target{Moment: Moment{min(max(m.Events, 1), allEvents), min(max(m.At, 0), lastTime)}}
 }
 
-// timeTarget returns the target after all events at a time.
-func timeTarget(t netsim.Time) target { return momentTarget(afterAllEventsAt(t)) }
+// timeTarget returns the target after all events at time t.
+func timeTarget(t netsim.Time) target { return positionTarget(afterAllEventsAt(t)) }
 
 // allows reports whether a session has not passed the target.
 func (t *target) allows(s *cluster.Session) bool {
@@ -65,20 +64,20 @@ type approachResult uint8
 
 const (
 	ordinaryEvent    approachResult = iota
-	significantEvent                // an action, or a change of a role or a term
-	skippedStep                     // a step did not fit, such as the crash of a server that is down, and made no event
+	significantEvent                // an action, or a role or term change
+	skippedStep                     // a step was refused, such as crashing a server that is down, so no event happened
 	nothingLeft                     // the session is at the target
-	noSuchEvent                     // the target has atEvent, but the events have ended before it
+	noSuchEvent                     // atEvent is set, but the run ends before that event
 )
 
-// approach computes at most one event of a session. A step of its plan comes before an event of the world, such as
-// a delivery or a timer. Call Session.Wait first, because a step is due only when the clock has reached it.
+// approach advances s by at most one event. A due step takes precedence over a world event such as a delivery or timer.
+// Call Session.Wait first, because a step isn't due until the clock reaches it.
 func (t *target) approach(s *cluster.Session) approachResult {
 	hasAllEvents := s.Events() >= t.Events
 	atTarget := hasAllEvents && s.Now() == t.At
 	stepIsDue := len(s.Ahead()) > 0 && s.Due(&s.Ahead()[0])
 
-	// Try a step even with all events, because the clock can go on if the session skips it.
+	// Try the step even at the target's event count, because the clock can keep going if the step is skipped.
 	if stepIsDue && !atTarget {
 		if performed := s.Perform(); !performed {
 			return skippedStep
@@ -90,7 +89,7 @@ func (t *target) approach(s *cluster.Session) approachResult {
 	}
 
 	transitions := s.Transitions()
-	isAction := s.Triggering() // of a "when" whose fact holds
+	isAction := s.Triggering() // a "when" is about to fire
 	stepped := s.World.Step(t.At)
 	switch {
 	case !stepped && t.atEvent:
@@ -104,7 +103,7 @@ func (t *target) approach(s *cluster.Session) approachResult {
 	return ordinaryEvent
 }
 
-// corrected returns the nearest instant that exists, after a session has missed t and stopped at a moment:
+// corrected returns the nearest position that exists, after a session has missed t and ended up at stop:
 //
 //	target              stopped at   because                   result
 //	{40, 2s}            {41, 1.5s}   a step became event 41    {40, 1.5s}

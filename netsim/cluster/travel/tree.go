@@ -10,15 +10,15 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// tree has all futures of a run. Only its methods add or remove one.
+// tree holds a run's futures. Only its methods add or remove them.
 type tree struct {
-	// futures is never empty. The root comes first, and each other future comes after its parent.
+	// futures is never empty. The root comes first, and every other future follows its parent.
 	futures []*Future
-	// faults has the random faults by time. They are the same in all futures.
+	// faults lists the random faults in time order. All futures share them.
 	faults []script.Step
 }
 
-var errUnknown = errors.New("this future does not belong to the run")
+var errUnknownFuture = errors.New("this future does not belong to the run")
 
 // newTree builds the tree from the futures of a file. It computes no events.
 func newTree(branches []script.Future, faults []script.Step, goalOf func(script.Future) *Moment) *tree {
@@ -26,19 +26,19 @@ func newTree(branches []script.Future, faults []script.Step, goalOf func(script.
 	for i, b := range branches {
 		f := &Future{name: b.Name, steps: slices.Clone(b.Steps), byUser: make([]bool, len(b.Steps)), goal: goalOf(b)}
 		for k, st := range b.Steps {
-			// An action of the user is saved with its event number. A file without branches counts as a scenario.
+			// User actions are saved with their event numbers. A file without branches counts as a plain scenario.
 			f.byUser[k] = len(branches) > 1 && st.Event != 0
 		}
 		if i > 0 {
 			f.parent = t.futures[b.Parent]
-			f.pending = expectFork(t.plan(f), t.plan(f.parent))
+			f.pending = newPendingFork(t.plan(f), t.plan(f.parent))
 		}
 		t.futures = append(t.futures, f)
 	}
 	return t
 }
 
-// plan returns the steps of a future with the random faults. The list is read-only.
+// plan returns f's steps merged with the random faults. The result is read-only.
 func (t *tree) plan(f *Future) []script.Step {
 	if len(t.faults) == 0 {
 		return f.steps
@@ -78,9 +78,9 @@ func (t *tree) latestChild(f *Future) *Future {
 	return latest
 }
 
-// checkRoom returns an error if the tree cannot have the future next. replaced is the future whose
-// place it would take, or nil.
-func (t *tree) checkRoom(next, replaced *Future) error {
+// checkCapacity returns an error if adding next would exceed the limits on futures or steps. replaced is the future
+// that next would replace, or nil.
+func (t *tree) checkCapacity(next, replaced *Future) error {
 	futures, steps := 1, len(next.steps)
 	for _, f := range t.futures {
 		if f != replaced {
@@ -97,7 +97,7 @@ func (t *tree) checkRoom(next, replaced *Future) error {
 	return nil
 }
 
-// add attaches a new future to a computed moment of another.
+// add attaches the new future f to a computed position in parent.
 func (t *tree) add(f, parent *Future, fork Moment) {
 	f.branchAt(parent, fork)
 	t.futures = append(t.futures, f)
@@ -106,17 +106,17 @@ func (t *tree) add(f, parent *Future, fork Moment) {
 // remove deletes a future that has no children.
 func (t *tree) remove(f *Future) {
 	t.futures = slices.DeleteFunc(t.futures, func(other *Future) bool { return other == f })
-	f.marks = nil // a caller may keep f
+	f.marks = nil // free the memory even if a caller keeps f
 }
 
-// replace deletes a future that has children, and gives its parent, its fork and its other children to
-// its child heir. It returns the last event that heir has taken over, or 0.
+// replace deletes old and gives its parent, fork and other children to its child heir. It returns the last event that
+// heir inherits, or 0.
 //
-// The heir must be the latestChild, because only that child contains all events of old that the other
-// children need. To delete A in the example of [Future], C takes over the events 1 to 200 and becomes
-// the root. B becomes a child of C, still with the fork 100. A's events 201 to 300 are dropped.
+// heir must be the latestChild, because only that child contains all the events that the other children need. If we
+// delete A in the example at [Future], C inherits events 1 to 200 and becomes the root. B becomes C's child, still
+// forking at 100, and A's events 201 to 300 are dropped.
 func (t *tree) replace(old, heir *Future) (lastShared netsim.EventID) {
-	lastShared = heir.inheritEvents(old) // needs the old fork of the heir
+	lastShared = heir.inheritEvents(old) // needs heir's old fork
 	heir.parent = old.parent
 	heir.fork = old.fork
 	for _, f := range t.futures {
@@ -125,26 +125,26 @@ func (t *tree) replace(old, heir *Future) (lastShared netsim.EventID) {
 		}
 	}
 
-	// The heir also takes the position of old in the list, so that it comes before its new children.
+	// heir also takes old's place in the list, so that it precedes its new children.
 	i, k := slices.Index(t.futures, old), slices.Index(t.futures, heir)
 	t.futures[i], t.futures[k] = heir, old
 	t.remove(old)
-	t.renewPendingForks(heir)
+	t.recomputePendingForks(heir)
 	return lastShared
 }
 
-// renewPendingForks estimates the pending forks of heir and its children again. An estimate compares
-// the steps of a future with those of its parent, and replace may have given each of them a new parent.
-func (t *tree) renewPendingForks(heir *Future) {
+// recomputePendingForks re-estimates the pending forks of heir and its children. An estimate depends on the parent's
+// steps, and replace may have given them new parents.
+func (t *tree) recomputePendingForks(heir *Future) {
 	for _, f := range t.futures {
 		isHeirOrChild := f == heir || f.parent == heir
 		if isHeirOrChild && !f.forkIsKnown() {
-			f.pending = expectFork(t.plan(f), t.plan(f.parent))
+			f.pending = newPendingFork(t.plan(f), t.plan(f.parent))
 		}
 	}
 }
 
-// rename sets the name of a future, which must be valid and unique, or empty.
+// rename sets f's name, which must be either empty or valid and unique.
 func (t *tree) rename(f *Future, name string) error {
 	if err := t.checkName(f, name); err != nil {
 		return err

@@ -6,30 +6,30 @@ import (
 	"raftarium/netsim"
 )
 
-// eventBytes estimates the growth of logs and history with each event.
+// eventBytes estimates how much the logs and history grow per event.
 const eventBytes = 48
 
-// trimmer chooses the lasting checkpoints that must go to keep the budget of memory. It changes nothing. Its
-// estimates affect only the speed of seeks, because a seek replays the events after the nearest checkpoint that is left.
+// trimmer is the eviction policy for lasting checkpoints: it chooses which must go to stay within the memory budget,
+// but changes nothing itself. Its estimates affect only seek speed.
 //
-// A checkpoint costs memory in two ways. It has its own copy of the simulation's state. It also shares the
-// logs of the session that it was cloned from, and so keeps them from the garbage collector. The logs of
-// the current future cost nothing, because the playhead needs them anyway. All other logs are "foreign".
+// A checkpoint costs memory in two ways. It has its own copy of the simulation's state, and it shares the logs of the
+// session it was cloned from, which keeps them alive. The current future's logs are free, because the playhead needs
+// them anyway. We call all other logs "foreign".
 //
-// In this example B is current, and the only checkpoint keeps the events of C up to 350 alive:
+// In this example B is current, and the only checkpoint keeps C's events up to 350 alive:
 //
 //	A   1 ------ 100 ====== 200 ------ 300
 //	              |          |
 //	C             |          += 201 ====== 350 -- 400
 //	B             +- 101 ------- 250
 //
-// The logs of C begin with those of A, so the events 101 to 200 of A are foreign too.
+// C's logs begin with A's, so A's events 101 to 200 are foreign too.
 type trimmer struct {
 	futures  []*Future                 // each after its parent
-	lasting  map[*Future][]*checkpoint // the store's own map, so it shows each drop
+	lasting  map[*Future][]*checkpoint // the store's own map, so it reflects each eviction
 	playhead netsim.EventID
-	// lastCurrent has the last event of each future that also belongs to the current one. In the example,
-	// it is {A: 100, B: allEvents}. C has no entry, and so reads as 0.
+	// lastCurrent maps each future to the last of its events that also belongs to the current future. In the example,
+	// it is {A: 100, B: allEvents}, and C defaults to 0.
 	lastCurrent map[*Future]netsim.EventID
 }
 
@@ -43,11 +43,11 @@ func newTrimmer(futures []*Future, lasting map[*Future][]*checkpoint, playhead *
 	return trimmer{futures: futures, lasting: lasting, playhead: playhead.session.Events(), lastCurrent: lastCurrent}
 }
 
-// nextToDrop chooses the checkpoint lasting[holder][index]. holder is nil if the checkpoints fit the budget,
-// or if none is left. The nearby checkpoints take nearbyBytes of the budget.
-func (t trimmer) nextToDrop(budget, nearbyBytes int) (holder *Future, index int) {
-	// Of a budget of 48 MB, foreign logs should take at most 16 MB, and the checkpoints themselves get the rest.
-	// If the foreign logs are needed and grow beyond that, the checkpoints still get 12 MB.
+// nextToEvict chooses the checkpoint lasting[holder][index]. holder is nil if the checkpoints fit the budget or none
+// are left. nearbyBytes is the part of the budget used by nearby checkpoints.
+func (t trimmer) nextToEvict(budget, nearbyBytes int) (holder *Future, index int) {
+	// With a 48 MB budget, foreign logs should take at most 16 MB, and the checkpoints themselves get the rest. If the
+	// foreign logs are needed and grow beyond that, the checkpoints still get 12 MB.
 	foreignLimit := budget / 3
 	guaranteed := budget - budget*3/4
 
@@ -66,12 +66,12 @@ func (t trimmer) nextToDrop(budget, nearbyBytes int) (holder *Future, index int)
 	return t.leastUseful()
 }
 
-// foreignMemory estimates the bytes of the foreign logs. costliest is the future with the most of them,
-// among those that can spare their newest checkpoint. It may be nil.
+// foreignMemory estimates the foreign logs' size in bytes. costliest is the future with the largest share, among those
+// that can spare their newest checkpoint, or nil.
 func (t trimmer) foreignMemory() (total int, costliest *Future) {
 	lastAlive := t.lastAliveEvents()
 	mostBytes := 0
-	for _, f := range slices.Backward(t.futures) { // of two equal futures, the later one is the costliest
+	for _, f := range slices.Backward(t.futures) { // ties go to the later future
 		foreignAfter := max(t.lastCurrent[f], f.fork.Events)
 		bytes := int(max(lastAlive[f], foreignAfter)-foreignAfter) * eventBytes
 		total += bytes
@@ -101,10 +101,10 @@ func (t trimmer) lastAliveEvents() map[*Future]netsim.EventID {
 	return last
 }
 
-// isCurrent reports whether a checkpoint of f is at an event of the current future.
+// isCurrent reports whether f's checkpoint c lies on the current future.
 func (t trimmer) isCurrent(f *Future, c *checkpoint) bool { return c.event() <= t.lastCurrent[f] }
 
-// needs reports whether a checkpoint of f is worth the foreign logs that it keeps alive.
+// needs reports whether f's checkpoint c is worth the foreign logs it keeps alive.
 func (t trimmer) needs(f *Future, c *checkpoint) bool {
 	isRootOrCurrent := f.parent == nil || t.lastCurrent[f] == allEvents
 	nearPlayhead := distance(c.event(), t.playhead) < playheadRange
@@ -126,7 +126,7 @@ func (t trimmer) leastUseful() (holder *Future, index int) {
 	return holder, index
 }
 
-// weight says how much a checkpoint of f counts. It is higher where the user is more likely to seek.
+// weight returns the value of f's checkpoint c, which is higher where the user is more likely to seek.
 func (t trimmer) weight(f *Future, c *checkpoint) netsim.EventID {
 	const inOtherFuture, inCurrentFuture, atPlayhead = 1, 4, 4096
 	switch {
@@ -152,7 +152,7 @@ func (t trimmer) gapWithout(f *Future, i int) netsim.EventID {
 	return next - list[i-1].event()
 }
 
-// checkpointAtFork returns the event of the last checkpoint up to the fork of f, or 0.
+// checkpointAtFork returns the event number of the last checkpoint at or before f's fork, or 0.
 func (t trimmer) checkpointAtFork(f *Future) netsim.EventID {
 	for ; f.parent != nil; f = f.parent {
 		for _, c := range slices.Backward(t.lasting[f.parent]) {

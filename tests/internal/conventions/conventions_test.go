@@ -132,7 +132,7 @@ func TestNothingBelowVizIsImpure(t *testing.T) {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
 				!(path == "context" && f.path == "kv/service.go") &&
-				!(path == "runtime" && f.path == "netsim/cluster/culprit.go") {
+				!(path == "runtime" && f.path == "netsim/cluster/panicstack.go") {
 				t.Errorf("%s imports %s", at(imp), path)
 			}
 		}

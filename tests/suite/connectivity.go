@@ -7,13 +7,13 @@ import (
 	"raftarium/raft"
 )
 
-// nowhere is the place of users who can reach no server.
+// nowhere is the attachedTo value for users that can reach no server.
 const nowhere = raft.ID(^uint16(0))
 
-// disconnected says, by ID, which servers a test has disconnected.
+// disconnected is the set of servers that a test has disconnected, indexed by ID.
 type disconnected [script.MaxServers + 1]bool
 
-// action returns the action that cuts these servers off, and connects each user with its place.
+// action returns the action that isolates these servers and connects each user according to attachedTo.
 func (off *disconnected) action(servers int, users []*user) script.Action {
 	var connected, lost []script.Endpoint
 	groups := [][]script.Endpoint{nil}
@@ -25,14 +25,14 @@ func (off *disconnected) action(servers int, users []*user) script.Action {
 		}
 		alone := []script.Endpoint{{Server: id}}
 		for _, u := range users {
-			if u.place == id {
+			if u.attachedTo == id {
 				alone = append(alone, script.Endpoint{Client: u.id})
 			}
 		}
 		groups = append(groups, alone)
 	}
 	for _, u := range users {
-		switch u.place {
+		switch u.attachedTo {
 		case raft.None:
 			connected = append(connected, script.Endpoint{Client: u.id})
 		case nowhere:

@@ -8,17 +8,17 @@ import (
 	"strings"
 )
 
-// If a machine panics, the violation names the places in its code, and omits those of the simulation. This
-// file finds them in the stack.
+// When a machine panics, the violation lists the machine's stack frames and omits the simulator's. This file picks out
+// those frames.
 
-// module is the path of the module that this package belongs to. A copy may have another.
+// module is this package's module path, which may differ in a copy of the project.
 var module = strings.TrimSuffix(reflect.TypeFor[World]().PkgPath(), "/netsim/cluster")
 
-// worldMethodPrefix is the beginning of the names of World's methods.
+// worldMethodPrefix prefixes the runtime names of World's methods.
 var worldMethodPrefix = module + "/netsim/cluster.(*World)"
 
-// OfMachine reports whether a function, given by its runtime name, may belong to a machine.
-// Functions of the standard library, the contracts, the world and the test harness do not.
+// OfMachine reports whether a function, given by its runtime name, may belong to a machine. Functions in the standard
+// library, the contracts, the world and the test harness do not.
 func OfMachine(function string) bool {
 	name, _, _ := strings.Cut(function, "[") // drop type arguments
 	slash := strings.LastIndexByte(name, '/')
@@ -39,34 +39,34 @@ func OfMachine(function string) bool {
 	}
 }
 
-// Place formats a position in a machine's source: "node.go:12, in (*node).stand".
+// Place formats a source location, such as "node.go:12, in (*node).stand".
 func Place(function, file string, line int) string {
 	name := function[strings.LastIndexByte(function, '/')+1:]
 	_, name, _ = strings.Cut(name, ".")
 	return fmt.Sprintf("%s:%d, in %s", filepath.Base(file), line, name)
 }
 
-// panicText describes a machine's panic and its position. Call it from the function that
-// recovers, while the stack is still that of the panic.
+// panicText describes a machine's panic and where it happened. Call it from the recovering function, before the stack
+// unwinds.
 func panicText(recovered any) string {
 	text := fmt.Sprintf("panic: %v", recovered)
 	if places := PanicPlaces(); places != "" {
-		return fmt.Sprintf("%s (%s)%s", text, places, belowZeroHint(recovered))
+		return fmt.Sprintf("%s (%s)%s", text, places, underflowHint(recovered))
 	}
 	return text
 }
 
-// maxPanicFrames is the number of a machine's frames that the text of a panic shows.
+// maxPanicFrames limits the frames listed for a panic.
 const maxPanicFrames = 8
 
-// PanicPlaces returns the frames of a machine that panics, the innermost first, or "" if the panic
-// is not in a machine. Call it from the function that recovers.
+// PanicPlaces formats a panicking machine's stack frames, innermost first, or returns "" if the panic isn't in a
+// machine. Call it from the recovering function.
 func PanicPlaces() string {
 	var pcs [64]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs[:])])
 
-	// The stack has the function that recovers, runtime.gopanic, the machine, and then the code that called
-	// the machine. Only the frames between gopanic and that caller count.
+	// From the top, the stack holds the recovering function, runtime.gopanic, the machine and the machine's caller. We
+	// want the frames between gopanic and that caller.
 	var places []string
 	panicking := false
 	for len(places) < maxPanicFrames {
@@ -83,9 +83,9 @@ func PanicPlaces() string {
 	return strings.Join(places, "; from ")
 }
 
-// belowZeroHint explains a panic with an index close to the largest number: an unsigned index fell
-// below 0. For other panics it returns "". The runtime has the index only in its message.
-func belowZeroHint(recovered any) string {
+// underflowHint explains an out-of-range panic caused by an unsigned index wrapping below 0, and returns "" for other
+// panics. It has to search the message, because the runtime exposes the index nowhere else.
+func underflowHint(recovered any) string {
 	const nearMaxUint64 = "18446744073709551" // the digits of 2^64-1 without the last three
 	err, ok := recovered.(runtime.Error)
 	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), nearMaxUint64) {

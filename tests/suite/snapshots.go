@@ -1,21 +1,20 @@
 package suite
 
-// every is the approximate number of commands per snapshot in the tests of Raft alone.
-const every = 10
+// commandsPerSnapshot is the approximate snapshot interval in the Raft-only tests.
+const commandsPerSnapshot = 10
 
 // installLimit is the corresponding log size in bytes.
-const installLimit = 25 * every
+const installLimit = 25 * commandsPerSnapshot
 
-// install returns the course's common test of snapshots in Raft alone. A server misses so many
-// commands that it needs a snapshot when it returns. If both parameters are false, servers take
-// snapshots but none needs one.
-func install(disconnect, crash bool) func(*run) {
+// installSnapshotTest returns the course's shared Raft snapshot test, in which a server misses so many commands that it
+// needs a snapshot when it returns. If both parameters are false, servers take snapshots but none needs to be sent one.
+func installSnapshotTest(disconnect, crash bool) func(*run) {
 	return func(r *run) {
 		u := r.users[0]
 		r.commit(u, 3)
 		leader := r.oneLeader()
 		for i := range 30 {
-			victim, present := r.after(leader, 1), 3
+			victim, present := r.serverAfter(leader, 1), 3
 			if i%3 == 1 {
 				victim = leader
 			}
@@ -26,7 +25,7 @@ func install(disconnect, crash bool) func(*run) {
 				present = 2
 				r.crash(victim)
 			}
-			for range every/2 + r.below(every) + 1 {
+			for range commandsPerSnapshot/2 + r.below(commandsPerSnapshot) + 1 {
 				r.commit(u, present)
 			}
 			r.expectShortLogs()
@@ -41,7 +40,7 @@ func install(disconnect, crash bool) func(*run) {
 			r.commit(u, 3)
 			leader = r.oneLeader()
 		}
-		if (disconnect || crash) && r.seen.chunks == 0 {
+		if (disconnect || crash) && r.traffic.chunks == 0 {
 			failf("nobody who came back was sent a snapshot")
 		}
 		r.expectSnapshots()
@@ -53,7 +52,7 @@ func install(disconnect, crash bool) func(*run) {
 func allCrash(r *run) {
 	u := r.users[0]
 	for range 5 {
-		for range every/2 + r.below(every) {
+		for range commandsPerSnapshot/2 + r.below(commandsPerSnapshot) {
 			r.commit(u, 3)
 		}
 		before := r.commit(u, 3)
@@ -71,7 +70,7 @@ func allCrash(r *run) {
 // start uses the same snapshot as the first.
 func snapshotInit(r *run) {
 	u := r.users[0]
-	for range 2 * every {
+	for range 2 * commandsPerSnapshot {
 		r.commit(u, 3)
 	}
 	for range 2 {
