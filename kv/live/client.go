@@ -1,7 +1,7 @@
-// Package live runs the key-value service on real sockets and disks, with the same
-// machines as the simulation. [Serve] runs a server, and a [Client] uses a cluster.
+// Package live runs the key-value service on real sockets and disks, using the same machines as the simulation. [Serve]
+// runs one server, and a [Client] talks to a cluster.
 //
-// docs/serve.md describes the commands and the HTTP interface, and docs/reference/limits.md the limits.
+// See docs/serve.md for the commands and the HTTP API, and docs/reference/limits.md for the limits.
 package live
 
 import (
@@ -14,7 +14,7 @@ import (
 	"raftarium/raft"
 )
 
-// The maximum sizes of a key and of a value, in bytes. A key has at least one byte.
+// The maximum key and value sizes, in bytes. A key can't be empty.
 const (
 	MaxKey   = wire.MaxKey
 	MaxValue = wire.MaxValue
@@ -22,27 +22,26 @@ const (
 
 // ClientConfig configures a [Client].
 type ClientConfig struct {
-	// Cluster has the address of at least one server, such as "127.0.0.1:7001". The client
-	// learns the others, and follows the changes of the membership.
+	// Cluster lists at least one server address, such as "127.0.0.1:7001". The client discovers the other servers and
+	// tracks membership changes.
 	Cluster []string
-	// TLS enables mutual TLS. It needs Certificates and RootCAs.
+	// TLS enables mutual TLS. Certificates and RootCAs must be set.
 	TLS *tls.Config
-	// Insecure allows addresses other than loopback without TLS.
+	// Insecure allows non-loopback addresses without TLS.
 	Insecure bool
-	// OnProgress, if set, is called several times a second while requests or results are crossing
-	// a slow link. A program can extend its own deadline then. Endless retries do not count as
-	// progress. The function must not block, and must be safe for concurrent use.
+	// OnProgress, if set, is called several times a second while requests or results are crossing a slow link, so that
+	// the caller can extend its deadline. Endless retries don't count as progress. The callback must not block, and
+	// must be safe for concurrent use.
 	OnProgress func()
 }
 
-// Client implements [kv.Swapper] for a real cluster. It is safe for concurrent use. It
-// finds the leader, and retries each operation until its context ends. An error wraps
-// [kv.ErrMaybe] if the operation may have taken effect.
+// Client implements [kv.Swapper] for a real cluster. It is safe for concurrent use. It finds the leader and retries
+// each operation until its context is done. An error wraps [kv.ErrMaybe] if the operation may have taken effect.
 type Client struct{ remote *remote.Client }
 
 var _ kv.Swapper = (*Client)(nil)
 
-// NewClient checks the configuration and returns a client, which connects on demand.
+// NewClient validates the configuration and returns a client that connects on demand.
 func NewClient(c ClientConfig) (*Client, error) {
 	r, err := remote.New("", c.Cluster, wire.Security{TLS: c.TLS, Insecure: c.Insecure})
 	if err != nil {
@@ -52,26 +51,26 @@ func NewClient(c ClientConfig) (*Client, error) {
 	return &Client{r}, nil
 }
 
-// Put sets the value of key. The empty value deletes the key.
+// Put sets key to value. An empty value deletes the key.
 func (c *Client) Put(ctx context.Context, key, value string) error {
 	_, err := c.remote.Do(ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
 	return err
 }
 
-// Append adds value to the end of the value of key.
+// Append appends value to the key's current value.
 func (c *Client) Append(ctx context.Context, key, value string) error {
 	_, err := c.remote.Do(ctx, kv.Op{Kind: kv.Append, Key: key, Value: value})
 	return err
 }
 
-// CompareAndSwap sets the value of key to new if it equals old, and reports whether it did.
-// A missing key has the empty value.
+// CompareAndSwap sets key to new if its current value is old, and reports whether it did. A missing key counts as
+// empty.
 func (c *Client) CompareAndSwap(ctx context.Context, key, old, new string) (swapped bool, err error) {
 	r, err := c.remote.Do(ctx, kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: new})
 	return r.Swapped, err
 }
 
-// Get returns the value of key, or "" if there is none. It is linearizable.
+// Get returns the key's value, or "" if the key doesn't exist. It is linearizable.
 func (c *Client) Get(ctx context.Context, key string) (string, error) {
 	r, err := c.remote.Do(ctx, kv.Op{Kind: kv.Get, Key: key})
 	if err != nil {
@@ -80,8 +79,8 @@ func (c *Client) Get(ctx context.Context, key string) (string, error) {
 	return string(r.Value), nil
 }
 
-// Export calls visit for each key with a prefix, in increasing order. All values belong to one
-// linearizable state, and none is empty. Export ends at the first error, also at one of visit.
+// Export calls visit for each key that starts with prefix, in ascending order. The values all come from one
+// linearizable snapshot, and are never empty. Export stops at the first error, including any that visit returns.
 func (c *Client) Export(ctx context.Context, prefix string, visit func(key, value string) error) error {
 	return c.remote.Export(ctx, prefix, visit)
 }
@@ -93,13 +92,13 @@ func (c *Client) Close() error {
 	return nil
 }
 
-// AddMember adds the running server at an address as a learner, makes it a voter when it
-// has caught up, and returns its ID. After an error, a second call continues the change.
+// AddMember adds the server running at address as a learner, promotes it to voter once it has caught up, and returns
+// its ID. After an error, call it again to resume the change.
 func (c *Client) AddMember(ctx context.Context, address string) (raft.ID, error) {
 	return c.remote.AddMember(ctx, address)
 }
 
-// RemoveMember removes a server from the cluster. It is safe to repeat.
+// RemoveMember removes a server from the cluster. It is safe to retry.
 func (c *Client) RemoveMember(ctx context.Context, id raft.ID) error {
 	return c.remote.RemoveMember(ctx, id)
 }
@@ -115,20 +114,18 @@ type ServerStatus struct {
 	Leader   raft.ID    `json:"leader"`
 	Commit   raft.Index `json:"commit"`
 	Snapshot raft.Index `json:"snapshot"` // last index in the snapshot
-	Store    int        `json:"store"`    // bytes of all keys and values
-	// Lag is the number of committed entries that the server has not acknowledged, by the
-	// leader's report. It is 0 if no leader replies. It equals the leader's Commit until the
-	// server has acknowledged an entry to this leader.
+	Store    int        `json:"store"`    // total bytes in keys and values
+	// Lag is the number of committed entries that the server hasn't acknowledged, according to the leader. It is 0 if
+	// no leader replies. Until the server acknowledges an entry to the current leader, Lag equals that leader's Commit.
 	Lag raft.Index `json:"lag"`
-	// Problem is the reason why a server that replies cannot do its work, or "".
+	// Problem, if set, says why the server is unhealthy even though it replies.
 	Problem string `json:"problem,omitempty"`
-	// Error is the reason why the client cannot use the server, or "".
+	// Error, if set, says why the client can't use the server.
 	Error string `json:"error,omitempty"`
 }
 
-// Status asks each server once, and returns the results in the order of IDs. It needs no
-// leader. A silent server delays it by about a second. If all are silent, it waits until ctx
-// ends, for about ten seconds at most.
+// Status queries each server once and returns the results sorted by ID. It works without a leader. An unresponsive
+// server delays it by about a second. If no server responds, it waits until ctx is done, up to about ten seconds.
 func (c *Client) Status(ctx context.Context) []ServerStatus {
 	var list []ServerStatus
 	for _, r := range c.remote.Status(ctx) {

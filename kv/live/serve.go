@@ -23,40 +23,40 @@ import (
 // ServerConfig configures [Serve].
 type ServerConfig struct {
 	ID raft.ID
-	// Cluster has the addresses of the servers. This server listens at its own. The first
-	// servers must all list each other. A later one lists itself and a running member, and
-	// waits for [Client.AddMember]. After that, the log determines the membership.
+	// Cluster maps server IDs to addresses, including the address that this server listens on. The initial servers must
+	// all list each other. A server that joins later lists itself and a running member, and waits for
+	// [Client.AddMember]. From then on, the log determines the membership.
 	Cluster map[raft.ID]string
-	// Listen is the address at which this server listens, if that differs from the one in
-	// Cluster. Without a host, as in ":7001", it means all interfaces.
+	// Listen is the address to listen on, if it differs from this server's entry in Cluster. Omit the host, as in
+	// ":7001", to listen on all interfaces.
 	Listen string
-	// Data is the data folder. It is created if it is missing.
+	// Data is the data folder, which is created if necessary.
 	Data string
-	// ElectionMin and ElectionMax limit the election timeout. The defaults are 500 ms and
-	// twice ElectionMin. The heartbeat interval is a fifth of ElectionMin.
+	// ElectionMin and ElectionMax bound the election timeout. The defaults are 500 ms and twice ElectionMin. The
+	// heartbeat interval is a fifth of ElectionMin.
 	ElectionMin, ElectionMax time.Duration
-	// TLS enables mutual TLS. It needs Certificates and RootCAs, and the server uses both
-	// for incoming and outgoing connections.
+	// TLS enables mutual TLS. Certificates and RootCAs must be set, and are used for both incoming and outgoing
+	// connections.
 	TLS *tls.Config
-	// Insecure allows addresses other than loopback without TLS.
+	// Insecure allows non-loopback addresses without TLS.
 	Insecure bool
-	// Record keeps the inputs of the machines in the data folder, for a replay.
+	// Record saves the machines' inputs in the data folder for later replay.
 	Record bool
-	// Logger receives the server's log. nil means [slog.Default]. The server never waits for it:
-	// if 1,024 records wait, it drops further ones, and logs their number later.
+	// Logger receives the server's log, and defaults to [slog.Default]. Logging never blocks the server: once 1,024
+	// records are queued, it drops new ones and later logs how many were lost.
 	Logger *slog.Logger
 }
 
 func (c *ServerConfig) timing() raft.Timing {
-	least := cmp.Or(c.ElectionMin, 500*time.Millisecond)
-	return raft.Timing{Heartbeat: least / 5, ElectionMin: least, ElectionMax: cmp.Or(c.ElectionMax, 2*least)}
+	electionMin := cmp.Or(c.ElectionMin, 500*time.Millisecond)
+	return raft.Timing{Heartbeat: electionMin / 5, ElectionMin: electionMin, ElectionMax: cmp.Or(c.ElectionMax, 2*electionMin)}
 }
 
 func (c *ServerConfig) security() wire.Security {
 	return wire.Security{TLS: c.TLS, Insecure: c.Insecure}
 }
 
-// Check returns an error if the configuration is invalid. It opens no file and no socket.
+// Check validates the configuration without opening any files or sockets.
 func (c *ServerConfig) Check() error {
 	servers := raft.Config{Voters: slices.Sorted(maps.Keys(c.Cluster))}
 	switch t := c.timing(); {
@@ -89,9 +89,8 @@ func (c *ServerConfig) Check() error {
 	return servers.Check()
 }
 
-// Serve runs one server, and returns nil when ctx has ended. It returns an error if the
-// server must stop: for example, its data is damaged, a write fails, or the cluster knows
-// its ID with another data folder.
+// Serve runs one server until ctx is done, and then returns nil. It returns an error if the server can't continue, for
+// example because its data is corrupt, a write fails, or the cluster has bound its ID to another data folder.
 func Serve(ctx context.Context, c ServerConfig) error {
 	if err := c.Check(); err != nil {
 		return err
@@ -104,7 +103,6 @@ func Serve(ctx context.Context, c ServerConfig) error {
 	})
 }
 
-// StoredCluster returns the members of a stopped cluster, with the addresses at which they
-// joined. It uses the newest log among the data folders, and ignores those that it cannot read.
-// The result is nil if no folder belongs to a cluster.
+// StoredCluster returns the members of a stopped cluster and their stored addresses. It uses the most up-to-date log
+// among the given data folders, skipping any that it can't read. The result is nil if no folder belongs to a cluster.
 func StoredCluster(folders ...string) map[raft.ID]string { return driver.StoredCluster(folders) }

@@ -10,62 +10,62 @@ import (
 	"raftarium/raft"
 )
 
-// Clients have no records, so this file infers their operations from the requests and replies of servers.
-// Each operation runs in a slot, which is a client of the judge (slots.go). A retried write becomes:
+// Clients aren't recorded, so this file infers their operations from the requests and replies that the servers saw.
+// Each operation runs in a slot (see slots.go). A retried write produces these tape events:
 //
-//	follower S1 gets #5 of session 40   Call, then Request and RequestArrives of try 1
+//	follower S1 gets #5 of session 40   Call, then Request and RequestArrives for attempt 1
 //	S1 replies NotLeader                Reply, ReplyArrives
-//	leader S2 gets #5 of session 40     Request and RequestArrives of try 2
+//	leader S2 gets #5 of session 40     Request and RequestArrives for attempt 2
 //	S2 replies OK                       Reply, ReplyArrives, Return
 
-// clients shows the requests and replies of operations.
+// clients reconstructs the client side of each request and reply.
 type clients struct {
 	out *report
-	ops *operations // finds the operation of a request, and decides how long it keeps its slot
+	ops *operations
 
-	// The steps of one input collect their effects on clients here. settle then empties both lists.
-	replied []try
+	// The replies sent and sessions ended during the current input, buffered until flush.
+	replied []attempt
 	ended   []*session
 }
 
-// try is one request for an operation.
-type try struct {
+// attempt is a single request for an operation.
+type attempt struct {
 	op      *operation
-	number  int    // among the tries of the operation, from 1
-	realSeq uint64 // in the records; op.Seq is that of the slot
+	number  int    // 1 for the operation's first attempt
+	realSeq uint64 // as recorded; op.Seq is the slot's sequence number
 	server  raft.ID
-	reply   *kv.Reply // nil while the try is in server.waiting
+	reply   *kv.Reply // nil while the attempt is in server.waiting
 }
 
-// request adds the arrival of a recorded command as the next try of its operation.
+// request treats a recorded command's arrival at s as its operation's next attempt.
 func (c *clients) request(s *server, recorded *kv.Command) {
 	var op *operation
 	text := "session: none"
 	switch recorded.Op.Kind {
 	case kv.Get:
-		op = c.ops.ofGet(*recorded)
+		op = c.ops.forGet(*recorded)
 	case kv.Register:
-		op = c.ops.ofRegistration(recorded, s.status.Term)
+		op = c.ops.forRegistration(recorded, s.status.Term)
 	case kv.Put, kv.Append, kv.CompareAndSwap:
-		op = c.ops.ofWrite(recorded, s.status.Role)
+		op = c.ops.forWrite(recorded, s.status.Role)
 		text = fmt.Sprintf("session: %d, sent as: #%d", recorded.Session, recorded.Seq)
 	default:
 		return
 	}
 
-	// An earlier try of this client will get no reply any more. If it has only borrowed a slot, that is free again.
-	if old, ok := s.waiting[recorded.Client]; ok && old.op.session.kind != lasting {
+	// This client's previous attempt will never get a reply now, so free its slot if that was only borrowed.
+	if old, ok := s.waiting[recorded.Client]; ok && old.op.session.kind != longLived {
 		c.ops.slots.release(old.op.session)
 	}
-	op.tries++
-	s.waiting[recorded.Client] = try{op: op, number: op.tries, realSeq: recorded.Seq, server: s.id}
+	op.attempts++
+	s.waiting[recorded.Client] = attempt{op: op, number: op.attempts, realSeq: recorded.Seq, server: s.id}
 
-	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.tries}
+	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.attempts}
 	c.out.tape.emit(s.id, tape.Event{Kind: tape.Request, Op: o, Text: text})
 	c.out.tape.emit(s.id, tape.Event{Kind: tape.RequestArrives, Op: o})
 }
 
-// reply adds a reply of a service, if a try waits for it. It arrives in settle.
+// reply emits a service's reply if an attempt is waiting for it. flush delivers it.
 func (c *clients) reply(s *server, r *kv.Reply) {
 	if t, ok := s.waiting[r.Client]; ok && t.realSeq == r.Seq {
 		delete(s.waiting, r.Client)
@@ -75,16 +75,16 @@ func (c *clients) reply(s *server, r *kv.Reply) {
 	}
 }
 
-// endSession lets settle free the slot of a session, if it is known. Its last replies arrive before that.
+// endSession makes flush free the session's slot after delivering its last replies. It ignores unknown sessions.
 func (c *clients) endSession(id raft.Index) {
 	if s := c.ops.sessions[id]; s != nil {
 		c.ended = append(c.ended, s)
 	}
 }
 
-// settle passes the replies of an input to their clients. An operation thus lasts from its first
-// arrival to its first OK. Its client saw a longer interval, so this is the stricter check.
-func (c *clients) settle() {
+// flush delivers the current input's replies and frees the slots of ended sessions. An operation therefore lasts from
+// its first request's arrival to its first OK. The real client saw a longer interval, so this makes the check stricter.
+func (c *clients) flush() {
 	for _, t := range c.replied {
 		result := t.result()
 		c.out.tape.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: result})
@@ -100,8 +100,8 @@ func (c *clients) settle() {
 	c.ended = c.ended[:0]
 }
 
-// disconnect ends the tries that have waited at a process until its end.
-func (c *clients) disconnect(waiting map[kv.ClientID]try) {
+// disconnect ends the attempts that were still pending when a process ended.
+func (c *clients) disconnect(waiting map[kv.ClientID]attempt) {
 	for _, client := range slices.Sorted(maps.Keys(waiting)) {
 		c.ops.slots.afterDisconnect(waiting[client].op)
 	}
@@ -114,17 +114,17 @@ var (
 	statuses = map[kv.Status]tape.Status{kv.OK: tape.OK, kv.NotLeader: tape.NotLeader, kv.Lost: tape.Maybe, kv.Expired: tape.Expired, kv.Busy: tape.Busy}
 )
 
-// onTape converts a command with the name of a slot. The tape counts clients from 0.
-func onTape(c *kv.Command, try int) *tape.Operation {
+// commandOnTape converts a command that has been renumbered for its slot. The tape numbers clients from 0.
+func commandOnTape(c *kv.Command, try int) *tape.Operation {
 	return &tape.Operation{
 		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Session: int(c.Session),
 		Method: methods[c.Op.Kind], Key: c.Op.Key, Old: c.Op.Old, Value: c.Op.Value,
 	}
 }
 
-// result returns the reply of a try, in the form of the tape.
-func (t try) result() *tape.Operation {
-	o, r := onTape(&t.op.Command, t.number), t.reply
+// result converts the attempt's reply to the tape's format.
+func (a attempt) result() *tape.Operation {
+	o, r := commandOnTape(&a.op.Command, a.number), a.reply
 	o.Status = statuses[r.Status]
 	o.Value = string(r.Value)
 	o.Index = int(r.Index)
@@ -132,7 +132,7 @@ func (t try) result() *tape.Operation {
 	o.Duplicate = r.Duplicate
 	o.ReadIndex = r.By == kv.ReadsByIndex
 	o.Old = ""
-	comparisonFailed := r.Status == kv.OK && t.op.Op.Kind == kv.CompareAndSwap && !r.Swapped
+	comparisonFailed := r.Status == kv.OK && a.op.Op.Kind == kv.CompareAndSwap && !r.Swapped
 	if comparisonFailed {
 		o.Status = tape.Mismatch
 	}

@@ -8,53 +8,53 @@ import (
 )
 
 const (
-	// samples is the number of first messages from one process to another that compare their clocks.
-	samples = 64
-	// maxLatency is the time of the fastest message above which the clocks count as different.
+	// maxSamples is how many initial messages from one process to another are used to compare their clocks.
+	maxSamples = 64
+	// If even the fastest message seems to take longer than maxLatency, the clocks are assumed to differ.
 	maxLatency = int64(200 * time.Millisecond)
 )
 
-// lead compares the clock of a sender with that of a receiver.
-type lead struct {
+// skew estimates how far a sender's clock is ahead of a receiver's.
+type skew struct {
 	messages int
-	least    int64 // the sender's clock is ahead by at least this time
+	atLeast  int64 // lower bound, in nanoseconds
 }
 
-// add takes a sample, unless there are enough. Each time is on the clock of its own process.
-func (l *lead) add(sent, received int64) {
-	if l.messages == samples {
+// add records a sample, up to maxSamples. sent is on the sender's clock, and received on the receiver's.
+func (s *skew) add(sent, received int64) {
+	if s.messages == maxSamples {
 		return
 	}
-	if l.messages == 0 || sent-received > l.least {
-		l.least = sent - received
+	if s.messages == 0 || sent-received > s.atLeast {
+		s.atLeast = sent - received
 	}
-	l.messages++
+	s.messages++
 }
 
-// alignment is the state of alignClocks. All slices have one element for each file.
+// alignment holds alignClocks's state. Its slices are parallel to files.
 type alignment struct {
 	files   []file
-	leads   []map[int]lead // by the positions of the receiver and the sender
-	aligned []bool         // the offset of the file is final
+	skews   []map[int]skew // skews[receiver][sender]
+	aligned []bool         // the file's offset is final
 }
 
-// alignClocks sets the end and the offset of each file, so that no early message arrives before it is
-// sent, and the fastest one takes a plausible time. The files are in the order of servers and numbers.
+// alignClocks sets each file's end time and clock offset, so that no sampled message arrives before it was sent and the
+// fastest has a plausible latency. files must be sorted by server and number.
 //
-// It aligns one file after the other with those that are done. Suppose that S1 has the offset 0, and
-// sends its fastest message at 10 s. Then the time of arrival on the clock of S2 decides:
+// Each file in turn is aligned with those already done. If S1 has offset 0 and sends its fastest message at 10 s, the
+// arrival time on S2's clock determines S2's offset:
 //
-//	 7.0 s   before it is sent     S2 gets the offset 3 s
-//	10.1 s   plausible             S2 keeps the offset 0
-//	15.0 s   later than expected   S2 gets the offset -5 s
+//	 7.0 s   before it was sent    offset 3 s
+//	10.1 s   plausible             offset stays 0
+//	15.0 s   later than expected   offset -5 s
 func alignClocks(files []file) {
 	for i := range files {
 		f := &files[i]
-		f.skim(func(time int64, _ raft.ID, _ int64) { f.ends = time })
+		f.skim(func(time int64, _ raft.ID, _ int64) { f.endTime = time })
 	}
 	a := alignment{files: files, aligned: make([]bool, len(files))}
 	for i := range files {
-		a.leads = append(a.leads, measureLeads(&files[i], files))
+		a.skews = append(a.skews, measureSkews(&files[i], files))
 	}
 
 	for range files {
@@ -64,7 +64,7 @@ func alignClocks(files []file) {
 	}
 }
 
-// next returns the file to align next. It prefers one that has messages from an aligned file.
+// next picks the next file to align, preferring one that received messages from an aligned file.
 func (a *alignment) next() int {
 	for i := range a.files {
 		if !a.aligned[i] && len(a.lowerBounds(i)) > 0 {
@@ -74,17 +74,18 @@ func (a *alignment) next() int {
 	return slices.Index(a.aligned, false)
 }
 
-// lowerBounds returns the least offset that a file needs for each of its aligned senders.
+// lowerBounds returns the minimum offset that each aligned sender implies for receiver.
 func (a *alignment) lowerBounds(receiver int) (bounds []int64) {
-	for sender, l := range a.leads[receiver] {
+	for sender, l := range a.skews[receiver] {
 		if a.aligned[sender] {
-			bounds = append(bounds, a.files[sender].offset+l.least)
+			bounds = append(bounds, a.files[sender].offset+l.atLeast)
 		}
 	}
 	return bounds
 }
 
-// offset returns the inherited offset of a file if that fits its messages, and otherwise the least one that does.
+// offset returns file i's inherited offset if that is consistent with its messages, or else the smallest offset that
+// is.
 func (a *alignment) offset(i int) int64 {
 	inherited := a.inheritedOffset(i)
 	bounds := a.lowerBounds(i)
@@ -98,7 +99,8 @@ func (a *alignment) offset(i int) int64 {
 	return inherited
 }
 
-// inheritedOffset returns the offset of an aligned file of the same server, or 0. A computer usually keeps its clock.
+// inheritedOffset returns the offset of another aligned file from the same server, or 0. A restart rarely changes the
+// clock.
 func (a *alignment) inheritedOffset(i int) int64 {
 	usable := func(k int) bool { return a.aligned[k] && a.files[k].Server == a.files[i].Server }
 	for k := max(i-1, 0); k < len(a.files); k++ { // the previous file, or else the nearest later one
@@ -114,28 +116,28 @@ func (a *alignment) inheritedOffset(i int) int64 {
 	return 0
 }
 
-// measureLeads returns the leads of the processes that have sent messages to f, by their position in files.
-func measureLeads(f *file, files []file) map[int]lead {
-	leads := map[int]lead{}
+// measureSkews returns the skew of each process that sent messages to f, keyed by its index in files.
+func measureSkews(f *file, files []file) map[int]skew {
+	skews := map[int]skew{}
 	f.skim(func(received int64, from raft.ID, sent int64) {
 		if from == raft.None {
 			return
 		}
 		if sender, ok := findSender(files, from, sent); ok {
-			l := leads[sender]
+			l := skews[sender]
 			l.add(sent, received)
-			leads[sender] = l
+			skews[sender] = l
 		}
 	})
-	return leads
+	return skews
 }
 
-// findSender returns the position of the file of a server that covers a time. ok is false if there is
-// none, or if there are several because a clock was set back.
+// findSender returns the index of the sender's file that covers the time sent. ok is false if there is none, or if a
+// clock was set back and several match.
 func findSender(files []file, from raft.ID, sent int64) (position int, ok bool) {
 	candidates := 0
 	for i := range files {
-		if f := &files[i]; f.Server == from && f.begins <= sent && sent <= f.ends {
+		if f := &files[i]; f.Server == from && f.startTime <= sent && sent <= f.endTime {
 			position = i
 			candidates++
 		}
@@ -144,7 +146,7 @@ func findSender(files []file, from raft.ID, sent int64) (position int, ok bool) 
 }
 
 func (f *file) skim(visit func(time int64, from raft.ID, sent int64)) {
-	if p, err := f.open(); err == nil { // the merger reports an error
+	if p, err := f.open(); err == nil { // the merger reports any error later
 		defer p.Close()
 		p.Skim(visit)
 	}

@@ -9,26 +9,27 @@ import (
 	"raftarium/raft"
 )
 
-// translator converts real log entries for the judge and the tape. A real command has the ClientID of its session, but
-// they know only slots: a few clients that the sessions take turns to use. If session 40 has the slot C1:
+// translator rewrites real log entries for the checkers and the tape. A real command carries its session's ClientID,
+// but they only know about slots (see slots.go). If session 40 occupies slot C1:
 //
 //	real entry                     translation
-//	#5 of session 40, a Put        the command of its operation, such as C1 #6
-//	the expiry of session 40       the same command, with the client C1
-//	a write without a request      a no-op with a label; the checks end here
+//	#5 of session 40, a Put        its operation's command, such as C1 #6
+//	the expiry of session 40       the same command, with client C1
+//	a write without a request      a labelled no-op; checking stops here
 type translator struct {
-	out   *report
-	ops   *operations
-	known map[entryID]entry // a session may change its slot, but all servers must get the same translation
+	out *report
+	ops *operations
+	// cache ensures that all servers get the same translation, even if a session changes slots.
+	cache map[entryID]entry
 }
 
 type entryID struct {
 	index raft.Index
 	term  raft.Term
-	data  string // a violation of log matching must survive the translation
+	data  string // included so that Log Matching violations survive translation
 }
 
-// entry is a log entry with the numbers of a slot. op is nil unless a recorded request has caused it.
+// entry is a translated log entry. op is nil unless the entry came from a recorded request.
 type entry struct {
 	raft.Entry
 	op *operation
@@ -42,25 +43,25 @@ func (t *translator) translateAll(entries []raft.Entry) []raft.Entry {
 	return list
 }
 
-// translate returns the translation of an entry. Only the first call for an entry has effects: see admitCommand.
+// translate returns e's translation. Only the first call for an entry has side effects; see translateNew.
 func (t *translator) translate(e *raft.Entry) entry {
 	if e.Kind != raft.EntryCommand {
 		return entry{Entry: *e}
 	}
 	key := entryID{e.Index, e.Term, string(e.Data)}
-	translated, known := t.known[key]
+	translated, known := t.cache[key]
 	if !known {
-		translated = t.admitCommand(*e)
-		t.known[key] = translated
+		translated = t.translateNew(*e)
+		t.cache[key] = translated
 	}
 	return translated
 }
 
-// admitCommand handles the first appearance of a real entry, and returns its translation. It marks the entry's
-// operation as logged, or ends the checks if that operation is missing.
-func (t *translator) admitCommand(e raft.Entry) entry {
+// translateNew translates an entry that hasn't been seen before. It marks the entry's operation as logged, or ends the
+// checks if there is no such operation.
+func (t *translator) translateNew(e raft.Entry) entry {
 	c, err := kv.DecodeCommand(e.Data)
-	if err != nil { // no command, but the entry with which the driver binds a member to its data folder
+	if err != nil { // not a command: the driver is binding a member to its data folder
 		return labelledNoOp(e, "member")
 	}
 	if client := t.ops.lastSlot(c.Session); c.Op.Kind == kv.Expire && client != nil {
@@ -69,7 +70,7 @@ func (t *translator) admitCommand(e raft.Entry) entry {
 		return entry{Entry: e}
 	}
 
-	if op := t.ops.ofEntry(&e, &c); op != nil {
+	if op := t.ops.forEntry(&e, &c); op != nil {
 		op.logged = true
 		e.Data = op.AppendTo(nil)
 		return entry{Entry: e, op: op}
@@ -79,7 +80,7 @@ func (t *translator) admitCommand(e raft.Entry) entry {
 	return labelledNoOp(e, script.Visible(fmt.Sprintf("%.40s", c.Op)))
 }
 
-// labelledNoOp replaces a command without a slot. The judge skips it, and the visualizer shows the label.
+// labelledNoOp stands in for a command that has no slot. The checkers skip it, and the visualizer shows the label.
 func labelledNoOp(e raft.Entry, label string) entry {
 	e.Kind = raft.EntryNoOp
 	e.Data = cluster.LabelData(label)

@@ -17,23 +17,23 @@ import (
 	"raftarium/raft/core"
 )
 
-// file is the record of one process.
+// file describes one process's record file.
 type file struct {
 	path string
-	size int64 // later bytes are ignored
+	size int64 // anything appended later is ignored
 
-	// readStart sets these fields.
+	// Set by readStart.
 	record.Header
-	begins   int64     // time of the first step, in nanoseconds on the clock of the process
-	founders []raft.ID // the first members of the cluster; not empty
-	sessions int       // size limit of the session table
+	startTime int64     // time of the first step, in nanoseconds on the process's clock
+	founders  []raft.ID // the cluster's initial members; never empty
+	sessions  int       // session table capacity
 
-	// alignClocks sets these fields.
-	ends   int64 // time of the last step, like begins
-	offset int64 // a time of the process plus offset is a time of the run
+	// Set by alignClocks.
+	endTime int64 // time of the last step
+	offset  int64 // converts the process's time to the run's time, by addition
 }
 
-// process plays a file on its own machines.
+// process replays a file on its own pair of machines.
 type process struct {
 	*record.Reader
 	io.Closer
@@ -54,7 +54,7 @@ func (f *file) open() (*process, error) {
 	return p, nil
 }
 
-// readStart reads the header and the settings.
+// readStart reads the header, and the settings in the first two steps.
 func (f *file) readStart() error {
 	p, err := f.open()
 	if err != nil {
@@ -62,7 +62,7 @@ func (f *file) readStart() error {
 	}
 	defer p.Close()
 
-	// The Reader guarantees that the first step starts the service, and the second one the node.
+	// The Reader guarantees that the first step starts the service, and the second starts the node.
 	var starts [2]record.Step
 	for i := range starts {
 		starts[i], err = p.Next()
@@ -74,7 +74,7 @@ func (f *file) readStart() error {
 		}
 	}
 	f.Header = p.Header
-	f.begins = starts[0].Time
+	f.startTime = starts[0].Time
 	f.sessions = starts[0].ServerEvent.(*kv.ServerStart).Sessions
 	f.founders = starts[1].Event.(*raft.Start).Servers
 
@@ -87,8 +87,8 @@ func (f *file) readStart() error {
 
 func validID(id raft.ID) bool { return id >= 1 && id <= raft.MaxServers }
 
-// list returns the records in data folders, and in the folders directly below them.
-func list(folders []string) (files []file, err error) {
+// listRecords returns the records in the given folders and their immediate subfolders.
+func listRecords(folders []string) (files []file, err error) {
 	for _, folder := range folders {
 		children, err := os.ReadDir(folder)
 		if err != nil {
@@ -111,13 +111,13 @@ func list(folders []string) (files []file, err error) {
 	return files, nil
 }
 
-// listAtOneInstant repeats list until no file has grown. The servers may still run, and a longer
-// record could have the arrival of a message that a shorter one has not sent yet.
-func listAtOneInstant(folders []string) (files []file, err error) {
+// listUntilStable repeats listRecords until the file sizes stop changing, up to 100 times. If the servers are still
+// running, one record could otherwise include a message's arrival while the sender's record ends before it was sent.
+func listUntilStable(folders []string) (files []file, err error) {
 	const tries = 100
 	for range tries {
 		before := files
-		files, err = list(folders)
+		files, err = listRecords(folders)
 		if err != nil || slices.EqualFunc(before, files, func(a, b file) bool { return a.size == b.size }) {
 			break
 		}
@@ -125,8 +125,8 @@ func listAtOneInstant(folders []string) (files []file, err error) {
 	return files, err
 }
 
-// readStarts returns the readable files by server and number, and an error for each other one.
-// Unless it fails, it returns at least one file.
+// readStarts returns the readable files, sorted by server and number, and an error for each unreadable file. On
+// success, files isn't empty.
 func readStarts(all []file) (files []file, unreadable []error, err error) {
 	for _, f := range all {
 		if err := f.readStart(); err != nil {
@@ -150,7 +150,7 @@ func compareFiles(a, b file) int {
 	return cmp.Or(cmp.Compare(a.Server, b.Server), cmp.Compare(a.Number, b.Number))
 }
 
-// checkOneRun returns an error if sorted files belong to several clusters, or contain a record twice.
+// checkOneRun returns an error if the sorted files come from different clusters or include a record twice.
 func checkOneRun(files []file) error {
 	for i := 1; i < len(files); i++ {
 		a, b := files[i-1], files[i]
@@ -164,15 +164,15 @@ func checkOneRun(files []file) error {
 	return nil
 }
 
-// shortPath names a record without the folders above its data folder, because a recording is shared.
+// shortPath strips the directories above the data folder from a record's path, because recordings get shared.
 func shortPath(path string) string {
 	return filepath.Base(filepath.Dir(filepath.Dir(path))) + "/" + record.Folder + "/" + filepath.Base(path)
 }
 
 func (p *process) entriesAfter(index raft.Index) (entries []raft.Entry) {
-	for _, piece := range p.node.AppendLog(nil) {
-		first := sort.Search(len(piece), func(i int) bool { return piece[i].Index > index })
-		entries = append(entries, piece[first:]...)
+	for _, chunk := range p.node.AppendLog(nil) {
+		first := sort.Search(len(chunk), func(i int) bool { return chunk[i].Index > index })
+		entries = append(entries, chunk[first:]...)
 	}
 	return entries
 }

@@ -5,22 +5,22 @@ import (
 	"raftarium/raft"
 )
 
-// An operation has two names. Its real name, such as "#5 of session 40", is in the records. Its slot's name, such as
-// "C1 #6", is in operation.Command, and identifies it to the judge and on the tape.
+// An operation has two names. The records use its real name, such as "#5 of session 40". The checkers and the tape use
+// its slot name, such as "C1 #6", which is stored in operation.Command.
 
-// operations finds an operation by its real name. All commands that its methods take are real. Its maps only grow.
+// operations looks up operations by their real names, so its methods take untranslated commands. Its maps only grow.
 type operations struct {
 	slots    slots
-	sessions map[raft.Index]*session // by the index of the registration
+	sessions map[raft.Index]*session // keyed by the registration's log index
 	byID     map[realID]*operation   // writes and registrations
-	gets     map[string]*operation   // by name
+	gets     map[string]*operation   // keyed by name; see forGet
 }
 
-// realID identifies a write or a registration by its real numbers.
+// realID identifies a write or registration as it appears in the records.
 type realID struct {
-	session raft.Index // the index of the registration's entry
-	seq     uint64     // only for a write
-	term    raft.Term  // only for a registration: the term of its entry
+	session raft.Index // the registration's log index
+	seq     uint64     // writes only
+	term    raft.Term  // registrations only: the entry's term
 }
 
 func newOperations(out *report) *operations {
@@ -29,7 +29,7 @@ func newOperations(out *report) *operations {
 	}
 }
 
-// lastSlot returns the slot that a registered session has or last had, or nil.
+// lastSlot returns a registered session's current or most recent slot, or nil.
 func (o *operations) lastSlot(session raft.Index) *slot {
 	if s := o.sessions[session]; s != nil {
 		return s.slot
@@ -37,8 +37,8 @@ func (o *operations) lastSlot(session raft.Index) *slot {
 	return nil
 }
 
-// ofEntry returns the operation whose request has caused an entry with the command c, or nil.
-func (o *operations) ofEntry(e *raft.Entry, c *kv.Command) *operation {
+// forEntry returns the operation that produced entry e, whose command is c, or nil.
+func (o *operations) forEntry(e *raft.Entry, c *kv.Command) *operation {
 	id := realID{session: c.Session, seq: c.Seq}
 	if c.Op.Kind == kv.Register {
 		id = realID{session: e.Index, term: e.Term}
@@ -49,19 +49,19 @@ func (o *operations) ofEntry(e *raft.Entry, c *kv.Command) *operation {
 	return nil
 }
 
-// ofRegistration begins the operation of a Register that a leader gets in a term.
-func (o *operations) ofRegistration(c *kv.Command, term raft.Term) *operation {
-	id := realID{session: raft.Index(c.Client), term: term} // the driver uses the index of its entry as its ClientID
-	o.byID[id] = o.slots.call(&session{kind: lasting}, c)
+// forRegistration starts an operation for a Register that a leader received in the given term.
+func (o *operations) forRegistration(c *kv.Command, term raft.Term) *operation {
+	id := realID{session: raft.Index(c.Client), term: term} // the driver uses the entry's index as the ClientID
+	o.byID[id] = o.slots.call(&session{kind: longLived}, c)
 	return o.byID[id]
 }
 
-// ofGet finds or begins the operation of a Get. Its Value is the name that its tries share, or empty.
-func (o *operations) ofGet(c kv.Command) *operation {
+// forGet finds or starts the operation for a Get. c.Op.Value, if set, is a name shared by all its attempts.
+func (o *operations) forGet(c kv.Command) *operation {
 	name := c.Op.Value
 	c.Op.Value = ""
 	if name == "" {
-		return o.slots.call(&session{kind: singleTry}, &c)
+		return o.slots.call(&session{kind: singleAttempt}, &c)
 	}
 
 	if op := o.gets[name]; op != nil {
@@ -69,58 +69,58 @@ func (o *operations) ofGet(c kv.Command) *operation {
 			op.session.expires = 0
 			return op
 		}
-		o.slots.out.run.Operations-- // a try after its end needs a new operation, but must not count as a new Get
+		o.slots.out.run.Operations-- // a late retry needs a new operation, but shouldn't be counted twice
 	}
 	o.gets[name] = o.slots.call(&session{kind: namedGet}, &c)
 	return o.gets[name]
 }
 
-// ofWrite finds or begins the operation of a real write.
-func (o *operations) ofWrite(c *kv.Command, receiver raft.Role) *operation {
+// forWrite finds or starts the operation for a write.
+func (o *operations) forWrite(c *kv.Command, receiver raft.Role) *operation {
 	if o.sessions[c.Session] == nil {
-		o.sessions[c.Session] = &session{kind: lasting}
+		o.sessions[c.Session] = &session{kind: longLived}
 	}
 
-	// A known number means a retry, unless the client reuses it for another write after a refusal.
+	// A known sequence number means a retry, unless the client reused it for another write after a refusal.
 	id := realID{session: c.Session, seq: c.Seq}
 	if op := o.byID[id]; op != nil && (op.Op == c.Op || op.logged) {
 		return op
 	}
 
 	op := o.slots.call(o.sessions[c.Session].admitWrite(c.Seq, receiver), c)
-	if op.session.kind == lasting { // retries and log entries must find it
+	if op.session.kind == longLived { // so that retries and log entries can find it
 		o.byID[id] = op
 	}
 	return op
 }
 
-// admitWrite notes a new write of s, and returns the session in whose slot it runs. Requests carry no clock, so
-// those at different servers can appear out of order. If the last write of s was #5, and has its result:
+// admitWrite records a new write by s, and returns the session whose slot it should run in. Requests carry no
+// timestamp, so requests to different servers can appear out of order. If s's last write was #5 and has completed:
 //
 //	#6 anywhere, or #7 at a leader   runs in s
-//	#4 or #7 at a follower           gets no entry, so it borrows a slot until the reply
-//	#4 at a leader                   may get an entry, so it keeps a slot of its own
+//	#4 or #7 at a follower           won't be logged, so it borrows a slot until the reply
+//	#4 at a leader                   may be logged, so it keeps its own slot
 func (s *session) admitWrite(realSeq uint64, receiver raft.Role) (owner *session) {
 	busy := s.ownsSlot() && s.slot.open != nil
 	inOrder := !busy && realSeq == s.seq+1
 	switch {
 	case !inOrder && receiver != raft.Leader:
-		return &session{kind: singleTry}
+		return &session{kind: singleAttempt}
 	case realSeq < s.seq:
-		s.disordered = true
-		return &session{kind: lasting}
+		s.outOfOrder = true
+		return &session{kind: longLived}
 	}
 	s.seq = realSeq
 	return s
 }
 
-// noteExecution records that a service has applied the entry of op. It reports whether the service has skipped op
-// because a later write of its session came first. The first execution of a registration opens its session.
+// noteExecution records that a service applied op's entry. It reports whether the service skipped op because a later
+// write from the same session overtook it. Executing a registration for the first time opens its session.
 func (o *operations) noteExecution(op *operation, session raft.Index, p kv.Performed) (overtaken bool) {
 	sender := o.sessions[session]
 	if op.Op.Kind == kv.Register && o.sessions[p.Index] == nil {
 		o.sessions[p.Index] = op.session
 	}
 	op.executed = op.executed || !p.Duplicate
-	return !op.executed && sender != nil && sender.disordered
+	return !op.executed && sender != nil && sender.outOfOrder
 }

@@ -1,8 +1,11 @@
-// Package replay merges the records of `raftarium serve --record` into one run. It checks the run
-// with the judge of the simulation, and writes a recording for the stage.
+// Package replay merges the records written by `raftarium serve --record` into a single run. It runs the simulation's
+// checkers on the result, and produces a recording for the visualizer.
 //
-// A record has the inputs of two deterministic machines, so replaying it gives their effects. The
-// recording has these effects, and opens without the machines.
+// A record holds the inputs to one server process's two deterministic machines, so replaying it reproduces their
+// effects. A recording stores those effects as a tape of events, and can be opened without the machines. A gap is a
+// part of the run that is missing from the records or can't be checked.
+//
+// Start with [Merge] and merger.play. slots.go explains how real sessions are mapped onto a few clients.
 package replay
 
 import (
@@ -22,10 +25,11 @@ import (
 	"raftarium/raft"
 )
 
-// Merge reads the records of one cluster. Each folder is the data folder of a server, or contains
-// such folders. The servers may still run. A missing or damaged record is a gap, and not an error.
+// Merge reads one cluster's records and merges them into a run. Each folder is a server's data folder, or a parent of
+// such folders. The servers may still be running. A missing or corrupt record is reported as a gap rather than an
+// error.
 func Merge(ctx context.Context, folders ...string) (*Run, error) {
-	all, err := listAtOneInstant(folders)
+	all, err := listUntilStable(folders)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +45,7 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	for _, err := range unreadable {
 		m.out.gap("%v", err)
 	}
-	for s := m.order.earliest(m.out.tape.highest); s != nil && ctx.Err() == nil; s = m.order.earliest(m.out.tape.highest) {
+	for s := m.scheduler.earliest(m.out.tape.highest); s != nil && ctx.Err() == nil; s = m.scheduler.earliest(m.out.tape.highest) {
 		m.play(s)
 	}
 	if ctx.Err() != nil {
@@ -50,39 +54,39 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	return m.out.finish(), nil
 }
 
-// merger orders the steps of all servers, and shows each to the judge and to the tape.
+// merger interleaves the servers' steps and feeds them to the checkers and the tape.
 type merger struct {
-	out      *report  // the judge, the tape and the result
-	servers  []server // by ID-1, for all possible IDs
-	order    order
-	nodes    nodes
-	services services
-	clients  clients
-	entries  translator
-	event    netsim.EventID // the number of the current input
+	out       *report
+	servers   []server // indexed by ID-1; covers all possible IDs
+	scheduler scheduler
+	nodes     nodes
+	services  services
+	clients   clients
+	entries   translator
+	event     netsim.EventID // numbers the current input
 
-	// clock is the time of the current input on the aligned clocks, in nanoseconds since 1970. It never goes
-	// back. The run's Length advances with it, except during long silences.
+	// clock is the current input's aligned time, in Unix nanoseconds. It never decreases. The run's Length advances
+	// with it, except during long silences.
 	clock int64
 }
 
-// newMerger needs at least one file. The files are aligned, and sorted by server and number.
+// newMerger requires at least one file. The files must be aligned, and sorted by server and number.
 func newMerger(files []file) *merger {
 	founders, sessions := files[0].founders, files[0].sessions
 	judged := slices.DeleteFunc(check.Properties(), func(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds })
 	judge := check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged})
-	out := &report{run: Run{Processes: len(files)}, judge: judge, tape: &writer{texts: map[string]bool{}}}
+	out := &report{run: Run{Processes: len(files)}, judge: judge, tape: &tapeWriter{texts: map[string]bool{}}}
 	ops := newOperations(out)
 	m := &merger{
 		out:     out,
 		servers: make([]server, raft.MaxServers),
 		clients: clients{out: out, ops: ops},
-		entries: translator{out: out, ops: ops, known: map[entryID]entry{}},
-		clock:   math.MaxInt64, // lowered below, to the first start
+		entries: translator{out: out, ops: ops, cache: map[entryID]entry{}},
+		clock:   math.MaxInt64, // lowered below to the earliest start time
 	}
 	flying := inFlight{}
-	m.order = order{servers: m.servers, flying: flying}
-	m.nodes = nodes{out: out, entries: &m.entries, flying: flying}
+	m.scheduler = scheduler{servers: m.servers, inFlight: flying}
+	m.nodes = nodes{out: out, entries: &m.entries, inFlight: flying}
 	m.services = services{out: out, entries: &m.entries, clients: &m.clients}
 
 	m.out.judge.ReadsWithoutLog()
@@ -92,13 +96,13 @@ func newMerger(files []file) *merger {
 	for _, f := range files {
 		s := &m.servers[f.Server-1]
 		s.files = append(s.files, f)
-		m.clock = min(m.clock, f.begins+f.offset)
+		m.clock = min(m.clock, f.startTime+f.offset)
 	}
 	for i := range m.servers {
 		s := &m.servers[i]
 		s.id = raft.ID(i + 1)
 		s.disk = diskHistory{{}}
-		m.introduce(s, founders)
+		m.addServer(s, founders)
 	}
 	if int(slices.Max(founders)) != len(founders) {
 		m.out.gap("the checkers need first members with the IDs 1 to %d", len(founders))
@@ -106,8 +110,8 @@ func newMerger(files []file) *merger {
 	return m
 }
 
-// introduce adds a server to the run if it is a founder or has records, and reports missing first records.
-func (m *merger) introduce(s *server, founders []raft.ID) {
+// addServer adds s to the run if it is a founder or has records. It reports a gap if the first record is missing.
+func (m *merger) addServer(s *server, founders []raft.ID) {
 	isFounder := slices.Contains(founders, s.id)
 	switch {
 	case len(s.files) > 0:
@@ -127,12 +131,12 @@ func (m *merger) introduce(s *server, founders []raft.ID) {
 	}
 }
 
-// longestSilence is the time without any step above which the run omits the rest. A cluster may be
-// started again days later.
+// longestSilence is the longest pause between steps that is kept in full. Longer pauses shrink to a second, since a
+// cluster may be restarted days later.
 const longestSilence = time.Minute
 
-// play handles a server's next input. An input is an event from outside, with the steps that follow from it.
-// For example, a message commits an entry in a step of the node, and the service applies it in a second step.
+// play replays the server's next input, meaning an external event and all the steps that it triggers. For example, a
+// message makes the node commit an entry in one step, and the service applies it in the next.
 func (m *merger) play(s *server) {
 	m.advanceClock(s.due())
 	m.event++
@@ -140,7 +144,7 @@ func (m *merger) play(s *server) {
 	m.out.tape.beginInput(m.out.run.Length)
 
 	err := m.playSteps(s)
-	m.clients.settle()
+	m.clients.flush()
 	if len(m.out.judge.Violations()) > 0 {
 		m.out.endChecks()
 	}
@@ -160,14 +164,14 @@ func (m *merger) advanceClock(to int64) {
 	m.out.run.Length += passed
 }
 
-// playSteps plays the steps of one input. An error, including io.EOF, means that the record has ended.
+// playSteps replays one input's steps. Any error, including io.EOF, means that the record has ended.
 func (m *merger) playSteps(s *server) error {
 	if s.process == nil {
 		if err := s.openRecord(); err != nil {
 			return err
 		}
 	}
-	// A step that had to wait for its sender shows that this clock is slow, or has stopped.
+	// If the step had to wait for its sender, this server's clock is slow or has stopped.
 	s.offset += max(m.clock-s.due(), 0)
 
 	for {
@@ -191,8 +195,8 @@ func isInput(s *record.Step) bool {
 	return request
 }
 
-// endRecord handles the end of a record. The process counts as killed, unless the records show another reason.
-// err is io.EOF if the record was read to its end.
+// endRecord closes the server's current record. The process is assumed to have been killed unless the records show
+// otherwise. err is io.EOF if the whole record was read.
 func (m *merger) endRecord(s *server, err error) {
 	p := s.process // nil if the record could not be opened
 	reason := tape.Killed
@@ -209,7 +213,7 @@ func (m *merger) endRecord(s *server, err error) {
 		m.out.tape.crash(s.id, reason, len(s.files) == 0)
 	}
 
-	// In these cases the process may have gone on. The tape then says "not recorded", and the checks end.
+	// In these cases the process may have kept running, so the tape says "not recorded" and checking stops.
 	switch {
 	case err != io.EOF:
 		m.out.unrecorded(s.id, "the rest of record %d of %s is unreadable: %v", s.number, words.Name(s.id), err)

@@ -176,7 +176,7 @@ func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
 
 func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
 	out := &report{checksEnded: true}
-	entries := translator{out: out, ops: newOperations(out), known: map[entryID]entry{}}
+	entries := translator{out: out, ops: newOperations(out), cache: map[entryID]entry{}}
 	translate := func(value string) string {
 		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
 		return string(entries.translate(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
@@ -199,7 +199,7 @@ func TestWrongFoldersAreRefused(t *testing.T) {
 
 // The translation of a leader's unsaved entry can find a gap, and so end the recording just before that entry is written.
 func TestAnEntryAfterTheEndOfTheRecordingIsIgnored(t *testing.T) {
-	w := &writer{texts: map[string]bool{}}
+	w := &tapeWriter{texts: map[string]bool{}}
 	w.end("a checker has found a violation")
 	states := stateWriter{out: w, id: 1}
 	states.writeUnsaved(new(raft.Status), []raft.Entry{{Index: 1, Term: 1}})

@@ -14,56 +14,59 @@ import (
 
 // Run is the result of [Merge].
 type Run struct {
-	Servers, Processes int // with a record
-	Operations         int // Gets, Puts and Appends
+	Servers, Processes int // counts only those that were recorded
+	Operations         int // Gets and writes
 	Length             time.Duration
-	// Gaps has a sentence for each known gap in the records.
+	// Gaps describes each known gap in the records.
 	Gaps []string
-	// Verdict covers the time up to Checked: that of the first gap, or else Length. A checker would
-	// take a missing event for a violation. Progress is not judged, because faults are not recorded.
+	// Verdict covers the run up to Checked, which is the time of the first gap or violation, or else Length. After a
+	// gap, a checker would mistake missing events for violations. Progress isn't checked, because faults aren't
+	// recorded.
 	Verdict check.Verdict
 	Checked time.Duration
-	// Recording is a file for the stage. Notes states where it is shorter than the run.
+	// Recording is a file for the visualizer. Notes says where it was shortened.
 	Recording []byte
 	Notes     []string
 }
 
-// report receives the merged run. The judge checks it, and the tape records it. Either may end before the other.
+// report collects the merged run, which judge checks and tape records. Either may stop before the other.
 type report struct {
-	run         Run // the result so far; its Length is the time of the current input
+	run         Run // the result so far; Length is the current input's time
 	judge       *check.Judge
-	tape        *writer
+	tape        *tapeWriter
 	checksEnded bool // run.Verdict and run.Checked are final
 }
 
-// gapsInFeed limits the gaps that the event log of a recording shows.
-const gapsInFeed = 1000
+// maxGapEvents limits how many gaps appear in the recording's event log.
+const maxGapEvents = 1000
 
-// gap reports a missing part of the run. The checks end at the first one.
+// gap reports that part of the run is missing, and ends the checks.
 func (r *report) gap(format string, args ...any) {
 	r.endChecks()
 	text := script.Visible(fmt.Sprintf(format, args...))
 	r.run.Gaps = append(r.run.Gaps, "At "+words.InSeconds(r.run.Length)+", "+text+".")
-	if len(r.run.Gaps) <= gapsInFeed {
+	if len(r.run.Gaps) <= maxGapEvents {
 		r.tape.emit(raft.None, tape.Event{Kind: tape.Gap, Text: "Gap: " + text})
 	}
 }
 
-// cannotFollow ends the checks at an entry. Once they have ended, such entries are normal, and get no report.
+// cannotFollow ends the checks because of the entry at index. If they've already ended, such entries are expected and
+// aren't reported.
 func (r *report) cannotFollow(index raft.Index, reason string) {
 	if !r.checksEnded {
 		r.gap("the checkers cannot follow entry %d: %s", index, reason)
 	}
 }
 
-// unrecorded reports that a server has run without a record since the end of its last one, once for each such gap.
+// unrecorded reports that a server ran without being recorded. It ignores repeated calls until the server's next record
+// starts.
 func (r *report) unrecorded(id raft.ID, format string, args ...any) {
 	if isNew := r.tape.markUnrecorded(id); isNew {
 		r.gap(format, args...)
 	}
 }
 
-// endChecks takes the verdict. The judge's later findings do not count.
+// endChecks finalizes the verdict. Anything that the checkers find later is ignored.
 func (r *report) endChecks() {
 	if r.checksEnded {
 		return
@@ -79,7 +82,7 @@ func (r *report) endChecks() {
 	}
 }
 
-// finish returns the result, after the last input.
+// finish returns the result. Call it after the last input.
 func (r *report) finish() *Run {
 	r.endChecks()
 	run := r.run
@@ -110,7 +113,7 @@ func (r *Run) preamble() (events []tape.Event) {
 		}
 	}
 
-	const remarksShown = 5 // of gaps, and of notes
+	const remarksShown = 5 // applies to gaps and notes separately
 	add(tape.Remark, r.Gaps[:min(len(r.Gaps), remarksShown)]...)
 	add(tape.Remark, r.Notes[:min(len(r.Notes), remarksShown)]...)
 	add(tape.Remark,

@@ -8,33 +8,33 @@ import (
 	"raftarium/raft"
 )
 
-// server has the records of a server, and its state after the steps so far.
+// server holds one server's records and its replayed state.
 type server struct {
-	id       raft.ID
-	cursor               // its position in the records
-	disk     diskHistory // outlasts a process
-	volatile             // zero between two processes
+	id raft.ID
+	cursor
+	disk     diskHistory // survives restarts
+	volatile             // zero between processes
 }
 
-// volatile is the state of one process.
+// volatile is the state that is lost when a process ends.
 type volatile struct {
 	up        bool
-	status    raft.Status         // after the node's last step, without the log
-	held      []heldSend          // in the order of sending
-	snapshots []*raft.Snapshot    // that the node has applied, and the service has yet to restore; oldest first
-	waiting   map[kv.ClientID]try // requests without a reply, by their real ClientID
+	status    raft.Status             // after the node's last step, without the log
+	held      []heldSend              // oldest first
+	snapshots []*raft.Snapshot        // applied by the node but not yet restored by the service; oldest first
+	waiting   map[kv.ClientID]attempt // pending requests, keyed by real ClientID
 	states    stateWriter
 }
 
-// diskState summarizes the contents of a disk after a save.
+// diskState summarizes a disk's contents after a save.
 type diskState struct {
 	raft.HardState
-	last   raft.Index // of the log
+	last   raft.Index // last log index
 	save   raft.SaveSeq
-	change int // the number of the tape.Change that shows the save, from 1 at each start
+	change int // which tape.Change shows the save, counting from 1 in each process
 }
 
-// after returns the state that results from a save. writeSave sets its field change.
+// after returns d with save applied. It leaves change for nodes.writeSave to set.
 func (d diskState) after(save *raft.Save) diskState {
 	d.HardState = save.State
 	d.save = save.Seq
@@ -47,14 +47,14 @@ func (d diskState) after(save *raft.Save) diskState {
 	return d
 }
 
-// diskHistory has the states in which a crash may leave a disk, and is never empty. If the node has
-// requested the saves 1 to 5 and knows that 3 is durable, it has the states after 3, 4 and 5.
+// diskHistory lists the states that a crash could leave a disk in. It is never empty. If the node has requested saves 1
+// to 5 and knows that 3 is durable, it holds the states after 3, 4 and 5.
 type diskHistory []diskState
 
 func (h diskHistory) durable() diskState { return h[0] }
 func (h diskHistory) newest() *diskState { return &h[len(h)-1] }
 
-// since drops the states before a save that has become durable.
+// since drops the states that precede the given durable save.
 func (h diskHistory) since(saved raft.SaveSeq) diskHistory {
 	for len(h) > 1 && h[1].save <= saved {
 		h = h[1:]
@@ -62,35 +62,35 @@ func (h diskHistory) since(saved raft.SaveSeq) diskHistory {
 	return h
 }
 
-// explains reports whether a restart can find this term, vote and end of the log.
+// explains reports whether some possible state matches the term, vote and last index found on restart.
 func (h diskHistory) explains(found diskState) bool {
 	return slices.ContainsFunc(h, func(d diskState) bool { return d.HardState == found.HardState && d.last == found.last })
 }
 
-// heldSend is a message that waits for a save.
+// heldSend is a message waiting for a save to become durable.
 type heldSend struct {
 	raft.Send
-	time int64 // of the step that sent it, on the sender's clock
+	time int64 // the sending step's time, on the sender's clock
 }
 
-// messageID is equal in the records of a message's sender and of its receiver.
+// messageID matches up a message in the sender's and receiver's records.
 type messageID struct {
 	from, to raft.ID
 	sent     int64
 	checksum uint32
 }
 
-func identify(from, to raft.ID, sent int64, m raft.Message) messageID {
+func newMessageID(from, to raft.ID, sent int64, m raft.Message) messageID {
 	return messageID{from, to, sent, crc32.ChecksumIEEE(m.AppendTo(nil))}
 }
 
-// inFlight has the numbers on the tape of the messages that are sent and not delivered. An ID has several
-// numbers if one step sends equal messages.
+// inFlight maps undelivered messages to their numbers on the tape. An ID has several numbers if one step sent identical
+// messages.
 type inFlight map[messageID][]int
 
 func (f inFlight) has(id messageID) bool { return len(f[id]) > 0 }
 
-// take removes and returns the first number of an ID that f has.
+// take removes and returns the oldest number for id, which must be present.
 func (f inFlight) take(id messageID) int {
 	number := f[id][0]
 	f[id] = f[id][1:]

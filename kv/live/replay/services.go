@@ -7,14 +7,13 @@ import (
 	"raftarium/raft"
 )
 
-// services shows the steps of the key-value services to the judge and the tape.
+// services reports the key-value services' steps to the checkers and the tape.
 type services struct {
 	out     *report
 	entries *translator
 	clients *clients
 }
 
-// step shows a step of a server's service.
 func (sv *services) step(s *server, step *record.Step) {
 	switch ev := step.ServerEvent.(type) {
 	case *kv.ServerDeliver:
@@ -33,14 +32,14 @@ func (sv *services) step(s *server, step *record.Step) {
 	}
 }
 
-// performed handles the report p of a service on its execution of the real entry e. The judge and the tape
-// know an operation only by the name of its slot, so that name replaces the real client and sequence number.
+// performed reports that a service executed the real entry e, with result p. It replaces the real client and sequence
+// number with the slot's, which are all that the checkers and the tape know.
 func (sv *services) performed(server raft.ID, e *raft.Entry, p kv.Performed) {
-	c, _ := kv.DecodeCommand(e.Data)                  // the service has decoded it
-	shown := kv.Command{Op: c.Op, Session: c.Session} // without a recorded request, it has no client
+	c, _ := kv.DecodeCommand(e.Data)                  // the service already decoded it successfully
+	shown := kv.Command{Op: c.Op, Session: c.Session} // has no client unless its request was recorded
 	if op := sv.entries.translate(e).op; op != nil {
 		if overtaken := sv.clients.ops.noteExecution(op, c.Session, p); overtaken {
-			// The judge sees the two writes in different slots, and would expect both to take effect.
+			// The checkers see the two writes in different slots, and would expect both to take effect.
 			sv.out.cannotFollow(p.Index, "the requests of its session are out of order")
 		}
 		shown = op.Command
@@ -57,7 +56,7 @@ func executionOnTape(c kv.Command, p kv.Performed) *tape.Operation {
 		c.Session = p.Index
 		c.Seq = 0
 	}
-	o := onTape(&c, 0)
+	o := commandOnTape(&c, 0)
 	o.Index = int(p.Index)
 	o.Duplicate = p.Duplicate
 	o.Ended = int(p.Ended)
@@ -69,11 +68,11 @@ func executionOnTape(c kv.Command, p kv.Performed) *tape.Operation {
 	return o
 }
 
-// restored reports the values and sessions that a service has taken from a snapshot.
+// restored reports the values and sessions that a service loaded from a snapshot.
 func (sv *services) restored(s *server, ev *kv.Restored) {
 	var st kv.ServerStatus
 	s.process.service.Inspect(&st)
-	sv.out.judge.Installed(s.id, s.snapshots[0]) // ev lacks the term, so take the oldest snapshot that the node has applied
+	sv.out.judge.Installed(s.id, s.snapshots[0]) // ev lacks the term, so use the node's oldest pending snapshot
 	s.snapshots = s.snapshots[1:]
 	sv.out.judge.Restored(s.id, &st)
 

@@ -10,80 +10,80 @@ import (
 	"raftarium/raft"
 )
 
-// The real service has a new ClientID for each session and each Get, but the judge and the visualizer
-// expect a few lasting clients. So a session or a Get occupies a slot, and its commands get the ID and
-// the sequence numbers of that slot. For example:
+// The real service assigns a ClientID to each session and each Get, but the checkers and the visualizer expect a few
+// long-lived clients. Each session or Get therefore occupies a slot, and its commands take the slot's ID and sequence
+// numbers. For example:
 //
 //	session 40 registers      takes slot 1         C1 #1
 //	a Get arrives             takes slot 2         C2 #1
-//	session 40 sends its #1   still has slot 1     C1 #2
-//	the Get is answered       frees slot 2
-//	another Get arrives       takes slot 2 again   C2 #2
+//	session 40 sends its #1   keeps slot 1         C1 #2
+//	the Get completes         frees slot 2
+//	another Get arrives       reuses slot 2        C2 #2
 
-// maxSlots is the number of clients that the judge accepts.
+// maxSlots is the most clients that the checkers support.
 const maxSlots = 4096
 
-// retryTime is the time for which a refused Get keeps its slot, because its client may try again.
-const retryTime = time.Second
+// retryGrace is how long a refused Get keeps its slot in case the client retries.
+const retryGrace = time.Second
 
-// slot is a client of the judge and the visualizer. It has one operation at a time.
+// slot is a client as the checkers and the visualizer see it. It runs one operation at a time.
 type slot struct {
 	id    kv.ClientID
-	seq   uint64     // of its newest operation
+	seq   uint64     // last sequence number used
 	owner *session   // nil if the slot is free; otherwise owner.slot is this slot
-	open  *operation // the owner's operation without a result yet, or nil
+	open  *operation // the owner's outstanding operation, or nil
 }
 
 // sessionKind decides how long a session keeps its slot.
 type sessionKind uint8
 
 const (
-	lasting   sessionKind = iota // until the service ends it; only this kind has log entries
-	singleTry                    // until any reply
-	namedGet                     // until its result, or for retryTime after a refusal
+	longLived     sessionKind = iota // until the service ends it; only this kind has log entries
+	singleAttempt                    // until any reply
+	namedGet                         // until it succeeds, or for retryGrace after a refusal
 )
 
 // session is the occupant of a slot: a registered session, or a single operation.
 type session struct {
 	kind sessionKind
-	slot *slot // its last one, which may have another owner by now; nil before its first operation
+	slot *slot // most recent slot, possibly reassigned since; nil before the first operation
 
-	// Only for the kind lasting:
-	seq        uint64 // the highest in its real requests
-	disordered bool   // some of its writes came late, and got other slots
+	// Only longLived sessions use these.
+	seq        uint64 // highest real sequence number seen
+	outOfOrder bool   // some writes arrived late and were given other slots
 
-	// expires is the time of the run from which a refused namedGet may lose its slot. Otherwise it is 0.
+	// expires is when a refused namedGet may lose its slot, measured from the run's start. Otherwise it is 0.
 	expires time.Duration
 }
 
 func (s *session) ownsSlot() bool { return s.slot != nil && s.slot.owner == s }
 
-// operation is one call of a client, with all its tries.
+// operation is one client call, including all its attempts.
 type operation struct {
-	kv.Command // with the ID and the sequence number of its slot
+	kv.Command // uses the slot's ID and sequence number
 	session    *session
-	tries      int
+	attempts   int
 	logged     bool // some server has an entry for it
-	executed   bool // some server has executed it, and not as a duplicate
+	executed   bool // some server executed it, other than as a duplicate
 }
 
-// isOpen reports whether the operation has no result yet, and is not given up.
+// isOpen reports whether the operation has neither completed nor been abandoned.
 func (op *operation) isOpen() bool { return op.session.slot.open == op }
 
-// slots assigns the slots, and tells the judge and the tape when an operation begins or ends.
+// slots allocates slots, and tells the checkers and the tape when operations start and end.
 type slots struct {
 	out  *report
-	list []*slot // by ID-1
+	list []*slot // indexed by ID-1
 }
 
-// call begins an operation of a session, and gives up the session's previous one.
+// call starts an operation in owner's slot, abandoning any that is still open there.
 func (p *slots) call(owner *session, c *kv.Command) *operation {
 	if !owner.ownsSlot() {
-		owner.slot = p.freeSlot()
+		owner.slot = p.findFree()
 		owner.slot.owner = owner
 	}
 	client := owner.slot
-	p.giveUp(client)
+	p.abandon(client)
 
 	client.seq++
 	op := &operation{Command: kv.Command{Client: client.id, Seq: client.seq, Op: c.Op, Session: c.Session}, session: owner}
@@ -94,12 +94,12 @@ func (p *slots) call(owner *session, c *kv.Command) *operation {
 		p.out.judge.Invoked(client.id, c.Op)
 		p.out.judge.Requested(client.id, raft.None, &kv.Request{Command: op.Command})
 	}
-	p.out.tape.emit(raft.None, tape.Event{Kind: tape.Call, Op: onTape(&op.Command, 0)})
+	p.out.tape.emit(raft.None, tape.Event{Kind: tape.Call, Op: commandOnTape(&op.Command, 0)})
 	return op
 }
 
-// freeSlot returns a slot without an owner. It may take that of a refused Get, or add a new one.
-func (p *slots) freeSlot() *slot {
+// findFree returns an unowned slot, reclaiming a refused Get's slot or adding a new one if necessary.
+func (p *slots) findFree() *slot {
 	crowded := len(p.list) >= script.MaxClients/4
 	for _, s := range p.list {
 		awaitsRetry := s.owner != nil && s.owner.expires > 0
@@ -121,8 +121,8 @@ func (p *slots) freeSlot() *slot {
 	return p.list[len(p.list)-1]
 }
 
-// giveUp ends the open operation of a slot without a result.
-func (p *slots) giveUp(at *slot) {
+// abandon ends the slot's open operation, if any, without a result.
+func (p *slots) abandon(at *slot) {
 	if op := at.open; op != nil {
 		p.out.judge.Abandoned(at.id, op.Seq)
 		p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(at.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
@@ -130,49 +130,50 @@ func (p *slots) giveUp(at *slot) {
 	}
 }
 
-// release frees the slot of a session, if it has one.
+// release frees the session's slot, if it owns one.
 func (p *slots) release(s *session) {
 	if s.ownsSlot() {
-		p.giveUp(s.slot)
+		p.abandon(s.slot)
 		s.slot.owner = nil
 	}
 }
 
-// endTry handles the end of a try of a singleTry or a namedGet. It frees the slot, unless another try may follow.
-func (p *slots) endTry(op *operation) {
+// endAttempt frees the slot of a singleAttempt or namedGet session, unless a retry may follow.
+func (p *slots) endAttempt(op *operation) {
 	if op.session.kind == namedGet && op.isOpen() {
-		op.session.expires = p.out.run.Length + retryTime
+		op.session.expires = p.out.run.Length + retryGrace
 	} else {
 		p.release(op.session)
 	}
 }
 
-// finish ends an open operation with the reply OK. result is that reply on the tape.
+// finish completes an open operation with the OK reply r. result is r in the tape's format.
 func (p *slots) finish(op *operation, r *kv.Reply, result *tape.Operation) {
 	op.session.slot.open = nil
-	if op.Op.Kind != kv.Register { // the judge was not told of its call
+	if op.Op.Kind != kv.Register { // the checkers aren't told about registrations
 		p.out.judge.Returned(op.Client, &kv.Result{Seq: op.Seq, Value: r.Value, Index: r.Index, Swapped: r.Swapped})
 	}
 	p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: result})
 }
 
-// afterReply frees the slot of an answered operation, or gives the operation up, if no retry can follow.
+// afterReply frees op's slot or abandons op, if no retry can follow the reply.
 func (p *slots) afterReply(op *operation, status kv.Status) {
 	switch registers := op.Op.Kind == kv.Register; {
-	case op.session.kind != lasting:
-		p.endTry(op)
+	case op.session.kind != longLived:
+		p.endAttempt(op)
 	case status == kv.Expired, registers && !op.logged: // the session does not exist
 		p.release(op.session)
 	case registers && op.isOpen(): // its entry may still commit, but a retry is a new operation
-		p.giveUp(op.session.slot)
+		p.abandon(op.session.slot)
 	}
 }
 
-// afterDisconnect handles a try whose server has ended. A write in a session stays open, because it can be tried again.
+// afterDisconnect handles an attempt whose server process has ended. A write in a session stays open, because it can be
+// retried.
 func (p *slots) afterDisconnect(op *operation) {
-	if op.session.kind != lasting {
-		p.endTry(op)
+	if op.session.kind != longLived {
+		p.endAttempt(op)
 	} else if op.Op.Kind == kv.Register {
-		p.giveUp(op.session.slot)
+		p.abandon(op.session.slot)
 	}
 }

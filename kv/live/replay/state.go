@@ -8,15 +8,15 @@ import (
 	"raftarium/raft"
 )
 
-// stateWriter writes the states of one process to the tape, each as a difference from the one before.
+// stateWriter writes one process's states to the tape, each as a delta from the previous state.
 type stateWriter struct {
-	out *writer
+	out *tapeWriter
 	id  raft.ID
 
-	// The process as the tape has it so far.
-	state      tape.State  // of the last Change
-	detail     tape.Detail // of the last Details
-	base, last raft.Index  // the last indexes of the snapshot and of the log; base <= last
+	// What has been written so far.
+	state      tape.State  // from the last Change
+	detail     tape.Detail // from the last Details
+	base, last raft.Index  // the snapshot's and the log's last indexes; base <= last
 	changes    int         // the number of Changes since the Boot
 }
 
@@ -32,8 +32,8 @@ func (w *stateWriter) writeSave(st *raft.Status, save *raft.Save) {
 	}
 }
 
-// writeUnsaved writes those changes of a step that had no save. added has the entries after w.last: a
-// leader may save them only when it sends them.
+// writeUnsaved writes any changes from a step that no save covered. added holds the entries after w.last, which a
+// leader may delay saving until it sends them.
 func (w *stateWriter) writeUnsaved(st *raft.Status, added []raft.Entry) {
 	if len(added) > 0 || !sameVolatileState(w.state, stateOnTape(st)) {
 		w.writeChange(st, w.last, added)
@@ -51,7 +51,7 @@ func (w *stateWriter) writeChange(st *raft.Status, lastKept raft.Index, added []
 	for _, e := range added {
 		taped := entryOnTape(e)
 		state.Entries = append(state.Entries, taped)
-		w.out.count(taped.Command)
+		w.out.addSize(taped.Command)
 	}
 
 	w.writeDetails(st)
@@ -61,7 +61,7 @@ func (w *stateWriter) writeChange(st *raft.Status, lastKept raft.Index, added []
 	w.changes++
 }
 
-// writeDetails writes the details of a server if they have changed.
+// writeDetails writes a Details event if anything in it has changed.
 func (w *stateWriter) writeDetails(st *raft.Status) {
 	detail := tape.Detail{
 		Leader: tapeNumber(st.Leader), Votes: serverSet(st.Votes), PreVotes: serverSet(st.PreVotes),
@@ -76,7 +76,7 @@ func (w *stateWriter) writeDetails(st *raft.Status) {
 
 func serverSet(ids []raft.ID) (bits int) {
 	for _, id := range ids {
-		bits |= 1 << (id - 1) // its tapeNumber
+		bits |= 1 << (id - 1) // the bit position is tapeNumber(id)
 	}
 	return bits
 }
@@ -99,15 +99,15 @@ func sameVolatileState(a, b tape.State) bool {
 	return a.Role == b.Role && a.Commit == b.Commit && slices.Equal(a.Next, b.Next) && slices.Equal(a.Match, b.Match)
 }
 
-// entryOnTape converts a translated entry. Its Command is the kind in one byte, and then the data.
+// entryOnTape converts a translated entry. Command holds a kind byte followed by the data.
 func entryOnTape(e raft.Entry) tape.Entry {
-	if _, labelled := cluster.Label(e.Data); labelled { // it is a no-op only for the judge
+	if _, labelled := cluster.Label(e.Data); labelled { // only the checkers treat it as a no-op
 		e.Kind = raft.EntryCommand
 	}
 	return tape.Entry{Term: int(e.Term), Command: string(append([]byte{byte(e.Kind)}, e.Data...))}
 }
 
-// messageOnTape encodes a message without its entries, because a reader of the tape finds them in the sender's log.
+// messageOnTape encodes a message without its entries, which tape readers look up in the sender's log.
 func messageOnTape(to raft.ID, msg raft.Message) (envelope *tape.Message, text string) {
 	envelope = &tape.Message{To: tapeNumber(to), Request: tape.None}
 	if a, ok := msg.(*raft.AppendEntries); ok {
@@ -120,7 +120,7 @@ func messageOnTape(to raft.ID, msg raft.Message) (envelope *tape.Message, text s
 	return envelope, string(msg.AppendTo(nil))
 }
 
-// termRuns returns pairs of a term and a number of entries. The terms 4, 4, 4, 7 become 4, 3, 7, 1.
+// termRuns run-length encodes the entries' terms as (term, count) pairs, so 4, 4, 4, 7 becomes 4, 3, 7, 1.
 func termRuns(entries []raft.Entry) (runs []int) {
 	for i, e := range entries {
 		if i == 0 || e.Term != entries[i-1].Term {

@@ -11,55 +11,55 @@ import (
 	"raftarium/raft"
 )
 
-// Limits of a recording. They keep it within those of the visualizer.
+// These limits keep a recording small enough for the visualizer.
 const (
 	maxSize   = 10 << 20 // estimated bytes before compression
-	eventSize = 16       // without texts
+	eventSize = 16       // bytes per event, excluding strings
 	maxLength = 12 * time.Hour
 )
 
-// stillRunning is the time before the end of the run within which the end of a record does not
-// show that its process has ended.
-const stillRunning = time.Second
+// If a record ends within stillRunningMargin of the end of the run, its process may still be running.
+const stillRunningMargin = time.Second
 
-// writer collects the events of the recording. The recording may end before the run, and the writer then ignores
-// further events. If the third event of an input exceeds a limit of size, the first two are
-// removed as well, because they would show a state that never existed.
-type writer struct {
-	events     []*tape.Event // the first one is the Founders
-	now        time.Duration // of the current input
-	inputStart int           // the position in events at which the current input begins
-	endNote    string        // why the recording has ended early, or ""
+// tapeWriter collects the recording's events. The recording can end before the run does, after which new events are
+// ignored. If an event exceeds a size limit, the earlier events from the same input are dropped too, because they would
+// show a state that never existed.
+type tapeWriter struct {
+	events     []*tape.Event // starts with the Founders event
+	now        time.Duration // the current input's time
+	inputStart int           // index of the current input's first event
+	endNote    string        // why the recording ended early, or ""
 
 	messages int                      // the number of Transmits
-	highest  raft.ID                  // of all servers that appear in the run
-	guesses  [raft.MaxServers]guesses // by tapeNumber
+	highest  raft.ID                  // largest server ID in the run
+	guesses  [raft.MaxServers]guesses // indexed by tapeNumber
 
-	size  int             // the estimated bytes of events
-	texts map[string]bool // those that size includes
+	size  int             // estimated total, in bytes
+	texts map[string]bool // strings already counted in size
 }
 
-// guesses has the events about a server's last process that are on the tape, but may prove false. The end of a record
-// looks like a crash, and later messages look lost. But the process may still run, or only its record may have ended.
+// guesses tracks the events about a server's latest process that may have to be retracted. When a record ends, the
+// process appears to crash and later messages appear lost, but it may in fact still be running.
 type guesses struct {
-	crash       *tape.Event   // nil while its record lasts; its N is the reason
+	crash       *tape.Event   // nil until the record ends; N holds the reason
 	undelivered []*tape.Event // the Transmits to this server that may still arrive
 	lastRecord  bool          // no record follows the crash
 	unrecorded  bool          // the server is known to have run without a record
 }
 
-// tapeNumber converts the ID of a server. The tape counts from 0, and raft.None becomes tape.None.
+// tapeNumber converts a server ID to the tape's 0-based numbering. raft.None becomes tape.None.
 func tapeNumber(id raft.ID) int { return int(id) - 1 }
 
-func (w *writer) ended() bool { return w.endNote != "" }
+func (w *tapeWriter) ended() bool { return w.endNote != "" }
 
-func (w *writer) beginInput(now time.Duration) {
+func (w *tapeWriter) beginInput(now time.Duration) {
 	w.now = now
 	w.inputStart = len(w.events)
 }
 
-// emit adds an event of a server, or of raft.None. At a limit, it ends the recording instead. It never returns nil.
-func (w *writer) emit(id raft.ID, e tape.Event) *tape.Event {
+// emit appends an event for the given server, which may be raft.None. If that exceeds a limit, it ends the recording
+// instead. It never returns nil.
+func (w *tapeWriter) emit(id raft.ID, e tape.Event) *tape.Event {
 	e.At = w.now.Truncate(time.Microsecond)
 	e.Server = tapeNumber(id)
 	if w.ended() {
@@ -68,9 +68,9 @@ func (w *writer) emit(id raft.ID, e tape.Event) *tape.Event {
 
 	w.events = append(w.events, &e)
 	if o := e.Op; o != nil {
-		w.count(e.Text, o.Key, o.Value, o.Old)
+		w.addSize(e.Text, o.Key, o.Value, o.Old)
 	} else {
-		w.count(e.Text)
+		w.addSize(e.Text)
 	}
 	if w.size > maxSize || w.now > maxLength {
 		w.endBeforeInput()
@@ -78,9 +78,9 @@ func (w *writer) emit(id raft.ID, e tape.Event) *tape.Event {
 	return &e
 }
 
-// count adds the size of one event or entry with its texts. The tape stores each text once, but every use costs
-// the reader some work. So a text of 80 bytes counts 90 the first time, and 10 after that.
-func (w *writer) count(texts ...string) {
+// addSize accounts for one event or entry and its strings. The tape stores each string once, but every use costs the
+// reader some work, so an 80-byte string counts as 90 the first time and 10 after that.
+func (w *tapeWriter) addSize(texts ...string) {
 	w.size += eventSize
 	for _, text := range texts {
 		w.size += len(text) / 8
@@ -91,8 +91,8 @@ func (w *writer) count(texts ...string) {
 	}
 }
 
-// transmit adds a message, and returns its number.
-func (w *writer) transmit(from, to raft.ID, msg raft.Message) int {
+// transmit emits a message and returns its number.
+func (w *tapeWriter) transmit(from, to raft.ID, msg raft.Message) int {
 	if w.ended() {
 		return 0
 	}
@@ -105,8 +105,8 @@ func (w *writer) transmit(from, to raft.ID, msg raft.Message) int {
 	return e.N
 }
 
-// deliver adds the arrival of a message. Those of one link arrive in order, so earlier ones are now known to be lost.
-func (w *writer) deliver(from, to raft.ID, number int) {
+// deliver emits a message's arrival. Links preserve order, so any earlier undelivered messages on this link were lost.
+func (w *tapeWriter) deliver(from, to raft.ID, number int) {
 	w.emit(to, tape.Event{Kind: tape.Deliver, N: number})
 	if g := &w.guesses[tapeNumber(to)]; !w.ended() {
 		arrivedOrLost := func(e *tape.Event) bool { return e.Server == tapeNumber(from) && e.N <= number }
@@ -114,15 +114,15 @@ func (w *writer) deliver(from, to raft.ID, number int) {
 	}
 }
 
-// crash adds the end of a record. reason is tape.Killed or tape.Stopped.
-func (w *writer) crash(id raft.ID, reason int, lastRecord bool) {
+// crash emits the Crash event that ends a record. reason is tape.Killed or tape.Stopped.
+func (w *tapeWriter) crash(id raft.ID, reason int, lastRecord bool) {
 	g := &w.guesses[tapeNumber(id)]
 	g.crash = w.emit(id, tape.Event{Kind: tape.Crash, N: reason})
 	g.lastRecord = lastRecord
 }
 
-// markUnrecorded notes that a server has run without a record, and corrects the reason of its last crash.
-func (w *writer) markUnrecorded(id raft.ID) (isNew bool) {
+// markUnrecorded notes that a server ran without being recorded, and corrects the reason for its last crash.
+func (w *tapeWriter) markUnrecorded(id raft.ID) (isNew bool) {
 	g := &w.guesses[tapeNumber(id)]
 	if g.crash != nil {
 		g.crash.N = tape.Unrecorded
@@ -132,8 +132,8 @@ func (w *writer) markUnrecorded(id raft.ID) (isNew bool) {
 	return isNew
 }
 
-// beginProcess makes the guesses about the previous process of a server final.
-func (w *writer) beginProcess(id raft.ID) {
+// beginProcess finalizes the guesses about the server's previous process.
+func (w *tapeWriter) beginProcess(id raft.ID) {
 	g := &w.guesses[tapeNumber(id)]
 	if g.unrecorded {
 		g.hideUndelivered()
@@ -141,35 +141,35 @@ func (w *writer) beginProcess(id raft.ID) {
 	*g = guesses{}
 }
 
-// hideUndelivered keeps the visualizer from showing messages as lost.
+// hideUndelivered keeps the visualizer from showing the undelivered messages as lost.
 func (g *guesses) hideUndelivered() {
 	for _, e := range g.undelivered {
 		e.Text = "" // the event stays, so that later messages keep their numbers
 	}
 }
 
-// endBeforeInput removes the events of the current input, and ends the recording.
-func (w *writer) endBeforeInput() {
+// endBeforeInput discards the current input's events and ends the recording.
+func (w *tapeWriter) endBeforeInput() {
 	if !w.ended() {
 		w.events = w.events[:w.inputStart]
 		w.end("it reaches the size limit of the visualizer")
 	}
 }
 
-// end ends the recording before the run ends. Only the first reason counts.
-func (w *writer) end(reason string) {
+// end cuts the recording short. Only the first reason is kept.
+func (w *tapeWriter) end(reason string) {
 	if !w.ended() {
 		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", words.InSeconds(w.now), reason)
 		w.withdrawGuesses()
 	}
 }
 
-// withdrawGuesses omits the crashes and the losses that only the end of the recording suggests.
-func (w *writer) withdrawGuesses() {
+// withdrawGuesses removes the crashes and message losses that may just be artefacts of the recording's end.
+func (w *tapeWriter) withdrawGuesses() {
 	for i := range w.guesses {
 		g := &w.guesses[i]
 		lastRecordIsCut := g.crash != nil && g.crash.N == tape.Killed && g.lastRecord
-		if lastRecordIsCut && w.now-g.crash.At < stillRunning {
+		if lastRecordIsCut && w.now-g.crash.At < stillRunningMargin {
 			w.events = slices.DeleteFunc(w.events, func(e *tape.Event) bool { return e == g.crash })
 			g.crash = nil
 		}
@@ -179,13 +179,13 @@ func (w *writer) withdrawGuesses() {
 	}
 }
 
-// encode returns the file of the recording, which begins with the given events.
-func (w *writer) encode(events []tape.Event) []byte {
+// encode returns the recording file, with the given events at its start.
+func (w *tapeWriter) encode(events []tape.Event) []byte {
 	if !w.ended() {
 		w.withdrawGuesses()
 	}
 	founders := w.events[0]
-	founders.Server = tapeNumber(w.highest) // it is known only now
+	founders.Server = tapeNumber(w.highest) // not known until now
 	for _, e := range w.events {
 		events = append(events, *e)
 	}

@@ -2,12 +2,13 @@
 
 // Package disk stores a server's state in its data folder:
 //
-//	lock         held while a server uses the folder
+//	lock         held while a server is using the folder
 //	raft.db      a bbolt database: format, identity, log entries and head
-//	snapshot-*   the state of the service; the head names the valid file
+//	snapshot-*   the service's state; the head names the current file
 //
-// Each value of the database ends with a CRC-32 of its key and its content. A snapshot is
-// a file of its own, because a transaction of that size would block the log.
+// The head is a small record with the term, vote and log bounds. Every database value ends with a CRC-32 of its key and
+// content. Snapshots are separate files, because such a large transaction would block the log. Start with [Open] and
+// [Disk.Write].
 package disk
 
 import (
@@ -28,20 +29,20 @@ import (
 )
 
 const (
-	// Format 2 has the layout of format 1. Its log may contain compare-and-swap, which a server
-	// of format 1 would skip without an error. Open migrates a folder with one rename: see rewrite.
+	// Format 2 has the same layout as format 1, but its log may contain compare-and-swaps, which a format 1 server
+	// would silently skip. Open migrates a folder with a single rename; see rewrite.
 	format, oldFormat = "2", "1"
 
 	lockName = "lock"
 	dbName   = "raft.db"
 	tempName = "raft.db.new"
 	pageSize = 4096
-	// trimBatch is the number of compacted entries that a transaction deletes, beyond the
-	// number that it adds. Deleting all at once would stall the log.
+	// trimBatch is how many compacted entries a transaction deletes, on top of one per entry added. Deleting them all
+	// at once would stall the log.
 	trimBatch = 1024
-	// maxReserve limits the zeros after the last page of the database, in bytes.
+	// maxReserve limits the bytes preallocated after the database's last page.
 	maxReserve = 1 << 20
-	// bufferSize holds the entries of most transactions.
+	// bufferSize is enough for most transactions' entries.
 	bufferSize = 256 << 10
 )
 
@@ -62,10 +63,10 @@ type Contents struct {
 	Log      []raft.Entry
 }
 
-// Disk is an open data folder. Its methods are safe for concurrent use, and return when
-// their data is durable. After a failed transaction, all further ones fail.
+// Disk is an open data folder. Its methods are safe for concurrent use, and block until their data is durable. Once a
+// transaction fails, all later ones fail too.
 type Disk struct {
-	// Migrated states that Open has found the old format.
+	// Migrated reports whether Open upgraded the folder's format.
 	Migrated bool
 
 	dir       string
@@ -74,16 +75,16 @@ type Disk struct {
 
 	mu       sync.Mutex // guards the fields below; update holds it for a whole transaction
 	db       *bbolt.DB
-	file     *os.File    // of db
-	opened   fs.FileInfo // of file; nil until Open has given it its final name
-	size     int64       // of file, at the last checkSize
-	reserved int64       // end of the zeros in file
-	failed   error       // of the first failed transaction, after which the fields below mean nothing
+	file     *os.File    // db's underlying file
+	opened   fs.FileInfo // identifies file; nil until Open renames it into place
+	size     int64       // file size at the last checkSize
+	reserved int64       // end offset of the preallocated space
+	failed   error       // the first transaction error; once set, storedLog is invalid
 
-	storedLog // the head, and the state that a change of the log needs
+	storedLog
 }
 
-// Open locks a data folder and verifies all its contents. It creates a missing folder.
+// Open locks a data folder, creating it if necessary, and verifies all its contents.
 func Open(dir string) (*Disk, *Contents, error) {
 	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), snapshots: snapshotFiles{dir: dir}}
 	if err := d.claim(); err != nil {
@@ -100,7 +101,7 @@ func Open(dir string) (*Disk, *Contents, error) {
 	if err == nil {
 		d.head = found.head
 		d.Migrated = found.oldFormat
-		d.snapshots.removeUnused(d.head.Snapshot.Name) // the new database may need their space
+		d.snapshots.removeUnused(d.head.Snapshot.Name) // free up space for the new database
 		err = d.rewrite(c)
 	}
 	if err != nil {
@@ -110,7 +111,7 @@ func Open(dir string) (*Disk, *Contents, error) {
 	return d, c, nil
 }
 
-// claim creates the folder, and refuses one with foreign files.
+// claim creates the folder if necessary. It rejects a folder with unrelated files and no database.
 func (d *Disk) claim() error {
 	if _, err := os.Stat(filepath.Join(d.dir, dbName)); err == nil {
 		return nil
@@ -145,9 +146,9 @@ func (d *Disk) makeDir(dir string) error {
 	return nil
 }
 
-// rewrite replaces the database by a new one with the verified contents. After a killed
-// process or a failed sync, the old file may have pages that are only in the page cache.
-// It may also have damage that only a later write would reveal.
+// rewrite replaces the database with a fresh copy of the verified contents. After a kill or a failed sync, some of the
+// old file's pages may exist only in the page cache. It could also hide corruption that only a later write would
+// reveal.
 func (d *Disk) rewrite(c *Contents) (err error) {
 	temp, path := filepath.Join(d.dir, tempName), filepath.Join(d.dir, dbName)
 	if err := os.RemoveAll(temp); err != nil {
@@ -164,7 +165,7 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 		return err
 	}
 
-	// A crash before the rename leaves the old database as it was.
+	// A crash before the rename leaves the old database intact.
 	if err := errors.Join(os.Rename(temp, path), syncDir(d.dir)); err != nil {
 		return d.writeError(err)
 	}
@@ -175,7 +176,6 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 	return err
 }
 
-// openDatabase sets d.db and d.file.
 func (d *Disk) openDatabase(path string) (err error) {
 	options := &bbolt.Options{PageSize: pageSize, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoStatistics: true}
 	options.OpenFile = func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
@@ -186,8 +186,8 @@ func (d *Disk) openDatabase(path string) (err error) {
 	return err
 }
 
-// closeDatabase closes d.db. After a panic, bbolt may still hold the locks that its Close waits
-// for, so only the file is closed then, and the memory map stays until the process ends.
+// closeDatabase closes d.db. After a panic, bbolt may still hold locks that its Close needs, so in that case it closes
+// only the file and leaks the memory map.
 func (d *Disk) closeDatabase() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -213,7 +213,7 @@ func (d *Disk) SetIdentity(id *identity.Identity) error {
 
 // Write stores the saves in one transaction.
 func (d *Disk) Write(saves []raft.Save) error {
-	var replaced []string // files of older snapshots, which are needed until the transaction commits
+	var replaced []string // old snapshot files, needed until the transaction commits
 	err := d.update(func(log *bbolt.Bucket) error {
 		added := 0
 		for i := range saves {
@@ -240,8 +240,8 @@ func (d *Disk) Write(saves []raft.Save) error {
 	return nil
 }
 
-// Prepare writes the data of the next snapshot without blocking Write. A Save with the
-// same slice then only refers to the file. data must not be empty.
+// Prepare writes the next snapshot's data in advance, without blocking Write. A later Save of the same slice reuses
+// that file. data must not be empty.
 func (d *Disk) Prepare(data []byte) error {
 	if err := d.snapshots.prepare(data); err != nil {
 		return d.writeError(err)
@@ -249,7 +249,7 @@ func (d *Disk) Prepare(data []byte) error {
 	return nil
 }
 
-// update runs a transaction, and adds the head to it.
+// update runs change in a transaction that also writes the head.
 func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -286,7 +286,7 @@ func (d *Disk) transact(change func(log *bbolt.Bucket) error) error {
 	if err != nil {
 		return err
 	}
-	log.FillPercent = 1 // keys only grow
+	log.FillPercent = 1 // keys are inserted in ascending order
 	if err := change(log); err != nil {
 		return err
 	}
@@ -300,8 +300,8 @@ func (d *Disk) transact(change func(log *bbolt.Bucket) error) error {
 	return d.checkSize()
 }
 
-// checkSize requires that the database hasn't shrunk since the last call. bbolt only grows it,
-// and a write after a truncation can succeed although older entries are gone.
+// checkSize fails if the database has shrunk since the last call. bbolt never shrinks it, and after a truncation,
+// writes can succeed even though older entries are gone.
 func (d *Disk) checkSize() error {
 	info, err := d.file.Stat()
 	if err != nil {
@@ -314,7 +314,7 @@ func (d *Disk) checkSize() error {
 	return nil
 }
 
-// checkFiles requires that a restart would find the files. Writes to a deleted file succeed.
+// checkFiles verifies that a restart would find the files, since writes to a deleted file still succeed.
 func (d *Disk) checkFiles() error {
 	if d.opened == nil { // rewrite is still filling the temporary file
 		return nil
@@ -330,8 +330,8 @@ func (d *Disk) checkFiles() error {
 	return err
 }
 
-// reserve writes zeros after the used bytes of the database. bbolt leaves a hole there, and
-// a sync takes about 1.7 times as long if the file system must allocate blocks for it.
+// reserve preallocates space by writing zeros after the database's used bytes. bbolt leaves a hole there, and a sync
+// takes about 1.7 times as long if the file system must allocate blocks.
 func (d *Disk) reserve(used int64) error {
 	ahead := min(used, maxReserve)
 	isSmall := used < 16*pageSize
@@ -379,17 +379,16 @@ func (d *Disk) writeError(err error) error {
 	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
 }
 
-// cannotSync reports whether an error means that the file system lacks an operation, such as the
-// sync of a folder.
+// cannotSync reports whether err means that the file system doesn't support an operation, such as syncing a directory.
 func cannotSync(err error) bool {
 	return errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported)
 }
 
-// cannotMap reports whether bbolt failed to grow its memory map. It doesn't wrap the system's
-// error there, so only the text tells.
+// cannotMap reports whether bbolt failed to grow its memory map. It doesn't wrap the system's error there, so this
+// matches the message.
 func cannotMap(err error) bool { return strings.Contains(err.Error(), "mmap allocate error") }
 
-// lacksResources reports whether an error is due to a limit of the process, and not to the disk.
+// lacksResources reports whether err means running out of file descriptors or memory.
 func lacksResources(err error) bool {
 	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) || errors.Is(err, syscall.ENOMEM)
 }

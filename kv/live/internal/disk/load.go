@@ -17,20 +17,18 @@ import (
 	"raftarium/raft"
 )
 
-// Peek returns the contents of a folder that no server uses, without the Data of the snapshot.
-// It changes nothing.
+// Peek reads a stopped server's data folder without modifying it. It omits the snapshot's Data.
 func Peek(dir string) (*Contents, error) { return (&loader{dir: dir}).loadDatabase() }
 
 // loader reads and verifies a data folder without changing it.
 type loader struct {
 	dir string
 
-	// Besides the contents, it finds these.
+	// Set while loading.
 	head      head
 	oldFormat bool
 }
 
-// load returns all contents.
 func (l *loader) load() (*Contents, error) {
 	c, err := l.loadDatabase()
 	if err == nil && c.Snapshot != nil {
@@ -40,7 +38,7 @@ func (l *loader) load() (*Contents, error) {
 	return c, err
 }
 
-// loadDatabase reads and verifies the database, and sets l.head and l.oldFormat. A missing database is empty.
+// loadDatabase reads and verifies the database, and sets l.head and l.oldFormat. A missing database counts as empty.
 func (l *loader) loadDatabase() (*Contents, error) {
 	c := new(Contents)
 	file, err := os.Open(filepath.Join(l.dir, dbName))
@@ -64,7 +62,6 @@ func (l *loader) loadDatabase() (*Contents, error) {
 	return c, l.readError(err)
 }
 
-// read fills c, l.head and l.oldFormat from a transaction on the database in file.
 func (l *loader) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	meta, err := openBucket(file, tx, metaBucket)
 	if err != nil {
@@ -88,8 +85,8 @@ func (l *loader) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 		return err
 	}
 
-	// Each value has a valid checksum, but may be outdated. For example, a damaged reference leads to an
-	// old page with an entry that was replaced since. The sum of the checksums then differs from the head's.
+	// A value can have a valid checksum and still be stale. For example, a corrupt reference may lead to an old page
+	// whose entry has since been replaced. The checksums then won't add up to the head's sum.
 	identitySum := storedChecksum(meta.Get(identityKey))
 	if h.Tx != tx.ID() || h.LogSum != logSum || h.IdentitySum != identitySum {
 		return fmt.Errorf("%s refers to a page of an earlier transaction", dbName)
@@ -104,7 +101,7 @@ func (l *loader) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	return err
 }
 
-// checkFormat returns an error unless the database has the present or the old format.
+// checkFormat accepts only the current and the previous format.
 func checkFormat(meta *bbolt.Bucket, dir string) (isOld bool, err error) {
 	found, err := get(meta, formatKey)
 	if err != nil {
@@ -138,10 +135,10 @@ var (
 	errInUse  = errors.New("another server is using the data folder")
 )
 
-// readError calls the folder damaged, unless the error has another known cause. It returns nil for nil.
+// readError reports err as corruption unless it has another known cause. It passes nil through.
 func (l *loader) readError(err error) error {
 	switch {
-	case errors.Is(err, bbolterrors.ErrTimeout): // the server's lock file is deleted
+	case errors.Is(err, bbolterrors.ErrTimeout): // a running server's lock file was deleted
 		return fmt.Errorf("%w %s", errInUse, l.dir)
 	case err == nil, errors.Is(err, errFormat), errors.Is(err, fs.ErrPermission), lacksResources(err):
 		return err

@@ -13,14 +13,14 @@ import (
 	"raftarium/raft"
 )
 
-// This file changes the log within a transaction of Disk.update, which holds Disk.mu and writes the head.
+// This code runs inside Disk.update, which holds Disk.mu and writes the head.
 
-// head describes the log. Each transaction writes it.
+// head holds the log's metadata. Every transaction rewrites it.
 type head struct {
-	// A damaged reference can lead to a page of an earlier transaction, whose records have
-	// valid checksums. These fields reveal that.
+	// These fields detect a corrupt reference to a page from an earlier transaction, whose values would still have
+	// valid checksums.
 	Tx          int    `json:"tx"`
-	LogSum      uint32 `json:"logSum"` // sum of the checksums of the entries after the snapshot
+	LogSum      uint32 `json:"logSum"` // sum of the entry checksums after the snapshot
 	IdentitySum uint32 `json:"identitySum"`
 
 	Term     raft.Term    `json:"term"`
@@ -29,19 +29,19 @@ type head struct {
 	Snapshot snapshotFile `json:"snapshot,omitzero"`
 }
 
-// storedLog describes the log in the database, which has the entries from head.Snapshot.Index+1 to head.Last.
-// Older entries stay there until trim deletes them.
+// storedLog tracks the log in the database, which runs from head.Snapshot.Index+1 to head.Last. Older entries linger
+// until trim deletes them.
 type storedLog struct {
-	head    head       // as the last transaction wrote it
-	sums    []uint32   // the checksums that add up to head.LogSum; after a snapshot up to 10, sums[0] is that of entry 11
-	trimmed raft.Index // the database has no entry up to this index; at most head.Snapshot.Index
+	head    head       // as of the last transaction
+	sums    []uint32   // the checksums that add up to head.LogSum, starting right after the snapshot
+	trimmed raft.Index // entries through this index are deleted; at most head.Snapshot.Index
 	arena   arena
 }
 
-// putWholeLog fills an empty database with the entries that l.head describes, and sets the other fields of l.
+// putWholeLog fills an empty database with the entries that l.head describes, and resets l's other fields.
 func (l *storedLog) putWholeLog(log *bbolt.Bucket, entries []raft.Entry) error {
 	*l = storedLog{head: l.head, trimmed: l.head.Snapshot.Index, arena: arena{buffer: make([]byte, bufferSize)}}
-	l.head.LogSum = 0 // putEntries adds it up again
+	l.head.LogSum = 0 // putEntries recomputes it
 	return l.putEntries(log, entries)
 }
 
@@ -59,7 +59,7 @@ func (l *storedLog) putSave(log *bbolt.Bucket, s *raft.Save, files *snapshotFile
 		return nil
 	}
 
-	// The new entries replace all from s.From on.
+	// The new entries replace everything from s.From onwards.
 	l.dropSums(s.From, h.Last)
 	for ; h.Last >= s.From; h.Last-- {
 		if err := log.Delete(indexKey(h.Last)); err != nil {
@@ -73,7 +73,7 @@ func (l *storedLog) putSave(log *bbolt.Bucket, s *raft.Save, files *snapshotFile
 	return nil
 }
 
-// replaceSnapshot stores a snapshot in a file, and makes the head refer to it.
+// replaceSnapshot stores s in a file and points the head at it.
 func (l *storedLog) replaceSnapshot(s *raft.Snapshot, files *snapshotFiles) (err error) {
 	h := &l.head
 	if s.Index < h.Snapshot.Index {
@@ -114,7 +114,7 @@ func (l *storedLog) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
 	const keySize = 8
 	for i := range entries {
 		e := &entries[i]
-		memory := l.arena.take(keySize + e.Size() + crc32.Size) // for the key, and the value behind it
+		memory := l.arena.take(keySize + e.Size() + crc32.Size) // holds the key, followed by the value
 		key := binary.BigEndian.AppendUint64(memory, uint64(e.Index))
 		value := seal(key, e.AppendTo(key[keySize:]))
 		if err := log.Put(key, value); err != nil {
@@ -126,8 +126,8 @@ func (l *storedLog) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
 	return nil
 }
 
-// arena provides the memory for the entries of one transaction. bbolt needs it until that transaction
-// ends, and the next one reuses it.
+// arena allocates memory for one transaction's entries. bbolt needs the memory until the transaction ends, after which
+// it is reused.
 type arena struct {
 	buffer []byte
 	used   int
@@ -135,7 +135,7 @@ type arena struct {
 
 func (a *arena) reset() { a.used = 0 }
 
-// take returns an empty slice with room for size bytes. It allocates only if the rest of the buffer is too small.
+// take returns an empty slice with capacity size. It allocates only if the buffer has too little space left.
 func (a *arena) take(size int) []byte {
 	start, end := a.used, a.used+size
 	if end > len(a.buffer) {

@@ -18,8 +18,8 @@ var (
 	errTruncated   = errors.New(dbName + " was truncated")
 )
 
-// guard returns a panic or a memory fault as errInvalidPage. bbolt trusts its pages, so damage
-// causes both.
+// guard runs f, converting a panic or memory fault into errInvalidPage. bbolt trusts its pages, so corruption can cause
+// either.
 func guard(f func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
@@ -30,19 +30,18 @@ func guard(f func() error) (err error) {
 	return f()
 }
 
-// The layout of bbolt's pages, for two checks that it does not make itself.
+// bbolt's page layout, needed for two checks that bbolt doesn't do itself.
 const (
 	pageHeader    = 16 // ID (8 bytes), flags (2), number of elements (2), overflow (4)
 	metaSize      = 56 // followed by its FNV-1a hash
 	branchFlag    = 1
-	branchElement = 16 // position and size of the key (8), ID of the child (8)
+	branchElement = 16 // key position and size (8), child page ID (8)
 )
 
 var native = binary.NativeEndian
 
-// checkMetaPages requires both meta pages to be valid. bbolt would silently fall back to
-// the older one, and so lose an acknowledged transaction. A crash does not tear the
-// checked bytes, because they are within one sector.
+// checkMetaPages verifies both meta pages. Otherwise bbolt could silently fall back to the older one and lose an
+// acknowledged transaction. A crash can't tear the checked bytes, because they lie within one sector.
 func checkMetaPages(file io.ReaderAt) error {
 	for page := range int64(2) {
 		var b [metaSize + 8]byte
@@ -58,8 +57,8 @@ func checkMetaPages(file io.ReaderAt) error {
 	return nil
 }
 
-// openBucket returns a bucket whose pages form a tree. In a cycle, bbolt would overflow
-// the stack, from which no program recovers.
+// openBucket returns the named bucket after checking that its pages form a tree. A cycle would cause an unrecoverable
+// stack overflow in bbolt.
 func openBucket(file io.ReaderAt, tx *bbolt.Tx, name []byte) (*bbolt.Bucket, error) {
 	b := tx.Bucket(name)
 	if b == nil {
@@ -77,7 +76,7 @@ func openBucket(file io.ReaderAt, tx *bbolt.Tx, name []byte) (*bbolt.Bucket, err
 	return b, nil
 }
 
-// children returns the IDs of the pages to which a page refers. It panics if the page is damaged: see guard.
+// children returns the IDs of a page's children. It may panic on a corrupt page; see guard.
 func children(page []byte) (ids []uint64) {
 	const flagsAt, countAt = 8, 10 // in the header
 	const childAt = 8              // in an element

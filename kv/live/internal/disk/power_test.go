@@ -64,8 +64,8 @@ func (c *cache) failPower(when string, allowed ...Contents) {
 func TestPowerFailureAfterEachStep(t *testing.T) {
 	c := &cache{t: t, dir: t.TempDir(), names: t.TempDir(), sizes: map[string]int64{}}
 	var before, after Contents
-	defer func(old func(string)) { synced = old }(synced)
-	synced = func(path string) {
+	defer func(old func(string)) { afterSync = old }(afterSync)
+	afterSync = func(path string) {
 		c.failPower("before a sync", before, after)
 		c.synced(path)
 	}
@@ -110,14 +110,14 @@ func TestCrashAtEachStepOfTheMigration(t *testing.T) {
 	}
 	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
 	c.synced(c.dir)
-	unobserved := synced
-	defer func() { synced = unobserved }()
-	synced = func(path string) {
+	unobserved := afterSync
+	defer func() { afterSync = unobserved }()
+	afterSync = func(path string) {
 		c.failPower("before a sync", *want)
 		c.synced(path)
 	}
 	restart(c.dir, true)
-	synced = unobserved
+	afterSync = unobserved
 	c.failPower("after the migration", *want)
 	restart(c.names, false) // the new format is durable before the server's first write
 
@@ -167,8 +167,8 @@ func TestUnusedSnapshotGoesBeforeTheStartNeedsSpace(t *testing.T) {
 	must(t, d.Prepare([]byte("unused")))
 	d.Close()
 	var unused []string
-	defer func(old func(string)) { synced = old }(synced)
-	synced = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
+	defer func(old func(string)) { afterSync = old }(afterSync)
+	afterSync = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
 	d, _, err = Open(d.dir) // its last sync is that of the new database
 	must(t, err)
 	if d.Close(); len(unused) > 0 {

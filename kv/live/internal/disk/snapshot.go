@@ -19,12 +19,11 @@ import (
 
 const (
 	snapshotPrefix = "snapshot-"
-	// syncInterval limits the unsynced bytes of a snapshot. A sync of the log may have to
-	// wait for them.
+	// syncInterval limits a snapshot's unsynced bytes, because a log sync may have to wait for them.
 	syncInterval = 2 << 20
 )
 
-// snapshotFile describes a file with the Data of a snapshot.
+// snapshotFile describes the file holding a snapshot's Data.
 type snapshotFile struct {
 	Name     string     `json:"name"`
 	Checksum uint32     `json:"checksum"`
@@ -33,23 +32,23 @@ type snapshotFile struct {
 	Config   []byte     `json:"config"`
 }
 
-// preparedSnapshot is a durable file that no head names yet. snapshotFiles.prepared holds at most one. The
-// goroutine that takes it out owns the file: Disk.Write puts it into the head, and a later prepare deletes it.
+// preparedSnapshot is a durable file that the head doesn't refer to yet. Whichever goroutine removes it from
+// snapshotFiles.prepared owns the file: either Disk.Write records it in the head, or a later prepare deletes it.
 type preparedSnapshot struct {
-	firstByte *byte // of the data, which is immutable and too large to compare
+	firstByte *byte // identifies the data, which is immutable and too large to compare
 	file      snapshotFile
 }
 
 func (p *preparedSnapshot) holds(data []byte) bool { return len(data) > 0 && p.firstByte == &data[0] }
 
-// snapshotFiles has the snapshots of a data folder. Its methods are safe for concurrent use.
+// snapshotFiles manages a data folder's snapshots. It is safe for concurrent use.
 type snapshotFiles struct {
 	dir      string
 	prepared atomic.Pointer[preparedSnapshot]
 	removing sync.WaitGroup
 }
 
-// prepare writes the data of the next snapshot ahead of its Save.
+// prepare writes the next snapshot's data ahead of its Save.
 func (sf *snapshotFiles) prepare(data []byte) error {
 	file, err := sf.write(data)
 	if err != nil {
@@ -61,17 +60,17 @@ func (sf *snapshotFiles) prepare(data []byte) error {
 	return nil
 }
 
-// takePrepared returns the file that prepare has written for this slice, if it is still there.
+// takePrepared claims the file that prepare wrote for this slice, if it is still available.
 func (sf *snapshotFiles) takePrepared(data []byte) (file snapshotFile, ok bool) {
 	p := sf.prepared.Load()
 	if p == nil || !p.holds(data) {
 		return snapshotFile{}, false
 	}
-	return p.file, sf.prepared.CompareAndSwap(p, nil) // it fails if a concurrent prepare has taken p
+	return p.file, sf.prepared.CompareAndSwap(p, nil) // fails if a concurrent prepare took p
 }
 
-// store returns a durable file with a snapshot. The server's own snapshots are usually prepared,
-// but one from the leader is written here.
+// store returns a durable file containing s. The server's own snapshots are usually prepared already, but a snapshot
+// from the leader is written here.
 func (sf *snapshotFiles) store(s *raft.Snapshot) (file snapshotFile, err error) {
 	file, prepared := sf.takePrepared(s.Data)
 	if !prepared {
@@ -121,13 +120,13 @@ func (sf *snapshotFiles) remove(name string) {
 	sf.removing.Go(func() { os.Remove(filepath.Join(sf.dir, filepath.Base(name))) })
 }
 
-// removeUnused deletes all files but one. It ignores errors, because unused files only cost space.
+// removeUnused deletes every snapshot file except inUse. It ignores errors, because leftovers only waste space.
 func (sf *snapshotFiles) removeUnused(inUse string) {
 	files, _ := os.ReadDir(sf.dir)
 	files = slices.DeleteFunc(files, func(f os.DirEntry) bool {
 		return !strings.HasPrefix(f.Name(), snapshotPrefix) || f.Name() == inUse
 	})
-	// After a kill, the head may not be durable, and the previous one may name such a file.
+	// Sync first: after a kill, the head may not be durable, and the previous head may need one of these files.
 	if len(files) == 0 || syncPath(filepath.Join(sf.dir, dbName), os.O_RDWR) != nil {
 		return
 	}
@@ -136,7 +135,7 @@ func (sf *snapshotFiles) removeUnused(inUse string) {
 	}
 }
 
-// syncDir makes the names in a folder durable. Windows has no such call.
+// syncDir makes a directory's entries durable, except on Windows, which can't sync directories.
 func syncDir(dir string) error {
 	if runtime.GOOS == "windows" {
 		return nil
@@ -152,10 +151,10 @@ func syncPath(path string, flag int) error {
 	return errors.Join(syncFile(f), f.Close())
 }
 
-// synced lets tests simulate a power failure after each sync.
-var synced = func(path string) {}
+// afterSync lets tests simulate a power failure after each sync.
+var afterSync = func(path string) {}
 
 func syncFile(f *os.File) error {
-	defer synced(f.Name())
+	defer afterSync(f.Name())
 	return f.Sync()
 }

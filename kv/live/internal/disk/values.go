@@ -14,7 +14,7 @@ import (
 	"raftarium/raft"
 )
 
-// A value of the database is sealed: its content is followed by a CRC-32 of the key and the content.
+// Every database value is sealed, meaning that it ends with a CRC-32 of its key and content.
 
 func putJSON(b *bbolt.Bucket, key []byte, v any) error {
 	value, err := json.Marshal(v)
@@ -26,7 +26,6 @@ func putJSON(b *bbolt.Bucket, key []byte, v any) error {
 
 func put(b *bbolt.Bucket, key, value []byte) error { return b.Put(key, seal(key, value)) }
 
-// seal appends the checksum to a value.
 func seal(key, value []byte) []byte {
 	return binary.BigEndian.AppendUint32(value, checksum(key, value))
 }
@@ -41,7 +40,7 @@ func checksum(key, value []byte) uint32 {
 
 func indexKey(i raft.Index) []byte { return binary.BigEndian.AppendUint64(nil, uint64(i)) }
 
-// get returns the verified content of a value. The text of an error needs the name of the value before it.
+// get returns key's value after verifying its checksum. Callers must prefix any error with the value's name.
 func get(b *bbolt.Bucket, key []byte) ([]byte, error) {
 	value := b.Get(key)
 	n := len(value) - crc32.Size

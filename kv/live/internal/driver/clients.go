@@ -8,24 +8,25 @@ import (
 	"raftarium/raft"
 )
 
-// clients holds the requests that wait for the machines, and the responses that wait for the end of the round.
+// clients tracks the requests that are waiting for the machines, and buffers responses until the end of the round.
 type clients struct {
 	signer  *signer
-	address func(raft.ID) string // of a server, for redirects
+	address func(raft.ID) string // looks up a server's address for redirects
 
-	pending   map[kv.ClientID]request // wait for the service's reply; they keep no key or value
+	pending   map[kv.ClientID]request // awaiting the service's reply; keys and values are stripped
 	responses []response
 
-	// A membership change waits for a read instead: see memberHandler.
-	unconfirmed map[raft.Handle]request // by the handle of the read
+	// Membership changes wait for a read instead. See memberHandler.
+	unconfirmed map[raft.Handle]request // keyed by the read's handle
 	answered    []answeredChange
 
-	// Each pending Get borrows a ClientID. A server has maxRequests of its own, so they never run out.
+	// Each pending Get borrows a ClientID from this pool. Every server has its own maxRequests IDs, so they never run
+	// out.
 	idleReaders []kv.ClientID
-	readSeq     uint64 // of the last Get; it only grows, so that the service takes no Get for a retry
+	readSeq     uint64 // incremented for each Get, so the service never mistakes one for a retry
 }
 
-// answeredChange is a request with the node's answer to its read.
+// answeredChange is a membership request whose read the node has answered.
 type answeredChange struct {
 	request request
 	read    raft.Answer
@@ -33,7 +34,7 @@ type answeredChange struct {
 
 func newClients(id raft.ID, secret string, address func(raft.ID) string) *clients {
 	readers := make([]kv.ClientID, maxRequests)
-	for i := range readers { // the lowest ID comes last, and is lent first
+	for i := range readers { // in reverse, so the lowest ID is lent first
 		readers[maxRequests-1-i] = firstReader + kv.ClientID(id)*maxRequests + kv.ClientID(i)
 	}
 	return &clients{
@@ -44,7 +45,7 @@ func newClients(id raft.ID, secret string, address func(raft.ID) string) *client
 
 func (c *clients) isFull() bool { return len(c.pending)+len(c.unconfirmed) >= maxRequests }
 
-// respond queues a response. The caller may set further fields of the result.
+// respond queues a response, and returns it so that the caller can set more fields.
 func (c *clients) respond(r *request, status kv.Status, reason string) *wire.Response {
 	response := r.response(status, reason)
 	c.responses = append(c.responses, response)
@@ -63,7 +64,7 @@ func (c *clients) sendResponses() {
 	c.responses = c.responses[:0]
 }
 
-// lendReader returns the ClientID and the sequence number for a Get. finish takes the ClientID back.
+// lendReader allocates a ClientID and sequence number for a Get. takePending reclaims the ClientID.
 func (c *clients) lendReader() (kv.ClientID, uint64) {
 	reader := c.idleReaders[len(c.idleReaders)-1]
 	c.idleReaders = c.idleReaders[:len(c.idleReaders)-1]
@@ -81,7 +82,7 @@ func (c *clients) awaitReply(r *request, client kv.ClientID, seq uint64) {
 	c.pending[client] = waiting
 }
 
-// refusePending responds to a pending write in place of the service.
+// refusePending rejects a pending write on the service's behalf.
 func (c *clients) refusePending(write *request, status kv.Status, reason string) {
 	delete(c.pending, clientOf(write.Session.Index()))
 	c.respond(write, status, reason)
@@ -90,7 +91,7 @@ func (c *clients) refusePending(write *request, status kv.Status, reason string)
 // route turns the service's replies into responses. An export gets a clone of service.
 func (c *clients) route(out *kv.ServerEffects, service kv.Server) {
 	for _, reply := range out.Replies {
-		r, ok := c.finish(reply.Client, reply.Seq)
+		r, ok := c.takePending(reply.Client, reply.Seq)
 		switch {
 		case !ok:
 		case reply.Status == kv.NotLeader:
@@ -112,19 +113,19 @@ func (c *clients) route(out *kv.ServerEffects, service kv.Server) {
 			response.Swapped = reply.Swapped
 		}
 	}
-	// The service does not reply to a request that became stale in the log. A retry learns
-	// the result from the session table.
+	// The service doesn't reply to a request that went stale while in the log. A retry gets the result from the session
+	// table.
 	for i := range out.Performed {
 		if p := &out.Performed[i]; p.Duplicate {
-			if r, ok := c.finish(p.Client, p.Seq); ok {
+			if r, ok := c.takePending(p.Client, p.Seq); ok {
 				c.respond(&r, kv.Lost, "")
 			}
 		}
 	}
 }
 
-// finish removes and returns the pending request of a client, if it has this sequence number.
-func (c *clients) finish(client kv.ClientID, seq uint64) (request, bool) {
+// takePending removes and returns the client's pending request if its sequence number is seq.
+func (c *clients) takePending(client kv.ClientID, seq uint64) (request, bool) {
 	r, ok := c.pending[client]
 	if !ok || r.Seq != seq {
 		return r, false
@@ -136,7 +137,7 @@ func (c *clients) finish(client kv.ClientID, seq uint64) (request, bool) {
 	return r, true
 }
 
-// noteAnswer ends the wait of a membership change, if the answer belongs to its read.
+// noteAnswer moves the membership request waiting for this answer, if any, to c.answered.
 func (c *clients) noteAnswer(answer raft.Answer) {
 	if r, waits := c.unconfirmed[answer.Handle]; waits {
 		delete(c.unconfirmed, answer.Handle)

@@ -189,8 +189,8 @@ func TestQueueOfRequestsIsBounded(t *testing.T) {
 		s := server{requests: make(chan request, maxRequests)}
 		for r := (request{Request: wire.Request{Op: appendOp("x", strings.Repeat("v", size))}}); s.enqueue(r); {
 		}
-		if len(s.requests) != want || s.queued.Load() != int64(want*size) {
-			t.Errorf("values of %d bytes: %d requests with %d bytes, want %d", size, len(s.requests), s.queued.Load(), want)
+		if len(s.requests) != want || s.queuedBytes.Load() != int64(want*size) {
+			t.Errorf("values of %d bytes: %d requests with %d bytes, want %d", size, len(s.requests), s.queuedBytes.Load(), want)
 		}
 	}
 }

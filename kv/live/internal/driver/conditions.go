@@ -15,14 +15,14 @@ import (
 	"raftarium/kv/live/internal/wire"
 )
 
-// etag returns the entity tag of a value, with its quotes.
+// etag returns a value's entity tag, including the quotes.
 func etag(value []byte) string { return fmt.Sprintf(`"%x"`, sha256.Sum256(value)) }
 
-// condition has the tags of If-Match and If-None-Match (RFC 9110, 13.1). A list is empty without
-// its header, and may be "*".
+// condition holds the tags from If-Match and If-None-Match (RFC 9110, 13.1). A list may be just "*", and is empty if
+// its header is absent.
 type condition struct{ Match, NoneMatch []string }
 
-// firstTag matches the beginning of a list. A tag may contain commas.
+// firstTag matches the first tag in a list. Tags may contain commas.
 var firstTag = regexp.MustCompile(`^((?:W/)?"[^\x00-\x20"\x7f]*")[ \t]*(?:,[, \t]*|$)`)
 
 func parseCondition(h http.Header) (c condition, err error) {
@@ -32,7 +32,8 @@ func parseCondition(h http.Header) (c condition, err error) {
 	return c, err
 }
 
-// parseTags refuses an empty list, so that an unset shell variable does not disable a condition.
+// parseTags parses the named header. It rejects an empty list, so that an unset shell variable can't disable a
+// condition.
 func parseTags(h http.Header, name string) (tags []string, err error) {
 	text := strings.Join(h[name], ",")
 	if h[name] == nil || text == "*" {
@@ -49,18 +50,18 @@ func parseTags(h http.Header, name string) (tags []string, err error) {
 	return tags, nil
 }
 
-// Other systems restrict a write with these headers and query parameters. A server that ignored
-// one would overwrite a value against the client's will.
+// Other systems use these headers and query parameters to restrict a write. Ignoring them could overwrite a value that
+// the client meant to protect.
 var (
-	foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"} // If belongs to WebDAV
+	foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"} // "If" is from WebDAV
 
-	foreignParameters = map[string]string{ // in lower case, with their system
+	foreignParameters = map[string]string{ // maps lower-case names to their systems
 		"cas": "Consul", "acquire": "Consul", "release": "Consul",
 		"prevexist": "etcd", "prevvalue": "etcd", "previndex": "etcd",
 	}
 )
 
-// refuseForeignConditions returns an error if a write has a condition besides c.
+// refuseForeignConditions returns an error if the write carries an unsupported condition.
 func refuseForeignConditions(r *http.Request, c condition) error {
 	for _, name := range foreignHeaders {
 		overridden := name == "If-Unmodified-Since" && c.Match != nil // RFC 9110, 13.1.4
@@ -71,7 +72,7 @@ func refuseForeignConditions(r *http.Request, c condition) error {
 	// URL.Query would drop a parameter whose value has a semicolon or a bad escape.
 	for parameter := range strings.FieldsFuncSeq(r.URL.RawQuery, func(c rune) bool { return c == '&' || c == ';' }) {
 		name, _, _ := strings.Cut(parameter, "=")
-		name, _ = url.QueryUnescape(name) // a name with a bad escape is no condition
+		name, _ = url.QueryUnescape(name) // a badly escaped name can't be a condition
 		if system := foreignParameters[strings.ToLower(name)]; system != "" {
 			return refusal(wire.Invalid, "?%s is a condition of %s, which this server does not support: "+
 				"send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", name, system)
@@ -84,7 +85,7 @@ func (c condition) present() bool { return len(c.Match)+len(c.NoneMatch) > 0 }
 
 // evaluate reports whether a value satisfies each header. Only If-None-Match accepts weak tags.
 func (c condition) evaluate(value []byte) (match, noneMatch bool) {
-	var tag string // hashing a large value takes time, so only a list of tags causes it
+	var tag string // computed only if needed, since hashing a large value is slow
 	if listsTags(c.Match) || listsTags(c.NoneMatch) {
 		tag = etag(value)
 	}
@@ -107,7 +108,7 @@ func (c condition) evaluate(value []byte) (match, noneMatch bool) {
 func isWildcard(list []string) bool { return len(list) > 0 && list[0] == "*" }
 func listsTags(list []string) bool  { return len(list) > 0 && list[0] != "*" }
 
-// asSwap returns the compare-and-swap that has the effect of a conditional write on a value. For the value "a":
+// asSwap converts a conditional write into the equivalent compare-and-swap, given the key's value. If the value is "a":
 //
 //	Append "b" with If-Match: *        swaps "a" for "ab"
 //	Append "b" with If-None-Match: *   compares with "(false condition)", and so fails
@@ -122,7 +123,7 @@ func (c condition) asSwap(write kv.Op, value []byte) kv.Op {
 	return swap
 }
 
-// falseCondition tells the reader of a log why a comparison fails.
+// falseCondition tells anyone reading the log why the comparison failed.
 const falseCondition = "(false condition)"
 
 func differentFrom(value []byte) string {

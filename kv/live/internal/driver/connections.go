@@ -9,11 +9,11 @@ import (
 	"raftarium/kv/live/internal/wire"
 )
 
-// request is a request with its connection.
+// request is a client request and the connection it arrived on.
 type request struct {
 	wire.Request
 	conn   *wire.Conn
-	export *export // of the connection, if the request is an Export
+	export *export // the connection's export state; Export requests only
 }
 
 type response struct {
@@ -25,7 +25,7 @@ func (r *request) response(status kv.Status, reason string) response {
 	return response{&wire.Response{Tag: r.Tag, Status: status, Value: []byte(reason)}, r.conn}
 }
 
-// send disconnects a client that does not read its responses.
+// send queues the response, or disconnects the client if it isn't reading its responses.
 func (r response) send() {
 	if !r.conn.Send(r.Response) {
 		r.conn.Close()
@@ -34,12 +34,11 @@ func (r response) send() {
 
 const overloaded = "the server has too many requests"
 
-// arrivalInterval is the least time between two reports to a client. It is well below the
-// client's timeout.
+// arrivalInterval is the minimum time between progress reports to a client. It is well below the client's timeout.
 const arrivalInterval = 100 * time.Millisecond
 
-// reportArrival returns the function for Conn.OnProgress. Its reports keep a client from sending
-// copies of requests that only wait for a slow link.
+// reportArrival returns a Conn.OnProgress callback that acknowledges incoming data, so the client doesn't resend
+// requests that are still crossing a slow link.
 func reportArrival(conn *wire.Conn) func(int) {
 	last := time.Now()
 	return func(int) {

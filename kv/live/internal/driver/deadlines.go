@@ -10,15 +10,15 @@ import (
 	"time"
 )
 
-// The value of an HTTP operation crosses up to three links: from the client, to or from the leader, and
-// back to the client. Each transfer times out only without progress, or at its overall limit.
+// An HTTP operation's value crosses up to three links: from the client, to or from the leader, and back to the client.
+// A transfer times out only if it stalls or exceeds maxTransferTime.
 
 const (
-	// operationTimeout is the time without progress after which a server stops waiting for the leader.
+	// operationTimeout is how long a server waits for the leader without seeing progress.
 	operationTimeout = 5 * time.Second
-	// silenceTimeout is the time for which an HTTP client may send or read nothing.
+	// silenceTimeout is how long an HTTP client may go without sending or reading.
 	silenceTimeout = 30 * time.Second
-	// maxTransferTime is the overall limit of each transfer.
+	// maxTransferTime caps each transfer's total duration.
 	maxTransferTime = 10 * time.Minute
 	// writeSize is the number of bytes that a client must read within silenceTimeout.
 	writeSize = 16 << 10
@@ -29,36 +29,36 @@ var (
 	errTooLong  = fmt.Errorf("no result within %v, because the link to the leader is too slow", maxTransferTime)
 )
 
-// nextDeadline returns the time by which a transfer to or from a client must advance.
+// nextDeadline returns the time by which a client transfer must next make progress.
 func nextDeadline(begun time.Time) time.Time {
 	remaining := maxTransferTime - time.Since(begun)
 	return time.Now().Add(min(silenceTimeout, remaining))
 }
 
-// requestBody is the body of a request. It moves the deadlines of its connection while bytes arrive.
+// requestBody wraps a request's body, extending the connection's deadlines as long as data keeps arriving.
 type requestBody struct {
 	io.ReadCloser
 	connection *http.ResponseController
 	begun      time.Time
-	err        error // that has ended the body
+	err        error // the first read error, including io.EOF
 }
 
-// withMovingDeadline returns a copy of a request with a requestBody. Package http needs the original
-// to keep its own body.
+// withMovingDeadline wraps r's body in a requestBody. It returns a copy of r, because net/http needs the original to
+// keep its body.
 func withMovingDeadline(w http.ResponseWriter, r *http.Request) *http.Request {
 	r = r.WithContext(r.Context())
 	r.Body = &requestBody{ReadCloser: r.Body, connection: http.NewResponseController(w), begun: time.Now()}
 	return r
 }
 
-// Read sets no deadline after the end of the body, because package http would cancel the request at it.
+// Read stops setting deadlines once the body has ended, because net/http would cancel the request when one expired.
 func (b *requestBody) Read(p []byte) (n int, err error) {
 	if b.err != nil {
 		return 0, b.err
 	}
 	deadline := nextDeadline(b.begun)
 	_ = b.connection.SetReadDeadline(deadline)                      // Read reports a closed socket
-	_ = b.connection.SetWriteDeadline(deadline.Add(silenceTimeout)) // leaves time for a refusal
+	_ = b.connection.SetWriteDeadline(deadline.Add(silenceTimeout)) // leave time for an error response
 	n, b.err = b.ReadCloser.Read(p)
 	return n, b.err
 }

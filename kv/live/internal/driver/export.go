@@ -9,13 +9,13 @@ import (
 	"raftarium/kv/live/internal/wire"
 )
 
-// pageSize limits the keys and values of a page, in bytes. A single entry may be larger.
+// pageSize limits an export page, in bytes. A single entry may exceed it.
 const pageSize = 128 << 10
 
-// export is the state that one connection reads. The loop only clones the service, so that a
-// large store does not delay it.
+// export tracks one connection's progress through a copy of the store. The loop only clones the service, so a large
+// store doesn't hold it up.
 type export struct {
-	clones chan kv.Server // from the loop
+	clones chan kv.Server // sent by the loop
 	begun  bool
 	rest   []kv.KeyValue
 }
@@ -23,11 +23,11 @@ type export struct {
 func (e *export) offer(service kv.Server) {
 	select {
 	case e.clones <- service.Clone():
-	default: // the client has not read the previous one
+	default: // the client hasn't read the previous clone
 	}
 }
 
-// nextPage answers a request of the kind NextPage.
+// nextPage handles a NextPage request.
 func (e *export) nextPage(r *request) response {
 	if len(e.clones) > 0 {
 		var st kv.ServerStatus

@@ -4,5 +4,5 @@ package driver
 
 import "math"
 
-// openFilesLimit states that this system has no low limit of files and sockets.
+// openFilesLimit is effectively unlimited on these systems.
 func openFilesLimit() int { return math.MaxInt32 }

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// openFilesLimit returns the number of files and sockets that the process may have.
+// openFilesLimit returns the process's file descriptor limit.
 func openFilesLimit() int {
 	var limit syscall.Rlimit
 	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit) != nil {

@@ -20,9 +20,6 @@ import (
 	"raftarium/kv/live/internal/wire"
 )
 
-// Any server accepts an operation over HTTP. It parses the request, sends it to the leader through
-// its own client (the gateway), and converts the result.
-
 const (
 	sessionHeader   = "Raftarium-Session"
 	seqHeader       = "Raftarium-Seq"
@@ -32,15 +29,16 @@ const (
 var errSlowRequest = fmt.Errorf("the value arrives too slowly: it may pause for %v, and take %v in all; the operation had no effect",
 	silenceTimeout, maxTransferTime)
 
-// httpGateway serves the operations that arrive over HTTP.
+// httpGateway lets any server accept operations over HTTP. It parses each request, forwards it to the leader through
+// its own client, and converts the result into an HTTP response.
 type httpGateway struct {
 	client  atomic.Pointer[remote.Client] // nil until the server has joined its cluster
 	timeout time.Duration                 // see operationTimeout
-	running atomic.Int64                  // the number of operations
+	running atomic.Int64                  // operations in progress
 }
 
-// operate forwards an operation to the leader.
-func (g *httpGateway) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
+// serve forwards op to the leader and writes the response.
+func (g *httpGateway) serve(w http.ResponseWriter, r *http.Request, op kv.Op) {
 	defer g.running.Add(-1)
 	if g.running.Add(1) > maxHTTP {
 		writeError(w, refusal(kv.Busy, overloaded))
@@ -66,7 +64,7 @@ func (g *httpGateway) operate(w http.ResponseWriter, r *http.Request, op kv.Op) 
 
 	response, err := g.execute(r.Context(), request)
 	beginResponse(w)
-	if response.Duplicate && request.Seq != 0 { // the gateway's own retries do not concern the caller
+	if response.Duplicate && request.Seq != 0 { // hide the gateway's own retries from the caller
 		w.Header().Set(duplicateHeader, "true")
 	}
 	switch {
@@ -86,9 +84,9 @@ func (g *httpGateway) operate(w http.ResponseWriter, r *http.Request, op kv.Op) 
 	}
 }
 
-// contentEncoding returns the first encoding that a request has applied to its value, or "".
+// contentEncoding returns the request's first Content-Encoding other than identity, or "".
 func contentEncoding(r *http.Request) string {
-	if r.Method == http.MethodDelete { // it has no value
+	if r.Method == http.MethodDelete { // a DELETE carries no value
 		return ""
 	}
 	for name := range strings.SplitSeq(strings.Join(r.Header["Content-Encoding"], ","), ",") {
@@ -117,7 +115,7 @@ func writeValue(w http.ResponseWriter, value []byte, c condition) {
 	writeBody(w, value)
 }
 
-// execute sends a request to the leader. A write without a session borrows one of the gateway.
+// execute sends a request to the leader. A write without a session borrows one from the gateway.
 func (g *httpGateway) execute(ctx context.Context, request wire.Request) (wire.Response, error) {
 	client := g.client.Load()
 	if client == nil {
@@ -131,7 +129,8 @@ func (g *httpGateway) execute(ctx context.Context, request wire.Request) (wire.R
 	return client.Call(ctx, request)
 }
 
-// operationContext returns the context in which a server waits for the leader.
+// operationContext returns a context that is cancelled after g.timeout without progress, or once maxTransferTime has
+// passed.
 func (g *httpGateway) operationContext(parent context.Context) (ctx context.Context, release func()) {
 	begun := time.Now()
 	ctx, cancel := context.WithCancelCause(parent)
@@ -149,8 +148,8 @@ func (g *httpGateway) operationContext(parent context.Context) (ctx context.Cont
 	}
 }
 
-// parseRequest completes an operation from the headers and the body. It reads the body last, so that
-// a wrong header is refused at once.
+// parseRequest builds a request from op, the headers and the body. It reads the body last, so that a bad header is
+// rejected immediately.
 func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request, err error) {
 	request.Op = op
 	request.Session, request.Seq, err = parseSession(r.Header, op.Kind)
@@ -176,9 +175,10 @@ func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request,
 	return request, err
 }
 
-// parseSession reads the headers of a session. A write has both or none, an Expire needs the token, and other kinds ignore them.
+// parseSession parses the two session headers. A write needs both or neither, an Expire needs the token, and other
+// kinds ignore them.
 func parseSession(h http.Header, kind kv.Kind) (session wire.Session, seq uint64, err error) {
-	// An empty header counts, so that an unset shell variable does not disable deduplication.
+	// An empty header counts as present, so that an unset shell variable can't disable deduplication.
 	inSession := kind.Writes() && (h[sessionHeader] != nil || h[seqHeader] != nil)
 	if inSession || kind == kv.Expire {
 		token, err := hex.DecodeString(h.Get(sessionHeader))
@@ -209,8 +209,8 @@ func readValue(r *http.Request) (string, error) {
 	if err != nil {
 		return "", refusal(wire.Invalid, "cannot read the value: %v", err)
 	}
-	discard(r.Body)
-	if len(value) > wire.MaxValue { // the request did not state its length
+	drain(r.Body)
+	if len(value) > wire.MaxValue { // the request had no Content-Length
 		return "", errValueTooLarge
 	}
 	return string(value), nil

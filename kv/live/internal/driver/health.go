@@ -12,51 +12,51 @@ import (
 // epoch is the origin of the monotonic times in this package.
 var epoch = time.Now()
 
-// deadline is the time by which a task must end. It is safe for concurrent use.
-type deadline struct{ at atomic.Int64 } // since epoch; 0 without a task
+// deadline is the time by which a task must finish. It is safe for concurrent use.
+type deadline struct{ at atomic.Int64 } // nanoseconds since epoch, or 0 when idle
 
-// begin starts the task, unless it is in progress.
+// begin sets the deadline, unless it is already set.
 func (d *deadline) begin(now time.Time, limit time.Duration) {
 	d.at.CompareAndSwap(0, int64(now.Sub(epoch)+limit))
 }
 
 func (d *deadline) end() { d.at.Store(0) }
 
-func (d *deadline) passed() bool {
+func (d *deadline) expired() bool {
 	at := d.at.Load()
 	return at != 0 && int64(time.Since(epoch)) > at
 }
 
-// health has a deadline for each task that can hang. It is safe for concurrent use.
+// health holds a deadline for each task that can hang. It is safe for concurrent use.
 type health struct {
 	write, snapshot deadline
-	round           deadline    // of the loop, which also writes the record and the identity
-	reply           deadline    // a message to the leader must find a connection
-	catchUp         deadline    // a follower that is behind must advance
+	round           deadline    // one loop round, including record and identity writes
+	reply           deadline    // runs while messages to the leader can't be sent
+	catchUp         deadline    // runs while a lagging follower makes no progress
 	lagGrows        atomic.Bool // see lagTrend
 	removed         atomic.Bool // see watchRemoval
 
-	otherVersion atomic.Pointer[error] // the last refusal of a server's version, until a connection succeeds
+	versionMismatch atomic.Pointer[error] // the last version mismatch; cleared when a connection succeeds
 }
 
-// followerHealth watches whether a follower keeps up with its leader. It belongs to the loop, and reports
-// to the other goroutines through health's reply, catchUp and lagGrows.
+// followerHealth monitors whether this follower is keeping up with its leader. It is owned by the loop, and publishes
+// its findings in health's reply, catchUp and lagGrows fields.
 type followerHealth struct {
 	self       raft.ID
 	stallLimit time.Duration
 	health     *health
 
-	leaderCommit raft.Index // the highest in a message
-	commit       raft.Index // its own, at the end of the last round
-	have         int        // the bytes of an incoming snapshot, likewise
-	lag          lagTrend
+	leaderCommit  raft.Index // highest seen in an AppendEntries
+	commit        raft.Index // this server's commit index after the last round
+	snapshotBytes int        // snapshot bytes received as of the last round
+	lag           lagTrend
 }
 
 func (f *followerHealth) noteLeaderCommit(commit raft.Index) {
 	f.leaderCommit = max(f.leaderCommit, commit)
 }
 
-// noteReply records whether a message to the leader has found a connection.
+// noteReply records whether a message to the leader could be sent.
 func (f *followerHealth) noteReply(sent bool, now time.Time) {
 	if sent {
 		f.health.reply.end()
@@ -65,20 +65,20 @@ func (f *followerHealth) noteReply(sent bool, now time.Time) {
 	}
 }
 
-// update runs at the end of a round. announced is the last announcement of any leader, or nil.
+// update is called after each round. announced is the latest announcement from any leader, or nil.
 func (f *followerHealth) update(st *raft.Status, announced *notice, now time.Time) {
 	h := f.health
 	follows := st.Leader != raft.None && st.Leader != f.self
 	if !follows {
 		h.reply.end()
 	}
-	advanced := st.Commit != f.commit || st.Have != f.have
+	advanced := st.Commit != f.commit || st.Have != f.snapshotBytes
 	behind := follows && st.Commit < f.leaderCommit
 	if !behind || advanced {
 		h.catchUp.end()
 	}
 	f.commit = st.Commit
-	f.have = st.Have
+	f.snapshotBytes = st.Have
 	if behind {
 		h.catchUp.begin(now, f.stallLimit)
 	}

@@ -8,16 +8,16 @@ import (
 	"raftarium/raft"
 )
 
-// lagTrend decides whether a follower falls ever further behind.
+// lagTrend detects a follower that keeps falling further behind.
 //
-// Under load, the lag of a healthy follower rises and falls all the time. So a lag counts only if
-// the follower still lacks entries that were committed a whole period ago.
+// Under load, even a healthy follower's lag fluctuates constantly, so lag only counts if the follower is still missing
+// entries that were committed a full period ago.
 type lagTrend struct {
-	last    *notice     // of the newest sample
-	samples []lagSample // of the last period, and one before it
+	last    *notice     // the announcement behind the newest sample
+	samples []lagSample // covers the last period, plus one older sample
 	grows   bool
-	// installed is the time of the last snapshot from the leader. The lag drops then, even if the
-	// follower will never catch up. So the result stays until a period has passed without one.
+	// installed is when the leader's last snapshot was installed. That reduces the lag even if the follower will never
+	// catch up, so lags aren't compared until a full period has passed without a snapshot.
 	installed time.Time
 }
 

@@ -13,15 +13,15 @@ import (
 	"raftarium/raft"
 )
 
-// link is the outgoing connection to another server. While it is down, messages are lost,
-// and Raft repeats them. Its goroutine (server.keepConnected) sets conn and failed, and the loop reads them.
+// link is the outgoing connection to a peer. Messages are dropped while it is down, and Raft resends them.
+// server.keepConnected sets conn and dialErr, and the loop reads them.
 type link struct {
-	conn   atomic.Pointer[wire.Conn] // nil while it is down
-	failed atomic.Pointer[error]     // of the last dial, or nil
-	close  context.CancelFunc
+	conn    atomic.Pointer[wire.Conn] // nil while disconnected
+	dialErr atomic.Pointer[error]     // why the last dial failed, or nil
+	close   context.CancelFunc
 }
 
-// links has the loop's outgoing connections.
+// links manages the loop's outgoing connections.
 type links struct {
 	self    raft.ID
 	log     *slog.Logger
@@ -29,12 +29,12 @@ type links struct {
 	address func(raft.ID) string
 
 	to map[raft.ID]*link
-	// The links were opened for this identity and these members. greeting is nil before the first update.
+	// The identity and membership that the links were opened for. greeting is nil before the first update.
 	greeting *identity.Identity
 	config   raft.Config
 }
 
-// link returns the link to a server, and opens it at its first use.
+// link returns the link to a peer, opening it on first use.
 func (l *links) link(to raft.ID) *link {
 	if l.to[to] == nil {
 		l.to[to] = l.open(to)
@@ -42,7 +42,8 @@ func (l *links) link(to raft.ID) *link {
 	return l.to[to]
 }
 
-// update adapts the links to the identity and the membership. It returns the members' addresses, or nil if neither has changed.
+// update opens and closes links to match the identity and membership. It returns the members' addresses, or nil if
+// nothing changed.
 func (l *links) update(me *identity.Identity, config *raft.Config) map[raft.ID]string {
 	if me == l.greeting && l.config.Equal(config) {
 		return nil
@@ -50,8 +51,8 @@ func (l *links) update(me *identity.Identity, config *raft.Config) map[raft.ID]s
 
 	members := config.Members()
 	for id, k := range l.to {
-		// Snapshots contain no bindings. A new greeting delivers them before any snapshot
-		// that replaces their entries.
+		// Snapshots don't contain bindings. Reconnecting delivers them in a new greeting, ahead of any snapshot that
+		// replaces their entries.
 		if me != l.greeting || !slices.Contains(members, id) {
 			k.close()
 			delete(l.to, id)

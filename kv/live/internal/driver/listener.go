@@ -12,14 +12,15 @@ import (
 	"time"
 )
 
-// A refusal over TLS needs a handshake, which keeps a socket open. These limits keep such sockets well within ownFiles.
+// Refusing a TLS connection takes a handshake, which holds a socket open. These limits keep such sockets well within
+// reservedFiles.
 const (
 	maxRefusals    = 16
 	refusalTimeout = 5 * time.Second
 )
 
-// limitedListener refuses connections beyond the capacity of slots. It sits below TLS, because package http needs to
-// see the *tls.Conn.
+// limitedListener refuses connections beyond the capacity of slots. It sits below TLS, because net/http needs to see
+// the *tls.Conn.
 type limitedListener struct {
 	net.Listener
 	tls      *tls.Config   // only for refusals; nil without TLS
@@ -51,11 +52,11 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 	}
 }
 
-// refuse answers with status 503 and closes the connection, without blocking. If too many TLS refusals are in
-// progress, it sends nothing, because a plain answer would tell the client that the server doesn't use TLS.
+// refuse replies with status 503 and closes the connection, without blocking. If too many TLS refusals are in progress,
+// it sends nothing, because a plaintext reply would suggest that the server doesn't use TLS.
 func (l *limitedListener) refuse(conn net.Conn) {
 	if l.tls == nil {
-		l.writeRefusal(conn) // a new socket's buffer has room for it
+		l.writeRefusal(conn) // fits in a new socket's buffer
 		conn.Close()
 		return
 	}
@@ -71,7 +72,7 @@ func (l *limitedListener) refuse(conn net.Conn) {
 	}
 }
 
-// refuseOverTLS waits for the start of a request and answers it. It ignores errors, since the connection ends anyway.
+// refuseOverTLS waits for the start of a request and replies. It ignores errors, since the connection ends anyway.
 func (l *limitedListener) refuseOverTLS(conn net.Conn) {
 	_ = conn.SetDeadline(time.Now().Add(refusalTimeout))
 	secure := tls.Server(conn, l.tls)
@@ -85,7 +86,7 @@ func (l *limitedListener) refuseOverTLS(conn net.Conn) {
 
 	l.writeRefusal(secure)
 	_ = secure.CloseWrite()
-	_, _ = io.Copy(io.Discard, conn) // closing with unread data would reset the connection, and could lose the answer
+	_, _ = io.Copy(io.Discard, conn) // closing with unread data would reset the connection, and could lose the reply
 }
 
 func (l *limitedListener) writeRefusal(w io.Writer) {

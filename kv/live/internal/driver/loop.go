@@ -14,19 +14,18 @@ import (
 	"raftarium/raft"
 )
 
-// loop decides the order of all events and effects.
-// It works in rounds: it steps the machines with all waiting events, and then releases their effects together.
-// A follower stores an entry in two rounds:
+// loop is the server's event loop. In each round, it feeds the pending events to the machines and then releases their
+// effects together. For example, a follower takes two rounds to store an entry:
 //
-//	round 1   The AppendEntries arrives. release starts the write, and holds the reply back.
-//	round 2   The write has ended. The node gets Saved, and release sends the reply.
+//	round 1   The AppendEntries arrives. release starts the write and holds back the reply.
+//	round 2   The write has finished. The node gets Saved, and release sends the reply.
 //
-// The loop and its parts belong to one goroutine, so they have no locks.
+// The loop and its parts run on a single goroutine, so they need no locks.
 type loop struct {
-	shared *server // all other goroutines use it too
+	shared *server // also used by the other goroutines
 
 	machines *machines
-	queues   *queues // the machines fill them, and the loop empties them
+	queues   *queues // filled by the machines and drained by the loop
 	requests requestHandler
 
 	links     *links
@@ -35,12 +34,12 @@ type loop struct {
 	wait      transferWait
 
 	now time.Time // start of the round
-	// released is the node's status at the last release. It doesn't reflect the steps since then, unlike machines.status.
-	// Reminders and the wait for a leader use it, which saves an Inspect for each message.
+	// released is the node's status as of the last release, so it can lag behind machines.status. Reminders and
+	// transferWait.forLeader use it to avoid an Inspect per message.
 	released raft.Status
 }
 
-// newLoop connects the parts. It starts no goroutine. recordFile is nil without Config.Record.
+// newLoop wires up the loop without starting any goroutines. recordFile is nil unless Config.Record is set.
 func newLoop(s *server, recordFile *record.Writer) *loop {
 	q := &queues{
 		record:     recorder{file: recordFile, begun: time.Now()},
@@ -49,12 +48,12 @@ func newLoop(s *server, recordFile *record.Writer) *loop {
 		clients:    newClients(s.ID, s.identity.Load().Secret, s.address),
 		compaction: compaction{minLog: s.minLog, done: make(chan raft.Compact, 1)},
 	}
-	m := newMachines(&s.Config, q, s.learn, s.stop)
+	m := newMachines(&s.Config, q, s.learnBindings, s.stop)
 	links := &links{self: s.ID, log: s.Log, open: s.openLink, address: s.address, to: map[raft.ID]*link{}}
 	return &loop{
 		shared: s, machines: m, queues: q, links: links,
 		requests: requestHandler{
-			machines: m, clients: q.clients, keepsRecord: s.Record,
+			machines: m, clients: q.clients, recording: s.Record,
 			writes:  writeHandler{machines: m, clients: q.clients, maxStore: s.maxStore},
 			members: memberHandler{machines: m, clients: q.clients, links: links, identity: s.identity.Load, security: s.Security},
 		},
@@ -65,7 +64,7 @@ func newLoop(s *server, recordFile *record.Writer) *loop {
 	}
 }
 
-// run starts the machines from the contents of the disk, and runs rounds until the server stops.
+// run starts the machines from the stored state, and loops until the server stops.
 func (l *loop) run(c *disk.Contents) {
 	s, q := l.shared, l.queues
 	s.startWriter(q.saves.batches, q.saves.written)
@@ -89,10 +88,10 @@ func (l *loop) run(c *disk.Contents) {
 	}
 }
 
-// round waits for an event, and then handles all events in the order that package raft
-// requires: messages and saves, timers, requests.
+// round waits for an event, and then handles the pending events in the order that package raft requires: messages and
+// saves, then timers, then requests.
 func (l *loop) round(alarm <-chan time.Time) {
-	// The event that ends the wait sets at most one of these. It still waits for its turn below.
+	// The select sets at most one of these, which is then handled in the usual order below.
 	var (
 		m       message
 		r       request
@@ -132,7 +131,7 @@ func (l *loop) beginRound() {
 	l.shared.health.round.begin(l.now, l.shared.stallLimit)
 }
 
-// handleSaved tells the node about a finished write. saved is 0 unless the round has received one already.
+// handleSaved tells the node about a finished write, if any. saved is nonzero if round's select already received it.
 func (l *loop) handleSaved(saved raft.SaveSeq) {
 	if len(l.queues.saves.written) > 0 {
 		saved = <-l.queues.saves.written
@@ -143,7 +142,7 @@ func (l *loop) handleSaved(saved raft.SaveSeq) {
 	}
 }
 
-// handleMessages delivers m, unless it is empty, and then the messages that are in the queue now.
+// handleMessages delivers m, if set, followed by the messages that are currently queued.
 func (l *loop) handleMessages(m message) {
 	if m.Msg != nil {
 		l.deliver(&m)
@@ -154,14 +153,14 @@ func (l *loop) handleMessages(m message) {
 	}
 }
 
-// deliver steps the node with a message, and looks for signs that a follower's disk has lost entries.
+// deliver passes a message to the node, and watches for signs that a follower's disk has lost entries.
 func (l *loop) deliver(m *message) {
 	if l.shared.Record {
-		l.queues.record.setClock(time.Now()) // the message may be younger than the round
+		l.queues.record.setClock(time.Now()) // the message may have arrived after the round began
 	}
-	reminder := l.shared.reminded.Load() // one that arrives during the step proves no loss
+	reminder := l.shared.lastReminder.Load() // load it first: a reminder that arrives mid-step proves nothing
 	slow := l.queues.saves.isSlow(l.now, l.shared.Timing.Heartbeat)
-	out := l.machines.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
+	out := l.machines.stepSentAt(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
 
 	switch msg := m.Msg.(type) {
 	case *raft.AppendEntriesReply:
@@ -185,7 +184,7 @@ func (l *loop) fireTimers() {
 			return
 		}
 		if l.awaitsTransfer(key) {
-			// The random part keeps followers from starting their elections together.
+			// Jitter keeps the followers from all starting elections at once.
 			timers[key] = l.now.Add(1 + rand.N(l.shared.Timing.ElectionMin))
 			continue
 		}
@@ -194,7 +193,8 @@ func (l *loop) fireTimers() {
 	}
 }
 
-// awaitsTransfer reports whether an expired timer must wait, because it would mistake a large message for silence.
+// awaitsTransfer reports whether an expired timer should be postponed, because it would mistake a large message in
+// flight for silence.
 func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
 	switch key {
 	case raft.TimerElection, raft.TimerStickiness:
@@ -205,10 +205,11 @@ func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
 	return false
 }
 
-// handleRequests handles r, unless it is empty, and then a part of the queue. A flood of requests must not delay heartbeats.
+// handleRequests handles r, if set, and then a limited number of queued requests, so that a flood can't delay
+// heartbeats.
 func (l *loop) handleRequests(r request) {
 	handle := func(r request) {
-		l.shared.queued.Add(-int64(r.Size())) // see server.enqueue
+		l.shared.queuedBytes.Add(-int64(r.Size())) // see server.enqueue
 		l.requests.handle(&r)
 	}
 	if r.conn != nil {
@@ -220,11 +221,12 @@ func (l *loop) handleRequests(r request) {
 	l.requests.endRound()
 }
 
-// release lets the effects of a round leave the process. No save, Raft message or response leaves the loop in any other way.
+// release carries out the round's effects. It is the only place where saves, Raft messages and responses leave the
+// loop.
 func (l *loop) release() {
 	s, q := l.shared, l.queues
 
-	// 1. Flush the record, so that it explains all effects even if the process is killed.
+	// 1. Flush the record, so that it accounts for every effect even if the process is killed.
 	if q.saves.canWrite() || len(q.sends.waiting)+len(q.clients.responses) > 0 {
 		if err := q.record.file.Flush(); err != nil {
 			s.Log.Warn("the record ends here; the server continues", "reason", err)
@@ -237,12 +239,12 @@ func (l *loop) release() {
 		s.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", s.Data, q.saves.waitingBytes>>20))
 	}
 
-	// 3. Publish the status. This may replace links, so it precedes the messages.
+	// 3. Publish the status. This may replace links, so do it before sending.
 	me := s.identity.Load()
 	l.machines.node.Inspect(&l.released)
 	newMembers := l.links.update(me, &l.released.Config)
 	l.publisher.publish(&l.released, me, kvserver.StoreSize(l.machines.service), newMembers)
-	l.follower.update(&l.released, s.announced.Load(), l.now)
+	l.follower.update(&l.released, s.lastAnnouncement.Load(), l.now)
 
 	// 4. Send the messages whose saves are durable, and then all responses.
 	q.sends.release(q.saves.durable, l.transmit)

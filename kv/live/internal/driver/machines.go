@@ -17,81 +17,81 @@ import (
 	"raftarium/raft/core"
 )
 
-// machines steps the node and the service, and carries effects from one to the other:
+// machines steps the node and the service, and passes effects between them:
 //
-//	node to service   applies and answers, as soon as their saves are durable (handOver)
+//	node to service   applies and answers, as soon as their saves are durable (deliverResults)
 //	service to node   proposals and reads, in batches (submit)
 //
-// So a step of the node may step the service, but never the reverse. All effects for the outside go into queues,
-// except that learn writes at once. Other parts may read node and service, but only these methods step them.
+// Stepping the node may therefore step the service, but never the reverse. All external effects are queued, except that
+// learnBindings writes immediately. Other code may read node and service, but must not step them.
 type machines struct {
-	config *Config
-	queues *queues
-	learn  func(map[raft.ID]identity.Member) // stores committed bindings, and waits for the disk
-	stop   func(error)
+	config        *Config
+	queues        *queues
+	learnBindings func(map[raft.ID]identity.Member) // blocks until the bindings are on disk
+	stop          func(error)
 
-	node       core.Node
-	nodeOut    raft.Effects // buffer for stepAfter
-	inspected  raft.Status  // cache for status
-	stepped    bool         // since inspected was filled
-	lastHandle raft.Handle  // of the driver's own requests to the node
+	node         core.Node
+	nodeOut      raft.Effects // reused by stepSentAt
+	cachedStatus raft.Status  // see status
+	statusStale  bool         // the node has stepped since cachedStatus was filled
+	lastHandle   raft.Handle  // last handle used for the driver's own requests
 
 	service     kv.Server
-	serviceOut  kv.ServerEffects // buffer for stepService
-	applied     raft.Index       // by the service, which may lag behind the node
+	serviceOut  kv.ServerEffects // reused by stepService
+	applied     raft.Index       // the service's applied index, which may trail the node's
 	appliedTerm raft.Term
 
-	results []result // wait for handOver
+	results []result // queued for deliverResults
 
-	// These wait for submit.
+	// Queued for submit.
 	reads         []raft.Read
 	proposals     []raft.Proposal
-	proposedBytes int // of the values in proposals
+	proposedBytes int // total size of the proposed values
 }
 
-// result is an Apply, or an Answer if that has a Handle.
+// result holds an Answer if answer.Handle is nonzero, and an Apply otherwise.
 type result struct {
 	apply  raft.Apply
 	answer raft.Answer
 }
 
-// firstOwnHandle divides the handles of requests to the node. The service has the lower ones, and the driver the others.
+// Handles from firstOwnHandle up identify the driver's requests to the node. Lower handles belong to the service.
 const firstOwnHandle raft.Handle = 1 << 63
 
 func newMachines(c *Config, q *queues, learn func(map[raft.ID]identity.Member), stop func(error)) *machines {
 	return &machines{
-		config: c, queues: q, learn: learn, stop: stop,
-		service: kvserver.New(), inspected: raft.Status{NoLog: true}, lastHandle: firstOwnHandle,
+		config: c, queues: q, learnBindings: learn, stop: stop,
+		service: kvserver.New(), cachedStatus: raft.Status{NoLog: true}, lastHandle: firstOwnHandle,
 	}
 }
 
 // start starts the service first, because the node's first step may already hand it a snapshot.
 func (m *machines) start(ev *raft.Start, sessions int) {
-	// Reads by index need no assumption about clocks, which may stop while a laptop sleeps.
+	// ReadsByIndex doesn't rely on clocks, which may stop while a laptop sleeps.
 	m.stepService(&kv.ServerStart{ID: ev.ID, Reads: kv.ReadsByIndex, Sessions: sessions})
 	m.step(ev)
 }
 
 // status returns the node's current status. It is cheap, so call it again instead of keeping the result across a step.
 func (m *machines) status() *raft.Status {
-	if m.stepped {
-		m.node.Inspect(&m.inspected)
-		m.stepped = false
+	if m.statusStale {
+		m.node.Inspect(&m.cachedStatus)
+		m.statusStale = false
 	}
-	return &m.inspected
+	return &m.cachedStatus
 }
 
-func (m *machines) leads() bool { return m.status().Role == raft.Leader }
+func (m *machines) isLeader() bool { return m.status().Role == raft.Leader }
 
-// step steps the node, and queues its effects. It also returns them; they are valid until its next step.
-func (m *machines) step(ev raft.Event) *raft.Effects { return m.stepAfter(0, ev) }
+// step passes ev to the node and queues its effects. The returned effects are valid until the node's next step.
+func (m *machines) step(ev raft.Event) *raft.Effects { return m.stepSentAt(0, ev) }
 
-// stepAfter is step for an event that another server sent at a time.
-func (m *machines) stepAfter(sent int64, ev raft.Event) *raft.Effects {
+// stepSentAt is like step, but also records when a peer sent the event's message.
+func (m *machines) stepSentAt(sent int64, ev raft.Event) *raft.Effects {
 	q, out := m.queues, &m.nodeOut
 	out.Reset()
 	m.node.Step(ev, out)
-	m.stepped = true
+	m.statusStale = true
 	stepTime := q.record.add(record.Step{Sent: sent, Event: ev, Effects: out})
 	if m.config.changeEffects != nil {
 		m.config.changeEffects(out)
@@ -116,12 +116,12 @@ func (m *machines) stepAfter(sent int64, ev raft.Event) *raft.Effects {
 	for _, s := range out.Sends {
 		q.sends.add(send{s, stepTime}, q.saves.durable)
 	}
-	m.handOver()
+	m.deliverResults()
 	return out
 }
 
-// handOver gives the node's results to the service, in order, once their saves are durable.
-func (m *machines) handOver() {
+// deliverResults passes the node's results to the service, in order, once their saves are durable.
+func (m *machines) deliverResults() {
 	q := m.queues
 	done := 0
 	for ; done < len(m.results); done++ {
@@ -140,7 +140,7 @@ func (m *machines) handOver() {
 			q.compaction.noteApplied(entries)
 			m.applied = last.Index
 			m.appliedTerm = last.Term
-			applyBindings(entries, m.learn)
+			applyBindings(entries, m.learnBindings)
 			m.stepService(&kv.Applied{Entries: entries})
 		}
 		if h := r.answer.Handle; h >= firstOwnHandle {
@@ -152,8 +152,8 @@ func (m *machines) handOver() {
 	m.results = slices.Delete(m.results, 0, done)
 }
 
-// stepService steps the service. Its proposals and reads wait for submit.
-// The result is valid until its next step.
+// stepService passes ev to the service and queues its proposals and reads for submit. The result is valid until the
+// service's next step.
 func (m *machines) stepService(ev kv.ServerEvent) *kv.ServerEffects {
 	out := &m.serviceOut
 	out.Reset()
@@ -168,8 +168,8 @@ func (m *machines) stepService(ev kv.ServerEvent) *kv.ServerEffects {
 	return out
 }
 
-// submit hands the service's reads and proposals to the node. The service gets answers meanwhile, but both lists
-// stay as they are, because it reads and proposes only for a client's request.
+// submit passes the queued reads and proposals to the node. This may step the service, but neither list can grow,
+// because the service only reads or proposes when it receives a client request.
 func (m *machines) submit() {
 	for i := range m.reads {
 		m.step(&m.reads[i])
@@ -183,30 +183,30 @@ func (m *machines) submit() {
 	m.proposedBytes = 0
 }
 
-// The log shows what a new entry will follow only if no proposal waits. So the next two methods submit first.
+// The next two methods submit first, so that the log includes everything that will precede a new entry.
 
-// submitForNextIndex returns the index that the next proposal gets, unless the node refuses it.
+// submitForNextIndex returns the index that the next proposal will get, unless the node refuses it.
 func (m *machines) submitForNextIndex() raft.Index {
 	m.submit()
 	index := m.status().FirstIndex()
-	for _, piece := range m.node.AppendLog(nil) {
-		index += raft.Index(len(piece))
+	for _, chunk := range m.node.AppendLog(nil) {
+		index += raft.Index(len(chunk))
 	}
 	return index
 }
 
-// submitForUnapplied returns all entries between the service's state and the next proposal.
+// submitForUnapplied returns all the log entries that the service hasn't applied yet.
 func (m *machines) submitForUnapplied() (entries []raft.Entry) {
 	m.submit()
-	for _, piece := range m.node.AppendLog(nil) {
-		first := sort.Search(len(piece), func(i int) bool { return piece[i].Index > m.applied })
-		entries = append(entries, piece[first:]...)
+	for _, chunk := range m.node.AppendLog(nil) {
+		first := sort.Search(len(chunk), func(i int) bool { return chunk[i].Index > m.applied })
+		entries = append(entries, chunk[first:]...)
 	}
 	return entries
 }
 
-// forward makes a request pending, and hands its command to the service. If the service replies at
-// once, as to a duplicate, the request already has its response.
+// forward marks r as pending and passes its command to the service. If the service replies immediately, as it does to a
+// duplicate, the response is already queued on return.
 func (m *machines) forward(r *request, c kv.Command) (proposed, replied bool) {
 	m.queues.clients.awaitReply(r, c.Client, c.Seq)
 	out := m.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: c, Try: 1}})
@@ -219,7 +219,7 @@ func (m *machines) forward(r *request, c kv.Command) (proposed, replied bool) {
 
 // withdraw refuses the write that forward has just proposed. The node never sees the proposal.
 func (m *machines) withdraw(r *request, status kv.Status, reason string) {
-	m.queues.clients.refusePending(r, status, reason) // first, or the client would get the Busy below too
+	m.queues.clients.refusePending(r, status, reason) // do this first, or the client would also get the Busy below
 
 	last := len(m.proposals) - 1
 	handle := m.proposals[last].Handle
@@ -235,18 +235,19 @@ func (m *machines) nextHandle() raft.Handle {
 	return m.lastHandle
 }
 
-// readForMemberChange starts the read of a request to add or remove a server. memberHandler.respondToAnswered continues it.
+// readForMemberChange starts the read that confirms leadership for a membership request.
+// memberHandler.respondToAnswered takes over from there.
 func (m *machines) readForMemberChange(r *request) {
 	handle := m.nextHandle()
 	m.queues.clients.unconfirmed[handle] = *r
 	m.step(&raft.Read{Handle: handle})
 }
 
-// propose appends an entry of the driver after the waiting proposals, and returns the node's immediate answer.
+// propose submits the driver's own entry after any queued proposals, and returns the node's immediate answer.
 func (m *machines) propose(data []byte) raft.Outcome {
 	handle := m.nextHandle()
 	m.proposals = append(m.proposals, raft.Proposal{Handle: handle, Data: data})
-	m.submit() // the proposals are its last step
+	m.submit() // proposes last, so nodeOut holds the answer
 	return outcomeOf(&m.nodeOut, handle)
 }
 
@@ -257,8 +258,8 @@ func (m *machines) proposeConfig(c raft.Config) raft.Outcome {
 	return outcomeOf(out, handle)
 }
 
-// outcomeOf returns the last answer to a request among a step's effects. The node answers each proposal and
-// membership change in the step that brings it.
+// outcomeOf returns the last outcome for handle in out. The node answers each proposal and membership change in the
+// same step that receives it.
 func outcomeOf(out *raft.Effects, handle raft.Handle) (outcome raft.Outcome) {
 	for _, a := range out.Answers {
 		if a.Handle == handle {

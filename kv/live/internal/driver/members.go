@@ -15,11 +15,11 @@ import (
 	"raftarium/raft"
 )
 
-// bindingPrefix begins an entry with an identity.Member in JSON. The service skips the
-// entry, because no command has the kind 0.
+// bindingPrefix marks a log entry that holds a JSON-encoded identity.Member. The service skips these entries, because
+// no command has kind 0.
 const bindingPrefix = "\x00\x00\x00"
 
-// applyBindings passes the bindings among committed entries to learn. A binding ties a server's ID to one data folder.
+// applyBindings calls learn for each binding in the committed entries. A binding ties a server ID to one data folder.
 func applyBindings(entries []raft.Entry, learn func(map[raft.ID]identity.Member)) {
 	for i := range entries {
 		if text, ok := bytes.CutPrefix(entries[i].Data, []byte(bindingPrefix)); ok {
@@ -31,29 +31,29 @@ func applyBindings(entries []raft.Entry, learn func(map[raft.ID]identity.Member)
 	}
 }
 
-// memberHandler serves the requests to add or remove a server.
+// memberHandler serves requests to add or remove a server.
 //
-// The final reply to such a request needs no new entry: "s4 is a voter", "s3 is removed" and "s5
-// was never a member" come from the leader's own state. A deposed leader may not know of a later
-// change. So each request first waits for a read, which confirms the leadership (§8).
+// The final reply doesn't go through the log: "s4 is a voter", "s3 is removed" and "s5 was never a member" all come
+// from the leader's own state. A deposed leader's state could be stale, so each request first waits for a read to
+// confirm leadership (§8).
 type memberHandler struct {
 	machines *machines
 	clients  *clients
 	links    *links
-	identity func() *identity.Identity // the current one
+	identity func() *identity.Identity // returns the current identity
 	security wire.Security
 }
 
-// respondToAnswered responds to the requests whose reads have an answer.
+// respondToAnswered responds to the requests whose reads have finished.
 func (h *memberHandler) respondToAnswered() {
 	for len(h.clients.answered) > 0 {
 		c := h.clients.answered[0]
 		h.clients.answered = h.clients.answered[1:]
-		stillLeads := h.machines.leads() && h.machines.status().Term == c.read.Term
+		stillLeads := h.machines.isLeader() && h.machines.status().Term == c.read.Term
 		switch {
 		case c.read.Outcome != raft.Done || !stillLeads:
 			h.clients.redirect(&c.request, h.machines.status().Leader)
-		case h.machines.applied < c.read.Index: // it may lack the binding of a server
+		case h.machines.applied < c.read.Index: // a binding may not be applied yet
 			h.clients.respond(&c.request, kv.Busy, "the new leader does not know all members yet")
 		default:
 			status, reason := h.changeMember(&c.request)
@@ -62,9 +62,8 @@ func (h *memberHandler) respondToAnswered() {
 	}
 }
 
-// changeMember takes the next step of a membership change on a confirmed leader. It answers Busy
-// until the change is committed. The client's retries thus drive the change, and any
-// later leader continues it.
+// changeMember advances a membership change by one step, once leadership is confirmed. It returns Busy until the change
+// is committed, so the client's retries drive the change and any later leader can continue it.
 func (h *memberHandler) changeMember(r *request) (kv.Status, string) {
 	var m identity.Member
 	if err := json.Unmarshal([]byte(r.Value), &m); err != nil || m.ID == raft.None {
@@ -90,13 +89,13 @@ func (h *memberHandler) removeMember(id raft.ID) (kv.Status, string) {
 	return h.reconfigure(without(c.Voters, id), without(c.Learners, id), "the leader cannot change the membership yet")
 }
 
-// addMember takes one step toward a new voter. cluster is the one to which that server belongs, or "".
-// It keeps no state between the tries of a request, because the committed state shows the next step:
+// addMember takes one step towards making m a voter. cluster is the cluster that m already belongs to, if any. Nothing
+// is kept between attempts, because the committed state determines the next step:
 //
 //	the ID is unknown    propose its binding                     Busy
 //	it is bound          add it as a learner                     Busy
 //	it is a learner      promote it if it has caught up          Busy
-//	it is a voter        nothing is left to do                   OK
+//	it is a voter        nothing left to do                      OK
 func (h *memberHandler) addMember(m identity.Member, cluster string) (kv.Status, string) {
 	me, c := h.identity(), h.machines.status().Config
 	if err := h.security.Check(m.Address); err != nil {
@@ -120,10 +119,10 @@ func (h *memberHandler) addMember(m identity.Member, cluster string) (kv.Status,
 	return h.reconfigure(with(c.Voters, m.ID), without(c.Learners, m.ID), behind)
 }
 
-// unreachable refuses to confirm a member to which the leader has no connection.
+// unreachable returns the refusal for a member that the leader isn't connected to.
 func (h *memberHandler) unreachable(m identity.Member) (kv.Status, string) {
 	known := h.links.address(m.ID)
-	if err := h.links.link(m.ID).failed.Load(); err == nil {
+	if err := h.links.link(m.ID).dialErr.Load(); err == nil {
 		return kv.Busy, fmt.Sprintf("the leader has no connection to %v at %s yet", m.ID, known)
 	} else if known == m.Address {
 		return kv.Busy, fmt.Sprintf("the leader cannot reach %v: %v", m.ID, *err)
@@ -141,9 +140,9 @@ func (h *memberHandler) unreachable(m identity.Member) (kv.Status, string) {
 	return wire.Unfinished, fmt.Sprintf("the others look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
 }
 
-// reconfigure requests a configuration, and returns OK if it is already committed.
-// busy is the reason that the client gets until then.
-func (h *memberHandler) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, string) {
+// reconfigure proposes a configuration, and returns OK if it is already committed. Until then, the client gets
+// busyReason.
+func (h *memberHandler) reconfigure(voters, learners []raft.ID, busyReason string) (kv.Status, string) {
 	next := raft.Config{Voters: voters, Learners: learners}
 	if err := next.Check(); err != nil {
 		return wire.Unfinished, err.Error()
@@ -156,7 +155,7 @@ func (h *memberHandler) reconfigure(voters, learners []raft.ID, busy string) (kv
 	case outcome == raft.NoQuorum:
 		return kv.Busy, fmt.Sprintf("no majority of %v replies, so the change would stop the cluster", voters)
 	}
-	return kv.Busy, busy
+	return kv.Busy, busyReason
 }
 
 func without(ids []raft.ID, id raft.ID) []raft.ID {

@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// notice is a fact for the driver of another server. It travels against the direction of the
-// messages on their connection. There are three kinds, which differ in the fields that they have:
+// notice is a control message between drivers. It travels back along a peer connection, opposite to the Raft messages.
+// The fields that are set distinguish three kinds:
 //
 //	{}                        progress: your large message is still arriving
 //	{"term":5,"commit":12}    announcement: I lead term 5, and have committed index 12
@@ -22,8 +22,8 @@ type notice struct {
 func (n *notice) isProgress() bool     { return n.Term == 0 }   // a leader's term is at least 1
 func (n *notice) isAnnouncement() bool { return n.Commit != 0 } // none is sent before the first commit
 
-// remind tells a follower which entries it has acknowledged, if it refuses one of them. The
-// refusal may be late, so it proves nothing to the leader.
+// remind sends a follower its match index if it rejects an entry that it has already acknowledged. The leader can't
+// conclude anything itself, because the rejection may be stale.
 func remind(m *message, reply *raft.AppendEntriesReply, leader *raft.Status) {
 	if reply.Success || reply.Term != leader.Term {
 		return
@@ -35,16 +35,17 @@ func remind(m *message, reply *raft.AppendEntriesReply, leader *raft.Status) {
 	}
 }
 
-// provesLoss reports whether a reminder, a later request and its reply show that this follower lacks an
-// entry which it has acknowledged. Within a term, a log never loses an entry that matches the leader's.
+// provesLoss reports whether reminder n, a later request and its reply prove that this follower has lost an entry that
+// it acknowledged. Within a term, a log never loses an entry that matches the leader's.
 //
-// For example, the reminder has Match 10, and the follower then refuses a request with PrevIndex 8, because
-// its folder was restored from a backup. The order matters: a refusal from before the reminder may
-// also be from before the follower got entry 8.
+// For example, the reminder says Match 10, and the follower then rejects a request with PrevIndex 8 because its folder
+// was restored from a backup. The order matters: a rejection that predates the reminder might also predate entry 8's
+// arrival.
 func (n *notice) provesLoss(request *raft.AppendEntries, reply *raft.AppendEntriesReply) bool {
 	sameTerm := request.Term == n.Term && reply.Term == n.Term
 	acknowledged := request.PrevIndex <= n.Match
-	// ConflictTerm is the term of the own entry at PrevIndex, or 0 without one. If it matches, that entry is still there.
+	// ConflictTerm is the term of our entry at PrevIndex, or 0 if there is none. A match means that the entry is still
+	// there.
 	missing := !reply.Success && reply.ConflictTerm != request.PrevTerm
 	return sameTerm && acknowledged && missing
 }

@@ -15,28 +15,28 @@ import (
 	"raftarium/raft"
 )
 
-// Two servers have one connection for each direction. If S1 sends to S2, it begins like this:
+// Each pair of servers has one connection per direction. The connection from S1 to S2 starts with this handshake:
 //
 //	S1 dials (connect)
-//	S2 greets with its identity (acceptPeer)
-//	S1 checks that, and sends its own identity, which S2 checks
+//	S2 sends its identity as a greeting (acceptPeer)
+//	S1 checks it and sends its own identity, which S2 checks
 //
-// From then on, S1 sends messages of Raft, and S2 sends only notices back. A server that has
-// no cluster yet only reads the greeting, and hangs up (join).
+// After that, S1 sends Raft messages, and S2 only sends notices back. A server that hasn't joined a cluster just reads
+// the greeting and hangs up (join).
 
 const redialInterval = 50 * time.Millisecond
 
-// warnAfter is the time for which a missing server causes no warning. Servers rarely start at the same instant.
+// warnAfter is the grace period before warning about an unreachable peer, since servers rarely start simultaneously.
 const warnAfter = time.Second
 
-// message is a message from another server.
+// message is a Raft message received from a peer.
 type message struct {
 	from raft.ID
-	back *wire.Conn // for notices
+	back *wire.Conn // for sending notices back
 	wire.Message
 }
 
-// join asks the other servers until this one belongs to a cluster.
+// join polls the other servers until this server belongs to a cluster.
 func (s *server) join() error {
 	for begun := time.Now(); s.identity.Load().Cluster == ""; {
 		peers := map[raft.ID]*identity.Identity{}
@@ -65,17 +65,19 @@ func (s *server) join() error {
 		case report:
 			s.warn("waiting", wait)
 		}
-		if !pause(s.ctx) {
+		if !waitToRedial(s.ctx) {
 			return s.ctx.Err()
 		}
 	}
 	return nil
 }
 
-// pause waits before the next dial. It returns false if ctx ends.
-func pause(ctx context.Context) bool { return wire.Await(time.After(redialInterval), ctx.Done()) }
+// waitToRedial sleeps for redialInterval. It returns false if ctx is done first.
+func waitToRedial(ctx context.Context) bool {
+	return wire.Await(time.After(redialInterval), ctx.Done())
+}
 
-// acceptPeer receives the messages of another server.
+// acceptPeer handles an incoming peer connection until it ends.
 func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 	me := s.identity.Load()
 	conn := wire.Accept(w, r, me)
@@ -92,7 +94,7 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 		s.warn("refused a server", err.Error())
 		return
 	}
-	s.learn(peer.Members)
+	s.learnBindings(peer.Members)
 
 	conn.OnProgress(s.reportProgress(peer.Server, conn))
 	ctx, cancel := context.WithCancel(s.ctx)
@@ -103,8 +105,8 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// receiveMessages queues messages for the loop. It returns an error for invalid data, and nil if the
-// connection or the server just ends.
+// receiveMessages queues a peer's messages for the loop. It returns an error on invalid data, or nil when the
+// connection closes or the server stops.
 func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 	for {
 		frame, err := conn.Receive(wire.MaxPeerFrame)
@@ -127,7 +129,7 @@ func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 	}
 }
 
-// openLink starts the goroutine of a new link.
+// openLink creates a link and starts its goroutine.
 func (s *server) openLink(to raft.ID) *link {
 	ctx, cancel := context.WithCancel(s.ctx)
 	k := &link{close: cancel}
@@ -135,17 +137,17 @@ func (s *server) openLink(to raft.ID) *link {
 	return k
 }
 
-// keepConnected dials again after each failed or ended connection, until ctx ends.
+// keepConnected redials whenever the connection fails or closes, until ctx is done.
 func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
 	downSince := time.Now()
 	for {
 		err := s.connect(ctx, to, k)
 		if err != nil {
-			k.failed.Store(&err)
+			k.dialErr.Store(&err)
 		} else {
-			k.failed.Store(nil)
+			k.dialErr.Store(nil)
 		}
-		if !pause(ctx) {
+		if !waitToRedial(ctx) {
 			return
 		}
 
@@ -157,17 +159,18 @@ func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
 	}
 }
 
-// connect provides a link with one connection, and returns nil when that has ended.
+// connect dials the peer, installs the connection in k, and blocks until it closes. It returns an error only if the
+// dial or handshake fails.
 func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	var peer identity.Identity
 	conn, err := s.Security.Dial(ctx, s.address(to), wire.PeerPath, &peer)
 	if errors.Is(err, wire.ErrVersion) {
-		s.health.otherVersion.Store(new(fmt.Errorf("%v: %w", to, err)))
+		s.health.versionMismatch.Store(new(fmt.Errorf("%v: %w", to, err)))
 	}
 	if err != nil {
 		return err
 	}
-	s.health.otherVersion.Store(nil)
+	s.health.versionMismatch.Store(nil)
 	defer conn.Close()
 	defer context.AfterFunc(ctx, conn.Close)()
 	me := s.identity.Load()
@@ -185,7 +188,7 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	return nil
 }
 
-// readNotices stores the notices of a peer for the loop, until the connection ends.
+// readNotices stores a peer's notices for the loop until the connection ends.
 func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 	for {
 		var n notice
@@ -194,17 +197,17 @@ func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 		}
 		switch {
 		case n.isProgress():
-			s.transfers.advanced(peer, traffic{})
+			s.transfers.noteProgress(peer, traffic{})
 		case n.isAnnouncement():
-			s.announced.Store(&n)
+			s.lastAnnouncement.Store(&n)
 		default: // a reminder
-			s.reminded.Store(&n)
+			s.lastReminder.Store(&n)
 		}
 	}
 }
 
-// announceCommit tells another server the commit index at regular times, while this one leads. The
-// index in a message is too old to measure the lag: on a slow link, it waits behind the entries.
+// announceCommit periodically sends a peer the commit index while this server is leader. The index in an AppendEntries
+// is too stale for measuring lag, because on a slow link it queues behind the entries.
 func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
 	for tick := time.Tick(s.Timing.ElectionMin); wire.Await(tick, ctx.Done()); {
 		if status := s.status.Load(); status.Leader == s.ID && status.Commit > 0 {
@@ -213,7 +216,7 @@ func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
 	}
 }
 
-// reportProgress returns the function for Conn.OnProgress, which runs on the goroutine that receives from peer.
+// reportProgress returns a Conn.OnProgress callback, which runs on the goroutine that receives from peer.
 func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
 	meter := trafficMeter{timing: s.Timing}
 	return func(bytes int) {
@@ -221,19 +224,20 @@ func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
 		if !complete {
 			return
 		}
-		s.transfers.advanced(peer, part)
+		s.transfers.noteProgress(peer, part)
 		if peer == s.status.Load().Leader {
-			s.health.catchUp.end() // a follower that receives data is not stuck
+			s.health.catchUp.end() // a follower that is receiving data isn't stuck
 		}
 		back.Send(wire.JSON(notice{})) // the sender must postpone its timers too
 	}
 }
 
-// The probes of a follower with a slow leader: see takeover.go.
+// A follower uses the probes below when its leader is slow. See takeover.go.
 
-// startProbes sets replace as soon as a majority without the leader has passed its probes.
+// startProbes probes the other voters in the background. It sets replace once enough have passed to form a majority
+// without the leader.
 func (s *server) startProbes(leader raft.ID, voters []raft.ID, leaderRate int, replace *atomic.Bool) {
-	needed := int32(raft.Quorum(len(voters)) - 1) // besides this server
+	needed := int32(raft.Quorum(len(voters)) - 1) // not counting this server
 	var passed atomic.Int32
 	for _, id := range without(without(voters, leader), s.ID) {
 		s.running.Go(func() {
@@ -245,8 +249,8 @@ func (s *server) startProbes(leader raft.ID, voters []raft.ID, leaderRate int, r
 	}
 }
 
-// probe reports whether another server waits for the leader too, and its link carries a rate, in
-// bytes per second. It has its own connection, so that it delays no vote.
+// probe reports whether a peer is also waiting for the leader, and whether the link to it can carry rate bytes per
+// second. It uses a separate connection to avoid delaying votes.
 func (s *server) probe(id raft.ID, rate int) bool {
 	ctx, cancel := context.WithTimeout(s.ctx, firstInterval)
 	defer cancel()
@@ -259,7 +263,7 @@ func (s *server) probe(id raft.ID, rate int) bool {
 	if peer != (probeGreeting{Server: id, Cluster: s.identity.Load().Cluster, Waits: true}) {
 		return false
 	}
-	// Each frame has one second. A slow link fails early, before the large frame burdens it.
+	// Allow one second per frame. Start small, so that a slow link fails before the large frame clogs it.
 	for _, size := range []int{rate / 16, rate / 4, rate} {
 		timeout := time.AfterFunc(time.Second, conn.Close)
 		conn.Send(make(wire.Bytes, size))

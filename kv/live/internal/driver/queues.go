@@ -18,22 +18,22 @@ type queues struct {
 	sends      sendQueue
 	timers     timers
 	clients    *clients
-	compaction compaction // counts the applied entries that wait for a snapshot
+	compaction compaction // tracks log growth since the last snapshot
 }
 
-// recorder gives each step a time, and buffers the step for the record.
+// recorder timestamps each step and buffers it for the record.
 type recorder struct {
-	file  *record.Writer // nil without Config.Record; its methods then do nothing
+	file  *record.Writer // nil, and so a no-op, unless Config.Record is set
 	begun time.Time
 	clock int64 // time of the last step; see package record
 }
 
-// setClock advances the record's clock, which a change of the computer's clock does not affect.
+// setClock advances the record's clock using monotonic time, so wall clock changes don't affect it.
 func (r *recorder) setClock(now time.Time) {
 	r.clock = max(r.clock, r.begun.UnixNano()+int64(now.Sub(r.begun)))
 }
 
-// add returns the time that it has given the step.
+// add records a step and returns its timestamp.
 func (r *recorder) add(step record.Step) int64 {
 	r.clock++
 	step.Time = r.clock
@@ -41,17 +41,17 @@ func (r *recorder) add(step record.Step) int64 {
 	return r.clock
 }
 
-// saveQueue passes the node's saves to the goroutine that writes them. At most one batch is being written,
-// and all saves that arrive meanwhile share the next one (group commit). For example, while save 4 is
-// being written, durable is 3, and 5 and 6 wait. They then become durable together.
+// saveQueue passes the node's saves to the writer goroutine. Only one batch is written at a time, and saves that arrive
+// meanwhile form the next batch (group commit). For example, while save 4 is being written, durable is 3, and saves 5
+// and 6 queue up to be written together.
 //
-// The writer gets only the channels. Both have room for one element, so no send blocks.
+// Only the channels are shared with the writer. Each has capacity 1, so sends never block.
 type saveQueue struct {
 	waiting      []raft.Save
-	waitingBytes int // of their entries
+	waitingBytes int // total size of the waiting entries
 	writing      bool
 	writeBegan   time.Time    // only valid while writing
-	durable      raft.SaveSeq // the last save that the disk has
+	durable      raft.SaveSeq // the last save known to be on disk
 
 	batches chan []raft.Save  // to the writer
 	written chan raft.SaveSeq // from the writer: the last save of a batch
@@ -59,7 +59,7 @@ type saveQueue struct {
 
 func (q *saveQueue) add(s raft.Save) {
 	q.waiting = append(q.waiting, s)
-	q.waitingBytes += size(s.Entries)
+	q.waitingBytes += entriesSize(s.Entries)
 }
 
 func (q *saveQueue) canWrite() bool { return len(q.waiting) > 0 && !q.writing }
@@ -86,14 +86,14 @@ func (q *saveQueue) isSlow(now time.Time, limit time.Duration) bool {
 	return q.writing && now.Sub(q.writeBegan) >= limit
 }
 
-func size(entries []raft.Entry) (bytes int) {
+func entriesSize(entries []raft.Entry) (bytes int) {
 	for i := range entries {
 		bytes += entries[i].Size()
 	}
 	return bytes
 }
 
-// maxHeld limits the messages that wait for the disk. Further ones are lost.
+// maxHeld limits how many messages can wait for the disk. The rest are dropped.
 const maxHeld = 4096
 
 // sendQueue holds each message until the round ends and the save that it depends on is durable.
@@ -101,7 +101,7 @@ type sendQueue struct{ waiting []send }
 
 type send struct {
 	raft.Send
-	time int64 // of its step, on the record's clock
+	time int64 // the sending step's timestamp
 }
 
 func (q *sendQueue) add(s send, durable raft.SaveSeq) {
@@ -121,10 +121,10 @@ func (q *sendQueue) release(durable raft.SaveSeq, transmit func(send)) {
 	q.waiting = slices.DeleteFunc(q.waiting, isDurable)
 }
 
-// timers has the deadline of each running timer of the node.
+// timers maps the node's running timers to their deadlines.
 type timers map[raft.TimerKey]time.Time
 
-// earliest returns the timer that expires first. ok is false if none runs.
+// earliest returns the timer that expires first. ok is false if none is running.
 func (t timers) earliest() (key raft.TimerKey, ok bool) {
 	var first time.Time
 	for k, at := range t {
@@ -139,19 +139,19 @@ func (t timers) earliest() (key raft.TimerKey, ok bool) {
 type compaction struct {
 	minLog   int
 	logBytes int  // applied since the last snapshot, plus a head start
-	running  bool // from the start of a snapshot until the loop has received it from done
+	running  bool // a snapshot has started and hasn't been received from done yet
 	done     chan raft.Compact
 }
 
-// logLimit returns the bytes of log at which a state of some size gets a new snapshot. The limit grows
-// with the state, so that the cost for each entry stays constant.
+// logLimit returns the log size, in bytes, that triggers a new snapshot. It grows with the state to keep the amortized
+// cost per entry constant.
 func (c *compaction) logLimit(stateBytes int) int { return max(c.minLog, stateBytes/8) }
 
-func (c *compaction) noteApplied(entries []raft.Entry) { c.logBytes += size(entries) }
+func (c *compaction) noteApplied(entries []raft.Entry) { c.logBytes += entriesSize(entries) }
 func (c *compaction) noteRestored()                    { c.logBytes = 0 }
 
-// beginIfDue reports whether the caller must start a snapshot, because the log is long enough. A store that has
-// shrunk to less than half also gets a snapshot, which frees the old one.
+// beginIfDue reports whether a snapshot is due, in which case the caller must start it. That happens when the log is
+// long enough, or when the store has shrunk by over half, to free the old snapshot.
 func (c *compaction) beginIfDue(st *raft.Status, storeSize int) bool {
 	last := st.Snapshot
 	shrunk := storeSize < (last.Size-c.minLog)/2 && st.Applied > last.Index

@@ -197,7 +197,7 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 			conn.Send(&wire.Request{Tag: 1, Op: op})
 			b, err := conn.Receive(wire.MaxClientFrame)
 			must(t, err)
-			if got, _ := wire.DecodeResponse(b); got.Status != want || s.queued.Load() != 0 {
+			if got, _ := wire.DecodeResponse(b); got.Status != want || s.queuedBytes.Load() != 0 {
 				t.Errorf("%.20v: got %+v, want status %d", op, got, want)
 			}
 		}
@@ -205,7 +205,7 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 	for running, want := range map[int64]string{0: "has not joined", maxHTTP: overloaded} {
 		s.gateway.running.Store(running)
 		w := httptest.NewRecorder()
-		s.gateway.operate(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
+		s.gateway.serve(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
 		if text := w.Body.String(); w.Code != 503 || !strings.Contains(text, want) || !strings.Contains(text, "no effect") {
 			t.Error(w.Code, text)
 		}

@@ -10,22 +10,21 @@ import (
 	"raftarium/raft"
 )
 
-// requestHandler decides how to serve each client request. Most requests take this path:
+// requestHandler dispatches client requests. Most take this path:
 //
-//	handle                  checks it, and chooses its ClientID
-//	machines.forward        makes it pending, and steps the service
-//	clients.route           finds it again when the service replies, usually in a later round
+//	handle                  validates it and picks its ClientID
+//	machines.forward        marks it as pending and steps the service
+//	clients.route           matches it to the service's reply, usually in a later round
 //	clients.sendResponses   sends the response at the end of that round
 type requestHandler struct {
-	machines    *machines
-	clients     *clients
-	keepsRecord bool // Config.Record
+	machines  *machines
+	clients   *clients
+	recording bool // copied from Config.Record
 
 	writes  writeHandler
 	members memberHandler
 }
 
-// handle serves a request from the queue. The refusals come first.
 func (h *requestHandler) handle(r *request) {
 	write := r.Kind.Writes()
 	needsSession := write || r.Kind == kv.Expire
@@ -37,7 +36,7 @@ func (h *requestHandler) handle(r *request) {
 	case write && r.Seq == 0:
 		h.clients.respond(r, wire.Invalid, "sequence numbers begin at 1")
 
-	// Any server handles these. Even a follower's service can answer the retry of a write.
+	// Any server can handle these. Even a follower's service can reply to a retried write.
 	case r.Kind == kv.Get:
 		h.get(r)
 	case write && r.Condition != "":
@@ -46,7 +45,7 @@ func (h *requestHandler) handle(r *request) {
 		h.writes.update(r)
 
 	// Only a leader handles the rest.
-	case !h.machines.leads():
+	case !h.machines.isLeader():
 		h.clients.redirect(r, h.machines.status().Leader)
 	case r.Kind == kv.Register:
 		h.register(r)
@@ -66,7 +65,7 @@ func (h *requestHandler) endRound() {
 	h.writes.resetBudget()
 }
 
-// expire proposes the end of a session. The client does not wait for the commit: a session that stays does no harm.
+// expire proposes ending a session. It responds without waiting for the commit, because a leftover session is harmless.
 func (h *requestHandler) expire(r *request) {
 	session := r.Session.Index()
 	end := kv.Command{Client: clientOf(session), Session: session, Op: kv.Op{Kind: kv.Expire}}
@@ -78,9 +77,10 @@ func (h *requestHandler) expire(r *request) {
 }
 
 func (h *requestHandler) get(r *request) {
-	// In place of a token, the tries of a Get share a name. A replay needs it, and the service ignores a Get's Value.
+	// A Get's Session is a name shared by its attempts. Replay needs that name, so record it in Value, which the
+	// service ignores.
 	op := kv.Op{Kind: kv.Get, Key: r.Key}
-	if name := r.Session; h.keepsRecord && name != (wire.Session{}) {
+	if name := r.Session; h.recording && name != (wire.Session{}) {
 		op.Value = string(name[:])
 	}
 
@@ -88,8 +88,8 @@ func (h *requestHandler) get(r *request) {
 	h.machines.forward(r, kv.Command{Client: reader, Seq: seq, Op: op})
 }
 
-// register proposes a registration. Its ClientID follows from the index of its entry, so no other proposal may
-// wait before it: if the log then ends at index 40, the registration gets index 41, or the node refuses it.
+// register proposes a new session. Its ClientID is derived from its log index, so queued proposals are submitted first.
+// If the log then ends at index 40, the registration either gets index 41 or is refused.
 func (h *requestHandler) register(r *request) {
 	index := h.machines.submitForNextIndex()
 	if _, taken := h.clients.pending[clientOf(index)]; taken {
@@ -99,5 +99,5 @@ func (h *requestHandler) register(r *request) {
 
 	nonce := strconv.FormatUint(uint64(index), 10) // because ClientIDs repeat after 2^31 entries
 	h.machines.forward(r, kv.Command{Client: clientOf(index), Seq: 1, Op: kv.Op{Kind: kv.Register, Value: nonce}})
-	h.machines.submit() // the registration alone
+	h.machines.submit() // submits just the registration
 }

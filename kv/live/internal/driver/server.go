@@ -1,33 +1,34 @@
 //go:build !js
 
-// Package driver runs the machines of raft/core and kv/server with a clock, a disk and sockets.
+// Package driver runs the raft/core and kv/server machines against a real clock, disk and sockets. These two machines
+// are called the node and the service. [Run] is the entry point.
 //
-// The driver adds the checks that a simulation does not need: identities, signed sessions and checksums. A
-// leader turns a conditional HTTP write into one compare-and-swap (writes.go), because its log
-// determines the value that the entry will meet.
+// The driver adds safeguards that a simulation doesn't need: identities, signed sessions and checksums. It also lets a
+// leader turn a conditional HTTP write into a single compare-and-swap (see writes.go).
 //
 // # Goroutines
 //
-// One goroutine runs the loop, and owns the machines. All others only move bytes. Methods of server start
-// them, and server has no pointer to the loop or its parts, so they can't reach that state. These ones feed the loop:
+// One goroutine runs the event loop and owns the machines. The others handle I/O and background work. They are started
+// by methods of server, which has no pointer to the loop or its parts, so they can't reach that state. These goroutines
+// feed the loop:
 //
-//	goroutine               method of server   gives the loop
-//	one for each client     serveClient        requests
-//	one from each server    acceptPeer         messages
-//	one to each server      openLink           a connection, and notices
-//	the writer              startWriter        the last durable save
-//	one for each snapshot   startSnapshot      the stored snapshot
-//	one for each probe      startProbes        a flag that ends the wait for a slow leader
+//	goroutine               server method   gives the loop
+//	one per client          serveClient     requests
+//	one from each peer      acceptPeer      messages
+//	one to each peer        openLink        a connection, and notices
+//	the disk writer         startWriter     the last durable save
+//	one per snapshot        startSnapshot   the stored snapshot
+//	one per probe           startProbes     a signal to stop waiting for a slow leader
 //
 // # The loop's parts
 //
-// Start with loop.round and loop.release, which fix the order of saving, sending and replying.
-// Each of these layers calls only later ones:
+// Start with loop.round and loop.release, which define the order of saving, sending and replying. Each layer calls only
+// the layers below it:
 //
-//	loop             runs the rounds, with the help of links, publisher, followerHealth and transferWait
-//	requestHandler   refuses or serves requests, with writeHandler and memberHandler
+//	loop             runs the rounds, using links, publisher, followerHealth and transferWait
+//	requestHandler   rejects or serves requests, using writeHandler and memberHandler
 //	machines         steps the node and the service
-//	queues           hold the effects: saves, messages, timers, and the responses to clients
+//	queues           buffer the effects: saves, messages, timers and client responses
 package driver
 
 import (
@@ -55,17 +56,17 @@ import (
 
 const (
 	maxSessions    = 4096
-	maxConnections = 2048 // half of them stay free for servers and HTTP
-	ownFiles       = 128  // for the data folder and outgoing connections
+	maxConnections = 2048 // half are reserved for peers and HTTP
+	reservedFiles  = 128  // file descriptors for the data folder and outgoing connections
 	maxHTTP        = 256  // concurrent operations
-	maxRequests    = 4096 // in the queue, and again in progress
-	maxMessages    = 256  // in the queue
+	maxRequests    = 4096 // applies separately to queued and in-progress requests
+	maxMessages    = 256  // message queue capacity
 
 	// In bytes:
-	maxQueued  = 64 << 20  // requests in the queue
-	maxUnsaved = 256 << 20 // entries that wait for the disk
+	maxQueued  = 64 << 20  // queued requests
+	maxUnsaved = 256 << 20 // entries waiting for the disk
 	maxStore   = 1 << 30   // keys and values
-	minLog     = 8 << 20   // log at which a snapshot begins
+	minLog     = 8 << 20   // log size that triggers a snapshot
 )
 
 // Config configures a server. See live.ServerConfig.
@@ -77,71 +78,71 @@ type Config struct {
 	Timing   raft.Timing
 	Security wire.Security
 	Record   bool
-	Log      *slog.Logger // it must not block
+	Log      *slog.Logger // must not block
 
-	// Tests use smaller limits, and inject faults.
+	// Tests set these to lower the limits and inject faults.
 	sessions, minLog, maxStore int
 	httpTimeout, stallLimit    time.Duration
 	beforeWrite                func() error
 	changeEffects              func(*raft.Effects)
 }
 
-// server is the state that the goroutines of a server share. The goroutines of its clients run the methods in
-// http.go, and those of the other servers run the ones in peers.go.
+// server holds the state shared by a server's goroutines. Its methods for client connections are in http.go, and those
+// for peer connections are in peers.go.
 type server struct {
-	// These fields do not change after the first goroutine has started.
+	// These fields are read-only once the first goroutine has started.
 	Config
-	ctx         context.Context         // ends when the server stops
-	stop        context.CancelCauseFunc // any goroutine may call it; Run returns the first cause
-	disk        *disk.Disk
-	connections int // the limit of incoming ones
+	ctx       context.Context         // cancelled when the server stops
+	stop      context.CancelCauseFunc // any goroutine may call it; Run returns the first cause
+	disk      *disk.Disk
+	connLimit int // limit on incoming connections
 
-	running    sync.WaitGroup                    // Run waits for it before it closes the disk
-	identity   atomic.Pointer[identity.Identity] // always durable
-	identityMu sync.Mutex                        // serializes its changes
+	running    sync.WaitGroup                    // Run waits on this before closing the disk
+	identity   atomic.Pointer[identity.Identity] // only ever holds a value that is on disk
+	identityMu sync.Mutex                        // serializes updates to identity
 	gateway    httpGateway
 
-	// From the goroutines of connections to the loop.
-	messages    chan message
-	requests    chan request
-	queued      atomic.Int64           // bytes in requests
-	reminded    atomic.Pointer[notice] // the last reminder of a leader, or nil
-	announced   atomic.Pointer[notice] // the last announcement of a leader, or nil
-	clientConns sync.Map               // its keys are the *wire.Conn of all clients
+	// Written by the connection goroutines and read by the loop.
+	messages         chan message
+	requests         chan request
+	queuedBytes      atomic.Int64           // total size of the queued requests
+	lastReminder     atomic.Pointer[notice] // nil until a leader sends one; see notice
+	lastAnnouncement atomic.Pointer[notice] // likewise
+	clientConns      sync.Map               // the set of client connections, keyed by *wire.Conn
 
-	// From the loop to the other goroutines.
+	// Published by the loop.
 	status atomic.Pointer[wire.Status]
 
-	// Any goroutine updates these.
+	// Any goroutine may update these.
 	transfers transfers
 	metrics   metrics
 	health    health
 	warnedMu  sync.Mutex
-	warned    map[string]time.Time // the warnings of the last minute, by their reason
+	warned    map[string]time.Time // when each recent warning was logged, keyed by reason
 }
 
-// newServer fills in the default limits. It opens nothing.
+// newServer applies the default limits. It doesn't open any files or sockets.
 func newServer(c Config) *server {
 	c.sessions = cmp.Or(c.sessions, maxSessions)
 	c.minLog = cmp.Or(c.minLog, minLog)
 	c.maxStore = cmp.Or(c.maxStore, maxStore)
 	c.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
 	return &server{
-		Config:      c,
-		connections: connectionLimit(openFilesLimit()),
-		messages:    make(chan message, maxMessages),
-		requests:    make(chan request, maxRequests),
-		transfers:   transfers{electionMin: c.Timing.ElectionMin, peers: map[raft.ID]transfer{}},
-		gateway:     httpGateway{timeout: cmp.Or(c.httpTimeout, operationTimeout)},
-		warned:      map[string]time.Time{},
+		Config:    c,
+		connLimit: connectionLimit(openFilesLimit()),
+		messages:  make(chan message, maxMessages),
+		requests:  make(chan request, maxRequests),
+		transfers: transfers{electionMin: c.Timing.ElectionMin, peers: map[raft.ID]transfer{}},
+		gateway:   httpGateway{timeout: cmp.Or(c.httpTimeout, operationTimeout)},
+		warned:    map[string]time.Time{},
 	}
 }
 
-// Run runs a server until ctx ends, or until it must stop with an error.
+// Run runs a server until ctx is done or a fatal error occurs.
 func Run(ctx context.Context, c Config) error {
 	s := newServer(c)
 
-	// Open rewrites the folder, and migrates it. So all reasons to refuse the start come first.
+	// disk.Open rewrites and migrates the folder, so first check for any reason not to start.
 	stored, err := disk.Peek(c.Data)
 	if err != nil {
 		return err
@@ -167,7 +168,7 @@ func Run(ctx context.Context, c Config) error {
 
 	s.ctx, s.stop = context.WithCancelCause(ctx)
 	err = s.run(contents, listener)
-	s.stop(err) // no effect if the server has stopped already
+	s.stop(err) // a no-op if already stopped
 	s.running.Wait()
 
 	cause := context.Cause(s.ctx)
@@ -177,12 +178,13 @@ func Run(ctx context.Context, c Config) error {
 	return cause
 }
 
-// connectionLimit leaves room for the server's own files, without which a write would fail.
-func connectionLimit(files int) int { return min(maxConnections, max(files-ownFiles, files/4)) }
+// connectionLimit caps connections so that disk writes don't fail for lack of file descriptors.
+func connectionLimit(files int) int { return min(maxConnections, max(files-reservedFiles, files/4)) }
 
-// run joins the cluster, and then runs the loop. It serves HTTP first, because new servers need each other's greetings to join.
+// run joins the cluster and then runs the loop. It starts serving HTTP first, because new servers need each other's
+// greetings to join.
 func (s *server) run(contents *disk.Contents, listener net.Listener) error {
-	if err := s.adopt(contents.Identity); err != nil {
+	if err := s.initIdentity(contents.Identity); err != nil {
 		return err
 	}
 	me, address := s.identity.Load(), s.Cluster[s.ID]
@@ -210,7 +212,7 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 		if recordFile, err = record.Create(s.Data, header, record.FileLimit); err != nil {
 			return fmt.Errorf("cannot start the record: %w", err)
 		}
-		defer recordFile.Close() // a record without its last mark is readable too
+		defer recordFile.Close() // the record is readable even if this fails
 	}
 	newLoop(s, recordFile).run(contents)
 	return nil
@@ -224,18 +226,18 @@ func (s *server) listen() (net.Listener, error) {
 	}
 	s.Log.Info("listening", "address", address, "data", s.Data)
 
-	host, port, _ := net.SplitHostPort(address) // Listen has accepted it
+	host, port, _ := net.SplitHostPort(address) // already validated by Listen
 	resolvesToLoopback := !wire.Loopback(host) && listener.Addr().(*net.TCPAddr).IP.IsLoopback()
 	if resolvesToLoopback {
 		s.Log.Warn("other computers cannot reach this server", "reason", fmt.Sprintf("%s means %v here: add --listen :%s", address, listener.Addr(), port))
 	}
-	if s.connections < maxConnections {
-		s.Log.Warn("the limit of open files is low", "connections", s.connections)
+	if s.connLimit < maxConnections {
+		s.Log.Warn("the limit of open files is low", "connections", s.connLimit)
 	}
 	return listener, nil
 }
 
-// startWriter starts the goroutine that stores batches of saves, until batches is closed. See saveQueue.
+// startWriter starts a goroutine that writes each batch of saves to disk, until batches is closed. See saveQueue.
 func (s *server) startWriter(batches <-chan []raft.Save, written chan<- raft.SaveSeq) {
 	s.running.Go(func() {
 		for saves := range batches {
@@ -260,14 +262,14 @@ func (s *server) startWriter(batches <-chan []raft.Save, written chan<- raft.Sav
 	})
 }
 
-// snapshotPerStall is the number of bytes for which a snapshot may take one more stallLimit.
-const snapshotPerStall = 32 << 20
+// A snapshot is allowed one extra stallLimit for every snapshotBytesPerStall bytes.
+const snapshotBytesPerStall = 32 << 20
 
-// startSnapshot starts a goroutine that encodes and stores the state of a clone of the service. That goroutine owns the clone.
+// startSnapshot encodes and stores a snapshot in the background. It takes ownership of clone, a copy of the service.
 func (s *server) startSnapshot(clone kv.Server, done chan<- raft.Compact) {
 	s.running.Go(func() {
 		c := kvserver.Snapshot(clone)
-		s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
+		s.health.snapshot.begin(time.Now(), s.stallLimit*time.Duration(1+len(c.State)/snapshotBytesPerStall))
 		defer s.health.snapshot.end()
 		if err := s.disk.Prepare(c.State); err != nil {
 			s.stop(err)
@@ -278,27 +280,27 @@ func (s *server) startSnapshot(clone kv.Server, done chan<- raft.Compact) {
 	})
 }
 
-// problem returns the reason why a running server cannot do its work, or "".
+// problem says why the server is unhealthy, or returns "" if it isn't.
 func (s *server) problem() string {
 	switch h := &s.health; {
-	case h.write.passed(), h.snapshot.passed():
+	case h.write.expired(), h.snapshot.expired():
 		return fmt.Sprintf("a write to the data folder hangs for more than %v", s.stallLimit)
-	case h.round.passed():
+	case h.round.expired():
 		return fmt.Sprintf("the server has handled no event for more than %v", s.stallLimit)
-	case h.reply.passed():
+	case h.reply.expired():
 		return fmt.Sprintf("the server cannot reply to its leader at %s", s.address(s.status.Load().Leader))
-	case h.catchUp.passed():
+	case h.catchUp.expired():
 		return "the server is behind its leader, and does not catch up"
 	case h.lagGrows.Load():
 		return fmt.Sprintf("the server falls ever further behind its leader: its lag has grown over the last %v", s.stallLimit)
 	}
-	if err := s.health.otherVersion.Load(); err != nil && s.status.Load().Leader == raft.None {
+	if err := s.health.versionMismatch.Load(); err != nil && s.status.Load().Leader == raft.None {
 		return "no leader; " + (*err).Error()
 	}
 	return ""
 }
 
-// watchHealth logs the start and the end of each problem.
+// watchHealth logs when each problem starts and ends.
 func (s *server) watchHealth() {
 	for last, tick := "", time.Tick(s.Timing.ElectionMin); wire.Await(tick, s.ctx.Done()); {
 		problem := s.problem()
@@ -313,13 +315,12 @@ func (s *server) watchHealth() {
 	}
 }
 
-// removalInterval is the time between two questions of watchRemoval.
-const removalInterval = time.Second
+const removalPollInterval = time.Second
 
-// watchRemoval asks the other servers for the members while this one knows no leader. A leader
-// does not tell a follower that it is removed: it only stops sending to it.
+// watchRemoval polls the other servers for the membership whenever this server has no leader. A leader doesn't tell a
+// follower that it was removed; it just stops sending to it.
 func (s *server) watchRemoval(gateway *remote.Client) {
-	for tick := time.Tick(removalInterval); wire.Await(tick, s.ctx.Done()); {
+	for tick := time.Tick(removalPollInterval); wire.Await(tick, s.ctx.Done()); {
 		if s.status.Load().Leader != raft.None {
 			s.health.removed.Store(false)
 			continue
@@ -342,10 +343,10 @@ func (s *server) warn(message, reason string) {
 	}
 }
 
-// The identity says which server of which cluster owns the data folder. Each value of server.identity
-// is immutable and durable: a change stores a new one on the disk first.
+// The identity records which server and cluster own the data folder. Each value of server.identity is immutable, and is
+// written to disk before it is published.
 
-// checkOwner returns an error unless this server may use the folder with an identity.
+// checkOwner returns an error if the folder belongs to another server or is outdated.
 func (s *server) checkOwner(stored *identity.Identity) error {
 	if stored == nil || stored.Cluster == "" {
 		return nil
@@ -356,14 +357,14 @@ func (s *server) checkOwner(stored *identity.Identity) error {
 	return stored.CheckFolder()
 }
 
-// adopt takes over the stored identity, or creates one.
-func (s *server) adopt(stored *identity.Identity) error {
-	if err := s.checkOwner(stored); err != nil { // Run has checked it too, but without the lock of the folder
+// initIdentity adopts the stored identity or creates a new one.
+func (s *server) initIdentity(stored *identity.Identity) error {
+	if err := s.checkOwner(stored); err != nil { // Run already checked this, but without locking the folder
 		return err
 	}
 	address := s.Cluster[s.ID]
 	if stored == nil || stored.Cluster == "" {
-		// Until the server has joined a cluster, each start may change its configuration. It keeps the name of its disk.
+		// Until the server joins a cluster, its configuration may change on each start. Its disk ID stays the same.
 		settings := identity.Settings{Sessions: s.sessions}
 		me := *cmp.Or(stored, identity.New(settings))
 		me.Server = s.ID
@@ -373,14 +374,14 @@ func (s *server) adopt(stored *identity.Identity) error {
 		return s.setIdentity(&me)
 	}
 
-	s.identity.Store(stored) // a cluster keeps the settings of its first start
+	s.identity.Store(stored) // a cluster keeps its original settings
 	if stored.Address == address {
 		return nil
 	}
 	return s.setIdentity(stored.StartedAt(address))
 }
 
-// setIdentity stores and publishes an identity. The caller must hold identityMu, except in adopt and join.
+// setIdentity persists and publishes me. Callers other than initIdentity and join must hold identityMu.
 func (s *server) setIdentity(me *identity.Identity) error {
 	err := s.disk.SetIdentity(me)
 	if err == nil {
@@ -389,8 +390,8 @@ func (s *server) setIdentity(me *identity.Identity) error {
 	return err
 }
 
-// learn stores committed bindings of servers to data folders.
-func (s *server) learn(members map[raft.ID]identity.Member) {
+// learnBindings persists committed bindings between server IDs and data folders.
+func (s *server) learnBindings(members map[raft.ID]identity.Member) {
 	s.identityMu.Lock()
 	defer s.identityMu.Unlock()
 	me := s.identity.Load()
@@ -401,17 +402,18 @@ func (s *server) learn(members map[raft.ID]identity.Member) {
 	}
 }
 
-// address returns a server's address, or "". The configuration overrides the stored one.
+// address returns a server's configured address, falling back to its stored address, or "".
 func (s *server) address(id raft.ID) string {
 	return cmp.Or(s.Cluster[id], s.identity.Load().Members[id].Address)
 }
 
-// retire stops the server, also at each later start: a new leader would not know of the loss.
+// retire stops a server that has lost acknowledged entries. It also blocks restarts, because a new leader wouldn't know
+// about the loss.
 func (s *server) retire() {
 	s.identityMu.Lock()
 	defer s.identityMu.Unlock()
 	me := *s.identity.Load()
 	me.Outdated = true
-	reason := me.CheckFolder() // the error with which each later start refuses an Outdated folder
+	reason := me.CheckFolder() // the same error that later starts will report
 	s.stop(errors.Join(reason, s.setIdentity(&me)))
 }

@@ -14,12 +14,12 @@ import (
 	"raftarium/raft"
 )
 
-// The service trusts the ClientID and the session of a request, so clients choose neither.
-// A session's ClientID follows from the index of its registration, and the session is
-// valid only with its signature. A Get has no session and borrows a ClientID.
+// The service trusts a request's ClientID and session, so clients don't get to choose them. A session's ClientID is
+// derived from its registration's log index, and its token must be signed. A Get has no session, and borrows a ClientID
+// above firstReader.
 const firstReader kv.ClientID = 1 << 31
 
-// clientOf returns the ClientID of a session. It equals the index, but wraps around to 1 at firstReader.
+// clientOf returns a session's ClientID: its log index, wrapping around to 1 at firstReader.
 func clientOf(session raft.Index) kv.ClientID {
 	return kv.ClientID((session-1)%raft.Index(firstReader-1) + 1)
 }
@@ -27,17 +27,17 @@ func clientOf(session raft.Index) kv.ClientID {
 // signer issues and checks session tokens.
 type signer struct {
 	block  cipher.Block
-	buffer wire.Session // saves an allocation for each write
+	buffer wire.Session // avoids an allocation per write
 }
 
 func newSigner(secret string) *signer {
 	key := sha256.Sum256([]byte(secret))
-	block, _ := aes.NewCipher(key[:]) // the size of the key is valid
+	block, _ := aes.NewCipher(key[:]) // the key size is valid
 	return &signer{block: block}
 }
 
-// sign returns the token of a session: its index, and then the second half of
-// the encrypted index. For a message of one block, a block cipher is a MAC.
+// sign returns a session's token: its index, followed by the second half of the encrypted index. For single-block
+// messages, a block cipher works as a MAC.
 func (s *signer) sign(session raft.Index) wire.Session {
 	t := s.buffer[:]
 	clear(t)

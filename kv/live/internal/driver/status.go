@@ -19,13 +19,13 @@ import (
 // publisher passes the loop's status to the other goroutines and to the clients.
 type publisher struct {
 	log         *slog.Logger
-	status      *atomic.Pointer[wire.Status] // server.status
-	clientConns *sync.Map                    // server.clientConns
-	lags        []wire.Lag                   // buffer for currentStatus
+	status      *atomic.Pointer[wire.Status] // points to server.status
+	clientConns *sync.Map                    // points to server.clientConns
+	lags        []wire.Lag                   // reused by currentStatus
 }
 
-// publish runs in each round. A published status is immutable, and publish allocates a new one only after a change.
-// newMembers is nil if the members haven't changed.
+// publish is called in every round. A published status is immutable, so it allocates a new one, but only if something
+// changed. newMembers is nil if the members haven't changed.
 func (p *publisher) publish(st *raft.Status, me *identity.Identity, storeSize int, newMembers map[raft.ID]string) {
 	old := p.status.Load()
 	status := p.currentStatus(st, me, storeSize)
@@ -74,19 +74,19 @@ func sameProgress(a, b *wire.Status) bool {
 	return a.Commit == b.Commit && a.Snapshot == b.Snapshot && a.Store == b.Store && slices.Equal(a.Lags, b.Lags)
 }
 
-// membersUpdate returns the response that tells a client the members.
+// membersUpdate returns an unsolicited response that announces the membership.
 func membersUpdate(status *wire.Status) *wire.Response {
 	return &wire.Response{Tag: wire.Unrequested, Value: wire.JSON(status)}
 }
 
-// metrics has the values of /metrics that are not in the status. metrics.write describes them.
+// metrics holds the /metrics values that aren't in the status. See write for their descriptions.
 type metrics struct {
 	clients                   atomic.Int64 // open connections
-	requests, dropped, writes atomic.Int64 // since the start
+	requests, dropped, writes atomic.Int64 // totals since startup
 	writeTime                 atomic.Int64 // in nanoseconds
 }
 
-// write writes the text format of Prometheus. queued is the number of requests that wait for the loop.
+// write prints the metrics in Prometheus text format. queued is the request queue's length.
 func (m *metrics) write(w http.ResponseWriter, st *wire.Status, queued int) {
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4")
 	write := func(name, kind string, value any, help string) {

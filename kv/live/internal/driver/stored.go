@@ -29,7 +29,7 @@ func StoredCluster(folders []string) (addresses map[raft.ID]string) {
 	return addresses
 }
 
-// logEnd returns the last entry of a folder, and the configuration in force there.
+// logEnd returns the last stored entry and the configuration in effect there.
 func logEnd(c *disk.Contents) (last raft.Entry, config raft.Config) {
 	config.Voters = c.Identity.Founders
 	if s := c.Snapshot; s != nil {

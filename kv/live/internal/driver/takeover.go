@@ -10,37 +10,38 @@ import (
 	"raftarium/raft"
 )
 
-// A follower that waits for a large message cannot tell which link is slow. If only the leader's
-// is, the followers should elect another leader. If all links are, an election would lose the
-// message, and the next leader would need as long for it.
+// A follower waiting for a large message can't tell which link is slow. If it's only the leader's, the followers should
+// elect a new leader. If all links are slow, an election would discard the message, and the next leader would take just
+// as long to send it.
 //
-// So a follower with a slow leader sends probes to the other voters. It stops waiting if it has
-// fast links to a majority, of which each server waits for the leader too. Its timers then expire
-// as usual, and Raft decides on the election. A wrong measurement cannot affect safety.
+// A follower with a slow leader therefore probes the other voters. If it has fast links to a majority that is also
+// waiting for the leader, it lets its timers expire as usual, and Raft handles the election. A bad measurement can't
+// affect safety.
 
 const (
 	// slowRate is the rate below which a leader is slow, in bytes per second (2 Mbit/s).
 	slowRate = 250_000
-	// speedup is the factor by which a probe must be faster than the leader. A factor of 2 means
-	// nothing: of three equal uplinks, the leader's serves two servers, and a probe only one.
+	// speedup is how many times faster than the leader a probe must be. A factor of 2 would prove nothing: with three
+	// equal uplinks, the leader's serves two servers, while a probe's serves one.
 	speedup = 4
-	// The first measurement of the leader's rate takes firstInterval. After each probe the interval
-	// doubles, up to lastInterval, so that probes take little from a slow network.
+	// The leader's rate is first measured over firstInterval. The interval doubles after each probe, up to maxInterval,
+	// so that probes add little load to a slow network.
 	firstInterval = 2 * time.Second
-	lastInterval  = 32 * time.Second
+	maxInterval   = 32 * time.Second
 )
 
-// leaderRate measures the leader during one period in which the timers of a follower wait for it.
+// leaderRate measures the leader's throughput during one waiting period, in which a follower keeps postponing its
+// timers.
 type leaderRate struct {
 	leader   raft.ID
-	before   traffic       // from the leader, at the start of the interval
-	interval time.Duration // counts only the time in which data arrives
-	// The goroutines of the probes set replace. Each period has its own, so a late probe cannot affect the next period.
+	before   traffic       // total received from the leader when the interval began
+	interval time.Duration // counts only time spent receiving
+	// replace is set by the probe goroutines. Each period gets a fresh flag, so a late probe can't affect the next.
 	replace *atomic.Bool
 }
 
-// measure takes all traffic from the leader so far. If the interval is complete, it begins the next one, and
-// returns the rate in bytes per second. 100,000 new bytes in 2 s give 50,000.
+// measure takes the total traffic from the leader so far. If the interval is complete, it starts the next one and
+// returns the rate in bytes per second.
 func (m *leaderRate) measure(received traffic) (rate int, complete bool) {
 	duration := received.duration - m.before.duration
 	if duration < m.interval {
@@ -51,27 +52,28 @@ func (m *leaderRate) measure(received traffic) (rate int, complete bool) {
 	return rate, true
 }
 
-// transferWait decides whether an expired timer waits for a large message. It belongs to the loop.
+// transferWait decides whether to postpone an expired timer for a large message. It is owned by the loop.
 type transferWait struct {
 	transfers   *transfers
 	startProbes func(leader raft.ID, voters []raft.ID, leaderRate int, replace *atomic.Bool)
 	rate        leaderRate
 }
 
-// forFollowers reports whether a leader's quorum check must wait, because a silent follower is busy with a message.
+// forFollowers reports whether a leader's quorum check should be postponed because a silent follower is busy with a
+// message.
 func (w *transferWait) forFollowers(peers []raft.PeerStatus, now time.Time) bool {
-	return slices.ContainsFunc(peers, func(p raft.PeerStatus) bool { return !p.Active && w.transfers.inTransit(p.ID, now) })
+	return slices.ContainsFunc(peers, func(p raft.PeerStatus) bool { return !p.Active && w.transfers.inFlight(p.ID, now) })
 }
 
-// forLeader reports whether a follower's timer must wait for a message of the leader, and begins or continues a period
-// of waiting. It starts probes if the leader is slow. After they have passed, it returns false, and the timer fires.
+// forLeader reports whether a follower's timer should be postponed for a message from the leader, and starts or extends
+// a waiting period. If the leader is slow, it starts probes. Once they pass, it returns false so that the timer fires.
 func (w *transferWait) forLeader(st *raft.Status, now time.Time) bool {
-	if !w.transfers.inTransit(st.Leader, now) {
+	if !w.transfers.inFlight(st.Leader, now) {
 		return false
 	}
 
 	m := &w.rate
-	received := w.transfers.with(st.Leader).received
+	received := w.transfers.forPeer(st.Leader).received
 	if newPeriod := m.leader != st.Leader || !w.transfers.waitedRecently(); newPeriod {
 		*m = leaderRate{leader: st.Leader, before: received, interval: firstInterval, replace: new(atomic.Bool)}
 	}
@@ -82,15 +84,15 @@ func (w *transferWait) forLeader(st *raft.Status, now time.Time) bool {
 
 	rate, complete := m.measure(received)
 	if complete && rate < slowRate && st.Config.IsVoter(st.ID) {
-		m.interval = min(2*m.interval, lastInterval)
+		m.interval = min(2*m.interval, maxInterval)
 		w.startProbes(st.Leader, st.Config.Voters, rate, m.replace)
 	}
 	return true
 }
 
-// probeGreeting is the first frame on the connection of a probe.
+// probeGreeting is the first frame on a probe connection.
 type probeGreeting struct {
 	Server  raft.ID `json:"server"`
 	Cluster string  `json:"cluster"`
-	Waits   bool    `json:"waits"` // the server has no leader, or waits for its message
+	Waits   bool    `json:"waits"` // the server has no leader, or is waiting for the leader's message
 }

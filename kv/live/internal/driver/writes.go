@@ -17,16 +17,16 @@ type writeHandler struct {
 	machines *machines
 	clients  *clients
 	maxStore int
-	examined int // bytes that conditions have read in this round; see maxExamined
+	examined int // bytes read to evaluate conditions this round; see maxExamined
 }
 
 const superseded = "the session has already used a higher sequence number"
 
-// update hands a write to the service, unless it conflicts with the pending request of its session.
+// update passes a write to the service, unless it conflicts with its session's pending request.
 //
-// Even a write that is too large goes to the service first, because only the service recognizes a
-// duplicate. For example, an Append fills the store, and its reply is lost. The retry no longer fits, but must
-// get OK. So update refuses a write only after the service has proposed it, and withdraws that proposal.
+// Even an oversized write goes to the service first, because only the service can detect duplicates. Suppose an Append
+// fills the store and its reply is lost: the retry no longer fits, but must still get OK. That's why update waits for
+// the service to propose an oversized write, and then withdraws the proposal.
 func (h *writeHandler) update(r *request) {
 	sizeStatus, sizeReason := h.checkSize(r)
 
@@ -45,7 +45,7 @@ func (h *writeHandler) update(r *request) {
 	}
 
 	proposed, replied := h.machines.forward(r, kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()})
-	inProgress := hasOld && old.Seq == r.Seq // r will get the result of the earlier try
+	inProgress := hasOld && old.Seq == r.Seq // r will get the earlier attempt's result
 	ignoredAsTooOld := !proposed && !replied && !inProgress
 	switch {
 	case proposed && sizeStatus != kv.OK:
@@ -55,25 +55,25 @@ func (h *writeHandler) update(r *request) {
 	}
 }
 
-// maxExamined limits the bytes that conditions copy and hash in one round, so that they do
-// not delay heartbeats. A clone of the service counts as cloneCost bytes.
+// maxExamined limits the bytes copied and hashed for conditions in one round, to avoid delaying heartbeats. Cloning the
+// service counts as cloneCost bytes.
 const maxExamined, cloneCost = 16 << 20, 128 << 10
 
 func (h *writeHandler) resetBudget() { h.examined = 0 }
 
-// conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
+// conditionalUpdate turns a conditional Put or Append into a compare-and-swap.
 //
-// The leader's log determines the value that the next entry will meet. If that entry commits,
-// so do all entries before it (Log Matching). So the leader's decision is atomic with the write.
-// A false condition gets an entry too, whose comparison fails: the session must keep that result,
-// and must return the first one if this request is a retry.
+// The leader's log determines the value that the next entry will see. If that entry commits, so do all earlier entries
+// (Log Matching), which makes the leader's decision atomic with the write. A false condition is logged too, as a
+// failing comparison, because the session must remember that result, and must return the original result if this
+// request is a retry.
 func (h *writeHandler) conditionalUpdate(r *request) {
 	var c condition
 	err := json.Unmarshal([]byte(r.Condition), &c)
 	switch {
 	case err != nil || r.Kind == kv.CompareAndSwap:
 		h.clients.respond(r, wire.Invalid, "the request has an invalid condition")
-	case !h.machines.leads():
+	case !h.machines.isLeader():
 		h.clients.redirect(r, h.machines.status().Leader)
 	case h.examined > maxExamined:
 		h.clients.respond(r, kv.Busy, overloaded)
@@ -86,12 +86,13 @@ func (h *writeHandler) conditionalUpdate(r *request) {
 	}
 }
 
-// decideSwap evaluates a condition on the value after the whole log. cost counts toward maxExamined.
+// decideSwap evaluates c against the value that the key will have once the whole log is applied. cost counts towards
+// maxExamined.
 func decideSwap(r *request, c condition, service kv.Server, unapplied []raft.Entry) (swap kv.Op, cost int) {
 	writes := writesTo(r.Key, unapplied)
-	cost = size(unapplied)
+	cost = entriesSize(unapplied)
 	for _, w := range writes {
-		// An earlier try keeps its decision, so that a replay finds one operation for one number.
+		// Reuse an earlier attempt's decision, so that a replay sees one operation per sequence number.
 		if w.Session == r.Session.Index() && w.Seq == r.Seq {
 			return w.Op, cost
 		}
@@ -106,7 +107,7 @@ func decideSwap(r *request, c condition, service kv.Server, unapplied []raft.Ent
 	return c.asSwap(r.Op, value), cost + len(value)
 }
 
-// writesTo returns the commands among entries that write to a key.
+// writesTo returns the commands in entries that write to key.
 func writesTo(key string, entries []raft.Entry) (writes []kv.Command) {
 	for i := range entries {
 		if c, err := kv.DecodeCommand(entries[i].Data); err == nil && c.Op.Key == key {
@@ -116,9 +117,9 @@ func writesTo(key string, entries []raft.Entry) (writes []kv.Command) {
 	return writes
 }
 
-// The driver enforces the size limits of the store and of a value, which the service does not know.
+// The service knows nothing about the store and value size limits, so the driver enforces them.
 
-// checkSize returns OK if a write fits both limits. Near the limit of a value, it submits the waiting proposals.
+// checkSize returns OK if a write fits both limits. If the value is near its limit, this submits the queued proposals.
 func (h *writeHandler) checkSize(r *request) (status kv.Status, reason string) {
 	if status, reason = h.checkStoreLimit(r); status != kv.OK || !h.mayExceedValueLimit(r) {
 		return status, reason
@@ -127,16 +128,16 @@ func (h *writeHandler) checkSize(r *request) (status kv.Status, reason string) {
 	return checkValueLimit(r, h.machines.service, unapplied)
 }
 
-// checkStoreLimit refuses a write for which the applied store has no room. So the store can exceed its
-// limit by the writes in progress.
+// checkStoreLimit rejects a write that doesn't fit in the store. It only counts applied writes, so those in progress
+// can overshoot the limit.
 func (h *writeHandler) checkStoreLimit(r *request) (status kv.Status, reason string) {
 	if len(r.Value) > wire.MaxValue { // a conditional Append carries the whole new value
 		return wire.TooLarge, valueTooLarge(len(r.Value))
 	}
 	free := max(h.maxStore-kvserver.StoreSize(h.machines.service), 0)
-	surelyFits := r.Value == "" || len(r.Key)+len(r.Value) <= free // this saves the lookup in growth
+	surelyFits := r.Value == "" || len(r.Key)+len(r.Value) <= free // avoids the lookup in growth
 	switch {
-	case !h.machines.leads() || surelyFits || growth(r, h.machines.service) <= free:
+	case !h.machines.isLeader() || surelyFits || growth(r, h.machines.service) <= free:
 		return kv.OK, ""
 	case h.machines.appliedTerm != h.machines.status().Term:
 		return kv.Busy, "the new leader does not know the size of the store yet"
@@ -144,7 +145,7 @@ func (h *writeHandler) checkStoreLimit(r *request) (status kv.Status, reason str
 	return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", h.maxStore)
 }
 
-// growth returns the bytes that a write adds to the applied store. They may be negative.
+// growth returns the change in the applied store's size that r would cause, in bytes.
 func growth(r *request, service kv.Server) int {
 	size := kvserver.ValueSize(service, r.Key)
 	switch {
@@ -156,9 +157,10 @@ func growth(r *request, service kv.Server) int {
 	return len(r.Value) - size
 }
 
-// mayExceedValueLimit is a quick test before checkValueLimit. It assumes that all writes in progress append to the same key.
+// mayExceedValueLimit is a cheap pre-check for checkValueLimit. It assumes that all writes in progress append to the
+// same key.
 func (h *writeHandler) mayExceedValueLimit(r *request) bool {
-	if !h.machines.leads() || r.Kind != kv.Append || r.Value == "" {
+	if !h.machines.isLeader() || r.Kind != kv.Append || r.Value == "" {
 		return false
 	}
 	inProgress := h.machines.status().Uncommitted + h.machines.proposedBytes

@@ -1,10 +1,9 @@
-// Package identity decides which servers may talk to each other. Raft assumes that a
-// server never forgets a vote or an entry. So a cluster binds each server ID to one data
-// folder forever, and refuses an empty folder under a known ID.
+// Package identity decides which servers may talk to each other. Raft assumes that a server never forgets a vote or an
+// entry, so a cluster permanently binds each server ID to one data folder, and rejects a known ID with an empty folder.
 //
-// The first servers found the cluster when all of them have met. Later bindings are
-// committed in the log. A binding never changes, so servers can also learn it from each
-// other's greetings: a server that was down must accept a leader that joined meanwhile.
+// The initial servers, or founders, form the cluster once they have all met (see [Identity.Join]). Later bindings are
+// committed through the log. Bindings never change, so servers can also learn them from each other's greetings. That
+// lets a server accept a leader that joined while it was down.
 package identity
 
 import (
@@ -22,7 +21,7 @@ type Member struct {
 	ID      raft.ID `json:"id"`
 	Disk    string  `json:"disk"`
 	Address string  `json:"address"`
-	Moves   int     `json:"moves,omitempty"` // changes of Address; only the server itself makes them
+	Moves   int     `json:"moves,omitempty"` // counts Address changes, which only the server itself makes
 }
 
 // Settings affect the result of applying the log, so all servers must agree on them.
@@ -30,21 +29,20 @@ type Settings struct {
 	Sessions int `json:"sessions"`
 }
 
-// Identity is stored in the data folder, and is the greeting between servers. It is
-// immutable.
+// Identity is stored in the data folder and sent to peers as a greeting. It is immutable.
 type Identity struct {
 	Server   raft.ID  `json:"server"`
-	Disk     string   `json:"disk"` // random name of the data folder
+	Disk     string   `json:"disk"` // random ID for the data folder
 	Settings Settings `json:"settings"`
-	Address  string   `json:"address,omitempty"` // its own one in the configuration of its last start
-	Cluster  string   `json:"cluster"`           // "" until the server has joined one
-	// Secret signs session tokens, and Founders are the first voters. Both are proposals
-	// until the server has joined a cluster.
+	Address  string   `json:"address,omitempty"` // as configured at the server's last start
+	Cluster  string   `json:"cluster"`           // empty until the server joins
+	// Secret signs session tokens, and Founders are the initial voters. Both are tentative until the server joins a
+	// cluster.
 	Secret   string    `json:"secret"`
 	Founders []raft.ID `json:"founders"`
-	// Members has all servers that ever belonged to the cluster.
+	// Members holds every server that ever belonged to the cluster.
 	Members map[raft.ID]Member `json:"members"`
-	// Outdated marks a data folder that lacks entries which its server acknowledged.
+	// Outdated means that the data folder is missing entries that its server acknowledged.
 	Outdated bool `json:"outdated,omitempty"`
 }
 
@@ -60,7 +58,7 @@ func (me *Identity) Check(peer *Identity) error {
 	case peer.Cluster != "" && peer.Cluster != me.Cluster:
 		return fmt.Errorf("%v belongs to cluster %q, not to %q", peer.Server, peer.Cluster, me.Cluster)
 	case ok && known.Disk != peer.Disk:
-		return lostDisk(peer.Server)
+		return wrongDiskError(peer.Server)
 	case peer.Cluster == "":
 		return fmt.Errorf("%v has not joined the cluster yet", peer.Server)
 	case peer.Server == me.Server || peer.Server == raft.None:
@@ -76,7 +74,7 @@ func (me *Identity) checkSettings(peer *Identity) error {
 	return nil
 }
 
-func lostDisk(id raft.ID) error {
+func wrongDiskError(id raft.ID) error {
 	return fmt.Errorf("the cluster knows %v with another data folder, and a server that forgot its votes and entries must not vote. "+
 		"Use the original folder, or replace the server: run `raftarium kv member remove %d`, and add one with a new ID", id, id)
 }
@@ -90,8 +88,8 @@ func (me *Identity) CheckFolder() error {
 		"Replace the server: run `raftarium kv member remove %d`, and add one with a new ID", me.Server, me.Server)
 }
 
-// With returns the identity with further committed bindings and newer addresses, or me if
-// none is new. The first binding of an ID stays.
+// With returns a copy of me with new committed bindings and newer addresses merged in, or me itself if nothing changed.
+// An ID is never rebound.
 func (me *Identity) With(members map[raft.ID]Member) *Identity {
 	next := *me
 	next.Members = map[raft.ID]Member{}
@@ -109,8 +107,8 @@ func (me *Identity) With(members map[raft.ID]Member) *Identity {
 	return &next
 }
 
-// StartedAt returns the identity of a member that starts at an address. If its last start had
-// another one, it has moved. The address of its binding proves no move: it may be that of a proxy.
+// StartedAt returns a member's identity after starting at address. It records a move if the previous start used another
+// address. The binding's address isn't compared, because it may be a proxy's.
 func (me *Identity) StartedAt(address string) *Identity {
 	next := *me
 	next.Address = address
@@ -123,9 +121,8 @@ func (me *Identity) StartedAt(address string) *Identity {
 	return next.With(map[raft.ID]Member{me.Server: moved})
 }
 
-// Join decides on the cluster of a server that has none. peers has the greetings of the
-// servers that replied. The result is the new identity, or the reason to try again later,
-// or an error if the server can never join.
+// Join tries to join or form a cluster, given the greetings of the peers that replied. It returns the new identity, a
+// reason to retry later, or an error if the server can never join.
 func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identity) (joined *Identity, wait string, err error) {
 	next := *me
 	for id, peer := range peers {
@@ -140,7 +137,7 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 		case !ok:
 			wait = fmt.Sprintf("the cluster does not know this server: run `raftarium kv member add %s`", addresses[me.Server])
 		case known.Disk != me.Disk:
-			return nil, "", lostDisk(me.Server)
+			return nil, "", wrongDiskError(me.Server)
 		default:
 			next.Cluster = peer.Cluster
 			next.Secret = peer.Secret
@@ -152,7 +149,7 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 	if wait != "" {
 		return nil, wait, nil
 	}
-	// The name covers all data folders. With another folder, it is another cluster.
+	// Hash every founder's disk ID into the name, so different folders form different clusters.
 	name := sha256.New()
 	next.Members = map[raft.ID]Member{}
 	for i, id := range me.Founders {

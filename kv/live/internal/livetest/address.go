@@ -34,8 +34,8 @@ func Address(t testing.TB) string {
 	return ""
 }
 
-// AwaitRelease waits until the address of a closed listener is free. If a parallel test starts a
-// process, that process holds a copy of each open socket between its fork and its exec.
+// AwaitRelease waits until a closed listener's address is free. A process started by a parallel test holds a copy of
+// every open socket between fork and exec.
 func AwaitRelease(t testing.TB, address string) {
 	t.Helper()
 	Await(t, "the release of "+address, func() bool {

@@ -17,34 +17,32 @@ import (
 	"raftarium/kv"
 )
 
-// Do executes an operation, and returns the result of a Get, or "true" or "false" for a
-// compare-and-swap.
+// Do executes an operation. It returns a Get's value, or "true" or "false" for a compare-and-swap.
 type Do func(context.Context, kv.Op) (string, error)
 
-// History runs concurrent writes and Gets, and checks their results. Each write adds a unique
-// text to the end of a value.
+// History runs concurrent writes and Gets, and checks their results. Each write appends a unique marker to a value.
 type History struct {
-	// The numbers of writes by result, and of successful Gets.
+	// Write counts by outcome, and successful Gets.
 	Acknowledged, Maybe, Refused, Gets atomic.Int64
-	// The numbers of acknowledged compare-and-swaps by result.
+	// Acknowledged compare-and-swaps, counted by outcome.
 	Swapped, NotSwapped atomic.Int64
 
 	do      Do
 	stop    func()
 	clock   atomic.Int64 // orders all calls and returns
-	started atomic.Int64 // the number of operations
+	started atomic.Int64 // operations started so far
 
 	mu    sync.Mutex
-	byKey map[string][]porcupine.Operation // without failed Gets and refused writes
+	byKey map[string][]porcupine.Operation // excludes failed Gets and refused writes
 }
 
 const (
 	operationsPerKey = 200           // a short history is quick to check
-	phaseLength      = 50            // operations; see chooseOp
+	phaseLength      = 50            // in operations; see chooseOp
 	never            = math.MaxInt64 // return time of an operation without a result
 )
 
-// Run starts the workers.
+// Run starts workers that keep calling do until Check is called or the test ends.
 func Run(t testing.TB, workers int, do Do) *History {
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
@@ -53,19 +51,19 @@ func Run(t testing.TB, workers int, do Do) *History {
 	for range workers {
 		running.Go(func() {
 			for seen := ""; ctx.Err() == nil; time.Sleep(time.Millisecond) {
-				seen = h.operate(ctx, seen)
+				seen = h.runOne(ctx, seen)
 			}
 		})
 	}
 	return h
 }
 
-// chooseOp returns operation number n. A worker that has just seen a value tries to swap it. Otherwise,
-// phases with and without Appends alternate, because Appends let most comparisons fail:
+// chooseOp returns the nth operation. A worker that has just read a value tries to swap it. Otherwise, phases with and
+// without Appends alternate, because Appends make most comparisons fail:
 //
-//	n = 1 to 49      key0   three of four append a text such as "(7)", and the others are Gets
+//	n = 1 to 49      key0   three in four append a marker such as "(7)"; the rest are Gets
 //	n = 50 to 99     key0   only Gets
-//	n = 200 to 249   key1   as in the first phase
+//	n = 200 to 249   key1   like the first phase
 func chooseOp(n int64, seen string) kv.Op {
 	key := fmt.Sprint("key", n/operationsPerKey)
 	text := fmt.Sprintf("(%d)", n%operationsPerKey)
@@ -79,8 +77,8 @@ func chooseOp(n int64, seen string) kv.Op {
 	return kv.Op{Kind: kv.Get, Key: key}
 }
 
-// operate executes one operation. It returns the value of a successful Get, or "". seen is the worker's previous result.
-func (h *History) operate(ctx context.Context, seen string) string {
+// runOne executes one operation. It returns a successful Get's value, or "". seen is the worker's previous result.
+func (h *History) runOne(ctx context.Context, seen string) string {
 	n := h.started.Add(1)
 	op := chooseOp(n, seen)
 	if n%3 == 0 { // some callers give up, so that errors are checked too
@@ -113,12 +111,12 @@ func (h *History) addWrite(op kv.Op, done porcupine.Operation, err error) {
 			h.NotSwapped.Add(1)
 		}
 	case errors.Is(err, kv.ErrMaybe):
-		// Assume that it succeeds at some later time. Check drops it if the final value lacks its unique text.
+		// Assume that it eventually succeeds. Check drops it if the final value lacks its marker.
 		h.Maybe.Add(1)
 		done.Return = never
 		done.Output = "true"
 	default:
-		// Leave it out. If it took effect all the same, no order explains the final value, and Check fails.
+		// Leave it out. If it took effect anyway, the history isn't linearizable and Check fails.
 		h.Refused.Add(1)
 		return
 	}
@@ -161,7 +159,7 @@ func (h *History) Check(t testing.TB) error {
 	return nil
 }
 
-// model specifies one key. Each state is a prefix of the final value, which keeps the
+// model returns the sequential specification for one key. Each state is a prefix of the final value, which keeps the
 // search short.
 func model(final string) porcupine.Model {
 	return porcupine.Model{

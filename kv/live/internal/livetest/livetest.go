@@ -1,4 +1,5 @@
-// Package livetest has the parts that the tests of the real service share.
+// Package livetest provides helpers for testing the real service. [History] checks linearizability under load, and
+// [Network] simulates slow or partitioned links.
 package livetest
 
 import (
@@ -9,17 +10,17 @@ import (
 	"time"
 )
 
-// Timeout ends a test that hangs. No test depends on speed.
+// Timeout only catches hung tests. No test depends on speed.
 const Timeout = 2 * time.Minute
 
-// Context ends with the test, or after Timeout.
+// Context returns a context that expires with the test or after Timeout.
 func Context(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), Timeout)
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// Await polls until a condition holds.
+// Await polls until holds returns true, failing after Timeout.
 func Await(t testing.TB, name string, holds func() bool) {
 	t.Helper()
 	for begun := time.Now(); !holds(); time.Sleep(20 * time.Millisecond) {
@@ -29,7 +30,7 @@ func Await(t testing.TB, name string, holds func() bool) {
 	}
 }
 
-// Must ends the test after an error.
+// Must fails the test if err isn't nil.
 func Must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
@@ -37,7 +38,7 @@ func Must(t testing.TB, err error) {
 	}
 }
 
-// WantError requires an error that contains a text.
+// WantError fails the test unless err contains text.
 func WantError(t testing.TB, err error, text string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), text) {
@@ -45,13 +46,13 @@ func WantError(t testing.TB, err error, text string) {
 	}
 }
 
-// Log collects the output of servers. It is safe for concurrent use.
+// Log collects server output. It is safe for concurrent use.
 type Log struct {
 	mu   sync.Mutex
 	text strings.Builder
 }
 
-// NewLog returns a log whose end is printed if the test fails.
+// NewLog returns a log whose tail is printed if the test fails.
 func NewLog(t testing.TB) *Log {
 	l := new(Log)
 	t.Cleanup(func() {

@@ -8,16 +8,16 @@ import (
 	"time"
 )
 
-// Network connects hosts in memory, so that a test can run in the virtual time of package
-// synctest. A host is named by its address. All links are unlimited at first.
+// Network connects hosts in memory, so that tests can use synctest's virtual time. Hosts are named by address. All
+// links start out unlimited.
 type Network struct {
 	mu        sync.Mutex
 	listeners map[string]*listener
 	route     Route
-	free      map[string]time.Time // the time at which each link has sent its bytes
+	busyUntil map[string]time.Time // when each link will finish sending
 }
 
-// Link is a bottleneck. All bytes on links with the same name share its rate.
+// Link is a bottleneck. Links with the same name share their bandwidth.
 type Link struct {
 	Name string
 	Rate int  // in bits per second, or 0 for no limit
@@ -29,10 +29,10 @@ type Route func(from, to string) Link
 
 // NewNetwork returns a network without hosts.
 func NewNetwork() *Network {
-	return &Network{listeners: map[string]*listener{}, free: map[string]time.Time{}}
+	return &Network{listeners: map[string]*listener{}, busyUntil: map[string]time.Time{}}
 }
 
-// SetRoute changes the links, also for open connections. nil removes all limits.
+// SetRoute changes the links, even for open connections. nil removes all limits.
 func (n *Network) SetRoute(route Route) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -45,7 +45,7 @@ type Host struct {
 	name    string
 }
 
-// Host returns the host with a name.
+// Host returns the named host.
 func (n *Network) Host(name string) Host { return Host{n, name} }
 
 // Listen opens a listener.
@@ -77,19 +77,19 @@ func (h Host) Dial(ctx context.Context, address string) (net.Conn, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	go n.carry(h.name, address, clientSide, serverSide)
-	go n.carry(address, h.name, serverSide, clientSide)
+	go n.relay(h.name, address, clientSide, serverSide)
+	go n.relay(address, h.name, serverSide, clientSide)
 	return client, nil
 }
 
-// carry moves the bytes of one direction of a connection.
-func (n *Network) carry(from, to string, in, out net.Conn) {
+// relay copies data in one direction of a connection.
+func (n *Network) relay(from, to string, in, out net.Conn) {
 	const packet = 1400
 	defer out.Close()
 	defer in.Close()
 	buffer := make([]byte, 4*packet)
 	for {
-		// Larger pieces on fast links save processor time.
+		// Larger chunks on fast links save CPU time.
 		size := len(buffer)
 		if rate := n.link(from, to).Rate; rate > 0 && rate < 2_000_000 {
 			size = packet
@@ -117,16 +117,16 @@ func (n *Network) link(from, to string) Link {
 	return n.route(from, to)
 }
 
-// reserve queues bytes on a link, and returns the time until they have passed it.
+// reserve queues bytes on link, and returns the delay until they are through.
 func (n *Network) reserve(link Link, bytes int) time.Duration {
 	if link.Rate == 0 {
 		return 0
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	wait := max(time.Until(n.free[link.Name]), 0)
+	wait := max(time.Until(n.busyUntil[link.Name]), 0)
 	wait += time.Duration(8*bytes) * time.Second / time.Duration(link.Rate)
-	n.free[link.Name] = time.Now().Add(wait)
+	n.busyUntil[link.Name] = time.Now().Add(wait)
 	return wait
 }
 

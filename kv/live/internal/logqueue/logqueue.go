@@ -1,4 +1,4 @@
-// Package logqueue writes a log in the background, so that a blocked output cannot stop a server.
+// Package logqueue writes log records in the background, so that blocked output can't stall a server.
 package logqueue
 
 import (
@@ -9,16 +9,16 @@ import (
 )
 
 const (
-	// capacity is the number of records that can wait. Further ones are dropped.
+	// capacity is the queue length. Records that don't fit are dropped.
 	capacity = 1024
-	// flushTimeout is the time for which the end of a log waits for its output.
+	// flushTimeout is how long stop waits for the queue to drain.
 	flushTimeout = time.Second
 )
 
-// Start returns a handler that never blocks, and passes its records to output. If output falls too far
-// behind, the handler drops records, and logs their number when output has caught up.
+// Start returns a non-blocking handler that forwards records to output. If output falls too far behind, the handler
+// drops records, and logs how many once output catches up.
 //
-// stop writes the waiting records, for a second at most. output gets no further record after it returns.
+// stop flushes the queue, waiting up to a second. After it returns, no more records are passed to output.
 func Start(output slog.Handler) (h slog.Handler, stop func()) {
 	q := &queue{output: output, entries: make(chan entry, capacity), stopping: make(chan struct{})}
 	done := make(chan struct{})
@@ -36,16 +36,16 @@ func Start(output slog.Handler) (h slog.Handler, stop func()) {
 	}
 }
 
-// queue is the state that all handlers of a log share.
+// queue is shared by all handlers derived from one Start call.
 type queue struct {
 	output    slog.Handler
 	entries   chan entry
 	dropped   atomic.Int64 // since the last report
 	stopping  chan struct{}
-	abandoned atomic.Bool // stop has given up
+	abandoned atomic.Bool // stop timed out
 }
 
-// entry is a record with the handler that has its attributes and groups.
+// entry pairs a record with the handler that holds its attributes and groups.
 type entry struct {
 	output slog.Handler
 	record slog.Record
@@ -65,9 +65,9 @@ func (q *queue) run() {
 	}
 }
 
-// write passes an entry on. After the last waiting one, it reports the gap that follows it.
+// write outputs e. If the queue is now empty, it also reports any dropped records.
 func (q *queue) write(e entry) {
-	q.pass(e)
+	q.forward(e)
 	if len(q.entries) > 0 {
 		return
 	}
@@ -75,23 +75,23 @@ func (q *queue) write(e entry) {
 	if dropped > 0 && q.output.Enabled(context.Background(), slog.LevelWarn) {
 		report := slog.NewRecord(time.Now(), slog.LevelWarn, "dropped lines of this log, because its output was blocked", 0)
 		report.AddAttrs(slog.Int64("lines", dropped))
-		q.pass(entry{q.output, report})
+		q.forward(entry{q.output, report})
 	}
 }
 
-func (q *queue) pass(e entry) {
+func (q *queue) forward(e entry) {
 	if !q.abandoned.Load() {
-		_ = e.output.Handle(context.Background(), e.record) // a failure of the log has no place to go
+		_ = e.output.Handle(context.Background(), e.record) // there's nowhere to report a logging failure
 	}
 }
 
 // handler implements slog.Handler.
 type handler struct {
-	slog.Handler // the output, which answers Enabled
+	slog.Handler // the output, which provides Enabled
 	queue        *queue
 }
 
-// Handle queues a record, or drops it. The values of its attributes must not change afterwards.
+// Handle queues r, or drops it if the queue is full. Its attribute values must not change afterwards.
 func (h handler) Handle(_ context.Context, r slog.Record) error {
 	select {
 	case h.queue.entries <- entry{h.Handler, r.Clone()}:
@@ -101,12 +101,12 @@ func (h handler) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
-// WithAttrs returns a handler with further attributes and the same queue.
+// WithAttrs returns a handler with additional attributes and the same queue.
 func (h handler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	return handler{h.Handler.WithAttrs(attrs), h.queue}
 }
 
-// WithGroup returns a handler with a further group and the same queue.
+// WithGroup returns a handler with an additional group and the same queue.
 func (h handler) WithGroup(name string) slog.Handler {
 	return handler{h.Handler.WithGroup(name), h.queue}
 }

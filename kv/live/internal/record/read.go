@@ -12,17 +12,17 @@ import (
 	"raftarium/raft"
 )
 
-// End is the way in which a record ends.
+// End says why a record ended.
 type End uint8
 
-// The ends of a record.
+// The possible endings.
 const (
-	Cut     End = iota // no mark: the process was killed, still runs, or could not write
+	Cut     End = iota // no end marker: the process was killed, is still running, or couldn't write
 	Stopped            // the server shut down
-	Full               // the record reached its limit, and the server went on
+	Full               // the record filled up while the server kept running
 )
 
-// appendEnd appends the mark that ends a record: a frame with only kindEnd and the End.
+// appendEnd appends the end marker, a frame holding just kindEnd and end.
 func appendEnd(b []byte, end End) []byte { return wire.AppendFrame(b, wire.Bytes{kindEnd, byte(end)}) }
 
 func parseEnd(frame []byte) (end End, ok bool) {
@@ -32,7 +32,7 @@ func parseEnd(frame []byte) (end End, ok bool) {
 	return End(frame[1]), true
 }
 
-// Reader plays a record on a pair of machines.
+// Reader replays a record on a pair of machines.
 type Reader struct {
 	Header
 	End End // valid after Next has returned io.EOF
@@ -40,14 +40,13 @@ type Reader struct {
 	in        *bufio.Reader
 	node      raft.Machine
 	server    kv.Server
-	steps     int // the number of the current step, from 1
+	steps     int // steps read so far
 	out       raft.Effects
 	serverOut kv.ServerEffects
-	applies   []kv.ServerEvent // effects of the node that the service has not received yet
+	applies   []kv.ServerEvent // emitted by the node but not yet passed to the service
 }
 
-// NewReader reads the header of a record. The machines must be new. The caller may
-// inspect them between steps.
+// NewReader reads a record's header. The machines must be new. The caller may inspect them between steps.
 func NewReader(in io.Reader, node raft.Machine, server kv.Server) (*Reader, error) {
 	r := &Reader{in: bufio.NewReader(in), node: node, server: server}
 	if line, _ := r.in.ReadSlice('\n'); string(line) != Magic {
@@ -63,9 +62,8 @@ func NewReader(in io.Reader, node raft.Machine, server kv.Server) (*Reader, erro
 	return r, nil
 }
 
-// Next plays the next step. Its lists of effects are valid until the next call. The error
-// is io.EOF at the end, also within a step that was written in part. After any other
-// error, the earlier steps are still valid.
+// Next replays the next step, whose effects are valid until the next call. It returns io.EOF at the end, even if the
+// last step is truncated. After any other error, the earlier steps are still valid.
 func (r *Reader) Next() (s Step, err error) {
 	b, err := wire.ReadFrame(r.in, nil, FileLimit)
 	if end, ok := parseEnd(b); ok {
@@ -86,8 +84,8 @@ func (r *Reader) Next() (s Step, err error) {
 	return s, nil
 }
 
-// Skim visits the remaining steps without playing them. from is the sender of a step's message,
-// or raft.None. It ends at the first error, which Next would report.
+// Skim visits the remaining steps without replaying them. from is the sender of the step's message, or raft.None. Skim
+// stops silently at the first error, which Next would report.
 func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 	var buffer []byte
 	for {
@@ -98,7 +96,7 @@ func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 		buffer = frame
 		in := &wire.Fields{Rest: frame}
 		h := readHeader(in)
-		if in.Short { // also for the mark at the end
+		if in.Short { // also true for the end marker
 			return
 		}
 
@@ -142,7 +140,8 @@ func (r *Reader) play(frame []byte, s *Step) (err error) {
 	return nil
 }
 
-// takeApply returns the node's oldest apply. The record says only when the service got it, because the node computes its contents again.
+// takeApply pops the node's oldest pending apply. The record only stores when the service received it, since the node
+// recomputes its contents.
 func (r *Reader) takeApply() (kv.ServerEvent, error) {
 	if len(r.applies) == 0 {
 		return nil, errors.New("the node has applied nothing")
@@ -152,7 +151,7 @@ func (r *Reader) takeApply() (kv.ServerEvent, error) {
 	return ev, nil
 }
 
-// stepMachine gives the event of s to its machine, and sets the effects of s.
+// stepMachine passes s's event to the appropriate machine and stores the effects in s.
 func (r *Reader) stepMachine(s *Step) (err error) {
 	// The machines trust their driver, but a file may contain anything.
 	defer func() {

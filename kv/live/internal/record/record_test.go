@@ -102,7 +102,7 @@ func TestRecordsAreBounded(t *testing.T) {
 		}
 		livetest.WantError(t, w.Flush(), "size limit")
 		paths, err := Files(dir)
-		if err != nil || len(paths) != min(n, 4) || number(paths[len(paths)-1]) != n {
+		if err != nil || len(paths) != min(n, 4) || fileNumber(paths[len(paths)-1]) != n {
 			t.Fatal(paths, err)
 		}
 		b, err := os.ReadFile(paths[len(paths)-1])
@@ -122,7 +122,7 @@ func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
 	w, err := Create(dir, Header{}, FileLimit)
 	livetest.Must(t, err)
 	livetest.Must(t, w.Close())
-	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || number(files[0].Name()) != 1 {
+	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || fileNumber(files[0].Name()) != 1 {
 		t.Error(files, err)
 	}
 }

@@ -11,14 +11,14 @@ import (
 	"raftarium/raft"
 )
 
-// A step has a header of 13 bytes, and then the fields of its event. Numbers among these are unsigned varints.
-// For example, raft.Saved{Seq: 7} is the header with kindSaved, and the byte 7.
+// A step is encoded as a 13-byte header followed by its event's fields, with numbers as unsigned varints. For example,
+// raft.Saved{Seq: 7} is a kindSaved header followed by the byte 7.
 
 // Step is one step of the consensus node (Event and Effects) or of the service
 // (ServerEvent and ServerEffects).
 type Step struct {
 	Time int64
-	// Sent is, for a Deliver, the Time of the sender's step that has the Send.
+	// Sent is the Time of the sender's step, for a Deliver.
 	Sent          int64
 	Event         raft.Event
 	Effects       *raft.Effects
@@ -45,40 +45,39 @@ const (
 	kindDeliverSlow // with DiskSlow
 )
 
-var order = binary.BigEndian
+var byteOrder = binary.BigEndian
 
 var errShort = errors.New("it is cut short")
 
-// stepHeader has these fields in 1, 8 and 4 bytes.
+// stepHeader's fields take 1, 8 and 4 bytes.
 type stepHeader struct {
 	kind   byte
 	time   int64
 	digest uint32
 }
 
-// appendHeader appends the header of the step, and the first numbers of its event.
+// appendHeader appends the step's header, followed by numbers as varints.
 func (s *Step) appendHeader(b []byte, kind byte, numbers ...uint64) []byte {
 	b = append(b, kind)
-	b = order.AppendUint64(b, uint64(s.Time))
-	b = order.AppendUint32(b, s.digest())
+	b = byteOrder.AppendUint64(b, uint64(s.Time))
+	b = byteOrder.AppendUint32(b, s.digest())
 	for _, n := range numbers {
 		b = binary.AppendUvarint(b, n)
 	}
 	return b
 }
 
-// readHeader reads the header of a step.
 func readHeader(in *wire.Fields) stepHeader {
 	return stepHeader{kind: byte(in.Number(1)), time: int64(in.Number(8)), digest: uint32(in.Number(4))}
 }
 
-// readOrigin reads the first fields of a Deliver.
+// readOrigin reads a Deliver's sender and send time.
 func readOrigin(in *wire.Fields) (from raft.ID, sent int64) {
 	from = raft.ID(in.Uvarint())
 	return from, int64(in.Uvarint())
 }
 
-// AppendTo appends the encoding of the step. Rare events are in JSON.
+// AppendTo appends the encoded step to b. Rare events use JSON.
 func (s *Step) AppendTo(b []byte) []byte {
 	switch ev := s.Event.(type) {
 	case *raft.Start:
@@ -107,7 +106,7 @@ func (s *Step) AppendTo(b []byte) []byte {
 	case *raft.ChangeMembership:
 		return append(s.appendHeader(b, kindChange), wire.JSON(ev)...)
 	}
-	// The contents of Applied and Restored are effects of the node, which a Reader computes.
+	// Applied and Restored need no contents, because replaying the node recomputes them.
 	switch ev := s.ServerEvent.(type) {
 	case *kv.ServerStart:
 		return append(s.appendHeader(b, kindServerStart), wire.JSON(ev)...)
@@ -178,8 +177,8 @@ func (s *Step) decodeEvent(kind byte, in *wire.Fields) (err error) {
 	return err
 }
 
-// digest summarizes the effects, so that a Reader notices machines that behave differently.
-// It omits the data, which would cost too much time.
+// digest hashes the effects, so that a Reader can detect machines that behave differently. For speed, it skips the
+// payloads.
 func (s *Step) digest() uint32 {
 	var h uint64
 	add := func(numbers ...uint64) {
@@ -205,7 +204,7 @@ func (s *Step) digest() uint32 {
 		add(uint64(len(out.Proposals)), uint64(len(out.Reads)))
 		for _, v := range out.Replies {
 			add(uint64(v.Client), v.Seq, uint64(v.Status), uint64(v.Index), uint64(len(v.Value)))
-			if v.Swapped { // older records keep their digests
+			if v.Swapped { // keeps older records' digests valid
 				add(1)
 			}
 		}

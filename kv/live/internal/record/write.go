@@ -1,13 +1,12 @@
-// Package record writes the inputs of a server's two machines to a file, and plays them
-// back. The machines are deterministic, so the inputs determine all their effects.
+// Package record writes the inputs to a server's two machines to a file, and replays them. The machines are
+// deterministic, so the inputs determine all their effects. See [Writer] and [Reader].
 //
-// A file covers one process from its start. It is the line of [Magic], then frames of
-// package wire: the [Header] in JSON, and one for each step. A step has its kind (1 byte),
-// its time (8), a digest of its effects (4), and the fields of its event.
+// A record covers one process from its start. It consists of the [Magic] line followed by wire frames: the JSON
+// [Header], then one frame per [Step]. A step holds its kind (1 byte), its time (8), a digest of its effects (4), and
+// its event's fields.
 //
-// Times are nanoseconds since 1970: the computer's clock at the start of the process, plus
-// the time since then. Each step is later than the previous one, so the time of the step that
-// sent a message identifies it. The clocks of different processes need not agree.
+// Times are Unix nanoseconds, computed as the wall clock at process start plus the elapsed time. They strictly
+// increase, so a timestamp identifies the step that sent a message. Different processes' clocks need not agree.
 package record
 
 import (
@@ -24,37 +23,36 @@ import (
 )
 
 const (
-	// Magic is the first line of a file. It ends with the version of the format.
+	// Magic is a record's first line. It ends with the format version.
 	Magic = "raftarium record 1\n"
-	// Folder is the name of the folder of records within a data folder.
+	// Folder is the data folder's subfolder for records.
 	Folder = "records"
-	// FileLimit is the size at which a record ends, in bytes. A record keeps its beginning,
-	// because a machine can be played only from its start.
+	// FileLimit is a record's maximum size in bytes. A full record stops growing rather than dropping old steps,
+	// because replay must start from the beginning.
 	FileLimit = 64 << 20
-	// A new record deletes the oldest ones beyond these limits.
+	// Create deletes the oldest records to stay within these limits.
 	folderLimit = 4 * FileLimit
 	maxFiles    = 1000
 	extension   = ".rec"
-	// maxBuffer is the size above which a flush frees the buffer, as after a snapshot.
+	// Flush frees a buffer that has outgrown maxBuffer, for example after a snapshot.
 	maxBuffer = 1 << 20
 )
 
-// Header names the process of a record.
+// Header identifies the process that wrote a record.
 type Header struct {
 	Cluster string  `json:"cluster"`
 	Server  raft.ID `json:"server"`
-	// Number counts the records of the data folder from 1. A process that does not record
-	// has no number.
+	// Number counts the data folder's records from 1. Unrecorded processes don't use up a number.
 	Number int `json:"number"`
 }
 
 // Writer writes one record. A nil Writer records nothing.
 type Writer struct {
-	file *os.File
-	path string // the final name of file, until the first Flush renames it; then ""
-	buf  []byte // the frames since the last Flush
-	room int    // the bytes that further steps may take; the mark at the end always fits
-	// ended means that the Writer accepts no more steps, because the record is full or a write has failed.
+	file      *os.File
+	path      string // the file's final name; cleared once the first Flush renames it
+	buf       []byte // the frames since the last Flush
+	remaining int    // bytes left for steps, after reserving space for the end marker
+	// ended is set once the record is full or a write has failed. Later steps are ignored.
 	ended bool
 	step  Step // reused, to save an allocation
 }
@@ -64,15 +62,15 @@ func Files(data string) ([]string, error) {
 	list, err := os.ReadDir(filepath.Join(data, Folder))
 	var paths []string
 	for _, f := range list {
-		if number(f.Name()) > 0 {
+		if fileNumber(f.Name()) > 0 {
 			paths = append(paths, filepath.Join(data, Folder, f.Name()))
 		}
 	}
 	return paths, err
 }
 
-// number returns the number in the name of a record, or 0 for another file.
-func number(path string) int {
+// fileNumber parses the number in a record's file name. It returns 0 for other files.
+func fileNumber(path string) int {
 	name, ok := strings.CutSuffix(filepath.Base(path), extension)
 	if n, err := strconv.Atoi(name); ok && err == nil {
 		return n
@@ -80,8 +78,8 @@ func number(path string) int {
 	return 0
 }
 
-// Create starts the next record of a data folder, of at most limit bytes. It appears with the
-// first Flush. A process that is killed before that had no effect, and must not leave a gap.
+// Create starts the data folder's next record, capped at limit bytes. The record only appears on the first Flush,
+// because a process killed before then had no effect and shouldn't leave a gap.
 func Create(data string, h Header, limit int) (*Writer, error) {
 	if err := os.MkdirAll(filepath.Join(data, Folder), 0o700); err != nil {
 		return nil, err
@@ -96,7 +94,7 @@ func Create(data string, h Header, limit int) (*Writer, error) {
 
 	h.Number = 1
 	for _, path := range old {
-		h.Number = max(h.Number, number(path)+1)
+		h.Number = max(h.Number, fileNumber(path)+1)
 	}
 	path := filepath.Join(data, Folder, fmt.Sprintf("%08d%s", h.Number, extension))
 	file, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
@@ -104,13 +102,13 @@ func Create(data string, h Header, limit int) (*Writer, error) {
 		return nil, err
 	}
 	w := &Writer{file: file, path: path, buf: wire.AppendFrame([]byte(Magic), wire.JSON(h))}
-	w.room = limit - len(w.buf) - len(appendEnd(nil, Full))
-	w.ended = w.room < 0
+	w.remaining = limit - len(w.buf) - len(appendEnd(nil, Full))
+	w.ended = w.remaining < 0
 	return w, nil
 }
 
-// prune deletes the oldest records, so that the folder stays within its limits with one more of newSize bytes.
-// For example, if all records have FileLimit bytes, the three newest stay.
+// prune deletes the oldest records to make space for a new one of newSize bytes. For example, if all records are
+// FileLimit bytes long, it keeps the newest three.
 func prune(oldestFirst []string, newSize int) error {
 	files, bytes := 1, int64(newSize)
 	for _, path := range slices.Backward(oldestFirst) {
@@ -129,7 +127,8 @@ func prune(oldestFirst []string, newSize int) error {
 	return nil
 }
 
-// Add buffers a step. If that does not fit, it ends the record as Full instead, and the next Flush returns an error.
+// Add buffers a step. If the step doesn't fit, Add marks the record as Full instead, and the next Flush returns an
+// error.
 func (w *Writer) Add(s Step) {
 	if w == nil || w.ended {
 		return
@@ -138,16 +137,16 @@ func (w *Writer) Add(s Step) {
 	w.step = s
 	w.buf = wire.AppendFrame(w.buf, &w.step)
 
-	if size := len(w.buf) - start; size <= w.room {
-		w.room -= size
+	if size := len(w.buf) - start; size <= w.remaining {
+		w.remaining -= size
 	} else {
 		w.buf = appendEnd(w.buf[:start], Full)
 		w.ended = true
 	}
 }
 
-// Flush hands the steps to the operating system, where they survive a killed process.
-// Call it before their effects leave the process. After an error, the Writer is closed.
+// Flush hands the steps to the operating system, so they survive if the process is killed. Call it before their effects
+// leave the process. After an error, the Writer is closed.
 func (w *Writer) Flush() error {
 	if w == nil || len(w.buf) == 0 {
 		return nil
@@ -171,7 +170,7 @@ func (w *Writer) Flush() error {
 	return err
 }
 
-// publish gives the file its name. Windows does not rename an open file.
+// publish renames the file into place. It closes and reopens it, because Windows can't rename open files.
 func (w *Writer) publish() (err error) {
 	path := w.path
 	w.path = ""

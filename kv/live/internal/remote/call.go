@@ -15,12 +15,12 @@ import (
 	"raftarium/raft"
 )
 
-// event is the news from the goroutine of an endpoint to a call.
+// event is a notification from an endpoint's goroutine to a call.
 type event struct {
 	kind     eventKind
 	from     *endpoint
-	response wire.Response // if it has responded
-	err      error         // if it has disconnected
+	response wire.Response // set for responded
+	err      error         // set for disconnected
 }
 
 type eventKind uint8
@@ -28,11 +28,11 @@ type eventKind uint8
 const (
 	responded eventKind = iota
 	connected
-	disconnected // or the dial has failed
+	disconnected // also sent when a dial fails
 )
 
-// call sends one request until a server answers it. All its methods but notify run on the goroutine of
-// Client.Call. For example, with a follower S1 and a leader S2:
+// call retries one request until it gets a final response. All its methods except notify run on Client.Call's
+// goroutine. For example, with follower S1 and leader S2:
 //
 //	event           the schedule says   the call
 //	(start)         try S1              opens a connection
@@ -40,37 +40,36 @@ const (
 //	NotLeader, S2   try S2              sends to S2
 //	OK                                  returns the response
 type call struct {
-	// A later call reuses the memory of these.
+	// These are reused by later calls.
 	schedule   schedule
 	events     chan event
-	unanswered map[*endpoint]activity // the last try at each endpoint, until that responds
+	unanswered map[*endpoint]activity // each endpoint's latest attempt, until it responds
 
-	ctx     context.Context // of the caller
+	ctx     context.Context // the caller's context
 	pool    *pool
-	request *wire.Request // never reused: it may still be in the queue of a connection after the call
-	target  *endpoint     // of the current try; written under pool.mu
-	failed  []*endpoint   // those that have disconnected during this call
+	request *wire.Request // never reused, since a connection may still have it queued
+	target  *endpoint     // where the current attempt goes; written under pool.mu
+	failed  []*endpoint   // endpoints that disconnected during this call
 
-	// inDoubt counts the tries that may take effect. Each try adds 1 when it leaves, and settleDoubt
-	// subtracts it if its response rules an effect out. If S1 stays silent and S2 refuses, it is 1, so
-	// an error of the call says "maybe".
+	// inDoubt counts the attempts that may take effect. Sending increments it, and updateInDoubt decrements it when a
+	// response rules out any effect. If S1 stays silent and S2 refuses, it is 1, so the call's error says "maybe".
 	inDoubt int
-	// For the text of an error: the last refusal of a server, and the last error of a connection.
+	// The last server refusal and connection error, kept for error messages.
 	lastRefusal, lastFailure error
-	redirect                 redirect // in the last response, if that named a leader
+	redirect                 redirect // set if the last response named a leader
 
-	// The goroutines of endpoints note the progress of slow transfers here, so pool.mu guards these fields.
+	// Endpoint goroutines record the progress of slow transfers here, under pool.mu.
 	upload   upload
-	download activity // of a slow response from the target; the call's own is that one, or may wait behind it
+	download activity // a slow response from the target, either ours or one that may be ahead of ours
 }
 
 // redirect is a follower's response that names the leader.
 type redirect struct {
 	from   *endpoint
-	leader raft.ID // the number of the leader's endpoint, or None
+	leader raft.ID // the leader's endpoint number, or None
 }
 
-// notify drops an event if too many wait. The call then times out and retries.
+// notify queues ev, or drops it if the queue is full. The call then times out and retries.
 func (k *call) notify(ev event) {
 	select {
 	case k.events <- ev:
@@ -97,19 +96,19 @@ func (k *call) handleConnection(ev *event) {
 	case ev.kind == connected:
 		k.send(k.target.number)
 	case slices.Contains(k.failed, ev.from):
-		// Back off: followers name a dead leader until the next election.
+		// Back off, since followers keep redirecting to a dead leader until the next election.
 		k.send(k.schedule.refused(k.pool.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
-	default: // its first failure counts as a timeout
+	default: // treat an endpoint's first failure as a timeout
 		k.failed = append(k.failed, ev.from)
 		k.lastFailure = fmt.Errorf("%w%s", ev.err, ev.from.origin())
 		k.send(k.schedule.timedOut(k.pool.allNumbers()))
 	}
 }
 
-// handleResponse ends the call after a success or a final refusal. Otherwise it lets the schedule try again.
+// handleResponse ends the call on success or a final refusal. Otherwise it schedules a retry.
 func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err error) {
 	delete(k.unanswered, from)
-	k.settleDoubt(r.Status)
+	k.updateInDoubt(r.Status)
 
 	k.redirect = redirect{from: from}
 	switch r.Status {
@@ -127,32 +126,31 @@ func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 			k.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
 		}
 	default:
-		return true, k.fail(r.Status, k.explain(from, r))
+		return true, k.fail(r.Status, k.refusalError(from, r))
 	}
 	k.send(k.schedule.refused(k.pool.allNumbers(), from.number, r.Status, k.redirect.leader))
 	return false, nil
 }
 
-// settleDoubt updates inDoubt for the response to one try.
-func (k *call) settleDoubt(status kv.Status) {
+func (k *call) updateInDoubt(status kv.Status) {
 	changesMembership := k.request.Kind == wire.AddMember || k.request.Kind == wire.RemoveMember
 	switch {
 	case status == kv.OK, status == kv.Lost, status == wire.Superseded:
 	// The request has taken effect, or may have.
 	case changesMembership && status == kv.Busy:
-	// A membership change advances with each try.
+	// A membership change advances with each attempt.
 	case changesMembership && status == wire.Invalid:
-		// A confirmed leader has found the change impossible, so unanswered tries did not make it.
+		// A confirmed leader says that the change is impossible, so no earlier attempt can have made it.
 		k.inDoubt = 0
 	default:
 		k.inDoubt--
 	}
 }
 
-// send makes an endpoint the target, and sends the request there. It sends nothing while there is no connection,
-// or while an earlier try may still be answered. Only a try that leaves adds to inDoubt.
+// send targets the given endpoint and sends it the request, unless it isn't connected or may still reply to an earlier
+// attempt. Only attempts that are actually sent count towards inDoubt.
 func (k *call) send(to raft.ID) {
-	if to == raft.None { // the schedule waits
+	if to == raft.None { // the schedule says to wait
 		return
 	}
 	p := k.pool
@@ -161,37 +159,37 @@ func (k *call) send(to raft.ID) {
 	e := p.endpoints[to-1]
 	k.target = e
 	if e.conn == nil || p.ctx.Err() != nil {
-		p.open(e) // the event connected repeats this call
+		p.open(e) // the connected event triggers send again
 		return
 	}
 	e.conn.Shared.Store(len(p.calls) > 1)
 	if k.sentRecently(e) {
 		return
 	}
-	if queued := e.conn.Send(k.request); queued { // otherwise the try times out
+	if queued := e.conn.Send(k.request); queued { // otherwise the attempt times out
 		k.unanswered[e] = activity{e.conn, time.Now()}
 		k.inDoubt++
 		e.sent++
-		k.upload = upload{activity: activity{conn: e.conn}, position: e.sent, try: k.upload.try + 1}
+		k.upload = upload{activity: activity{conn: e.conn}, position: e.sent, attempt: k.upload.attempt + 1}
 	}
 }
 
-// awaitsTransfer reports whether an unanswered try at the target only waits for a slow link.
+// awaitsTransfer reports whether the current attempt is merely held up by a slow link.
 func (k *call) awaitsTransfer() bool {
 	k.pool.mu.Lock()
 	defer k.pool.mu.Unlock()
 	return k.upload.within(transferTimeout, k.target.conn) || k.download.within(transferTimeout, k.target.conn)
 }
 
-// sentRecently reports whether an unanswered try has left or advanced on the present connection of e within
-// resendInterval. The caller holds pool.mu.
+// sentRecently reports whether an outstanding attempt was sent or made progress on e's current connection within
+// resendInterval. The caller must hold pool.mu.
 func (k *call) sentRecently(e *endpoint) bool {
 	last := k.unanswered[e]
 	return last.conn == e.conn && (last.within(resendInterval, e.conn) || k.upload.within(resendInterval, e.conn))
 }
 
-// giveUp returns the error of a call whose context has ended, with the most useful detail. It also
-// lets later calls begin at the next endpoint.
+// giveUp builds the most helpful error for a call whose context is done. It also makes later calls start at the next
+// endpoint.
 func (k *call) giveUp(cause error) error {
 	switch unreachable := k.unreachableLeader(); {
 	case unreachable != nil:
@@ -205,7 +203,7 @@ func (k *call) giveUp(cause error) error {
 	}
 	if k.target != nil {
 		// Otherwise calls with short deadlines would all wait for the same silent server.
-		next := int(k.target.number)%k.schedule.known + 1 // numbers count from 1
+		next := int(k.target.number)%k.schedule.known + 1 // endpoint numbers are 1-based
 		k.pool.leader.CompareAndSwap(uint32(k.target.number), uint32(next))
 	}
 	return k.fail(kv.Lost, cause)
@@ -220,7 +218,7 @@ func (k *call) unreachableLeader() error {
 	k.pool.mu.Lock()
 	defer k.pool.mu.Unlock()
 	leader := k.pool.endpoints[k.redirect.leader-1]
-	if leader.given || leader.conn != nil {
+	if leader.userSupplied || leader.conn != nil {
 		return nil
 	}
 	failure := cmp.Or(leader.failure, errors.New("it does not reply"))
@@ -234,8 +232,8 @@ func (k *call) fail(status kv.Status, cause error) error {
 	return &Error{Status: status, Cause: cause, Maybe: k.inDoubt > 0 && !harmless}
 }
 
-// explain returns the reason of a final refusal.
-func (k *call) explain(from *endpoint, r *wire.Response) error {
+// refusalError converts a final refusal into an error.
+func (k *call) refusalError(from *endpoint, r *wire.Response) error {
 	reason := string(r.Value)
 	if !strings.HasSuffix(reason, wire.UnknownKind) {
 		return errors.New(reason)

@@ -172,7 +172,7 @@ func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
 	livetest.Await(t, "a connection to each member", func() bool { return second.Load() > 0 })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.endpoints) != 2 || bypassed.Load() > 0 || c.newest.Members[1] != c.first {
+	if len(c.endpoints) != 2 || bypassed.Load() > 0 || c.newest.Members[1] != c.firstAddress {
 		t.Errorf("the client has %d addresses, and follows %v", len(c.endpoints), c.newest.Members)
 	}
 }

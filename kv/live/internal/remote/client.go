@@ -1,5 +1,8 @@
-// Package remote is the client of the real service. Package live wraps it for programs,
-// and each server uses it to forward HTTP requests to the leader.
+// Package remote implements the network client for the real service. Package live wraps it as a public API, and each
+// server uses it to forward HTTP requests to the leader.
+//
+// Start with [Client.Call]. A call is one request with all its attempts, which a schedule times. Calls share a pool
+// with one endpoint per server address.
 package remote
 
 import (
@@ -18,22 +21,22 @@ import (
 )
 
 const (
-	// maxOperations limits the concurrent operations of a client, and so its sessions.
+	// maxOperations limits a client's concurrent operations, and hence its sessions.
 	maxOperations = 256
 	closeTimeout  = time.Second
-	// statusTimeout is the least time that Status waits for further servers after a reply.
+	// statusTimeout is the minimum time that Status waits for other servers after a reply.
 	statusTimeout = time.Second
 )
 
 var errClosed = errors.New("the client is closed")
 
-// Client is safe for concurrent use.
+// Client sends requests to one cluster. It is safe for concurrent use.
 type Client struct {
 	pool
-	slots chan struct{} // one element for each running operation
+	slots chan struct{} // semaphore for running operations
 
 	idleMu sync.Mutex
-	idle   []session // those that no write uses now
+	idle   []session // sessions available for reuse
 }
 
 // session carries one write at a time. Concurrent writes use different sessions, so that
@@ -43,27 +46,27 @@ type session struct {
 	seq   uint64
 }
 
-// New returns a client that connects on demand. cluster is the name of the cluster, or ""
-// for that of the first server that replies.
+// New returns a client that connects on demand. cluster is the expected cluster name, or "" to take it from the first
+// server that replies.
 func New(cluster string, addresses []string, security wire.Security) (*Client, error) {
 	if len(addresses) == 0 {
 		return nil, errors.New("a client needs the address of a server, such as 127.0.0.1:7001")
 	}
 	c := &Client{
-		pool:  pool{first: addresses[0], name: rand.Uint64(), cluster: cluster, security: security, calls: map[uint64]*call{}},
+		pool:  pool{firstAddress: addresses[0], name: rand.Uint64(), cluster: cluster, security: security, calls: map[uint64]*call{}},
 		slots: make(chan struct{}, maxOperations),
 	}
 	for _, address := range addresses {
 		if err := security.Check(address); err != nil {
 			return nil, err
 		}
-		c.learn(raft.None, address)
+		c.findOrAdd(raft.None, address)
 	}
 	for _, e := range c.endpoints {
-		e.given = true
+		e.userSupplied = true
 	}
 	c.leader.Store(1)
-	c.emptyCalls.New = emptyCall
+	c.freeCalls.New = emptyCall
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	return c, nil
 }
@@ -73,7 +76,7 @@ func (c *Client) Do(ctx context.Context, op kv.Op) (wire.Response, error) {
 	return c.DoIf(ctx, op, "")
 }
 
-// DoIf is Do with a condition: see wire.Request.
+// DoIf is like Do, but conditional. See wire.Request.Condition.
 func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Response, error) {
 	r := wire.Request{Op: op, Condition: condition}
 	if err := r.Check(); err != nil {
@@ -91,7 +94,7 @@ func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Res
 	return c.write(ctx, r)
 }
 
-// Call sends a request until the leader answers it or ctx ends. Its error is an *Error.
+// Call retries r until it gets a final response or ctx is done. Any error is an *Error.
 func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error) {
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
@@ -117,9 +120,9 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	}
 }
 
-// write sends a write in an idle or a new session. The cluster may have ended an idle session. If it refuses all
-// tries for that reason, the write starts again in another session. But if an earlier try got no reply, that one may
-// have taken effect, and another session could repeat it. So the caller then gets the error.
+// write sends r in an idle or new session. If every attempt is refused because the cluster has expired that session, it
+// starts over in another. But an attempt that got no reply may have taken effect, and a new session could apply the
+// write twice, so in that case it returns the error.
 func (c *Client) write(ctx context.Context, r wire.Request) (wire.Response, error) {
 	for {
 		s, err := c.takeSession(ctx)
@@ -172,14 +175,14 @@ func (c *Client) Close() {
 	c.idleMu.Unlock()
 	var ending sync.WaitGroup
 	for _, s := range idle {
-		// After a failure, the session stays until newer ones displace it.
+		// If this fails, the session lingers until newer ones evict it.
 		ending.Go(func() { _, _ = c.Call(ctx, wire.Request{Session: s.token, Op: kv.Op{Kind: kv.Expire}}) })
 	}
 	ending.Wait()
 	c.Abort()
 }
 
-// AddMember makes the waiting server at an address a voter, and returns its ID.
+// AddMember makes the server waiting at address a voter, and returns its ID.
 func (c *Client) AddMember(ctx context.Context, address string) (raft.ID, error) {
 	var status wire.Status
 	conn, err := c.security.Dial(ctx, address, wire.ClientPath, &status)
@@ -192,9 +195,9 @@ func (c *Client) AddMember(ctx context.Context, address string) (raft.ID, error)
 	return status.ID, err
 }
 
-// adviseStart returns the advice for a server that should be added, but does not reply.
+// adviseStart tells the user what to do when the server being added doesn't reply.
 func (c *Client) adviseStart(ctx context.Context, address string) string {
-	c.Status(ctx) // learns the members
+	c.Status(ctx) // refresh the member list
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for id, known := range c.newest.Members {
@@ -211,12 +214,11 @@ func (c *Client) RemoveMember(ctx context.Context, id raft.ID) error {
 	return err
 }
 
-// Status asks all known addresses, including those that it learns meanwhile. The result
-// has the servers that replied and the members that did not, by ID. If no member replied,
-// it has all addresses.
-func (c *Client) Status(ctx context.Context) []Report { return byServer(c.askAll(ctx)) }
+// Status queries every known address, including any discovered along the way. It returns the servers that replied and
+// the members that didn't, sorted by ID. If no member replied, it lists every address.
+func (c *Client) Status(ctx context.Context) []Report { return byServer(c.queryAll(ctx)) }
 
-// Export visits the entries of one linearizable state whose keys have a prefix.
+// Export calls visit for each key that starts with prefix, from one linearizable snapshot.
 func (c *Client) Export(ctx context.Context, prefix string, visit func(key, value string) error) error {
 	next := wire.Request{Op: kv.Op{Kind: wire.NextPage, Key: prefix}}
 	if err := next.Check(); err != nil {
@@ -230,7 +232,7 @@ func (c *Client) Export(ctx context.Context, prefix string, visit func(key, valu
 		return err
 	}
 	for {
-		r, err := exchange(conn, &next)
+		r, err := roundTrip(conn, &next)
 		if err == nil && r.Status != kv.OK {
 			err = fmt.Errorf("%s", r.Value)
 		}
@@ -243,8 +245,8 @@ func (c *Client) Export(ctx context.Context, prefix string, visit func(key, valu
 	}
 }
 
-// beginExport returns a connection to a server that holds a state for it. The connection ends
-// with ctx. It is not shared, so that the pages delay no other operation.
+// beginExport starts an export and returns its connection, which closes when ctx is done. It uses a dedicated
+// connection so that the pages don't delay other operations.
 func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
 	for {
 		if _, err := c.Do(ctx, kv.Op{Kind: kv.Get, Key: "export"}); err != nil { // finds the leader
@@ -259,7 +261,7 @@ func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
 		}
 		context.AfterFunc(ctx, conn.Close)
 		watchSlowFrames(conn, c.reportProgress)
-		r, err := exchange(conn, &wire.Request{Op: kv.Op{Kind: wire.Export}})
+		r, err := roundTrip(conn, &wire.Request{Op: kv.Op{Kind: wire.Export}})
 		if err == nil && r.Status == kv.OK {
 			return conn, nil
 		}
@@ -270,8 +272,8 @@ func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
 	}
 }
 
-// exchange sends a request on a connection without other requests, and returns its response.
-func exchange(conn *wire.Conn, request *wire.Request) (r wire.Response, err error) {
+// roundTrip sends a request on an otherwise idle connection and waits for the response.
+func roundTrip(conn *wire.Conn, request *wire.Request) (r wire.Response, err error) {
 	request.Tag = 1
 	conn.Send(new(*request)) // Receive reports a closed connection
 	for err == nil && r.Tag == 0 {

@@ -5,26 +5,25 @@ import (
 	"raftarium/raft"
 )
 
-// endpoint is the address of a server, with the connection that all calls share. pool.mu
-// guards its fields.
+// endpoint is a server address and its connection, which all calls share. pool.mu guards its fields.
 type endpoint struct {
 	address string
-	// number names the endpoint to the client machine, from 1. It differs from the server's
-	// ID, which is unknown at first.
-	number  raft.ID
-	given   bool  // the user has given the address, as opposed to a server
-	failure error // why the last connection or dial failed; nil while connected
+	// number is the 1-based ID that the client machine uses for this endpoint. It isn't the server's ID, which is
+	// initially unknown.
+	number       raft.ID
+	userSupplied bool  // the address came from the user rather than a server
+	failure      error // why the last connection or dial failed; nil while connected
 
-	// An endpoint is idle, dialing or connected. The last three fields are zero unless it is connected.
+	// An endpoint is idle, dialling or connected. The last three fields are zero unless it is connected.
 	dialing bool
 	conn    *wire.Conn
-	server  raft.ID // from the greeting
-	sent    uint64  // requests on conn
+	server  raft.ID // the ID in the server's greeting
+	sent    uint64  // requests sent on conn
 }
 
-// origin returns a remark for an error that names the endpoint's address, or "" if the user knows that address.
+// origin returns an error message suffix saying where the address came from, or "" if the user supplied it.
 func (e *endpoint) origin() string {
-	if e.given {
+	if e.userSupplied {
 		return ""
 	}
 	return "; the cluster lists that address for one of its servers"

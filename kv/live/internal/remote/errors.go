@@ -7,7 +7,7 @@ import (
 	"raftarium/kv"
 )
 
-// Error is the failure of a request.
+// Error describes a failed request.
 type Error struct {
 	Status kv.Status // the refusal, or Lost if the client gave up
 	Maybe  bool      // the operation may have taken effect
@@ -28,10 +28,10 @@ func (e *Error) Unwrap() error { return e.Cause }
 // Is matches kv.ErrMaybe if the operation may have taken effect.
 func (e *Error) Is(target error) bool { return e.Maybe && target == kv.ErrMaybe }
 
-// endedContext is the error of a context, with the text of its cause.
+// endedContext wraps a context's error and its cause.
 type endedContext struct{ cause, err error }
 
-// Error returns the text of the cause.
+// Error returns the cause's message.
 func (e endedContext) Error() string { return e.cause.Error() }
 
 // Unwrap lets errors.Is find both errors.

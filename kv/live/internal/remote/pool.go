@@ -16,40 +16,39 @@ import (
 )
 
 const (
-	maxEndpoints   = 256 // limits the addresses that a client learns
+	maxEndpoints   = 256
 	followInterval = time.Second
 )
 
-// pool has a client's connections to the servers, and passes their responses to the running calls. It is safe for
-// concurrent use.
+// pool manages a client's connections and routes responses to the running calls. It is safe for concurrent use.
 type pool struct {
-	// Local, if set before the first call, replaces the network for the first address.
+	// Local, if set before the first call, is used instead of dialling the first address.
 	Local func() (*wire.Conn, wire.Status)
-	// OnProgress may be set before the first call: see live.ClientConfig.
+	// OnProgress may be set before the first call. See live.ClientConfig.
 	OnProgress func()
 
-	first      string // the first address
-	name       uint64 // random; it makes the names of Gets unique
-	security   wire.Security
-	ctx        context.Context // ends with Abort
-	cancel     context.CancelFunc
-	running    sync.WaitGroup
-	leader     atomic.Uint32 // number of the endpoint to try first
-	emptyCalls sync.Pool     // of *call
+	firstAddress string
+	name         uint64 // random prefix that makes Get names unique
+	security     wire.Security
+	ctx          context.Context // cancelled by Abort
+	cancel       context.CancelFunc
+	running      sync.WaitGroup
+	leader       atomic.Uint32 // number of the endpoint to try first
+	freeCalls    sync.Pool     // holds reusable *call values
 
-	mu        sync.Mutex       // guards the fields below, and those of the endpoints
-	cluster   string           // its name; "" until it is known
-	newest    wire.Status      // with the highest commit index so far
-	following sync.Once        // starts the goroutine of follow
-	endpoints []*endpoint      // by number-1; it only grows
+	mu        sync.Mutex       // guards the fields below and the endpoints' fields
+	cluster   string           // cluster name; "" until known
+	newest    wire.Status      // the status with the highest commit index so far
+	following sync.Once        // starts followMembers
+	endpoints []*endpoint      // indexed by number-1; append-only
 	numbers   []raft.ID        // 1 to len(endpoints), for the client machines
-	tag       uint64           // of the newest call
-	calls     map[uint64]*call // the running ones, by tag
+	tag       uint64           // last tag issued
+	calls     map[uint64]*call // running calls, keyed by tag
 }
 
-// learn returns the endpoint of a server, and adds it if it is new. It returns nil if
-// there are too many. The caller holds p.mu.
-func (p *pool) learn(server raft.ID, address string) *endpoint {
+// findOrAdd returns a server's endpoint, adding it if necessary. It returns nil if that would exceed maxEndpoints. The
+// caller must hold p.mu.
+func (p *pool) findOrAdd(server raft.ID, address string) *endpoint {
 	if e := p.find(server, address); e != nil {
 		return e
 	}
@@ -62,10 +61,10 @@ func (p *pool) learn(server raft.ID, address string) *endpoint {
 	return e
 }
 
-// find returns the endpoint of a server, or nil. server may be None. The caller holds p.mu.
+// find returns a server's endpoint, or nil. server may be None. The caller must hold p.mu.
 //
-// A working connection counts more than the address: if the client reaches S2 through a tunnel, and
-// a follower names S2 with its internal address, the client keeps the tunnel.
+// A live connection takes priority over a matching address. If the client reaches S2 through a tunnel and a follower
+// redirects to S2's internal address, the client keeps using the tunnel.
 func (p *pool) find(server raft.ID, address string) (atAddress *endpoint) {
 	for _, e := range p.endpoints {
 		if server != raft.None && e.server == server && e.conn != nil {
@@ -84,22 +83,22 @@ func (p *pool) allNumbers() []raft.ID {
 	return p.numbers
 }
 
-// learnLeader returns the number of the endpoint that a redirect names, or None if there are too many.
+// learnLeader returns the endpoint number for a redirect, or None if the pool is full.
 func (p *pool) learnLeader(leader raft.ID, address string) raft.ID {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if e := p.learn(leader, address); e != nil {
+	if e := p.findOrAdd(leader, address); e != nil {
 		return e.number
 	}
 	return raft.None
 }
 
-// learnMembers adds the endpoints of a server's members. The client keeps the address at which it
-// has reached that server, which may be a proxy or a tunnel. The caller holds p.mu.
+// learnMembers adds endpoints for the members in status. For the reporting server itself, it keeps reached, the address
+// that worked, which may be a proxy or tunnel. The caller must hold p.mu.
 func (p *pool) learnMembers(status wire.Status, reached string) {
 	for id, address := range status.Members {
 		if id != status.ID {
-			p.learn(id, address)
+			p.findOrAdd(id, address)
 		}
 	}
 	if status.Commit >= p.newest.Commit {
@@ -111,13 +110,13 @@ func (p *pool) learnMembers(status wire.Status, reached string) {
 	}
 }
 
-// follow keeps a connection to each member, so that an idle client learns of new ones. One
-// connection is not enough: a removed server learns nothing more.
-func (p *pool) follow() {
+// followMembers stays connected to every member, so that even an idle client discovers new ones. One connection isn't
+// enough, because a removed server stops getting updates.
+func (p *pool) followMembers() {
 	for tick := time.Tick(followInterval); wire.Await(tick, p.ctx.Done()); {
 		p.mu.Lock()
 		for id, address := range p.newest.Members {
-			if e := p.learn(id, address); e != nil {
+			if e := p.findOrAdd(id, address); e != nil {
 				p.open(e)
 			}
 		}
@@ -125,37 +124,37 @@ func (p *pool) follow() {
 	}
 }
 
-// open begins to connect to an endpoint, unless that has happened. The caller holds p.mu.
+// open starts connecting to e, unless it is already connected or dialling. The caller must hold p.mu.
 func (p *pool) open(e *endpoint) {
 	if e.conn != nil || e.dialing || p.ctx.Err() != nil {
 		return
 	}
 	e.dialing = true
 	p.running.Go(func() { p.connect(e) })
-	p.following.Do(func() { p.running.Go(p.follow) })
+	p.following.Do(func() { p.running.Go(p.followMembers) })
 }
 
 // connect dials an endpoint, and delivers its responses until the connection fails.
 func (p *pool) connect(e *endpoint) {
 	conn, status, err := p.dial(p.ctx, e.address)
 	if err != nil {
-		p.announce(event{kind: disconnected, from: e, err: err}, nil, raft.None)
+		p.setConnection(event{kind: disconnected, from: e, err: err}, nil, raft.None)
 		return
 	}
 	cancelClose := context.AfterFunc(p.ctx, conn.Close)
-	p.announce(event{kind: connected, from: e}, conn, status.ID)
+	p.setConnection(event{kind: connected, from: e}, conn, status.ID)
 
 	err = p.receive(e, conn)
 
 	conn.Close()
 	cancelClose()
 	err = fmt.Errorf("the connection to %s failed: %w", e.address, err)
-	p.announce(event{kind: disconnected, from: e, err: err}, nil, raft.None)
+	p.setConnection(event{kind: disconnected, from: e, err: err}, nil, raft.None)
 }
 
-// dial connects to a server of the client's cluster: the first one that it meets.
+// dial connects to a server and checks its cluster name. If none is expected yet, it adopts this server's.
 func (p *pool) dial(ctx context.Context, address string) (conn *wire.Conn, status wire.Status, err error) {
-	if p.Local != nil && address == p.first {
+	if p.Local != nil && address == p.firstAddress {
 		conn, status = p.Local()
 	} else if conn, err = p.security.Dial(ctx, address, wire.ClientPath, &status); err != nil {
 		return nil, status, err
@@ -177,8 +176,8 @@ func (p *pool) dial(ctx context.Context, address string) (conn *wire.Conn, statu
 	return conn, status, nil
 }
 
-// announce sets the connection of the endpoint of ev, and passes ev to the calls that wait for that endpoint.
-func (p *pool) announce(ev event, conn *wire.Conn, server raft.ID) {
+// setConnection updates ev.from's connection state, and notifies the calls that target it.
+func (p *pool) setConnection(ev event, conn *wire.Conn, server raft.ID) {
 	e := ev.from
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -194,7 +193,7 @@ func (p *pool) announce(ev event, conn *wire.Conn, server raft.ID) {
 	}
 }
 
-// receive handles the responses on a connection. It blocks until that fails, and returns the reason.
+// receive handles responses until the connection fails, and returns the error.
 func (p *pool) receive(e *endpoint, conn *wire.Conn) error {
 	watchSlowFrames(conn, func() { p.noteDownload(conn) })
 	for {
@@ -214,7 +213,8 @@ func (p *pool) receive(e *endpoint, conn *wire.Conn) error {
 	}
 }
 
-// dispatch passes a response to its call, unless that has ended. An unrequested one has the status after a membership change.
+// dispatch passes a response to its call, if that is still running. An unsolicited response carries the status after a
+// membership change.
 func (p *pool) dispatch(from *endpoint, r wire.Response) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -228,9 +228,9 @@ func (p *pool) dispatch(from *endpoint, r wire.Response) {
 	}
 }
 
-// beginCall registers a call under a new tag, and starts its first try. The caller must release it.
+// beginCall registers a call under a new tag, and starts its first attempt. The caller must release it.
 func (p *pool) beginCall(ctx context.Context, r wire.Request) *call {
-	k := p.emptyCalls.Get().(*call)
+	k := p.freeCalls.Get().(*call)
 	k.ctx, k.pool = ctx, p
 	k.request = &r
 	p.mu.Lock()
@@ -240,7 +240,7 @@ func (p *pool) beginCall(ctx context.Context, r wire.Request) *call {
 	endpoints, first := p.numbers, p.leader.Load()
 	p.mu.Unlock()
 
-	if r.Kind == kv.Get { // in place of a session, its tries share a unique name
+	if r.Kind == kv.Get { // instead of a session, a Get's attempts share a unique name
 		binary.BigEndian.PutUint64(r.Session[:], p.name)
 		binary.BigEndian.PutUint64(r.Session[8:], r.Tag)
 	}
@@ -250,7 +250,7 @@ func (p *pool) beginCall(ctx context.Context, r wire.Request) *call {
 	return k
 }
 
-// release unregisters the call, so that it gets no more events, and then empties it for reuse.
+// release unregisters the call so that it gets no more events, and resets it for reuse.
 func (p *pool) release(k *call) {
 	p.mu.Lock()
 	delete(p.calls, k.request.Tag)
@@ -261,10 +261,10 @@ func (p *pool) release(k *call) {
 		<-k.events
 	}
 	*k = call{schedule: k.schedule, events: k.events, unanswered: k.unanswered}
-	p.emptyCalls.Put(k)
+	p.freeCalls.Put(k)
 }
 
-// noteArrival tells the calls whose requests are still on their way that the connection works.
+// noteArrival records progress for the calls whose requests are still in flight on conn.
 func (p *pool) noteArrival(conn *wire.Conn, arrived uint64) {
 	p.noteProgress(func(k *call) bool {
 		u := &k.upload
@@ -272,11 +272,11 @@ func (p *pool) noteArrival(conn *wire.Conn, arrived uint64) {
 			return false
 		}
 		u.time = time.Now()
-		return u.try <= maxProgressTries
+		return u.attempt <= maxProgressAttempts
 	})
 }
 
-// noteDownload tells the calls that wait for a connection that a slow response is arriving on it.
+// noteDownload tells the calls waiting on conn that a slow response is arriving.
 func (p *pool) noteDownload(conn *wire.Conn) {
 	p.noteProgress(func(k *call) bool {
 		if k.target == nil || k.target.conn != conn {
@@ -287,8 +287,7 @@ func (p *pool) noteDownload(conn *wire.Conn) {
 	})
 }
 
-// noteProgress passes each call to update, under p.mu. It reports the progress of those for which update
-// returns true.
+// noteProgress runs update on each call under p.mu. Wherever it returns true, the progress callbacks run afterwards.
 func (p *pool) noteProgress(update func(*call) bool) {
 	var advanced []context.Context
 	p.mu.Lock()
@@ -314,8 +313,8 @@ func (p *pool) reportProgress() {
 	}
 }
 
-// askAll returns a report for each known address, in the order of the replies. A reply can add further addresses.
-func (p *pool) askAll(ctx context.Context) (reports []Report) {
+// queryAll returns a report for each known address, in order of arrival. Replies can reveal more addresses to query.
+func (p *pool) queryAll(ctx context.Context) (reports []Report) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	begun := time.Now()
@@ -329,7 +328,7 @@ func (p *pool) askAll(ctx context.Context) (reports []Report) {
 		endpoints := p.endpoints
 		p.mu.Unlock()
 		for _, e := range endpoints[asked:] {
-			go func() { results <- p.ask(ctx, e.address) }()
+			go func() { results <- p.queryStatus(ctx, e.address) }()
 		}
 		asked = len(endpoints)
 		if len(reports) == asked {
@@ -339,13 +338,12 @@ func (p *pool) askAll(ctx context.Context) (reports []Report) {
 		r := <-results
 		reports = append(reports, r)
 		if r.Err == nil {
-			giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
+			giveUp.Reset(statusTimeout + 4*time.Since(begun)) // wait longer on a slow network
 		}
 	}
 }
 
-// ask returns the report of the server at an address.
-func (p *pool) ask(ctx context.Context, address string) Report {
+func (p *pool) queryStatus(ctx context.Context, address string) Report {
 	conn, status, err := p.dial(ctx, address)
 	if err == nil {
 		conn.Close()
@@ -355,7 +353,7 @@ func (p *pool) ask(ctx context.Context, address string) Report {
 
 // Abort ends all calls and connections.
 func (p *pool) Abort() {
-	// open checks p.ctx and starts its goroutines under p.mu. So with the lock, none can start during Wait.
+	// open checks p.ctx and starts its goroutines under p.mu, so locking here ensures that none start during Wait.
 	p.mu.Lock()
 	p.cancel()
 	p.mu.Unlock()

@@ -7,22 +7,22 @@ import (
 	"raftarium/kv/live/internal/wire"
 )
 
-// On a slow link, a large value outlasts any fixed timeout. A call advances while its request is still
-// arriving at the server, and while a slow response is arriving here. It then sends no copies, and its
-// caller may extend its deadline.
+// On a slow link, a large value can outlast any fixed timeout. A call is making progress while its request is still
+// arriving at the server, or a slow response is arriving here. Meanwhile it doesn't resend, and its caller may extend
+// the deadline.
 
 const (
-	// transferTimeout is the time for which a call waits after the last sign that a value is on its way.
+	// transferTimeout is how long a call waits after the last sign of progress.
 	transferTimeout = 2 * time.Second
-	// slowFrame is the time after which an incomplete response counts as slow, and the least time
-	// between two reports of its progress.
+	// slowFrame is how long a response may take to arrive before it counts as slow. It is also the minimum interval
+	// between progress reports.
 	slowFrame = 100 * time.Millisecond
-	// maxProgressTries is the number of tries whose upload counts as progress of a call: one to a
-	// follower, one to the leader, and one to its successor. Without a leader, the tries would never end.
-	maxProgressTries = 3
+	// maxProgressAttempts is how many of a call's uploads count as progress: one to a follower, one to the leader, and
+	// one to its successor. Without a leader, the attempts would never end.
+	maxProgressAttempts = 3
 )
 
-// activity is the last sign of a transfer on a connection.
+// activity records when a transfer on conn last made progress.
 type activity struct {
 	conn *wire.Conn
 	time time.Time
@@ -32,24 +32,24 @@ func (a activity) within(d time.Duration, on *wire.Conn) bool {
 	return a.conn == on && time.Since(a.time) < d
 }
 
-// upload is the way of a call's last request to its server.
+// upload tracks the transmission of a call's latest attempt.
 type upload struct {
-	activity        // the last report that it is still on its way; the time is zero before the first
-	try      int    // among those of the call that have left, from 1
-	position uint64 // among the requests on conn, from 1
+	activity        // the server's last progress report; time is zero until the first
+	attempt  int    // how many attempts the call has sent
+	position uint64 // 1-based position among conn's requests
 }
 
 type progressKey struct{}
 
-// WithProgress returns a context whose calls run f each time that they advance. f must not block.
+// WithProgress returns a context that makes calls run f whenever they make progress. f must not block.
 func WithProgress(ctx context.Context, f func()) context.Context {
 	return context.WithValue(ctx, progressKey{}, f)
 }
 
-// watchSlowFrames runs report several times a second while a slow frame arrives. Quick frames do not
-// count, because the responses to other calls would then keep a stuck call waiting.
+// watchSlowFrames calls report several times a second while a slow frame is arriving. Fast frames don't count, or
+// responses to other calls would keep a stuck call waiting.
 func watchSlowFrames(conn *wire.Conn, report func()) {
-	var frame uint64 // the number of the incomplete frame, from 1
+	var frame uint64 // 1-based number of the incomplete frame
 	var last time.Time
 	conn.OnProgress(func(int) {
 		switch {
@@ -63,6 +63,6 @@ func watchSlowFrames(conn *wire.Conn, report func()) {
 	})
 }
 
-// resendInterval is the least time between two tries on one connection, unless the first
-// was answered. TCP loses no request, and a copy would only burden a slow server or link.
+// resendInterval is the minimum wait before resending an outstanding request on the same connection. TCP doesn't lose
+// requests, and a duplicate would only burden a slow server or link.
 const resendInterval = 5 * time.Second

@@ -8,27 +8,26 @@ import (
 	"raftarium/raft"
 )
 
-// The timeout matters only for a silent server. A failed connection ends a try at once.
+// The timeout matters only for a silent server. A failed connection ends an attempt immediately.
 var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time.Millisecond}
 
-// timePerByte lengthens the timeout of a large value, as for a link of 4 Mbit/s. An early
-// retry would send a copy over the same slow links.
+// timePerByte extends the timeout for large values, assuming a 4 Mbit/s link. Retrying early would send a duplicate
+// over the same slow links.
 const timePerByte = 2 * time.Microsecond
 
-// schedule chooses the endpoints and the times of a call's tries, with the client machine of the simulation.
-// That machine retries all kinds alike, so it runs a placeholder Get, and learns only of failed tries.
+// schedule uses the simulation's client machine to decide where and when a call retries. The machine treats all
+// operations alike, so it runs a placeholder Get and is told only about failed attempts.
 //
-// Each method returns the number of the endpoint to try now, or None if the call must wait. Its argument
-// endpoints has the numbers of all endpoints so far.
+// Each method takes the known endpoint numbers, and returns the endpoint to try now, or None to wait.
 type schedule struct {
-	machine kv.Client
-	out     kv.ClientEffects
-	timer   *time.Timer // when it fires, the call invokes timedOut
-	try     *kv.Request // the machine's last request
-	known   int         // number of endpoints that the machine knows
+	machine     kv.Client
+	out         kv.ClientEffects
+	timer       *time.Timer // when it fires, the call invokes timedOut
+	lastRequest *kv.Request
+	known       int // number of endpoints that the machine knows
 }
 
-// begin forgets the previous call. bytes is the size of the request.
+// begin resets the schedule for a new request of the given size.
 func (s *schedule) begin(endpoints []raft.ID, first uint32, bytes int) raft.ID {
 	// The machine with ID n begins at the nth server.
 	start := &kv.ClientStart{ID: kv.ClientID(first), Servers: endpoints, Timing: timing}
@@ -42,9 +41,9 @@ func (s *schedule) timedOut(endpoints []raft.ID) raft.ID {
 	return s.step(endpoints, &kv.ClientTimerFired{})
 }
 
-// refused handles a refusal. hint is the number of the leader's endpoint, or None.
+// refused handles a refusal. hint is the leader's endpoint number, or None.
 func (s *schedule) refused(endpoints []raft.ID, from raft.ID, status kv.Status, hint raft.ID) raft.ID {
-	reply := &kv.Reply{Client: s.try.Client, Seq: s.try.Seq, Status: status, Leader: hint}
+	reply := &kv.Reply{Client: s.lastRequest.Client, Seq: s.lastRequest.Seq, Status: status, Leader: hint}
 	return s.step(endpoints, &kv.ClientDeliver{From: from, Reply: reply})
 }
 
@@ -58,8 +57,8 @@ func (s *schedule) step(endpoints []raft.ID, ev kv.ClientEvent) (next raft.ID) {
 	for _, t := range s.out.Timers {
 		s.timer.Reset(t.Min + rand.N(t.Max-t.Min+1))
 	}
-	for _, send := range s.out.Sends { // at most one
-		s.try = send.Req
+	for _, send := range s.out.Sends { // there is at most one
+		s.lastRequest = send.Req
 		next = send.To
 	}
 	return next

@@ -8,19 +8,19 @@ import (
 	"raftarium/raft"
 )
 
-// Report is the status of the server at an address, or the reason why there is none.
+// Report holds the status of the server at Address, or the error from querying it.
 type Report struct {
 	wire.Status
 	Address string
-	Lag     raft.Index // by the leader's report
+	Lag     raft.Index // according to the leader
 	Err     error
 }
 
-// byServer turns the reports of all addresses into the result of Client.Status.
+// byServer merges per-address reports into the result of Client.Status.
 func byServer(reports []Report) []Report {
 	newest, leader := BestInformed(reports)
 	for i := range reports {
-		reports[i].complete(&newest, &leader)
+		reports[i].fillIn(&newest, &leader)
 	}
 
 	slices.SortFunc(reports, compareReports)
@@ -28,18 +28,19 @@ func byServer(reports []Report) []Report {
 		return reports
 	}
 
-	// Keep one report for each server. If S2 replies at one address and not at another, the reply sorts first and stays.
+	// Keep one report per server. If S2 replies at only one of its addresses, that report sorts first and is kept.
 	reports = slices.DeleteFunc(reports, func(r Report) bool { return r.ID == raft.None })
 	reports = slices.CompactFunc(reports, isSameServer)
 	for i := range reports {
 		if r := &reports[i]; r.Err == nil && newest.Members[r.ID] == "" {
-			r.Role = "removed" // a leader does not tell the server that it removes
+			r.Role = "removed" // a leader doesn't tell a server that it was removed
 		}
 	}
 	return reports
 }
 
-// BestInformed returns the status with the highest commit index, and that of the leader with the highest term. Each may be empty.
+// BestInformed returns the status with the highest commit index, and the status of the leader with the highest term.
+// Either may be zero.
 func BestInformed(reports []Report) (newest, leader wire.Status) {
 	for _, r := range reports {
 		if r.Err != nil {
@@ -55,13 +56,14 @@ func BestInformed(reports []Report) (newest, leader wire.Status) {
 	return newest, leader
 }
 
-// compareReports orders by ID. The order of disks is reversed, so that a report without one, and so without a reply, comes last.
+// compareReports orders by ID. Disks compare in reverse, so that servers that didn't reply, whose Disk is empty, sort
+// last.
 func compareReports(a, b Report) int {
 	return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(b.Disk, a.Disk), cmp.Compare(a.Address, b.Address))
 }
 
-// complete adds facts that only other servers know: the ID of a server that did not reply, and its lag.
-func (r *Report) complete(newest, leader *wire.Status) {
+// fillIn adds what only other servers can report: the lag, and the ID if the server didn't reply.
+func (r *Report) fillIn(newest, leader *wire.Status) {
 	for id, address := range newest.Members {
 		if r.ID == raft.None && r.Address == address {
 			r.ID = id
@@ -74,7 +76,7 @@ func (r *Report) complete(newest, leader *wire.Status) {
 	}
 }
 
-// isSameServer reports whether two reports describe one server. The disk of a server that did not reply is unknown.
+// isSameServer reports whether two reports describe the same server. Disk is empty if it didn't reply.
 func isSameServer(a, b Report) bool {
 	return a.ID == b.ID && (a.Disk == b.Disk || a.Disk == "" || b.Disk == "")
 }

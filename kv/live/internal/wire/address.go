@@ -15,7 +15,7 @@ import (
 // Security decides which addresses a server or a client may use. The zero value allows
 // only loopback.
 type Security struct {
-	TLS      *tls.Config // has Certificates and RootCAs, which serve both directions
+	TLS      *tls.Config // its Certificates and RootCAs are used in both directions
 	Insecure bool
 	Network  Network // nil means TCP
 }
@@ -26,7 +26,7 @@ type Network interface {
 	Listen(address string) (net.Listener, error)
 }
 
-// Listen opens a listener without TLS: see Protect.
+// Listen opens a plaintext listener. Use Protect to add TLS.
 func (s Security) Listen(address string) (net.Listener, error) {
 	if s.Network != nil {
 		return s.Network.Listen(address)
@@ -45,15 +45,14 @@ func (s Security) dial(ctx context.Context, address string) (net.Conn, error) {
 	return plain.DialContext(ctx, "tcp", address)
 }
 
-// Check returns an error if an address is malformed or not allowed. It resolves no name
-// and opens no socket.
+// Check returns an error if address is malformed or not allowed. It doesn't touch the network.
 func (s Security) Check(address string) error {
 	host, port, err := net.SplitHostPort(address)
 	if n, bad := strconv.ParseUint(port, 10, 16); err != nil || bad != nil || n == 0 || host == "" || strings.ContainsAny(host, " /@=\r\n") {
 		return fmt.Errorf("%q is not an address; write a host and a port, such as 127.0.0.1:7001", address)
 	}
 	if s.TLS != nil && (s.TLS.RootCAs == nil || len(s.TLS.Certificates) == 0) {
-		// Without RootCAs, any certificate of a public authority would pass.
+		// Without RootCAs, any publicly issued certificate would be accepted.
 		return errors.New("mutual TLS needs a certificate and the cluster's certificate authority")
 	}
 	if s.TLS == nil && !s.Insecure && !Loopback(host) {
@@ -70,7 +69,7 @@ func Loopback(host string) bool {
 	return strings.EqualFold(host, "localhost")
 }
 
-// Protect lets a listener require a client certificate, if TLS is configured.
+// Protect wraps l to require mutual TLS, if TLS is configured.
 func (s Security) Protect(l net.Listener) net.Listener {
 	if s.TLS == nil {
 		return l

@@ -19,31 +19,30 @@ const (
 	bufferSize   = 32 << 10
 )
 
-// Conn carries frames. One goroutine may receive; any may send and close.
+// Conn sends and receives frames. Only one goroutine may receive, but any goroutine may call Send or Close.
 type Conn struct {
-	// Shared states that several goroutines send requests. The first of their frames then waits
-	// a moment for the others.
+	// Shared hints that several goroutines are sending. The writer then yields before each write to batch their frames.
 	Shared atomic.Bool
 
 	socket net.Conn
 	closed atomic.Bool
-	queue  chan Payload // for the goroutine of write; it is never closed, because Send may run at any time
+	queue  chan Payload // drained by writeLoop; never closed, because Send may run at any time
 
 	// Only the receiving goroutine uses these fields.
 	source   *idleReader
-	reader   *bufio.Reader // of source
-	frame    []byte        // the last payload, whose memory the next one reuses
-	received uint64        // the number of payloads, without pings
+	reader   *bufio.Reader // wraps source
+	frame    []byte        // payload buffer, reused between frames
+	received uint64        // payload count, excluding pings
 }
 
-// endOfQueue is the payload with which Close wakes and ends the writer. It is not sent.
+// endOfQueue is the sentinel that Close queues to stop the writer. It isn't sent.
 type endOfQueue struct{ Bytes }
 
 // idleReader fails if no byte arrives for about idleTimeout.
 type idleReader struct {
 	net.Conn
-	renewed  time.Time       // when the deadline was last set; that is too costly for each read
-	midFrame bool            // the header of a frame has arrived, and its payload is being read
+	renewed  time.Time       // when the deadline was last set; doing so on every read is too costly
+	midFrame bool            // a frame's header has arrived and its payload is being read
 	progress func(bytes int) // see OnProgress; may be nil
 }
 
@@ -64,19 +63,19 @@ func newConn(socket net.Conn) *Conn {
 	return &Conn{socket: socket, source: source, reader: bufio.NewReaderSize(source, bufferSize), queue: make(chan Payload, queueLength)}
 }
 
-// Pipe returns both ends of a connection within the process.
+// Pipe returns both ends of an in-memory connection.
 func Pipe() (*Conn, *Conn) {
 	left, right := net.Pipe()
 	a, b := newConn(left), newConn(right)
-	go a.write()
-	go b.write()
+	go a.writeLoop()
+	go b.writeLoop()
 	return a, b
 }
 
-// OnProgress makes Receive call f each time that more bytes of an incomplete frame arrive.
+// OnProgress makes Receive call f whenever more bytes of an incomplete frame arrive.
 func (c *Conn) OnProgress(f func(bytes int)) { c.source.progress = f }
 
-// JSON encodes a value of a type that always has an encoding.
+// JSON encodes v as a payload. It panics if v can't be marshalled.
 func JSON(v any) Bytes {
 	b, err := json.Marshal(v)
 	if err != nil {
@@ -85,8 +84,8 @@ func JSON(v any) Bytes {
 	return b
 }
 
-// Send queues an immutable payload and never blocks. It returns false if the payload will
-// not be sent, because the connection is closed or its queue is full.
+// Send queues p without blocking. The caller must not modify p afterwards. Send returns false if the connection is
+// closed or its queue is full.
 func (c *Conn) Send(p Payload) bool {
 	return !c.closed.Load() && c.enqueue(p)
 }
@@ -100,8 +99,8 @@ func (c *Conn) enqueue(p Payload) bool {
 	}
 }
 
-// write sends the queue. Frames that wait together share a system call.
-func (c *Conn) write() {
+// writeLoop sends the queued frames, batching them to save system calls.
+func (c *Conn) writeLoop() {
 	defer c.Close()
 	done := make(chan struct{})
 	defer close(done)
@@ -124,8 +123,8 @@ func (c *Conn) write() {
 	}
 }
 
-// appendBatch appends the frames of p and of the payloads behind it, until b has bufferSize bytes or the
-// queue is empty. It never blocks. ended reports that it has met endOfQueue.
+// appendBatch appends frames for p and the payloads queued behind it, until b reaches bufferSize or the queue is empty.
+// It never blocks. ended reports whether it reached endOfQueue.
 func (c *Conn) appendBatch(b []byte, p Payload) (batch []byte, ended bool) {
 	for {
 		if _, ended := p.(*endOfQueue); ended {
@@ -139,8 +138,8 @@ func (c *Conn) appendBatch(b []byte, p Payload) (batch []byte, ended bool) {
 	}
 }
 
-// ping queues an empty frame in each interval. In write, a select on the ticker would slow
-// down each frame.
+// ping queues an empty frame every pingInterval. Selecting on the ticker in writeLoop instead would slow down every
+// frame.
 func (c *Conn) ping(done <-chan struct{}) {
 	for tick := time.Tick(pingInterval); Await(tick, done); {
 		c.Send(Bytes{})
@@ -172,7 +171,7 @@ func (c *Conn) Receive(limit int) (b []byte, err error) {
 			c.received++
 			return c.frame, nil
 		}
-		c.frame = nil // a ping releases a large buffer
+		c.frame = nil // on a ping, free the buffer in case it's large
 	}
 }
 
@@ -197,7 +196,7 @@ func (c *Conn) Close() {
 
 	socket := c.socket
 	if t, ok := socket.(*tls.Conn); ok {
-		socket = t.NetConn() // the closing alert of TLS can block for seconds
+		socket = t.NetConn() // sending the TLS close alert can block for seconds
 	}
 	socket.Close()
 }

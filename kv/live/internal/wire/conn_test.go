@@ -14,7 +14,7 @@ func TestOnlyASilentPeerTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		left, right := net.Pipe()
 		a, b := newConn(left), newConn(right)
-		go a.write()
+		go a.writeLoop()
 		time.AfterFunc(5*idleTimeout, func() { a.Send(Bytes("late")) })
 		if got, err := b.Receive(10); string(got) != "late" {
 			t.Errorf("after pings: %q, %v", got, err)
@@ -32,7 +32,7 @@ func TestCloseEndsTheWriter(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			socket, _ := net.Pipe()
 			c := newConn(socket)
-			go c.write()
+			go c.writeLoop()
 			for range frames {
 				c.Send(make(Bytes, 1000))
 			}

@@ -2,14 +2,14 @@ package wire
 
 import "encoding/binary"
 
-// Fields reads the fields of a payload one after the other. If the payload ends too early, it sets Short
-// and returns zero values, so a decoder needs only one check, at its end.
+// Fields reads a payload's fields in sequence. If the payload is truncated, it sets Short and returns zero values, so a
+// decoder only needs to check once at the end.
 type Fields struct {
 	Rest  []byte
 	Short bool
 }
 
-// Bytes returns the next n bytes without a copy.
+// Bytes returns the next n bytes without copying.
 func (f *Fields) Bytes(n uint64) []byte {
 	if n > uint64(len(f.Rest)) {
 		*f = Fields{Short: true}

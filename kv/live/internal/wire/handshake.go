@@ -11,17 +11,17 @@ import (
 	"strings"
 )
 
-// A connection begins with an HTTP upgrade. The server then sends a greeting in JSON, as the first frame.
+// After the HTTP upgrade, the server's first frame is a JSON greeting.
 
-// The paths at which servers and clients connect. At ProbePath, a server measures its link.
+// The HTTP paths for peers, clients and link speed probes.
 const (
 	PeerPath   = "/peer"
 	ClientPath = "/client"
 	ProbePath  = "/probe"
 )
 
-// protocol returns the name and the version of the protocol at a path. Servers of version 1
-// skip the entries of compare-and-swap, so their stores would differ. Its clients still work.
+// protocol returns the protocol name and version for path. Peers need version 2, because version 1 servers skip
+// compare-and-swap entries and their stores would diverge. Version 1 clients still work.
 func protocol(path string) string {
 	if path == PeerPath {
 		return "raftarium/2"
@@ -29,10 +29,10 @@ func protocol(path string) string {
 	return "raftarium/1"
 }
 
-// ErrVersion marks the refusal of a protocol.
+// ErrVersion indicates a protocol version mismatch.
 var ErrVersion = errors.New("run the same version of raftarium on all servers")
 
-// Dial connects to a server and decodes its greeting. ctx limits only this call.
+// Dial connects to a server and decodes its greeting. ctx applies only to this call.
 func (s Security) Dial(ctx context.Context, address, path string, greeting any) (*Conn, error) {
 	if err := s.Check(address); err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (s Security) Dial(ctx context.Context, address, path string, greeting any) 
 		}
 		return nil, fmt.Errorf("%s: %w", address, err)
 	}
-	go c.write()
+	go c.writeLoop()
 	return c, nil
 }
 
@@ -83,8 +83,8 @@ func (c *Conn) upgrade(address, path string) error {
 		return err
 	}
 	if r.StatusCode != http.StatusSwitchingProtocols {
-		reason, _ := io.ReadAll(io.LimitReader(r.Body, 200)) // the status suffices
-		// Package http replies so to a request without TLS.
+		reason, _ := io.ReadAll(io.LimitReader(r.Body, 200)) // on error, the status code is enough
+		// This is how net/http replies to a plaintext request on a TLS port.
 		if strings.Contains(string(reason), "HTTPS server") {
 			return errors.New("the server requires mutual TLS: add --ca, --cert and --key")
 		}
@@ -96,8 +96,8 @@ func (c *Conn) upgrade(address, path string) error {
 	return nil
 }
 
-// Accept upgrades the request of Dial and sends a greeting. If that fails, it answers the
-// request and returns nil.
+// Accept upgrades a request from Dial and sends the greeting. On failure, it sends an HTTP error or closes the
+// connection, and returns nil.
 func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
 	name := protocol(r.URL.Path)
 	if r.Header.Get("Upgrade") != name {
@@ -115,6 +115,6 @@ func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
 		return nil
 	}
 	c := newConn(socket)
-	go c.write()
+	go c.writeLoop()
 	return c
 }

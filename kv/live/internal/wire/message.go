@@ -8,32 +8,32 @@ import (
 	"raftarium/raft"
 )
 
-// Session is the token of a session: the index of its registration, then a signature.
+// Session is a session token: the registration's log index, followed by a signature.
 type Session [16]byte
 
 // Index returns the index of the entry that registered the session.
-func (s *Session) Index() raft.Index { return raft.Index(order.Uint64(s[:])) }
+func (s *Session) Index() raft.Index { return raft.Index(byteOrder.Uint64(s[:])) }
 
-// The kinds of requests beyond those of package kv.
+// Request kinds in addition to package kv's.
 const (
-	AddMember    kv.Kind = 64 + iota // its Value is an identity.Member in JSON
+	AddMember    kv.Kind = 64 + iota // Value is a JSON-encoded identity.Member
 	RemoveMember                     // likewise
-	// Export binds a linearizable state to the connection. Each NextPage then returns further
-	// entries whose keys begin with its Key. An empty Page is the end.
+	// Export attaches a linearizable snapshot to the connection. Each NextPage then returns more entries, using its Key
+	// as a prefix filter. An empty Page marks the end.
 	Export
 	NextPage
 )
 
-// Page is a list of keys with their values. An entry has the length of its key (2 bytes), that of its value (4), and then both.
+// Page is a list of key-value pairs, each encoded as key length (2 bytes), value length (4), key and value.
 type Page []byte
 
 // Add appends an entry.
 func (p Page) Add(key string, value []byte) Page {
-	p = order.AppendUint32(order.AppendUint16(p, uint16(len(key))), uint32(len(value)))
+	p = byteOrder.AppendUint32(byteOrder.AppendUint16(p, uint16(len(key))), uint32(len(value)))
 	return append(append(p, key...), value...)
 }
 
-// Each visits the entries, up to the first error.
+// Each calls visit for each entry, stopping at the first error.
 func (p Page) Each(visit func(key, value string) error) error {
 	in := Fields{Rest: p}
 	for len(in.Rest) > 0 {
@@ -51,21 +51,20 @@ func (p Page) Each(visit func(key, value string) error) error {
 	return nil
 }
 
-// Request is a client's message. It has no ClientID: the server derives one from the
-// session. A write and an Expire need a session. In a Get, Session is a random name that all
-// its tries share.
+// Request is a message from a client. It has no ClientID, because the server derives that from the session. Writes and
+// Expire require a session. For a Get, Session is instead a random name shared by all its attempts.
 type Request struct {
-	Tag     uint64 // the response repeats it
+	Tag     uint64 // echoed in the response
 	Session Session
 	Seq     uint64
 	kv.Op
-	// Condition restricts a Put or an Append, which then has the result of a compare-and-swap.
-	// The gateway encodes it for the leader.
+	// Condition makes a Put or Append conditional, so that it responds like a compare-and-swap. The HTTP gateway
+	// encodes it for the leader.
 	Condition string
 }
 
-// conditional is a flag in the byte of the kind. An older server refuses such a kind.
-const conditional = 0x80
+// conditionalFlag is a bit in the kind byte. Older servers reject requests that set it.
+const conditionalFlag = 0x80
 
 // Check returns an error if the key or the value exceeds its limits.
 func (r *Request) Check() error {
@@ -80,37 +79,37 @@ func (r *Request) Check() error {
 	return nil
 }
 
-// Size returns the bytes of the values and the condition.
+// Size returns the combined length of the values and the condition.
 func (r *Request) Size() int { return len(r.Value) + len(r.Old) + len(r.Condition) }
 
-// AppendTo appends the encoding. Numbers are big-endian, and these are their sizes in bytes:
+// AppendTo appends the encoded request to b. Numbers are big-endian, and sizes are in bytes:
 //
 //	Tag (8), Session (16), Seq (8), Kind (1)
 //	length (2), Key
 //	length (4), Old or Condition   only if hasExtra
-//	Value                          up to the end
+//	Value                          the remaining bytes
 //
-// So a Put of "v" to the key "k" ends with its Kind and the bytes 0, 1, 'k', 'v'.
+// For example, a Put of "v" to key "k" ends with its Kind and the bytes 0, 1, 'k', 'v'.
 func (r *Request) AppendTo(b []byte) []byte {
-	b = append(order.AppendUint64(b, r.Tag), r.Session[:]...)
+	b = append(byteOrder.AppendUint64(b, r.Tag), r.Session[:]...)
 	kind, extra := r.Kind, r.Old
 	if r.Condition != "" {
-		kind, extra = kind|conditional, r.Condition
+		kind, extra = kind|conditionalFlag, r.Condition
 	}
-	b = append(order.AppendUint64(b, r.Seq), byte(kind))
-	b = append(order.AppendUint16(b, uint16(len(r.Key))), r.Key...)
+	b = append(byteOrder.AppendUint64(b, r.Seq), byte(kind))
+	b = append(byteOrder.AppendUint16(b, uint16(len(r.Key))), r.Key...)
 	if hasExtra(kind) {
-		b = append(order.AppendUint32(b, uint32(len(extra))), extra...)
+		b = append(byteOrder.AppendUint32(b, uint32(len(extra))), extra...)
 	}
 	return append(b, r.Value...)
 }
 
 // hasExtra reports whether an old value or a condition follows the key.
-func hasExtra(kind kv.Kind) bool { return kind == kv.CompareAndSwap || kind&conditional != 0 }
+func hasExtra(kind kv.Kind) bool { return kind == kv.CompareAndSwap || kind&conditionalFlag != 0 }
 
 var errShortRequest = fmt.Errorf("%w: the request is cut short", ErrFrame)
 
-// DecodeRequest decodes a request, which shares no memory with b.
+// DecodeRequest decodes a request. The result doesn't alias b.
 func DecodeRequest(b []byte) (Request, error) {
 	var r Request
 	in := Fields{Rest: b}
@@ -120,14 +119,14 @@ func DecodeRequest(b []byte) (Request, error) {
 	kind := kv.Kind(in.Number(1))
 	keySize := in.Number(2)
 
-	all := string(in.Rest) // the texts share one allocation
+	all := string(in.Rest) // the strings share one allocation
 	text := func(size uint64) string {
 		unread := all[len(all)-len(in.Rest):]
 		return unread[:len(in.Bytes(size))]
 	}
-	r.Kind = kind &^ conditional
+	r.Kind = kind &^ conditionalFlag
 	r.Key = text(keySize)
-	isConditional := kind&conditional != 0
+	isConditional := kind&conditionalFlag != 0
 	if isConditional {
 		r.Condition = text(in.Number(4))
 	} else if kind == kv.CompareAndSwap {
@@ -141,38 +140,37 @@ func DecodeRequest(b []byte) (Request, error) {
 	return r, nil
 }
 
-// The statuses beyond those of package kv. The request had no effect, and a retry is
-// useless.
+// Statuses in addition to package kv's. The attempt had no effect, and retrying won't help.
 const (
 	Invalid    kv.Status = 64 + iota
 	TooLarge             // a value or the store would exceed its limit
-	Superseded           // the session has a request with a higher sequence number
-	// Unfinished refuses a later step of a membership change. Earlier tries may have taken the
-	// first steps. In contrast, Invalid means that no try can have begun the change.
+	Superseded           // the session has already used a higher sequence number
+	// Unfinished rejects a later step of a membership change, which earlier attempts may have started. By contrast,
+	// Invalid means that no attempt can have started it.
 	Unfinished
 )
 
-// Unrequested is the Tag of a response to no request: an Arrival, or a new Status.
+// Unrequested is the Tag of an unsolicited response: an Arrival or a new Status.
 const Unrequested = 0
 
 // arriving is the status of an Arrival.
 const arriving kv.Status = 96
 
-// Arrival returns the response that tells a client that its requests are still arriving. The
-// server has received a number of them on this connection. Its Tag is 0, so older clients skip it.
+// Arrival returns a response telling a client that its data is still arriving, and how many complete requests this
+// connection has received. Its Tag is 0, so older clients ignore it.
 func Arrival(requests uint64) *Response {
-	return &Response{Status: arriving, Value: order.AppendUint64(nil, requests)}
+	return &Response{Status: arriving, Value: byteOrder.AppendUint64(nil, requests)}
 }
 
-// Arrived returns the number of requests, if the response is an Arrival.
+// Arrived returns an Arrival's request count. ok is false for other responses.
 func (r *Response) Arrived() (requests uint64, ok bool) {
 	if r.Tag != Unrequested || r.Status != arriving || len(r.Value) != 8 {
 		return 0, false
 	}
-	return order.Uint64(r.Value), true
+	return byteOrder.Uint64(r.Value), true
 }
 
-// UnknownKind ends the reason for an Invalid kind, in all versions.
+// UnknownKind is the suffix of every version's error for an unknown request kind.
 const UnknownKind = " is not a known operation"
 
 // Response answers a request. Each request gets at most one.
@@ -180,21 +178,21 @@ type Response struct {
 	Tag       uint64
 	Status    kv.Status
 	Duplicate bool
-	Swapped   bool // only for a compare-and-swap, so that older clients never meet this flag
+	Swapped   bool // set only for compare-and-swap, so older clients never see this flag
 	Leader    raft.ID
-	// Value is the result of a Get or the Session of a Register. With NotLeader it is the
-	// leader's address, and with other refusals their reason.
+	// Value is a Get's result or a Register's Session. For NotLeader it is the leader's address, and for other
+	// refusals, the reason.
 	Value []byte
 }
 
-// The flags of a response.
+// Response flag bits.
 const (
 	duplicateFlag = 1
 	swappedFlag   = 2
 	knownFlags    = duplicateFlag | swappedFlag
 )
 
-// AppendTo appends the encoding: Tag (8 bytes), Status (1), flags (1), Leader (2), and Value up to the end.
+// AppendTo appends the encoded response: Tag (8 bytes), Status (1), flags (1), Leader (2), and then Value.
 func (r *Response) AppendTo(b []byte) []byte {
 	var flags byte
 	if r.Duplicate {
@@ -203,11 +201,11 @@ func (r *Response) AppendTo(b []byte) []byte {
 	if r.Swapped {
 		flags |= swappedFlag
 	}
-	b = append(order.AppendUint64(b, r.Tag), byte(r.Status), flags)
-	return append(order.AppendUint16(b, uint16(r.Leader)), r.Value...)
+	b = append(byteOrder.AppendUint64(b, r.Tag), byte(r.Status), flags)
+	return append(byteOrder.AppendUint16(b, uint16(r.Leader)), r.Value...)
 }
 
-// DecodeResponse decodes a response, which shares no memory with b.
+// DecodeResponse decodes a response. The result doesn't alias b.
 func DecodeResponse(b []byte) (Response, error) {
 	var r Response
 	in := Fields{Rest: b}
@@ -225,8 +223,7 @@ func DecodeResponse(b []byte) (Response, error) {
 	return r, nil
 }
 
-// Message is a message of Raft with the time of the step that sent it (see package
-// record).
+// Message is a Raft message with the sending step's timestamp (see package record).
 type Message struct {
 	Sent int64
 	Msg  raft.Message
@@ -234,33 +231,33 @@ type Message struct {
 
 // AppendTo appends the encoding: Sent (8 bytes), and then Msg.
 func (m *Message) AppendTo(b []byte) []byte {
-	return m.Msg.AppendTo(order.AppendUint64(b, uint64(m.Sent)))
+	return m.Msg.AppendTo(byteOrder.AppendUint64(b, uint64(m.Sent)))
 }
 
-// DecodeMessage decodes a message, which shares no memory with b.
+// DecodeMessage decodes a message. The result doesn't alias b.
 func DecodeMessage(b []byte) (Message, error) {
 	if len(b) < 8 {
 		return Message{}, fmt.Errorf("%w: the message is cut short", ErrFrame)
 	}
 	m, err := raft.DecodeMessage(b[8:])
-	return Message{Sent: int64(order.Uint64(b)), Msg: m}, err
+	return Message{Sent: int64(byteOrder.Uint64(b)), Msg: m}, err
 }
 
-// Status describes a server. It is the first frame to a client, in JSON. After a membership
-// change, it is also the Value of a Response with the Tag 0.
+// Status describes a server. Clients receive it as their JSON greeting, and again in an Unrequested response after each
+// membership change.
 type Status struct {
 	ID       raft.ID
 	Disk     string
-	Cluster  string // "" until the server has joined one
+	Cluster  string // empty until the server joins
 	Role     string
 	Term     raft.Term
 	Leader   raft.ID
 	Commit   raft.Index
 	Snapshot raft.Index
 	Members  map[raft.ID]string // addresses of the voters and learners
-	Store    int                // bytes of all keys and values
+	Store    int                // total bytes in keys and values
 	Lags     []Lag              // a leader's view of the other members
-	Problem  string             // the reason why the server is not healthy, or ""
+	Problem  string             // why the server is unhealthy, or ""
 }
 
 // Lag is the number of committed entries that a server has not acknowledged.
