@@ -6,20 +6,19 @@ import (
 	"time"
 )
 
-// fillTime is the time limit for the packages that all submissions share. It only ends a go command
-// that hangs.
-const fillTime = 30 * time.Minute
+// fillTimeout limits the build of the shared packages. It's only there to stop a hung go command.
+const fillTimeout = 30 * time.Minute
 
-// buildCache compiles the packages that all submissions share, before the time limit of the first
-// submission starts. With an empty cache of the go command, they take a hundred times as long as a
-// student's files. A nil buildCache does nothing.
+// buildCache precompiles the packages that all submissions share, so that they don't count against the first
+// submission's time limit. With a cold Go build cache, they take a hundred times as long as a student's files. A nil
+// buildCache does nothing.
 type buildCache struct {
 	mu     sync.Mutex
-	filled map[string]bool // by the kind of program
+	filled map[string]bool // keyed by kind of program
 }
 
-// fill calls compile once for each kind of program. Other callers wait for it. It drops the error,
-// because the build of a submission then fails too, and reports the cause.
+// fill calls compile once per kind, blocking other callers meanwhile. It ignores errors, because the submission's own
+// build will then fail too and report the cause.
 func (c *buildCache) fill(ctx context.Context, kind string, compile func(context.Context) error) {
 	if c == nil {
 		return
@@ -30,7 +29,7 @@ func (c *buildCache) fill(ctx context.Context, kind string, compile func(context
 		return
 	}
 	c.filled[kind] = true
-	ctx, cancel := context.WithTimeout(ctx, fillTime)
+	ctx, cancel := context.WithTimeout(ctx, fillTimeout)
 	defer cancel()
 	_ = compile(ctx)
 }

@@ -11,8 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// If a submission has several copies of an exercise, the top one is graded. It may be only a draft, so this file finds
-// the others, and [task.besideOtherCopy] reports them if points were lost.
+// If a submission has several copies of an exercise, the topmost is graded. That may be just a draft, so this file
+// finds the others, and [task.allowForOtherCopy] reports them if points were lost.
 
 // twoCopies names two folders with different code for one exercise. The paths are relative to the submission, with
 // slashes. The zero value means that there's no second copy.
@@ -29,7 +29,7 @@ type copyFinder struct {
 // reference solutions.
 func newCopyFinder(source, dir string) copyFinder {
 	f := copyFinder{source: source, dir: dir}
-	// The function returns no error, because an unreadable folder holds no copy.
+	// The callback never fails; unreadable folders are skipped.
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil || !d.IsDir() || name == ".":
@@ -83,7 +83,7 @@ func (f copyFinder) sources(folder, exercise string) []string {
 	if lab.Irregular(dir, exercise) != "" {
 		return nil
 	}
-	files, _ := lab.BuiltFiles(dir) // a missing folder has none
+	files, _ := lab.BuiltFiles(dir) // a missing folder counts as empty
 	return files
 }
 

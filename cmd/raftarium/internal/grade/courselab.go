@@ -21,23 +21,22 @@ import (
 )
 
 const (
-	// The exercises of a submission for the MIT labs.
+	// The exercise names used for MIT lab submissions.
 	labExercise     = "lab"
 	serviceExercise = "lab-service"
-	labPoints       = 10 // of each test
+	labPoints       = 10 // per test
 )
 
-// labExtraTime is added to the limit of an exercise, because the tests of a lab take much longer.
+// labExtraTime extends the exercise time limit, because lab tests take much longer.
 const labExtraTime = 5 * time.Minute
 
-// hasService reports whether the key-value service of a lab is more than the skeleton.
+// hasService reports whether the lab's key-value service is more than the skeleton.
 func hasService(dir string) bool {
 	tree, err := build.Find(dir)
 	return err == nil && tree.Service().Written
 }
 
-// labExercises returns the exercises of one lab: those that the user requested, or else those that
-// the lab implements.
+// labExercises returns the requested lab exercises, defaulting to those that the lab in dir implements.
 func labExercises(dir string, requested []string) []string {
 	both := []string{labExercise, serviceExercise}
 	if chosen := slices.DeleteFunc(slices.Clone(both), func(name string) bool { return !slices.Contains(requested, name) }); len(chosen) > 0 {
@@ -56,7 +55,7 @@ func labTests(exercise string) []mitlab.Test {
 	return mitlab.Suite()
 }
 
-// labResults returns the results of a lab that fails all tests for one reason.
+// labResults returns results that fail all of a lab exercise's tests with the same reason.
 func labResults(exercise, reason string) (results []lab.Result) {
 	for _, t := range labTests(exercise) {
 		results = append(results, lab.Result{Name: t.Name, What: t.What, Section: t.Section, Of: labPoints, Reason: reason})
@@ -64,13 +63,12 @@ func labResults(exercise, reason string) (results []lab.Result) {
 	return results
 }
 
-// courseLab grades a tree of the MIT labs with our own tests, because a student can change the
-// course's. Its results and its error are as those of exercise. It adds the warnings, and the
-// tests without a verdict, to the task.
-func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Result, error) {
+// gradeLab is like gradeExercise, but for an MIT lab. It uses our own tests, because students can edit MIT's. It also
+// records warnings and ungraded tests in the task.
+func (b *builder) gradeLab(ctx context.Context, o Options, k *task) ([]lab.Result, error) {
 	tree, err := build.Find(k.dir)
 	if err != nil {
-		return k.withoutLab(err), nil
+		return k.labNotFound(err), nil
 	}
 	if k.name == serviceExercise && !tree.Service().Written {
 		k.isUntouched = true
@@ -93,12 +91,12 @@ func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Resu
 			k.notJudged = append(k.notJudged, t.Name)
 		}
 	}
-	results, failures, noPictures := b.readLabReport(ctx, o, k.name, report)
+	results, failures, picturesErr := b.readLabReport(ctx, o, k.name, report)
 	if !o.Feedback {
-		return results, noPictures
+		return results, picturesErr
 	}
 
-	k.repeats, err = findRepeats(failures, o.Seeds, func(tests []string, seeds []uint64) ([]repeat, error) {
+	k.repros, err = findRepros(failures, o.Seeds, func(tests []string, seeds []uint64) ([]repro, error) {
 		out, err := os.MkdirTemp(b.temp, "recordings")
 		if err != nil {
 			return nil, err
@@ -111,12 +109,12 @@ func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Resu
 		_, failures, err := b.readLabReport(ctx, o, k.name, again)
 		return failures, err
 	})
-	return results, errors.Join(noPictures, err)
+	return results, errors.Join(picturesErr, err)
 }
 
-// withoutLab returns the results of a task whose lab was not found. With several labs, each of them may be the
-// solution, so there is no grade.
-func (t *task) withoutLab(err error) []lab.Result {
+// labNotFound returns the results for a task whose lab couldn't be located. If there are several labs, any could be the
+// solution, so the tests are left ungraded.
+func (t *task) labNotFound(err error) []lab.Result {
 	results := labResults(t.name, err.Error())
 	labs := findFolders(t.dir, func(dir string) bool { return isFolder(filepath.Join(dir, "labrpc")) })
 	if len(labs) > 1 {
@@ -126,16 +124,16 @@ func (t *task) withoutLab(err error) []lab.Result {
 	return results
 }
 
-// testLab runs some tests of a lab, and saves the recordings of their failures in the folder out. nil
-// selects the default seeds.
+// testLab runs the named lab tests, and saves recordings of the failures in the folder out. If seeds is nil, it uses
+// the defaults.
 func (b *builder) testLab(ctx context.Context, o Options, tree *build.Tree, tests []string, seeds []uint64, out string) (*mitlab.Report, error) {
 	if seeds == nil {
 		seeds = seedRange(1, mitlab.DefaultSeeds)
 	}
-	clockLimit := b.patience + cpu.ClockLimit(o.Limits.Time)
+	clockLimit := b.timeout + cpu.ClockLimit(o.Limits.Time)
 	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests have not ended within %v by the clock", clockLimit))
 	defer cancel()
-	// Without Dir, the commands of the report work in the student's own copy of the lab.
+	// Leave Dir unset, so that the report's commands work in the student's own copy.
 	return mitlab.Run(ctx, mitlab.Options{
 		Tree: tree, Tests: tests, Config: script.DefaultConfig(), Seeds: seeds, All: true,
 		Jobs: 1, Time: o.Limits.Patience, Total: o.Limits.Time + labExtraTime, Memory: o.Limits.Memory,
@@ -143,9 +141,9 @@ func (b *builder) testLab(ctx context.Context, o Options, tree *build.Tree, test
 	})
 }
 
-// readLabReport returns the result of each test in a report, and the failures with their commands for
-// the student. The error is the reason why a picture is missing.
-func (b *builder) readLabReport(ctx context.Context, o Options, exercise string, report *mitlab.Report) (results []lab.Result, failures []repeat, err error) {
+// readLabReport converts a report into test results and repros for the student. An error only means that figures are
+// missing.
+func (b *builder) readLabReport(ctx context.Context, o Options, exercise string, report *mitlab.Report) (results []lab.Result, failures []repro, err error) {
 	all := labResults(exercise, "")
 	for _, t := range report.Tests {
 		r := all[slices.IndexFunc(all, func(r lab.Result) bool { return r.Name == t.Name })]
@@ -166,7 +164,7 @@ func (b *builder) readLabReport(ctx context.Context, o Options, exercise string,
 				err = errors.Join(err, drawRecording(ctx, &r, f.Recording))
 			}
 			if t.Result != mitlab.NotJudged {
-				failures = append(failures, repeat{Result: r, command: "raftarium" + strings.TrimPrefix(f.Replay, b.program)})
+				failures = append(failures, repro{Result: r, command: "raftarium" + strings.TrimPrefix(f.Replay, b.program)})
 			}
 		}
 		results = append(results, r)

@@ -11,9 +11,8 @@ import (
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 )
 
-// WriteCSV writes one row for each submission. Points that could not be graded leave their cell and
-// the total empty, and the column note has the reason. A download of a course platform gets two
-// further columns, with the student's name and number.
+// WriteCSV writes one row per submission. If an exercise has ungraded points, its cell and the total are blank, and the
+// "note" column says why. Platform downloads get two extra columns, for the student's name and ID.
 func WriteCSV(w io.Writer, all []Submission) error {
 	var exercises []string
 	for i := range all {
@@ -30,7 +29,7 @@ func WriteCSV(w io.Writer, all []Submission) error {
 		heading = append(heading, "student", "id")
 	}
 
-	// Without the byte order mark, Excel reads names in the code page of the system.
+	// Without the byte order mark, Excel reads names in the system code page.
 	text := "\ufeff" + csvLine(heading)
 	for i := range all {
 		row := all[i].csvRow(exercises)
@@ -60,7 +59,7 @@ func (s *Submission) csvRow(exercises []string) []string {
 	if reason := s.whyNotGraded(); reason != "" {
 		return append(row, "", "", textCell(strings.Join(append(notes, reason), ". ")))
 	}
-	// A teacher wants to check the 0 for a compile error, which may come from a missing file.
+	// Flag a zero caused by a compile error, since a file may just be missing.
 	if i := slices.IndexFunc(s.Exercises, func(e Exercise) bool { return e.Reason != "" }); i >= 0 {
 		notes = append(notes, s.Exercises[i].Name+": "+s.Exercises[i].Reason)
 	}
@@ -78,12 +77,12 @@ func ownerCells(o gradebook.Owner) []string {
 	return []string{textCell(o.Name), o.ID}
 }
 
-// formulaStart matches text that a spreadsheet may take for a formula. In many countries, a
-// semicolon starts a new cell.
+// formulaStart matches text that a spreadsheet might mistake for a formula. In many countries, a semicolon starts a new
+// cell.
 var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[-=+@－＝＋＠])`)
 
-// textCell returns a cell that a spreadsheet reads as one text. It always has quotes, which
-// encoding/csv omits around a semicolon.
+// textCell formats a cell so that spreadsheets read it as a single string. It always adds quotes, which encoding/csv
+// wouldn't do for a semicolon.
 func textCell(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {

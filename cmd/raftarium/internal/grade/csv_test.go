@@ -16,7 +16,7 @@ import (
 func class() []Submission {
 	hello := task{name: "00-hello", results: []lab.Result{{Name: "leads", What: "it leads", Points: 4, Of: 4, Passed: true}}}
 	failed := task{name: election, results: []lab.Result{{Name: "stays", What: "it stays", Of: 30, Reason: "S1 & S2 lead", Seed: 987654, Replay: "raftarium try"}}}
-	broken := task{name: election, results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, failure: errors.New("full")}
+	broken := task{name: election, results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, graderErr: errors.New("full")}
 	all := []Submission{{Name: `Müller, "Jo"`}, {Name: "=1+1"}, {Name: "dave.zip", Unusable: "it is empty"}, {Name: "erin"}}
 	all[0].add(&hello)
 	all[0].add(&failed)

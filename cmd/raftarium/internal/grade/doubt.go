@@ -13,9 +13,9 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// doubt returns advice if an exercise that was not built, for the reason why, may have a solution all
-// the same. Otherwise it returns "", and 0 points are its grade.
-func (t *task) doubt(why string) string {
+// whyUncertain returns advice if the student may have a solution even though the exercise wasn't built for the reason
+// why. Otherwise it returns "", and the zero stands.
+func (t *task) whyUncertain(why string) string {
 	if why == unchanged && t.stray != "" {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
@@ -32,7 +32,7 @@ func (t *task) doubt(why string) string {
 		return "the names in the download do not show which Go files belong together, and " + why
 	}
 
-	names := map[string]string{} // by the original name
+	names := map[string]string{} // keyed by originalName
 	for _, f := range looseFiles(filepath.Join(t.dir, t.name)) {
 		original := originalName(f.name)
 		if lab.Given(original) {
@@ -49,20 +49,20 @@ func (t *task) doubt(why string) string {
 	return ""
 }
 
-// solutionInMain is the advice for a submission whose code is in the given file.
+// solutionInMain is the advice for code placed in the provided main.go.
 const solutionInMain = "has a solution in main.go, which the grader replaces: move it into another file"
 
-// besideOtherCopy returns the final results of an exercise that was tested. If it has lost points, the
-// student may have worked in another copy. Without any points that is likely, so there is no grade.
-// Otherwise the copy is probably a backup, and gets only a warning.
-func (t *task) besideOtherCopy(results []lab.Result) []lab.Result {
+// allowForOtherCopy adjusts the results if points were lost and the student may have worked in another copy. With no
+// points at all, that's likely, so the exercise is left ungraded. Otherwise the copy is probably a backup, and only
+// causes a warning.
+func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
 	other := cmp.Or(t.copies.other, t.stray)
 	points, of := lab.Sum(results)
 	if other == "" || points == of {
 		return results
 	}
 	if points == 0 {
-		return t.notGradedFor(t.otherCopyAdvice("no test passes"))
+		return t.leaveUngraded(t.otherCopyAdvice("no test passes"))
 	}
 	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" has lost points"))
 	return results
@@ -72,7 +72,7 @@ func copyAdvice(problem, other string) string {
 	return fmt.Sprintf("%s, but %q may have the solution: keep only one copy, in the folder of the exercise", problem, other)
 }
 
-// otherCopyAdvice returns the advice for a problem that another copy of the exercise may explain. There must be one.
+// otherCopyAdvice suggests that another copy of the exercise, which must exist, may explain problem.
 func (t *task) otherCopyAdvice(problem string) string {
 	switch t.copies.graded {
 	case "":
@@ -83,8 +83,8 @@ func (t *task) otherCopyAdvice(problem string) string {
 	return copyAdvice(fmt.Sprintf("in %q, %s", t.copies.graded, problem), t.copies.other)
 }
 
-// ungradedExercise returns an exercise that has a student's files in dir but was not requested, or "".
-func ungradedExercise(dir string, requested []string) string {
+// unrequestedExercise returns an exercise that has student files in dir but wasn't requested, or "".
+func unrequestedExercise(dir string, requested []string) string {
 	for _, name := range exercisesIn(dir) {
 		isGraded := len(requested) == 0 || slices.Contains(requested, name)
 		if !isGraded && hasLooseFiles(filepath.Join(dir, name)) {
@@ -94,7 +94,7 @@ func ungradedExercise(dir string, requested []string) string {
 	return ""
 }
 
-// isExam reports whether the file belongs to the tests of an exercise.
+// isExam reports whether the file is part of an exercise's tests.
 func (f looseFile) isExam() bool {
 	info, err := os.Lstat(f.path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
@@ -104,8 +104,8 @@ func (f looseFile) isExam() bool {
 	return err == nil && file.Name.Name == "exam"
 }
 
-// notGradedFor returns the results of an exercise whose points are neither reached nor lost.
-func (t *task) notGradedFor(reason string) []lab.Result {
+// leaveUngraded marks all the exercise's tests as ungraded, and returns their results.
+func (t *task) leaveUngraded(reason string) []lab.Result {
 	results := t.exercise.Unplayed(reason)
 	for i := range results {
 		results[i].NotGraded = results[i].Of
@@ -116,7 +116,7 @@ func (t *task) notGradedFor(reason string) []lab.Result {
 
 var declaresSolution = regexp.MustCompile(`(?m)^(func (Node|Server|Client)\(\)|var answers )`)
 
-// hasSolution reports whether a file declares the machines or the answers of an exercise.
+// hasSolution reports whether a file declares an exercise's machines or answers.
 func hasSolution(path string) bool {
 	info, err := os.Lstat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
@@ -126,8 +126,7 @@ func hasSolution(path string) bool {
 	return err == nil && declaresSolution.Match(text)
 }
 
-// straySolution returns the name of a file with a solution in root, or in a folder on the way from
-// there to the exercises, or "".
+// straySolution looks for a solution file in each folder from root down to exercises, and returns its name or "".
 func straySolution(root, exercises string) string {
 	files := looseFiles(root)
 	for dir := exercises; isBelow(dir, root) && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

@@ -73,7 +73,7 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 	} {
 		k := task{otherUpload: new(download).otherUpload(filepath.Join(canvas, c.upload)), dir: c.dir, name: election}
 		k.copies = open(t, c.dir).copies[election]
-		got := k.doubt("it does not compile")
+		got := k.whyUncertain("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got the advice %q, want %q", got, c.want)
 		}

@@ -71,7 +71,7 @@ func TestOnlyTheCodeChangesAFingerprint(t *testing.T) {
 }
 
 // copyOf returns a submission with the same code as all others of this function, and some of 30 points.
-func copyOf(name, exercise string, points int, from origin) Submission {
+func copyOf(name, exercise string, points int, from pointsOrigin) Submission {
 	s := Submission{Name: name, student: identify(name)}
 	s.add(&task{name: exercise, findings: findings{code: fingerprint{1}, origin: from}, results: []lab.Result{{Points: points, Of: 30}}})
 	return s
@@ -81,7 +81,7 @@ func TestEqualCodeIsListedOnlyIfItIsOwnWork(t *testing.T) {
 	for _, c := range []struct {
 		exercise string
 		points   int
-		origin   origin
+		origin   pointsOrigin
 		want     int // items
 	}{
 		{election, 30, ownWork, 1},
@@ -95,7 +95,7 @@ func TestEqualCodeIsListedOnlyIfItIsOwnWork(t *testing.T) {
 		{labExercise, 30, ownWork, 0},
 	} {
 		all := []Submission{copyOf("ann", c.exercise, c.points, c.origin), copyOf("bo", c.exercise, c.points, c.origin)}
-		if got := (secondLook{all: all}).equalCode(); len(got) != c.want {
+		if got := (review{all: all}).equalCode(); len(got) != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}
@@ -127,7 +127,7 @@ func TestAStudentOrAGroupCountsOnce(t *testing.T) {
 		{"Blue_7" + moodle, "Red_8" + moodle, worksheet, true},
 	} {
 		for _, names := range [][2]string{{c.first, c.second}, {c.second, c.first}} {
-			look := secondLook{all: []Submission{copyOf(names[0], election, 30, ownWork), copyOf(names[1], election, 30, ownWork)}}
+			look := review{all: []Submission{copyOf(names[0], election, 30, ownWork), copyOf(names[1], election, 30, ownWork)}}
 			if c.table != "" {
 				look.roster = rosterOf(t, c.table, gradebook.Columns{}, look.all...)
 			}
@@ -148,7 +148,7 @@ func TestOurSolutionOfALaterExerciseIsListed(t *testing.T) {
 	s.Exercises[0].code = fingerprintOf(slices.Collect(maps.Values(files)))
 
 	want := []string{"01-election:\n\"ann\"\nour solution of 05-snapshots"}
-	if got := (secondLook{all: []Submission{s}}).equalCode(); !slices.Equal(got, want) {
+	if got := (review{all: []Submission{s}}).equalCode(); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

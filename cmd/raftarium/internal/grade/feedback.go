@@ -26,40 +26,40 @@ var feedbackSource string
 
 var feedbackTemplate = template.Must(template.New("feedback").Parse(feedbackSource))
 
-// feedbackPage has all that one student gets to see. The template gets no Submission, so that it cannot show a
-// seed or a command for the grader's computer by mistake.
+// feedbackPage holds everything that a student gets to see. The template has no access to the Submission, so it can't
+// accidentally reveal a seed or a command meant for the grader's computer.
 type feedbackPage struct {
 	Name, Score string
-	Grade       *platformGrade // nil unless the table of --gradebook has got it
+	Grade       *platformGrade // nil unless saved in the gradebook
 	Unusable    string
 	NotFinal    bool // some points could not be graded
-	SecretSeeds bool // the points can differ from those of the student's check
+	SecretSeeds bool // the score may differ from the student's own check
 	Exercises   []feedbackExercise
 	Warnings    []string
 }
 
-// platformGrade is a student's grade on the scale of a course platform.
+// platformGrade is a student's grade on the platform's scale.
 type platformGrade struct {
 	Platform gradebook.Platform
-	Grade    string // as in the table
+	Grade    string // as written in the gradebook
 	Maximum  float64
 }
 
 type feedbackExercise struct {
 	Name, Score string
-	Credit      string // explains the points for steps, or is ""
-	// Reason is the common reason of all tests, which then have no entries. Command shows it, or is "".
+	Credit      string // explains any credit for completed steps
+	// Reason is set if all tests failed the same way, in which case they aren't listed. Command, if set, reproduces it.
 	Reason, Command string
-	Note            string        // on its commands, or ""
+	Note            string        // optional caveat about the commands
 	FixFirst        *firstFailure // may be nil
 	Failures        []feedbackGroup
 	Passed          []feedbackTest
 }
 
-// feedbackGroup has the tests that have failed for one cause.
+// feedbackGroup holds tests that failed for the same reason.
 type feedbackGroup struct {
 	First     feedbackTest
-	AlsoFails string // the heading of Others
+	AlsoFails string // heading for Others
 	Others    []feedbackTest
 }
 
@@ -67,12 +67,13 @@ type feedbackTest struct {
 	Name, Score, What, Section string
 	NotGraded                  bool
 	Reason                     string
-	Report                     string // as `next` prints it, with the logs or the events. Unless it is "", it replaces Reason and Small
-	Small                      string // the failure in the shortened run of the pictures, or ""
-	Pictures                   []feedbackPicture
-	Command, Folder            string // the student runs Command in Folder
-	HasRun                     bool   // the output of Command offers a run to watch
-	Note                       string // on the command, or on its absence
+	// Report is the failure as `next` prints it, with logs or events. If set, it replaces Reason and Small.
+	Report          string
+	Small           string // the failure in the minimized run that Pictures shows, if any
+	Pictures        []feedbackPicture
+	Command, Folder string // the student runs Command in Folder
+	HasRun          bool   // Command's output offers a run to watch
+	Note            string // a caveat about Command, or why there is none
 }
 
 type feedbackPicture struct {
@@ -80,28 +81,28 @@ type feedbackPicture struct {
 	Source      template.URL
 }
 
-// WriteFeedback writes a self-contained page for each submission into a folder. A page has nothing about the
-// other submissions, no path of this computer, and no secret seed.
+// WriteFeedback writes a self-contained page for each submission into dir. The pages reveal nothing about other
+// submissions, local paths or secret seeds.
 func WriteFeedback(dir string, all []Submission) error {
-	var unwritten []error
+	var errs []error
 	for i, name := range feedbackNames(all) {
 		err := writeFile(filepath.Join(dir, name), all[i].writeFeedback)
-		if err != nil && len(unwritten) < mostNotes { // on a full disk, the errors are all alike
-			unwritten = append(unwritten, err)
+		if err != nil && len(errs) < maxNotes { // on a full disk, the errors are all alike
+			errs = append(errs, err)
 		}
 	}
-	return errors.Join(unwritten...)
+	return errors.Join(errs...)
 }
 
 func (s *Submission) writeFeedback(w io.Writer) error {
 	return feedbackTemplate.Execute(w, s.feedback())
 }
 
-// longestStem leaves room for a number and the extension within the 255 bytes of a file's name.
-const longestStem = 200
+// maxStem leaves space for a number and an extension within a 255-byte file name.
+const maxStem = 200
 
-// feedbackNames returns a file name for each submission. The names differ also on a disk that ignores case,
-// and have no character that a shell, a link or Windows treats specially, except for blanks.
+// feedbackNames returns a file name for each submission. The names are unique even on case-insensitive file systems.
+// Apart from spaces, they avoid characters that are special to shells, URLs or Windows.
 func feedbackNames(all []Submission) (names []string) {
 	taken := map[string]bool{}
 	for i := range all {
@@ -111,7 +112,7 @@ func feedbackNames(all []Submission) (names []string) {
 			}
 			return '_'
 		}, norm.NFC.String(all[i].Name))
-		stem = strings.ToValidUTF8(stem[:min(len(stem), longestStem)], "")
+		stem = strings.ToValidUTF8(stem[:min(len(stem), maxStem)], "")
 		if stem == "" || strings.ContainsAny(stem[:1], " .-") {
 			stem = "_" + stem
 		}
@@ -126,7 +127,7 @@ func feedbackNames(all []Submission) (names []string) {
 	return names
 }
 
-// graderFault replaces the reason of a test that this computer could not run.
+// graderFault is the reason that students see when this computer couldn't run a test.
 const graderFault = "The computer that graded your submission had a problem. This is not your fault."
 
 func (s *Submission) feedback() feedbackPage {
@@ -140,28 +141,28 @@ func (s *Submission) feedback() feedbackPage {
 		Warnings: s.Warnings,
 	}
 	page.SecretSeeds = len(s.redactor.seeds) > 0 && s.Unusable == ""
-	clean := s.redactor.redact()
+	clean := s.redactor.compile()
 	for i := range s.Exercises {
 		page.Exercises = append(page.Exercises, exerciseFeedback(&s.Exercises[i], s.Tests, clean))
 	}
 	return page
 }
 
-// exerciseFeedback returns the part of a page about one exercise. all has the tests of the whole submission.
+// exerciseFeedback builds the page's section for one exercise. all holds the whole submission's tests.
 func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedbackExercise {
 	shown := feedbackExercise{Name: e.Name, Score: score(e.Points, e.Of, e.NotGraded), Credit: e.credit.String()}
-	// The student sees the failures that the commands repeat, so the groups must come from those.
+	// The student sees the reproduced failures, so group by those.
 	var public []Test
 	for _, t := range all {
 		if t.Exercise != e.Name {
 			continue
 		}
-		if t.repeat != nil {
-			t.Reason = clean(t.repeat.Reason)
-			t.Property = t.repeat.Property
-			t.Directed = t.repeat.Directed
-			t.Small = t.repeat.Small
-			t.Pictures = t.repeat.Pictures
+		if t.repro != nil {
+			t.Reason = clean(t.repro.Reason)
+			t.Property = t.repro.Property
+			t.Directed = t.repro.Directed
+			t.Small = t.repro.Small
+			t.Pictures = t.repro.Pictures
 		}
 		if t.Passed {
 			shown.Passed = append(shown.Passed, t.feedback(clean))
@@ -178,14 +179,14 @@ func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedba
 
 	exam := cmp.Or(e.exam, new(lab.Exercise)) // a lab has no steps
 	alike := sameCause
-	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test is about another bug
+	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test covers a different bug
 	if !isIndependent {
 		alike = sameCauseOrHint
 		slices.SortStableFunc(public, func(a, b Test) int {
 			return cmp.Or(cmp.Compare(a.rank(e.undone), b.rank(e.undone)), exam.CompareFailures(&a.Result, &b.Result))
 		})
 	}
-	for _, tests := range failuresOf(public, e.Name, alike) {
+	for _, tests := range groupFailures(public, e.Name, alike) {
 		group := feedbackGroup{First: tests[0].feedback(clean), AlsoFails: alsoFails(tests, "your code")}
 		for _, t := range tests[1:] {
 			group.Others = append(group.Others, t.feedback(clean))
@@ -201,12 +202,12 @@ func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedba
 	return shown
 }
 
-// hasKind reports whether a name is that of one of our exercises, of this kind.
+// hasKind reports whether name is one of our exercises and has the given kind.
 func hasKind(name string, kind syllabus.Kind) bool {
 	return isExercise(name) && syllabus.Named(name).Kind == kind
 }
 
-// publicReport cleans a report. It returns "" if a line break hides a part of a path or of a seed from clean.
+// publicReport redacts a report. It returns "" if a line break hides part of a path or seed from clean.
 func publicReport(report string, clean func(string) string) string {
 	cleaned := clean(report)
 	if oneLine(cleaned) != clean(oneLine(report)) {
@@ -215,10 +216,10 @@ func publicReport(report string, clean func(string) string) string {
 	return cleaned
 }
 
-// svgText matches a text between two tags.
+// svgText matches the text between two tags.
 var svgText = regexp.MustCompile(`>[^<]+<`)
 
-// publicPictures returns the pictures of a result, except those with a text that the student must not see.
+// publicPictures returns a result's figures, omitting any whose text would need redacting.
 func publicPictures(r *lab.Result, clean func(string) string) (pictures []feedbackPicture) {
 	isPrivate := func(text string) bool {
 		text = html.UnescapeString(text)

@@ -81,9 +81,9 @@ func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 
 		s := Submission{Name: "alice", redactor: newRedactor(path, []uint64{seed}, temp)}
 		s.add(&task{name: election, results: []lab.Result{leaky, inReason}, warnings: []string{text}})
-		s.add(&task{name: labExercise, results: []lab.Result{leaky}, repeats: map[string]*repeat{"hunt": {Result: inReason}}})
+		s.add(&task{name: labExercise, results: []lab.Result{leaky}, repros: map[string]*repro{"hunt": {Result: inReason}}})
 		s.add(&task{name: "00-hello", results: []lab.Result{{Name: "leads", Of: 4, Reason: text}}})
-		s.add(&task{name: "02-replication", results: []lab.Result{{Name: "agrees", Of: 4, Reason: "ж"}}, failure: errors.New("full")})
+		s.add(&task{name: "02-replication", results: []lab.Result{{Name: "agrees", Of: 4, Reason: "ж"}}, graderErr: errors.New("full")})
 		unusable := Submission{Name: "alice", Unusable: text, redactor: s.redactor}
 		page := readable(pageOf(t, &s) + pageOf(t, &unusable))
 		private := []string{"ж", fmt.Sprint(seed), fmt.Sprint(seed + 7), "href"}
@@ -98,7 +98,7 @@ func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 }
 
 func TestTheRedactorKeepsOrdinaryReasons(t *testing.T) {
-	clean := newRedactor("/home/raftarium/download/alice", []uint64{3, 987654}).redact()
+	clean := newRedactor("/home/raftarium/download/alice", []uint64{3, 987654}).compile()
 	for text, want := range map[string]string{
 		"S3 leads term 3 with 2/3 of the votes, not (n+1)/2": "",
 		"node.go imports os/exec":                            "",
@@ -122,7 +122,7 @@ func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
 	folder := rapid.SampledFrom([]string{"os", "2", "kvraft", "and", "course"})
 	rapid.Check(t, func(t *rapid.T) {
 		course := filepath.Join(append([]string{string(filepath.Separator)}, rapid.SliceOfN(folder, 1, 3).Draw(t, "course")...)...)
-		clean := newRedactor(filepath.Join(course, "ann"), nil, filepath.Join(course, "runs")).redact()
+		clean := newRedactor(filepath.Join(course, "ann"), nil, filepath.Join(course, "runs")).compile()
 		for _, reason := range reasons {
 			if got := clean(reason); got != reason {
 				t.Errorf("got %q, want %q", got, reason)
@@ -133,12 +133,12 @@ func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
 
 // failing returns a submission whose tests of exercise 1 have failed in runs that the student can repeat.
 func failing(results ...lab.Result) *Submission {
-	k := task{name: election, repeats: map[string]*repeat{}}
+	k := task{name: election, repros: map[string]*repro{}}
 	for _, r := range results {
 		r.Of = 1
 		r.Seed = 1
 		k.results = append(k.results, r)
-		k.repeats[r.Name] = &repeat{Result: r, command: "check " + r.Name}
+		k.repros[r.Name] = &repro{Result: r, command: "check " + r.Name}
 	}
 	s := &Submission{Name: "alice"}
 	s.add(&k)
@@ -167,7 +167,7 @@ func TestAPageOrdersAndFoldsFailures(t *testing.T) {
 		return lab.Result{Name: name, Property: check.Contract, Reason: "machine contract is violated at 1s: " + text}
 	}
 	unseen := failing(lab.Result{Name: "a", Reason: "1", Directed: true}, lab.Result{Name: "b", Reason: "2"})
-	unseen.Tests[0].repeat.furtherSeed = true
+	unseen.Tests[0].repro.extraSeed = true
 
 	for want, s := range map[string]*Submission{
 		"c; a; b": failing(lab.Result{Name: "a", Reason: "1"}, lab.Result{Name: "b", Reason: "2"}, lab.Result{Name: "c", Reason: "3", Directed: true}),
@@ -200,7 +200,7 @@ func TestAPageBeginsWithTheEarliestStep(t *testing.T) {
 			res.Directed = rapid.Bool().Draw(t, "directed")
 			k.results = append(k.results, res)
 		}
-		k.repeats, _ = findRepeats(exerciseRepeats(exam, k.results), nil, nil) // without secret seeds, nothing can fail
+		k.repros, _ = findRepros(exerciseRepros(exam, k.results), nil, nil) // without secret seeds, nothing can fail
 		s := &Submission{Name: "alice"}
 		s.add(&k)
 		page := readable(pageOf(t, s))
@@ -339,7 +339,7 @@ func TestAnAnswerAboutASeededBugHasNoCommand(t *testing.T) {
 
 func TestALineBreakInAReportRevealsNoPath(t *testing.T) {
 	path := absolute(filepath.Join("my secret", "alice"))
-	clean := newRedactor(path, []uint64{7}).redact()
+	clean := newRedactor(path, []uint64{7}).compile()
 	for report, want := range map[string]string{
 		"FAIL a, seed 7:\n  open " + path:                               "FAIL a, seed …:\n  open …",
 		"open " + strings.Replace(path, "my secret", "my\n  secret", 1): "",

@@ -10,13 +10,12 @@ import (
 	"strings"
 )
 
-// fingerprint identifies the code of an exercise. It does not depend on comments, on the layout, on the order of
-// the declarations, or on their division into files.
+// fingerprint is a hash of an exercise's code. It ignores comments, formatting, declaration order, and how the code is
+// split into files.
 type fingerprint [sha256.Size]byte
 
-// fingerprintOf returns the fingerprint of some Go files. It leaves out the imports, because
-// they follow from the division into files. It also leaves out the choice of the course's Raft for a service,
-// and the names of the implementations.
+// fingerprintOf hashes the given Go sources. It skips imports, which depend on how the code is split into files. It
+// also skips implementation names, and the declaration that selects the course's Raft for a service.
 func fingerprintOf(files [][]byte) fingerprint {
 	var declarations []string
 	for _, text := range files {
@@ -27,14 +26,14 @@ func fingerprintOf(files [][]byte) fingerprint {
 	return sha256.Sum256([]byte(strings.Join(declarations, "\x00\x00")))
 }
 
-// givenRaft is the declaration in the file raftChoice, in the form of declarationsIn.
+// givenRaft is the tokenized declaration from raftChoiceFile.
 var givenRaft = tokens([]byte("func Node() raft.Implementation { return course.Raft() }"))
 
 // declarationsIn returns the tokens of each declaration in a Go file, except for its imports.
 func declarationsIn(text []byte) (declarations []string) {
 	set := token.NewFileSet()
 	file, err := parser.ParseFile(set, "", text, parser.SkipObjectResolution)
-	if err != nil { // a build tag has hidden this file from the compiler
+	if err != nil { // a build tag must have hidden this file from the compiler
 		return nil
 	}
 	text = slices.Clone(text)
@@ -55,7 +54,7 @@ func declarationsIn(text []byte) (declarations []string) {
 }
 
 // implementationNames returns the strings in literals such as raft.Implementation{Name: "mine"}. The course tells
-// students to put their own name there, so a copy has another one.
+// students to put their own name there, so even copied code differs there.
 func implementationNames(file *ast.File) (names []*ast.BasicLit) {
 	for node := range ast.Preorder(file) {
 		literal, ok := node.(*ast.CompositeLit)
@@ -77,8 +76,8 @@ func implementationNames(file *ast.File) (names []*ast.BasicLit) {
 	return names
 }
 
-// tokens returns Go code without its comments and its layout. The tokens are separated by zero bytes, which Go
-// code cannot contain.
+// tokens strips comments and formatting from Go code. It separates the tokens with NUL bytes, which Go source can't
+// contain.
 func tokens(text []byte) string {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
@@ -90,10 +89,10 @@ func tokens(text []byte) string {
 			return strings.Join(list, "\x00")
 		}
 		if kind == token.SEMICOLON {
-			literal = "" // it is a line break if the scanner has inserted the semicolon
+			literal = "" // automatically inserted semicolons have the literal "\n"
 		}
 
-		// A separator before a closing bracket only shows that the bracket has its own line.
+		// A trailing comma or semicolon before a closing bracket is just formatting.
 		followsSeparator := previous == token.COMMA || previous == token.SEMICOLON
 		isClosing := kind == token.RBRACE || kind == token.RPAREN || kind == token.RBRACK
 		if followsSeparator && isClosing {

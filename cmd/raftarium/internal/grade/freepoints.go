@@ -7,27 +7,27 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// An exercise that continues another one has free points: the unchanged solution of that exercise already
-// passes some of its tests. These tests depend on the seeds and on a teacher's edits, so each grading finds them
-// by grading our solution like a submission: see [builder.markFreePoints].
+// When an exercise builds on an earlier one, the earlier solution already passes some of its tests. Those are its free
+// points. They depend on the seeds and on the teacher's edits, so [builder.markFreePoints] finds them each time by
+// grading our earlier solution.
 
-// origin says where the points of an exercise come from.
-type origin int
+// pointsOrigin says whether an exercise's points are all free.
+type pointsOrigin int
 
 const (
-	ownWork       origin = iota // not all of them are free
-	freePoints                  // all of them are free
-	unknownOrigin               // our solution could not be graded
+	ownWork       pointsOrigin = iota // some were earned
+	freePoints                        // all are free
+	unknownOrigin                     // our solution could not be graded
 )
 
-// mayHaveOnlyFreePoints reports whether a task continues an exercise, and has some but not all points.
+// mayHaveOnlyFreePoints reports whether the exercise builds on another and has a partial score.
 func (t *task) mayHaveOnlyFreePoints() bool {
 	points, of := lab.Sum(t.results)
 	return t.exercise != nil && syllabus.Named(t.name).Continues != "" && points > 0 && points < of
 }
 
-// originOf compares the results of a submission with those of the baseline, which is nil if it has none.
-func originOf(results, baseline []lab.Result) origin {
+// originOf compares a submission's results with the baseline, which is nil if unavailable.
+func originOf(results, baseline []lab.Result) pointsOrigin {
 	if baseline == nil {
 		return unknownOrigin
 	}
@@ -39,17 +39,17 @@ func originOf(results, baseline []lab.Result) origin {
 	return freePoints
 }
 
-// onlyFreePoints returns the submissions that have an exercise whose points are all free.
-func (l secondLook) onlyFreePoints() (items []string) {
-	for i := range l.all {
+// onlyFreePoints lists the submissions that scored only free points in some exercise.
+func (r review) onlyFreePoints() (items []string) {
+	for i := range r.all {
 		lines := ""
-		for _, e := range l.all[i].Exercises {
+		for _, e := range r.all[i].Exercises {
 			if e.origin == freePoints {
 				lines += fmt.Sprintf("\n%s: %s", e.Name, score(e.Points, e.Of, e.NotGraded))
 			}
 		}
 		if lines != "" {
-			items = append(items, l.label(i)+":"+lines)
+			items = append(items, r.label(i)+":"+lines)
 		}
 	}
 	return items

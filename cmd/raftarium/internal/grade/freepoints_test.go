@@ -39,7 +39,7 @@ func TestOneTestBeyondTheBaselineIsOwnWork(t *testing.T) {
 	baseline := results(5, 3, 0)
 	for _, c := range []struct {
 		results, baseline []lab.Result
-		want              origin
+		want              pointsOrigin
 	}{
 		{results(5, 3, 0), baseline, freePoints},
 		{results(0, 3, 0), baseline, freePoints},

@@ -1,30 +1,33 @@
-// Package grade grades submissions. A submission is a folder with the layout of tests/exercises, or
-// one that contains such a folder. Zip files and loose Go files get this layout in a temporary
-// folder. Only the student's files are used.
+// Package grade grades students' submissions. A submission is a folder that is laid out like tests/exercises, or
+// contains such a folder. Zip files and loose Go files are first arranged that way in a temporary folder. Only the
+// student's own files are used.
 //
-// Each exercise of a submission is built in the place of the same exercise in this checkout. It
-// runs in its own process with limits for time and memory. The points of a submission do not
-// depend on the other submissions.
+// Each exercise is built with -overlay, which substitutes the student's files for this checkout's, and then runs in its
+// own process with time and memory limits. A submission's score never depends on other submissions.
 //
-// The build lays the student's files over ours with -overlay. A submission that could mean two sets of
-// files is not graded, because a guess could give a wrong grade. Likewise, a name that could mean two
-// students matches nobody. secondlook.go lists each such case at the end of the output. Only
-// its lists compare submissions, with each other and with our solutions, and they change no points.
+// Start with [Run]. An opener finds each submission's files, a builder builds and tests one task per exercise, and the
+// results are collected in a [Submission]. A "lab" is a solution to the MIT 6.5840 labs, and a "platform" is Moodle or
+// Canvas.
 //
-// # Rare cases
+// Guessing could produce a wrong grade, so a submission that could mean two sets of files is left ungraded: its points
+// are neither awarded nor lost. Likewise, a name that fits two students matches neither. review.go lists such cases at
+// the end of the output. Only these lists compare submissions with each other and with our solutions, and they never
+// change a score.
 //
-//   - Tests that have no result after ten times --time by the clock, and at least five minutes, could not
-//     be graded. In JUnit, such a test is an error.
-//   - Hidden files are ignored, and so are files that Go does not build. A zip file with a path that leads
-//     out of its folder is refused.
-//   - A submission that has only the Go files of a service runs on the reference Raft.
-//   - If an exercise has a second copy and the first passes no test, the exercise could not be graded.
-//   - With --seeds-from, the test hunt uses eight seeds in a row, from the largest one on.
-//   - For a page of feedback, the grader looks for a public failure with the default seeds, and then with
-//     the seeds up to 20. It skips a secret seed among them.
-//   - The table of --gradebook has grades with two decimals, in UTF-8 with commas. A worksheet of Moodle
-//     with a grade such as 1,500 is refused, unless its maximum shows whether that is 1.5 or 1500.
-//   - In a CSV file, a name that starts like a formula gets an apostrophe.
+// # Edge cases
+//
+//   - Tests are left ungraded if they have no result after ten times --time of wall-clock time (at least five minutes).
+//     JUnit reports them as errors.
+//   - Hidden files are ignored, as are files that Go doesn't build. A zip file is rejected if a path escapes its
+//     folder.
+//   - A submission containing only a service's Go files runs on the reference Raft.
+//   - An exercise is left ungraded if it passes no tests and has a second copy.
+//   - With --seeds-from, the "hunt" test uses eight consecutive seeds, starting at the largest.
+//   - For a feedback page, the grader tries to reproduce each failure with the default seeds, and then with seeds up to
+//     20, skipping any that are secret.
+//   - The --gradebook output is comma-separated UTF-8, with grades rounded to two decimals. A Moodle worksheet with a
+//     grade such as 1,500 is rejected, unless its maximum shows whether that means 1.5 or 1500.
+//   - In CSV output, a name that looks like a formula is prefixed with an apostrophe.
 package grade
 
 import (
@@ -55,37 +58,34 @@ import (
 // Options configure a grading run.
 type Options struct {
 	Dirs []string // the submissions: folders, zip files or Go files
-	// Exercises are the names of the exercises to grade. Empty means all.
+	// Exercises names the exercises to grade. Empty means all.
 	Exercises []string
-	// Seeds are the seeds for each test. nil selects the default seeds of the tests.
+	// Seeds lists the seeds that each test runs with. nil selects the defaults.
 	Seeds []uint64
-	// Jobs is the number of exercises that run in parallel. 0 is the number of cores.
+	// Jobs is how many exercises run in parallel. 0 means one per core.
 	Jobs   int
 	Limits lab.Limits
-	// Scenarios is the folder for the scenarios of failures.
+	// Scenarios is the folder where failing scenarios are saved.
 	Scenarios string
-	// Pictures adds the pictures of each violation to the results.
+	// Pictures adds figures of each violation to the results.
 	Pictures bool
-	// Feedback prepares the results for [WriteFeedback]. It runs the steps of an exercise as `next` does, and
-	// with Seeds, it runs the failed tests again.
+	// Feedback prepares the results for [WriteFeedback]. It runs an exercise's steps as `next` does and, if Seeds is
+	// set, reruns the failed tests with public seeds.
 	Feedback bool
-	// Told is called after each exercise. done is the number of finished exercises, and of the
-	// number of all. It may be nil.
+	// OnProgress, if set, is called after each exercise with the finished and total exercise counts.
 	Told func(submission, exercise string, done, of int)
-	// Noted is called for a problem with an exercise that is not the submission's fault and did not
-	// affect others: its scenarios were not saved, or it could not be graded, which its results
-	// state too. It may be nil.
+	// OnProblem, if set, is called for a problem that affects only one exercise and isn't the submission's fault. For
+	// example, its scenarios couldn't be saved, or it couldn't be graded, which its results also show.
 	Noted func(submission, exercise string, err error)
-	// Ended is called with each process that ran the tests of an exercise, from several goroutines.
-	// It may be nil.
+	// OnExit, if set, is called when an exercise's test process exits. Calls may be concurrent.
 	Ended func(submission, exercise string, p *os.ProcessState)
 
-	book            *gradebook.Book // decides whose name a file of Canvas has; it may be nil
+	book            *gradebook.Book // resolves ambiguous Canvas file names; may be nil
 	findsFreePoints bool            // see [builder.markFreePoints]
 }
 
-// Run grades submissions. The results are in the order of the arguments, each with all tests in the
-// order of the exercises. An error means that nothing could be graded.
+// Run grades the submissions. The results are in argument order, with each submission's tests in exercise order. An
+// error means that nothing could be graded.
 func Run(ctx context.Context, o Options) ([]Submission, error) {
 	source, err := checkout.Find()
 	if err != nil {
@@ -144,13 +144,13 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
-	// A failure of one exercise does not affect the other grades. If all exercises fail, or if
-	// nothing can be built, there are no useful grades.
-	anyGraded := slices.ContainsFunc(tasks, func(t task) bool { return t.failure == nil })
+	// An error in one exercise doesn't affect the other grades. Give up only if every exercise had an error, or nothing
+	// can be built.
+	anyGraded := slices.ContainsFunc(tasks, func(t task) bool { return t.graderErr == nil })
 	for i := range tasks {
 		t := &tasks[i]
-		if t.failure != nil && (!anyGraded || errors.Is(t.failure, gotool.ErrMissing)) {
-			return nil, t.failure
+		if t.graderErr != nil && (!anyGraded || errors.Is(t.graderErr, gotool.ErrMissing)) {
+			return nil, t.graderErr
 		}
 		t.submission.add(t)
 	}
@@ -160,9 +160,8 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	return all, nil
 }
 
-// Names returns the names of submissions. A name is the name of the folder. If several are equal,
-// it includes as many parent folders as necessary to distinguish them. Each name is a valid
-// relative path, because the scenarios are saved under it.
+// Names returns a unique name for each submission: its base name, plus as many parent folders as it takes to
+// distinguish it. Scenarios are saved under these names, so each is a valid relative path.
 func Names(dirs []string) ([]string, error) {
 	paths, names := make([][]string, len(dirs)), make([]string, len(dirs))
 	for i, d := range dirs {
@@ -175,10 +174,10 @@ func Names(dirs []string) ([]string, error) {
 	for left, length := len(dirs), 1; left > 0; length++ {
 		count := map[string]int{}
 		for _, p := range paths {
-			count[last(p, length)]++
+			count[pathSuffix(p, length)]++
 		}
 		for i, p := range paths {
-			name := last(p, length)
+			name := pathSuffix(p, length)
 			if names[i] != "" || (count[name] > 1 && length < len(p)) {
 				continue
 			}
@@ -195,35 +194,35 @@ func Names(dirs []string) ([]string, error) {
 	return names, nil
 }
 
-// last returns the last n elements of a path, joined with slashes.
-func last(path []string, n int) string {
+// pathSuffix returns the last n elements of a path, joined with slashes.
+func pathSuffix(path []string, n int) string {
 	return strings.Join(path[max(0, len(path)-n):], "/")
 }
 
 // task is one exercise of one submission.
 type task struct {
 	submission *Submission
-	path       string // the submission as the user has named it
-	dir        string // the folder that contains the exercises, or the lab; it may be temporary
+	path       string // as given by the user
+	dir        string // contains the exercises or the lab; may be temporary
 	stray      string // see layout
 	copies     twoCopies
 	name       string
-	exercise   *lab.Exercise // nil for a tree of the MIT labs
+	exercise   *lab.Exercise // nil for an MIT lab
 
 	otherUpload       string // see [download.otherUpload]
-	hasUncertainFiles bool   // the submission is loose Go files whose names do not show their owner
+	hasUncertainFiles bool   // the submission is loose Go files with an ambiguous owner
 
 	results    []lab.Result
-	failure    error    // the fault of this machine that has prevented all tests, or nil
-	notJudged  []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
+	graderErr  error    // a problem on the grading computer that prevented all tests, or nil
+	notJudged  []string // tests left ungraded: misplaced files, or a lab that hit a limit or uses unsupported code
 	warnings   []string
-	repeats    map[string]*repeat // by the name of the test
-	forStudent string             // replaces the reason of all results in the feedback, or is ""
+	repros     map[string]*repro // keyed by test name
+	forStudent string            // if set, replaces every result's reason in the feedback
 
 	findings
 }
 
-// gradeAll grades the tasks, several at once.
+// gradeAll grades the tasks in parallel.
 func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 	jobs := o.Jobs
 	if jobs <= 0 {
@@ -259,17 +258,17 @@ func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 	wg.Wait()
 }
 
-// grade sets the results of a task. The error is a problem that is not the submission's fault.
+// grade fills in t.results. It returns an error only for problems that aren't the submission's fault.
 func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 	if t.exercise == nil {
-		t.results, err = b.courseLab(ctx, o, t)
+		t.results, err = b.gradeLab(ctx, o, t)
 	} else {
-		t.results, err = b.exercise(ctx, o, t)
+		t.results, err = b.gradeExercise(ctx, o, t)
 	}
 	if t.results != nil || err == nil {
 		return err
 	}
-	t.failure = err
+	t.graderErr = err
 	err = fmt.Errorf("it %s: %w", notGraded, err)
 	if t.exercise == nil {
 		t.results = labResults(t.name, err.Error())
@@ -279,12 +278,12 @@ func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 	return err
 }
 
-// exercise grades one exercise of a submission. The results contain the faults of the submission.
-// An error together with results is the reason why their scenarios or pictures were not saved.
-func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Result, error) {
+// gradeExercise builds and tests one exercise. Problems with the submission are reported in the results. If it returns
+// both results and an error, the grade stands, but extras such as scenarios or figures are missing.
+func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.Result, error) {
 	dir, name, e := t.dir, t.submission.Name, t.exercise
-	if advice := misplaced(dir, e.Name); advice != "" {
-		return t.notGradedFor(advice), nil
+	if advice := misplacedAdvice(dir, e.Name); advice != "" {
+		return t.leaveUngraded(advice), nil
 	}
 	program, why, err := b.build(ctx, filepath.Join(dir, e.Name), e.Name, true)
 	if err != nil {
@@ -298,10 +297,10 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	if err == nil {
 		t.code, err = readFingerprint(sources)
 	}
-	if err != nil { // the files existed during the build
+	if err != nil { // unexpected, since the files were just compiled
 		return e.Unplayed(err.Error()), nil
 	}
-	// The program runs in its own folder, so that its files do no harm.
+	// Run the program in a scratch folder, where any files it writes are harmless.
 	work, err := os.MkdirTemp(b.temp, "work")
 	if err != nil {
 		return nil, err
@@ -319,7 +318,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 			if err != nil {
 				return "", err
 			}
-			return program, robustio.Rename(quiet, program) // Windows locks a program for a moment after its end
+			return program, robustio.Rename(quiet, program) // Windows briefly locks an executable after it exits
 		},
 		Ended: func(p *os.ProcessState) {
 			if o.Ended != nil {
@@ -331,7 +330,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	if err != nil {
 		return nil, err
 	}
-	results = t.besideOtherCopy(results)
+	results = t.allowForOtherCopy(results)
 	if t.credit, err = award(ctx, e, process, sources, results); err != nil {
 		return nil, err
 	}
@@ -345,41 +344,41 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 
 	draw := &illustrator{builder: *b, folder: filepath.Join(dir, e.Name), exercise: e, work: work, limits: o.Limits}
 	defer draw.close()
-	var noPictures, noRepeats, noStep error
+	var picturesErr, reprosErr, stepErr error
 	if o.Pictures {
-		noPictures = draw.addPictures(ctx, o.Seeds, results)
+		picturesErr = draw.addPictures(ctx, o.Seeds, results)
 	}
-	// A handout cannot mark the answers about seeded bugs, so no command repeats their failures.
+	// The handout can't mark answers about seeded bugs, so students can't reproduce those failures.
 	if o.Feedback && !hasKind(e.Name, syllabus.Bugs) {
-		t.repeats, noRepeats = findRepeats(exerciseRepeats(e, results), o.Seeds, func(tests []string, seeds []uint64) ([]repeat, error) {
+		t.repros, reprosErr = findRepros(exerciseRepros(e, results), o.Seeds, func(tests []string, seeds []uint64) ([]repro, error) {
 			again, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds, Only: tests, Sources: sources})
-			if o.Pictures && noPictures == nil {
-				noPictures = draw.addPictures(ctx, seeds, again)
+			if o.Pictures && picturesErr == nil {
+				picturesErr = draw.addPictures(ctx, seeds, again)
 			}
-			return exerciseRepeats(e, again), err
+			return exerciseRepros(e, again), err
 		})
 	}
 	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
 		if t.undone, err = course.FirstUndone(ctx, e, process, sources); err != nil {
-			noStep = fmt.Errorf("the feedback may name another step than next does: %w", err)
+			stepErr = fmt.Errorf("the feedback may name another step than next does: %w", err)
 		}
 	}
-	unsaved := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
-	return results, errors.Join(noPictures, noRepeats, noStep, unsaved)
+	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
+	return results, errors.Join(picturesErr, reprosErr, stepErr, saveErr)
 }
 
-// award applies the exercise's rule for points to the results of all its tests.
+// award applies the exercise's scoring rule to its complete test results.
 func award(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string, results []lab.Result) (lab.Credit, error) {
 	return e.Award(results, lab.Options{Sources: sources}, func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) {
 		return lab.Supervise(ctx, checks, process, o)
 	})
 }
 
-// notBuilt returns the results of an exercise whose files have the fault why. requested has the exercises
-// of --exercise.
+// notBuilt returns the results for an exercise that wasn't built for the reason why. requested holds the --exercise
+// values.
 func (b *builder) notBuilt(t *task, why string, requested []string) []lab.Result {
-	if advice := t.doubt(why); advice != "" {
-		return t.notGradedFor(advice)
+	if advice := t.whyUncertain(why); advice != "" {
+		return t.leaveUngraded(advice)
 	}
 	if reason := b.editedSkeleton(why, t.name); reason != "" {
 		t.forStudent = "your files are the same as those in your teacher's copy of the exercise"
@@ -387,13 +386,13 @@ func (b *builder) notBuilt(t *task, why string, requested []string) []lab.Result
 	}
 
 	t.isUntouched = why == unchanged || why == nothingIn(t.name)
-	if other := ungradedExercise(t.dir, requested); other != "" && why == nothingIn(t.name) {
+	if other := unrequestedExercise(t.dir, requested); other != "" && why == nothingIn(t.name) {
 		why = fmt.Sprintf("nothing was handed in for %s, but there are Go files in %s", t.name, other)
 	}
 	return t.exercise.Unplayed(why)
 }
 
-// markFreePoints sets the origin of each graded task whose points may all be free.
+// markFreePoints sets origin for each task that might have earned only free points. See freepoints.go.
 func (b *builder) markFreePoints(ctx context.Context, o Options, tasks []task) {
 	byExercise := map[string][]*task{}
 	for i := range tasks {
@@ -414,7 +413,7 @@ func (b *builder) markFreePoints(ctx context.Context, o Options, tasks []task) {
 	}
 }
 
-// baseline returns the results of our solution of the preceding exercise in the tests of e.
+// baseline runs e's tests on our solution to the preceding exercise.
 func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64) ([]lab.Result, error) {
 	folder := filepath.Join(b.temp, "baseline", e.Name)
 	if err := b.writePrecedingSolution(folder, e.Name); err != nil {
@@ -426,7 +425,7 @@ func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64)
 	}
 	defer os.Remove(program)
 
-	// The default limits apply, because those of the teacher may be too low for a complete run.
+	// Use the default limits, because the teacher's may be too low for a complete run.
 	process := lab.Process{Program: program, Args: []string{"check"}, Dir: folder}
 	results, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds})
 	if err != nil {
@@ -443,7 +442,7 @@ func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64)
 	return results, nil
 }
 
-// writePrecedingSolution writes the files with which `start --from reference` begins an exercise.
+// writePrecedingSolution writes the starting files that `start --from reference` provides for an exercise.
 func (b *builder) writePrecedingSolution(folder, exercise string) error {
 	preceding := syllabus.Named(syllabus.Named(exercise).Continues)
 	files, err := reference.Files(preceding.Number(), "main")

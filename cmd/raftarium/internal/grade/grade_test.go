@@ -407,7 +407,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	two := lab.Result{Name: "two", What: "it <stays>", Of: 2, Reason: "s1 & s2 lead", Seed: 7, Replay: "see it", Scenario: "servers 3\n"}
 	all := []Submission{{
 		Name: "alice", Points: 1, Of: 3,
-		Exercises: []Exercise{summed("01-election", []lab.Result{one, two})},
+		Exercises: []Exercise{sumTests("01-election", []lab.Result{one, two})},
 		Tests:     []Test{{Exercise: "01-election", Result: one}, {Exercise: "01-election", Result: two}},
 	}}
 	text, err := json.Marshal(all)

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// gradescopeResults is the file results.json of a Gradescope autograder.
+// gradescopeResults is a Gradescope autograder's results.json.
 type gradescopeResults struct {
 	Score        int              `json:"score"`
 	Output       string           `json:"output"`
@@ -24,12 +24,11 @@ type gradescopeTest struct {
 	OutputFormat string `json:"output_format"`
 }
 
-// plainFormat makes Gradescope show a text as it is written, and not as HTML.
+// plainFormat makes Gradescope show output verbatim rather than as HTML.
 const plainFormat = "text"
 
-// WriteGradescope writes the results of one submission for Gradescope. Students read them, so they
-// hide the same things as a page of feedback. The format has no empty score, so the text marks the
-// points that could not be graded.
+// WriteGradescope writes one submission's results for Gradescope. Students read them, so they are redacted like a
+// feedback page. The format can't leave a score blank, so ungraded points are flagged in the text.
 func WriteGradescope(w io.Writer, all []Submission) error {
 	if len(all) != 1 {
 		return fmt.Errorf("found %d submissions, but the file has the results of one", len(all))

@@ -9,12 +9,11 @@ import (
 	"raftarium/web/gotool"
 )
 
-// allowedImport matches the imports of a student's file from any copy of this module. Its path is
-// "raftarium" in a checkout, but the address of the repository after `go install ADDRESS`.
+// allowedImport matches a student's imports from any copy of this module. The module path is "raftarium" in a checkout,
+// but the repository's URL after `go install`.
 var allowedImport = regexp.MustCompile(`^"(?:[^"]*/)?(?i:raftarium)(?:/v\d+)?(/raft|/kv|/tests/exercises/course)"$`)
 
-// withOwnImports returns a student's file with the module path of this program in its imports. All
-// lines keep their numbers.
+// withOwnImports rewrites a student's imports to use this program's module path, preserving line numbers.
 func withOwnImports(text []byte) []byte {
 	set := token.NewFileSet()
 	f, err := parser.ParseFile(set, "", text, parser.ImportsOnly)

@@ -8,12 +8,12 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// A student who corrects a solution at the last minute may put a second archive into the submission. It can as
-// well be a backup or the handout, so it changes no grade, and only puts lost points on the list for a second look.
+// A student who makes a last-minute fix may put a second archive inside the submission. It could just as well be a
+// backup or the handout, so it never changes the grade. It only flags lost points for review.
 
-// besideArchivesIn returns the layout with the first archive in or below dir that may have a solution. dir is
-// the folder in which the exercises of the layout were found.
-func (l layout) besideArchivesIn(dir string) layout {
+// withInnerArchive sets l.archive to the first archive in or below dir that might contain a solution. dir is the folder
+// that was searched for l's exercises.
+func (l layout) withInnerArchive(dir string) layout {
 	if l.exercises == "" {
 		return l
 	}
@@ -29,8 +29,8 @@ func (l layout) besideArchivesIn(dir string) layout {
 	return l
 }
 
-// archiveWithCode returns the name of an archive in a folder that has a student's Go files, or "". An archive
-// that cannot be read counts too, such as a .rar file.
+// archiveWithCode returns the name of an archive in dir that contains student Go files, or "". Unreadable archives,
+// such as .rar files, count too.
 func archiveWithCode(dir string) string {
 	isOfStudent := func(name string) bool { return !lab.Given(path.Base(name)) }
 	for _, archive := range archivesIn(dir) {

@@ -12,33 +12,33 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 )
 
-// Limits of the search for exercises. A depth of 4 finds them in upload/raft-course/tests/exercises.
+// Limits on the search for exercises. A depth of 4 finds them in upload/raft-course/tests/exercises.
 const (
 	maxDepth   = 4
 	maxFolders = 5000
 )
 
-// layout describes the contents of a submission. At most one of the first three fields is set.
+// layout describes a submission's contents. At most one of the first three fields is set.
 type layout struct {
-	exercises string               // the folder that contains the folders of the exercises
-	lab       string               // the folder with a tree of the MIT labs, which may be broken
-	unusable  string               // the reason why it has nothing to grade, as the rest of a sentence about it
-	stray     string               // the name of a file with a solution outside the folders of the exercises
-	archive   string               // the path of an archive beside the exercises that may have a second copy of them
-	copies    map[string]twoCopies // by exercise
-	// forStudent replaces unusable in the feedback, if that has advice for the teacher, or names a file of
-	// another student.
+	exercises string               // parent of the exercise folders
+	lab       string               // folder containing an MIT lab, possibly broken
+	unusable  string               // why there is nothing to grade; completes the sentence "It ..."
+	stray     string               // name of a solution file outside the exercise folders
+	archive   string               // path of an unopened archive that may hold a second copy
+	copies    map[string]twoCopies // keyed by exercise
+	// forStudent replaces unusable in the feedback when that contains advice for the teacher or names another student's
+	// file.
 	forStudent string
 }
 
 // nameEach is the advice for a submission with several copies of the work.
 const nameEach = ": name each as a submission of its own"
 
-// findLayout looks for the exercises in a folder, such as a clone of the handout, or for a lab. If
-// it finds neither, it returns the zero layout.
+// findLayout searches dir, such as a clone of the handout, for exercises or a lab. It returns the zero layout if it
+// finds neither.
 func findLayout(dir string) layout {
 	if hasExercises(dir) {
-		return unwrapped(dir)
+		return skipWrapper(dir)
 	}
 	if build.Contains(dir) {
 		return layout{lab: dir}
@@ -47,15 +47,15 @@ func findLayout(dir string) layout {
 	case 0:
 		return layout{}
 	case 1:
-		return unwrapped(filepath.Join(dir, filepath.FromSlash(found[0])))
+		return skipWrapper(filepath.Join(dir, filepath.FromSlash(found[0])))
 	default:
 		return unusable("has exercises in %d folders, such as %q and %q", len(found), found[0], found[1]).withAdvice(nameEach)
 	}
 }
 
-// unwrapped returns the layout of a folder with exercises. Students also give the name of this
-// week's exercise to a folder around their work, as in 01-election/tests/exercises/01-election.
-func unwrapped(dir string) layout {
+// skipWrapper returns the layout for a folder with exercises. It looks inside a wrapper folder named after this week's
+// exercise, as in 01-election/tests/exercises/01-election.
+func skipWrapper(dir string) layout {
 	names := exercisesIn(dir)
 	folder := filepath.Join(dir, names[0])
 	if len(names) == 1 && isFolder(folder) && !hasLooseFiles(folder) {
@@ -66,7 +66,7 @@ func unwrapped(dir string) layout {
 	return layout{exercises: dir}
 }
 
-// exercisesIn returns the names of exercises in a folder. A later check reports links among them.
+// exercisesIn returns the exercise names present in dir. A later check reports any that are symlinks.
 func exercisesIn(dir string) []string {
 	return slices.DeleteFunc(exerciseNames(), func(name string) bool {
 		_, err := os.Lstat(filepath.Join(dir, name))
@@ -76,35 +76,33 @@ func exercisesIn(dir string) []string {
 
 func hasExercises(dir string) bool { return len(exercisesIn(dir)) > 0 }
 
-// isFolder reports whether a path names a folder, and not a link to one.
+// isFolder reports whether name is a folder, without following symlinks.
 func isFolder(name string) bool {
 	info, err := os.Lstat(name)
 	return err == nil && info.IsDir()
 }
 
-// isIgnored reports whether a file or a folder is no part of a student's work. A zip file from macOS
-// repeats all folders below __MACOSX, and its files as ._NAME.
+// isIgnored reports whether a file or folder isn't part of the student's work. macOS zip files mirror every folder
+// under __MACOSX, with files named ._NAME.
 func isIgnored(name string) bool { return strings.HasPrefix(name, ".") || name == "__MACOSX" }
 
-// visibleNames lists the entries of a folder, without the ignored ones.
+// visibleNames lists dir's entries, except the ignored ones.
 func visibleNames(dir string) (names []string) {
-	entries, _ := os.ReadDir(dir) // a file, or a folder that cannot be read, has none
+	entries, _ := os.ReadDir(dir) // files and unreadable folders count as empty
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}
 	return slices.DeleteFunc(names, isIgnored)
 }
 
-// archiveEndings are the endings of the names of usual archives.
-var archiveEndings = []string{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar"}
+var archiveExtensions = []string{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar"}
 
 func isArchive(name string) bool {
-	return slices.Contains(archiveEndings, strings.ToLower(filepath.Ext(name)))
+	return slices.Contains(archiveExtensions, strings.ToLower(filepath.Ext(name)))
 }
 
-// archivesIn returns the names of the archives in a folder.
 func archivesIn(dir string) (names []string) {
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has none
+	entries, _ := os.ReadDir(dir) // an unreadable folder counts as empty
 	for _, e := range entries {
 		if !e.IsDir() && isArchive(e.Name()) && !isIgnored(e.Name()) {
 			names = append(names, e.Name())
@@ -115,7 +113,7 @@ func archivesIn(dir string) (names []string) {
 
 func hasArchives(dir string) bool { return len(archivesIn(dir)) > 0 }
 
-// firstArchive returns the path of an archive in or below a folder, relative to it, or "".
+// firstArchive returns the relative path of the first archive in or below dir, or "".
 func firstArchive(dir string) string {
 	for _, folder := range append([]string{"."}, findFolders(dir, hasArchives)...) {
 		if names := archivesIn(filepath.Join(dir, filepath.FromSlash(folder))); len(names) > 0 {
@@ -125,10 +123,10 @@ func firstArchive(dir string) string {
 	return ""
 }
 
-// advice returns the rest of a sentence about a submission without exercises, or "". The teacher learns how
-// to grade it, and the student what was wrong.
-func advice(dir string) (forTeacher, forStudent string) {
-	if rename := renaming(dir); rename != "" {
+// noExercisesAdvice returns suffixes for the message about a submission without exercises. They tell the teacher how to
+// grade it, and the student what went wrong. Either may be empty.
+func noExercisesAdvice(dir string) (forTeacher, forStudent string) {
+	if rename := renameAdvice(dir); rename != "" {
 		return "; " + rename, "; the name of a folder has the wrong letter case"
 	}
 	if name := firstArchive(dir); name != "" {
@@ -145,11 +143,11 @@ func advice(dir string) (forTeacher, forStudent string) {
 	}
 }
 
-// renaming returns the advice for a folder in or below dir that is an exercise in other letter case, or "".
-func renaming(dir string) string {
-	for _, folder := range append([]string{"."}, findFolders(dir, hasMisspelled)...) {
+// renameAdvice suggests renaming an exercise folder in or below dir that has the wrong case, or returns "".
+func renameAdvice(dir string) string {
+	for _, folder := range append([]string{"."}, findFolders(dir, hasWrongCaseName)...) {
 		for _, exercise := range exerciseNames() {
-			if name := misspelled(filepath.Join(dir, filepath.FromSlash(folder)), exercise); name != "" {
+			if name := wrongCaseName(filepath.Join(dir, filepath.FromSlash(folder)), exercise); name != "" {
 				return fmt.Sprintf("rename %q to %s", path.Join(folder, name), exercise)
 			}
 		}
@@ -157,12 +155,12 @@ func renaming(dir string) string {
 	return ""
 }
 
-// misplaced returns the advice for an exercise whose files seem to be in the wrong place, or "". The
-// student has handed in something, so 0 points would be a wrong grade.
-func misplaced(dir, exercise string) string {
+// misplacedAdvice returns advice if an exercise's files seem to be in the wrong place, or "". The student did hand
+// something in, so a zero would be wrong.
+func misplacedAdvice(dir, exercise string) string {
 	folder := filepath.Join(dir, exercise)
 	if _, err := os.Lstat(folder); err != nil {
-		if name := misspelled(dir, exercise); name != "" {
+		if name := wrongCaseName(dir, exercise); name != "" {
 			return fmt.Sprintf("there is no folder %s: rename %q, because letter case counts", exercise, name)
 		}
 		for _, name := range archivesIn(dir) {
@@ -186,9 +184,9 @@ func misplaced(dir, exercise string) string {
 	return ""
 }
 
-// misspelled returns the name in dir that differs from that of an exercise only in letter case, or "".
-func misspelled(dir, exercise string) string {
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has no such name
+// wrongCaseName returns the entry in dir that differs from exercise only in case, or "".
+func wrongCaseName(dir, exercise string) string {
+	entries, _ := os.ReadDir(dir) // an unreadable folder counts as empty
 	for _, e := range entries {
 		if e.Name() != exercise && strings.EqualFold(e.Name(), exercise) {
 			return e.Name()
@@ -197,15 +195,15 @@ func misspelled(dir, exercise string) string {
 	return ""
 }
 
-func hasMisspelled(dir string) bool {
-	return slices.ContainsFunc(exerciseNames(), func(exercise string) bool { return misspelled(dir, exercise) != "" })
+func hasWrongCaseName(dir string) bool {
+	return slices.ContainsFunc(exerciseNames(), func(exercise string) bool { return wrongCaseName(dir, exercise) != "" })
 }
 
-// findFolders returns the folders below dir that match, with slashes. It follows no links. It does
-// not look below such a folder, where a handout has the reference solutions.
+// findFolders returns the matching folders below dir as slash-separated relative paths, within maxDepth and maxFolders.
+// It doesn't follow symlinks or descend into a match, where a handout keeps its reference solutions.
 func findFolders(dir string, matches func(dir string) bool) (found []string) {
 	visited := 0
-	// The function returns no error: a folder that cannot be read has no exercises.
+	// The callback never fails; unreadable folders are skipped.
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || !d.IsDir() || name == "." {
 			return nil

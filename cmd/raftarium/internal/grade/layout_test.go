@@ -63,14 +63,14 @@ func TestAFolderInOtherLetterCaseIsNamed(t *testing.T) {
 	for _, folder := range []string{"01-Election", "tests/exercises/01-ELECTION"} {
 		dir := tree(t, "alice", folder)
 		want := `; rename "` + folder + `" to 01-election`
-		if got, _ := advice(dir); got != want {
+		if got, _ := noExercisesAdvice(dir); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 	dir := tree(t, "bob", "00-hello", "01-Election")
 	_, err := os.Stat(filepath.Join(dir, "01-election"))
 	caseCounts := err != nil
-	if got := misplaced(dir, "01-election"); strings.Contains(got, `rename "01-Election"`) != caseCounts {
+	if got := misplacedAdvice(dir, "01-election"); strings.Contains(got, `rename "01-Election"`) != caseCounts {
 		t.Errorf("the advice is %q", got)
 	}
 }

@@ -11,15 +11,15 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// looseFile is a student's Go file outside the folder of an exercise.
+// looseFile is a student's Go file outside any exercise folder.
 type looseFile struct {
 	path string
-	name string // its name in the exercise
+	name string // the name it gets in the exercise folder
 }
 
-// looseFiles returns the student's Go files in a folder, and links with such names.
+// looseFiles returns the student's Go files in dir, including symlinks.
 func looseFiles(dir string) (files []looseFile) {
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has no files
+	entries, _ := os.ReadDir(dir) // an unreadable folder counts as empty
 	for _, e := range entries {
 		if !e.IsDir() && !lab.Given(e.Name()) {
 			files = append(files, looseFile{path: filepath.Join(dir, e.Name()), name: e.Name()})
@@ -30,8 +30,8 @@ func looseFiles(dir string) (files []looseFile) {
 
 func hasLooseFiles(dir string) bool { return len(looseFiles(dir)) > 0 }
 
-// looseFolders returns the highest folders with a student's Go files, relative to dir. It leaves
-// out the given tests, which stay if a student packs the contents of an exercise's folder.
+// looseFolders returns the topmost folders containing student Go files, relative to dir. It skips the provided tests,
+// which come along when a student zips an exercise folder's contents.
 func looseFolders(dir string) []string {
 	if hasLooseFiles(dir) {
 		return []string{"."}
@@ -42,7 +42,7 @@ func looseFolders(dir string) []string {
 // nameTheExercise is the advice for loose files whose exercise is unknown.
 const nameTheExercise = "to grade its Go files, name their one exercise with --exercise"
 
-// copyLoose copies loose files into the folder of their exercise.
+// copyLoose copies loose files into a temporary exercise folder.
 func (o opener) copyLoose(files []looseFile) layout {
 	switch {
 	case o.exercise == "":
@@ -95,23 +95,23 @@ func (f looseFile) copyTo(folder string) error {
 	return create(filepath.Join(folder, f.name), from)
 }
 
-// raftChoice is the file that selects the Raft below a student's service, with the function Node.
-const raftChoice = "raft.go"
+// raftChoiceFile declares Node, which selects the Raft that a student's service runs on.
+const raftChoiceFile = "raft.go"
 
 var declaresNode = regexp.MustCompile(`(?m)^func Node\(`)
 
-// addRaftChoice completes the loose files of a service. Students who upload single files leave out
-// raftChoice, because they have not changed it.
+// addRaftChoice adds raftChoiceFile to a service's loose files if it's needed. Students who upload individual files
+// omit it, because they haven't changed it.
 func (o opener) addRaftChoice(folder string) error {
 	if syllabus.Named(o.exercise).Kind != syllabus.Service || !hasLooseFiles(folder) {
 		return nil
 	}
 	for _, f := range looseFiles(folder) {
 		text, err := os.ReadFile(f.path)
-		if err != nil || f.name == raftChoice || declaresNode.Match(text) {
+		if err != nil || f.name == raftChoiceFile || declaresNode.Match(text) {
 			return err
 		}
 	}
-	given := looseFile{path: filepath.Join(o.root, "tests", "exercises", o.exercise, raftChoice), name: raftChoice}
+	given := looseFile{path: filepath.Join(o.root, "tests", "exercises", o.exercise, raftChoiceFile), name: raftChoiceFile}
 	return given.copyTo(folder)
 }

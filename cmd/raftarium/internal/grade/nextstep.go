@@ -7,22 +7,23 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// firstFailure is the test with which the student should begin.
+// firstFailure is the test that the student should fix first.
 type firstFailure struct {
 	Name      string
 	Step      int // 0 if the exercise has no steps
 	StepTitle string
-	// Earlier is the earlier exercise whose check has failed, and is otherwise 0. Step is then one of its steps.
+	// Earlier is the number of an earlier exercise whose check failed, or 0. If set, Step refers to that exercise.
 	Earlier   int
 	Direct    bool // the test shows that its step is not done; see [course.Undone]
-	HasOthers bool // further tests have failed
-	// Report describes the failure, and Command shows it. Both are "" if the test is the first of the graded failures.
+	HasOthers bool // other tests failed too
+	// Report describes the failure, and Command reproduces it. Both are empty if the test is also the first graded
+	// failure.
 	Report, Command string
 }
 
-// fixFirst returns the failure at which `next` stops, so that the student gets the same advice from both. If undone
-// is nil, for example because only a secret seed has failed, it returns the first of the sorted failures. It returns
-// nil if the page has nothing to say.
+// fixFirst returns the failure that `next` stops at, so that the page gives the same advice. If undone is nil, for
+// example because only a secret seed failed, it falls back to the first of the sorted failures. It returns nil if there
+// is nothing useful to say.
 func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone *course.Undone, clean func(string) string) *firstFailure {
 	if len(failures) == 0 || failures[0].First.NotGraded {
 		return nil

@@ -10,19 +10,14 @@ import (
 	"strings"
 )
 
-// opener brings submissions of all forms into one of the two layouts that can be graded.
+// opener normalizes any form of submission into a folder of exercises or a lab.
 //
-// Its methods return a layout in which one of three fields is set: exercises or lab, which name a folder to grade, or
-// unusable, which gives a reason. Only findLayout can also return an empty layout. Loose files are Go files outside
-// the folder of an exercise.
-//
-// A layout with exercises also names work that the grade may miss: stray is a loose file with a solution, and archive,
-// which besideArchivesIn sets, is an unopened archive with code. An unusable layout has forStudent if the student
-// gets another reason than the teacher.
+// Its methods return a layout with exactly one of exercises, lab and unusable set. Only findLayout can return an empty
+// layout. A layout with exercises also records work that the grade might miss, in stray, archive and copies.
 type opener struct {
-	root string // the root folder of the source
-	temp string // the folder for unpacked and copied files, which the caller removes
-	// exercise is the exercise to which loose Go files belong, or "".
+	root string // root of raftarium's source tree
+	temp string // holds unpacked and copied files; the caller removes it
+	// exercise is the exercise that loose Go files belong to, or "" if unknown.
 	exercise string
 	download *download
 }
@@ -33,15 +28,15 @@ func unusable(format string, args ...any) layout {
 
 func (l layout) isEmpty() bool { return l.exercises == "" && l.lab == "" && l.unusable == "" }
 
-// withAdvice continues the reason of an unusable layout with a text that only the teacher gets.
+// withAdvice appends teacher-only advice to an unusable layout's reason.
 func (l layout) withAdvice(text string) layout {
 	l.forStudent = cmp.Or(l.forStudent, l.unusable)
 	l.unusable += text
 	return l
 }
 
-// open returns the layout of a submission, which is a folder, a zip file or a Go file. If it could
-// mean two different sets of files, it is unusable, because a guess could give a wrong grade.
+// open returns the layout of a submitted folder, zip file or Go file. An ambiguous submission is unusable, because
+// guessing could produce a wrong grade.
 func (o opener) open(ctx context.Context, name string) layout {
 	info, err := os.Stat(name)
 	switch {
@@ -49,7 +44,8 @@ func (o opener) open(ctx context.Context, name string) layout {
 		return unusable("cannot be read: %v", withoutPath(err))
 	case info.IsDir():
 		found := o.openFolder(ctx, name)
-		// Loose files are stray beside exercises in this folder or from its archive, but not if they were copied for grading.
+		// Loose files count as stray if the exercises came from this folder or its archive, but not if they are
+		// themselves being graded.
 		if found.exercises != "" && (isBelow(found.exercises, name) || hasArchives(name)) {
 			found.stray = cmp.Or(found.stray, straySolution(name, found.exercises))
 		}
@@ -64,8 +60,8 @@ func (o opener) open(ctx context.Context, name string) layout {
 	return unusable("is not a folder, a zip file or a Go file: found %q", filepath.Base(name))
 }
 
-// openFolder prefers exercises or a lab, then a single zip file, then loose files. So in a folder with 01-election
-// and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
+// openFolder prefers exercises or a lab, then a single zip file, then loose files. For example, in a folder with
+// 01-election and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
 func (o opener) openFolder(ctx context.Context, dir string) layout {
 	found := findLayout(dir)
 	archives := archivesIn(dir)
@@ -76,7 +72,7 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 		if found.exercises != "" {
 			found.copies = newCopyFinder(o.root, dir).findAll(found.exercises)
 		}
-		return found.besideArchivesIn(dir)
+		return found.withInnerArchive(dir)
 	}
 
 	if len(archives) > 1 {
@@ -90,10 +86,10 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 			return o.openZipIn(ctx, dir, archives[0])
 		}
 	}
-	return o.openLoose(dir).besideArchivesIn(dir)
+	return o.openLoose(dir).withInnerArchive(dir)
 }
 
-// openZipIn opens the only archive of a submitted folder. The reason of an unusable result names the archive.
+// openZipIn opens a submitted folder's only archive, and names that archive in any problem it reports.
 func (o opener) openZipIn(ctx context.Context, dir, archive string) layout {
 	name := filepath.Join(dir, archive)
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
@@ -120,12 +116,12 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 		return found
 	}
 
-	// Only the exercises stay, because the handouts of a large class would fill the disk.
+	// Keep only the exercises, because a large class's handouts would fill the disk.
 	defer os.RemoveAll(own)
 	if found.exercises == "" {
 		return found
 	}
-	found = found.besideArchivesIn(dir)
+	found = found.withInnerArchive(dir)
 	kept := own + "-exercises"
 	if err := os.Rename(found.exercises, kept); err != nil {
 		return unusable("cannot be unpacked: %v", err)
@@ -154,12 +150,12 @@ func (o opener) unpack(ctx context.Context, name, dir string) layout {
 	return found
 }
 
-// openLoose opens a folder that has neither folders of exercises nor a lab. Its loose files count if they are all in
-// one place, and their exercise is known.
+// openLoose opens a folder that has neither exercise folders nor a lab. Its loose files are graded if they are all in
+// one place and their exercise is known.
 func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
-	misspelled := renaming(dir) != "" // the folder of an exercise has the wrong letter case
-	if len(folders) == 1 && o.exercise != "" && !misspelled {
+	wrongCase := renameAdvice(dir) != "" // an exercise folder has the wrong case
+	if len(folders) == 1 && o.exercise != "" && !wrongCase {
 		found := o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
 		found.copies = map[string]twoCopies{o.exercise: newCopyFinder(o.root, dir).find(o.exercise, folders[0])}
 		return found
@@ -167,7 +163,7 @@ func (o opener) openLoose(dir string) layout {
 
 	names := exerciseNames()
 	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
-	forTeacher, forStudent := advice(dir)
+	forTeacher, forStudent := noExercisesAdvice(dir)
 	if o.exercise != "" {
 		problem = "has no folder " + o.exercise
 		if forTeacher == "" {

@@ -43,7 +43,7 @@ func TestTheSubmissionRunsByEveryPathToTheCheckout(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := builder{root: path(t), temp: t.TempDir(), patience: fillTime}
+			b := builder{root: path(t), temp: t.TempDir(), timeout: fillTimeout}
 			program, why, err := b.build(t.Context(), folder, election, true)
 			if why != "" || err != nil {
 				t.Fatalf("got the reason %q and the error %v, want a program", why, err)
@@ -59,7 +59,7 @@ func TestAnIgnoredOverlayGivesNoGrade(t *testing.T) {
 	root, folder := tinyCourse(t)
 	// The go command runs in the root, so the relative paths of this overlay match nothing.
 	t.Chdir(filepath.Dir(root))
-	b := builder{root: filepath.Base(root), temp: t.TempDir(), patience: fillTime}
+	b := builder{root: filepath.Base(root), temp: t.TempDir(), timeout: fillTimeout}
 	_, why, err := b.build(t.Context(), folder, election, true)
 	if why != "" || err == nil || !strings.Contains(err.Error(), "in place of the submission") {
 		t.Errorf("got the reason %q and the error %v, want only an error about the skeleton", why, err)

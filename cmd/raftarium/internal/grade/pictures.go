@@ -11,19 +11,19 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// illustrator draws the violations of one exercise of a submission. Only the student's code can
-// replay its run, so it repeats the failed tests in a second program that has the graphics. The time
-// and the memory for the pictures then have no effect on the grade.
+// illustrator draws the violations in one submitted exercise. Only the student's code can replay its runs, so it reruns
+// the failed tests in a second build that includes graphics. That way, the time and memory spent on drawing don't
+// affect the grade.
 type illustrator struct {
 	builder  builder
-	folder   string // with the student's files
+	folder   string // contains the student's files
 	exercise *lab.Exercise
-	work     string // the working directory of the program
+	work     string // the program's working directory
 	limits   lab.Limits
 	program  string // "" until the first violation
 }
 
-// addPictures adds pictures to the results with a violation. seeds are those of their tests.
+// addPictures adds figures to the results that have a violation. seeds must be the seeds that produced them.
 func (d *illustrator) addPictures(ctx context.Context, seeds []uint64, results []lab.Result) error {
 	if !slices.ContainsFunc(results, func(r lab.Result) bool { return r.Violation > 0 }) {
 		return nil
@@ -34,7 +34,7 @@ func (d *illustrator) addPictures(ctx context.Context, seeds []uint64, results [
 
 	o := lab.Options{Seeds: seeds}
 	for _, r := range results {
-		if r.Scenario != "" { // all of them share the effort for smaller scenarios
+		if r.Scenario != "" { // include all of these, since they share the budget for minimizing scenarios
 			o.Only = append(o.Only, r.Name)
 		}
 	}
@@ -50,7 +50,7 @@ func (d *illustrator) addPictures(ctx context.Context, seeds []uint64, results [
 	return nil
 }
 
-// build builds the program, unless it exists.
+// build compiles the program on first use.
 func (d *illustrator) build(ctx context.Context) error {
 	if d.program != "" {
 		return nil
@@ -61,15 +61,15 @@ func (d *illustrator) build(ctx context.Context) error {
 	return err
 }
 
-// close removes the program, because those of a large class would fill the disk.
+// close deletes the program, because a large class's programs would fill the disk.
 func (d *illustrator) close() {
 	if d.program != "" {
 		os.Remove(d.program)
 	}
 }
 
-// imageURL returns the source of an img element for an SVG image. The image comes from a student's
-// program; in this element, it can run no script and load nothing.
+// imageURL returns an SVG image as a data URL for an img element. The image comes from a student's program, but inside
+// an img it can't run scripts or load resources.
 func imageURL(svg string) template.URL {
 	return template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg)))
 }

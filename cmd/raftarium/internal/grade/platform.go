@@ -10,26 +10,25 @@ import (
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 )
 
-// moodleFile matches the name of a file in a download of Moodle that has no folder for each student, such as
-// Full Name_101_assignsubmission_file_node.go. The first group identifies the student, and the second is the
-// name of the uploaded file.
+// moodleFile matches file names in a Moodle download without per-student folders, such as Full
+// Name_101_assignsubmission_file_node.go. It captures the student and the uploaded file's name.
 var moodleFile = regexp.MustCompile(`^(.+_\d+_assignsubmission_file)_(.+)$`)
 
-// repeatedUpload matches the number or the UUID that Canvas adds to a name that it has seen before,
-// as in node-1.go, and the mark of a copy from a browser or a file manager, as in "node (1).go".
+// repeatedUpload matches the number or UUID that Canvas appends to a duplicate name, as in node-1.go, and the suffixes
+// that browsers and file managers add to copies, as in "node (1).go".
 var repeatedUpload = regexp.MustCompile(`(-[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|-\d+| ?\(\d+\)| \d+|( -)? [Cc]opy)+\.go$`)
 
-// originalName returns the name of a file before a repeated upload.
+// originalName strips any repeatedUpload suffix from name.
 func originalName(name string) string { return repeatedUpload.ReplaceAllString(name, ".go") }
 
-// download reads the names that a course platform gives to submissions. The zero value works without a
-// table. It is not safe for concurrent use.
+// download parses the names that a platform gives to submissions. The zero value works without a gradebook. It isn't
+// safe for concurrent use.
 type download struct {
-	book   *gradebook.Book                       // decides between the readings of a name, and may be nil
-	canvas map[string]map[string]gradebook.Owner // by folder, and then by name
+	book   *gradebook.Book                       // resolves ambiguous names; may be nil
+	canvas map[string]map[string]gradebook.Owner // cache, keyed by folder and then file name
 }
 
-// identify returns the owner of a submission, which has no Platform unless it is from a course platform.
+// identify returns a submission's owner. Platform is empty if the name isn't from a platform.
 func (d *download) identify(path string) gradebook.Owner {
 	if owner := gradebook.MoodleOwner(absolute(path)); owner.Platform != "" {
 		return owner
@@ -37,7 +36,7 @@ func (d *download) identify(path string) gradebook.Owner {
 	return d.canvasOwner(path)
 }
 
-// canvasOwner reads a name together with the others in its folder, also those that the user has not named.
+// canvasOwner parses a name in the context of its whole folder, including files that aren't being graded.
 func (d *download) canvasOwner(path string) gradebook.Owner {
 	path = absolute(path)
 	dir := filepath.Dir(path)
@@ -50,8 +49,7 @@ func (d *download) canvasOwner(path string) gradebook.Owner {
 	return d.canvas[dir][filepath.Base(path)]
 }
 
-// split returns the student and the uploaded name of a file from a course platform. For any other file,
-// student is "".
+// split splits a platform file name into the student's prefix and the uploaded name. For any other file, student is "".
 func (d *download) split(path string) (student, uploaded string) {
 	if m := moodleFile.FindStringSubmatch(filepath.Base(path)); m != nil {
 		return m[1], m[2]
@@ -60,18 +58,18 @@ func (d *download) split(path string) (student, uploaded string) {
 	return owner.Prefix, owner.File
 }
 
-// moodlePart matches a path in Moodle's download. The first group identifies the student, and the second
-// is the kind of the submission, such as file or onlinetext.
+// moodlePart matches a path in a Moodle download. It captures the student and the submission type, such as file or
+// onlinetext.
 var moodlePart = regexp.MustCompile(`(?s)^(.*?_assignsubmission_)([a-z]*)`)
 
-// Two kinds of submissions in Moodle.
+// Moodle submission types.
 const (
 	moodleFiles = "file"
 	moodleText  = "onlinetext"
 )
 
-// withoutOnlineTexts removes the other parts of a Moodle submission that has files. If it has none, its
-// first part remains, so that the student has a row.
+// withoutOnlineTexts drops the non-file parts of Moodle submissions. If a student has no files, it keeps their first
+// part so that they still get a row.
 func withoutOnlineTexts(args []string) (kept []string) {
 	hasRow := map[string]bool{}
 	for _, arg := range args {
@@ -91,7 +89,7 @@ func withoutOnlineTexts(args []string) (kept []string) {
 	return kept
 }
 
-// hasOnlineText reports whether the arguments have an online text of the student whose files are at path.
+// hasOnlineText reports whether args includes an online text from the student whose files are at path.
 func hasOnlineText(path string, args []string) bool {
 	own := moodlePart.FindStringSubmatch(absolute(path))
 	if own == nil || own[2] != moodleFiles {
@@ -100,8 +98,7 @@ func hasOnlineText(path string, args []string) bool {
 	return slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(absolute(arg), own[1]+moodleText) })
 }
 
-// studentOf returns the path of a file from a course platform up to the end of the student's name,
-// or "" for any other path.
+// studentOf truncates a platform file's path after the student's prefix. It returns "" for any other path.
 func (d *download) studentOf(name string) string {
 	student, _ := d.split(name)
 	if info, err := os.Stat(name); student == "" || err != nil || info.IsDir() {
@@ -110,9 +107,9 @@ func (d *download) studentOf(name string) string {
 	return filepath.Join(filepath.Dir(name), student)
 }
 
-// submissions returns one path and one name for each submission among the arguments. The Go files
-// of one student on a course platform are one submission, and each archive is one. A student's
-// other files, such as a report, get a row only if the student has nothing else.
+// submissions groups args into submissions, and returns a path and a name for each. All of a student's Go files from a
+// platform form one submission, and each archive forms its own. Other files, such as a report, get a row only if the
+// student has nothing else.
 func (d *download) submissions(args []string) (paths, names []string, err error) {
 	args = withoutOnlineTexts(args)
 	hasCode := map[string]bool{}
@@ -121,7 +118,7 @@ func (d *download) submissions(args []string) (paths, names []string, err error)
 			hasCode[d.studentOf(arg)] = true
 		}
 	}
-	var named []string // the paths from which the names come
+	var named []string // the paths to derive the names from
 	for _, arg := range args {
 		switch student := d.studentOf(arg); {
 		case student == "" || isArchive(arg):
@@ -137,7 +134,7 @@ func (d *download) submissions(args []string) (paths, names []string, err error)
 	return paths, names, err
 }
 
-// goFiles returns the Go files of a student in a folder.
+// goFiles returns the student's Go files in dir.
 func (d *download) goFiles(dir, student string) (files []looseFile) {
 	entries, _ := os.ReadDir(dir) // the caller reports that there are no files
 	count := map[string]int{}
@@ -157,15 +154,14 @@ func (d *download) goFiles(dir, student string) (files []looseFile) {
 	return files
 }
 
-// otherUpload returns the name of a file that has code of the same student as path, but belongs to another
-// submission. It returns "" if there is none.
+// otherUpload returns the name of another code upload by path's student that counts as a separate submission, or "".
 func (d *download) otherUpload(path string) string {
 	student, _ := d.split(path)
 	if student == "" {
 		return ""
 	}
 	dir := filepath.Dir(absolute(path))
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read has none
+	entries, _ := os.ReadDir(dir) // an unreadable folder counts as empty
 	for _, e := range entries {
 		name := e.Name()
 		owner, _ := d.split(filepath.Join(dir, name))
@@ -177,8 +173,8 @@ func (d *download) otherUpload(path string) string {
 	return ""
 }
 
-// expandPatterns replaces an argument such as download/* with its matches, because the shells of
-// Windows do not. It keeps an argument that names a file, or has no match.
+// expandPatterns expands globs such as download/*, because Windows shells don't. It leaves an argument alone if it
+// names an existing file or matches nothing.
 func expandPatterns(args []string) (paths []string) {
 	for _, arg := range args {
 		_, err := os.Lstat(arg)

@@ -8,7 +8,7 @@ import (
 )
 
 func TestAPathWithADriveIsPrivate(t *testing.T) {
-	clean := newRedactor("alice", nil).redact()
+	clean := newRedactor("alice", nil).compile()
 	for text, want := range map[string]string{
 		"open C:/exams: denied":    "open …: denied",
 		"at d:/exams/a/node.go:31": "at node.go:31",
@@ -25,7 +25,7 @@ func TestTheTargetOfALinkIsPrivate(t *testing.T) {
 	target := filepath.Join(files(t, "second chance/node.go"), "second chance")
 	link := filepath.Join(t.TempDir(), "alice")
 	testdir.Link(t, target, link)
-	if got := newRedactor(link, nil).redact()(filepath.Join(target, "node.go")); got != "node.go" {
+	if got := newRedactor(link, nil).compile()(filepath.Join(target, "node.go")); got != "node.go" {
 		t.Errorf("got %q, want node.go", got)
 	}
 }

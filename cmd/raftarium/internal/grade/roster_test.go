@@ -69,7 +69,7 @@ func upload(t *testing.T, sample string, columns gradebook.Columns, all ...Submi
 	tableFile := filepath.Join(t.TempDir(), "graded.csv")
 	archiveFile := filepath.Join(t.TempDir(), "feedback.zip")
 	saved := errors.Join(r.save(tableFile, all, []string{election}, &diag), saveFeedbackArchive(archiveFile, all, r, &diag))
-	secondLook{all: all, requested: []string{election}, roster: r, hasArchive: true}.write(&diag)
+	review{all: all, requested: []string{election}, roster: r, hasArchive: true}.write(&diag)
 	text, tableErr := os.ReadFile(tableFile)
 	archive, archiveErr := os.ReadFile(archiveFile)
 	if err := errors.Join(saved, tableErr, archiveErr); err != nil {
@@ -114,7 +114,7 @@ func expectPages(t *testing.T, pages, want map[string]string) {
 func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 	const file = "_assignsubmission_file"
 	partly := scored("Pat ONeil_104"+file, 30)
-	partly.add(&task{name: election, results: []lab.Result{{Name: "hunt", Of: 2, Reason: "the disk is full"}}, failure: errors.New("full")})
+	partly.add(&task{name: election, results: []lab.Result{{Name: "hunt", Of: 2, Reason: "the disk is full"}}, graderErr: errors.New("full")})
 	mitLab := Submission{Name: "lab", student: identify("Kim van Dam_105" + file)}
 	mitLab.add(&task{name: labExercise, results: []lab.Result{{Name: "election", Points: 10, Of: 10, Passed: true}}})
 

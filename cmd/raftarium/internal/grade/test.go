@@ -15,11 +15,11 @@ type Test struct {
 	Exercise string `json:"exercise"`
 	lab.Result
 
-	repeat     *repeat // nil if the student cannot repeat the failure
-	forStudent string  // replaces Reason in the feedback, or is ""
+	repro      *repro // nil if the student cannot reproduce the failure
+	forStudent string // if set, replaces Reason in the feedback
 }
 
-// score describes the points of the test, and says why a failed one has any.
+// score formats the test's score, noting any credit for steps.
 func (t *Test) score() string {
 	text := score(t.Points, t.Of, t.NotGraded)
 	if t.Credit > 0 {
@@ -28,20 +28,20 @@ func (t *Test) score() string {
 	return text
 }
 
-// panics reports whether the simulation has stopped a machine at a panic. Only the text of a violation says so.
+// panics reports whether a machine panicked. Only the violation's text records this.
 func (t *Test) panics() bool {
 	return t.Property == check.Contract && strings.Contains(t.Reason, ": panic")
 }
 
-// rank orders the failures on a page of feedback, from the lowest rank on. The page begins with those that the
-// student's check shows too, and among them with undone, at which `next` stops. undone may be nil.
+// rank is the sort key for failures on a feedback page. Failures that the student's own check also shows come first,
+// starting with undone, where `next` stops. undone may be nil.
 func (t *Test) rank(undone *course.Undone) int {
 	switch {
 	case t.NotGraded > 0:
 		return 3
-	case t.repeat == nil:
+	case t.repro == nil:
 		return 2
-	case t.repeat.furtherSeed:
+	case t.repro.extraSeed:
 		return 1
 	case undone != nil && t.Name == undone.Result.Name:
 		return -1
@@ -60,16 +60,16 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 	}
 
 	switch {
-	case t.repeat != nil:
-		shown.Report = publicReport(t.repeat.Details(), clean)
-		shown.Command = t.repeat.command
-		shown.HasRun = t.repeat.Scenario != "" || t.repeat.Replay != ""
+	case t.repro != nil:
+		shown.Report = publicReport(t.repro.Details(), clean)
+		shown.Command = t.repro.command
+		shown.HasRun = t.repro.Scenario != "" || t.repro.Replay != ""
 		shown.Folder = "your handout"
 		if !isExercise(t.Exercise) {
 			shown.Folder = "the folder of your lab"
 		}
-		if t.repeat.Limit != "" {
-			shown.Note = "The grader may have had a lower limit of " + t.repeat.Limit + " than this command has."
+		if t.repro.Limit != "" {
+			shown.Note = "The grader may have had a lower limit of " + t.repro.Limit + " than this command has."
 		}
 	case t.Seed != 0 && t.NotGraded == 0 && !hasKind(t.Exercise, syllabus.Bugs):
 		shown.Note = "There is no command for this failure, because it appeared only with one of your teacher's secret seeds."

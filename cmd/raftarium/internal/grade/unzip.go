@@ -20,25 +20,25 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// Limits of a zip file. They leave room for a whole handout with its Git history and a few programs.
+// Zip file limits. They allow for a whole handout with its Git history and a few executables.
 const (
 	maxEntries  = 20_000    // files and folders
 	maxUnpacked = 500 << 20 // bytes
-	// maxDirectory limits the bytes of the list of entries, which package zip reads into memory
-	// before we can count them.
+	// maxDirectory limits the central directory's size in bytes, since archive/zip loads it before we can count the
+	// entries.
 	maxDirectory = 1000 * maxEntries
 )
 
-// encryptedFlag is the bit in the flags of an entry that needs a password.
+// encryptedFlag marks a password-protected entry.
 const encryptedFlag = 1
 
-// The errors of this file are the rest of a sentence about the zip file.
+// Error messages in this file complete the sentence "The zip file ...".
 var (
 	errTooMany  = fmt.Errorf("has more than %d files and folders, which is the limit", maxEntries)
 	errTooLarge = fmt.Errorf("unpacks to more than %d MB, which is the limit", maxUnpacked>>20)
 )
 
-// errOnlyDeflate ends the error for another compression method.
+// errOnlyDeflate is wrapped by errors about unsupported compression methods.
 var errOnlyDeflate = errors.New("only Deflate is supported")
 
 // zipEntry is a file or a folder to unpack.
@@ -48,7 +48,7 @@ type zipEntry struct {
 	folder bool
 }
 
-// unzip unpacks a zip file into an empty folder. It checks all entries before it writes the first.
+// unzip extracts a zip file into an empty folder. It validates every entry before writing any.
 func unzip(ctx context.Context, name, dir string) error {
 	f, err := os.Open(name)
 	if err != nil {
@@ -70,7 +70,7 @@ func unzip(ctx context.Context, name, dir string) error {
 		err := e.write(dir)
 		_, inFileSystem := errors.AsType[*fs.PathError](err)
 		switch {
-		case errors.Is(err, fs.ErrExist) && e.isSpareSpelling(entries):
+		case errors.Is(err, fs.ErrExist) && e.isHarmlessCaseClash(entries):
 			continue
 		case errors.Is(err, fs.ErrExist):
 			return fmt.Errorf("has the name %q twice", e.name)
@@ -83,7 +83,7 @@ func unzip(ctx context.Context, name, dir string) error {
 	return nil
 }
 
-// namesInZip returns the paths in a zip file, with slashes, without unpacking it. It leaves out the ignored ones.
+// namesInZip lists a zip file's slash-separated paths, except the ignored ones.
 func namesInZip(name string) (names []string, err error) {
 	// Opening a named pipe would block.
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
@@ -107,7 +107,7 @@ func namesInZip(name string) (names []string, err error) {
 	return names, nil
 }
 
-// withoutPath removes the path from an error, because it is private to the staff.
+// withoutPath strips the path from an error, because students shouldn't see it.
 func withoutPath(err error) error {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err
@@ -115,7 +115,7 @@ func withoutPath(err error) error {
 	return err
 }
 
-// limitedFile fails with errTooMany after a number of bytes.
+// limitedFile fails with errTooMany once its byte budget runs out.
 type limitedFile struct {
 	file io.ReaderAt
 	left int64
@@ -129,7 +129,7 @@ func (f *limitedFile) ReadAt(p []byte, offset int64) (int, error) {
 	return f.file.ReadAt(p, offset)
 }
 
-// readDirectory reads the list of entries of a zip file.
+// readDirectory reads a zip file's central directory.
 func readDirectory(f *os.File) (*zip.Reader, error) {
 	info, err := f.Stat()
 	if err != nil {
@@ -143,7 +143,7 @@ func readDirectory(f *os.File) (*zip.Reader, error) {
 	switch {
 	case errors.Is(err, errTooMany):
 		return nil, errTooMany
-	case err != nil && !errors.Is(err, zip.ErrInsecurePath): // checkEntries names such a path
+	case err != nil && !errors.Is(err, zip.ErrInsecurePath): // checkEntries reports insecure paths by name
 		return nil, errors.New("is incomplete, or not a zip file")
 	case len(archive.File) == 0:
 		return nil, errors.New("is empty")
@@ -152,22 +152,22 @@ func readDirectory(f *os.File) (*zip.Reader, error) {
 	return archive, nil
 }
 
-// parentOf returns the folder of a clean name, or "". path.Dir would clean the name again for each of
-// its folders, which takes seconds for a deep one.
+// parentOf returns a clean path's parent, or "". path.Dir would clean it again at every level, which takes seconds for
+// deeply nested paths.
 func parentOf(name string) string {
 	folder, _ := path.Split(name)
 	return strings.TrimSuffix(folder, "/")
 }
 
-// checkEntries returns the entries to unpack. The declared sizes are reliable, because package zip
-// returns an error instead of a further byte.
+// checkEntries validates the entries and returns those to unpack. The declared sizes can be trusted, because
+// archive/zip refuses to read past them.
 func checkEntries(files []*zip.File) ([]zipEntry, error) {
 	if len(files) > maxEntries {
 		return nil, errTooMany
 	}
 	var entries []zipEntry
 	var size uint64
-	names := map[string]bool{} // also of the folders that have no entry of their own
+	names := map[string]bool{} // includes implicit parent folders
 	for _, f := range files {
 		if f.UncompressedSize64 > maxUnpacked-size {
 			return nil, errTooLarge
@@ -194,12 +194,12 @@ func checkEntries(files []*zip.File) ([]zipEntry, error) {
 	return entries, nil
 }
 
-// newZipEntry corrects the name of an entry. Some Windows programs write backslashes and an old
-// code page, and their users cannot see a fault in the letter case of an exercise's folder.
+// newZipEntry normalizes an entry's name. Some Windows programs write backslashes and use a legacy code page, and their
+// users won't notice if an exercise folder has the wrong case.
 func newZipEntry(f *zip.File) zipEntry {
 	name := f.Name
 	if !utf8.ValidString(name) {
-		name, _ = charmap.CodePage437.NewDecoder().String(name) // it has a character for each byte
+		name, _ = charmap.CodePage437.NewDecoder().String(name) // can't fail: every byte is mapped
 	}
 	name = strings.ReplaceAll(name, `\`, "/")
 	parts := strings.Split(path.Clean(name), "/")
@@ -211,7 +211,7 @@ func newZipEntry(f *zip.File) zipEntry {
 	return zipEntry{file: f, name: strings.Join(parts, "/"), folder: f.Mode().IsDir() || strings.HasSuffix(name, "/")}
 }
 
-// localName returns the path under which this system stores an entry.
+// localName returns the entry's path on this operating system.
 func (e zipEntry) localName() string {
 	if runtime.GOOS == "windows" {
 		return filepath.FromSlash(windowsName(e.name))
@@ -219,19 +219,19 @@ func (e zipEntry) localName() string {
 	return e.name
 }
 
-// isSpareSpelling reports whether an entry has no code, and its name differs from another one only in letter case.
-// Windows and macOS can store only one of notes.md and Notes.md, which must not cost the grade.
-func (e zipEntry) isSpareSpelling(all []zipEntry) bool {
+// isHarmlessCaseClash reports whether e is a non-code file whose name differs from another only in case. Windows and
+// macOS can't store both notes.md and Notes.md, and that shouldn't affect the grade.
+func (e zipEntry) isHarmlessCaseClash(all []zipEntry) bool {
 	if ending := strings.ToLower(path.Ext(e.name)); ending == ".go" || ending == ".zip" {
 		return false
 	}
 	return slices.ContainsFunc(all, func(other zipEntry) bool { return other.name != e.name && strings.EqualFold(other.name, e.name) })
 }
 
-// ignored reports whether an entry is never unpacked, such as an editor's lock .#node.go.
+// ignored reports whether to skip the entry, as with the editor lock file .#node.go.
 func (e zipEntry) ignored() bool { return slices.ContainsFunc(strings.Split(e.name, "/"), isIgnored) }
 
-// check refuses an entry that is unsafe or unreadable.
+// check rejects an entry that is unsafe or unreadable.
 func (e zipEntry) check() error {
 	hasDrive := strings.Index(e.name, ":/") == 1
 	switch mode := e.file.Mode(); {

@@ -11,12 +11,12 @@ import (
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 )
 
-// wholeDownloadAdvice says how to name the submissions in the first argument that is the whole download of a course
-// platform, as a folder or as a zip file. It returns "" if no argument has the files of at least so many students.
-func wholeDownloadAdvice(args []string, leastStudents int) string {
+// wholeDownloadAdvice detects a folder or zip file that is a whole class's download, and explains how to pass its
+// submissions instead. It returns "" unless some argument has files from at least minStudents students.
+func wholeDownloadAdvice(args []string, minStudents int) string {
 	var d download
 	for _, arg := range args {
-		if d.identify(arg).Platform != "" || countStudents(topNames(arg)) < leastStudents {
+		if d.identify(arg).Platform != "" || countStudents(topNames(arg)) < minStudents {
 			continue
 		}
 
@@ -37,7 +37,7 @@ func unpackCommand(archive string) string {
 	return "unzip " + cli.Quote(archive) + " -d download"
 }
 
-// patternFor returns the argument that names everything in a folder.
+// patternFor returns a shell glob for everything in folder.
 func patternFor(folder string) string {
 	if runtime.GOOS == "windows" { // PowerShell would end the argument at the closing quote
 		return cli.Quote(folder + "/*")
@@ -45,13 +45,13 @@ func patternFor(folder string) string {
 	return cli.Quote(folder) + "/*"
 }
 
-// topNames returns the names at the top of a folder or a zip file. Anything else has none.
+// topNames returns the top-level names in a folder or zip file, or nil for anything else.
 func topNames(arg string) (names []string) {
 	if !isZip(arg) {
 		return visibleNames(arg)
 	}
 
-	paths, _ := namesInZip(arg) // the grading reports a damaged archive
+	paths, _ := namesInZip(arg) // a corrupt archive is reported during grading
 	for _, path := range paths {
 		top, _, _ := strings.Cut(path, "/")
 		names = append(names, top)
@@ -60,7 +60,7 @@ func topNames(arg string) (names []string) {
 	return slices.Compact(names)
 }
 
-// countStudents returns the number of students or groups to whom a course platform would give some names.
+// countStudents counts the distinct students or groups in a list of platform file names.
 func countStudents(names []string) int {
 	students := map[string]bool{}
 	canvas := gradebook.CanvasOwners(names, nil)

@@ -6,16 +6,16 @@ import (
 )
 
 var (
-	// refusedCharacter matches the characters that Windows refuses in a name, or drops at its end.
-	refusedCharacter = regexp.MustCompile(`[\x00-\x1f<>:"|?*]|[. ]$`)
-	// deviceName matches the names that mean a device on Windows, with any extension.
+	// forbiddenCharacter matches characters that Windows forbids in a name or strips from its end.
+	forbiddenCharacter = regexp.MustCompile(`[\x00-\x1f<>:"|?*]|[. ]$`)
+	// deviceName matches Windows's reserved device names, with any extension.
 	deviceName = regexp.MustCompile(`(?i)^(con|conin\$|conout\$|prn|aux|nul|(?:com|lpt)[0-9¹²³])( *(?:\.|$))`)
 )
 
-// windowsName returns a form of a path with slashes that Windows can store. Otherwise a file such as
-// "run 12:30.log" or aux.go in a zip file would cost the grade there, but not on Linux.
+// windowsName makes a slash-separated path valid on Windows. Otherwise, a zip file containing "run 12:30.log" or aux.go
+// could be graded on Linux but not on Windows.
 //
-// A refused character moves into the private area of Unicode, so that different names stay different.
+// Forbidden characters are mapped into Unicode's private use area, so distinct names stay distinct.
 func windowsName(path string) string {
 	const privateArea = '\uf000'
 	names := strings.Split(path, "/")
@@ -23,7 +23,7 @@ func windowsName(path string) string {
 		if name == "." || name == ".." {
 			continue
 		}
-		name = refusedCharacter.ReplaceAllStringFunc(name, func(c string) string { return string(privateArea + rune(c[0])) })
+		name = forbiddenCharacter.ReplaceAllStringFunc(name, func(c string) string { return string(privateArea + rune(c[0])) })
 		names[i] = deviceName.ReplaceAllString(name, "${1}_${2}")
 	}
 	return strings.Join(names, "/")

@@ -18,8 +18,8 @@ import (
 	"raftarium/kv/live"
 )
 
-// line is a line of an export: a key with its value, or at the end the number of keys.
-type line struct {
+// jsonLine is one line of an export: a key-value pair, or the final key count.
+type jsonLine struct {
 	Key       *string `json:"key,omitempty"`
 	KeyBase64 []byte  `json:"keyBase64,omitempty"` // a key that is not UTF-8
 	Value     *string `json:"value,omitempty"`
@@ -27,7 +27,7 @@ type line struct {
 	Count     *int    `json:"count,omitempty"`
 }
 
-// forJSON returns s in the one form that JSON preserves.
+// forJSON returns s as text if it is valid UTF-8, and as bytes otherwise.
 func forJSON(s string) (text *string, binary []byte) {
 	if utf8.ValidString(s) {
 		return &s, nil
@@ -43,9 +43,9 @@ func fromJSON(text *string, binary []byte) (s string, ok bool) {
 	return string(binary), binary != nil
 }
 
-// writeLine writes a line in ASCII, with JSON's escapes for all other characters. Windows
-// PowerShell 5.1 decodes redirected output with the console's code page, which would corrupt UTF-8.
-func writeLine(out io.Writer, l line) error {
+// writeLine writes l as JSON, escaping non-ASCII characters. Windows PowerShell 5.1 decodes redirected output with the
+// console's code page, which would corrupt UTF-8.
+func writeLine(out io.Writer, l jsonLine) error {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
@@ -73,9 +73,9 @@ func (o *kvOptions) exportCommand() *cobra.Command {
 		defer cancel(nil)
 		out, count := bufio.NewWriter(cmd.OutOrStdout()), 0
 		err := c.Export(ctx, prefix, func(key, value string) error {
-			o.progress.pause() // a slow reader does not count
+			o.progress.pause() // don't time out on a slow reader
 			defer o.progress.complete()
-			var l line
+			var l jsonLine
 			l.Key, l.KeyBase64 = forJSON(key)
 			l.Value, l.Base64 = forJSON(value)
 			count++
@@ -84,7 +84,7 @@ func (o *kvOptions) exportCommand() *cobra.Command {
 		if err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
-		return cmp.Or(writeLine(out, line{Count: &count}), out.Flush())
+		return cmp.Or(writeLine(out, jsonLine{Count: &count}), out.Flush())
 	})
 	cmd.Flags().StringVar(&prefix, "prefix", "", "export only the keys that begin with this `text`")
 	return cmd

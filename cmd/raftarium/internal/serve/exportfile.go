@@ -13,14 +13,14 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// maxLine holds a key and a value with the worst expansion: a control character needs six bytes,
-// as in \u0001. A character beyond ASCII needs at most three for each of its own.
+// maxLine fits a key and value with worst-case escaping. A control character takes six bytes, as in \u0001, while
+// non-ASCII characters at most triple in size.
 const maxLine = 6*(live.MaxKey+live.MaxValue) + 100
 
 const exampleLine = `{"key":"x","value":"a"}`
 
-// readExport visits the keys of an export, and returns their number. The count is the last line,
-// or in a sorted file the first one.
+// readExport calls visit for each key in an export, and returns how many there were. The count must be the last line,
+// or the first if the file was sorted.
 func readExport(in io.Reader, visit func(key, value string) error) (keys int, err error) {
 	file := bufio.NewReader(in)
 	if err := checkUncompressed(file); err != nil {
@@ -72,7 +72,7 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 	return keys, nil
 }
 
-// compressions names the compressed formats by their first bytes.
+// compressions maps magic numbers to compression formats.
 var compressions = map[string]string{
 	"\x1f\x8b":         "gzip",
 	"PK\x03\x04":       "zip",
@@ -91,13 +91,13 @@ func checkUncompressed(in *bufio.Reader) error {
 	return nil
 }
 
-// objectReader splits a file into JSON objects. Each has one line, or is indented as by jq: then
-// its first line is "{", and its last one "}".
+// objectReader splits a file into JSON objects. Each is either a single line, or pretty-printed jq-style with "{" and
+// "}" on their own lines.
 type objectReader struct {
 	lines *bufio.Scanner
-	read  int    // number of lines
-	line  int    // at which the object begins
-	text  []byte // of the object; never empty
+	read  int    // lines read so far
+	line  int    // where the current object starts
+	text  []byte // the current object; never empty
 }
 
 func newObjectReader(in io.Reader) *objectReader {
@@ -111,7 +111,7 @@ func (r *objectReader) next() bool {
 	r.text = r.text[:0]
 	for len(r.text) <= maxLine && r.lines.Scan() {
 		r.read++
-		// sort moves a byte order mark along with the first line.
+		// Sorting the file can move the byte order mark to any line.
 		part := bytes.TrimSpace(bytes.TrimPrefix(r.lines.Bytes(), []byte("\ufeff")))
 		isFirst := len(r.text) == 0
 		if isFirst {

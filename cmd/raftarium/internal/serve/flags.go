@@ -22,13 +22,13 @@ import (
 
 const defaultCluster = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"
 
-// network contains the flags that servers and clients share.
-type network struct {
+// networkFlags holds the flags shared by servers and clients.
+type networkFlags struct {
 	cluster, ca, cert, key string
 	insecure               bool
 }
 
-func (n *network) register(f *pflag.FlagSet) {
+func (n *networkFlags) register(f *pflag.FlagSet) {
 	f.StringVar(&n.cluster, "cluster", cmp.Or(os.Getenv("RAFTARIUM_CLUSTER"), defaultCluster),
 		"`addresses` of the servers, separated by commas; RAFTARIUM_CLUSTER sets the default")
 	f.StringVar(&n.ca, "ca", "", "mutual TLS: PEM `file` of the cluster's certificate authority")
@@ -37,8 +37,8 @@ func (n *network) register(f *pflag.FlagSet) {
 	f.BoolVar(&n.insecure, "insecure", false, "allow addresses other than loopback without TLS")
 }
 
-// addresses parses --cluster. An address without "ID=" has the ID after the previous one.
-func (n *network) addresses() (map[raft.ID]string, error) {
+// addresses parses --cluster. An address without "ID=" gets the previous ID plus one.
+func (n *networkFlags) addresses() (map[raft.ID]string, error) {
 	addresses := map[raft.ID]string{}
 	var id raft.ID
 	for address := range strings.SplitSeq(n.cluster, ",") {
@@ -75,7 +75,7 @@ func parseID(text string) (raft.ID, error) {
 	return raft.ID(id), nil
 }
 
-func (n *network) tls() (*tls.Config, error) {
+func (n *networkFlags) tls() (*tls.Config, error) {
 	switch {
 	case n.ca == "" && n.cert == "" && n.key == "":
 		return nil, nil
@@ -99,8 +99,8 @@ func (n *network) tls() (*tls.Config, error) {
 	return &tls.Config{Certificates: []tls.Certificate{pair}, RootCAs: roots, MinVersion: tls.VersionTLS13}, nil
 }
 
-// argsOfUse requires the arguments that the command's Use names.
-func argsOfUse(cmd *cobra.Command, args []string) error {
+// requireUseArgs checks that args has one value per placeholder in cmd.Use.
+func requireUseArgs(cmd *cobra.Command, args []string) error {
 	switch names := strings.Fields(cmd.Use)[1:]; {
 	case len(args) == len(names):
 		return nil

@@ -9,49 +9,49 @@ import (
 	"time"
 )
 
-// maxValueTime is the overall limit for the transfer of one value, unless --timeout is longer.
+// maxValueTime limits one value's total transfer time, unless --timeout is longer.
 const maxValueTime = 10 * time.Minute
 
-// progress ends a command that no longer advances. It is safe for concurrent use.
+// progress is a watchdog that cancels a stalled command. It is safe for concurrent use.
 type progress struct {
-	mu        sync.Mutex
-	advanced  time.Time // of the last part of a value, or of the last complete one
-	completed time.Time // of the last complete value
-	moved     bool      // there was any progress
-	paused    bool
+	mu          sync.Mutex
+	advancedAt  time.Time // when data was last transferred
+	completedAt time.Time // when a value was last completed
+	moved       bool      // some progress has been made
+	paused      bool
 }
 
-// note records that a part of a value has crossed a slow link.
+// note records that part of a value has crossed a slow link.
 func (p *progress) note() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.advanced = time.Now()
+	p.advancedAt = time.Now()
 	p.moved = true
 }
 
-// complete records that a whole value is transferred. It ends a pause.
+// complete records that a whole value was transferred, and ends any pause.
 func (p *progress) complete() {
 	p.note()
 	p.restart()
 }
 
-// restart starts both limits again.
+// restart resets both timeouts.
 func (p *progress) restart() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.advanced = time.Now()
-	p.completed = p.advanced
+	p.advancedAt = time.Now()
+	p.completedAt = p.advancedAt
 	p.paused = false
 }
 
-// pause suspends both limits, while the command waits for something other than the servers.
+// pause suspends both timeouts while the command waits for something other than the servers.
 func (p *progress) pause() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.paused = true
 }
 
-// watch returns a context that ends after a timeout without progress, or if one value takes too long.
+// watch returns a context that is cancelled after timeout without progress, or if one value takes too long.
 func (p *progress) watch(parent context.Context, timeout time.Duration) (context.Context, context.CancelCauseFunc) {
 	ctx, cancel := context.WithCancelCause(parent)
 	p.restart()
@@ -72,13 +72,13 @@ func (p *progress) watch(parent context.Context, timeout time.Duration) (context
 	return ctx, cancel
 }
 
-// remaining returns the time before which no limit can expire, or the error of a limit that has expired.
+// remaining returns how long to wait before checking again, or an error if a timeout has expired.
 func (p *progress) remaining(timeout time.Duration) (time.Duration, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	overall := max(timeout, maxValueTime)
-	untilTimeout := timeout - time.Since(p.advanced)
-	untilOverall := overall - time.Since(p.completed)
+	untilTimeout := timeout - time.Since(p.advancedAt)
+	untilOverall := overall - time.Since(p.completedAt)
 	switch {
 	case p.paused:
 		return timeout, nil

@@ -1,7 +1,7 @@
 //go:build !js
 
-// Package serve implements the commands `raftarium serve`, `kv` and `replay`, which run, use and
-// replay the real service of package kv/live.
+// Package serve implements the `raftarium serve`, `kv` and `replay` commands, which run, query and replay the real
+// service in kv/live. Start with [Command], [KVCommand] and [ReplayCommand].
 package serve
 
 import (
@@ -26,12 +26,12 @@ import (
 )
 
 type serveOptions struct {
-	network
+	networkFlags
 	id, listen, data, election string
 	record                     bool
 }
 
-// Command returns the command `raftarium serve`.
+// Command returns the `raftarium serve` command.
 func Command() *cobra.Command {
 	var o serveOptions
 	cmd := &cobra.Command{
@@ -51,15 +51,15 @@ first start. Any address other than loopback needs mutual TLS or --insecure.`,
 		Example: `  raftarium serve --data demo
   raftarium serve --data demo --record
   raftarium serve --id 2 --cluster a:7001,b:7002,c:7003 --data d2 --insecure`,
-		Args:              argsOfUse,
+		Args:              requireUseArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			ids := o.recall(cmd)
+			ids := o.loadStoredCluster(cmd)
 			c, err := o.config()
 			if err != nil {
 				return cli.Misuse(err)
 			}
-			signal.Ignore(syscall.SIGPIPE) // a log collector that ends must not end the servers
+			signal.Ignore(syscall.SIGPIPE) // keep serving if a log collector exits
 			if o.id == "" {
 				return supervise(cmd, c, ids)
 			}
@@ -76,7 +76,7 @@ first start. Any address other than loopback needs mutual TLS or --insecure.`,
 	return cmd
 }
 
-// config returns a checked configuration. Without --id, it is that of any server.
+// config returns a validated configuration. Without --id, it uses an arbitrary server's ID.
 func (o *serveOptions) config() (c live.ServerConfig, err error) {
 	c = live.ServerConfig{Listen: o.listen, Data: o.data, Insecure: o.insecure, Record: o.record}
 	if o.listen != "" && o.id == "" {
@@ -110,7 +110,7 @@ func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
 	defer cancel()
 	if os.Getenv(childVariable) != "" {
 		go func() {
-			_, _ = io.Copy(io.Discard, cmd.InOrStdin()) // any end of the pipe counts
+			_, _ = io.Copy(io.Discard, cmd.InOrStdin()) // stop on EOF or any error
 			cancel()
 		}()
 	}
@@ -124,10 +124,9 @@ func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
 	return nil
 }
 
-// limitGarbage starts a collection after a fixed amount of garbage. With a percentage, a small
-// store would collect too often, or a large one waste its own size. The runtime's own limit
-// stays far away: if a snapshot exceeded it, each goroutine that allocates would wait for the
-// whole collection.
+// limitGarbage triggers a collection after 24 MiB of garbage, or 5% of a large heap. With GOGC alone, either a small
+// store would collect too often or a large one would double in size. The runtime's own target is kept high, because if
+// a snapshot exceeded it, every allocating goroutine would wait for the whole collection.
 func limitGarbage(ctx context.Context) {
 	const garbage = 24 << 20
 	debug.SetGCPercent(400)
@@ -136,7 +135,7 @@ func limitGarbage(ctx context.Context) {
 		metrics.Read(heap)
 		live := heap[0].Value.Uint64()
 		if live+garbage < last {
-			debug.FreeOSMemory() // the next snapshot may not fit into the place of an old one
+			debug.FreeOSMemory() // the next snapshot may not fit in the freed space
 		} else if heap[1].Value.Uint64() > live+max(garbage, live/20) {
 			runtime.GC()
 		}

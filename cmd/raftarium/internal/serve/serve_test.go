@@ -57,7 +57,7 @@ func TestInvalidOptions(t *testing.T) {
 		"add its --id":                             func(o *serveOptions) { o.listen = "127.0.0.1:7001" },
 		"--listen: 0.0.0.0:7001 is not a loopback": func(o *serveOptions) { o.id, o.listen = "1", ":7001" },
 	} {
-		o := serveOptions{network: network{cluster: defaultCluster}, data: "d", election: "1s..2s"}
+		o := serveOptions{networkFlags: networkFlags{cluster: defaultCluster}, data: "d", election: "1s..2s"}
 		change(&o)
 		if _, err := o.config(); err == nil || !strings.Contains(err.Error(), message) {
 			t.Errorf("got %v, want %q", err, message)

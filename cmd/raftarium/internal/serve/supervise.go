@@ -25,16 +25,16 @@ import (
 )
 
 const (
-	// childVariable makes a server stop at the end of its standard input. That works on all
-	// systems, and also if the parent is killed.
+	// childVariable is an environment variable that makes a server exit when stdin closes. That works on every system,
+	// even if the parent is killed.
 	childVariable = "RAFTARIUM_SERVE_CHILD"
-	// stopTimeout is the time after which a child that does not stop is killed.
+	// stopTimeout is how long a child gets to exit before it is killed.
 	stopTimeout = 3 * time.Second
 )
 
-// recall sets a missing --cluster to the members that the data folders know, and returns those
-// with a folder. Without such folders it returns nil.
-func (o *serveOptions) recall(cmd *cobra.Command) (local []raft.ID) {
+// loadStoredCluster defaults --cluster to the membership stored in the data folders. It returns the members that have a
+// local folder, or nil with --id or --cluster.
+func (o *serveOptions) loadStoredCluster(cmd *cobra.Command) (local []raft.ID) {
 	if o.id != "" || cmd.Flags().Changed("cluster") {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (o *serveOptions) recall(cmd *cobra.Command) (local []raft.ID) {
 	return local
 }
 
-// serverFolders returns the data folders of the servers below a folder.
+// serverFolders returns the per-server folders in data.
 func serverFolders(data string) map[raft.ID]string {
 	folders := map[raft.ID]string{}
 	files, _ := os.ReadDir(data) // there are none before the first start
@@ -67,8 +67,8 @@ func serverFolders(data string) map[raft.ID]string {
 	return folders
 }
 
-// supervise runs servers as child processes, until the command is interrupted or no child is
-// left. Without ids, it runs all of the cluster.
+// supervise runs servers as child processes until it is interrupted or they have all exited. If ids is nil, it runs the
+// whole cluster.
 func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 	if _, err := os.Stat(filepath.Join(c.Data, "raft.db")); err == nil {
 		return cli.Misuse(fmt.Errorf("%s is the data folder of one server: add its --id", c.Data))
@@ -115,7 +115,7 @@ func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 	return errors.New("all servers that this command started have ended")
 }
 
-// warnOfUnlisted names the data folders of servers that --cluster omits, as after a replacement.
+// warnOfUnlisted reports servers that have a data folder but aren't in --cluster, for example after a replacement.
 func warnOfUnlisted(w io.Writer, c live.ServerConfig) {
 	for _, id := range slices.Sorted(maps.Keys(serverFolders(c.Data))) {
 		if c.Cluster[id] == "" {

@@ -15,10 +15,10 @@ import (
 	"raftarium/kv/live"
 )
 
-// valueFile is a flag that replaces an argument by the contents of a file.
+// valueFile is a flag that reads an argument from a file.
 type valueFile struct{ argument, flag string }
 
-// withValueFiles adds such flags to a command. They are in the order of its arguments.
+// withValueFiles adds the flags to cmd. They must be in argument order.
 func withValueFiles(cmd *cobra.Command, files ...valueFile) *cobra.Command {
 	for _, f := range files {
 		cmd.Flags().String(f.flag, "", "read "+f.argument+" from this `file`; - is standard input")
@@ -42,10 +42,10 @@ func withValueFiles(cmd *cobra.Command, files ...valueFile) *cobra.Command {
 	return cmd
 }
 
-// checkValueFiles requires the arguments that the given flags do not replace.
+// checkValueFiles checks that args supplies whatever the given flags don't.
 func checkValueFiles(cmd *cobra.Command, given []valueFile, args []string) error {
 	if len(given) == 0 {
-		return argsOfUse(cmd, args)
+		return requireUseArgs(cmd, args)
 	}
 	names := strings.Fields(cmd.Use)[1:]
 	var flags, fromInput []string
@@ -65,7 +65,8 @@ func checkValueFiles(cmd *cobra.Command, given []valueFile, args []string) error
 	return nil
 }
 
-// readValue reads a file, or in if its name is "-". It reads enough to exceed the limit.
+// readValue reads the named file, or in for "-". It stops one byte past MaxValue, so oversized values are still
+// rejected.
 func readValue(in io.Reader, name string) ([]byte, error) {
 	if name != "-" {
 		file, err := os.Open(name)

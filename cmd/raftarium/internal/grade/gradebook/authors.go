@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// SameAuthor reports whether two submissions are from one student or one group. book may be nil. The names
-// alone do not always show the author, and SameAuthor then tends to true.
+// SameAuthor reports whether two submissions are from the same student or group. book may be nil. If the names are
+// inconclusive, it errs towards true.
 func SameAuthor(a, b Owner, book *Book) bool {
 	switch {
 	case a.Platform == "" || a.Platform != b.Platform:
@@ -19,7 +19,7 @@ func SameAuthor(a, b Owner, book *Book) bool {
 		return beginsWithGroupOf(a.Name, b.Name) || beginsWithGroupOf(b.Name, a.Name)
 	}
 
-	// An older Moodle gives each member of a group a copy, with a name such as "Blue-Ann Lee".
+	// Older Moodle versions give each group member a copy, named like "Blue-Ann Lee".
 	return slices.ContainsFunc(book.Students, func(s *Student) bool {
 		return s.hasGroupAtStartOf(a.Name) && s.hasGroupAtStartOf(b.Name)
 	})
@@ -29,12 +29,12 @@ func sameInCanvas(a, b Owner, book *Book) bool {
 	if a.ID == "" || b.ID == "" { // the owner is doubtful
 		return a.Prefix != "" && a.Prefix == b.Prefix
 	}
-	// A group's file has the name of the group, and the number of the member who has uploaded it.
+	// A group's file carries the group's name and the uploader's ID.
 	mayBeGroup := book == nil || (a.IsGroup && b.IsGroup)
 	return a.ID == b.ID || (mayBeGroup && a.Name == b.Name)
 }
 
-// hasGroupAtStartOf reports whether a name from Moodle begins with the student's group and a hyphen.
+// hasGroupAtStartOf reports whether a Moodle name begins with the student's group and a hyphen.
 func (s *Student) hasGroupAtStartOf(name string) bool {
 	for i, r := range name {
 		if r == '-' && s.mayBeIn(name[:i]) {
@@ -44,8 +44,8 @@ func (s *Student) hasGroupAtStartOf(name string) bool {
 	return false
 }
 
-// beginsWithGroupOf reports whether a name from Moodle begins with the part of another one that may be a
-// group. That part ends at the last hyphen, unless the hyphen belongs to a user name, as in "st-123 Ann Lee".
+// beginsWithGroupOf reports whether name starts with what looks like other's group prefix. That prefix ends at the last
+// hyphen, unless the hyphen is part of a username, as in "st-123 Ann Lee".
 func beginsWithGroupOf(name, other string) bool {
 	end := strings.LastIndex(other, "-")
 	firstWord, _, _ := strings.Cut(other, " ")

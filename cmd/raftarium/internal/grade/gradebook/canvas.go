@@ -9,16 +9,16 @@ import (
 	"unicode"
 )
 
-// canvasHeadings has the two beginnings of Canvas's header, which are the same in all languages.
+// canvasHeadings lists the two ways that a Canvas header can start, in any language.
 var canvasHeadings = [][]string{{"Student", "ID"}, {"LastName", "FirstName", "ID"}}
 
-// canvasMaximum begins the row with the maximum of each assignment.
+// canvasMaximum labels the row that holds each assignment's maximum.
 const canvasMaximum = "Points Possible"
 
-// assignmentHeading matches a heading such as "Election (2041)". Its group is the title.
+// assignmentHeading matches a heading such as "Election (2041)" and captures the title.
 var assignmentHeading = regexp.MustCompile(`^(.*) \(\d+\)\s*$`)
 
-// ignoredHeading matches the words by which Canvas's import takes a column for one of its own totals.
+// ignoredHeading matches the headings that Canvas's importer treats as its own totals.
 var ignoredHeading = regexp.MustCompile(`(Current|Final) (Score|Points|Grade)|Override (Score|Grade)`)
 
 func isCanvasHeader(cells []string) bool {
@@ -27,8 +27,8 @@ func isCanvasHeader(cells []string) bool {
 	})
 }
 
-// hasCanvasHeadings is like isCanvasHeader, and also accepts another order or letter case. We do not read such a
-// table, because Canvas would not import it again.
+// hasCanvasHeadings is like isCanvasHeader, but ignores order and case. Read rejects a header that only matches this
+// way, because Canvas wouldn't import it.
 func hasCanvasHeadings(cells []string) bool {
 	isMissing := func(heading string) bool {
 		return !slices.ContainsFunc(cells, func(cell string) bool { return sameHeading(cell, heading) })
@@ -51,7 +51,7 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 			maxima = r
 		case id == "": // such as the row that says "Manual Posting"
 		case nonDigit.MatchString(id):
-			// Canvas would take a spreadsheet's 1.27E+17 for the user 1.
+			// Canvas would read a spreadsheet's 1.27E+17 as user 1.
 			return nil, fmt.Errorf(`line %d, column "ID": found %q, but expected only digits: export the gradebook again`, r.line, id)
 		default:
 			b.Students = append(b.Students, &Student{Name: strings.Join(r.cells[:idColumn], ", "), ID: id, row: r})
@@ -73,7 +73,7 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 	return b, nil
 }
 
-// canvasWarnings returns the reasons why Canvas may not import the column of the grades as it is.
+// canvasWarnings lists reasons why Canvas might not import the grade column correctly.
 func (b *Book) canvasWarnings() (warnings []string) {
 	if words := ignoredHeading.FindString(b.Column); words != "" {
 		warnings = append(warnings, fmt.Sprintf("Canvas's import ignores a column with %q in its heading.\n"+
@@ -90,14 +90,14 @@ func (b *Book) canvasWarnings() (warnings []string) {
 	return warnings
 }
 
-// findAssignment returns the column of the assignment with a heading or a title. Without a name, the
-// table must have only one assignment.
+// findAssignment returns the column of the assignment whose heading or title is name. If name is empty, there must be
+// exactly one assignment.
 func findAssignment(t *table, maxima *row, name string) (int, error) {
 	var headings []string
 	var found []int
 	for i, heading := range t.header {
 		m := assignmentHeading.FindStringSubmatch(heading)
-		isTotal := strings.ContainsFunc(maxima.text(i), unicode.IsLetter) // "(read only)"
+		isTotal := strings.ContainsFunc(maxima.text(i), unicode.IsLetter) // totals say "(read only)" here
 		if m == nil || isTotal {
 			continue
 		}

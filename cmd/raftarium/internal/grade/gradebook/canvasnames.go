@@ -8,20 +8,19 @@ import (
 	"strings"
 )
 
-// canvasNumbers matches the numbers of a user and of an upload, which follow the user's name in
-// leeann_LATE_101_2002_work.zip.
-var canvasNumbers = regexp.MustCompile(`^_(\d+)_(\d+)_`)
+// canvasIDs matches the user ID and upload ID that follow the name in leeann_LATE_101_2002_work.zip.
+var canvasIDs = regexp.MustCompile(`^_(\d+)_(\d+)_`)
 
 var lateMark = regexp.MustCompile(`(?s)^(.+)_(?:LATE|late)$`)
 
-// reading is one way to divide the name of a file from Canvas. The name team_2_101_2001_node.go has two:
-// the upload 101 of the user 2, and the upload 2001 of the user 101.
+// reading is one way to parse a Canvas file name. team_2_101_2001_node.go has two: user 2's upload 101, and user 101's
+// upload 2001.
 type reading struct {
 	Owner
-	position int // among the readings of the name, from 0
+	position int // index among the name's readings
 }
 
-// uploadKey is the same for two readings that claim to be one upload.
+// uploadKey is equal for readings that claim the same upload.
 type uploadKey struct {
 	position     int
 	user, upload string
@@ -31,7 +30,7 @@ func (r reading) key() uploadKey { return uploadKey{r.position, r.ID, r.upload} 
 
 func readingsOf(name string) (readings []reading) {
 	for i := 1; i < len(name); i++ {
-		m := canvasNumbers.FindStringSubmatch(name[i:])
+		m := canvasIDs.FindStringSubmatch(name[i:])
 		if m == nil {
 			continue
 		}
@@ -48,15 +47,15 @@ func readingsOf(name string) (readings []reading) {
 	return readings
 }
 
-// canvasFolder has the evidence for the choice among the readings of a name.
+// canvasFolder holds the context for choosing among a name's readings.
 type canvasFolder struct {
-	book     *Book                  // nil without a gradebook of Canvas
-	uploads  map[uploadKey][]string // the names that have each reading
-	prefixes map[string]bool        // of the owners whose names have only one reading
+	book     *Book                  // nil without a Canvas gradebook
+	uploads  map[uploadKey][]string // the file names that claim each upload
+	prefixes map[string]bool        // owner prefixes seen in unambiguous names
 }
 
-// CanvasOwners returns the owners of the files in one folder, by their names. It leaves out a name that
-// is not like those of Canvas. b decides between several readings of a name, and may be nil.
+// CanvasOwners maps the file names in one folder to their owners, omitting names that aren't in Canvas's format. b
+// resolves ambiguous names, and may be nil.
 func CanvasOwners(names []string, b *Book) map[string]Owner {
 	folder := canvasFolder{uploads: map[uploadKey][]string{}, prefixes: map[string]bool{}}
 	if b != nil && b.Platform == Canvas {
@@ -82,8 +81,8 @@ func CanvasOwners(names []string, b *Book) map[string]Owner {
 	return owners
 }
 
-// rival returns another file with the numbers of a reading, or "". Canvas gives each upload its own number,
-// so a rival disproves the reading.
+// rival returns another file that claims the same IDs as r, or "". Upload IDs are unique, so a rival rules the reading
+// out.
 func (f *canvasFolder) rival(name string, r reading) string {
 	for _, other := range f.uploads[r.key()] {
 		if other != name && !isConverted(name, other) {
@@ -93,15 +92,15 @@ func (f *canvasFolder) rival(name string, r reading) string {
 	return ""
 }
 
-// isConverted reports whether two names may be two forms of one upload, such as work.rar and the folder
-// work into which the teacher has unpacked it.
+// isConverted reports whether two names could be the same upload, such as work.rar and the folder that the teacher
+// unpacked it into.
 func isConverted(a, b string) bool {
 	stemA, _, _ := strings.Cut(a, ".")
 	stemB, _, _ := strings.Cut(b, ".")
 	return stemA == stemB && path.Ext(a) != path.Ext(b)
 }
 
-// choose returns the owner of a name that has some readings.
+// choose determines a name's owner from its readings, which must not be empty.
 func (f *canvasFolder) choose(name string, readings []reading) Owner {
 	possible := filter(readings, func(r reading) bool { return f.rival(name, r) == "" })
 	if len(possible) == 0 {
@@ -114,8 +113,8 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 		return f.ownerOf(known[0])
 	}
 
-	// The gradebook lacks the names of groups, so only the numbers can decide. Canvas removes a number between
-	// two underscores from a name, so a group's name can add only the one number at its end.
+	// The gradebook has no group names, so only the IDs can decide. Canvas strips numbers between underscores from
+	// names, so a group name can contribute at most one number, at its end.
 	first := readings[0]
 	mayBeOfGroup := func(r reading) bool { return r.position == 0 || (r.position == 1 && r.Name == first.Prefix) }
 	listed := filter(filter(possible, mayBeOfGroup), f.hasListedUser)
@@ -123,20 +122,19 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 		return f.ownerOf(listed[0])
 	}
 
-	if len(listed) == 0 && possible[0].position == 0 && !mayNumberAGroup(first.ID) {
+	if len(listed) == 0 && possible[0].position == 0 && !mayBeGroupNumber(first.ID) {
 		first.IsGuess = true
 		return first.Owner
 	}
-	o := undecided(name, readings, possible)
-	o.isListed = len(listed) > 0
+	o := ambiguousOwner(name, readings, possible)
+	o.fitsSeveralUsers = len(listed) > 0
 	return o
 }
 
-// mayNumberAGroup reports whether a number is below 100, like the 2 of the group Team_2. A higher one is most
-// likely that of a user.
-func mayNumberAGroup(digits string) bool { return len(strings.TrimLeft(digits, "0")) <= 2 }
+// mayBeGroupNumber reports whether a number is below 100, like the 2 in Team_2. Anything higher is probably a user ID.
+func mayBeGroupNumber(digits string) bool { return len(strings.TrimLeft(digits, "0")) <= 2 }
 
-// ownerOf returns the owner for the chosen reading of a name.
+// ownerOf returns r's owner, marked as a group if the gradebook lists its ID under another name.
 func (f *canvasFolder) ownerOf(r reading) Owner {
 	o := r.Owner
 	if f.hasListedUser(r) {
@@ -146,8 +144,8 @@ func (f *canvasFolder) ownerOf(r reading) Owner {
 	return o
 }
 
-// undecided returns the doubtful owner of a name with several readings. possible has those without a rival.
-func undecided(name string, readings, possible []reading) Owner {
+// ambiguousOwner returns an Owner whose Doubt lists the name's readings. possible holds the readings without a rival.
+func ambiguousOwner(name string, readings, possible []reading) Owner {
 	var users []string
 	for _, r := range readings {
 		users = append(users, r.ID)
@@ -155,13 +153,13 @@ func undecided(name string, readings, possible []reading) Owner {
 	o := Owner{Platform: Canvas, Prefix: name, File: possible[len(possible)-1].File}
 	o.Doubt = "its name fits the users " + strings.Join(users, " and ") + " of Canvas"
 	o.IsLate = slices.ContainsFunc(possible, func(r reading) bool { return r.IsLate })
-	if len(possible) == 1 { // the files of a group such as Team_2 stay together
+	if len(possible) == 1 { // keep the files of a group such as Team_2 together
 		o.Prefix = possible[0].Prefix
 	}
 	return o
 }
 
-// hasKnownOwner reports whether the gradebook or another file has both the name and the number of a reading.
+// hasKnownOwner reports whether the gradebook or another file confirms both r's name and its ID.
 func (f *canvasFolder) hasKnownOwner(r reading) bool {
 	isInBook := f.book != nil && f.book.matchStudent(r.Owner).Doubt == ""
 	return isInBook || f.prefixes[r.Prefix]
@@ -171,7 +169,7 @@ func (f *canvasFolder) hasListedUser(r reading) bool {
 	return f.book != nil && len(f.book.studentsWithID(r.ID)) > 0
 }
 
-// filter returns a new slice with the elements that pass a test.
+// filter returns the matching elements in a new slice.
 func filter[E any](all []E, passes func(E) bool) []E {
 	return slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !passes(e) })
 }

@@ -9,14 +9,14 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// decodeWindows1252 decodes the lines that are not UTF-8. guessed has their characters beyond ASCII, which
-// are wrong if the file has another code page.
+// decodeWindows1252 decodes any lines that aren't valid UTF-8. guessed marks their non-ASCII characters, which may be
+// wrong if the file uses another code page.
 func decodeWindows1252(text string) (decoded string, guessed map[rune]bool) {
 	var lines strings.Builder
 	guessed = map[rune]bool{}
 	for line := range strings.Lines(text) {
 		if !utf8.ValidString(line) {
-			line, _ = charmap.Windows1252.NewDecoder().String(line) // it has a character for each byte
+			line, _ = charmap.Windows1252.NewDecoder().String(line) // can't fail: every byte is mapped
 			for _, r := range line {
 				guessed[r] = r >= utf8.RuneSelf
 			}
@@ -26,8 +26,8 @@ func decodeWindows1252(text string) (decoded string, guessed map[rune]bool) {
 	return lines.String(), guessed
 }
 
-// encodingWarning returns "" unless the encoding of a cell is a guess. It quotes the cell with the most
-// different guessed characters, because a letter such as é is the same in several code pages.
+// encodingWarning returns a warning if any cell's encoding was guessed. It quotes the cell with the most distinct
+// guessed characters, because a letter such as é is the same in several code pages.
 func (t *table) encodingWarning(guessed map[rune]bool) string {
 	cells := slices.Clone(t.header)
 	for _, r := range t.rows {
@@ -54,7 +54,7 @@ func (t *table) encodingWarning(guessed map[rune]bool) string {
 		"Then save the table as CSV UTF-8, and grade again.", excerpt(example, slices.IndexFunc(example, isGuessed)))
 }
 
-// excerpt returns the part of a long text around a position, short enough for a line.
+// excerpt returns up to 60 characters around position, marking cuts with ellipses.
 func excerpt(text []rune, position int) string {
 	const length = 60
 	start := max(0, min(position-length/4, len(text)-length))

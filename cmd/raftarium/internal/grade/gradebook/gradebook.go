@@ -1,7 +1,8 @@
-// Package gradebook fills in the tables of grades of Moodle and Canvas. It finds the students to whom
-// a file of the platform's download belongs, and names the files of feedback for the upload.
+// Package gradebook fills in Moodle and Canvas gradebooks. [Read] parses one into a [Book]. [MoodleOwner] and
+// [CanvasOwners] extract an [Owner] from each file name in the platform's download, and [Book.Match] matches the owners
+// to students. The package also names feedback files for upload.
 //
-// A grade must never reach the wrong student, so a doubtful submission matches nobody.
+// A grade must never go to the wrong student, so a submission whose owner is in doubt matches nobody.
 package gradebook
 
 import "fmt"
@@ -15,7 +16,7 @@ const (
 	Canvas Platform = "Canvas"
 )
 
-// Columns has the headings that the user has named. An empty field selects the usual heading.
+// Columns holds user-specified column headings. An empty field selects the default.
 type Columns struct {
 	Grade string
 	Group string // only for Moodle
@@ -24,17 +25,17 @@ type Columns struct {
 // Student is a student's row in a [Book].
 type Student struct {
 	Name string
-	ID   string // digits: the participant's number in Moodle, or the user's ID in Canvas
-	// IsLocked means that Moodle would ignore a new grade. It is known only for a worksheet in English.
+	ID   string // the numeric Moodle participant ID or Canvas user ID
+	// IsLocked means that Moodle would ignore a new grade. It is only detected in English worksheets.
 	IsLocked bool
 	Status   Status // only in Moodle
 
 	row *row
-	// anonymousName replaces Name in Moodle's download of anonymous submissions, such as "Participant".
+	// anonymousName, such as "Participant", replaces Name in Moodle's anonymous downloads.
 	anonymousName string
 	group         string
-	submittedAt   string // the text of the cell, or ""
+	submittedAt   string // the submission time as written, or ""
 }
 
-// String returns the name in quotes, and the number.
+// String returns the quoted name and the ID.
 func (s *Student) String() string { return fmt.Sprintf("%q (%s)", s.Name, s.ID) }

@@ -2,26 +2,26 @@ package gradebook
 
 import "fmt"
 
-// Match has the students who get the grade of one submission.
+// Match says which students get a submission's grade.
 type Match struct {
-	Students []*Student // empty if there is a doubt
-	Doubt    string     // the reason why nobody gets the grade, or ""
-	// Candidates has the students to whom a doubtful submission probably belongs, if any are known.
+	Students []*Student // empty if Doubt is set
+	Doubt    string     // why nobody gets the grade, or ""
+	// Candidates lists a doubtful submission's likely owners, if known.
 	Candidates []*Student
-	IsByGroup  bool // Students were found by the name of their group
+	IsByGroup  bool // Students were matched by group name
 
-	hasNoRow bool // the table has neither such a student nor such a group
+	hasNoRow bool // the table has no such student or group
 }
 
 func doubt(format string, args ...any) Match { return Match{Doubt: fmt.Sprintf(format, args...)} }
 
-// doubtAmong is like doubt, for a submission that has candidates.
+// doubtAmong is like doubt, but also records the candidates.
 func doubtAmong(candidates []*Student, format string, args ...any) Match {
 	return Match{Doubt: fmt.Sprintf(format, args...), Candidates: candidates}
 }
 
-// doubtSecondSubmissions withdraws each match that shares a student with another one.
-func doubtSecondSubmissions(matches []Match, owners []Owner) {
+// doubtDuplicates marks matches that share a student as doubtful.
+func doubtDuplicates(matches []Match, owners []Owner) {
 	submissions := map[*Student]int{}
 	for _, m := range matches {
 		for _, s := range m.Students {
@@ -40,8 +40,8 @@ func doubtSecondSubmissions(matches []Match, owners []Owner) {
 	}
 }
 
-// doubtMergedGroups withdraws the match of each group that may hide the members of another one. If the
-// submission of the group 1.10 finds no row, a spreadsheet may have turned their cells into 1.1.
+// doubtMergedGroups marks a group's match as doubtful if it may include another group's members. If group 1.10's
+// submission matches no rows, a spreadsheet may have turned those cells into 1.1.
 func doubtMergedGroups(matches []Match, owners []Owner) {
 	for lost, owner := range owners {
 		if !matches[lost].hasNoRow {

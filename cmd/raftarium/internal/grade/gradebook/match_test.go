@@ -56,7 +56,7 @@ func TestAGroupWithoutRowsLeavesUnrelatedNumbersAlone(t *testing.T) {
 		"Blue": {"Red", "Blues", "1", "2-Jan"},
 	} {
 		for _, cell := range cells {
-			if spreadsheetCouldMake(cell, name) {
+			if mayBeAutoConverted(cell, name) {
 				t.Errorf("the group %q makes %q doubtful, want it to be graded", name, cell)
 			}
 		}
@@ -142,7 +142,7 @@ func TestAPartOfANameIsNoPrefix(t *testing.T) {
 }
 
 func TestAFormulaMayBecomeAnyNumber(t *testing.T) {
-	if !spreadsheetCouldMake("12", "=3*4") || spreadsheetCouldMake("Blue", "=3*4") {
+	if !mayBeAutoConverted("12", "=3*4") || mayBeAutoConverted("Blue", "=3*4") {
 		t.Error(`want the group "=3*4" to make "12" doubtful, but not "Blue"`)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"unicode"
 )
 
-// The English headings of Moodle's worksheet. In all languages, it begins with the identifier and
-// the name, and the maximum follows the grade.
+// The Moodle worksheet's English headings. In every language, the identifier and name come first, and the maximum
+// follows the grade.
 const (
 	moodleIdentifier = "Identifier"
 	moodleName       = "Full name"
@@ -31,9 +31,9 @@ func isMoodleHeader(first, second []string) bool {
 	if slices.ContainsFunc(first, func(cell string) bool { return sameHeading(cell, moodleIdentifier) }) {
 		return true
 	}
-	const leastColumns = 4 // the identifier, the grade, its maximum and its time
+	const minColumns = 4 // the identifier, the grade, its maximum and its time
 	isStudent := func(cells []string) bool { return participant.MatchString(strings.TrimSpace(cells[0])) }
-	return len(withoutEmptyEnd(first)) >= leastColumns && !isStudent(first) && isStudent(second)
+	return len(trimTrailingEmpty(first)) >= minColumns && !isStudent(first) && isStudent(second)
 }
 
 func readMoodle(t *table, named Columns) (*Book, error) {
@@ -65,7 +65,7 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 		return nil, err
 	}
 
-	submitted := b.findTimeOfSubmission()
+	submitted := b.findSubmissionTime()
 	status := b.findStatus(group)
 	for _, s := range b.Students {
 		s.submittedAt = s.row.text(submitted)
@@ -76,9 +76,9 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 
 func (b *Book) isInEnglish() bool { return b.table.column(moodleIdentifier) >= 0 }
 
-// findTimeOfSubmission returns the column with the times of the submissions, or -1. In all languages, it is
-// the first column after the maximum that has digits.
-func (b *Book) findTimeOfSubmission() int {
+// findSubmissionTime returns the submission time column, or -1. In every language, it's the first column after the
+// maximum that contains digits.
+func (b *Book) findSubmissionTime() int {
 	t := b.table
 	if b.isInEnglish() {
 		return t.column(moodleSubmitted)
@@ -91,10 +91,10 @@ func (b *Book) findTimeOfSubmission() int {
 	return -1
 }
 
-// statusHeadings has the heading of the status in some languages.
+// statusHeadings lists translations of the status column's heading.
 var statusHeadings = []string{"Status", "Statut", "Estado", "Estatus", "Stato", "Stav", "Статус"}
 
-// findStatus returns the column of the status, or -1. group is the column of the groups, or -1.
+// findStatus returns the status column, or -1. group is the group column, or -1.
 func (b *Book) findStatus(group int) int {
 	for _, heading := range statusHeadings {
 		if i := b.table.column(heading); i >= 0 {
@@ -117,7 +117,7 @@ func (b *Book) findStatus(group int) int {
 	return next - 1
 }
 
-// findMoodleGrades selects the column of the grades, and reads their maximum.
+// findMoodleGrades locates the grade column, reads the maximum, and normalizes the existing grades.
 func (b *Book) findMoodleGrades(heading string) error {
 	t := b.table
 	if t.column(moodleScale) >= 0 {
@@ -150,7 +150,7 @@ func (b *Book) findMoodleGrades(heading string) error {
 		}
 		b.Maximum = maximum
 
-		grade, ok := forMoodle(r.cells[b.gradeColumn], readNumber(r.text(maximumColumn)))
+		grade, ok := normalizeGrade(r.cells[b.gradeColumn], readNumber(r.text(maximumColumn)))
 		if !ok {
 			return fmt.Errorf("line %d, column %q: found the grade %q, which may have decimals or thousands: write it like 1.5 or 1500", r.line, b.Column, grade)
 		}

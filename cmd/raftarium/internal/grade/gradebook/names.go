@@ -9,15 +9,15 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// isNamed reports whether a name from a download is that of the student, and nothing else.
+// isNamed reports whether a name from a download is the student's, with nothing added.
 func (s *Student) isNamed(name string) bool {
 	key := studentKey(name)
 	return key != "" && (slices.Contains(keysInEachOrder(s.Name), key) || key == studentKey(s.anonymousName))
 }
 
-// keysInEachOrder returns the keys of a name whose first or last name may come first. A site chooses that order
-// separately for its tables and its files. The name does not show where its parts meet, so each word may begin
-// it: "Kim van Dam" also has the keys of "van Dam, Kim" and "Dam, Kim van".
+// keysInEachOrder returns a key for each rotation of name's words. A site can order first and last names differently in
+// its tables and files, and we can't tell where the surname starts. "Kim van Dam" thus also matches "van Dam, Kim" and
+// "Dam, Kim van".
 func keysInEachOrder(name string) (keys []string) {
 	words := strings.FieldsFunc(name, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
 	for i := range words {
@@ -26,13 +26,13 @@ func keysInEachOrder(name string) (keys []string) {
 	return keys
 }
 
-// userNames matches a user name of Moodle, or a student's number such as S123, in the name of a file, where
-// an underscore has become a blank. User names have no capitals, so the Mary of "Mary Ann Lee" is none.
+// userNames matches Moodle usernames and student numbers such as S123, as they appear in file names, with spaces for
+// underscores. Usernames are lower case, so the Mary in "Mary Ann Lee" doesn't match.
 var userNames = regexp.MustCompile(`^(([-a-z\d.@+]+|[A-Z]*\d[A-Z\d]*) )+$`)
 
-// isNamedAfterPrefix reports whether a name from Moodle's download is that of the student after a prefix.
-// Some sites put the user name first, as in "s123 Ann Lee". Older versions give each member of a group a
-// copy of its submission, and put the group first, as in "Blue-Ann Lee".
+// isNamedAfterPrefix reports whether name is the student's name with a Moodle prefix. Some sites prepend the username,
+// as in "s123 Ann Lee". Older versions give each group member a copy of the submission and prepend the group, as in
+// "Blue-Ann Lee".
 func (s *Student) isNamedAfterPrefix(name string) bool {
 	for i, r := range name {
 		switch {
@@ -45,30 +45,30 @@ func (s *Student) isNamedAfterPrefix(name string) bool {
 	return false
 }
 
-// isIn reports whether the student's row has the group with a name from the download.
+// isIn reports whether the student belongs to group, as named in the download.
 func (s *Student) isIn(group string) bool {
 	key := groupKey(group)
 	return key != "" && groupKey(s.group) == key
 }
 
-// mayBeIn is like isIn, and also accepts a cell that a spreadsheet may have changed.
+// mayBeIn is like isIn, but also accepts a cell that a spreadsheet may have changed.
 func (s *Student) mayBeIn(group string) bool {
-	return s.isIn(group) || (s.group != "" && spreadsheetCouldMake(s.group, group))
+	return s.isIn(group) || (s.group != "" && mayBeAutoConverted(s.group, group))
 }
 
-// studentKey returns the letters and digits of a name, in lower case and without accents. Both platforms
-// drop punctuation from the names of files, and Canvas also drops blanks.
+// studentKey reduces a name to unaccented lower-case letters and digits. Both platforms strip punctuation from file
+// names, and Canvas also strips spaces.
 func studentKey(name string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.In(r, unicode.L, unicode.N) {
 			return -1
 		}
-		return unicode.ToLower(unicode.ToUpper(r)) // Greek has two small sigmas
+		return unicode.ToLower(unicode.ToUpper(r)) // Greek has two lower-case sigmas
 	}, norm.NFKD.String(name))
 }
 
-// moodleFileName makes the changes with which Moodle turns a group's name into that of a file. Moodle
-// escapes the name as HTML first, so that "amp;" remains of an ampersand.
+// moodleFileName mimics how Moodle turns a group name into a file name. Moodle HTML-escapes the name first, so an
+// ampersand leaves "amp;" behind.
 var moodleFileName = strings.NewReplacer(
 	"_", " ", "amp;", "",
 	"&", "", "<", "", ">", "", `"`, "", "`", "", "|", "", "'", "", ":", "", `\`, "", "/", "",

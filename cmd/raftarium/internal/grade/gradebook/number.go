@@ -7,24 +7,24 @@ import (
 	"strings"
 )
 
-// numberForm matches a number with a decimal point or comma. Its groups are the whole part, which may
-// have separators of thousands, the decimal mark, and the decimals.
-var numberForm = regexp.MustCompile(`^(\d{1,9}|\d{1,3}(?:[.,'\pZ]\d{3}){1,2}?)(?:([.,])(\d+))?$`)
+// numberPattern matches a number with a decimal point or comma. It captures the integer part (including any thousands
+// separators), the decimal mark and the fraction.
+var numberPattern = regexp.MustCompile(`^(\d{1,9}|\d{1,3}(?:[.,'\pZ]\d{3}){1,2}?)(?:([.,])(\d+))?$`)
 
-// ambiguous matches a number such as 1.000, which is one or a thousand.
+// ambiguous matches a number such as 1.000, which could mean one or a thousand.
 var ambiguous = regexp.MustCompile(`^[1-9]\d{0,2}[.,]\d{3}$`)
 
 var nonDigit = regexp.MustCompile(`\D`)
 
-// number is a number from a cell.
+// number is a parsed numeric cell.
 type number struct {
-	text string // with a decimal point, and without separators of thousands; "" if the cell has no number
-	mark string // the decimal point or comma of the cell, or "" if it has no decimals
+	text string // normalized to a decimal point and no thousands separators; "" if not a number
+	mark string // the original decimal point or comma, if any
 }
 
-// readNumber takes the mark of an ambiguous number for a decimal mark.
+// readNumber parses text, treating an ambiguous separator as a decimal mark.
 func readNumber(text string) number {
-	m := numberForm.FindStringSubmatch(text)
+	m := numberPattern.FindStringSubmatch(text)
 	if m == nil {
 		return number{}
 	}
@@ -44,7 +44,7 @@ func (n number) value() float64 {
 	return value
 }
 
-// readMaximum reads the highest grade from a cell.
+// readMaximum parses a cell that holds the maximum grade.
 func (t *table) readMaximum(r *row, column int) (float64, error) {
 	text := r.text(column)
 	place := fmt.Sprintf("line %d, column %q", r.line, t.header[column])
@@ -59,10 +59,10 @@ func (t *table) readMaximum(r *row, column int) (float64, error) {
 	return maximum, nil
 }
 
-// forMoodle returns an earlier grade with a decimal point and without separators of thousands. Moodle reads
-// that in every language, but in English it reads 27,5 as 27, and 1,500 as 1. The maximum shows what a grade
-// such as 1,500 means. If it does not, ok is false.
-func forMoodle(cell string, maximum number) (grade string, ok bool) {
+// normalizeGrade rewrites an existing grade with a decimal point and no thousands separators. Moodle accepts that in
+// every language, whereas in English it reads 27,5 as 27, and 1,500 as 1. The maximum is used to disambiguate grades
+// such as 1,500, and ok is false if it can't.
+func normalizeGrade(cell string, maximum number) (grade string, ok bool) {
 	text := strings.TrimSpace(cell)
 	n := readNumber(text)
 	if n.text == "" {

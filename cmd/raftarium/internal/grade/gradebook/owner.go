@@ -8,36 +8,36 @@ import (
 	"unicode"
 )
 
-// Owner is the student or the group that a name in a platform's download states.
+// Owner is the student or group identified by a file name in a platform's download.
 type Owner struct {
 	Platform Platform
 	Name     string // Canvas writes it as one word, such as leeann
-	// ID is the number of a student, as in [Student]. In Moodle's download of groups, it is the number of
-	// the group, which may equal that of an unrelated student.
+	// ID is a [Student] ID. In Moodle group downloads, it is the group's ID instead, which may coincide with an
+	// unrelated student's.
 	ID string
 
-	IsLate bool // Canvas has marked the name
-	// IsGroup means that the gradebook of Canvas has the number under another name. The upload for a group
-	// has the name of the group, and the number of the member who has uploaded it.
+	IsLate bool // Canvas marked the file as late
+	// IsGroup means that the Canvas gradebook lists ID under a different name. A group's upload carries the group's
+	// name and the uploader's ID.
 	IsGroup bool
-	// IsGuess means that a name from Canvas has several pairs of numbers, and nothing confirms the first one,
-	// from which ID comes.
+	// IsGuess means that the Canvas name contains several pairs of numbers, and ID was taken from the first without
+	// confirmation.
 	IsGuess bool
-	// Doubt is the reason why a name does not show its owner, or "". Name and ID are then empty.
+	// Doubt, if set, says why the owner couldn't be determined. Name and ID are then empty.
 	Doubt string
-	// Prefix is the part of a name from Canvas that all files of one submission share, such as
-	// leeann_LATE_101. File is the name that the student gave the file.
+	// Prefix is shared by all the files in one Canvas submission, such as leeann_LATE_101. File is the name that the
+	// student gave the file.
 	Prefix, File string
 
-	upload   string // Canvas's number of the uploaded file
-	isListed bool   // the name is doubtful, because the gradebook of Canvas has several of its users
+	upload           string // Canvas's upload ID
+	fitsSeveralUsers bool   // the name fits several users in the Canvas gradebook
 }
 
 // moodleOwner matches the start of a name such as Ann Lee_101_assignsubmission_file.
 var moodleOwner = regexp.MustCompile(`(?s)^(.+?)_(\d+)_assignsubmission_`)
 
-// MoodleOwner returns the owner of a submission, or the zero Owner if its path has no name from Moodle.
-// The outermost name counts, because the student chooses the names within it.
+// MoodleOwner returns a submission's owner, or the zero Owner if path contains no Moodle name. The outermost name wins,
+// because students control the names inside it.
 func MoodleOwner(path string) Owner {
 	for name := range strings.SplitSeq(filepath.ToSlash(path), "/") {
 		if m := moodleOwner.FindStringSubmatch(name); m != nil {
@@ -47,19 +47,19 @@ func MoodleOwner(path string) Owner {
 	return Owner{}
 }
 
-// MoodleFeedbackName returns the name of a student's page in an archive for Moodle.
+// MoodleFeedbackName returns the name of a student's page in a Moodle feedback archive.
 func MoodleFeedbackName(s *Student) string {
 	return fmt.Sprintf("%s_%s_assignsubmission_file/feedback.html", archiveName(s.Name), s.ID)
 }
 
-// CanvasFeedbackName returns the name of a submission's feedback in an archive for Canvas, without an
-// extension. Canvas takes the first two numbers between underscores for the student and the upload, so
-// a word precedes the name, which may be a number too.
+// CanvasFeedbackName returns the file name, without an extension, for a page in a Canvas feedback archive. Canvas reads
+// the first two numbers between underscores as the student and upload IDs, so the owner's name gets a prefix in case it
+// is numeric.
 func CanvasFeedbackName(o Owner) string {
 	return fmt.Sprintf("for-%s_%s_%s_feedback", archiveName(o.Name), o.ID, o.upload)
 }
 
-// archiveName returns a name without slashes, and without the underscores at which both platforms divide it.
+// archiveName replaces punctuation with spaces, including slashes and the underscores that both platforms split on.
 func archiveName(name string) string {
 	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 	return strings.Join(words, " ")

@@ -10,10 +10,10 @@ import (
 	"unicode/utf8"
 )
 
-// spreadsheetCouldMake reports whether a spreadsheet could have turned a group's name into the text of a
-// cell, by opening the table and saving it. name is from the download, so it lacks slashes and colons.
-// The language of the spreadsheet is unknown. A needless yes only leaves a grade to the teacher.
-func spreadsheetCouldMake(cell, name string) bool {
+// mayBeAutoConverted reports whether opening and saving the table in a spreadsheet, in any locale, could have turned a
+// group's name into cell. name comes from the download, so it has no slashes or colons. A false positive just leaves
+// the grade to the teacher.
+func mayBeAutoConverted(cell, name string) bool {
 	name = groupKey(name)
 	return isSameNumber(cell, name) || isSameDate(cell, name) || isSameWord(groupKey(cell), name)
 }
@@ -21,7 +21,7 @@ func spreadsheetCouldMake(cell, name string) bool {
 // numberMarks removes the signs and units that a spreadsheet accepts around a number.
 var numberMarks = strings.NewReplacer(" ", "", "(", "", ")", "", "%", "", "$", "", "€", "", "£", "")
 
-// notations has the two ways to write a number. Each has a form, and a conversion for [strconv.ParseFloat].
+// notations covers decimal points and decimal commas. Each has a pattern, and a conversion for [strconv.ParseFloat].
 var notations = []struct {
 	form    *regexp.Regexp
 	convert *strings.Replacer
@@ -30,7 +30,7 @@ var notations = []struct {
 	{regexp.MustCompile(`^[-+]?(\d*|\d+(\.\d{3})+)(,\d*)?([eE][-+]?\d+)?$`), strings.NewReplacer(".", "", ",", ".")},
 }
 
-// valuesOf returns the magnitudes that a text can have as a number, such as 1.5 and 1500 for "1,500".
+// valuesOf returns the absolute values that text could represent, such as 1.5 and 1500 for "1,500".
 func valuesOf(text string) (values []float64) {
 	bare := numberMarks.Replace(text)
 	for _, n := range notations {
@@ -53,7 +53,7 @@ func isSameNumber(cell, name string) bool {
 		return len(shown) > 0
 	}
 
-	// A spreadsheet keeps 15 digits of a whole number, and shows fewer in the other forms.
+	// Spreadsheets keep 15 digits of an integer, but show fewer in decimal or scientific notation.
 	tolerance := 1e-14
 	if strings.ContainsAny(cell, "eE") {
 		tolerance = 1e-2
@@ -65,11 +65,11 @@ func isSameNumber(cell, name string) bool {
 	})
 }
 
-// month matches the name of a month in English, and in the languages in which it begins alike.
+// month matches month names in English and in languages with similar spellings.
 const month = `(jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\pL*`
 
-// typedDate matches a name that a spreadsheet may take for a date or a time: 1-2, 1.10, May 1, 9 am, or
-// the 12 that remains of 1/2.
+// typedDate matches a name that a spreadsheet might mistake for a date or time: 1-2, 1.10, May 1, 9 am, or 12 (which is
+// 1/2 without its slash).
 var typedDate = regexp.MustCompile(`(?i)^(\d[-., \d]+|[-. \d]*` + month + `[-., \d]*|\d+ ?[ap]m?)$`)
 
 // savedDate matches a date or a time as a spreadsheet writes it, with a month in any language.
@@ -83,7 +83,7 @@ var savedDate = regexp.MustCompile(`(?i)^(` + strings.Join([]string{
 
 var digits = regexp.MustCompile(`\d+`)
 
-// isSameDate requires only one common number, because a date gains a year, and its month may become a word.
+// isSameDate requires only one number in common, because a date gains a year, and its month may become a word.
 func isSameDate(cell, name string) bool {
 	if !typedDate.MatchString(name) || !savedDate.MatchString(cell) {
 		return false
@@ -94,7 +94,7 @@ func isSameDate(cell, name string) bool {
 	})
 }
 
-// isSameWord covers true to TRUE, and the letters that a code page lacks: Łoś becomes Los or ?o?.
+// isSameWord covers case changes, such as true to TRUE, and letters missing from a code page: Łoś becomes Los or ?o?.
 func isSameWord(cell, name string) bool {
 	return slices.EqualFunc([]rune(cell), []rune(name), func(saved, typed rune) bool {
 		if unicode.ToLower(saved) == unicode.ToLower(typed) {

@@ -9,35 +9,34 @@ import (
 // State is the state of a student's submission according to Moodle's worksheet.
 type State int
 
-// The states of a submission.
+// The submission states.
 const (
-	Unknown      State = iota // the table has neither an English status nor a time of submission
-	NotSubmitted              // also an attempt that the teacher has reopened
+	Unknown      State = iota // the table has neither an English status nor a submission time
+	NotSubmitted              // includes attempts that the teacher reopened
 	Draft
 	Submitted
 )
 
-// Status is a student's cell in the column Status of Moodle's worksheet, such as
-// "Submitted for grading - 3 days late - Graded".
+// Status is a parsed cell from Moodle's Status column, such as "Submitted for grading - 3 days late - Graded".
 type Status struct {
 	Text     string // "" if the table has no such cell
 	State    State
 	Lateness string // such as "3 days late", or ""
-	// IsForeign means that Text is not in English. State then comes from the time of the submission, and
-	// does not tell a draft from a final submission.
+	// IsForeign means that Text isn't in English. State is then inferred from the submission time, and can't
+	// distinguish drafts from final submissions.
 	IsForeign bool
 }
 
-// states has the English beginnings of a status, in lower case.
-var states = map[string]State{
+// statePrefixes maps lower-case English status prefixes to states.
+var statePrefixes = map[string]State{
 	"submitted": Submitted, "draft": Draft, "no submission": NotSubmitted, "new submission": NotSubmitted, "reopened": NotSubmitted,
 }
 
-// readStatus reads the cells with the status and with the time of a submission. Each may be "".
+// readStatus parses the status and submission time cells. Either may be empty.
 func readStatus(text, submittedAt string) Status {
 	status := Status{Text: text}
-	for beginning, state := range states {
-		if strings.HasPrefix(strings.ToLower(text), beginning) {
+	for prefix, state := range statePrefixes {
+		if strings.HasPrefix(strings.ToLower(text), prefix) {
 			status.State = state
 		}
 	}

@@ -12,64 +12,64 @@ import (
 	"raftarium/raft"
 )
 
-// analysis decides which sections describe a stall. Its parts write them.
+// analysis chooses the sections for a stall, and delegates writing them to its fields.
 type analysis struct {
 	*evidence
 	judge     *check.Judge
 	violation *check.Violation
 
-	clients   waitingClients
-	elections elections
-	present   presentLeader // only if leader is not nil
-	followers followers     // likewise
+	clients       waitingClients
+	elections     elections
+	currentLeader currentLeader // usable only if there is a leader
+	followers     followers     // likewise
 }
 
 func newAnalysis(ev *evidence, s *cluster.Session, v *check.Violation) *analysis {
 	waits := findWaits(ev, s.Outstanding(nil), v.Client)
 	return &analysis{
 		evidence: ev, judge: s.Judge(), violation: v,
-		clients:   waitingClients{evidence: ev, waits: waits, hasWindow: s.Config().Window > 1},
-		elections: elections{ev},
-		present:   presentLeader{ev},
-		followers: followers{ev, s.Judge()},
+		clients:       waitingClients{evidence: ev, waits: waits, hasWindow: s.Config().Window > 1},
+		elections:     elections{ev},
+		currentLeader: currentLeader{ev},
+		followers:     followers{ev, s.Judge()},
 	}
 }
 
-// sections returns the result of History.Describe.
+// sections implements History.Describe.
 func (a *analysis) sections() []Section {
 	if a.violation.Property == "" && !a.showsStall() {
 		return nil
 	}
 
-	if named := a.view.Server(a.violation.Server); runs(named) && applied(named) < named.Raft.Commit {
+	if named := a.view.Server(a.violation.Server); isRunning(named) && applied(named) < named.Raft.Commit {
 		return []Section{unapplied(a.view, named)}
 	}
 	switch {
 	case a.leader != nil && a.isLong(a.leadership().from):
-		return a.underLastingLeader()
+		return a.underStableLeader()
 	case a.leader == nil && a.isLong(a.leaderlessSince()):
 		return []Section{a.elections.noLeader()}
 	}
 	return a.betweenLeaders()
 }
 
-// underLastingLeader describes a stall in which the leader has not changed for long.
-func (a *analysis) underLastingLeader() []Section {
+// underStableLeader describes a stall in which one server has been leading for at least longWait.
+func (a *analysis) underStableLeader() []Section {
 	var sections []Section
 	follower := a.followers.laggingFollower(a.violation.Server)
 	switch {
 	case follower != nil && follower.ID == a.violation.Server:
 		return []Section{a.followers.lagging(follower)}
-	case a.present.isStuck():
-		sections = []Section{a.present.uncommitted()}
+	case a.currentLeader.isStuck():
+		sections = []Section{a.currentLeader.uncommitted()}
 	case len(a.clients.waits) > 0:
-		sections = []Section{a.present.idle(), a.clients.unserved()}
+		sections = []Section{a.currentLeader.idle(), a.clients.unserved()}
 	case follower != nil:
 		sections = []Section{a.followers.lagging(follower)}
 	default:
-		sections = []Section{a.present.idle()}
+		sections = []Section{a.currentLeader.idle()}
 	}
-	if !a.present.needsSuccessor() {
+	if !a.currentLeader.needsSuccessor() {
 		return sections
 	}
 
@@ -90,8 +90,8 @@ func (a *analysis) betweenLeaders() (sections []Section) {
 	case len(stepDowns) > 1:
 		sections = append(sections, turnover(a.view, from, stepDowns))
 	case leaderless >= longWait:
-		lead := fmt.Sprintf("No leader was running for %v of the time since %s.", leaderless.Round(time.Millisecond), Time(from))
-		sections = append(sections, a.elections.attempts(from, lead, ""))
+		intro := fmt.Sprintf("No leader was running for %v of the time since %s.", leaderless.Round(time.Millisecond), Time(from))
+		sections = append(sections, a.elections.attempts(from, intro, ""))
 	case a.leader == nil && len(stepDowns) == 0:
 		sections = append(sections, a.elections.noLeader())
 	}
@@ -102,7 +102,7 @@ func (a *analysis) betweenLeaders() (sections []Section) {
 		return append(sections, pastLeader(a.evidence, stepDowns[len(stepDowns)-1], a.violation.Server))
 	}
 	if a.leader != nil {
-		sections = append(sections, a.present.idle())
+		sections = append(sections, a.currentLeader.idle())
 	}
 	if showsClient {
 		sections = append(sections, a.clients.unserved())
@@ -120,10 +120,11 @@ func (a *analysis) showsStall() bool {
 	case a.leader == nil:
 		return a.isLong(a.leaderlessSince()) || clientWaits
 	}
-	return clientWaits || a.present.isStuck() || a.followers.laggingFollower(a.violation.Server) != nil
+	return clientWaits || a.currentLeader.isStuck() || a.followers.laggingFollower(a.violation.Server) != nil
 }
 
-// stalledSince returns the start of the longest wait: for a commit, of a client, or of the violation's server.
+// stalledSince returns when the longest wait began, considering commits, the first waiting client, and the violation's
+// server.
 func (a *analysis) stalledSince() netsim.Time {
 	since := a.committedAt
 	if len(a.clients.waits) > 0 {

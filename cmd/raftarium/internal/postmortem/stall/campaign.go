@@ -11,23 +11,23 @@ import (
 	"raftarium/raft"
 )
 
-// campaign has the requests of one server for votes, or for pre-votes.
+// campaign holds one server's vote requests or pre-vote requests.
 //
-// A message goes from its Peer to its Node. Its Cause is the event that sent it, and its ID is the event of its arrival.
-// Events are numbered in their order. So the requests of one round have the same Cause, and a later round has a higher one.
+// A round is the requests sent in one step, so they share a Cause (see message). Events are numbered in order, so later
+// rounds have a higher Cause.
 type campaign struct {
 	evidence *evidence
 	server   *cluster.ServerView
-	config   *raft.Config // the configuration that the server uses
+	config   *raft.Config // the server's own configuration
 	from     netsim.Time  // earlier requests do not count
 	preVote  bool
-	rounds   []message // one request of each round, oldest first
-	// elections is the number of steps in which it asked for real votes.
+	rounds   []message // one request per round, oldest first
+	// elections counts the rounds that asked for real votes.
 	elections int
 }
 
-// newCampaign returns the campaign of a server since a time. It has either the pre-votes or the elections: the
-// pre-votes if more of them have failed in a row at the end than there were elections.
+// newCampaign returns s's campaign since from. It follows the pre-votes if the pre-vote rounds since the last election
+// outnumber the elections, and the real votes otherwise.
 func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign {
 	votes, preVotes := roundsOf(ev.messages, s.ID, from, is[*raft.RequestVote]), roundsOf(ev.messages, s.ID, from, is[*raft.PreVote])
 	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
@@ -37,7 +37,7 @@ func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign
 	return campaign{evidence: ev, server: s, config: ev.config(s), from: from, rounds: votes, elections: len(votes)}
 }
 
-// roundsOf returns one request for each step in which a server has sent such requests since a time.
+// roundsOf returns one matching request for each round that the server has sent since from.
 func roundsOf(messages []message, id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
 	requests := filter(messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
 	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })
@@ -51,13 +51,13 @@ func (c *campaign) noun() string {
 	return "vote"
 }
 
-// bestCampaign returns the campaign that should have succeeded: that of a server that reaches a majority,
-// with the most up-to-date log. It returns nil if no running server has asked.
+// bestCampaign returns the campaign most likely to succeed, preferring servers that can reach a majority, and then the
+// most up-to-date log. It returns nil if no running server has campaigned.
 func bestCampaign(ev *evidence, from netsim.Time) (best *campaign) {
 	for i := range ev.view.Servers {
 		s := &ev.view.Servers[i]
 		c := newCampaign(ev, s, from)
-		hasAsked := runs(s) && len(c.rounds) > 0
+		hasAsked := isRunning(s) && len(c.rounds) > 0
 		if hasAsked && (best == nil || c.isBetterThan(best)) {
 			best = &c
 		}
@@ -72,7 +72,7 @@ func (c *campaign) isBetterThan(other *campaign) bool {
 	return cmp.Or(compareLogs(c.server, other.server), cmp.Compare(len(c.rounds), len(other.rounds))) > 0
 }
 
-// compareLogs is positive if the first log is more up to date (§5.4.1).
+// compareLogs is positive if x's log is more up to date (§5.4.1).
 func compareLogs(x, y *cluster.ServerView) int {
 	return cmp.Or(cmp.Compare(lastTerm(&x.Raft), lastTerm(&y.Raft)), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
 }
@@ -104,7 +104,7 @@ func isGrant(m *message) bool {
 	return false
 }
 
-// contestedTerms returns the terms of a campaign in which a rival was a candidate too, and so had voted for itself.
+// contestedTerms returns the campaign's terms in which rival was also a candidate, and so voted for itself.
 func (c *campaign) contestedTerms(rival raft.ID) []raft.Term {
 	if c.preVote {
 		return nil
@@ -114,28 +114,28 @@ func (c *campaign) contestedTerms(rival raft.ID) []raft.Term {
 	return slices.DeleteFunc(askedTerms, func(t raft.Term) bool { return !slices.Contains(rivalTerms, t) })
 }
 
-// areEnough reports whether some grants are a majority, together with the candidate's own vote.
-func (c *campaign) areEnough(grants []message) bool {
+// hasMajority reports whether grants plus the candidate's own vote make a majority.
+func (c *campaign) hasMajority(grants []message) bool {
 	voters, _ := tally(grants, func(m *message) raft.ID { return raft.ID(m.Peer) })
 	return isMajority(c.config, append(voters, c.server.ID))
 }
 
-// roundsWon counts the rounds for whose term enough grants have arrived in time. If the events 10 and 30 sent two
-// rounds, a grant counts for the first one if it arrived in one of the events 11 to 30.
+// roundsWon counts the rounds that received enough grants for their term in time. If events 10 and 30 each sent a
+// round, a grant counts towards the first if it arrived in events 11 to 30.
 func (c *campaign) roundsWon(grants []message) (won int) {
 	for i, round := range c.rounds {
 		inTime := filter(grants, func(m *message) bool {
 			beforeNextRound := i == len(c.rounds)-1 || m.ID <= c.rounds[i+1].Cause
 			return m.ID > round.Cause && beforeNextRound && grantedTerm(m) == termOf(&round)
 		})
-		if c.areEnough(inTime) {
+		if c.hasMajority(inTime) {
 			won++
 		}
 	}
 	return won
 }
 
-// grantedTerm returns the term of the request that a grant is for.
+// grantedTerm returns the term that a grant applies to.
 func grantedTerm(m *message) raft.Term {
 	if reply, ok := m.Payload.(*raft.PreVoteReply); ok {
 		return reply.Asked
@@ -145,8 +145,8 @@ func grantedTerm(m *message) raft.Term {
 
 func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
-// describeLastRequest compares the end of the log in the candidate's last request with its real log. The
-// voters see only the request.
+// describeLastRequest compares the last index and term in the candidate's latest request with its actual log. Voters
+// only see the request.
 func (c *campaign) describeLastRequest() Row {
 	var index raft.Index
 	var term raft.Term
@@ -158,11 +158,11 @@ func (c *campaign) describeLastRequest() Row {
 	}
 	st := &c.server.Raft
 	agrees := index == st.Last() && term == lastTerm(st)
-	joint := ". Its"
+	conjunction := ". Its"
 	if !agrees {
-		joint = ", but its"
+		conjunction = ", but its"
 	}
 	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
-		words.Upper(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
+		words.Upper(c.server.ID), index, term, conjunction, st.Last(), lastTerm(st))
 	return Row{Text: text, Optional: agrees}
 }

@@ -10,7 +10,7 @@ import (
 	"raftarium/raft"
 )
 
-// elections describes the attempts of servers to become leader.
+// elections describes servers' attempts to become leader.
 type elections struct{ *evidence }
 
 // noLeader describes the time since the last leader.
@@ -24,13 +24,13 @@ func (el elections) noLeader() Section {
 	return el.attempts(from, fmt.Sprintf("%s since %s.", subject, Time(since)), countedSince(from, since))
 }
 
-// attempts describes the attempts to become leader since from. It follows the server with the best chance, and has
-// a statement about each of its voters. With the lead "S1 still leads." and the period " since 1.000s":
+// attempts describes the attempts to become leader since from. It follows the most promising candidate, with a
+// statement about each voter. Given the intro "S1 still leads." and the period " since 1.000s", the heading is:
 //
 //	S1 still leads. S2 has asked for votes 4 times since 1.000s, and needs 2 of S1, S2 and S3
 //
-// period is "" if lead already names that time.
-func (el elections) attempts(from netsim.Time, lead, period string) Section {
+// period is "" if intro already gives that time.
+func (el elections) attempts(from netsim.Time, intro, period string) Section {
 	c := bestCampaign(el.evidence, from)
 	if c == nil {
 		var statements []statement
@@ -42,7 +42,7 @@ func (el elections) attempts(from netsim.Time, lead, period string) Section {
 			}
 			statements = append(statements, st)
 		}
-		return Section{Heading: fmt.Sprintf("%s No running server has asked for votes%s", lead, period), Rows: rows(el.view, statements)}
+		return Section{Heading: fmt.Sprintf("%s No running server has asked for votes%s", intro, period), Rows: rows(el.view, statements)}
 	}
 
 	candidate := c.server
@@ -59,24 +59,24 @@ func (el elections) attempts(from netsim.Time, lead, period string) Section {
 
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
-			lead, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(c.config)),
+			intro, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, describeQuorum(c.config)),
 		Rows: rows(el.view, statements),
 	}
 	if wasRefused {
 		section.Rows = append(section.Rows, c.describeLastRequest())
 	}
-	if c.areEnough(grants) { // otherwise the rows already show who is missing
+	if c.hasMajority(grants) { // otherwise the rows already show who is missing
 		section.remark(el.describeWins(c, c.roundsWon(grants)))
 	}
 	return section
 }
 
-// outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.
-// They may have a later configuration, and the election may be theirs to win.
+// outsiders describes the running servers that aren't voters in the candidate's configuration, but whose logs are more
+// up to date. They may have a later configuration, and the election may be theirs to win.
 func (el elections) outsiders(candidate *cluster.ServerView, from netsim.Time) (statements []statement) {
 	for i := range el.view.Servers {
 		s := &el.view.Servers[i]
-		if runs(s) && !el.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
+		if isRunning(s) && !el.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
 			st := statement{server: s.ID}
 			st.add("is no voter for %s", words.Upper(candidate.ID))
 			st.add("its log is more up to date")
@@ -104,7 +104,7 @@ func (el elections) candidateState(c *campaign) statement {
 	return st
 }
 
-// voter describes how a voter has treated the requests of a campaign.
+// voter describes how one voter responded to a campaign.
 func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	st := statement{server: id}
 	s := el.view.Server(id)
@@ -122,7 +122,7 @@ func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	hadLeader := slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.won > c.from })
 	switch {
 	case grantedAll: // there is nothing to explain
-	case hadLeader: // it has changed the state in which the voter decided
+	case hadLeader: // a later leader has changed the state that the voter acted on
 	case e.hasRefusal():
 		explainRefusal(&st, s, c)
 	case s.Raft.Role == raft.Follower && s.Raft.Leader != raft.None:
@@ -134,7 +134,7 @@ func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	return st
 }
 
-// explainRefusal adds the fact that bears most on the refusal of a voter.
+// explainRefusal adds the fact most relevant to a voter's refusal.
 func explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
 	voter, candidate := &s.Raft, &c.server.Raft
 	sharedTerms := c.contestedTerms(s.ID)
@@ -172,7 +172,7 @@ func (el elections) addOwnAttempts(st *statement, s *cluster.ServerView, from ne
 	st.addDisk(s)
 }
 
-// addElectionTimer describes the election timer of a server that has sent no request for votes after a time.
+// addElectionTimer describes the election timer of a server that hasn't requested votes since the given time.
 func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after netsim.Time) {
 	timer := s.Election
 	started := el.view.Now.Add(timer.Left - timer.Total)
@@ -186,7 +186,7 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 	default:
 		st.add("never timed out")
 		events := filter(el.records, func(r *message) bool {
-			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 is in flight
+			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 means still in flight
 		})
 		if triggers, _ := tally(events, trigger); len(triggers) == 1 {
 			st.extend(" (timer last reset %s)", triggers[0])
@@ -194,7 +194,7 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 	}
 }
 
-// describeWins says in how many rounds a candidate had enough grants, and whether it has failed to act on them.
+// describeWins says how many rounds got enough grants, and whether the candidate failed to act on them.
 func (el elections) describeWins(c *campaign, won int) string {
 	candidate := c.server.ID
 	if won == 0 {

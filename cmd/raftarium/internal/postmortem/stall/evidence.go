@@ -10,8 +10,8 @@ import (
 	"raftarium/raft"
 )
 
-// evidence is a history at its end, with the state of the cluster there. All parts of an analysis read
-// it, and none changes it.
+// evidence is a finished history together with the cluster's final state. It is shared, read-only, by every part of an
+// analysis.
 type evidence struct {
 	*History
 	view     *cluster.View
@@ -25,12 +25,12 @@ func newEvidence(h *History, view *cluster.View) *evidence {
 	return ev
 }
 
-// findLeader returns the running leader of the highest term, or nil. It prefers one that reaches a majority.
+// findLeader returns a running leader, or nil. It prefers one that can reach a majority, and then the highest term.
 func (ev *evidence) findLeader() (leader *cluster.ServerView) {
 	for i := range ev.view.Servers {
 		s := &ev.view.Servers[i]
 		switch {
-		case !runsAsLeader(ev.servers[s.ID].Glance):
+		case !isRunningLeader(ev.servers[s.ID].Glance):
 		case leader == nil, s.Quorum && !leader.Quorum:
 			leader = s
 		case s.Quorum == leader.Quorum && s.Raft.Term > leader.Raft.Term:
@@ -40,13 +40,13 @@ func (ev *evidence) findLeader() (leader *cluster.ServerView) {
 	return leader
 }
 
-// leadership returns the present leadership of ev.leader.
+// leadership returns ev.leader's current leadership period.
 func (ev *evidence) leadership() *leadership {
 	return &ev.leaderships[ev.servers[ev.leader.ID].leadership]
 }
 
-// countFrom returns the time from which the messages of a wait are counted. Those before the last fault
-// would blur the pattern, unless that fault is too recent to leave one.
+// countFrom returns when to start counting messages for a wait that began at since. Messages from before the last fault
+// would blur the pattern, so it skips them, ignoring faults too recent to show a pattern.
 func (ev *evidence) countFrom(since netsim.Time) netsim.Time {
 	for _, r := range slices.Backward(ev.actions) {
 		if _, isOperation := r.Payload.(script.Do); !isOperation && ev.isLong(r.At) {
@@ -64,7 +64,7 @@ func (ev *evidence) isCut(x, y script.Endpoint) bool {
 	return ev.view.IsCut(x, y) || ev.view.IsCut(y, x)
 }
 
-// config returns the configuration that a server uses. A machine without changes of membership reports none.
+// config returns s's configuration, falling back to the cluster's for machines that don't implement membership changes.
 func (ev *evidence) config(s *cluster.ServerView) *raft.Config {
 	if len(s.Raft.Config.Voters) == 0 {
 		return &ev.view.Config
@@ -72,7 +72,7 @@ func (ev *evidence) config(s *cluster.ServerView) *raft.Config {
 	return &s.Raft.Config
 }
 
-// otherVoters returns the voters of a server's configuration, except the server itself.
+// otherVoters returns the voters in s's configuration, other than s.
 func (ev *evidence) otherVoters(s *cluster.ServerView) []raft.ID {
 	c := ev.config(s)
 	return slices.DeleteFunc(c.Members(), func(id raft.ID) bool { return id == s.ID || !c.IsVoter(id) })
@@ -93,12 +93,12 @@ func (ev *evidence) exchange(from, to netsim.NodeID, isRequest, isReply func(*me
 	return e
 }
 
-func runs(s *cluster.ServerView) bool { return s != nil && s.Up && !s.Paused }
+func isRunning(s *cluster.ServerView) bool { return s != nil && s.Up && !s.Paused }
 
-// applied returns the last index that a server has applied. Either of its machines may leave the field out.
+// applied returns a server's last applied index. Either of its machines may leave the field unset.
 func applied(s *cluster.ServerView) raft.Index { return max(s.Raft.Applied, s.KV.Applied) }
 
-// isMajority reports whether some servers are a majority, in joint consensus of both configurations.
+// isMajority reports whether servers form a majority of c, or of both halves under joint consensus.
 func isMajority(c *raft.Config, servers []raft.ID) bool {
 	enough := func(voters []raft.ID) bool {
 		present := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return !slices.Contains(servers, id) })

@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim"
 )
 
-// exchange has the requests of one machine to another, and the replies, each in the order of sending.
+// exchange holds one machine's requests to another, and the replies, both in the order sent.
 type exchange struct {
 	requests, replies []message
 	now               netsim.Time
@@ -24,7 +24,7 @@ func filter(list []message, wanted func(*message) bool) (some []message) {
 	return some
 }
 
-// is reports whether the payload of a message has a type.
+// is reports whether m's payload has type T.
 func is[T any](m *message) bool {
 	_, ok := m.Payload.(T)
 	return ok
@@ -36,7 +36,7 @@ func byArrival(x, y message) int { return cmp.Compare(x.ID, y.ID) }
 
 func hasNotArrived(m *message) bool { return !hasArrived(m) }
 
-// isMissing reports whether a message is lost, or has been on its way for long.
+// isMissing reports whether m was lost or has been in flight for at least slowTime.
 func (e *exchange) isMissing(m *message) bool {
 	isLate := hasNotArrived(m) && e.now.Sub(m.Sent) >= slowTime
 	return m.Kind == netsim.Lost || isLate
@@ -44,10 +44,10 @@ func (e *exchange) isMissing(m *message) bool {
 
 func (e *exchange) hasRefusal() bool { return len(filter(e.replies, isGrant)) < len(e.replies) }
 
-// outcome is a kind of reply. Its count stands between the verb and the detail: "refused" 5 times ` as "busy"`.
+// outcome is a category of reply. Its count goes between verb and detail: "refused" 5 times ` as "busy"`.
 type outcome struct{ verb, detail string }
 
-// describe adds the fate of the requests and the outcomes of the replies to a statement.
+// describe adds to st what happened to the requests and what the replies said.
 func (e *exchange) describe(st *statement, outcomeOf func(*message) outcome) {
 	sent := len(e.requests)
 	missing := filter(e.requests, hasNotArrived)
@@ -56,11 +56,11 @@ func (e *exchange) describe(st *statement, outcomeOf func(*message) outcome) {
 	case sent == 0:
 		st.add("was not asked")
 	case len(missing) == 1 && sent == 1:
-		st.add("did not get the only request (%s)", fates(missing))
+		st.add("did not get the only request (%s)", whyMissing(missing))
 	case len(missing) == sent:
-		st.add("got none of %s (%s)", st.count(sent), fates(missing))
+		st.add("got none of %s (%s)", st.count(sent), whyMissing(missing))
 	case len(missing) > 0:
-		st.add("got %s of %s (%s)", st.count(sent-len(missing)), st.count(sent), fates(missing))
+		st.add("got %s of %s (%s)", st.count(sent-len(missing)), st.count(sent), whyMissing(missing))
 		e.describeReplies(st, outcomeOf)
 	case len(outcomes) == 1 && counts[0] == sent:
 		st.add("%s %s%s", outcomes[0].verb, st.all(sent), outcomes[0].detail)
@@ -71,7 +71,7 @@ func (e *exchange) describe(st *statement, outcomeOf func(*message) outcome) {
 	e.describeNetwork(st)
 }
 
-// describeReplies counts the replies by their outcomes. At least one request must have arrived.
+// describeReplies counts the replies by outcome. At least one request must have arrived.
 func (e *exchange) describeReplies(st *statement, outcomeOf func(*message) outcome) {
 	if len(e.replies) == 0 {
 		st.extend(", and never replied")
@@ -82,14 +82,14 @@ func (e *exchange) describeReplies(st *statement, outcomeOf func(*message) outco
 	}
 }
 
-// describeNetwork adds missing replies and slow messages.
+// describeNetwork adds clauses about missing replies and slow messages.
 func (e *exchange) describeNetwork(st *statement) {
 	switch missing := filter(e.replies, e.isMissing); {
 	case len(missing) == 0:
 	case !slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(&m) }):
-		st.add("no reply arrived (%s)", fates(missing))
+		st.add("no reply arrived (%s)", whyMissing(missing))
 	default:
-		st.add("%s did not arrive (%s)", st.plural(len(missing), "reply", "replies"), fates(missing))
+		st.add("%s did not arrive (%s)", st.plural(len(missing), "reply", "replies"), whyMissing(missing))
 	}
 
 	var longest time.Duration
@@ -101,7 +101,7 @@ func (e *exchange) describeNetwork(st *statement) {
 	}
 }
 
-// tally counts the messages of each class, in the order of their first appearance.
+// tally counts messages by class, listing the classes in order of first appearance.
 func tally[Class comparable](list []message, classOf func(*message) Class) (classes []Class, counts []int) {
 	positions := map[Class]int{}
 	for i := range list {
@@ -116,8 +116,8 @@ func tally[Class comparable](list []message, classOf func(*message) Class) (clas
 	return classes, counts
 }
 
-// fates says why some messages have not arrived.
-func fates(missing []message) string {
+// whyMissing lists the reasons why the messages haven't arrived.
+func whyMissing(missing []message) string {
 	reasons, _ := tally(missing, func(m *message) string {
 		switch {
 		case m.Kind != netsim.Lost:

@@ -12,14 +12,14 @@ import (
 	"raftarium/raft"
 )
 
-// followers finds and describes the followers that do not catch up. There must be a leader.
+// followers finds and describes followers that aren't catching up. It requires a leader.
 type followers struct {
 	*evidence
 	judge *check.Judge
 }
 
-// laggingFollower returns a follower that lacks a commit of the leader, or nil. It is the server that the
-// violation names, or else a member that is connected to the leader and has not advanced for long.
+// laggingFollower returns a follower that is behind the leader, or nil. If the violation names a server, only that
+// server is considered. Otherwise it picks the first of stuckFollowers.
 func (f followers) laggingFollower(named raft.ID) *cluster.ServerView {
 	if named != raft.None {
 		if s := f.view.Server(named); f.isBehind(s) {
@@ -33,12 +33,13 @@ func (f followers) laggingFollower(named raft.ID) *cluster.ServerView {
 	return nil
 }
 
-// isBehind reports whether a server runs and lacks a commit of the leader.
+// isBehind reports whether s is running and its commit index trails the leader's.
 func (f followers) isBehind(s *cluster.ServerView) bool {
-	return runs(s) && s.Raft.Commit < f.leader.Raft.Commit
+	return isRunning(s) && s.Raft.Commit < f.leader.Raft.Commit
 }
 
-// stuckFollowers returns the members that are behind, are connected to the leader, and have not advanced for long.
+// stuckFollowers returns the members that are behind and haven't advanced for longWait, despite being connected to the
+// leader.
 func (f followers) stuckFollowers() (stuck []raft.ID) {
 	for _, id := range f.config(f.leader).Members() {
 		connected := !f.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: f.leader.ID})
@@ -49,7 +50,7 @@ func (f followers) stuckFollowers() (stuck []raft.ID) {
 	return stuck
 }
 
-// lagging describes a follower that does not catch up.
+// lagging describes a follower that isn't catching up.
 func (f followers) lagging(s *cluster.ServerView) Section {
 	leader, l := &f.leader.Raft, f.leadership()
 	since := f.judge.AdvancedAt(s.ID)
@@ -68,8 +69,7 @@ func (f followers) lagging(s *cluster.ServerView) Section {
 	return section
 }
 
-// addOtherStuckFollowers names the stuck followers besides the described one. If there are any, the cause is
-// more likely at the leader.
+// addOtherStuckFollowers names any other stuck followers, which would suggest a problem with the leader.
 func (f followers) addOtherStuckFollowers(section *Section, described raft.ID) {
 	others := slices.DeleteFunc(f.stuckFollowers(), func(id raft.ID) bool { return id == described })
 	if len(others) == 0 {
@@ -83,5 +83,5 @@ func (f followers) addOtherStuckFollowers(section *Section, described raft.ID) {
 	if len(others) > 1 {
 		verb = "have"
 	}
-	section.remark(fmt.Sprintf("%s %s not advanced since %s either", words.List(names(others)), verb, Time(since)))
+	section.remark(fmt.Sprintf("%s %s not advanced since %s either", words.List(serverNames(others)), verb, Time(since)))
 }

@@ -12,58 +12,58 @@ import (
 	"raftarium/raft"
 )
 
-// maxRecords limits the memory of a History. At least half of them are kept.
+// maxRecords caps History.records. At the cap, the older half is dropped.
 const maxRecords = 1 << 18
 
 // History collects the events of a replay. Pass [History.Observe] to the session as Options.Observe, set
 // Options.Completions, and call [History.Update] after each event. The zero value is ready for use.
 type History struct {
-	// records has the recent events except actions, and the messages that were seen in flight. It lacks
-	// none that began at or after completeFrom.
+	// records holds recent events other than actions, plus messages seen in flight. It includes everything that began
+	// at or after completeFrom.
 	records      []netsim.Record
 	completeFrom netsim.Time
 	actions      []netsim.Record
 	current      netsim.Record   // the last event
-	lastFlight   netsim.EventID  // the highest number of a message that was seen in flight
-	flights      []netsim.Flight // reused memory
+	lastFlight   netsim.EventID  // highest message number seen in flight
+	flights      []netsim.Flight // scratch buffer
 
 	servers     [script.MaxServers + 1]serverHistory
-	leaderships []leadership // in the order of their starts
-	// committed is the highest commit index that any server has had, since committedAt.
+	leaderships []leadership // ordered by start time
+	// committed is the highest commit index on any server so far, first reached at committedAt.
 	committed   raft.Index
 	committedAt netsim.Time
-	// expiries has an entry for each client whose last operations ended with its session.
-	expiries [script.MaxClients + 1]expiries
+	// expiries holds each client's current streak, indexed by client ID.
+	expiries [script.MaxClients + 1]expiryStreak
 }
 
-// serverHistory has the times at which a server last made progress.
+// serverHistory tracks when a server last made progress.
 type serverHistory struct {
 	cluster.Glance
 	hasStarted bool
-	// grewAt is the last time at which its log on disk or its commit index grew, or else its first start.
+	// grewAt is when its stored log or commit index last grew, or else when it first started.
 	grewAt netsim.Time
-	// pendingSince is the last time at which its commit index changed, or at which it stored an entry
-	// after a committed log.
+	// pendingSince is when its commit index last changed, or when it last stored an entry on top of a fully committed
+	// log.
 	pendingSince netsim.Time
-	leadership   int // position in History.leaderships, of its last one
+	leadership   int // index of its latest period in History.leaderships
 }
 
-// leadership is a time in which a server leads a term, and is neither down nor paused.
+// leadership is a period in which a server leads one term without being down or paused.
 type leadership struct {
 	server   raft.ID
 	term     raft.Term
 	from, to netsim.Time
-	won      netsim.Time // earlier than from if the server has been paused in this term
-	paused   bool        // it has ended with a pause
-	commits  bool        // the server's commit index has grown
+	won      netsim.Time // when it was elected; earlier than from after a pause
+	paused   bool        // ended because the server was paused
+	commits  bool        // the server's commit index advanced
 	ended    bool
-	// steppedDown means that the server was still running at the end, which came with the event last.
+	// steppedDown means that the server was still running when the period ended, at endEvent.
 	steppedDown bool
-	last        netsim.Record
+	endEvent    netsim.Record
 }
 
-// expiries is a series of operations of one client that ended because their session expired.
-type expiries struct {
+// expiryStreak counts a client's consecutive operations that ended with an expired session.
+type expiryStreak struct {
 	count int
 	from  netsim.Time
 }
@@ -98,7 +98,7 @@ func (h *History) Update(s *cluster.Session) {
 			h.updateServer(id, g, s.Now())
 		}
 	}
-	if anyPaused { // a message that waits at a paused server is neither an event nor in flight
+	if anyPaused { // a message queued at a paused server is neither an event nor in flight
 		h.addFlights(s)
 	}
 
@@ -106,9 +106,9 @@ func (h *History) Update(s *cluster.Session) {
 		series := &h.expiries[c.Client]
 		switch {
 		case !c.Result.Expired:
-			*series = expiries{}
+			*series = expiryStreak{}
 		case series.count == 0:
-			*series = expiries{count: 1, from: c.Invoked}
+			*series = expiryStreak{count: 1, from: c.Invoked}
 		default:
 			series.count++
 		}
@@ -132,16 +132,16 @@ func (h *History) updateServer(id raft.ID, g cluster.Glance, now netsim.Time) {
 		h.committed, h.committedAt = g.Commit, now
 	}
 
-	continues := runsAsLeader(old) && runsAsLeader(g) && g.Term == old.Term
-	if runsAsLeader(old) && !continues {
+	continues := isRunningLeader(old) && isRunningLeader(g) && g.Term == old.Term
+	if isRunningLeader(old) && !continues {
 		l := &h.leaderships[s.leadership]
 		l.ended, l.to = true, now
 		l.commits = l.commits || g.Commit > old.Commit
 		l.paused = g.Paused
 		l.steppedDown = g.Up && !g.Paused
-		l.last = h.current
+		l.endEvent = h.current
 	}
-	if runsAsLeader(g) && !continues {
+	if isRunningLeader(g) && !continues {
 		l := leadership{server: id, term: g.Term, from: now, won: now}
 		if resumes := old.Paused && old.Role == raft.Leader && old.Term == g.Term; resumes {
 			l.won, l.commits = h.leaderships[s.leadership].won, h.leaderships[s.leadership].commits
@@ -149,14 +149,14 @@ func (h *History) updateServer(id raft.ID, g cluster.Glance, now netsim.Time) {
 		s.leadership = len(h.leaderships)
 		h.leaderships = append(h.leaderships, l)
 	}
-	if runsAsLeader(g) && g.Commit > old.Commit {
+	if isRunningLeader(g) && g.Commit > old.Commit {
 		h.leaderships[s.leadership].commits = true
 	}
 }
 
-func runsAsLeader(g cluster.Glance) bool { return g.Up && !g.Paused && g.Role == raft.Leader }
+func isRunningLeader(g cluster.Glance) bool { return g.Up && !g.Paused && g.Role == raft.Leader }
 
-// addFlights records the messages in flight that no earlier call has seen. Their records have no Kind.
+// addFlights records any in-flight messages that it hasn't seen before, with a zero Kind.
 func (h *History) addFlights(s *cluster.Session) {
 	h.flights = s.InFlight(h.flights[:0])
 	for _, f := range h.flights {
@@ -167,10 +167,10 @@ func (h *History) addFlights(s *cluster.Session) {
 	}
 }
 
-// Describe returns the sections for a session that stands at a violation of progress, with its view.
+// Describe explains the progress violation v. s must be positioned at the violation, and view must be its current view.
 //
-// If only a test has noticed the failure, v has no property. The failure may then be of any kind, so the
-// result is empty unless there is a long wait that no crash or cut link accounts for.
+// If a test rather than a checker noticed the failure, v.Property is empty. The failure could then be anything, so
+// Describe returns nothing unless there is a long wait that no crash or cut link explains.
 func (h *History) Describe(s *cluster.Session, view *cluster.View, v *check.Violation) []Section {
 	h.addFlights(s)
 	return newAnalysis(newEvidence(h, view), s, v).sections()
@@ -187,7 +187,7 @@ func (h *History) leaderlessSince() (since netsim.Time) {
 	return since
 }
 
-// leaderlessTime returns the time between from and now in which no leader was running.
+// leaderlessTime returns how long no leader was running between from and now.
 func (h *History) leaderlessTime(from, now netsim.Time) (total time.Duration) {
 	for _, l := range h.leaderships {
 		total += max(l.from.Sub(from), 0)
@@ -199,7 +199,7 @@ func (h *History) leaderlessTime(from, now netsim.Time) (total time.Duration) {
 	return total + now.Sub(from)
 }
 
-// stepDowns returns the leaderships that have ended since a time while their servers ran, in the order of their starts.
+// stepDowns returns the leaderships that ended by stepping down at or after from, ordered by start time.
 func (h *History) stepDowns(from netsim.Time) (list []*leadership) {
 	for i := range h.leaderships {
 		if l := &h.leaderships[i]; l.steppedDown && l.to >= from {
@@ -209,18 +209,18 @@ func (h *History) stepDowns(from netsim.Time) (list []*leadership) {
 	return list
 }
 
-// message is a message with its fate. It has the Kind netsim.Delivery or netsim.Lost, or none if it is
-// still on its way.
+// message records a message from Peer to Node. Cause is the event that sent it, and ID is its arrival event. Kind is
+// netsim.Delivery, netsim.Lost, or zero while it is in flight.
 type message = netsim.Record
 
 func isMessage(r *netsim.Record) bool {
 	return r.Kind == 0 || r.Kind == netsim.Delivery || r.Kind == netsim.Lost
 }
 
-// messages returns each message once, in the order of sending. It has arrived if any copy has. The
-// copies of the action "resend" do not count, because no machine has sent them.
+// messages returns each message once, in the order sent. A message counts as delivered if any copy was. Copies made by
+// the "resend" action are ignored, because no machine sent them.
 func (h *History) messages() []message {
-	type identity struct { // machines may share one payload among equal messages
+	type identity struct { // machines may share one payload among identical messages
 		payload  any
 		from, to netsim.NodeID
 		cause    netsim.EventID
@@ -250,8 +250,7 @@ func (h *History) messages() []message {
 	return list
 }
 
-// timeouts counts the timers of a node that have run out after a time. For a server, only the election
-// timer counts.
+// timeouts counts a node's timeouts after the given time. For servers, it only counts election timeouts.
 func (h *History) timeouts(node netsim.NodeID, after netsim.Time) (n int) {
 	for i := range h.records {
 		r := &h.records[i]

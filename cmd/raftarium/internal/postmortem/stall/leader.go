@@ -10,49 +10,49 @@ import (
 	"raftarium/raft"
 )
 
-// presentLeader judges and describes the running leader. There must be one.
-type presentLeader struct{ *evidence }
+// currentLeader analyses and describes the running leader, which must exist.
+type currentLeader struct{ *evidence }
 
-// pendingSince returns a time since which the leader's commit index has not changed.
-func (p presentLeader) pendingSince() netsim.Time {
-	return max(p.leadership().from, p.servers[p.leader.ID].pendingSince)
+// pendingSince returns when the leader began waiting for its next commit. Its commit index hasn't changed since.
+func (c currentLeader) pendingSince() netsim.Time {
+	return max(c.leadership().from, c.servers[c.leader.ID].pendingSince)
 }
 
-// isStuck reports whether the leader has had an uncommitted entry for long.
-func (p presentLeader) isStuck() bool {
-	return p.leader.Raft.Commit < p.leader.Raft.Last() && p.isLong(p.pendingSince())
+// isStuck reports whether the leader has had an uncommitted entry for at least longWait.
+func (c currentLeader) isStuck() bool {
+	return c.leader.Raft.Commit < c.leader.Raft.Last() && c.isLong(c.pendingSince())
 }
 
-// needsSuccessor reports whether the other servers could elect a leader, and the present one cannot
-// commit: its disk hangs, it reaches no majority, or a majority has left its term.
-func (p presentLeader) needsSuccessor() bool {
+// needsSuccessor reports whether the other servers could elect a leader while the current one can't commit, because its
+// disk is stuck, it can't reach a majority, or too few running servers remain in its term.
+func (c currentLeader) needsSuccessor() bool {
 	var others, inTerm []raft.ID
-	for i := range p.view.Servers {
-		s := &p.view.Servers[i]
-		if runs(s) && s.Quorum && s != p.leader {
+	for i := range c.view.Servers {
+		s := &c.view.Servers[i]
+		if isRunning(s) && s.Quorum && s != c.leader {
 			others = append(others, s.ID)
 		}
-		if runs(s) && s.Raft.Term <= p.leader.Raft.Term {
+		if isRunning(s) && s.Raft.Term <= c.leader.Raft.Term {
 			inTerm = append(inTerm, s.ID)
 		}
 	}
-	config := p.config(p.leader)
-	diskHangs := p.leader.DiskFull || p.leader.WriteLeft >= longWait
-	cannotCommit := !p.leader.Quorum || !isMajority(config, inTerm) || (diskHangs && p.isStuck())
+	config := c.config(c.leader)
+	diskHangs := c.leader.DiskFull || c.leader.WriteLeft >= longWait
+	cannotCommit := !c.leader.Quorum || !isMajority(config, inTerm) || (diskHangs && c.isStuck())
 	return cannotCommit && len(others) > 0
 }
 
-// uncommitted describes a leader that does not commit the entries in its log.
-func (p presentLeader) uncommitted() Section {
-	st := &p.leader.Raft
-	since := p.pendingSince()
-	from := p.countFrom(since)
-	section := replication{p.evidence, p.leadership(), from}.section(p.otherVoters(p.leader))
+// uncommitted describes a leader that isn't committing the entries in its log.
+func (c currentLeader) uncommitted() Section {
+	st := &c.leader.Raft
+	since := c.pendingSince()
+	from := c.countFrom(since)
+	section := replication{c.evidence, c.leadership(), from}.section(c.otherVoters(c.leader))
 	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. For %s it needs %s%s",
-		words.Upper(p.leader.ID), st.Term, Time(since), entries(st.Commit+1, st.Last()), majorities(p.config(p.leader)), repliesSince(from, since))
+		words.Upper(c.leader.ID), st.Term, Time(since), entryRange(st.Commit+1, st.Last()), describeQuorum(c.config(c.leader)), repliesSince(from, since))
 
-	if index := p.acknowledgedByMajority(); index > st.Commit {
-		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(p.leader.ID), index)
+	if index := c.acknowledgedByMajority(); index > st.Commit {
+		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(c.leader.ID), index)
 		if e := st.Entry(index); e != nil && e.Term != st.Term {
 			text += fmt.Sprintf(", which is from term %d", e.Term)
 		}
@@ -62,14 +62,14 @@ func (p presentLeader) uncommitted() Section {
 }
 
 // acknowledgedByMajority returns the highest index that the leader knows to be on a majority of disks.
-func (p presentLeader) acknowledgedByMajority() (highest raft.Index) {
+func (c currentLeader) acknowledgedByMajority() (highest raft.Index) {
 	var stored [raft.MaxServers + 1]raft.Index
-	stored[p.leader.ID] = p.leader.Durable
-	for i := range p.messages {
-		m := &p.messages[i]
+	stored[c.leader.ID] = c.leader.Durable
+	for i := range c.messages {
+		m := &c.messages[i]
 		reply, ok := m.Payload.(*raft.AppendEntriesReply)
-		if ok && reply.Success && reply.Term == p.leader.Raft.Term && m.Node == serverNode(p.leader.ID) && hasArrived(m) {
-			stored[m.Peer] = max(stored[m.Peer], min(reply.Index, p.leader.Raft.Last()))
+		if ok && reply.Success && reply.Term == c.leader.Raft.Term && m.Node == serverNode(c.leader.ID) && hasArrived(m) {
+			stored[m.Peer] = max(stored[m.Peer], min(reply.Index, c.leader.Raft.Last()))
 		}
 	}
 	for _, index := range stored {
@@ -79,23 +79,23 @@ func (p presentLeader) acknowledgedByMajority() (highest raft.Index) {
 				holders = append(holders, raft.ID(id))
 			}
 		}
-		if isMajority(p.config(p.leader), holders) {
+		if isMajority(c.config(c.leader), holders) {
 			highest = max(highest, index)
 		}
 	}
 	return highest
 }
 
-// idle describes a leader that has no old uncommitted entry. It lists the followers only if too few of
-// them reply, because a read waits for their replies too.
-func (p presentLeader) idle() Section {
-	st, l := &p.leader.Raft, p.leadership()
-	since := max(l.from, p.servers[l.server].grewAt)
-	from := p.countFrom(since)
+// idle describes a leader with no long-pending entries. It lists the followers only if too few are replying, because
+// reads need their replies too.
+func (c currentLeader) idle() Section {
+	st, l := &c.leader.Raft, c.leadership()
+	since := max(l.from, c.servers[l.server].grewAt)
+	from := c.countFrom(since)
 	var section Section
-	idle := p.isLong(since) && st.Commit >= st.Last()
-	if idle && !p.majorityReplies(from) {
-		section = replication{p.evidence, l, from}.section(p.otherVoters(p.leader))
+	idle := c.isLong(since) && st.Commit >= st.Last()
+	if idle && !c.majorityReplies(from) {
+		section = replication{c.evidence, l, from}.section(c.otherVoters(c.leader))
 	}
 
 	section.Heading = fmt.Sprintf("%s has led term %d since %s. Its log ends at %d, and its commitIndex is %d", words.Upper(l.server), l.term, Time(l.won), st.Last(), st.Commit)
@@ -105,54 +105,54 @@ func (p presentLeader) idle() Section {
 	if len(section.Rows) > 0 {
 		section.Heading += repliesSince(from, since)
 	}
-	if st.Applied > 0 && applied(p.leader) < st.Commit { // a machine that leaves Applied at 0 may not report it
-		section.remark(unapplied(p.view, p.leader).Heading)
+	if st.Applied > 0 && applied(c.leader) < st.Commit { // 0 may just mean that the machine doesn't report Applied
+		section.remark(unapplied(c.view, c.leader).Heading)
 	}
-	if config := p.config(p.leader); len(config.Outgoing) > 0 {
+	if config := c.config(c.leader); len(config.Outgoing) > 0 {
 		state := "joint"
 		if st.ConfigIndex <= st.Commit {
 			state = "joint and committed"
 		}
-		section.remark(fmt.Sprintf("Its configuration, from entry %d, is %s. It needs %s", st.ConfigIndex, state, majorities(config)))
+		section.remark(fmt.Sprintf("Its configuration, from entry %d, is %s. It needs %s", st.ConfigIndex, state, describeQuorum(config)))
 	}
 	if st.Transferee != raft.None {
-		section.remark(p.transfer(from))
+		section.remark(c.transfer(from))
 	}
 	return section
 }
 
 // transfer describes the leadership transfer that the leader reports.
-func (p presentLeader) transfer(from netsim.Time) string {
-	target := p.leader.Raft.Transferee
+func (c currentLeader) transfer(from netsim.Time) string {
+	target := c.leader.Raft.Transferee
 	text := fmt.Sprintf("It reports a transfer of leadership to %s, ", words.Upper(target))
 	isRequest := func(m *message) bool { return m.Sent >= from && is[*raft.TimeoutNow](m) }
-	requests := p.exchange(serverNode(p.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
+	requests := c.exchange(serverNode(c.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
 	if len(requests) == 0 {
 		return text + "and has sent it no TimeoutNow since " + Time(from)
 	}
 	text += fmt.Sprintf("and has sent it TimeoutNow %s since %s", times(len(requests)), Time(from))
 	if missing := filter(requests, hasNotArrived); len(missing) > 0 {
-		text += fmt.Sprintf("; %d did not arrive (%s)", len(missing), fates(missing))
+		text += fmt.Sprintf("; %d did not arrive (%s)", len(missing), whyMissing(missing))
 	}
 	return text
 }
 
-// majorityReplies reports whether the leader has had acknowledgements from a majority since a time.
-func (p presentLeader) majorityReplies(from netsim.Time) bool {
-	repliers := []raft.ID{p.leader.ID}
-	for _, id := range p.otherVoters(p.leader) {
-		e := replication{p.evidence, p.leadership(), from}.appendExchange(id)
+// majorityReplies reports whether a majority has acknowledged the leader since from.
+func (c currentLeader) majorityReplies(from netsim.Time) bool {
+	repliers := []raft.ID{c.leader.ID}
+	for _, id := range c.otherVoters(c.leader) {
+		e := replication{c.evidence, c.leadership(), from}.appendExchange(id)
 		if slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(&m) && isAcknowledgement(&m) }) {
 			repliers = append(repliers, id)
 		}
 	}
-	return isMajority(p.config(p.leader), repliers)
+	return isMajority(c.config(c.leader), repliers)
 }
 
 // unapplied describes a server that has not applied all entries that it knows to be committed.
 func unapplied(view *cluster.View, s *cluster.ServerView) Section {
 	st := statement{server: s.ID}
 	st.addDisk(s)
-	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entries(applied(s)+1, s.Raft.Commit))
+	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entryRange(applied(s)+1, s.Raft.Commit))
 	return Section{Heading: heading, Rows: rows(view, []statement{st})}
 }

@@ -10,14 +10,14 @@ import (
 	"raftarium/raft"
 )
 
-// replication describes the messages between a leader and its followers since a time.
+// replication describes the messages between a leader and its followers since from.
 type replication struct {
 	*evidence
-	sender *leadership // the present one or a past one
+	sender *leadership // current or past
 	from   netsim.Time
 }
 
-// section returns a section without a heading, about the leader and some followers.
+// section describes the leader and the given followers. The caller adds the heading.
 func (r replication) section(followers []raft.ID) (section Section) {
 	l := r.sender
 	leader := r.view.Server(l.server)
@@ -48,8 +48,8 @@ func (r replication) section(followers []raft.ID) (section Section) {
 	return section
 }
 
-// lastRequest describes the last chunk of a snapshot that has reached a follower. Without one, it describes the
-// last AppendEntries, and the hint in the last reply if that is a refusal. It returns "" if nothing has arrived.
+// lastRequest describes the last snapshot chunk that reached the follower. Failing that, it describes the last
+// AppendEntries, plus the conflict hint if the last reply was a refusal. It returns "" if nothing arrived.
 func lastRequest(e *exchange, follower raft.ID) string {
 	arrived := filter(e.requests, hasArrived)
 	if len(arrived) == 0 {
@@ -70,11 +70,11 @@ func lastRequest(e *exchange, follower raft.ID) string {
 	return text
 }
 
-// appendExchange returns the entries, heartbeats and snapshots that a follower was sent. Those that
-// were sent before r.from count too if they have arrived since then.
+// appendExchange returns the entries, heartbeats and snapshots sent to a follower, with its replies. Requests sent
+// before r.from count too if they have arrived since.
 func (r replication) appendExchange(follower raft.ID) exchange {
 	l := r.sender
-	// Later replies may belong to the next leadership of the same server.
+	// Later replies may belong to the same server's next leadership.
 	until := never
 	if i := slices.IndexFunc(r.leaderships, func(next leadership) bool { return next.server == l.server && next.from > l.from }); i >= 0 {
 		until = r.leaderships[i].from
@@ -94,7 +94,7 @@ func isAcknowledgement(m *message) bool {
 	return ok && reply.Success
 }
 
-// isRefusal reports whether a message refuses an AppendEntries because of the logs.
+// isRefusal reports whether m rejects an AppendEntries because of a log mismatch.
 func isRefusal(m *message) bool {
 	reply, ok := m.Payload.(*raft.AppendEntriesReply)
 	return ok && !reply.Success && !reply.RefusesTerm()
@@ -114,9 +114,9 @@ func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries boo
 	case len(e.requests) == 0:
 		st.add("was sent no AppendEntries")
 	case len(arrived) == 0:
-		st.add("got none of %s (%s)", st.plural(len(e.requests), "message", "messages"), fates(e.requests))
+		st.add("got none of %s (%s)", st.plural(len(e.requests), "message", "messages"), whyMissing(e.requests))
 	default:
-		st.add("got %s", contents(st, arrived))
+		st.add("got %s", summarizeRequests(st, arrived))
 		if lacksEntries && len(filter(arrived, isHeartbeat)) == len(arrived) {
 			st.extend(" but no entry")
 		}
@@ -125,19 +125,19 @@ func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries boo
 		if len(chunks) > 0 && len(chunkReplies) == 0 && len(e.replies) > 0 && lacksEntries {
 			st.add("sent no InstallSnapshotReply")
 		}
-		inTime := func(m message) bool { return hasArrived(&m) && m.ID <= l.last.ID }
+		inTime := func(m message) bool { return hasArrived(&m) && m.ID <= l.endEvent.ID }
 		if l.ended && len(filter(e.replies, hasArrived)) > 0 && !slices.ContainsFunc(e.replies, inTime) {
 			st.add("no reply arrived before %s stepped down", words.Upper(l.server))
 		}
 		if len(missing) > 0 {
-			st.add("%s did not reach it (%s)", st.plural(len(missing), "message", "messages"), fates(missing))
+			st.add("%s did not reach it (%s)", st.plural(len(missing), "message", "messages"), whyMissing(missing))
 		}
 	}
 	e.describeNetwork(st)
 }
 
-// contents counts a leader's messages by their kinds.
-func contents(st *statement, requests []message) string {
+// summarizeRequests counts a leader's messages by kind.
+func summarizeRequests(st *statement, requests []message) string {
 	var items []string
 	if heartbeats := filter(requests, isHeartbeat); len(heartbeats) > 0 {
 		items = append(items, st.plural(len(heartbeats), "heartbeat", "heartbeats"))
@@ -148,16 +148,16 @@ func contents(st *statement, requests []message) string {
 			request := m.Payload.(*raft.AppendEntries)
 			indexes = append(indexes, request.PrevIndex+1, request.PrevIndex+raft.Index(len(request.Entries)))
 		}
-		items = append(items, fmt.Sprintf("%s AppendEntries with %s", st.count(len(appends)), entries(slices.Min(indexes), slices.Max(indexes))))
+		items = append(items, fmt.Sprintf("%s AppendEntries with %s", st.count(len(appends)), entryRange(slices.Min(indexes), slices.Max(indexes))))
 	}
 	if chunks := filter(requests, is[*raft.InstallSnapshot]); len(chunks) > 0 {
-		items = append(items, st.plural(len(chunks), "chunk", "chunks")+" of "+snapshots(chunks))
+		items = append(items, st.plural(len(chunks), "chunk", "chunks")+" of "+describeSnapshots(chunks))
 	}
 	return words.List(items)
 }
 
-// snapshots names the snapshots of some chunks. For a single one, it says how many of its bytes they have.
-func snapshots(chunks []message) string {
+// describeSnapshots says which snapshots the chunks belong to and, if there is only one, how many bytes they cover.
+func describeSnapshots(chunks []message) string {
 	indexes, _ := tally(chunks, func(m *message) raft.Index { return m.Payload.(*raft.InstallSnapshot).LastIndex })
 	if len(indexes) > 1 {
 		return fmt.Sprintf("%d different snapshots", len(indexes))
@@ -177,8 +177,8 @@ func snapshots(chunks []message) string {
 	return fmt.Sprintf("the snapshot up to %d (%d of its %d bytes)", indexes[0], covered, chunks[0].Payload.(*raft.InstallSnapshot).Size)
 }
 
-// appendOutcomes returns the function that classifies the replies to the leader of a term. The details of a
-// class cover all of its replies, so that a changing index does not make a class of each reply.
+// appendOutcomes returns a classifier for the replies to term's leader. Each outcome's detail summarizes all its
+// replies, so that differing indexes don't split them into separate outcomes.
 func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	var acknowledged raft.Index
 	var refused []raft.Index
@@ -218,7 +218,7 @@ func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	}
 }
 
-// valueRange returns the range of some numbers: "3" or "3-5".
+// valueRange formats the range of values, as in "3" or "3-5".
 func valueRange[N ~uint64](values []N) string {
 	if len(values) == 0 {
 		return ""

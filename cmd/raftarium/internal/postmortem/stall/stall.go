@@ -1,8 +1,11 @@
-// Package stall describes who waits for whom in a cluster that makes no progress. It counts the
-// requests and replies of the stall, so it works for any implementation.
+// Package stall describes who is waiting for whom in a cluster that has stopped making progress. It works from the
+// requests and replies sent during the stall, so it suits any implementation.
 //
-// Each sentence states a fact of the run: a count of messages, a timer, or the state that a machine
-// reports. None names a cause, because the code that runs may break any rule.
+// A [History] collects events during a replay, and [History.Describe] turns them into [Section] values. Start with
+// analysis.sections, which chooses what to describe.
+//
+// Every sentence states an observed fact: a message count, a timer, or the state that a machine reports. None claims a
+// cause, because the code under test may break any rule.
 package stall
 
 import (
@@ -15,7 +18,7 @@ import (
 const (
 	// longWait is the shortest wait that counts as a stall. It is longer than an election usually takes.
 	longWait = 500 * time.Millisecond
-	// slowTime is the time from which the duration of a message or a write is worth a mention.
+	// slowTime is how long a message or write must take to be worth mentioning.
 	slowTime = 50 * time.Millisecond
 
 	never = netsim.Time(math.MaxInt64)
@@ -23,7 +26,7 @@ const (
 
 // Section describes one wait.
 type Section struct {
-	// Heading says who waits, since when, and for what.
+	// Heading says who is waiting, since when, and for what.
 	Heading string
 	// Rows say what the others did meanwhile.
 	Rows []Row
@@ -31,10 +34,10 @@ type Section struct {
 	Secondary bool
 }
 
-// Row is a statement about the servers in its label. Without a label, it is a whole sentence.
+// Row is a statement about the servers in Label. If Label is empty, Text is a complete sentence.
 type Row struct {
 	Label, Text string
-	// Optional means that the row shows nothing unusual, so a full terminal may leave it out.
+	// Optional marks an unremarkable row that can be dropped to fit the terminal.
 	Optional bool
 }
 

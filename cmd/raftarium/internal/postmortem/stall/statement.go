@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// placeholder stands for a count in the text of a statement.
+	// placeholder stands for a count in a statement's text.
 	placeholder = "#"
-	// maxRows is the number of rows about servers in a section.
+	// maxRows limits a section's per-server rows.
 	maxRows = 6
 )
 
-// statement says what one server did. It keeps its counts apart from its text, so that servers share a row
+// statement says what one server did. Its counts are stored separately from its text, so that servers can share a row
 // if only their counts differ.
 type statement struct {
 	server raft.ID
@@ -38,7 +38,7 @@ func (st *statement) add(format string, args ...any) {
 // extend continues the last clause.
 func (st *statement) extend(format string, args ...any) { st.text += fmt.Sprintf(format, args...) }
 
-// count returns the placeholder for a count. The placeholders must enter the text in the order of the calls.
+// count records n and returns a placeholder for it. Placeholders must appear in the text in call order.
 func (st *statement) count(n int) string {
 	st.counts = append(st.counts, n)
 	return placeholder
@@ -68,7 +68,7 @@ func (st *statement) plural(n int, one, many string) string {
 	return st.count(n) + " " + many
 }
 
-// addAbsence says that a server does not run, and reports whether that is so.
+// addAbsence adds a clause and returns true if s isn't running.
 func (st *statement) addAbsence(s *cluster.ServerView) bool {
 	switch {
 	case s == nil:
@@ -78,10 +78,10 @@ func (st *statement) addAbsence(s *cluster.ServerView) bool {
 	case s.Paused:
 		st.add("paused")
 	}
-	return !runs(s)
+	return !isRunning(s)
 }
 
-// addDisk mentions a disk that holds up the replies of its server.
+// addDisk mentions the server's disk if it is full or slow.
 func (st *statement) addDisk(s *cluster.ServerView) {
 	switch {
 	case s.DiskFull:
@@ -93,12 +93,12 @@ func (st *statement) addDisk(s *cluster.ServerView) {
 	}
 }
 
-// rows returns one row for each group of statements with the same text. Running servers come first.
+// rows merges statements with the same text into rows, up to maxRows. Running servers come first.
 func rows(view *cluster.View, statements []statement) []Row {
 	var running, absent [][]statement
 	for _, st := range statements {
 		groups := &running
-		if !runs(view.Server(st.server)) {
+		if !isRunning(view.Server(st.server)) {
 			groups = &absent
 		}
 		i := slices.IndexFunc(*groups, func(group []statement) bool { return group[0].text == st.text })
@@ -128,10 +128,10 @@ func label(group []statement) string {
 		ids = append(ids, st.server)
 	}
 	slices.Sort(ids)
-	return strings.Join(names(ids), ", ")
+	return strings.Join(serverNames(ids), ", ")
 }
 
-// fillCounts returns the common text of a group, with the range of each count.
+// fillCounts returns a group's shared text, replacing each placeholder with its range of counts.
 func fillCounts(group []statement) string {
 	text := group[0].text
 	for i, first := range group[0].counts {
@@ -148,8 +148,8 @@ func fillCounts(group []statement) string {
 	return text
 }
 
-// names returns the names of some servers in increasing order. A long series becomes one item: "S1-S9".
-func names(ids []raft.ID) (items []string) {
+// serverNames formats sorted IDs, collapsing long consecutive ranges, as in "S1-S9".
+func serverNames(ids []raft.ID) (items []string) {
 	const shortestSeries = 6
 	for len(ids) > 0 {
 		n := 1
@@ -167,13 +167,13 @@ func names(ids []raft.ID) (items []string) {
 	return items
 }
 
-// majorities names the servers that a decision needs: "2 of S1, S2 and S3".
-func majorities(c *raft.Config) string {
+// describeQuorum says which servers a decision needs: "2 of S1, S2 and S3".
+func describeQuorum(c *raft.Config) string {
 	of := func(voters []raft.ID) string {
 		if len(voters) == 1 {
 			return words.Upper(voters[0])
 		}
-		return fmt.Sprintf("%d of %s", raft.Quorum(len(voters)), words.List(names(voters)))
+		return fmt.Sprintf("%d of %s", raft.Quorum(len(voters)), words.List(serverNames(voters)))
 	}
 	if len(c.Outgoing) == 0 {
 		return of(c.Voters)
@@ -191,14 +191,14 @@ func times(n int) string {
 	return strconv.Itoa(n) + " times"
 }
 
-// Time formats a time in seconds. It truncates to milliseconds, so that --at with this time does not
-// pass the event.
+// Time formats t in seconds. It truncates to milliseconds, so that passing the result to --at doesn't overshoot the
+// event.
 func Time(t netsim.Time) string {
 	ms := t.Duration().Milliseconds()
 	return fmt.Sprintf("%d.%03ds", ms/1000, ms%1000)
 }
 
-// countedSince returns " since" and the start of a count, unless the heading has already named that time.
+// countedSince returns " since" followed by from, or "" if the heading already named that time.
 func countedSince(from, named netsim.Time) string {
 	if Time(from) == Time(named) {
 		return ""
@@ -206,7 +206,7 @@ func countedSince(from, named netsim.Time) string {
 	return " since " + Time(from)
 }
 
-// trigger describes an event of a server: "on AppendEntries from S1".
+// trigger describes an event at a server: "on AppendEntries from S1".
 func trigger(r *netsim.Record) string {
 	switch r.Kind {
 	case netsim.Delivery:
@@ -222,7 +222,8 @@ func trigger(r *netsim.Record) string {
 	return "on an action"
 }
 
-// repliesSince ends a heading with the start of the counts below it, unless the heading has named that time.
+// repliesSince returns a heading suffix that says when the counts below start, or "" if the heading already named that
+// time.
 func repliesSince(from, named netsim.Time) string {
 	if countedSince(from, named) == "" {
 		return ""
@@ -230,8 +231,8 @@ func repliesSince(from, named netsim.Time) string {
 	return ". Since " + Time(from) + ":"
 }
 
-// entries names a range of entries: "entry 3" or "entries 3-5".
-func entries(first, last raft.Index) string {
+// entryRange formats a range of entries: "entry 3" or "entries 3-5".
+func entryRange(first, last raft.Index) string {
 	if first == last {
 		return fmt.Sprintf("entry %d", first)
 	}

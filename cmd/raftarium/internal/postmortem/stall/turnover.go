@@ -12,11 +12,11 @@ import (
 
 // This file describes leaders that have stepped down.
 
-// turnover describes leaders that do not last.
+// turnover describes a cluster whose leaders keep stepping down.
 func turnover(view *cluster.View, from netsim.Time, stepDowns []*leadership) Section {
 	var events [raft.MaxServers + 1][]netsim.Record
 	for _, l := range stepDowns {
-		events[l.server] = append(events[l.server], l.last)
+		events[l.server] = append(events[l.server], l.endEvent)
 	}
 
 	var statements []statement
@@ -32,7 +32,7 @@ func turnover(view *cluster.View, from netsim.Time, stepDowns []*leadership) Sec
 	return Section{Heading: heading, Rows: rows(view, statements)}
 }
 
-// pastLeader describes a leadership that has ended. named is the server of the violation, or None.
+// pastLeader describes a leadership that has ended. named is the violation's server, or None.
 func pastLeader(ev *evidence, l *leadership, named raft.ID) Section {
 	from := ev.countFrom(l.from)
 	if from >= l.to {
@@ -43,14 +43,14 @@ func pastLeader(ev *evidence, l *leadership, named raft.ID) Section {
 		heading += ", and committed nothing"
 	}
 	s := ev.view.Server(l.server)
-	if !runs(s) {
+	if !isRunning(s) {
 		return Section{Heading: heading}
 	}
 	followers := ev.otherVoters(s)
 	if named != raft.None && named != s.ID && !slices.Contains(followers, named) {
-		followers = append(followers, named) // a learner
+		followers = append(followers, named) // it must be a learner or other non-voter
 	}
 	section := replication{ev, l, from}.section(followers)
-	section.Heading = fmt.Sprintf("%s. It needs %s%s", heading, majorities(ev.config(s)), repliesSince(from, l.won))
+	section.Heading = fmt.Sprintf("%s. It needs %s%s", heading, describeQuorum(ev.config(s)), repliesSince(from, l.won))
 	return section
 }

@@ -8,25 +8,25 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// repeat is a failure with the command that shows it to the student.
-type repeat struct {
+// repro is a failure together with a command that lets the student reproduce it.
+type repro struct {
 	lab.Result
 	command string
-	// furtherSeed means that the test passes with the default seeds, so the student has not seen it fail.
-	furtherSeed bool
+	// extraSeed means that the test passes with the default seeds, so the student has not seen it fail.
+	extraSeed bool
 }
 
-// lastPublicSeed ends the search for a failure without a secret seed.
+// lastPublicSeed is the highest seed tried when looking for a repro.
 const lastPublicSeed = 20
 
-// rerun runs some tests of a submission again, and returns their failures. nil selects the default seeds.
-type rerun func(tests []string, seeds []uint64) ([]repeat, error)
+// rerun runs the named tests again and returns their failures. If seeds is nil, it uses the defaults.
+type rerun func(tests []string, seeds []uint64) ([]repro, error)
 
-// findRepeats returns the failures that a student can repeat, by the name of the test. If the seeds were
-// secret, it replaces each failure by one of the same test with a public seed. It tries the default seeds
-// first, because the student may have seen those failures already.
-func findRepeats(failures []repeat, secret []uint64, again rerun) (map[string]*repeat, error) {
-	found := map[string]*repeat{}
+// findRepros returns the failures that a student can reproduce, keyed by test name. If the seeds were secret, it looks
+// for a public seed that fails each test. It tries the default seeds first, because the student may have seen those
+// failures already.
+func findRepros(failures []repro, secret []uint64, again rerun) (map[string]*repro, error) {
+	found := map[string]*repro{}
 	if secret == nil {
 		for i := range failures {
 			found[failures[i].Name] = &failures[i]
@@ -56,10 +56,10 @@ func findRepeats(failures []repeat, secret []uint64, again rerun) (map[string]*r
 		public, err := again(missing, seeds)
 		problems = append(problems, err)
 		for i, f := range public {
-			// Many seeds can use up the time of an exercise, which would not happen with the command.
+			// Running many seeds can hit a time limit that the student's single-seed command wouldn't.
 			newLimit := f.Limit != "" && f.Limit != limits[f.Name]
 			if !newLimit && !isSecret(f.Seed) {
-				public[i].furtherSeed = seeds != nil
+				public[i].extraSeed = seeds != nil
 				found[f.Name] = &public[i]
 			}
 		}
@@ -70,19 +70,18 @@ func findRepeats(failures []repeat, secret []uint64, again rerun) (map[string]*r
 	return found, nil
 }
 
-// exerciseRepeats returns the failures among the results of an exercise that happened in a run, with their
-// commands for the handout.
-func exerciseRepeats(e *lab.Exercise, results []lab.Result) (failures []repeat) {
+// exerciseRepros returns a repro for each failed result that has a seed.
+func exerciseRepros(e *lab.Exercise, results []lab.Result) (failures []repro) {
 	for _, r := range results {
 		if !r.Passed && r.Seed != 0 {
 			command := fmt.Sprintf("%s --%s %s --%s %d", checkCommand(e.Name), lab.FlagTests, r.Name, lab.FlagSeeds, r.Seed)
-			failures = append(failures, repeat{Result: r, command: command})
+			failures = append(failures, repro{Result: r, command: command})
 		}
 	}
 	return failures
 }
 
-// checkCommand returns the command that runs the tests of an exercise in a handout.
+// checkCommand returns the command that runs an exercise's tests in a handout.
 func checkCommand(exercise string) string { return exerciseCommand(exercise, "check") }
 
 func exerciseCommand(exercise, subcommand string) string {

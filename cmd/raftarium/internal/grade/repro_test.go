@@ -14,20 +14,20 @@ func TestARepeatHasAPublicSeedThatFails(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		secret := seeds.Draw(t, "secret")
 		failing := map[string][]uint64{"a": seeds.Draw(t, "a"), "b": seeds.Draw(t, "b")}
-		run := func(tests []string, seeds []uint64) (failures []repeat, err error) {
+		run := func(tests []string, seeds []uint64) (failures []repro, err error) {
 			if seeds == nil {
 				seeds = seedRange(1, lab.DefaultSeeds)
 			}
 			for _, name := range tests {
 				if i := slices.IndexFunc(seeds, func(seed uint64) bool { return slices.Contains(failing[name], seed) }); i >= 0 {
-					failures = append(failures, repeat{Result: lab.Result{Name: name, Seed: seeds[i]}})
+					failures = append(failures, repro{Result: lab.Result{Name: name, Seed: seeds[i]}})
 				}
 			}
 			return failures, nil
 		}
 
 		failures, _ := run([]string{"a", "b"}, secret)
-		found, err := findRepeats(failures, secret, run)
+		found, err := findRepros(failures, secret, run)
 		if err != nil || len(found) > len(failures) {
 			t.Fatalf("got %d repeats for %d failures, and the error %v", len(found), len(failures), err)
 		}
@@ -45,10 +45,10 @@ func TestARepeatHasAPublicSeedThatFails(t *testing.T) {
 }
 
 func TestALimitOfTheSearchIsNoRepeat(t *testing.T) {
-	failures := []repeat{{Result: lab.Result{Name: "wrong", Seed: 900}}, {Result: lab.Result{Name: "hangs", Seed: 900, Limit: "time"}}}
-	found, err := findRepeats(failures, []uint64{900}, func(tests []string, _ []uint64) (slow []repeat, err error) {
+	failures := []repro{{Result: lab.Result{Name: "wrong", Seed: 900}}, {Result: lab.Result{Name: "hangs", Seed: 900, Limit: "time"}}}
+	found, err := findRepros(failures, []uint64{900}, func(tests []string, _ []uint64) (slow []repro, err error) {
 		for _, name := range tests {
-			slow = append(slow, repeat{Result: lab.Result{Name: name, Seed: 1, Limit: "time"}})
+			slow = append(slow, repro{Result: lab.Result{Name: name, Seed: 1, Limit: "time"}})
 		}
 		return slow, nil
 	})

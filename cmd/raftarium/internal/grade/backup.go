@@ -1,7 +1,7 @@
 package grade
 
-// A teacher grades a latecomer with the command that has graded the class. The functions in this file keep the
-// files of the class.
+// Teachers often grade a late submission with the same command that they used for the class. This file backs up the
+// class's results before they are overwritten.
 
 import (
 	"archive/zip"
@@ -17,20 +17,20 @@ import (
 	"strings"
 )
 
-// studentReader returns a text for each student in a file of results. It returns nil if the file has another
-// format, for example because a spreadsheet has saved it.
+// studentReader lists the students in a results file. It returns nil if it doesn't recognize the format, for example
+// because a spreadsheet has resaved the file.
 type studentReader func(file []byte) []string
 
-// replaceResults writes a file with the results of a class. If an earlier file of that name may have students that
-// the new one lacks, it keeps a copy of that file under another name.
+// replaceResults writes a results file. It first backs up the existing file if that may include students who are
+// missing from the new one.
 func replaceResults(name string, write func(io.Writer) error, students studentReader, diag io.Writer) error {
 	var results bytes.Buffer
 	if err := write(&results); err != nil {
 		return err
 	}
 
-	if why := whyKeep(name, students(results.Bytes()), students); why != "" {
-		kept, err := copyEarlier(name)
+	if why := whyBackUp(name, students(results.Bytes()), students); why != "" {
+		kept, err := backUp(name)
 		if err != nil {
 			return err
 		}
@@ -39,15 +39,16 @@ func replaceResults(name string, write func(io.Writer) error, students studentRe
 	return os.WriteFile(name, results.Bytes(), 0o666)
 }
 
-// whyKeep returns the reason why a file with the present students must not replace the named one, or "".
-func whyKeep(name string, present []string, students studentReader) string {
+// whyBackUp says why the named file needs a backup before it is replaced with results for the current students, or
+// returns "".
+func whyBackUp(name string, current []string, students studentReader) string {
 	if !hasEarlierResults(name) {
 		return ""
 	}
 
-	file, _ := os.ReadFile(name) // a file that cannot be read has no known format
+	file, _ := os.ReadFile(name) // an unreadable file counts as an unknown format
 	earlier := students(file)
-	isMissing := func(student string) bool { return !slices.Contains(present, student) }
+	isMissing := func(student string) bool { return !slices.Contains(current, student) }
 	switch {
 	case earlier == nil:
 		return "it may have students that the new file lacks"
@@ -57,9 +58,9 @@ func whyKeep(name string, present []string, students studentReader) string {
 	return ""
 }
 
-// copyEarlier copies a regular file to a free name, such as grades-old-1.csv, and returns that name. The file itself
-// stays in its place, because it may be a link. The copy gets the same permissions, because grades are private.
-func copyEarlier(name string) (string, error) {
+// backUp copies a regular file to an unused name, such as grades-old-1.csv, and returns that name. It doesn't move the
+// file, which may be a link. It preserves permissions, because grades are private.
+func backUp(name string) (string, error) {
 	info, err := os.Stat(name)
 	if err != nil {
 		return "", err
@@ -78,8 +79,8 @@ func copyEarlier(name string) (string, error) {
 	}
 }
 
-// hasEarlierResults reports whether a name leads to a regular file with contents. The output of this process has
-// none, although /dev/stdout leads to a regular file if the shell has redirected it.
+// hasEarlierResults reports whether name is a non-empty regular file. This process's own output doesn't count, even
+// though /dev/stdout is a regular file when the shell redirects it to one.
 func hasEarlierResults(name string) bool {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -93,8 +94,8 @@ func hasEarlierResults(name string) bool {
 	return info.Mode().IsRegular() && info.Size() > 0
 }
 
-// studentsInCSV reads a file of [WriteCSV]. It prefers a student's name and number to the name of the submission,
-// which changes with each upload to Canvas.
+// studentsInCSV reads [WriteCSV]'s output. It prefers the student's name and ID to the submission name, which changes
+// with each Canvas upload.
 func studentsInCSV(file []byte) (students []string) {
 	rows, err := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(file, []byte("\ufeff")))).ReadAll()
 	if err != nil || len(rows) == 0 || rows[0][0] != "submission" {
@@ -113,7 +114,7 @@ func studentsInCSV(file []byte) (students []string) {
 	return students
 }
 
-// studentsInArchive returns the names of the pages in an archive of feedback.
+// studentsInArchive returns the page names in a feedback archive.
 func studentsInArchive(file []byte) (students []string) {
 	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 	if err != nil {
@@ -125,7 +126,7 @@ func studentsInArchive(file []byte) (students []string) {
 	return students
 }
 
-// studentsInJUnit reads a file of [WriteJUnit].
+// studentsInJUnit reads [WriteJUnit]'s output.
 func studentsInJUnit(file []byte) (students []string) {
 	var doc junitSuites
 	if xml.Unmarshal(file, &doc) != nil {
@@ -137,7 +138,7 @@ func studentsInJUnit(file []byte) (students []string) {
 	return students
 }
 
-// submissionAnchor matches the anchor of a submission in a page of [WriteHTML].
+// submissionAnchor matches a submission's heading in [WriteHTML]'s output.
 var submissionAnchor = regexp.MustCompile(`<h2 id="[^"]*"`)
 
 func studentsInHTML(file []byte) []string { return submissionAnchor.FindAllString(string(file), -1) }

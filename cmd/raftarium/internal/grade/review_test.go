@@ -68,7 +68,7 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 			t.Fatal(err)
 		}
 		var text strings.Builder
-		secondLook{all: all, roster: r}.write(&text)
+		review{all: all, roster: r}.write(&text)
 
 		lists := strings.Split(strings.TrimSpace(text.String()), "\n\n")
 		for id, c := range class {
@@ -102,7 +102,7 @@ func TestACellWithoutASubmissionIsExplained(t *testing.T) {
 	const table = "Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\nWu,103,A,EX\n"
 	all := []Submission{scored("lee_101_2001_work.zip", 30)}
 	var said strings.Builder
-	secondLook{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
+	review{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
 	expectParts(t, oneLine(said.String()), []string{
 		"stays blank. Canvas leaves a blank out of the student's total", `must count: "Ross" (102) excused`, `as they are: "Wu" (103): the cell says "EX"`,
 	}, []string{"Lee"})
@@ -123,7 +123,7 @@ func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
 		for _, own := range [][]Submission{nil, {good}, {empty}, {good, empty}} {
 			all := append(own, scored(fmt.Sprintf(c.upload, "lee", 101), 30))
 			var said strings.Builder
-			secondLook{all: all, roster: rosterOf(t, c.table, gradebook.Columns{}, all...)}.write(&said)
+			review{all: all, roster: rosterOf(t, c.table, gradebook.Columns{}, all...)}.write(&said)
 
 			const leave = `Leave these cells as they are: "Wu" (103)`
 			expectParts(t, oneLine(said.String()), []string{leave}, nil)
@@ -222,7 +222,7 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 		{"buu", "nnn", "begun: 01-election, 02-replication. .* --exercise 00-hello$"},
 		{"u", "u", "begun: 00-hello. .* with --exercise, and grade again.$"},
 	} {
-		look := secondLook{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
+		look := review{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
 		got := oneLine(strings.Join(look.warnings(), " "))
 		if !regexp.MustCompile(cmp.Or(c.want, "^$")).MatchString(got) {
 			t.Errorf("%s and %s: got the warning %q, want %q", c.first, c.second, got, c.want)
@@ -297,7 +297,7 @@ func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
 		s.hasOnlineText = hasOnlineText(files, args)
 		s.warnOfArchive()
 		var said strings.Builder
-		secondLook{all: []Submission{s}}.write(&said)
+		review{all: []Submission{s}}.write(&said)
 		if got := strings.Count(said.String(), files); got != want {
 			t.Errorf("with %d points, the student is in %d lists, want %d:\n%s", points, got, want, &said)
 		}
