@@ -21,7 +21,7 @@ type client struct {
 
 // Step handles one event.
 func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
-	if !c.at.has(6, 1) {
+	if !c.at.has(sendRequests) {
 		return
 	}
 	switch ev := ev.(type) {
@@ -42,25 +42,25 @@ func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 
 func (c *client) send(out *kv.ClientEffects) {
 	out.Send(c.servers[c.target], kv.Request{Command: kv.Command{Client: c.id, Seq: c.seq, Op: c.op}})
-	if c.at.has(6, 2) {
+	if c.at.has(tryAnotherServer) {
 		out.Timers = append(out.Timers, kv.ClientTimer{Min: c.timing.Timeout, Max: c.timing.Timeout})
 	}
 }
 
 func (c *client) receive(ev *kv.ClientDeliver, out *kv.ClientEffects) {
 	isLate := !c.busy || ev.Reply.Seq != c.seq
-	if c.at.has(6, 3) && isLate {
+	if c.at.has(finishOnce) && isLate {
 		return
 	}
 	if ev.Reply.Status != kv.OK {
-		if c.at.has(6, 2) && ev.From == c.servers[c.target] {
+		if c.at.has(tryAnotherServer) && ev.From == c.servers[c.target] {
 			out.Timers = append(out.Timers, kv.ClientTimer{Min: c.timing.Backoff, Max: c.timing.Backoff})
 		}
 		return
 	}
 
 	out.Done = append(out.Done, kv.Result{Seq: c.seq, Value: ev.Reply.Value})
-	if c.at.has(6, 3) {
+	if c.at.has(finishOnce) {
 		c.busy = false
 		out.Timers = append(out.Timers, kv.ClientTimer{Cancel: true})
 	}

@@ -1,9 +1,11 @@
 // Package stepsolution is a solution of the exercises that grows step by step. The tests of the course run it
 // after each step, to show that the steps are in a workable order.
 //
-// There is one source for all steps. A condition such as n.at.has(2, 7) marks the code that step 7 of
-// exercise 2 adds, and its else branch is the first attempt that this step replaces. The code does
-// what the READMEs say, and no more, so change both together. It is a solution, so no handout has it.
+// All steps share one source, and steps.go names them. A condition such as n.at.has(checkConsistency) guards the code
+// that a step adds, so the solution lacks that rule at earlier stages. A first attempt that a later step replaces
+// is marked "Wrong on purpose".
+//
+// The code does what the READMEs say, and no more, so change both together. Handouts don't include this package.
 package stepsolution
 
 import (
@@ -12,14 +14,6 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/exercises/syllabus"
 )
-
-// stage is the last step that the solution contains.
-type stage struct{ exercise, step int }
-
-// has reports whether the solution contains a step.
-func (s stage) has(exercise, step int) bool {
-	return s.exercise > exercise || (s.exercise == exercise && s.step >= step)
-}
 
 // After returns the solution after a step of an exercise. Step 0 is the start of that exercise. The code
 // has a service only in the exercises that ask for one.

@@ -3,15 +3,15 @@ package stepsolution
 import "raftarium/raft"
 
 func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	if !n.at.has(1, 7) || !n.followLeader(from, m.Term, out) {
+	if !n.at.has(announceVictory) || !n.followLeader(from, m.Term, out) {
 		return
 	}
 	reply := &raft.AppendEntriesReply{Term: n.term}
-	if n.at.has(8, 4) {
+	if n.at.has(numberRounds) {
 		reply.Round = m.Round
 	}
 
-	if n.at.has(2, 7) && !n.hasPrevious(m) {
+	if n.at.has(checkConsistency) && !n.hasPrevious(m) {
 		reply.Index = m.PrevIndex
 		n.describeConflict(reply)
 		out.Send(from, 0, reply)
@@ -19,14 +19,15 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effe
 	}
 
 	reply.Success = true
-	if n.at.has(2, 5) {
+	if n.at.has(storeEntries) {
 		n.store(m.Entries)
 		reply.Index = m.PrevIndex + raft.Index(len(m.Entries))
 	}
 	switch {
-	case n.at.has(2, 13):
+	case n.at.has(commitOnlyConfirmed):
 		n.commit = max(n.commit, min(m.Commit, reply.Index))
-	case n.at.has(2, 6):
+	case n.at.has(countCopies):
+		// Wrong on purpose before commitOnlyConfirmed: the end of the log may differ from the leader's.
 		n.commit = max(n.commit, min(m.Commit, n.lastIndex()))
 	}
 	out.Send(from, 0, reply)
@@ -34,7 +35,7 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effe
 
 // hasPrevious is the consistency check.
 func (n *node) hasPrevious(m *raft.AppendEntries) bool {
-	if n.at.has(5, 4) && m.PrevIndex < n.snapshot.Index {
+	if n.at.has(skipCompactedEntries) && m.PrevIndex < n.snapshot.Index {
 		return true
 	}
 	return m.PrevIndex <= n.lastIndex() && n.termAt(m.PrevIndex) == m.PrevTerm
@@ -42,10 +43,10 @@ func (n *node) hasPrevious(m *raft.AppendEntries) bool {
 
 func (n *node) store(entries []raft.Entry) {
 	for _, e := range entries {
-		if n.at.has(5, 4) && e.Index <= n.snapshot.Index {
+		if n.at.has(skipCompactedEntries) && e.Index <= n.snapshot.Index {
 			continue
 		}
-		if n.at.has(2, 9) && e.Index <= n.lastIndex() && n.termAt(e.Index) != e.Term {
+		if n.at.has(removeConflicts) && e.Index <= n.lastIndex() && n.termAt(e.Index) != e.Term {
 			n.removeFrom(e.Index)
 		}
 		if e.Index == n.lastIndex()+1 {
@@ -58,9 +59,9 @@ func (n *node) store(entries []raft.Entry) {
 func (n *node) describeConflict(refusal *raft.AppendEntriesReply) {
 	isShort := refusal.Index > n.lastIndex()
 	switch {
-	case isShort && n.at.has(4, 1):
+	case isShort && n.at.has(reportLogEnd):
 		refusal.ConflictIndex = n.lastIndex() + 1
-	case !isShort && n.at.has(4, 2):
+	case !isShort && n.at.has(reportConflictTerm):
 		first := refusal.Index
 		refusal.ConflictTerm = n.termAt(first)
 		for first > n.snapshot.Index+1 && n.termAt(first-1) == refusal.ConflictTerm {

@@ -13,13 +13,13 @@ func (n *node) beginTerm() {
 	clear(n.match)
 	n.writing = nil
 	n.ownMatch = 0
-	if n.at.has(2, 1) {
+	if n.at.has(appendNoOp) {
 		n.appendOwn(raft.EntryNoOp, nil)
 	}
 }
 
 func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
-	if !n.at.has(2, 2) {
+	if !n.at.has(acceptCommands) {
 		return
 	}
 	for _, p := range proposals {
@@ -29,11 +29,11 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		}
 		index := n.appendOwn(raft.EntryCommand, p.Data)
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
-		if n.at.has(2, 12) {
+		if n.at.has(reportLostCommands) {
 			n.proposed = append(n.proposed, awaited{p.Handle, index})
 		}
 	}
-	if n.role == raft.Leader && n.at.has(2, 4) {
+	if n.role == raft.Leader && n.at.has(sendEntries) {
 		n.sendToAll(out)
 	}
 }
@@ -53,29 +53,29 @@ func (n *node) sendToAll(out *raft.Effects) {
 
 func (n *node) sendTo(id raft.ID, out *raft.Effects) {
 	next := n.next[id]
-	if n.at.has(5, 5) && next <= n.snapshot.Index {
+	if n.at.has(sendSnapshots) && next <= n.snapshot.Index {
 		n.sendSnapshot(id, out)
 		return
 	}
 
 	m := &raft.AppendEntries{Term: n.term}
-	if n.at.has(2, 4) {
+	if n.at.has(sendEntries) {
 		m.PrevIndex = next - 1
 		m.PrevTerm = n.termAt(next - 1)
 		m.Entries = n.entriesFrom(next)
 		m.Commit = n.commit
 	}
-	if n.at.has(8, 4) {
+	if n.at.has(numberRounds) {
 		m.Round = n.round
 	}
 	out.Send(id, 0, m)
 }
 
 func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out *raft.Effects) {
-	if !n.at.has(2, 6) || n.role != raft.Leader {
+	if !n.at.has(countCopies) || n.role != raft.Leader {
 		return
 	}
-	if n.at.has(2, 15) && m.Term != n.term {
+	if n.at.has(ignoreOldReplies) && m.Term != n.term {
 		return
 	}
 	if !slices.Contains(n.others(), from) { // a removed server
@@ -88,15 +88,15 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 		n.next[from] = max(n.next[from], m.Index+1)
 		return
 	}
-	if !n.at.has(2, 7) {
+	if !n.at.has(checkConsistency) {
 		return
 	}
 	isLate := m.Index != n.next[from]-1
-	if n.at.has(2, 8) && isLate {
+	if n.at.has(ignoreLateRefusals) && isLate {
 		return
 	}
 	n.next[from] = n.nextAfterRefusal(m, n.next[from])
-	if n.at.has(2, 8) {
+	if n.at.has(ignoreLateRefusals) {
 		n.next[from] = max(n.next[from], n.match[from]+1)
 	}
 	n.sendTo(from, out)
@@ -104,10 +104,10 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 
 // nextAfterRefusal returns the index that the leader tries after a refusal of the attempt from next on.
 func (n *node) nextAfterRefusal(m *raft.AppendEntriesReply, next raft.Index) raft.Index {
-	if !n.at.has(4, 3) {
+	if !n.at.has(jumpBack) {
 		return next - 1
 	}
-	if n.at.has(4, 4) && m.ConflictTerm != 0 {
+	if n.at.has(keepMatchingTerm) && m.ConflictTerm != 0 {
 		for i := m.Index; i > n.snapshot.Index; i-- {
 			if n.termAt(i) == m.ConflictTerm {
 				return i + 1
@@ -118,13 +118,14 @@ func (n *node) nextAfterRefusal(m *raft.AppendEntriesReply, next raft.Index) raf
 }
 
 func (n *node) advanceCommit() {
-	if !n.at.has(2, 3) || n.role != raft.Leader {
+	if !n.at.has(commitAndApply) || n.role != raft.Leader {
 		return
 	}
 	for i := n.lastIndex(); i > n.commit; i-- {
-		if n.at.has(2, 14) && n.termAt(i) != n.term {
+		if n.at.has(commitOnlyOwnTerm) && n.termAt(i) != n.term {
 			return
 		}
+		// Wrong on purpose before commitOnlyOwnTerm: this also commits entries of earlier terms (Figure 8).
 		if n.isMajority(func(id raft.ID) bool { return n.matchOf(id) >= i }) {
 			n.commit = i
 		}
@@ -136,9 +137,10 @@ func (n *node) matchOf(id raft.ID) raft.Index {
 	switch {
 	case id != n.id:
 		return n.match[id]
-	case n.at.has(3, 6):
+	case n.at.has(countOwnCopyWhenDurable):
 		return n.ownMatch
 	}
+	// Wrong on purpose before countOwnCopyWhenDurable: the leader counts entries that a crash would lose.
 	return n.lastIndex()
 }
 

@@ -21,7 +21,7 @@ func (n *node) configAt(index raft.Index) (raft.Config, raft.Index) {
 }
 
 func (n *node) readConfig() {
-	if n.at.has(9, 1) {
+	if n.at.has(readConfigFromLog) {
 		n.config, n.configIndex = n.configAt(n.lastIndex())
 	}
 }
@@ -29,7 +29,7 @@ func (n *node) readConfig() {
 // others returns the servers to which this one sends its messages.
 func (n *node) others() []raft.ID {
 	all := slices.Clone(n.servers)
-	if n.at.has(9, 2) {
+	if n.at.has(appendChanges) {
 		all = n.config.Members()
 	}
 	return slices.DeleteFunc(all, func(id raft.ID) bool { return id == n.id })
@@ -37,8 +37,9 @@ func (n *node) others() []raft.ID {
 
 // isMajority reports whether agrees is true for a majority of the voters.
 func (n *node) isMajority(agrees func(raft.ID) bool) bool {
+	// Wrong on purpose before countOnlyVoters: the initial servers count, whatever the configuration.
 	voters := n.servers
-	if n.at.has(9, 4) {
+	if n.at.has(countOnlyVoters) {
 		voters = n.config.Voters
 	}
 	count := 0
@@ -51,10 +52,11 @@ func (n *node) isMajority(agrees func(raft.ID) bool) bool {
 }
 
 func (n *node) mayCampaign() bool {
-	if !n.at.has(9, 4) || n.config.IsVoter(n.id) {
+	if !n.at.has(countOnlyVoters) || n.config.IsVoter(n.id) {
 		return true
 	}
-	if !n.at.has(9, 9) || n.configIndex <= n.commit {
+	if !n.at.has(finishOwnRemoval) || n.configIndex <= n.commit {
+		// Wrong on purpose before finishOwnRemoval: a removed server may be the only one that can win.
 		return false
 	}
 	before, _ := n.configAt(n.configIndex - 1)
@@ -62,7 +64,7 @@ func (n *node) mayCampaign() bool {
 }
 
 func (n *node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
-	if !n.at.has(9, 2) {
+	if !n.at.has(appendChanges) {
 		return
 	}
 	answer := raft.Answer{Handle: ev.Handle, Outcome: n.outcomeOf(ev), Leader: n.leader}
@@ -78,7 +80,7 @@ func (n *node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 			}
 		}
 		n.sendToAll(out)
-		if n.at.has(9, 3) {
+		if n.at.has(reportChangeOutcome) {
 			n.changes = append(n.changes, awaited{ev.Handle, answer.Index})
 		}
 	}
@@ -91,16 +93,16 @@ func (n *node) outcomeOf(ev *raft.ChangeMembership) raft.Outcome {
 	}
 	added := without(ev.Voters, n.config.Voters)
 	removed := without(n.config.Voters, ev.Voters)
-	if n.at.has(9, 5) && len(added)+len(removed) > 1 {
+	if n.at.has(changeOneVoter) && len(added)+len(removed) > 1 {
 		return raft.Invalid
 	}
 
 	mayBeChanging := n.configIndex > n.commit || n.termAt(n.commit) != n.term
-	if n.at.has(9, 6) && mayBeChanging {
+	if n.at.has(changeOneAtATime) && mayBeChanging {
 		return raft.Busy
 	}
 
-	if n.at.has(9, 7) && len(added) == 1 {
+	if n.at.has(promoteOnlyCaughtUp) && len(added) == 1 {
 		if !slices.Contains(n.config.Learners, added[0]) {
 			return raft.Invalid
 		}
@@ -123,7 +125,7 @@ func (n *node) finishChange(out *raft.Effects) {
 	}
 
 	isRemoved := n.configIndex <= n.commit && !n.config.IsVoter(n.id)
-	if n.at.has(9, 8) && n.role == raft.Leader && isRemoved {
+	if n.at.has(stepDownWhenRemoved) && n.role == raft.Leader && isRemoved {
 		n.becomeFollower(out)
 		n.leader = raft.None
 	}

@@ -85,7 +85,7 @@ func (n *node) start(ev *raft.Start, out *raft.Effects) {
 		at: n.at, id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing,
 		next: map[raft.ID]raft.Index{}, match: map[raft.ID]raft.Index{}, heard: map[raft.ID]uint64{},
 	}
-	if n.at.has(1, 1) {
+	if n.at.has(setElectionTimer) {
 		n.setElectionTimer(out)
 	}
 	n.restore(ev)
@@ -94,7 +94,7 @@ func (n *node) start(ev *raft.Start, out *raft.Effects) {
 }
 
 func (n *node) deliver(from raft.ID, m raft.Message, out *raft.Effects) {
-	if !n.at.has(1, 4) {
+	if !n.at.has(voteOncePerTerm) {
 		return
 	}
 	if m.MessageTerm() > n.term {
@@ -150,23 +150,23 @@ func (n *node) Inspect(st *raft.Status) {
 	st.Term = n.term
 	st.Vote = n.vote
 	st.Leader = n.leader
-	if n.role == raft.Candidate && n.at.has(1, 12) {
+	if n.role == raft.Candidate && n.at.has(countEachVoteOnce) {
 		st.Votes = append(st.Votes, n.voters...)
 	}
 	st.Log = n.log
 	st.Commit = n.commit
 	st.Applied = n.applied
 	st.Reads = len(n.reads)
-	if n.role == raft.Leader && n.at.has(2, 6) {
+	if n.role == raft.Leader && n.at.has(countCopies) {
 		for _, id := range n.others() {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: n.next[id], Match: n.match[id]})
 		}
 	}
-	if n.at.has(5, 1) {
+	if n.at.has(compactLog) {
 		st.First = n.snapshot.Index + 1
 		st.Snapshot = raft.SnapshotStatus{Index: n.snapshot.Index, Term: n.snapshot.Term, Size: len(n.snapshot.Data)}
 	}
-	if n.at.has(9, 1) {
+	if n.at.has(readConfigFromLog) {
 		st.Config = n.config
 		st.ConfigIndex = n.configIndex
 		st.Quorum = raft.Quorum(len(n.config.Voters))

@@ -15,18 +15,19 @@ type write struct {
 // save ends each step.
 func (n *node) save(out *raft.Effects) {
 	s := raft.Save{Seq: n.saves + 1, State: raft.HardState{Term: n.term, Vote: n.vote}}
-	if n.at.has(3, 3) && n.changedFrom != 0 {
+	if n.at.has(saveLog) && n.changedFrom != 0 {
 		s.From = n.changedFrom
 		s.Entries = n.entriesFrom(n.changedFrom)
 	}
-	if n.at.has(5, 2) && n.newSnapshot {
+	if n.at.has(saveSnapshot) && n.newSnapshot {
 		snapshot := n.snapshot
 		s.Snapshot = &snapshot
 	}
 	n.changedFrom = 0
 	n.newSnapshot = false
 
-	stateCounts := n.at.has(3, 5) || (n.at.has(3, 1) && n.vote != raft.None)
+	// Wrong on purpose before saveEveryTerm: a new term alone causes no save.
+	stateCounts := n.at.has(saveEveryTerm) || (n.at.has(saveTermAndVote) && n.vote != raft.None)
 	stateChanged := stateCounts && s.State != n.savedState
 	if stateChanged || s.From != 0 || s.Snapshot != nil {
 		out.Saves = append(out.Saves, s)
@@ -37,7 +38,7 @@ func (n *node) save(out *raft.Effects) {
 		}
 	}
 
-	if n.at.has(3, 2) {
+	if n.at.has(waitForDisk) {
 		for i := range out.Sends {
 			out.Sends[i].After = n.saves
 		}
@@ -45,7 +46,7 @@ func (n *node) save(out *raft.Effects) {
 }
 
 func (n *node) restore(ev *raft.Start) {
-	if !n.at.has(3, 4) {
+	if !n.at.has(startFromDisk) {
 		return
 	}
 	n.term = ev.State.Term
@@ -59,7 +60,7 @@ func (n *node) saved(seq raft.SaveSeq, out *raft.Effects) {
 		n.ownMatch = n.writing[0].last
 		n.writing = n.writing[1:]
 	}
-	if n.at.has(3, 6) && n.role == raft.Candidate && seq == n.saves {
+	if n.at.has(countOwnCopyWhenDurable) && n.role == raft.Candidate && seq == n.saves {
 		n.checkVictory(out)
 	}
 }

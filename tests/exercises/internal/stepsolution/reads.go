@@ -10,10 +10,11 @@ type read struct {
 
 func (n *node) read(handle raft.Handle, out *raft.Effects) {
 	switch {
-	case !n.at.has(8, 1):
+	case !n.at.has(acceptReads):
 	case n.role != raft.Leader:
 		out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: raft.NotLeader, Leader: n.leader})
-	case !n.at.has(8, 2):
+	case !n.at.has(confirmReads):
+		// Wrong on purpose before confirmReads: another server may lead by now.
 		out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: raft.Done, Index: n.commit})
 	default:
 		n.round++
@@ -23,9 +24,10 @@ func (n *node) read(handle raft.Handle, out *raft.Effects) {
 }
 
 func (n *node) recordConfirmation(from raft.ID, m *raft.AppendEntriesReply) {
-	if n.at.has(8, 4) {
+	if n.at.has(numberRounds) {
 		n.heard[from] = max(n.heard[from], m.Round)
 	} else {
+		// Wrong on purpose before numberRounds: a late reply confirms reads that are newer than it.
 		n.heard[from] = n.round
 	}
 }
@@ -34,7 +36,7 @@ func (n *node) answerReads(out *raft.Effects) {
 	if n.role != raft.Leader || len(n.reads) == 0 {
 		return
 	}
-	if n.at.has(8, 5) && n.termAt(n.commit) != n.term {
+	if n.at.has(readAfterOwnCommit) && n.termAt(n.commit) != n.term {
 		return
 	}
 	for len(n.reads) > 0 {
@@ -49,7 +51,7 @@ func (n *node) answerReads(out *raft.Effects) {
 }
 
 func (n *node) loseReads(out *raft.Effects) {
-	if !n.at.has(8, 3) {
+	if !n.at.has(reportLostReads) {
 		return
 	}
 	for _, r := range n.reads {

@@ -58,12 +58,12 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 }
 
 func (s *server) propose(req *kv.Request, out *kv.ServerEffects) {
-	if !s.at.has(6, 4) {
+	if !s.at.has(proposeCommands) {
 		return
 	}
 	s.handle++
 	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.handle, Data: req.Command.AppendTo(nil)})
-	if s.at.has(6, 6) {
+	if s.at.has(replyWhenApplied) {
 		s.waiting = append(s.waiting, request{handle: s.handle, client: req.Client, seq: req.Seq})
 	}
 }
@@ -77,7 +77,7 @@ func (s *server) answered(a *raft.Answer, out *kv.ServerEffects) {
 		s.waiting[i].index = a.Index
 		return
 	}
-	if !s.at.has(6, 8) {
+	if !s.at.has(forwardRefusals) {
 		return
 	}
 
@@ -94,7 +94,7 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 	s.applied = e.Index
 	s.logBytes += e.Size()
 	var command kv.Command
-	if s.at.has(6, 5) && e.Kind == raft.EntryCommand {
+	if s.at.has(applyLog) && e.Kind == raft.EntryCommand {
 		command, _ = kv.DecodeCommand(e.Data) // a server has encoded it
 		s.perform(&command, e.Index, out)
 	}
@@ -104,9 +104,10 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 		return
 	}
 	r := s.waiting[i]
+	// Wrong on purpose before checkEntryOwner: another leader's entry at this index counts as success.
 	reply := kv.Reply{Client: r.client, Seq: r.seq, Status: kv.OK, Value: []byte(s.state.Values[command.Op.Key])}
 	isOwn := command.Client == r.client && command.Seq == r.seq
-	if s.at.has(6, 9) && !isOwn {
+	if s.at.has(checkEntryOwner) && !isOwn {
 		reply = kv.Reply{Client: r.client, Seq: r.seq, Status: kv.Lost}
 	}
 	out.Reply(reply)
@@ -115,7 +116,7 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 
 func (s *server) perform(c *kv.Command, index raft.Index, out *kv.ServerEffects) {
 	isRepeated := s.recordSession(c) && c.Op.Kind != kv.Get
-	if s.at.has(6, 7) {
+	if s.at.has(reportPerformed) {
 		out.Performed = append(out.Performed, kv.Performed{Index: index, Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: isRepeated})
 	}
 
@@ -132,22 +133,25 @@ func (s *server) perform(c *kv.Command, index raft.Index, out *kv.ServerEffects)
 func (s *server) recordSession(c *kv.Command) (repeated bool) {
 	last := s.state.Sessions[c.Client]
 	switch {
-	case s.at.has(7, 2):
+	case s.at.has(skipLateRequests):
 		s.state.Sessions[c.Client] = max(last, c.Seq)
 		return c.Seq <= last
-	case s.at.has(7, 1):
+	case s.at.has(skipRetries):
+		// Wrong on purpose before skipLateRequests: an older request looks new, and lowers the number.
 		s.state.Sessions[c.Client] = c.Seq
 		return c.Seq == last
 	}
+	// Wrong on purpose before skipRetries: every retry takes effect again.
 	return false
 }
 
 func (s *server) offerState(out *kv.ServerEffects) {
-	if !s.at.has(6, 10) || s.logLimit == 0 || s.logBytes < s.logLimit {
+	if !s.at.has(offerSnapshots) || s.logLimit == 0 || s.logBytes < s.logLimit {
 		return
 	}
 	offered := s.state
-	if !s.at.has(7, 3) {
+	if !s.at.has(snapshotSessions) {
+		// Wrong on purpose before snapshotSessions: a restored server forgets its sessions.
 		offered.Sessions = map[kv.ClientID]uint64{}
 	}
 	data, _ := json.Marshal(offered) // maps of strings and numbers cannot fail

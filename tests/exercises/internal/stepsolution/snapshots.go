@@ -3,11 +3,11 @@ package stepsolution
 import "raftarium/raft"
 
 func (n *node) compact(ev *raft.Compact) {
-	if !n.at.has(5, 1) || ev.Index <= n.snapshot.Index {
+	if !n.at.has(compactLog) || ev.Index <= n.snapshot.Index {
 		return
 	}
 	s := raft.Snapshot{Index: ev.Index, Term: n.termAt(ev.Index), Data: ev.State}
-	if n.at.has(9, 10) {
+	if n.at.has(snapshotConfig) {
 		s.Config, _ = n.configAt(ev.Index)
 	}
 	n.log = n.entriesFrom(ev.Index + 1)
@@ -16,7 +16,7 @@ func (n *node) compact(ev *raft.Compact) {
 }
 
 func (n *node) restoreSnapshot(s *raft.Snapshot, out *raft.Effects) {
-	if n.at.has(5, 3) && s != nil {
+	if n.at.has(startFromSnapshot) && s != nil {
 		n.adopt(s, out)
 	}
 }
@@ -37,25 +37,26 @@ func (n *node) sendSnapshot(to raft.ID, out *raft.Effects) {
 }
 
 func (n *node) installSnapshot(from raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
-	if !n.at.has(5, 6) {
+	if !n.at.has(installSnapshots) {
 		return
 	}
-	if n.at.has(5, 7) && !n.followLeader(from, m.Term, out) {
+	if n.at.has(followSnapshotSender) && !n.followLeader(from, m.Term, out) {
 		return
 	}
 	out.Send(from, 0, &raft.AppendEntriesReply{Term: n.term, Success: true, Index: m.LastIndex})
-	if n.at.has(5, 8) && m.LastIndex <= n.applied {
+	if n.at.has(ignoreOldSnapshots) && m.LastIndex <= n.applied {
 		return
 	}
 
-	if n.at.has(5, 9) && m.LastIndex <= n.lastIndex() && n.termAt(m.LastIndex) == m.LastTerm {
+	if n.at.has(keepEntriesAfterSnapshot) && m.LastIndex <= n.lastIndex() && n.termAt(m.LastIndex) == m.LastTerm {
 		n.log = n.entriesFrom(m.LastIndex + 1)
 	} else {
+		// Wrong on purpose before keepEntriesAfterSnapshot: a log that matches the snapshot is discarded too.
 		n.log = nil
 		n.changedFrom = m.LastIndex + 1
 	}
 	s := &raft.Snapshot{Index: m.LastIndex, Term: m.LastTerm, Data: m.Data}
-	if n.at.has(9, 10) {
+	if n.at.has(snapshotConfig) {
 		s.Config = m.Config
 	}
 	n.adopt(s, out)
