@@ -15,7 +15,7 @@ import (
 // Undone is the failure that the command `next` reports, with the step to which it sends the student.
 type Undone struct {
 	Result lab.Result
-	// Exercise is the number of the step's exercise. It is an earlier one if the code fails one of its checks.
+	// Exercise is the number of the step's exercise. It is an earlier one if the code breaks one of its rules.
 	Exercise  int
 	Step      int // from 1
 	StepTitle string
@@ -34,11 +34,11 @@ func FirstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sour
 
 	res := v.reported()
 	undone := &Undone{Result: *res, Exercise: e.Number, Direct: isDirect(res)}
-	rung, _ := steps.Rung(res.Name)
-	undone.Step = rung.Origin.Number
-	undone.StepTitle = rung.Origin.Title
-	if rung.Origin != rung.Step {
-		undone.Exercise = syllabus.Named(rung.Origin.Exercise).Number()
+	step := steps.StepToRead(res)
+	undone.Step = step.Number
+	undone.StepTitle = step.Title
+	if step.Exercise != e.Name {
+		undone.Exercise = syllabus.Named(step.Exercise).Number()
 	}
 	return undone, nil
 }

@@ -44,7 +44,11 @@ func (w *watcher) round(ctx context.Context) {
 	}
 
 	if rung, hasStep := w.ladder.Rung(v.failure.Name); hasStep {
-		w.step = w.describe(rung.Step) + "\n"
+		step := w.ladder.StepToRead(v.failure)
+		if step.Exercise != rung.Step.Exercise {
+			step = rung.Step
+		}
+		w.step = w.describe(step) + "\n"
 	}
 	reports := lab.ReportForms(w.out, v.reported())
 	reports = append([]string{reports[0] + w.wayAroundCheck(v)}, reports...)

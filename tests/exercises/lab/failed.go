@@ -318,7 +318,7 @@ func (f *failedTest) probeReport(res *Result) *details {
 	if m == nil || f.cause != "" {
 		return nil
 	}
-	return &details{Report: failure.Report{
+	return &details{RuleExercise: m.Exercise, RuleStep: m.Step, Report: failure.Report{
 		Text: fmt.Sprintf("In the test %s, %s.", res.Name, m.Mistake),
 		Facts: []failure.Fact{
 			{Label: "it had", Text: m.Had},

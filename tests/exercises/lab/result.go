@@ -69,6 +69,8 @@ type details struct {
 	failure.Report
 	// Passages has the last turns of the machine that the facts are about.
 	Passages []passage
+	// RuleExercise and RuleStep are the results of [Result.RuleStep].
+	RuleExercise, RuleStep int
 }
 
 // with returns the report with some of the passages below its facts.
@@ -76,6 +78,15 @@ func (d *details) with(passages []passage) failure.Report {
 	report := d.Report
 	report.Facts = slices.Concat(report.Facts, slices.Concat(passages...))
 	return report
+}
+
+// RuleStep returns the exercise and the step that teach the broken rule, for a test that checks the rules of several
+// steps. It returns zeros if the failure names no step.
+func (res *Result) RuleStep() (exercise, step int) {
+	if res.report == nil {
+		return 0, 0
+	}
+	return res.report.RuleExercise, res.report.RuleStep
 }
 
 // addFinding gives a result the points of a finding, and its run if it has one.

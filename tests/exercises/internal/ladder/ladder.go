@@ -115,6 +115,21 @@ func (l *Ladder) Rung(test string) (Rung, bool) {
 	return l.Rungs[i], true
 }
 
+// StepToRead returns the step whose text has the rule that a failed test found broken. That is the origin of the
+// test, unless the failure names another step of this exercise or of an earlier one.
+func (l *Ladder) StepToRead(failure *lab.Result) Step {
+	exercise, number := failure.RuleStep()
+	e := l.exercise
+	for e.Number != exercise && e.Earlier != nil {
+		e = e.Earlier()
+	}
+	if e.Number == exercise && number >= 1 && number <= len(e.Steps) {
+		return Step{Exercise: e.Name, Number: number, Title: e.Steps[number-1].Title}
+	}
+	rung, _ := l.Rung(failure.Name)
+	return rung.Origin
+}
+
 // TestsOf returns the names of the tests of the step with a number.
 func (l *Ladder) TestsOf(step int) (names []string) {
 	for _, r := range l.Rungs {

@@ -21,6 +21,8 @@ type Mismatch struct {
 	Expected, Found string
 	// Rule gives the rule and its reason in whole sentences. It does not guess which part the code lacks.
 	Rule string
+	// Exercise and Step locate the step that teaches the rule. Both are 0 if that is the step of the test.
+	Exercise, Step int
 }
 
 // Fail ends the steps of a test with a [Failure] that reports m.
