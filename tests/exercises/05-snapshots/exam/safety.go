@@ -89,5 +89,6 @@ func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
 		promise.CheckRequests(r.Code.Raft, promise.Snapshots)
 		promise.CheckReplies(r.Code.Raft, promise.Snapshots)
+		promise.CheckTransfers(r.Code.Raft)
 	})
 }

@@ -33,6 +33,7 @@ func lost(r *lab.T) {
 		Until(soon, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
 	similarEntry(r)
 	servicetest.ExpectNoEarlySuccess(r)
+	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
 }
 
 // similarEntry replaces the entry of a request with one that has the same client, or the same sequence

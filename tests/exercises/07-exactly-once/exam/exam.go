@@ -122,6 +122,7 @@ func lostAnswer(r *lab.T) {
 	once(r, 6)
 	retryAfterLost(r)
 	forceRetry(r, func() {})
+	r.Seedless(func() { servicetest.ExpectOneNumber(r) })
 }
 
 // forceRetry lets an Append of client 1 take effect, and loses its reply. It calls disturb before the client can
@@ -197,6 +198,7 @@ func inSnapshots(r *lab.T) {
 
 	commands := servicetest.Appends(12)
 	servicetest.ExpectTrueOffers(r, slices.Concat(commands, commands))
+	r.Seedless(func() { servicetest.ExpectNoSecondEffectAfterRestore(r) })
 }
 
 func churn(r *lab.T) {

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"raftarium/kv"
-	"raftarium/raft"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -29,7 +28,7 @@ func oldRequests(r *lab.T) {
 	}
 	repeating.Everywhere(soon, "x", lab.Numbers(4))
 	oldEntries(r)
-	remembersAllClients(r)
+	r.Seedless(func() { servicetest.ExpectNoSecondEffect(r) })
 }
 
 // oldEntries puts old operations into the log again. In a run, a server that also checks each request
@@ -75,6 +74,7 @@ func duplicate(r *lab.T) {
 	repeatedGet(r)
 	reportsRepetition(r)
 	servicetest.ExpectNoEarlySuccess(r)
+	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
 }
 
 // reportsRepetition puts a write into the log twice. In a run, a server that lets a retry wait for the entry of the
@@ -150,28 +150,4 @@ func retryAfterLost(r *lab.T) {
 	r.Campaign(follower)
 	r.Answered(soon)
 	r.Do("heal")
-}
-
-// remembersAllClients repeats a write after a new leader's no-op and the writes of many other clients.
-func remembersAllClients(r *lab.T) {
-	const others = 40
-	s := spy.FreshService(r.Code.Server, 0)
-	s.Apply(1, 1, appendA)
-	s.NextTerm()
-	noOp := s.NextEntry(1, 1, appendA)
-	noOp.Entries[0].Kind = raft.EntryNoOp
-	noOp.Entries[0].Data = nil
-	s.Step(noOp)
-	for client := range kv.ClientID(others) {
-		s.Apply(client+2, 1, kv.Op{Kind: kv.Put, Key: "y", Value: "b"})
-	}
-
-	s.Apply(1, 1, appendA)
-	m := spy.Mismatch{
-		Mistake: "a server performed an old operation again",
-		Had:     fmt.Sprintf(`applied an Append of "a" at x, a no-op, and writes of %d other clients`, others),
-		Got:     "a retry of that Append in the next entry",
-		Rule:    skipsOldWrites + ".",
-	}
-	m.Compare("the key x", spy.Is("the value", s.Value("x"), "a"))
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -139,6 +140,7 @@ func confirmsAgain(r *lab.T) {
 	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, soon, "get", "x")
 	ignoresOldConfirmations(r)
 	commitConfirmsNoRead(r)
+	r.Seedless(func() { promise.CheckReads(r.Code.Raft) })
 }
 
 func oldRound(r *lab.T) {

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
@@ -206,6 +207,10 @@ func removeLeader(r *lab.T) {
 	r.Ask(1, 2*soon, "append", "x more")
 	removedButNeeded(r)
 	ignoresOwnVote(r)
+	r.Seedless(func() {
+		promise.CheckReads(r.Code.Raft)
+		promise.CheckReadsDuringChanges(r.Code.Raft)
+	})
 }
 
 // removedButNeeded removes the leader from a cluster of two. Its entry reaches no other server

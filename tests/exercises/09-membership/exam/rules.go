@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
@@ -343,6 +344,7 @@ func inSnapshots(r *lab.T) {
 	sendsSnapshotConfig(r)
 	countsFourVoters(r, snapshotSources())
 	restartsWithFourVoters(r, snapshotSources())
+	r.Seedless(func() { promise.CheckTransfers(r.Code.Raft) })
 }
 
 // sendsSnapshotConfig lets a leader send its snapshot after it has appended a newer configuration.

@@ -15,6 +15,13 @@
 //     was asked for. It fails only if it says something untrue, or takes back what it has said.
 //
 // A new promise needs a row in harm_test.go, which shows how a cluster fails without it.
+//
+// Read rounds and snapshot chunks differ too much between designs for scripted peers. So three more tables run a small
+// cluster of the code under test (network.go), and fail only when the harm itself happens:
+//
+//   - reads.go gives a replaced leader reads, and late replies of every kind.
+//   - changes.go does the same at each stage of a membership change.
+//   - transfers.go loses, repeats and mixes the chunks of large snapshots.
 package promise
 
 import "raftarium/raft"

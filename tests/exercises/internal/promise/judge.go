@@ -420,7 +420,9 @@ func (j *judge) wrongEntry(e raft.Entry) *breach {
 	committed := j.history.committed
 	found := fmt.Sprintf("an Apply of entry %d of term %d", e.Index, e.Term)
 	if j.applied <= committed.last() {
-		return followsCommits.broken(fmt.Sprintf("entry %d of term %d", j.applied, committed.termAt(j.applied)), found)
+		expected := fmt.Sprintf("entry %d of term %d, because the leader of term %d has %v",
+			j.applied, committed.termAt(j.applied), j.newestLeader, j.history.of(j.newestLeader).log)
+		return followsCommits.broken(expected, found)
 	}
 
 	expected := fmt.Sprintf("no commit beyond index %d", committed.last())

@@ -1,6 +1,10 @@
 package promise
 
-import "fmt"
+import (
+	"fmt"
+
+	"raftarium/tests/exercises/internal/spy"
+)
 
 // promise is a rule that every safe design keeps.
 type promise struct {
@@ -107,6 +111,25 @@ var (
 	}
 )
 
+// The promises that a [network] checks. Each fails only when the harm itself has happened.
+var (
+	installsRealSnapshots = &promise{
+		mistake:  "a server installed a snapshot that no server has taken",
+		rule:     "Its service gets a corrupt state. So a follower installs exactly the bytes of one snapshot, even if its chunks are lost, repeated, or mixed with those of another.",
+		exercise: 5, step: 6,
+	}
+	readsOnNewEvidence = &promise{
+		mistake:  "a server allowed a stale read",
+		rule:     "The read misses a completed write. So a read needs a majority of replies to messages that were sent after it arrived.",
+		exercise: 8, step: 4,
+	}
+	readsWithVoters = &promise{
+		mistake:  "a server allowed a stale read around a membership change",
+		rule:     "The read misses a completed write. So a majority of the current voters must confirm a read after it arrives, and a leader counts itself only if it is one of them.",
+		exercise: 9, step: 4,
+	}
+)
+
 // breach is a broken promise, with two phrases for the report.
 type breach struct {
 	promise         *promise
@@ -115,9 +138,16 @@ type breach struct {
 
 func (p *promise) broken(expected, found string) *breach { return &breach{p, expected, found} }
 
-// explanation returns the last paragraph of a report.
-func (p *promise) explanation() string {
-	return fmt.Sprintf("%s Step %d of exercise %d teaches this.", p.rule, p.step, p.exercise)
+// report completes the description of the situation in which the promise was broken.
+func (b *breach) report(m spy.Mismatch) spy.Mismatch {
+	p := b.promise
+	m.Mistake = p.mistake
+	m.Expected = b.expected
+	m.Found = b.found
+	m.Rule = fmt.Sprintf("%s Step %d of exercise %d teaches this.", p.rule, p.step, p.exercise)
+	m.Exercise = p.exercise
+	m.Step = p.step
+	return m
 }
 
 func (p *promise) isAboutOldTerms() bool { return p == refusesOldCandidates || p == refusesOldLeaders }

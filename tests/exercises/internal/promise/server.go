@@ -11,7 +11,9 @@ import (
 // that the effect waits for, and it reuses its memory, because the tables have hundreds of thousands of steps.
 type server struct {
 	code         raft.Implementation
-	skipsJournal bool // see [trial.play]
+	id           raft.ID
+	founders     []raft.ID // the initial voters
+	skipsJournal bool      // see [replayIfFailed]
 	machine      raft.Machine
 	out          raft.Effects
 	status       raft.Status // after the last step
@@ -24,6 +26,9 @@ type server struct {
 	sends   []raft.Send
 	applies []raft.Apply
 }
+
+// maxWrites limits the writes that follow from one event. Other tests report a server that never stops saving.
+const maxWrites = 20
 
 // storage is the contents of a disk.
 type storage struct {
@@ -80,7 +85,7 @@ func (s *server) boot() *raft.Start {
 	s.sends = s.sends[:0]
 	s.applies = s.applies[:0]
 	return &raft.Start{
-		ID: self, Servers: allServers(), Timing: raft.DefaultTiming,
+		ID: s.id, Servers: slices.Clone(s.founders), Timing: raft.DefaultTiming,
 		State: s.disk.state, Snapshot: s.disk.snapshot, Log: slices.Clone(s.disk.entries), Extra: s.disk.extra,
 	}
 }
@@ -91,7 +96,7 @@ func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
 		s.stopTimer(timer.Key)
 	}
 	s.out.Reset()
-	spy.Perform(self, func() { s.machine.Step(ev, &s.out) }, situation)
+	spy.Perform(s.id, func() { s.machine.Step(ev, &s.out) }, situation)
 	s.machine.Inspect(&s.status)
 
 	s.writes = append(s.writes, s.out.Saves...)

@@ -1,6 +1,7 @@
 package promise
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,18 +30,23 @@ type trial struct {
 }
 
 func newTrial(code raft.Implementation, level Level) *trial {
-	return &trial{level: level, server: server{code: code}}
+	return &trial{level: level, server: server{code: code, id: self, founders: allServers()}}
 }
 
-// play runs one combination. A [spy.Journal] would take seconds for all of them, so only a failed one runs
+// replayIfFailed runs one combination. A [spy.Journal] would take seconds for all of them, so only a failed one runs
 // again with the journal.
-func (t *trial) play(combination func()) {
-	t.server.useJournal(false)
-	if err := driver.Catch(combination); err != nil {
-		t.server.useJournal(true)
-		_ = driver.Catch(combination) // it fails in the same way
+func replayIfFailed(combination func(useJournal bool)) {
+	if err := driver.Catch(func() { combination(false) }); err != nil {
+		_ = driver.Catch(func() { combination(true) }) // it fails in the same way
 		driver.Must(err)
 	}
+}
+
+func (t *trial) play(combination func()) {
+	replayIfFailed(func(useJournal bool) {
+		t.server.useJournal(useJournal)
+		combination()
+	})
 }
 
 // begin starts the next combination, with a new server and an empty disk.
@@ -91,7 +97,9 @@ func (t *trial) stepAndCheck(ev raft.Event) {
 // release carries out the effects that wait for no further write.
 func (t *trial) release() {
 	for apply, ok := t.server.releaseApply(); ok; apply, ok = t.server.releaseApply() {
-		t.must(t.judge.checkApply(apply))
+		if b := t.judge.checkApply(apply); b != nil {
+			t.must(cmp.Or(t.falseSuccess(), b))
+		}
 	}
 	earlier := len(t.inFlight)
 	t.inFlight = t.server.releaseSends(t.inFlight)
@@ -100,9 +108,19 @@ func (t *trial) release() {
 	}
 }
 
+// falseSuccess looks for a false acknowledgement among the messages that haven't left yet. A follower that skips the
+// consistency check also applies wrong entries, and the report should name the cause.
+func (t *trial) falseSuccess() *breach {
+	for _, send := range t.server.sends {
+		if b := t.judge.checkSend(send); b != nil && b.promise == acknowledgesOnlyMatches {
+			return b
+		}
+	}
+	return nil
+}
+
 // finishWrites completes the writes one by one, and makes the disk fast again.
 func (t *trial) finishWrites() {
-	const maxWrites = 20 // other tests report a server that never stops saving
 	t.slowDisk = false
 	for i := 0; i < maxWrites && len(t.server.writes) > 0; i++ {
 		save := t.server.completeWrite()
@@ -263,13 +281,11 @@ func (t *trial) deliverLate(replies []*raft.Deliver) {
 // must ends the test if a promise is broken.
 func (t *trial) must(b *breach) {
 	if b != nil {
-		m := t.situation()
-		m.Mistake = b.promise.mistake
-		m.Rule = b.promise.explanation()
+		m := b.report(t.situation())
 		if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
 			m.Rule += " This request comes from an earlier term, so it should change nothing."
 		}
-		m.Require(false, b.expected, b.found)
+		spy.Fail(m)
 	}
 }
 

@@ -1,0 +1,130 @@
+package promise
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+)
+
+// CheckReadsDuringChanges is like [CheckReads], for a leader that is cut off at each stage of a membership change.
+func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
+	for _, c := range allChanges() {
+		for stage := range changeStage(len(stagePhrases)) {
+			for _, group := range c.majorities() {
+				runNetwork(code, c.size, len(c.configs[0].Voters), func(n *network) {
+					if c.play(newReadRun(n, readsWithVoters), stage, group) {
+						combinations++
+					}
+				})
+			}
+		}
+	}
+	return combinations
+}
+
+// changeStage says how far the last change has got when S1 is cut off.
+type changeStage int
+
+const (
+	changeUnsent changeStage = iota
+	changeUnacknowledged
+	changeCommitted
+	changeAfterRead
+)
+
+var stagePhrases = [...]string{
+	changeUnsent:         "but its messages were lost",
+	changeUnacknowledged: "but heard no reply",
+	changeCommitted:      "and all servers replied",
+	changeAfterRead:      "but only at the end, while a read was open",
+}
+
+// change is a series of configurations, from the initial one to the one under test.
+type change struct {
+	size    int // the number of servers that take part
+	configs []raft.Config
+}
+
+// allChanges returns each kind of single change, in clusters that began at their size or grew from one server.
+func allChanges() (changes []change) {
+	grown := []raft.Config{{Voters: firstIDs(1)}}
+	for size := 2; size <= 5; size++ {
+		ids := firstIDs(size)
+		all := raft.Config{Voters: ids}
+		lastRemoved := raft.Config{Voters: ids[:size-1]}
+		lastLearns := raft.Config{Voters: ids[:size-1], Learners: ids[size-1:]}
+		selfRemoved := raft.Config{Voters: ids[1:]}
+		selfLearns := raft.Config{Voters: ids[1:], Learners: ids[:1]}
+		grown = slices.Concat(grown, []raft.Config{lastLearns, all})
+
+		for _, configs := range [][]raft.Config{
+			{all, selfRemoved},
+			{all, selfLearns},
+			{all, lastRemoved},
+			{all, lastLearns},
+			{lastRemoved, lastLearns},
+			{lastRemoved, lastLearns, all},
+			grown,
+			slices.Concat(grown, []raft.Config{selfRemoved}),
+		} {
+			changes = append(changes, change{size: size, configs: configs})
+		}
+	}
+	return changes
+}
+
+// majorities returns smallest majorities without S1, before and after the last change. Only S1 and the last server
+// ever change their roles in it, so the first and the last voters stand for all other choices.
+func (c change) majorities() (groups [][]raft.ID) {
+	for _, config := range c.configs[len(c.configs)-2:] {
+		quorum := raft.Quorum(len(config.Voters))
+		others := slices.DeleteFunc(slices.Clone(config.Voters), func(id raft.ID) bool { return id == self })
+		if len(others) >= quorum {
+			groups = append(groups, others[:quorum], others[len(others)-quorum:])
+		}
+	}
+	slices.SortFunc(groups, slices.Compare)
+	return slices.CompactFunc(groups, slices.Equal)
+}
+
+// play reports whether the group has replaced S1.
+func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
+	request := func(i int) {
+		// The handle is outside the range of the reads, because a change ends with Done too.
+		r.step(self, &raft.ChangeMembership{
+			Handle: spy.Handle + raft.Handle(i), Voters: slices.Clone(c.configs[i].Voters), Learners: slices.Clone(c.configs[i].Learners),
+		})
+	}
+	last := len(c.configs) - 1
+	r.describe(fmt.Sprintf("a cluster whose leader S1 was asked to change from %q to %q, %s",
+		c.configs[last-1].String(), c.configs[last].String(), stagePhrases[stage]))
+
+	r.lead(self, 1)
+	for i := 1; i < last; i++ {
+		request(i)
+		r.write(self, everything)
+	}
+
+	whileOpen := func() {}
+	switch stage {
+	case changeUnsent:
+		request(last)
+	case changeUnacknowledged:
+		request(last)
+		r.leaveOpen(oneRead)
+	case changeCommitted:
+		request(last)
+		r.exchange(everything)
+		r.leaveOpen(oneRead)
+	case changeAfterRead:
+		whileOpen = func() { request(last) }
+	}
+
+	if !r.replaceLeader(group) {
+		return false
+	}
+	r.offerOldEvidence(whileOpen)
+	return true
+}

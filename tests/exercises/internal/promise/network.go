@@ -1,0 +1,222 @@
+package promise
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+)
+
+// network is a small cluster in which every server runs the code under test, and the caller decides which messages
+// arrive. It invents no message, so it suits any design of read rounds or snapshot chunks. Its disks complete each
+// write at once.
+//
+// Its methods don't demand progress. If a design takes another course than planned, the run is still a legal one.
+type network struct {
+	servers []server   // indexed by ID minus 1
+	sent    []envelope // every message so far
+	handled int        // how many of them have been delivered or held back
+	handle  raft.Handle
+
+	// check runs after each step, while the server's out field still holds the effects.
+	check  func(*server) *breach
+	had    []string   // describes the run so far, for a report
+	latest raft.Event // the event of the current step
+}
+
+// envelope is a message with its sender and receiver.
+type envelope struct {
+	from, to raft.ID
+	msg      raft.Message
+}
+
+// filter selects the messages that arrive.
+type filter func(envelope) bool
+
+func everything(envelope) bool { return true }
+
+func among(ids ...raft.ID) filter {
+	return func(e envelope) bool { return slices.Contains(ids, e.from) && slices.Contains(ids, e.to) }
+}
+
+func without(id raft.ID) filter {
+	return func(e envelope) bool { return e.from != id && e.to != id }
+}
+
+// maxMessages ends the deliveries of a run whose servers never stop answering each other.
+const maxMessages = 20_000
+
+// firstIDs returns the IDs from 1 to count.
+func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
+
+// runNetwork starts size servers, of which the first founders are voters, and plays one combination on them.
+func runNetwork(code raft.Implementation, size, founders int, combination func(*network)) {
+	replayIfFailed(func(useJournal bool) {
+		n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
+		for _, id := range firstIDs(size) {
+			*n.server(id) = server{code: code, id: id, founders: firstIDs(founders), skipsJournal: !useJournal}
+			n.restart(id)
+		}
+		combination(n)
+	})
+}
+
+func (n *network) server(id raft.ID) *server { return &n.servers[id-1] }
+
+func (n *network) ids() []raft.ID { return firstIDs(len(n.servers)) }
+
+func (n *network) leads(id raft.ID) bool { return n.server(id).status.Role == raft.Leader }
+
+func (n *network) restart(id raft.ID) {
+	start := n.server(id).boot()
+	start.Limits.Chunk = 1024
+	n.step(id, start)
+}
+
+// step gives a server an event, completes its writes, and puts its messages in flight.
+func (n *network) step(id raft.ID, ev raft.Event) {
+	s := n.server(id)
+	n.latest = ev
+	n.stepAndCheck(s, ev)
+	for i := 0; i < maxWrites && len(s.writes) > 0; i++ {
+		if save := s.completeWrite(); !save.Quiet {
+			n.stepAndCheck(s, &raft.Saved{Seq: save.Seq})
+		}
+	}
+
+	for _, send := range s.releaseSends(nil) {
+		exists := send.To != raft.None && int(send.To) <= len(n.servers)
+		if exists && send.Msg != nil {
+			n.sent = append(n.sent, envelope{from: id, to: send.To, msg: send.Msg})
+		}
+	}
+}
+
+func (n *network) stepAndCheck(s *server, ev raft.Event) {
+	s.step(ev, n.situation)
+	if b := n.check(s); b != nil {
+		spy.Fail(b.report(n.situation()))
+	}
+}
+
+// applied returns the last index that a server has applied since its start.
+func (n *network) applied(id raft.ID) raft.Index {
+	for _, apply := range slices.Backward(n.server(id).applies) {
+		if count := len(apply.Entries); count > 0 {
+			return apply.Entries[count-1].Index
+		}
+		if apply.Snapshot != nil {
+			return apply.Snapshot.Index
+		}
+	}
+	return 0
+}
+
+func (n *network) deliver(e envelope) { n.step(e.to, spy.From(e.from, e.msg)) }
+
+// flow delivers the selected messages in flight, and those that follow from them. It holds the others back.
+func (n *network) flow(arrives filter) {
+	for n.handled < min(len(n.sent), maxMessages) {
+		e := n.sent[n.handled]
+		n.handled++
+		if arrives(e) {
+			n.deliver(e)
+		}
+	}
+}
+
+// repeat delivers a late copy of each selected message, whether or not it has arrived before.
+func (n *network) repeat(messages []envelope, arrives filter) {
+	for _, e := range messages[:min(len(messages), maxMessages)] {
+		if arrives(e) {
+			n.deliver(e)
+		}
+	}
+}
+
+// fire fires a timer if it is running.
+func (n *network) fire(id raft.ID, key raft.TimerKey) {
+	if n.server(id).runs(key) {
+		n.step(id, &raft.TimerFired{Key: key})
+	}
+}
+
+// tick lets some servers do whatever they have delayed, by firing their timers. It leaves out the timers that
+// would end a leader's term.
+func (n *network) tick(ids ...raft.ID) {
+	for _, id := range ids {
+		for _, key := range slices.Clone(n.server(id).timers) {
+			if key != raft.TimerElection && key != raft.TimerQuorum {
+				n.fire(id, key)
+			}
+		}
+	}
+}
+
+// exchange delivers the selected messages, before and after a tick of all servers.
+func (n *network) exchange(arrives filter) {
+	n.flow(arrives)
+	n.tick(n.ids()...)
+	n.flow(arrives)
+}
+
+// elect lets a candidate ask a group that includes it for votes, and reports whether it wins. The new leader's
+// first messages are held back.
+func (n *network) elect(candidate raft.ID, group ...raft.ID) bool {
+	const attempts = 3
+	inGroup := among(group...)
+	for range attempts {
+		n.fire(candidate, raft.TimerElection)
+		n.flow(func(e envelope) bool { return inGroup(e) && !n.leads(candidate) })
+		if n.leads(candidate) {
+			return true
+		}
+
+		// Some designs ignore candidates until their own timers have fired.
+		n.tick(group...)
+		for _, id := range group {
+			n.fire(id, raft.TimerElection)
+		}
+		n.handled = len(n.sent)
+	}
+	return false
+}
+
+func (n *network) nextHandle() raft.Handle {
+	n.handle++
+	return n.handle
+}
+
+func (n *network) propose(id raft.ID) { n.step(id, spy.Commands(n.nextHandle())) }
+
+// write gives a leader a command, and returns its index once the leader has applied it. It returns 0 if the
+// selected messages don't get the leader that far.
+func (n *network) write(leader raft.ID, arrives filter) raft.Index {
+	n.propose(leader)
+	snapshotIndex, entries := n.server(leader).memory()
+	if len(entries) == 0 || entries[len(entries)-1].Kind != raft.EntryCommand {
+		return 0
+	}
+
+	index := snapshotIndex + raft.Index(len(entries))
+	n.flow(arrives)
+	for i := 0; i < maxRounds && n.leads(leader); i++ {
+		if n.applied(leader) >= index {
+			return index
+		}
+		n.exchange(arrives)
+	}
+	return 0
+}
+
+// describe adds a phrase to the description of the run.
+func (n *network) describe(phrase string) {
+	if phrase != "" {
+		n.had = append(n.had, phrase)
+	}
+}
+
+func (n *network) situation() spy.Mismatch {
+	return spy.Mismatch{Had: strings.Join(n.had, "; "), Got: spy.DescribeEvent(n.latest)}
+}

@@ -1,0 +1,250 @@
+package promise
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// receiver is the follower that needs a snapshot. S1 and S2 are the other two servers.
+const receiver raft.ID = 3
+
+// CheckTransfers interrupts the transfer of a large snapshot, and then loses, repeats or reorders the chunks of the
+// next one. It ends the steps of a test if a server applies a snapshot that nobody took, and otherwise returns the
+// number of combinations in which the follower installed one.
+func CheckTransfers(code raft.Implementation) (combinations int) {
+	size, chunk := chooseSize(code)
+	lastOffset := (size - 1) / chunk * chunk
+	for _, cut := range slices.Compact([]int{chunk, min(2*chunk, size), max(lastOffset, chunk), size}) {
+		for _, between := range interruptions {
+			for _, fault := range chunkFaults {
+				runNetwork(code, 3, 3, func(n *network) {
+					t := beginTransfer(n, size, uint64(cut))
+					n.describe(between.had)
+					between.play(t)
+					t.finish(fault)
+					if n.applied(receiver) > 0 {
+						combinations++
+					}
+				})
+			}
+		}
+	}
+	return combinations
+}
+
+// chooseSize returns a snapshot size that the code splits into at least four chunks, and the size of a chunk. If no
+// size up to a few hundred kilobytes has that many, it returns the smallest one.
+func chooseSize(code raft.Implementation) (size, chunk int) {
+	const smallest, largest = 6000, 400_000
+	for size = smallest; size <= largest; size *= 2 {
+		if chunk = firstChunkSize(code, size); 3*chunk < size {
+			return size, chunk
+		}
+	}
+	return smallest, firstChunkSize(code, smallest)
+}
+
+func firstChunkSize(code raft.Implementation, size int) int {
+	chunk := size
+	runNetwork(code, 3, 3, func(n *network) {
+		if first, ok := beginTransfer(n, size, 1).oldChunks[0]; ok && len(chunkOf(first).Data) > 0 {
+			chunk = min(len(chunkOf(first).Data), size)
+		}
+	})
+	return chunk
+}
+
+// interruptions lists what can happen between the two transfers.
+var interruptions = []struct {
+	had  string
+	play func(*transfer)
+}{
+	{"", func(*transfer) {}},
+	{"then S1 took a newer snapshot of the same size", func(t *transfer) { t.takeSnapshot(t.size) }},
+	{"then S1 took a larger snapshot", func(t *transfer) { t.takeSnapshot(t.size + t.size/4) }},
+	{"then S1 took a smaller snapshot", func(t *transfer) { t.takeSnapshot(t.size - t.size/4) }},
+	{"then S3 restarted", func(t *transfer) { t.restart(receiver) }},
+	{"then S2 became the leader", (*transfer).changeLeader},
+	{"then S2 became the leader and took a newer snapshot", func(t *transfer) {
+		t.changeLeader()
+		t.takeSnapshot(t.size)
+	}},
+}
+
+// chunkFault is a fault of the network during the second transfer. It affects only the first copy of each chunk.
+type chunkFault struct {
+	had string
+	// arrivals returns the messages that arrive in place of a chunk. t.newChunks already ends with that chunk.
+	arrivals func(t *transfer, e envelope) []envelope
+}
+
+var chunkFaults = []chunkFault{
+	{"", func(_ *transfer, e envelope) []envelope { return []envelope{e} }},
+	{"the next transfer lost as many bytes as had arrived before", func(t *transfer, e envelope) []envelope {
+		if chunkOf(e).Offset < t.cut {
+			return nil
+		}
+		return []envelope{e}
+	}},
+	{"the next transfer lost its second chunk, and the others arrived twice", func(t *transfer, e envelope) []envelope {
+		if len(t.newChunks) == 2 {
+			return nil
+		}
+		return []envelope{e, e}
+	}},
+	{"in the next transfer, the third chunk overtook the second", func(t *transfer, e envelope) []envelope {
+		switch len(t.newChunks) {
+		case 2:
+			return nil
+		case 3:
+			return []envelope{e, t.newChunks[1]}
+		}
+		return []envelope{e}
+	}},
+	{"in the next transfer, the second chunk arrived again in place of the third", func(t *transfer, e envelope) []envelope {
+		if len(t.newChunks) == 3 {
+			return []envelope{t.newChunks[1]}
+		}
+		return []envelope{e}
+	}},
+	{"a late chunk of the first transfer preceded each new one", func(t *transfer, e envelope) []envelope {
+		if old, ok := t.oldChunks[chunkOf(e).Offset]; ok {
+			return []envelope{old, e}
+		}
+		return []envelope{e}
+	}},
+	{"a late chunk of the first transfer followed each new one", func(t *transfer, e envelope) []envelope {
+		if old, ok := t.oldChunks[chunkOf(e).Offset]; ok {
+			return []envelope{e, old}
+		}
+		return []envelope{e}
+	}},
+}
+
+// chunkOf returns the InstallSnapshot in a message to the receiver, or nil.
+func chunkOf(e envelope) *raft.InstallSnapshot {
+	if m, ok := e.msg.(*raft.InstallSnapshot); ok && e.to == receiver {
+		return m
+	}
+	return nil
+}
+
+// transfer is a run in which every applied snapshot must be one that a server took.
+type transfer struct {
+	*network
+	leader raft.ID
+	size   int                   // of the first snapshot
+	cut    uint64                // the offset at which the first transfer stops
+	taken  map[raft.Index][]byte // the states that the services have offered
+	newest raft.Index            // the highest key of taken
+
+	oldChunks map[uint64]envelope // of the first transfer, by offset, including those that were held back
+	newChunks []envelope          // the first copy of each chunk of the second transfer
+}
+
+// beginTransfer lets S1 send a snapshot to the receiver, which gets the chunks that begin before the offset cut.
+func beginTransfer(n *network, size int, cut uint64) *transfer {
+	t := &transfer{network: n, leader: self, size: size, cut: cut, taken: map[raft.Index][]byte{}, oldChunks: map[uint64]envelope{}}
+	n.check = t.checkApplies
+	n.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes, and the chunks with an Offset below %d arrived", size, cut))
+	n.elect(self, self, 2)
+	t.takeSnapshot(size)
+
+	isCut := false
+	for i := 0; i < maxRounds && !isCut && !t.hasCaughtUp(); i++ {
+		n.exchange(func(e envelope) bool {
+			m := chunkOf(e)
+			if m == nil {
+				return true
+			}
+			t.oldChunks[m.Offset] = e
+			isCut = isCut || m.Offset >= cut
+			return !isCut
+		})
+	}
+	return t
+}
+
+func (t *transfer) hasCaughtUp() bool { return t.applied(receiver) >= t.newest }
+
+// takeSnapshot lets S1 and S2 commit a write without the receiver, and compact their logs. Both get the same bytes,
+// as a service must guarantee.
+func (t *transfer) takeSnapshot(size int) {
+	index := t.write(t.leader, without(receiver))
+	if index == 0 {
+		return
+	}
+	t.exchange(without(receiver))
+
+	// The bytes have no pattern, so any chunk in the wrong place or from another snapshot shows.
+	state := make([]byte, size)
+	_, _ = rand.NewChaCha8([32]byte{byte(index)}).Read(state) // it never fails
+	t.taken[index] = state
+	t.newest = index
+	for _, id := range firstIDs(2) {
+		if t.applied(id) >= index {
+			t.step(id, &raft.Compact{Index: index, State: slices.Clone(state)})
+		}
+	}
+}
+
+func (t *transfer) changeLeader() {
+	t.restart(self)
+	t.leader = 2
+	t.elect(t.leader, self, t.leader)
+}
+
+// finish runs the second transfer. It then restarts the receiver, which shows the snapshot on its disk.
+func (t *transfer) finish(fault chunkFault) {
+	type chunkID struct {
+		index  raft.Index
+		offset uint64
+	}
+	t.describe(fault.had)
+	seen := map[chunkID]bool{}
+	arrives := func(e envelope) bool {
+		m := chunkOf(e)
+		if m == nil || seen[chunkID{m.LastIndex, m.Offset}] {
+			return true
+		}
+		seen[chunkID{m.LastIndex, m.Offset}] = true
+		t.newChunks = append(t.newChunks, e)
+		t.repeat(fault.arrivals(t, e), everything)
+		return false
+	}
+	for i := 0; i < maxRounds && !t.hasCaughtUp(); i++ {
+		t.exchange(arrives)
+	}
+	t.restart(receiver)
+}
+
+func (t *transfer) checkApplies(s *server) *breach {
+	for _, apply := range s.out.Applies {
+		got := apply.Snapshot
+		if got == nil {
+			continue
+		}
+		want, ok := t.taken[got.Index]
+		if !ok {
+			return installsRealSnapshots.broken(
+				"a snapshot with the index of a Compact", fmt.Sprintf("an Apply on S%d of a snapshot up to index %d", s.id, got.Index))
+		}
+		if !bytes.Equal(got.Data, want) {
+			return installsRealSnapshots.broken(
+				fmt.Sprintf("the %d bytes of the snapshot up to index %d", len(want), got.Index),
+				fmt.Sprintf("an Apply on S%d with %d bytes, which differ from offset %d on", s.id, len(got.Data), firstDifference(got.Data, want)))
+		}
+	}
+	return nil
+}
+
+func firstDifference(a, b []byte) (offset int) {
+	for offset < min(len(a), len(b)) && a[offset] == b[offset] {
+		offset++
+	}
+	return offset
+}

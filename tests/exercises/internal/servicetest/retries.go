@@ -1,0 +1,223 @@
+package servicetest
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// ExpectNoSecondEffect gives a server short and long logs, and then retries of their first and last operations.
+func ExpectNoSecondEffect(r *lab.T) { expectNoSecondEffect(r, keepsRunning) }
+
+// ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], for a server whose state has passed through
+// a series of snapshots.
+func ExpectNoSecondEffectAfterRestore(r *lab.T) {
+	expectNoSecondEffect(r, restarts)
+	expectNoSecondEffect(r, catchesUp)
+}
+
+func expectNoSecondEffect(r *lab.T, mode recovery) {
+	for _, g := range gaps {
+		run := retryRun{code: r.Code.Server, mode: mode, gap: g}
+		run.play()
+	}
+}
+
+// recovery says what happens whenever the server has offered a snapshot.
+type recovery int
+
+const (
+	keepsRunning recovery = iota
+	restarts              // a new server restores the snapshot
+	catchesUp             // a server that has applied only the start of the log restores it
+)
+
+var recoveryPhrases = [...]string{
+	restarts:  ", with a restart from each of its snapshots",
+	catchesUp: ", partly by installing another server's snapshots",
+}
+
+// gap is a series of writes between the first operations and their retries.
+type gap struct {
+	had         string
+	writes      int
+	firstClient kv.ClientID
+	clients     int // how many take turns
+	logLimit    int // larger for a larger state, which takes longer to encode
+}
+
+// Clients up to 12 perform the first operations, and lastWriter overwrites their results.
+const (
+	lastWriter kv.ClientID = 13
+	lastValue              = "last"
+)
+
+var gaps = []gap{
+	{had: "a few operations", logLimit: 100},
+	{had: "a few operations and 1,200 more writes from C1", writes: 1200, firstClient: 1, clients: 1, logLimit: 2000},
+	{had: "a few operations and 10,500 writes from three other clients", writes: 10_500, firstClient: 20, clients: 3, logLimit: 2000},
+	{had: "a few operations and writes from 4,200 other clients", writes: 4200, firstClient: 20, clients: 4200, logLimit: 20_000},
+}
+
+// commands returns the first operations, in which each series of one or two kinds has its own client, and the
+// writes of the gap. All use the key x, and each value names its operation.
+func (g gap) commands() (first, later []kv.Command) {
+	seqs := map[kv.ClientID]uint64{}
+	next := func(client kv.ClientID, kind kv.Kind) kv.Command {
+		seqs[client]++
+		command := kv.Command{Client: client, Seq: seqs[client], Op: kv.Op{Kind: kind, Key: "x"}}
+		if kind != kv.Get {
+			command.Op.Value = fmt.Sprintf("(C%d op %d)", uint32(client), command.Seq)
+		}
+		return command
+	}
+
+	kinds := []kv.Kind{kv.Append, kv.Put, kv.Get}
+	var client kv.ClientID
+	for _, kind := range kinds {
+		client++
+		first = append(first, next(client, kind))
+		for _, second := range kinds {
+			client++
+			first = append(first, next(client, kind), next(client, second))
+		}
+	}
+	for i := range g.writes {
+		later = append(later, next(g.firstClient+kv.ClientID(i%g.clients), kinds[i%2]))
+	}
+	return first, later
+}
+
+// retryRun is one combination of a gap and a recovery.
+type retryRun struct {
+	code kv.ServerImplementation
+	mode recovery
+	gap  gap
+
+	server *spy.Service
+	log    []raft.Entry
+	term   raft.Term
+}
+
+func (r *retryRun) play() {
+	first, later := r.gap.commands()
+	r.server = spy.FreshService(r.code, r.gap.logLimit)
+	r.commit(first...)
+	r.commit(later...)
+	r.commit(kv.Command{Client: lastWriter, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: lastValue}})
+	m := spy.Mismatch{
+		Mistake: "a server did not perform a new operation",
+		Had:     "applied " + r.gap.had + recoveryPhrases[r.mode],
+		Got:     "a Put of x from a new client",
+		Rule:    "Each client has its own session, however many clients there are.",
+	}
+	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+
+	r.commit(first...)
+	r.expectNoEffect("retries of the first operations in its log")
+	r.commit(later[max(len(later)-batchSize, 0):]...)
+	r.expectNoEffect("retries of the latest operations in its log")
+
+	l := &leader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
+	for _, command := range first {
+		l.request(command, 2)
+	}
+	for _, h := range l.handles {
+		l.step(&kv.Answered{Answer: raft.Answer{Handle: h, Outcome: raft.Lost}})
+	}
+	l.apply(l.proposed...)
+	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
+}
+
+const batchSize = 100
+
+// commit applies commands in batches. Each batch has a new term, and begins with its leader's no-op.
+func (r *retryRun) commit(commands ...kv.Command) {
+	r.log = slices.Grow(r.log, len(commands)+len(commands)/batchSize+1)
+	for batch := range slices.Chunk(commands, batchSize) {
+		r.term++
+		before := len(r.log)
+		r.addEntry(raft.EntryNoOp, nil)
+		for _, command := range batch {
+			r.addEntry(raft.EntryCommand, command.AppendTo(nil))
+		}
+		r.applyAfter(before)
+		r.restoreOffer()
+	}
+}
+
+func (r *retryRun) addEntry(kind raft.EntryKind, data []byte) {
+	r.log = append(r.log, raft.Entry{Index: raft.Index(len(r.log) + 1), Term: r.term, Kind: kind, Data: data})
+}
+
+func (r *retryRun) applyAfter(index int) {
+	if index < len(r.log) {
+		r.server.Step(&kv.Applied{Entries: slices.Clip(r.log[index:])})
+	}
+}
+
+// restoreOffer replaces the server with one that has restored its latest offer, if the mode asks for that.
+func (r *retryRun) restoreOffer() {
+	offers := r.server.Offers
+	r.server.Offers = nil
+	if r.mode == keepsRunning || len(offers) == 0 {
+		return
+	}
+
+	offer := offers[len(offers)-1]
+	r.server = spy.FreshService(r.code, r.gap.logLimit)
+	const behind = 3 // up to the first of C2's two operations
+	if r.mode == catchesUp && offer.Index > behind {
+		r.server.Step(&kv.Applied{Entries: r.log[:behind:behind]})
+		r.server.Offers = nil
+	}
+	r.server.Restore(offer)
+	r.applyAfter(int(offer.Index))
+}
+
+func (r *retryRun) expectNoEffect(got string) {
+	m := spy.Mismatch{
+		Mistake: "a server performed an old operation again",
+		Had:     fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.had, lastValue, recoveryPhrases[r.mode]),
+		Got:     got,
+		Rule:    "A retry can arrive at any later time, and sessions never expire in this exercise. So a server keeps every client's highest sequence number, in its snapshots too, and skips each write up to that number.",
+	}
+	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+}
+
+// ExpectOneNumber lets an operation fail many times in each way. A server would take a try with another sequence
+// number for a new operation, although an earlier try may have taken effect.
+func ExpectOneNumber(r *lab.T) {
+	const tries = 120
+	refuse := func(status kv.Status) func(*spy.Client) {
+		return func(c *spy.Client) { c.Reply(c.Requests[len(c.Requests)-1], status, "") }
+	}
+	for _, failure := range []struct {
+		got  string
+		play func(*spy.Client)
+	}{
+		{"no reply", func(*spy.Client) {}},
+		{"the reply Lost", refuse(kv.Lost)},
+		{"the reply NotLeader", refuse(kv.NotLeader)},
+	} {
+		m := spy.Mismatch{
+			Mistake: "a client changed the sequence number of an operation",
+			Had:     "an outstanding Append, whose first try got no reply",
+			Got:     failure.got + " to each further try",
+			Rule:    "The first try may have taken effect. So all tries have the same number, however many there are.",
+		}
+		c := spy.FreshClient(r.Code.Client)
+		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}})
+		isRetrying := c.Wait()
+		for isRetrying && len(c.Requests) < tries {
+			sent := len(c.Requests)
+			m.Compare("a request", spy.Is("Seq", c.Requests[sent-1].Req.Seq, c.Requests[0].Req.Seq))
+			failure.play(c)
+			isRetrying = len(c.Requests) > sent || c.Wait()
+		}
+	}
+}
