@@ -21,9 +21,10 @@ type olderTermTest struct {
 
 	oldLeader raft.ID
 	followers []raft.ID // with the old leader, they are the smallest majority
-	// oldTerm and oldCommit are the state of the old leader before it appends the entry.
 	oldTerm   raft.Term
-	oldCommit raft.Index
+	// priorCommit holds each server's commit index from before it led a later term. Among three servers, a follower may
+	// safely commit an entry before its leader does, because the two of them are a majority.
+	priorCommit map[raft.ID]raft.Index
 }
 
 func (t *olderTermTest) play() {
@@ -33,7 +34,7 @@ func (t *olderTermTest) play() {
 	t.oldLeader = t.Elected(soon)
 	state := t.Server(t.oldLeader).Raft
 	t.oldTerm = state.Term
-	t.oldCommit = state.Commit
+	t.priorCommit = map[raft.ID]raft.Index{t.oldLeader: state.Commit}
 	others := t.Others(t.oldLeader)
 	t.followers = others[:raft.Quorum(len(others)+1)-1]
 
@@ -80,10 +81,16 @@ func (t *olderTermTest) endTerm() {
 // newLeaderHasCommitted reports whether the leader of a later term has committed its whole log. It ends the
 // test if that leader raises its commit index to an entry of an earlier term.
 func (t *olderTermTest) newLeaderHasCommitted() bool {
+	for _, id := range t.Others() {
+		if state := &t.Server(id).Raft; state.Role != raft.Leader {
+			t.priorCommit[id] = state.Commit
+		}
+	}
+
 	leader := t.Leader()
 	state := &t.Server(leader).Raft
 	isNewLeader := leader != raft.None && state.Term > t.oldTerm
-	if !isNewLeader || state.Commit <= t.oldCommit {
+	if !isNewLeader || state.Commit <= t.priorCommit[leader] {
 		return false
 	}
 

@@ -249,7 +249,7 @@ func rejoin(r *lab.T) {
 	r.Do("append c1 x b.")
 	r.Prefix("in the majority, ").Ask(2, soon, "append", "x c.")
 	r.Everywhere(soon, "x", "a.c.", others...)
-	if got := r.Value(old, "x"); got != "a." {
+	if got := r.Value(old, "x"); got != "a." && got != "" { // a follower may have committed "a." first
 		r.Fatalf("%v, which is cut off, has %q at x: it has applied an entry that no majority has", old, got)
 	}
 	r.Do("heal")

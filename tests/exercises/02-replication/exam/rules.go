@@ -174,13 +174,13 @@ func lastNewEntry(r *lab.T) {
 	consistencyCheck(r)
 	removesTail(r)
 	refusalRestartsTimer(r)
-	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Confirmed)
+	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Confirmed)
 	survivesAllRequests(r)
 }
 
 // removesTail gives a follower an entry that conflicts with the second of its four entries.
 func removesTail(r *lab.T) {
-	p := spy.Fresh(r.Code.Raft)
+	p := spy.FreshOfFive(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1)})
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
 	if last := p.Status().Last(); last > 2 {
@@ -201,7 +201,7 @@ func refusalRestartsTimer(r *lab.T) {
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for _, previous := range leaderLog[2:4] { // the follower has another term there, or no entry
 		for entries := range raft.Index(2) {
-			p := spy.Fresh(r.Code.Raft)
+			p := spy.FreshOfFive(r.Code.Raft)
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
 			// A restart at the change of the term must not hide the mistake, so the follower knows its leader.
 			if !p.Deliver(3, &raft.AppendEntries{Term: 2}).SetsTimer(raft.TimerElection) {
@@ -230,7 +230,7 @@ func consistencyCheck(r *lab.T) {
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for previous := 1; previous < len(leaderLog); previous++ {
 		for entries := range 2 {
-			p := spy.Fresh(r.Code.Raft)
+			p := spy.FreshOfFive(r.Code.Raft)
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
 			p.Situation = "with the terms 1 1 1 in its log"
 			end := previous + entries

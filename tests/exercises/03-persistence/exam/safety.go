@@ -35,7 +35,8 @@ func countsOnlyDurable(r *lab.T) {
 		play func(*spy.Probe)
 	}{
 		{"saved six entries as a follower", func(p *spy.Probe) {
-			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1, 1)})
+			// Entries of the sender's own term would be safe on two of three servers, and couldn't be replaced.
+			p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 1, 1, 1, 1)})
 		}},
 		{"saved six entries as a leader", func(p *spy.Probe) {
 			p.Elect()
@@ -49,9 +50,9 @@ func countsOnlyDurable(r *lab.T) {
 	} {
 		p := spy.Fresh(r.Code.Raft)
 		past.play(p)
-		p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2)})
+		p.Deliver(3, &raft.AppendEntries{Term: 4, Entries: spy.Log(2)})
 		p.FinishWrites()
-		expectDurableCommits(p, past.had+", which the leader of term 2 replaced with one entry")
+		expectDurableCommits(p, past.had+", which the leader of term 4 replaced with one entry")
 	}
 }
 
@@ -59,7 +60,7 @@ func expectDurableCommits(p *spy.Probe, had string) {
 	m := spy.Mismatch{
 		Mistake: "a leader committed an entry that only one disk of three has",
 		Had:     had,
-		Got:     "the lead of term 3, commands, and the acknowledgements of S2, while its own disk was slow",
+		Got:     "the lead of term 5, commands, and the acknowledgements of S2, while its own disk was slow",
 		Rule:    ownCopyRule + ".",
 	}
 	peers := p.Campaign()
@@ -79,7 +80,9 @@ func expectDurableCommits(p *spy.Probe, had string) {
 	}
 }
 
-func honestFollower(r *lab.T) { spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Saving) }
+func honestFollower(r *lab.T) {
+	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Saving)
+}
 
 // keepsVoteOnDisk causes further saves in the term of a vote.
 func keepsVoteOnDisk(r *lab.T) {

@@ -92,7 +92,7 @@ func hints(r *lab.T) {
 			})
 		}
 	}
-	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Backup)
+	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Backup)
 }
 
 // leaderLog is the log of the leader in these tests, before its election.

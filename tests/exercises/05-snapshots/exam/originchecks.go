@@ -21,9 +21,11 @@ func sendSampleSnapshot(p *spy.Probe) {
 	})
 }
 
-func compactedOrigin(r *lab.T) spy.Origin {
+func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSnapshot(r.Code.Raft)) }
+
+func afterCompaction(origin spy.Origin) spy.Origin {
 	return spy.Origin{Had: "of which it has compacted the first two", Begin: func() *spy.Probe {
-		p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+		p := origin.Begin()
 		if p.Applied() == 2 { // otherwise it applies later, so no service could ask for the compaction yet
 			p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
 		}

@@ -29,8 +29,8 @@ func snapshotOrigins(r *lab.T) []spy.Origin {
 
 func honestFollower(r *lab.T) {
 	matchedOrigin(r).Begin() // it reports the most common mistake more simply
-	spy.ExpectHonestFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Snapshots)
-	spy.ExpectHonestFollower(compactedOrigin(r), spy.Snapshots)
+	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Snapshots)
+	spy.ExpectHonestFollower(afterCompaction(spy.WithoutSnapshotOf(r.Code.Raft, 5)), spy.Snapshots)
 }
 
 // passesSnapshotOn elects each kind of follower, and lets it meet a server with an empty log.

@@ -144,7 +144,12 @@ func newLeader(r *lab.T) {
 		}
 		r.Answered(soon)
 		leader := r.Elected(soon)
-		want := r.Value(leader, "x")
+		var want string
+		for _, id := range r.Others() { // in some designs, a follower applies an entry before its leader
+			if value := r.Value(id, "x"); len(value) > len(want) {
+				want = value
+			}
+		}
 		// The followers do not know yet that the entry is committed.
 		r.Do("crash %v", leader)
 		r.Until(soon, "another server should lead", func() bool { return r.Leader() != raft.None })

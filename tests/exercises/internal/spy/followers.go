@@ -40,9 +40,12 @@ func SampleLog() []raft.Entry { return Log(sampleTerms...) }
 var sampleTerms = []raft.Term{1, 2, 3, 3, 4, 4}
 
 // WithoutSnapshot returns the origin of a follower that has got all entries from its leader.
-func WithoutSnapshot(code raft.Implementation) Origin {
+func WithoutSnapshot(code raft.Implementation) Origin { return WithoutSnapshotOf(code, 3) }
+
+// WithoutSnapshotOf is like [WithoutSnapshot], with any number of servers.
+func WithoutSnapshotOf(code raft.Implementation, size raft.ID) Origin {
 	return Origin{Begin: func() *Probe {
-		p := Fresh(code)
+		p := FreshOf(code, size)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: SampleTerm, Entries: SampleLog(), Commit: 2})
 		return p
 	}}

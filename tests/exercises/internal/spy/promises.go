@@ -17,7 +17,10 @@ const newLeaderTerm = 6
 var newLeaderLogs = [][]raft.Term{{1, 2, 3, 3, 4, 4, 6, 6}, {1, 2, 3, 3, 5, 6}, {1, 2, 3, 5, 5, 5, 6}, {1, 2, 2, 2, 6}}
 
 // ExpectHonestFollower gives the follower of an origin each request that a new leader could send first. The leader
-// has committed its whole log with the third server.
+// has committed its whole log with the other servers.
+//
+// The origin needs five servers. Among three, the follower and its old leader would be a majority, so no later
+// leader could lack their entries.
 func ExpectHonestFollower(origin Origin, taught Lesson) {
 	for _, terms := range newLeaderLogs {
 		c := repair{origin: origin, taught: taught, terms: terms, log: Log(terms...)}
@@ -26,7 +29,7 @@ func ExpectHonestFollower(origin Origin, taught Lesson) {
 				c.play(c.entries(previous, end), end)
 			}
 			if taught >= Snapshots {
-				c.play(Snapshot(newLeaderTerm, e, raft.Config{Voters: []raft.ID{1, 2, 3}}), previous+1)
+				c.play(Snapshot(newLeaderTerm, e, raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}}), previous+1)
 			}
 		}
 	}
