@@ -127,9 +127,18 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 		lastLevel := Level(slow.Count(int(c.level), int(Snapshots)))
 		for level := c.level; level <= lastLevel; level++ {
 			got := check(nodeWith(c.flaw), level)
-			if got == nil || got.Mistake != c.promise.mistake {
+			if got == nil || got.Mistake != c.promise.mistake || got.Exercise != c.promise.exercise || got.Step != c.promise.step {
 				t.Errorf("a node that %s, level %d: got %+v, want %q", c.flaw, level, got, c.promise.mistake)
 			}
+		}
+	}
+}
+
+func TestAFalseSuccessIsReportedBeforeItsApply(t *testing.T) {
+	for level := Logs; level <= Snapshots; level++ {
+		got := check(nodeWith("trusts a new commit index"), level)
+		if got == nil || got.Mistake != acknowledgesOnlyMatches.mistake || !strings.Contains(got.Expected, "has a log with the terms") {
+			t.Errorf("level %d: got %+v, want the false Success and the leader's log", level, got)
 		}
 	}
 }

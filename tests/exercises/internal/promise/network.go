@@ -45,7 +45,7 @@ func without(id raft.ID) filter {
 }
 
 // maxMessages ends the deliveries of a run whose servers never stop answering each other.
-const maxMessages = 20_000
+const maxMessages = 5000
 
 // firstIDs returns the IDs from 1 to count.
 func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
@@ -67,6 +67,8 @@ func (n *network) server(id raft.ID) *server { return &n.servers[id-1] }
 func (n *network) ids() []raft.ID { return firstIDs(len(n.servers)) }
 
 func (n *network) leads(id raft.ID) bool { return n.server(id).status.Role == raft.Leader }
+
+func (n *network) isFlooded() bool { return len(n.sent) > maxMessages }
 
 func (n *network) restart(id raft.ID) {
 	start := n.server(id).boot()
@@ -117,7 +119,7 @@ func (n *network) deliver(e envelope) { n.step(e.to, spy.From(e.from, e.msg)) }
 
 // flow delivers the selected messages in flight, and those that follow from them. It holds the others back.
 func (n *network) flow(arrives filter) {
-	for n.handled < min(len(n.sent), maxMessages) {
+	for n.handled < len(n.sent) && !n.isFlooded() {
 		e := n.sent[n.handled]
 		n.handled++
 		if arrives(e) {
@@ -128,8 +130,8 @@ func (n *network) flow(arrives filter) {
 
 // repeat delivers a late copy of each selected message, whether or not it has arrived before.
 func (n *network) repeat(messages []envelope, arrives filter) {
-	for _, e := range messages[:min(len(messages), maxMessages)] {
-		if arrives(e) {
+	for _, e := range messages {
+		if arrives(e) && !n.isFlooded() {
 			n.deliver(e)
 		}
 	}

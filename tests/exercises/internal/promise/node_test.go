@@ -358,8 +358,9 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries) *raft.AppendEn
 	}
 
 	n.follow(from)
+	skipsCheck := len(m.Entries) == 0 && m.PrevIndex <= n.last() && m.Commit > n.commit && n.on("trusts a new commit index")
 	isTrusted := len(m.Entries) == 0 && n.on("acknowledges each heartbeat")
-	if m.PrevIndex >= n.snapshot.Index && n.termAt(m.PrevIndex) != m.PrevTerm && !isTrusted {
+	if m.PrevIndex >= n.snapshot.Index && n.termAt(m.PrevIndex) != m.PrevTerm && !isTrusted && !skipsCheck {
 		return n.refuse(m)
 	}
 	n.store(m.Entries)

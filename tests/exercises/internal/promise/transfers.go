@@ -12,6 +12,9 @@ import (
 // receiver is the follower that needs a snapshot. S1 and S2 are the other two servers.
 const receiver raft.ID = 3
 
+// maxHeartbeats suffices for a leader that sends one small chunk with each heartbeat.
+const maxHeartbeats = 200
+
 // CheckTransfers interrupts the transfer of a large snapshot, and then loses, repeats or reorders the chunks of the
 // next one. It ends the steps of a test if a server applies a snapshot that nobody took, and otherwise returns the
 // number of combinations in which the follower installed one.
@@ -154,8 +157,13 @@ func beginTransfer(n *network, size int, cut uint64) *transfer {
 	n.elect(self, self, 2)
 	t.takeSnapshot(size)
 
+	// Some designs keep compacted entries in memory for slow followers, and would send those instead.
+	n.restart(self)
+	n.restart(2)
+	n.elect(self, self, 2)
+
 	isCut := false
-	for i := 0; i < maxRounds && !isCut && !t.hasCaughtUp(); i++ {
+	for i := 0; i < maxHeartbeats && !isCut && !t.isOver(); i++ {
 		n.exchange(func(e envelope) bool {
 			m := chunkOf(e)
 			if m == nil {
@@ -169,7 +177,7 @@ func beginTransfer(n *network, size int, cut uint64) *transfer {
 	return t
 }
 
-func (t *transfer) hasCaughtUp() bool { return t.applied(receiver) >= t.newest }
+func (t *transfer) isOver() bool { return t.applied(receiver) >= t.newest || t.isFlooded() }
 
 // takeSnapshot lets S1 and S2 commit a write without the receiver, and compact their logs. Both get the same bytes,
 // as a service must guarantee.
@@ -216,7 +224,7 @@ func (t *transfer) finish(fault chunkFault) {
 		t.repeat(fault.arrivals(t, e), everything)
 		return false
 	}
-	for i := 0; i < maxRounds && !t.hasCaughtUp(); i++ {
+	for i := 0; i < maxHeartbeats && !t.isOver(); i++ {
 		t.exchange(arrives)
 	}
 	t.restart(receiver)

@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// ExpectNoSecondEffect gives a server short and long logs, and then retries of their first and last operations.
+// ExpectNoSecondEffect gives a server short and long logs, and then retries of operations from all parts of them.
 func ExpectNoSecondEffect(r *lab.T) { expectNoSecondEffect(r, keepsRunning) }
 
 // ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], for a server whose state has passed through
@@ -119,8 +119,12 @@ func (r *retryRun) play() {
 
 	r.commit(first...)
 	r.expectNoEffect("retries of the first operations in its log")
-	r.commit(later[max(len(later)-batchSize, 0):]...)
-	r.expectNoEffect("retries of the latest operations in its log")
+	var sample []kv.Command
+	for part := range slices.Chunk(later, 25) {
+		sample = append(sample, part[len(part)-1])
+	}
+	r.commit(sample...)
+	r.expectNoEffect("retries of some of the later operations in its log")
 
 	l := &leader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
 	for _, command := range first {
@@ -133,10 +137,9 @@ func (r *retryRun) play() {
 	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
 }
 
-const batchSize = 100
-
 // commit applies commands in batches. Each batch has a new term, and begins with its leader's no-op.
 func (r *retryRun) commit(commands ...kv.Command) {
+	const batchSize = 100
 	r.log = slices.Grow(r.log, len(commands)+len(commands)/batchSize+1)
 	for batch := range slices.Chunk(commands, batchSize) {
 		r.term++

@@ -1,0 +1,30 @@
+package promise
+
+import (
+	"testing"
+
+	"raftarium/raft"
+	"raftarium/raft/core"
+	reference "raftarium/tests/exercises/reference/node"
+	"raftarium/tests/internal/driver"
+)
+
+// A run that takes another course than planned passes, so the counts show that the tables aren't disarmed. Unlike
+// the reference, package core has pre-votes, pipelining and chunks. Package wrong has the solutions that must fail.
+func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
+	for _, c := range []struct {
+		code raft.Implementation
+		want [3]int
+	}{
+		{reference.Node(), [3]int{84, 109, 49}},
+		{core.Implementation(), [3]int{84, 109, 196}},
+	} {
+		var got [3]int
+		err := driver.Catch(func() {
+			got = [3]int{CheckReads(c.code), CheckReadsDuringChanges(c.code), CheckTransfers(c.code)}
+		})
+		if err != nil || got != c.want {
+			t.Errorf("%s: got %v combinations of reads, changes and transfers, and the error %v; want %v", c.code.Name, got, err, c.want)
+		}
+	}
+}
